@@ -67,7 +67,7 @@ emulators:
 	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
-RACING  := ./engine/deploy ./engine/plan ./engine/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
+RACING  := ./engine/deploy ./engine/plan ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
 	./engine/watch ./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
@@ -109,16 +109,16 @@ screens:
 # Kills each changing command at every crash point and at random moments, also against moto if it is installed.
 crash:
 	$(GO) test -tags crash -vet=off -count=1 -run 'Kills|Points' ./store ./providers/aws/session
-	$(GO) test -tags crash -vet=off -count=1 -timeout 15m ./providers/std/fs ./engine/crash/...
+	$(GO) test -tags crash -vet=off -count=1 -timeout 15m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
 
 # Puts each template or CDK assembly of FOLDER through its whole life on a cloud of this machine: deployed, killed in the middle, recovered, deployed to the
 # end, destroyed. CLOUD is sim or ministack; SEED kills where an earlier run did.
 stacks: FOLDER ?= testdata/stacks/native testdata/stacks/typical testdata/stacks/cdk testdata/stacks/sam
 stacks: CLOUD ?= sim
 stacks:
-	$(GO) run ./engine/crash/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
+	$(GO) run ./engine/enginetest/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
 
-# The long searches; see engine/explore/doc.go. EXPLORE limits the one with two faults; 0 runs it to the end.
+# The long searches; see engine/enginetest/explore/doc.go. EXPLORE limits the one with two faults; 0 runs it to the end.
 EXPLORE   ?= 10m
 SCHEDULES ?= 100000
 KILLS     ?= 1000
@@ -126,16 +126,16 @@ FLIPS     ?= 20000
 explore: SHELL := bash
 explore: .SHELLFLAGS := -o pipefail -c
 explore:
-	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/explore -faults 2 -scenario . -for $(EXPLORE) -order $$RANDOM | grep --line-buffered -v '=== '
-	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/explore -faults 2 -mutants . -table mutants.md | grep --line-buffered -v '=== '
-	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/explore -rapid.checks $(SCHEDULES) | grep --line-buffered -v '=== '
-	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills ./engine/crash/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/enginetest/explore -faults 2 -scenario . -for $(EXPLORE) -order $$RANDOM | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/enginetest/explore -faults 2 -mutants . -table mutants.md | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/enginetest/explore -rapid.checks $(SCHEDULES) | grep --line-buffered -v '=== '
+	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills ./engine/enginetest/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips $(FLIPS)
 	$(GO) test -tags crash,powercut -count=1 -v -run PowerCut ./providers/std/fs | grep --line-buffered -v '=== '
 
 bench: BENCH ?= .
 bench:
-	$(GO) test -run '^$$' -bench '$(BENCH)' -benchtime 1x -timeout 30m ./engine/bench/... ./ui/tui/bench
+	$(GO) test -run '^$$' -bench '$(BENCH)' -benchtime 1x -timeout 30m ./engine/enginetest/bench/... ./ui/tui/bench
 
 demo:
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/demo/reclaim .

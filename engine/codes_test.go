@@ -11,10 +11,10 @@ import (
 
 // storedCodes are the values in users' stores, plans, event files and scripts. Add to them, but never change one.
 var storedCodes = map[string]string{
-	"action/action.go Kind": `Create=create; Update=update; Replace=replace; Delete=delete; Reclaim=reclaim; Adopt=adopt; Wait=wait;
+	"model/action/action.go Kind": `Create=create; Update=update; Replace=replace; Delete=delete; Reclaim=reclaim; Adopt=adopt; Wait=wait;
 		Retain=retain; Noop=noop; Blocked=blocked; Retry=retry; Continue=continue; Abandon=abandon; Forget=forget; Recheck=look;
 		EnterID=enter-id; Later=later`,
-	"verdict/verdict.go Kind": `Unknown=unknown; Adopting=adopting; Changed=changed; Ours=ours; Ambiguous=ambiguous;
+	"model/verdict/verdict.go Kind": `Unknown=unknown; Adopting=adopting; Changed=changed; Ours=ours; Ambiguous=ambiguous;
 		OtherAttempt=ours, other attempt; HalfMade=half made; Presumed=presumed ours; Unproven=unproven; NotCreated=not created;
 		Unreadable=exists but unreadable; NotVisible=not visible yet; Gone=gone since; Replayable=replayable; Uncertain=uncertain;
 		Foreign=foreign; Deleting=deletion pending; Sent=going; Rejected=rejected; Exists=exists; Acknowledged=acknowledged;
@@ -23,9 +23,9 @@ var storedCodes = map[string]string{
 		NotRolledBack=not rolled back; StillUsed=still used; Unsupported=unsupported; DriftNone=as recorded; DriftDiffers=differs;
 		DriftOutside=set outside; DriftGone=gone; DriftAnother=another object; DriftUnfinished=unfinished; OrphanFound=found;
 		OrphanSeveral=several; OrphanClaimed=claimed; OrphanAnother=another; OrphanAbsent=absent`,
-	"record/record.go Status": `Creating=creating; Adopting=adopting; Acknowledged=acknowledged; Created=created; Updating=updating;
+	"model/record/record.go Status": `Creating=creating; Adopting=adopting; Acknowledged=acknowledged; Created=created; Updating=updating;
 		Deleting=deleting; Retired=retired`,
-	"event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Uncertain=uncertain; Blocked=blocked; Stale=stale;
+	"model/event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Uncertain=uncertain; Blocked=blocked; Stale=stale;
 		Skipped=skipped; Kept=kept`,
 	"plan/approval.go Grant": `GrantChange=change; GrantReplace=replace; GrantDeleteFirst=delete-first; GrantDelete=delete;
 		GrantDataLoss=data-loss; GrantAdopt=adopt; GrantReclaim=reclaim; GrantPresumed=presumed`,

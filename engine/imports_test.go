@@ -17,81 +17,78 @@ import (
 const module = "reclaim"
 
 // rules lists each package's allowed imports; "a/..." includes subpackages. The longest match applies, and every package needs one. A
-// package may import its own subpackages. Test files are exempt, except in engine/value.
+// package may import its own subpackages. Test files are exempt, except in engine/model/value.
 var rules = map[string][]string{
 	".": {"..."}, // main wires everything
 
-	"engine/value":    nil,
-	"engine/action":   nil,
-	"engine/verdict":  {"engine/resource"},
-	"engine/words":    nil,
-	"engine/command":  nil,
-	"engine/crash":    nil,
-	"engine/schedule": nil,
-	"engine/lists":    nil,
-	"engine/testtool": {"engine/words"},
-	"engine/resource": {"engine/value"},
-	"engine/record":   {"engine/value", "engine/resource"},
-	"engine/event":    {"engine/value", "engine/resource", "engine/record"},
-	"engine/asset":    {"engine/resource", "engine/words"},
-	"engine/assembly": {"engine/resource", "engine/words", "engine/asset", "engine/params"},
-	"engine/macro":    {"engine/value", "engine/resource", "engine/words", "engine/record", "engine/template"},
-	"engine/template": {"engine/asset", "engine/schedule", "engine/value", "engine/resource", "engine/command", "engine/words"},
-	"engine/params":   {"engine/value", "engine/template", "engine/command", "engine/words"},
-	"engine/project":  {"engine/resource", "engine/template", "engine/assembly", "engine/words"},
-	"engine/watch":    {"engine/record", "engine/event", "engine/plan", "engine/action"},
-	"engine/delta":    {"engine/value"},
-	"engine/diff":     {"engine/value", "engine/resource", "engine/words"},
-	"engine/cfn":      {"engine/words"},
-	"engine/look":     {"engine/resource"},
-	"engine/recovery": {"engine/schedule", "engine/look", "engine/words", "engine/value", "engine/resource", "engine/record",
-		"engine/diff", "engine/crash"},
+	"engine/model/value":         nil,
+	"engine/model/action":        nil,
+	"engine/model/verdict":       {"engine/model/resource"},
+	"engine/words":               nil,
+	"engine/support/command":     nil,
+	"engine/support/crash":       nil,
+	"engine/support/schedule":    nil,
+	"engine/support/lists":       nil,
+	"engine/enginetest/testtool": {"engine/words"},
+	"engine/model/resource":      {"engine/model/value"},
+	"engine/model/record":        {"engine/model/value", "engine/model/resource"},
+	"engine/model/event":         {"engine/model/value", "engine/model/resource", "engine/model/record"},
+	"engine/input/asset":         {"engine/model/resource", "engine/words"},
+	"engine/input/assembly":      {"engine/model/resource", "engine/words", "engine/input/asset", "engine/input/params"},
+	"engine/input/macro":         {"engine/model/value", "engine/model/resource", "engine/words", "engine/model/record", "engine/input/template"},
+	"engine/input/template":      {"engine/input/asset", "engine/support/schedule", "engine/model/value", "engine/model/resource", "engine/support/command", "engine/words"},
+	"engine/input/params":        {"engine/model/value", "engine/input/template", "engine/support/command", "engine/words"},
+	"engine/input/project":       {"engine/model/resource", "engine/input/template", "engine/input/assembly", "engine/words"},
+	"engine/watch":               {"engine/model/record", "engine/model/event", "engine/plan", "engine/model/action"},
+	"engine/diff":                {"engine/model/value", "engine/model/resource", "engine/words"},
+	"engine/input/cfn":           {"engine/words"},
+	"engine/recovery": {"engine/support/schedule", "engine/words", "engine/model/value", "engine/model/resource", "engine/model/record",
+		"engine/diff", "engine/support/crash"},
 	"engine/plan": {
-		"engine/cfn", "engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
-		"engine/schedule", "engine/crash", "engine/command", "engine/words",
+		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
+		"engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},
 	"engine/deploy": {
-		"engine/cfn", "engine/value", "engine/resource", "engine/record", "engine/template", "engine/diff", "engine/look", "engine/recovery",
-		"engine/plan", "engine/event", "engine/schedule", "engine/crash", "engine/command", "engine/words",
+		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
+		"engine/plan", "engine/model/event", "engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},
 	"engine/app": {"engine/..."}, // gets stores and providers from main
 
-	"providers": {"engine/cfn", "engine/resource", "engine/value", "engine/crash", "engine/asset", "engine/assembly",
-		"engine/macro", "providers/..."},
-	"providers/aws/...": {"engine/cfn", "engine/resource", "engine/value", "engine/words", "engine/crash", "engine/command",
-		"engine/asset", "engine/assembly", "providers/aws/..."},
-	"providers/std/...":      {"engine/resource", "engine/value", "engine/crash"},
+	"providers": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/support/crash", "engine/input/asset", "engine/input/assembly",
+		"engine/input/macro", "providers/..."},
+	"providers/aws/...": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/words", "engine/support/crash", "engine/support/command",
+		"engine/input/asset", "engine/input/assembly", "providers/aws/..."},
+	"providers/std/...":      {"engine/model/resource", "engine/model/value", "engine/support/crash"},
 	"providers/aws/registry": nil,
 	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // the simulator is independent of its clients
-	"providers/providertest": {"engine/resource", "engine/value", "engine/diff", "engine/crash", "engine/testtool", "providers/..."},
+	"providers/providertest": {"engine/model/resource", "engine/model/value", "engine/diff", "engine/support/crash", "engine/enginetest/testtool", "providers/..."},
 
-	"store":           {"engine/words", "engine/record", "engine/resource", "engine/value", "engine/crash"},
+	"store":           {"engine/words", "engine/model/record", "engine/model/resource", "engine/model/value", "engine/support/crash"},
 	"store/bucket":    nil,
-	"store/teamlog":   {"engine/record", "engine/resource", "store/bucket"},
+	"store/teamlog":   {"engine/model/record", "engine/model/resource", "store/bucket"},
 	"store/s3bucket":  {"store/bucket", "providers/aws/session"},
-	"store/locate":    {"engine/record", "store/..."},
-	"store/s3test":    {"engine/testtool"},
-	"store/storetest": {"engine/record", "engine/resource", "engine/value"},
+	"store/locate":    {"engine/model/record", "store/..."},
+	"store/s3test":    {"engine/enginetest/testtool"},
+	"store/storetest": {"engine/model/record", "engine/model/resource", "engine/model/value"},
 
-	"ui/cli/...":  {"engine/...", "ui/..."},
-	"ui/text/...": {"engine/...", "ui/text/..."},
-	"ui/tui/...":  {"engine/...", "ui/text/...", "ui/tui/..."},
+	"ui/text/delta": {"engine/model/value"},
+	"ui/cli/...":    {"engine/...", "ui/..."},
+	"ui/text/...":   {"engine/...", "ui/text/..."},
+	"ui/tui/...":    {"engine/...", "ui/text/...", "ui/tui/..."},
 
-	"engine/bench/...":           {"..."},
-	"engine/crash/crashtest/...": {"..."},
-	"engine/crash/network":       nil,
-	"engine/crash/stacks":        {"..."},
-	"engine/explore/...":         {"..."},
+	"engine/enginetest/bench/...":     {"..."},
+	"engine/enginetest/crashtest/...": {"..."},
+	"engine/enginetest/network":       nil,
+	"engine/enginetest/stacks":        {"..."},
+	"engine/enginetest/explore/...":   {"..."},
 }
 
 // vocabularies may be imported wherever records may.
-var vocabularies = []string{"engine/action", "engine/verdict"}
+var vocabularies = []string{"engine/model/action", "engine/model/verdict"}
 
 // forTests are packages that only test files and each other may import.
 var forTests = []string{
-	"providers/providertest", "store/storetest", "store/s3test", "engine/testtool",
-	"engine/bench/...", "engine/crash/crashtest/...", "engine/crash/network", "engine/crash/stacks",
-	"engine/explore/...",
+	"providers/providertest", "store/storetest", "store/s3test", "engine/enginetest/...",
 }
 
 // others restricts third-party packages that are heavy or belong to one layer.
@@ -100,7 +97,7 @@ var others = map[string][]string{
 	"go.etcd.io/bbolt/...":   {"store/..."},
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
-	"go.yaml.in/yaml/v3/...": {"engine/cfn", "engine/template", "engine/project"},
+	"go.yaml.in/yaml/v3/...": {"engine/input/cfn", "engine/input/template", "engine/input/project"},
 	"charm.land/bubbles/...": {"ui/tui/..."},
 }
 
@@ -126,16 +123,16 @@ func TestImportsPointOneWay(t *testing.T) {
 }
 
 func complaints(pkg string, allowed []string, f file, imported string) (list []string) {
-	if f.test && pkg != "engine/value" {
+	if f.test && pkg != "engine/model/value" {
 		return nil
 	}
 	if ours, ok := strings.CutPrefix(imported, module+"/"); ok && ours != pkg {
-		vocabulary := fits(ours, vocabularies) && (pkg == "engine/record" || fits("engine/record", allowed))
+		vocabulary := fits(ours, vocabularies) && (pkg == "engine/model/record" || fits("engine/model/record", allowed))
 		if !f.test && !vocabulary && !fits(ours, allowed) && !strings.HasPrefix(ours, pkg+"/") {
 			list = append(list, "this direction is not allowed")
 		}
 		if f.test {
-			list = append(list, "engine/value imports nothing of ours, not even in tests")
+			list = append(list, "engine/model/value imports nothing of ours, not even in tests")
 		}
 		if fits(ours, forTests) && !fits(pkg, forTests) {
 			list = append(list, "that package is for tests")
@@ -156,24 +153,24 @@ func TestTheImportRulesCatchViolations(t *testing.T) {
 	}{
 		"the engine may not import the provider":        {"engine/deploy", "reclaim/providers/std/fs", false, true},
 		"the engine may not import the store":           {"engine/plan", "reclaim/store", false, true},
-		"the engine may not import the screen":          {"engine/event", "reclaim/ui/text", false, true},
+		"the engine may not import the screen":          {"engine/model/event", "reclaim/ui/text", false, true},
 		"the application may not import the screen":     {"engine/app", "reclaim/ui/text", false, true},
-		"value imports none of our packages":            {"engine/value", "reclaim/engine/resource", false, true},
-		"value's tests import none of our packages":     {"engine/value", "reclaim/engine/resource", true, true},
+		"value imports none of our packages":            {"engine/model/value", "reclaim/engine/model/resource", false, true},
+		"value's tests import none of our packages":     {"engine/model/value", "reclaim/engine/model/resource", true, true},
 		"commands may not import providers":             {"ui/cli", "reclaim/providers", false, true},
 		"commands may not import the store":             {"ui/cli", "reclaim/store", false, true},
-		"the simulated cloud may not import the engine": {"providers/awssim", "reclaim/engine/crash", false, true},
-		"providers may not import the record":           {"providers/aws/iam", "reclaim/engine/record", false, true},
+		"the simulated cloud may not import the engine": {"providers/awssim", "reclaim/engine/support/crash", false, true},
+		"providers may not import the record":           {"providers/aws/types/iam", "reclaim/engine/model/record", false, true},
 		"the store may not import the plan":             {"store", "reclaim/engine/plan", false, true},
 		"a conformance suite is for tests":              {"store", "reclaim/store/storetest", false, true},
 		"the AWS SDK stays with its providers":          {"engine/recovery", "github.com/aws/smithy-go", false, true},
-		"the terminal library stays in the UI":          {"engine/event", "charm.land/lipgloss/v2", false, true},
+		"the terminal library stays in the UI":          {"engine/model/event", "charm.land/lipgloss/v2", false, true},
 		"bubbles stay in the terminal UI":               {"ui/cli", "charm.land/bubbles/v2/textinput", false, true},
 		"widgets may import bubbles":                    {"ui/tui/widget", "charm.land/bubbles/v2/textinput", false, false},
-		"bbolt stays in the store":                      {"engine/record", "go.etcd.io/bbolt", false, true},
+		"bbolt stays in the store":                      {"engine/model/record", "go.etcd.io/bbolt", false, true},
 		"screens may import the engine":                 {"ui/tui", "reclaim/engine/deploy", false, false},
-		"providers fulfil the engine's contract":        {"providers/std/fs", "reclaim/engine/resource", false, false},
-		"the store fulfils the engine's port":           {"store", "reclaim/engine/record", false, false},
+		"providers fulfil the engine's contract":        {"providers/std/fs", "reclaim/engine/model/resource", false, false},
+		"the store fulfils the engine's port":           {"store", "reclaim/engine/model/record", false, false},
 		"main may import anything":                      {".", "reclaim/providers", false, false},
 		"tests may import anything":                     {"ui/cli", "reclaim/providers", true, false},
 		"a shared prefix is not a match":                {"providers/std/fs", "reclaim/engine/resourceful", false, true},

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/registry"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/providers"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Templates of functions and permissions, compared with Lambda's real responses.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

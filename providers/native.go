@@ -4,16 +4,16 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/resource"
-	_ "reclaim/providers/aws/apigatewayv2" // each of these adds to native.Types
-	_ "reclaim/providers/aws/catalog"
-	_ "reclaim/providers/aws/dynamodb"
-	_ "reclaim/providers/aws/events"
-	_ "reclaim/providers/aws/iam"
-	_ "reclaim/providers/aws/lambda"
-	_ "reclaim/providers/aws/logs"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/native"
-	_ "reclaim/providers/aws/route53"
+	_ "reclaim/providers/aws/types/apigatewayv2" // each of these adds to native.Types
+	_ "reclaim/providers/aws/types/catalog"
+	_ "reclaim/providers/aws/types/dynamodb"
+	_ "reclaim/providers/aws/types/events"
+	_ "reclaim/providers/aws/types/iam"
+	_ "reclaim/providers/aws/types/lambda"
+	_ "reclaim/providers/aws/types/logs"
+	_ "reclaim/providers/aws/types/route53"
 	"reclaim/providers/std/fs"
 )
 

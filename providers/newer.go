@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/registry"
 )

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/inventory"

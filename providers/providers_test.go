@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/providertest"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/providers"
 )
 

@@ -3,10 +3,10 @@ package providers
 import (
 	"context"
 
-	"reclaim/engine/assembly"
-	"reclaim/engine/asset"
-	"reclaim/engine/cfn"
-	"reclaim/engine/macro"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/macro"
 	"reclaim/providers/aws/assets"
 	"reclaim/providers/aws/cloudformation"
 )

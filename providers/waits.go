@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/custom"
 )
 

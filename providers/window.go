@@ -3,7 +3,7 @@ package providers
 import (
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // widened returns the schema with a consistency window of at least atLeast.

@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/crash"
 	"reclaim/providers"
 	"reclaim/providers/providertest"
 )

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 )
 

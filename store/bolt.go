@@ -7,7 +7,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // panicOnFault turns memory faults from a truncated file into panics for guard, until the returned function is called.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Check returns every inconsistency in the store and its folder, and changes nothing.

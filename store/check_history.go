@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // checkEach calls visit for every value of a bucket. A value that is unreadable, or under another stack's key, becomes a flaw instead.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 func (c *checker) checkRecords() error {

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 )
 

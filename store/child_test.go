@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"unicode/utf8"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Claimant returns the record that claims a physical object.

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // coalescer runs one refresh at a time. Callers who waited share the first one that began after they asked.

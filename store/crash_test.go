@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/crash"
 	"reclaim/store"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // create creates the folder, the key and the file, each atomically. It returns false if another process was first.

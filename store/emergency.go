@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 )
 

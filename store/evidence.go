@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // AddEvidence appends evidence. It is numbered separately from the journal.

@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"slices"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 var leftOut = []string{

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Write runs f in a durable transaction under the fence (S33). f must not call the store. ctx cancels only before f starts.

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // lockedError names the process that has the file locked, if it can be found.

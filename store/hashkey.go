@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/store/bucket"
 )
 

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/store"
 )
 

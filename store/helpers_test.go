@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // PutStep appends a step of the fence's execution and returns its sequence number.

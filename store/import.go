@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Import fills an empty store from an export in one transaction. keyFile is the export's hash.key, or nil.

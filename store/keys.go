@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // The buckets, all at the top level.

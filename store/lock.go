@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/crash"
 )
 
 // Acquire locks a stack and imports pending emergency files.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // checkNotLost returns an error if the folder once had a store. A key alone does not show that: users copy it in before an import.

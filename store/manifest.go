@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )

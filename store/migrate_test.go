@@ -9,7 +9,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // openWith opens the store with a future version's migrations.

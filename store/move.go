@@ -8,7 +8,7 @@ import (
 	"os"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 

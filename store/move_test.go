@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 	"reclaim/store/bucket"
 )

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Options say what Open may do.

@@ -11,8 +11,8 @@ import (
 	"os/user"
 	"strings"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // Owner describes this process, so that another can tell later whether it still runs.

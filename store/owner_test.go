@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/store"
 )
 

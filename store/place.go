@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"os"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Limits for a stack's plans. The newest always stays.

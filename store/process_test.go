@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"sync"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // ahead caches records that ReadAhead decoded. Only the first caller gets them, so they are never shared. It may be nil.

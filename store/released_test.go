@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/store"
 )
 

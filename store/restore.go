@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/teamlog"
 )
 

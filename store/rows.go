@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/teamlog"
 )
 

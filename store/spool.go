@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Limits for old spools. The newest, and those of runs that have a lock, always stay.

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Names in the store's folder.

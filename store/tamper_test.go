@@ -11,7 +11,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // sample is built once, because dozens of tests damage a copy of it.

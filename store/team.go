@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )

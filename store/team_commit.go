@@ -8,8 +8,8 @@ import (
 	"slices"
 	"sync"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/crash"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/teamlog"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/teamlog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // confirmLock refreshes the whole copy after a lock was written, and starts the heartbeat.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )

@@ -8,7 +8,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/teamlog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // PutRecord writes r, its claim and its step. It updates r.Rev and r.Seq, and restores them if the commit fails.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Upgrade raises a store to this version's schema. A team store is never upgraded by itself: one laptop would lock out the team.

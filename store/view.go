@@ -10,7 +10,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // view is a record.View on one bbolt transaction. bucket, get and scan turn bbolt's panics into record.ErrDamaged.

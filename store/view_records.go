@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Records returns the stack's readable and unreadable records.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 

@@ -6,11 +6,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

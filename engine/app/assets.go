@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/asset"
-	"reclaim/engine/lists"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

@@ -10,12 +10,12 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/assembly"
-	"reclaim/engine/lists"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/lists"
-	"reclaim/engine/params"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
+	"reclaim/engine/support/lists"
 )
 
 // A team store knows a template by its path within the project, because every machine has its own checkout.

@@ -7,17 +7,17 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/assembly"
-	"reclaim/engine/asset"
-	"reclaim/engine/cfn"
-	"reclaim/engine/macro"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/macro"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
 )
 
 // Cloud is the engine's cloud plus what assets, macros, CDK apps and imports need.

@@ -10,15 +10,15 @@ import (
 	"strings"
 	"sync"
 
-	"reclaim/engine/action"
-	"reclaim/engine/asset"
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

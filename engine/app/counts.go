@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/words"
 )
 

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
 )
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.

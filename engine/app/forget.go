@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/lists"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/lists"
 )
 
 // History lists the runs of a stack.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // steps serves a journal in pages.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"os"
 
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // InferStack is FindStack for commands that change nothing. It also takes a stack's template file, and "" for the only stack.

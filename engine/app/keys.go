@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/project"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 )
 
 // keySuffix names the hash key beside an export or backup. It is a file of its own, so that the export can be shared (S32).

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 

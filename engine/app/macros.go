@@ -7,9 +7,9 @@ import (
 	"maps"
 	"path/filepath"
 
-	"reclaim/engine/macro"
-	"reclaim/engine/project"
-	"reclaim/engine/template"
+	"reclaim/engine/input/macro"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
 	"reclaim/engine/words"
 )
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/command"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.

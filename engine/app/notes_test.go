@@ -9,12 +9,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/verdict"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/lists"
 )
 
 // Answer is what the user chose for an orphan. A delete runs only on the resource of its Removal, and with no more than those grants.

@@ -3,9 +3,9 @@ package app
 import (
 	"context"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

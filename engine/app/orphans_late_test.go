@@ -5,10 +5,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/providers/awssim"
 )
 

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 

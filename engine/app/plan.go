@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/assembly"
-	"reclaim/engine/command"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
 )
 
 // PlanRequest names a template, its stack and its parameters.

@@ -10,12 +10,12 @@ import (
 	"os"
 	"regexp"
 
-	"reclaim/engine/command"
-	"reclaim/engine/params"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

@@ -9,11 +9,11 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/project"
-	"reclaim/engine/record"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 )
 
 const optionalFile = `Parameters: {Stage: {Type: String, Default: dev}, Key: {Type: String, NoEcho: true, Default: none}}

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
 )
 

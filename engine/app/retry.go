@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // retryArgs continue after a run that ended early.

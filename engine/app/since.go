@@ -7,9 +7,9 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 // Since is what happened after a plan was made.

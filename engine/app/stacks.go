@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/lists"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

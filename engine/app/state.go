@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"os"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 // State is what the store has on a stack's resources.

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/engine/watch"
 )
 

@@ -7,9 +7,9 @@ import (
 	"io"
 	"time"
 
-	"reclaim/engine/project"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/watch"
 )
 

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"reclaim/engine/project"
-	"reclaim/engine/record"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 )
 
 const storeFolder = ".reclaim"

@@ -8,15 +8,15 @@ import (
 	"os"
 	"slices"
 
-	"reclaim/engine/assembly"
-	"reclaim/engine/command"
-	"reclaim/engine/lists"
-	"reclaim/engine/params"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // StoreAdmin works on whole stores. A location is a folder or a URL.

@@ -3,8 +3,8 @@ package app
 import (
 	"testing"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // S54

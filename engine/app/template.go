@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sync"
 
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
 	"reclaim/engine/words"
 )
 

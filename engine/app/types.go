@@ -10,9 +10,9 @@ import (
 	"time"
 	"unicode"
 
-	"reclaim/engine/lists"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 )
 
 // Types describes the resource types that a template can use.

@@ -5,9 +5,9 @@ import (
 	"errors"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/watch"
 )
 

@@ -8,11 +8,11 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 

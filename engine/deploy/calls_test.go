@@ -10,9 +10,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/event"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
-	"reclaim/engine/template"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )

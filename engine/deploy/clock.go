@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

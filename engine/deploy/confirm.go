@@ -4,12 +4,12 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/schedule"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

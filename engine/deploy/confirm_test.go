@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 )
 
 // hookedType changes the reads and deletes of one type that needs no Finder.

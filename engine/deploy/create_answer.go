@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

@@ -15,13 +15,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )

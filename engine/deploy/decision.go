@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

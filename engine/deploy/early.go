@@ -4,10 +4,10 @@ import (
 	"context"
 	"sync"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/schedule"
-	"reclaim/engine/value"
+	"reclaim/engine/support/schedule"
 )
 
 // releasesEarly reports whether an item may let its dependents start while only its reads are left (S45).

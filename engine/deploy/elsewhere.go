@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/event"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

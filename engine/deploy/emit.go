@@ -6,10 +6,10 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
 )
 
 // emitter numbers events and hands them to the sink in order.

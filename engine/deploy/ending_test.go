@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 // A destroy of the same IDs would take their current versions too.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
 )
 
 func TestAReplacedParentShowsInThePlanOfItsGrandchildren(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"sync"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // Codes for why a run starts nothing new.

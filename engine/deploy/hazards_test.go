@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/providers/awssim"
 )

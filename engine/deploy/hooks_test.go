@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/providers/awssim"
 	"reclaim/store"
 )

@@ -6,11 +6,11 @@ import (
 	"path"
 	"testing"
 
-	"reclaim/engine/action"
-	"reclaim/engine/cfn"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
-	"reclaim/engine/template"
 	"reclaim/providers"
 )
 

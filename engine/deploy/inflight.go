@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 )
 
 // A joined result has the worst exit code, all results and all files.

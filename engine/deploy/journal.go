@@ -8,7 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // journal caches and writes the run's records. Every write checks the lock, and a failed write halts the run.

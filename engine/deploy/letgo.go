@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/cfn"
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
 

@@ -3,9 +3,9 @@ package deploy
 import (
 	"context"
 
-	"reclaim/engine/event"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

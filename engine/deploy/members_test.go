@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/providers/awssim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // mortal is a process that dies before or after its n-th commit or changing call, and then changes nothing.

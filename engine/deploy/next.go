@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/command"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/support/command"
 )
 
 // renewal returns the command that renews expired credentials, or nil.

@@ -3,9 +3,9 @@ package deploy
 import (
 	"slices"
 
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
 )
 
 // tombstone returns what must remain of a record so that its object can still be found (S18).

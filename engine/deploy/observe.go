@@ -5,10 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/look"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 
@@ -118,6 +117,6 @@ func (t *task) read(ctx context.Context, key resource.Key) (l plan.Look) {
 	return l
 }
 
-func (t *task) reader() look.From {
-	return look.From{Cloud: t.env.Cloud, Provider: t.provider, Scope: t.stack.Scope}
+func (t *task) reader() resource.Reader {
+	return resource.Reader{Cloud: t.env.Cloud, Provider: t.provider, Scope: t.stack.Scope}
 }

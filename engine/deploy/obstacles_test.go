@@ -3,8 +3,8 @@ package deploy_test
 import (
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 )
 
 func wantDestroySendsNothing(t *testing.T, w *world) {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"strconv"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
+	"reclaim/engine/support/schedule"
 )
 
 type node struct {

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"slices"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/words"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/words"
 )
 

@@ -3,13 +3,13 @@ package deploy
 import (
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
 	"reclaim/engine/diff"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

@@ -3,8 +3,8 @@ package deploy
 import (
 	"testing"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 func TestLostEvidenceIsListedInPlainText(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/providers/awssim"
 )
 

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
 )
 
 // logChain is n log groups. Each has a tag with the value link, in which %d is the number of the one before.

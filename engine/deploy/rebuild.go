@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 // Rebuild records all objects of a survey in one transaction. It sends nothing to the cloud (S59).

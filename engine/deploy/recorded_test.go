@@ -6,9 +6,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
 )
 
 // S27, S30: blocked or withheld fields are not recorded as written. Fields that cannot be unset stay recorded.

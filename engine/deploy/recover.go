@@ -8,12 +8,12 @@ import (
 	"strings"
 	"sync"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
-	"reclaim/engine/value"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

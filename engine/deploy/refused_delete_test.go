@@ -3,8 +3,8 @@ package deploy_test
 import (
 	"testing"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/providers/awssim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 )
 

@@ -6,14 +6,14 @@ package deploy
 import (
 	"context"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
-	"reclaim/engine/event"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
 )
 
 // Env is what a run needs from outside.

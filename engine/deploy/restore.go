@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"reclaim/engine/event"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 

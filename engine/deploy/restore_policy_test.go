@@ -3,7 +3,7 @@ package deploy
 import (
 	"testing"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 func TestATombstoneWithoutPoliciesRetainsOnlyWhatWasRetained(t *testing.T) {

@@ -3,10 +3,10 @@ package deploy_test
 import (
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
 )
 

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
-	"reclaim/engine/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"slices"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/words"
 )
 

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"sync"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 	"reclaim/providers/awssim"
 )
 

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 const plainFile = `  File:

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/testtool"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )

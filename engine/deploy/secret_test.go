@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
 )
 

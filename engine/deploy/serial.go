@@ -3,8 +3,8 @@ package deploy
 import (
 	"sync"
 
-	"reclaim/engine/event"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/awssim"
 )
 

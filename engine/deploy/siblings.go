@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"sync"
 
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
 )
 
 // siblings serializes creates of children that differ only in their params (S13). The zero value is ready to use.

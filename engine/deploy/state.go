@@ -10,9 +10,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 // shared is the state that all tasks of a run share.

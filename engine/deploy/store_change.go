@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 // runStoreChange is runStoreChanges for one item, which do may refine.

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 
-	"reclaim/engine/action"
-	"reclaim/engine/crash"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

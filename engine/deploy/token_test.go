@@ -11,15 +11,15 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 )
 
 // office is a service of tickets, whose IDs it assigns and which carry no tags. It remembers tokens for 36 hours, names every request that it takes,

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
-	"reclaim/engine/testtool"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

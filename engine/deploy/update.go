@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 

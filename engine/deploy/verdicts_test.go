@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/providers"
 	"reclaim/providers/awssim"

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
-	"reclaim/engine/testtool"
 	"reclaim/providers/awssim"
 )
 

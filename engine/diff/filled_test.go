@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // S29

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

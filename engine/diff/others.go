@@ -3,8 +3,8 @@ package diff
 import (
 	"slices"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // WithKept adds the values of the fields marked Keep to desired, because many services replace a whole map or object (S26, S29).

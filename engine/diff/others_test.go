@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // S26, S29, S32

@@ -8,8 +8,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

@@ -1,6 +1,6 @@
 package diff
 
-import "reclaim/engine/resource"
+import "reclaim/engine/model/resource"
 
 // param returns the i-th param, made case-insensitive if it is part of such a key.
 func param(s *resource.Schema, i int) *resource.Field {

@@ -1,8 +1,8 @@
 package diff
 
 import (
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 func i64(n int64) *int64 { return &n }

@@ -1,8 +1,8 @@
 package diff
 
 import (
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // maskReferences masks referenced secrets in a read. A sent secret compares by its reference, so rotating it is no change. If none was sent, the

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 func TestAValueFromASecretIsUnverified(t *testing.T) {

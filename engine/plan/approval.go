@@ -3,7 +3,7 @@ package plan
 import (
 	"slices"
 
-	"reclaim/engine/command"
+	"reclaim/engine/support/command"
 )
 
 // Grant is one kind of approval. An item runs only when it has every grant that it needs.

@@ -3,7 +3,7 @@ package plan
 import (
 	"testing"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 )
 
 // S49

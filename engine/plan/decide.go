@@ -3,11 +3,11 @@ package plan
 import (
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

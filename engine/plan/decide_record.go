@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

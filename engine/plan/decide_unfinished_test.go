@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

@@ -6,11 +6,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

@@ -3,7 +3,7 @@ package plan
 import (
 	"testing"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 func TestAReplacementIsDecidedOnce(t *testing.T) {

@@ -3,9 +3,9 @@ package plan
 import (
 	"slices"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
 )
 
 // hideDeleted removes from a read what this stack has just deleted, because reads lag. It sets DeleteLags if it does (S44).

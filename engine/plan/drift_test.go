@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

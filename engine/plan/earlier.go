@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // Earlier are plans of other stacks that will be deployed first. A plan that relies on them is a preview:

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // A local file belongs to one checkout on one machine. Another checkout writes its own copy and deletes nothing (S58).

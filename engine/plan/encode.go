@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 

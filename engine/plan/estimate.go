@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 )
 
 // perCall is a deliberately low guess for one changing call and the read before it.

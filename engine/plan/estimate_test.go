@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 )
 
 func TestAnEstimateFollowsTheLongestChain(t *testing.T) {

@@ -3,10 +3,10 @@ package plan
 import (
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).

@@ -3,7 +3,7 @@ package plan
 import (
 	"context"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // fakeProvider is a fake provider. Sync sends Size and Label in one call and each other field separately.

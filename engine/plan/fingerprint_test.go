@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
 )
 
 func TestTheFingerprintCoversEverythingButTimes(t *testing.T) {

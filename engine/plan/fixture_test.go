@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 
@@ -199,7 +199,7 @@ func judged(v verdict.Kind, candidates ...*resource.Observation) func(*Subject) 
 // constants reads from a package's source the values of the const blocks that begin with the given names.
 func constants(t *testing.T, pkg string, first ...string) (values []string) {
 	t.Helper()
-	tree, err := parser.ParseFile(token.NewFileSet(), "../"+pkg+"/"+pkg+".go", nil, 0)
+	tree, err := parser.ParseFile(token.NewFileSet(), "../model/"+pkg+"/"+pkg+".go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

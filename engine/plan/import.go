@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/cfn"
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 

@@ -8,10 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/look"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 
@@ -27,7 +26,7 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 	// Policies, routes and the like are found by their properties alone: CloudFormation makes their IDs up.
 	_, keyed := schema.KeyOf(params, "")
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
-	from := look.From{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}
+	from := resource.Reader{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}
 	var failure error
 	only := func(keys []resource.Key) (found *resource.Observation) {
 		for _, key := range keys {

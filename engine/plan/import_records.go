@@ -7,11 +7,11 @@ import (
 	"strings"
 	"sync"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/schedule"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/schedule"
 )
 
 // importer finds the resources of an Import.

@@ -3,12 +3,12 @@ package plan
 import (
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"sync"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Known stores each resource's params and known outputs for Ref and GetAtt. It is safe for concurrent use.

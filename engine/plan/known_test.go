@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 func TestDependentsSeeOnlyKnownValues(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

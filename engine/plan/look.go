@@ -5,8 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/look"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // Look is the result of reading one resource. It is never merged with the template or the record.
@@ -24,7 +23,7 @@ type Look struct {
 
 // At reads the object at key.
 func At(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, key resource.Key) Look {
-	a := look.From{Cloud: cloud, Provider: p, Scope: scope}.Read(ctx, key)
+	a := resource.Reader{Cloud: cloud, Provider: p, Scope: scope}.Read(ctx, key)
 	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
 	if len(a.Found) > 0 {
 		l.Obs = &a.Found[0].Observation
@@ -34,7 +33,7 @@ func At(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope re
 
 // Search finds objects whose ID the service assigns, by natural key and by our tags. It also lists what already exists (S5).
 func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, q resource.Query) Look {
-	a := look.From{Cloud: cloud, Provider: p, Scope: scope}.Find(ctx, q)
+	a := resource.Reader{Cloud: cloud, Provider: p, Scope: scope}.Find(ctx, q)
 	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
 	for _, c := range a.Found {
 		if c.Identity.UniqueID != "" {

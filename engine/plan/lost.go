@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

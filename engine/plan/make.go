@@ -10,12 +10,12 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/command"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/schedule"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

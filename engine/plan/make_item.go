@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

@@ -3,11 +3,11 @@ package plan
 import (
 	"slices"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // referenced returns the IDs that a resource or output depends on. Keeping the values of the others would only cost memory.

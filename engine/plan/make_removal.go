@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 

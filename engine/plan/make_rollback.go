@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

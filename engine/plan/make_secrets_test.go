@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/value"
 )
 
 func TestAnItemOfASecretListIsHiddenInARead(t *testing.T) { // S32

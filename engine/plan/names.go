@@ -6,9 +6,9 @@ import (
 	"encoding/hex"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // nameDigits is how many random hex digits a generated name has.

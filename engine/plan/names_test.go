@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 var tail = regexp.MustCompile(`^(.*)-[0-9a-f]{8}$`)

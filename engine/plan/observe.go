@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 )
 
 // Observe makes the reads that Decide needs, and fills in s.Observed. Cloud errors go there too, and are not returned.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // readNextKey reads the key that a new generation would have, if it differs from the recorded one.

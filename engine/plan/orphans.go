@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
 )
 

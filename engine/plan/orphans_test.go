@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/verdict"
 )
 
 func TestOrphanAnswersRespectTheStacksOtherRecords(t *testing.T) {

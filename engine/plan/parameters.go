@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/command"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

@@ -3,8 +3,8 @@ package plan
 import (
 	"fmt"
 
-	"reclaim/engine/action"
-	"reclaim/engine/template"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
 	"reclaim/engine/words"
 )
 

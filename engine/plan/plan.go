@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/schedule"
-	"reclaim/engine/template"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/schedule"
 )
 
 // Prefetched is a read that was made before Observe needs it.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/value"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/template"
-	"reclaim/engine/value"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Resolved has a template resource's params, as far as they are known.

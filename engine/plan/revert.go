@@ -5,10 +5,10 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

@@ -3,7 +3,7 @@ package plan
 import (
 	"fmt"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Load returns nil if the store does not have the plan.

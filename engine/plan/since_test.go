@@ -3,7 +3,7 @@ package plan
 import (
 	"testing"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 func TestSameTemplateAfterARunThatRecordedOnlyItsAbsolutePath(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // State is a snapshot of one stack in the store.

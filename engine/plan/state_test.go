@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Setting the clock back does not extend a window.

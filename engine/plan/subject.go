@@ -4,11 +4,11 @@ import (
 	"strconv"
 	"time"
 
-	"reclaim/engine/command"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/support/command"
 )
 
 // Subject is the input of the decision about one resource. Plan and deploy fill it in alike, so they reach the same decision.

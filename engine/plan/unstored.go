@@ -7,9 +7,9 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.

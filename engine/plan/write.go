@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // JoinMembers merges recorded and pending params. After an interrupted write, the members of both are ours (S26).

@@ -7,12 +7,11 @@ import (
 	"fmt"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/look"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 
@@ -23,7 +22,7 @@ type Reply struct {
 }
 
 // ReadReply checks for the answer to a record's open request.
-func ReadReply(ctx context.Context, from look.From, r *record.Record) (Reply, error) {
+func ReadReply(ctx context.Context, from resource.Reader, r *record.Record) (Reply, error) {
 	q := r.OpenRequest()
 	if err := from.Verify(ctx); err != nil || resource.Native(q.Properties) {
 		return Reply{}, err
@@ -63,7 +62,7 @@ func TimedOut(q *record.Request) words.Fact {
 func (g *Gatherer) gatherReply(ctx context.Context, e Evidence, p resource.Provider, entered string) Evidence {
 	q := e.Record.OpenRequest()
 	e.Looked, e.Entered = true, entered
-	e.Reply, e.LookErr = ReadReply(ctx, look.From{Cloud: g.Cloud, Provider: p, Scope: e.Record.Stack.Scope}, &e.Record)
+	e.Reply, e.LookErr = ReadReply(ctx, resource.Reader{Cloud: g.Cloud, Provider: p, Scope: e.Record.Stack.Scope}, &e.Record)
 	if e.LookErr == nil && e.Reply.Answer == nil && !e.Now.Before(q.Deadline) {
 		e.Reply.Notes = append(e.Reply.Notes, HandlerLog(ctx, p.(resource.Handler), q)...)
 	}

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Evidence is all that Judge may use. Gatherer collects it; tests write it by hand.

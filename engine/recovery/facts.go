@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 )
 
 // facts hashes existence, identity, ownership and the compared fields; nothing that moves with time alone (S17).

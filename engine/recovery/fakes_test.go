@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // fakeProvider is a read-only fake. Unset functions must not be called.

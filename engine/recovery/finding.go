@@ -10,11 +10,11 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 )
 
 // The intent is written at t0, sent a moment later, and checked after an hour, when all windows have passed.

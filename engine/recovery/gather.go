@@ -7,11 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/look"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/schedule"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/schedule"
 )
 
 // Gatherer collects evidence. It writes nothing and changes nothing.
@@ -113,7 +112,7 @@ func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, enter
 	e.Removes = g.Removes
 	_, same := Identical(p, g.Sealer, e.StoreID, &r, g.Config)
 	e.Repeatable = same && !g.Removes
-	s := searcher{From: look.From{Cloud: g.Cloud, Provider: p, Scope: r.Stack.Scope}, e: &e}
+	s := searcher{Reader: resource.Reader{Cloud: g.Cloud, Provider: p, Scope: r.Stack.Scope}, e: &e}
 	if entered != "" {
 		key, err := e.Schema.ParsePhysical(entered, g.Cloud.Machine())
 		if err != nil {

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 )
 
 // row is one line of the verdict table in docs/safety.md. The first row that fits decides.

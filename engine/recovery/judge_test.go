@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // S4

@@ -3,8 +3,8 @@ package recovery
 import (
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // LateRequests returns a note for each unanswered request that a retry passed over: it may have run late and made a second object (S15).

@@ -3,9 +3,9 @@ package recovery
 import (
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/value"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/crash"
 )
 
 // Marks returns the ownership tags (S4). An adopted object has no nonce.

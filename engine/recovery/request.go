@@ -3,9 +3,9 @@ package recovery
 import (
 	"slices"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

@@ -1,9 +1,9 @@
 package recovery
 
 import (
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 )
 
 // Resolutions lists what can be done about an orphan. seen is nil before a check. Only deleting a record needs none: its plan checks by

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 

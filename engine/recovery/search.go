@@ -7,16 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/look"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 
 // searcher makes the reads for one record and logs their results.
 type searcher struct {
-	look.From
+	resource.Reader
 	e     *Evidence
 	extra []resource.Key // more keys to read: typed IDs and stray acknowledgements
 	known bool           // the service named the created object, and it exists
@@ -30,7 +29,7 @@ func (s *searcher) run(ctx context.Context) {
 	}
 	for _, step := range []func(context.Context) error{s.byRequest, s.byKey, s.bySearch, s.byExtraKeys, s.Verify} {
 		err := step(ctx)
-		if place, elsewhere := errors.AsType[*look.Elsewhere](err); elsewhere {
+		if place, elsewhere := errors.AsType[*resource.WrongScope](err); elsewhere {
 			s.e.Wrong = place.Error()
 			return
 		}
@@ -209,7 +208,7 @@ func (s *searcher) read(ctx context.Context, key resource.Key) error {
 }
 
 // record keeps a read's candidates and logs its result.
-func (s *searcher) record(a look.Answer, result string) error {
+func (s *searcher) record(a resource.ReadResult, result string) error {
 	if a.Err != nil {
 		result = string(resource.KindOf(a.Err))
 	}

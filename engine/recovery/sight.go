@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/crash"
 	"reclaim/engine/diff"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 

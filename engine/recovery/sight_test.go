@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

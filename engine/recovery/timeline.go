@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 

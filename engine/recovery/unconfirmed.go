@@ -1,8 +1,8 @@
 package recovery
 
 import (
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 // UnconfirmedDeletes lists the deletes that no read has confirmed, and whose names no record has taken since (S21).

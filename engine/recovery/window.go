@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/crash"
 )
 
 // A difference between clocks below clockTolerance proves nothing (S12).

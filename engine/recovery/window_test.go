@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // S12: a difference of five minutes is no evidence. The service's clock decides the order.

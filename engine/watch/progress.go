@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 )
 
 // Progress is how far a run is, as its events say.

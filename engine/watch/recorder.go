@@ -4,7 +4,7 @@ import (
 	"errors"
 	"io"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 )
 
 // A Recorder is the event.Sink that writes the event files. A failure does not stop the run: the journal is what counts.

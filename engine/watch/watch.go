@@ -9,8 +9,8 @@ import (
 	"io"
 	"time"
 
-	"reclaim/engine/event"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 )
 
 // Files are the event files beside a store, with one event per line.

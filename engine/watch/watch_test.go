@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 	"reclaim/store"
 )
 

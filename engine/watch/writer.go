@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 )
 
 // Writer is an event.Sink that writes NDJSON. It batches writes for flushEvery, since large runs have too many events for a write each. An

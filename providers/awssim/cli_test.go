@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // cliStep is one call of the aws CLI: its words, and what its output must have (on stderr where refuse is set).

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // Reasons that several claims share.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/resource"
 	"reclaim/providers"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/awssim"

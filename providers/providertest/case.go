@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Case is one type on one backend.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // accountForParams fails for a param, or a part of one, that no sample sets, and for a mutable param that no case changes.

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/providertest"
 	"reclaim/providers/std/fs"
 )

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // hashIsNeverSent changes each param while the others are hashes, as a record has secrets. A call may fail, but not send one.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/awssim"
 )

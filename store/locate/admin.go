@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store"
 	"reclaim/store/s3bucket"
 )

@@ -6,7 +6,7 @@ import (
 	"os/exec"
 	"testing"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // The server's only credentials.

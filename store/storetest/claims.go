@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // claims tests that a resource has only one record (S3).

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"sync"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // concurrent tests concurrent callers.

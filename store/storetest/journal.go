@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // journal tests steps and their numbers.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 )
 
 // locks tests the lock of a stack (S33).

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // Format is the version of the bucket's layout and of an entry's encoding.

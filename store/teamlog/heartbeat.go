@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 )
 

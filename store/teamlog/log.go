@@ -19,8 +19,8 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/store/bucket"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/store/bucket"
 )
 

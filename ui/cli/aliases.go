@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/action"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/support/lists"
 )
 
 // flagAliases are accepted but not shown in the help.

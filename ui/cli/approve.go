@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

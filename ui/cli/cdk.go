@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
-	"reclaim/engine/project"
-	"reclaim/engine/resource"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 )
 
 // cdkHelp ends the help of the commands that take a CDK app.

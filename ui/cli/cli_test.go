@@ -10,7 +10,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/params"
+	"reclaim/engine/input/params"
 )
 
 func TestParametersAreSplitFromOtherArguments(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/asset"
-	"reclaim/engine/lists"
-	"reclaim/engine/params"
-	"reclaim/engine/record"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/params"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // A spec declares a command.

@@ -9,9 +9,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/command"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 )

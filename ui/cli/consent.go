@@ -8,11 +8,11 @@ import (
 	"slices"
 	"sync"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 )
 
 // consent is what the flags allow. --yes covers creates, updates and safe recovery (S19); the rest has its own flags.

@@ -7,9 +7,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/resource"
 )
 
 func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {

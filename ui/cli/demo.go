@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"reclaim/engine/command"
+	"reclaim/engine/support/command"
 )
 
 var demoCommand = spec{

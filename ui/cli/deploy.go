@@ -6,9 +6,9 @@ import (
 	"fmt"
 
 	"reclaim/engine/app"
-	"reclaim/engine/asset"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/resource"
 	"reclaim/engine/words"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
 )
 
 var destroyCommand = spec{

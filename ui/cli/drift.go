@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/verdict"
 )
 
 var driftCommand = spec{

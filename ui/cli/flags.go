@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"reclaim/engine/app"
-	"reclaim/engine/assembly"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/template"
 )
 
 // options are the values of the flags. Those that a command does not take keep their defaults.

@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"reclaim/engine/app"
-	"reclaim/engine/asset"
+	"reclaim/engine/input/asset"
 	"reclaim/ui/text"
 )
 

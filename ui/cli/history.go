@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 var historyCommand = spec{

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"reclaim/engine/app"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 func TestAStacksLabelNamesItsUnfinishedRun(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 )
 
 func (s *session) openTemplate(r app.PlanRequest) step {

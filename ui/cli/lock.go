@@ -8,8 +8,8 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 var lockCommand = spec{use: "lock", short: "Show or clear a stack's lock", subcommands: []spec{lockShowCommand, lockClearCommand}}

@@ -8,10 +8,10 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 )
 
 var resolveCommand = spec{

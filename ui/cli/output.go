@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
-	"reclaim/engine/template"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"

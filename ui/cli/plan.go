@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
-	"reclaim/engine/asset"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )

@@ -12,10 +12,10 @@ import (
 	"golang.org/x/term"
 
 	"reclaim/engine/app"
-	"reclaim/engine/command"
 	"reclaim/engine/deploy"
-	"reclaim/engine/project"
-	"reclaim/engine/resource"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text/clean"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
 )
 
 var recoverCommand = spec{

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 	"reclaim/ui/text"

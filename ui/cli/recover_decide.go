@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
-	"reclaim/engine/command"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text"
 )
 

@@ -13,11 +13,11 @@ import (
 	"unicode/utf16"
 
 	"reclaim/engine/app"
-	"reclaim/engine/assembly"
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
-	"reclaim/engine/template"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 )

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 func TestJSONEscapesControlCharacters(t *testing.T) {

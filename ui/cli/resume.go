@@ -8,7 +8,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/ui/text/describe"
 )
 

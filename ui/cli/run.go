@@ -10,7 +10,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/watch"
 	"reclaim/ui/text"

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
 	"reclaim/ui/text"

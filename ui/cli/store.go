@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
-	"reclaim/engine/command"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 

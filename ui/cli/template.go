@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/asset"
+	"reclaim/engine/input/asset"
 )
 
 // request returns the template, stack and parameters that the command line names. Its Target may be a saved plan.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/lists"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 var typesCommand = spec{

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 func TestATypeThatContainsItselfIsListedOnce(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
-	"reclaim/engine/template"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // checkArgs checks the number of arguments against the command's usage line.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"path/filepath"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 

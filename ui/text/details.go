@@ -3,12 +3,12 @@ package text
 import (
 	"cmp"
 
-	"reclaim/engine/action"
-	"reclaim/engine/command"
-	"reclaim/engine/delta"
 	"reclaim/engine/diff"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
 	"reclaim/ui/text/describe"
 )
 

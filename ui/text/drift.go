@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/verdict"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

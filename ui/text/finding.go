@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

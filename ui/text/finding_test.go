@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
 )
 

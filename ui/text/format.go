@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/ui/text/describe"
 )
 

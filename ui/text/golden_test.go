@@ -10,12 +10,12 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

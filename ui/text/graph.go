@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode"
 
-	"reclaim/engine/action"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
 

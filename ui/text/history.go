@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

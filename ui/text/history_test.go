@@ -5,8 +5,8 @@ import (
 	"testing"
 	"unicode"
 
-	"reclaim/engine/record"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 

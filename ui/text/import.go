@@ -3,10 +3,10 @@ package text
 import (
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/event"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"unicode"
 
-	"reclaim/engine/action"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 	"reclaim/ui/text/describe"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"reclaim/engine/app"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

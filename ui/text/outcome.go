@@ -3,9 +3,9 @@ package text
 import (
 	"cmp"
 
-	"reclaim/engine/action"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 

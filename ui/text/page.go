@@ -13,7 +13,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/lists"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
 )
 

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

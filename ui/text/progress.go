@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"reclaim/engine/event"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/event"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/watch"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"

@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

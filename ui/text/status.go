@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/event"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )

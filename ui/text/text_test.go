@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/engine/recovery"
-	"reclaim/engine/value"
-	"reclaim/engine/verdict"
 )
 
 func TestTheStatusOfALargeStackListsOnlyUnusualRecords(t *testing.T) {

@@ -3,8 +3,8 @@ package tui
 import (
 	"context"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
 	"reclaim/ui/text"
 	"reclaim/ui/tui/widget"
 )

@@ -11,7 +11,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/template"
+	"reclaim/engine/input/template"
 )
 
 func (m *model) editor() string { return cmp.Or(m.app.Getenv("VISUAL"), m.app.Getenv("EDITOR"), "vi") }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/value"
 	"reclaim/engine/recovery"
-	"reclaim/engine/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/lists"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
 )
 

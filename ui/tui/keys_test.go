@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // routes lead from the first screen to every other.

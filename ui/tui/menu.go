@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/sahilm/fuzzy"
 
-	"reclaim/engine/lists"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"

@@ -15,7 +15,7 @@ import (
 	"github.com/charmbracelet/colorprofile"
 
 	"reclaim/engine/app"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"reclaim/engine/app"
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 )
 
 // planner makes or reads a plan.

@@ -9,12 +9,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/ui/tui/widget"
 )
 

@@ -9,11 +9,11 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )

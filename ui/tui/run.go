@@ -12,9 +12,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/app"
-	"reclaim/engine/event"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/watch"
 	"reclaim/ui/tui/widget"
 )

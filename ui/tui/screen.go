@@ -7,8 +7,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/record"
-	"reclaim/engine/schedule"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/schedule"
 	"reclaim/ui/tui/widget"
 )
 

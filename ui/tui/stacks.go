@@ -10,10 +10,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/app"
-	"reclaim/engine/event"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )

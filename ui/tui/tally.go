@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/action"
-	"reclaim/engine/event"
-	"reclaim/engine/lists"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 const (

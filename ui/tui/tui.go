@@ -22,8 +22,8 @@ import (
 	"golang.org/x/term"
 
 	"reclaim/engine/app"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/recovery"
-	"reclaim/engine/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 	"reclaim/ui/text/describe"

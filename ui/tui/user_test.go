@@ -11,7 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/engine/app"
-	"reclaim/engine/lists"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

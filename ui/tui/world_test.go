@@ -13,9 +13,9 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/record"
-	"reclaim/engine/resource"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"

@@ -15,7 +15,7 @@ import (
 	"github.com/aws/smithy-go"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/wire"
 )
 

@@ -5,7 +5,7 @@ import (
 	"encoding/xml"
 	"strings"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 )
 
 // decodeXML returns the contents of the root element. Repeated elements, "member" and "item" become lists, and "entry" a map.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"encoding/xml"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 )
 
 // XML writes the body of a REST XML request. A list becomes a repeated element.

@@ -13,9 +13,9 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/asset"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/s3"

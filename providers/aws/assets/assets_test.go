@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/asset"
-	"reclaim/engine/resource"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/assets"
 	"reclaim/providers/awssim"

@@ -5,7 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"

@@ -3,8 +3,8 @@ package cloudcontrol_test
 import (
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/wire"
 	"reclaim/providers/awssim"
 )

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"regexp"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"

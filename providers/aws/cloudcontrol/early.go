@@ -3,7 +3,7 @@ package cloudcontrol
 import (
 	"context"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // early returns what a running create has made, if the caller does not want to wait and the object carries our nonce.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/registry"
 )
 

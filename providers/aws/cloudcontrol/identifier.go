@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // identifierOf joins a key as the service wants it: all parts, in the order of the type's identifier.

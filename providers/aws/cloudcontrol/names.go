@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // usualNameLength is a name length that nearly every service accepts. Shorter limits come from quirks or the registry.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/wire"
 )
 

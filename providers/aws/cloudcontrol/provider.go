@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/registry"

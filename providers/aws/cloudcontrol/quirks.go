@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/wire"
 )

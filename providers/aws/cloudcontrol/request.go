@@ -6,9 +6,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"

@@ -3,7 +3,7 @@ package cloudcontrol
 import (
 	"regexp"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // secretName matches properties that contain a secret, but not those with a secret's name or location.

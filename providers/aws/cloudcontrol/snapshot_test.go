@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/providertest"

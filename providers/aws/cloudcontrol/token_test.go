@@ -7,8 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"

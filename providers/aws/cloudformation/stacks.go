@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/cfn"
-	"reclaim/engine/value"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
 )

@@ -1,6 +1,6 @@
 package custom
 
-import "reclaim/engine/resource"
+import "reclaim/engine/model/resource"
 
 // Actions returns a type's sorted IAM actions by call. Buckets for answers and signals are created on first use.
 // The CDK's types get those of the work that Reclaim does itself; with another handler they need those of any custom type.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 )
 
 func TestAnAnswerThatBreaksTheProtocolFails(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"

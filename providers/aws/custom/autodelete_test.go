@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/s3"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/session"
 )
 

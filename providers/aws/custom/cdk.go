@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 )
 

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/crash"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"
 )

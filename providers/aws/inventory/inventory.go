@@ -9,11 +9,11 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
-	"reclaim/providers/aws/iam"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/types/iam"
 )
 
 // pageTimeout bounds the wait for a service that a private network does not reach.

@@ -7,9 +7,9 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/assembly"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"reclaim/engine/assembly"
+	"reclaim/engine/input/assembly"
 )
 
 func TestTheLookupsOfACDKApp(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/lookup"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/session"

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 )
 

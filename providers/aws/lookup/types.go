@@ -3,7 +3,7 @@ package lookup
 import (
 	"context"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 )
 

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
 )

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )

@@ -3,8 +3,8 @@ package native
 import (
 	"slices"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // ListChange compares a list whose items are written one by one. It returns the items to put, and the IDs to remove: only ones that

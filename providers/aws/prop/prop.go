@@ -11,8 +11,8 @@ package prop
 import (
 	"cmp"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Prop is a property under construction. Its methods return a changed copy.

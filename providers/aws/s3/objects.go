@@ -19,8 +19,8 @@ import (
 
 	"github.com/aws/smithy-go/encoding/httpbinding"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"

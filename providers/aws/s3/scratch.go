@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/session"
 )
 

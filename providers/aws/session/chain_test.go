@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/awssim"
 )

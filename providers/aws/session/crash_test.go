@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/crash"
+	"reclaim/engine/support/crash"
 )
 
 // Only changing calls pass crash points. A child process records them, because the environment is read at startup.

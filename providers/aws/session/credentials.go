@@ -16,8 +16,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/credentials/stscreds"
 	"github.com/aws/smithy-go"
 
-	"reclaim/engine/command"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 )
 
 // credentials wraps the SDK's chain to tell its failures from those of a call.

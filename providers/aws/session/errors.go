@@ -11,7 +11,7 @@ import (
 
 	"github.com/aws/smithy-go"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // common maps error codes that mean the same in every service. Throttled, denied and expired requests were not

@@ -3,8 +3,8 @@ package session
 import (
 	"slices"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Gap records a part as unreadable if its call was denied, invalid, or unsupported by this endpoint. It returns other errors.

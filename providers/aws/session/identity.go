@@ -1,6 +1,6 @@
 package session
 
-import "reclaim/engine/resource"
+import "reclaim/engine/model/resource"
 
 // Confirm checks that this is the object to delete: by unique ID or creation time, else by our nonce. Without any, it fails (S20).
 func Confirm(operation string, d resource.Delete, o *resource.Observation) error {

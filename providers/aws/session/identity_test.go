@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/session"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/aws/smithy-go"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // openAt opens a session whose calls all go to the handler.

@@ -9,7 +9,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
 	"github.com/aws/smithy-go/middleware"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // retryer is the SDK's retryer with two changes. It retries a throttled read more often, because a large stack reads faster than some

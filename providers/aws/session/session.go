@@ -22,7 +22,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // SimHeader is how a simulated cloud names itself, so that its scope stays the same when its port changes.

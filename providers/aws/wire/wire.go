@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Set reports whether v is neither absent nor null.

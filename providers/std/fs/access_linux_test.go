@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // asNobody drops root's right to read everything, for this test.

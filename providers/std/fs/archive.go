@@ -12,7 +12,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // Changing one of these changes the hash of every archive.

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // benchText is the size of a small configuration file.

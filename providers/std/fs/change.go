@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
 )
 
 // Names of calls.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // made is a file of ours: "one", 0644.

@@ -13,9 +13,9 @@ import (
 	"syscall"
 	"testing"
 
-	"reclaim/engine/crash"
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/crash"
 )
 
 // What the child process does, and to which file.

@@ -17,8 +17,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // disk has the file operations of both providers. It caches no contents.

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // refuse is the error for an invalid request. Nothing was changed.

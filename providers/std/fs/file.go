@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 type fileProvider struct{ *disk }

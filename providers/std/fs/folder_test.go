@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // In a group commit, each caller gets its own result, however the files are synced.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // A missed deadline changes nothing and is reported as busy, so the engine retries.

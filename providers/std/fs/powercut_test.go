@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // Acknowledged changes are durable: a copy of the disk taken right after the last call has them all.

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // copyOf writes the bytes of the file at path. Unlike a target, a source may be a link to a file.

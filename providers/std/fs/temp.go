@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 )
 
 // tempPrefix starts each temporary name. The rest derives from the target, so a killed process's leftover is found by name alone.

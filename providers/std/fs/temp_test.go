@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 func wishOf(t *testing.T, text string) spec {

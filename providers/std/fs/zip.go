@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"reclaim/engine/resource"
-	"reclaim/engine/value"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // opZip is the call that packs an archive again.

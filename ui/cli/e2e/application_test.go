@@ -11,13 +11,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"reclaim/engine/action"
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/event"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/project"
-	"reclaim/engine/record"
 )
 
 const pageTemplate = `Parameters:

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 )
 
 const checkout = "../../.."

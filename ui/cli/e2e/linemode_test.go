@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode"
 
-	"reclaim/engine/record"
+	"reclaim/engine/model/record"
 	"reclaim/providers"
 	"reclaim/store"
 )

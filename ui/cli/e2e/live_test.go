@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"testing"
 
-	"reclaim/engine/resource"
+	"reclaim/engine/model/resource"
 	"reclaim/store"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers"
 	"reclaim/store"
 	"reclaim/ui/cli"

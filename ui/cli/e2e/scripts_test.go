@@ -15,7 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 	"reclaim/store"
 )

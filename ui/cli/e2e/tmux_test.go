@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // screen is a terminal in tmux with a shell in it, on a tmux server of its own.

@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/record"
-	"reclaim/engine/testtool"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
 	"reclaim/providers/awssim"
 )
 

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/delta"
 	"reclaim/engine/diff"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
 )
 
 // Change is one setting of a resource, as it is now and as it will be.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 

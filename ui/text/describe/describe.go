@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 )
 
 // Text says one thing in two lengths.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/delta"
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
 )
 
 // Line is one line of a diff.

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/action"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

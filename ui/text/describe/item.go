@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
-	"reclaim/engine/lists"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/record"
-	"reclaim/engine/value"
 	"reclaim/engine/words"
 )
 

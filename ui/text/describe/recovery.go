@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
-	"reclaim/engine/verdict"
 	"reclaim/engine/words"
 )
 

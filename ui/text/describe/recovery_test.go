@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/action"
-	"reclaim/engine/record"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
-	"reclaim/engine/resource"
 )
 
 func TestTheFirstAnswerIsHarmless(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/delta"
-	"reclaim/engine/value"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
 )
 
 // widen fills in Row and Wider if the change allows more than before.

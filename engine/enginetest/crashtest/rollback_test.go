@@ -1,0 +1,61 @@
+//go:build crash
+
+package crashtest
+
+import (
+	"time"
+
+	"reclaim/engine/model/record"
+	"reclaim/providers/awssim"
+)
+
+func (w *world) lastDeploy() (id string) {
+	w.t.Helper()
+	var last time.Time
+	w.reads(func(v record.View, of record.StackID) error {
+		list, err := v.Executions(of)
+		for _, e := range list {
+			if e.Verb == "deploy" && e.Began.After(last) {
+				id, last = e.ID, e.Began
+			}
+		}
+		return err
+	})
+	if id == "" {
+		w.t.Fatal("no deploy was recorded")
+	}
+	return id
+}
+
+// rollbackArgs are the arguments of a rollback, with every approval that it needs.
+func (w *world) rollbackArgs(execution string) []string {
+	w.t.Helper()
+	args := append([]string{"rollback", execution}, append(w.consent(), "--allow-delete", "*")...)
+	for _, r := range w.records() {
+		if (r.ID == "OrdersLogs" || r.ID == "OrdersTable") && r.CreatedBy == execution {
+			args = append(args, "--allow-data-loss", r.ID)
+		}
+	}
+	return args
+}
+
+// stick replaces the role while the function's update fails, so the old role stays.
+func (w *simWorld) stick(name string) {
+	w.t.Helper()
+	w.sim.AddFault(awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied})
+	w.exits(1, w.verb(name)...)
+	if got := w.cloud.objects(w.t); len(got) != len(w.cloud.whole())+2 {
+		w.t.Fatalf("the cloud holds %v, want two roles and two attachments", got)
+	}
+}
+
+// finishRollback reruns the rollback and checks that the earlier state is back.
+func (w *world) finishRollback(sc scenario) {
+	w.t.Helper()
+	w.rerun("rollback")
+	if sc.stuck == "" {
+		w.wantEnd("rollback")
+		return
+	}
+	w.finish(sc.before[len(sc.before)-1]) // the function's update, which was refused, is still on its record
+}

@@ -1,0 +1,255 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"reclaim/engine/enginetest/network"
+	"reclaim/engine/input/template"
+)
+
+// life is the test of one template, from the first plan to the destroy.
+type life struct {
+	*result
+	program  string
+	template string // its file's name
+	given    []string
+	at       *place
+	log      io.Writer
+	dice     *rand.Rand
+	kill     bool
+
+	step  string // that is under way
+	stack string // as the program names it: orders@123456789012/eu-west-1
+	cut   *cut
+}
+
+func (l *life) live(ctx context.Context) error {
+	l.step = "prepare"
+	t, err := template.ParseFile(filepath.Join(l.dir, l.template))
+	if t == nil {
+		return err
+	}
+	for _, p := range t.Parameters() { // the program reports any other problem
+		if name, _ := p.Default.Str(); strings.HasPrefix(p.Type, "AWS::SSM::Parameter::Value") && name != "" && !strings.HasPrefix(name, "/aws/") {
+			if err := l.at.ssm(ctx, "PutParameter", map[string]any{"Name": name, "Type": "String", "Value": stored(p), "Overwrite": true}); err != nil {
+				return err
+			}
+			defer l.at.ssm(ctx, "DeleteParameter", map[string]any{"Name": name}) // one that stays is reported as left in the cloud
+		}
+		if v, ok := plausible(&p); ok {
+			l.given = append(l.given, "--parameters", p.Name+"="+v)
+		}
+	}
+	srv, err := network.Start(l.at.url, func(c *network.Call) { l.cut.carry(c) })
+	if err != nil {
+		return err
+	}
+	defer srv.Close()
+	l.at.via = srv.URL
+	l.cut = &cut{}
+	return l.steps(ctx, step{"plan", l.plan}, step{"killed deploy", l.killedDeploy}, step{"recover", l.recover}, step{"deploy to the end", l.deploy},
+		step{"plan without changes", l.unchanged}, step{"destroy", l.destroy})
+}
+
+type step struct {
+	name string
+	do   func(context.Context) error
+}
+
+func (l *life) steps(ctx context.Context, steps ...step) error {
+	for _, s := range steps {
+		l.step = s.name
+		if err := s.do(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// plan plans the first deploy and picks one of its calls for the kill.
+func (l *life) plan(ctx context.Context) error {
+	a, err := l.reclaim(ctx, l.with("plan")...)
+	if err != nil {
+		return err
+	}
+	if a.Exit != 0 {
+		return a
+	}
+	l.stack = a.Stack
+	calls, types := 0, map[string]bool{}
+	for _, it := range a.Result.Items {
+		l.resources++
+		if !strings.HasPrefix(it.Type, "Std::") {
+			types[it.Type] = true
+			calls += max(len(it.Calls), 1)
+		}
+	}
+	l.types = len(types)
+	l.cut = &cut{at: 1 + l.dice.IntN(max(calls, 1)), how: l.dice.IntN(len(ways)), after: time.Duration(l.dice.IntN(5)) * time.Millisecond}
+	return nil
+}
+
+func (l *life) killedDeploy(ctx context.Context) error {
+	r, err := l.start(ctx, l.with("deploy", l.consent()...)...)
+	if err != nil {
+		return err
+	}
+	if l.kill {
+		l.cut.arm(r.cmd.Process)
+	}
+	a, err := r.wait()
+	l.killed = l.cut.disarm()
+	if errors.Is(err, errKilled) {
+		return nil
+	}
+	l.killed = "" // it had ended
+	if err == nil && a.Exit != 0 {
+		return a
+	}
+	return err
+}
+
+// recover recovers from the kill. It retries a create that left no trace, as a user would.
+func (l *life) recover(ctx context.Context) error {
+	a, err := l.reclaim(ctx, "recover", l.stack)
+	if err != nil || a.Exit == 0 {
+		return err
+	}
+	args := append([]string{"recover", l.stack}, l.consent()...)
+	if h := a.Result.Lock; h != nil {
+		args = append(args, "--take-lock", h.Execution)
+	}
+	if a, err = l.reclaim(ctx, args...); err != nil || a.Exit != 3 {
+		return err // the next deploy shows whether a failure matters
+	}
+	if a, err = l.reclaim(ctx, "recover", l.stack); err != nil {
+		return err
+	}
+	args = append([]string{"recover", l.stack}, l.consent()...)
+	for _, f := range a.Result.Findings {
+		switch {
+		case f.Auto:
+		case f.Row == "14":
+			l.asked = append(l.asked, f.ID)
+			args = append(args, "--decide", f.ID+"=retry")
+		default:
+			return fmt.Errorf("%s %s needs a decision: %s: %s", f.Type, f.ID, f.Verdict, f.Summary)
+		}
+	}
+	_, err = l.reclaim(ctx, args...)
+	return err
+}
+
+// deploy deploys until nothing is left to do. What a plan could only wait for is done by the next run.
+func (l *life) deploy(ctx context.Context) error {
+	return l.repeat(ctx, l.with("deploy", l.consent()...))
+}
+
+func (l *life) unchanged(ctx context.Context) error {
+	a, err := l.reclaim(ctx, l.with("plan", "--detailed-exitcode")...)
+	if err == nil && a.Exit != 0 {
+		return a
+	}
+	return err
+}
+
+// destroy deletes the stack with every approval that its plan asks for.
+func (l *life) destroy(ctx context.Context) error {
+	a, err := l.reclaim(ctx, "destroy", l.stack)
+	if err != nil {
+		return err
+	}
+	args := append([]string{"destroy", l.stack, "--allow-delete", "*"}, l.consent()...)
+	for _, it := range a.Result.Items {
+		if it.Action == "retain" && it.Physical != "" { // SAM adds this policy after the copy was made
+			l.shared, l.notes = append(l.shared, it.Physical), append(l.notes, "retained by its policy: "+it.ID)
+		}
+		for _, flag := range []string{"data-loss", "presumed"} {
+			if slices.Contains(it.Needs, flag) {
+				args = append(args, "--allow-"+flag, it.ID)
+			}
+		}
+	}
+	return l.repeat(ctx, args)
+}
+
+// repeat repeats a command until it has nothing left to do.
+func (l *life) repeat(ctx context.Context, args []string) error {
+	for n := 1; ; n++ {
+		a, err := l.reclaim(ctx, args...)
+		if err != nil || a.Exit == 0 {
+			return err
+		}
+		if !a.waited() || n == 4 {
+			return a
+		}
+	}
+}
+
+func (l *life) with(verb string, more ...string) []string {
+	return slices.Concat([]string{verb, l.template, "--transform"}, l.given, more)
+}
+
+func (l *life) consent() []string {
+	_, scope, _ := strings.Cut(l.stack, "@")
+	return []string{"--yes", "--scope", scope}
+}
+
+// ways lists how a kill can interrupt a call.
+var ways = []string{"lost", "executed and not answered", "answered"}
+
+// cut kills the program at one of the calls that change something.
+type cut struct {
+	at, how int
+	after   time.Duration // of the answer, where there is one
+
+	mu      sync.Mutex
+	process interface{ Kill() error } // nil: nothing is killed
+	seen    int
+	where   string
+}
+
+func (c *cut) arm(p interface{ Kill() error }) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.process = p
+}
+
+// disarm ends it and says where the kill was.
+func (c *cut) disarm() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.process = nil
+	return c.where
+}
+
+func (c *cut) carry(call *network.Call) {
+	c.mu.Lock()
+	c.seen++
+	process, now := c.process, c.process != nil && c.seen == c.at
+	if now {
+		c.where = call.Operation + ", " + ways[c.how]
+	}
+	c.mu.Unlock()
+	if now && ways[c.how] == "lost" {
+		process.Kill() // it may have ended
+		return
+	}
+	call.Deliver()
+	switch {
+	case !now:
+	case ways[c.how] == "answered":
+		time.AfterFunc(c.after, func() { process.Kill() }) // it may have ended
+	default:
+		process.Kill() // it may have ended
+	}
+}

@@ -1,0 +1,103 @@
+// Command stacks tests each template of a folder with the real program on a local cloud: plan, deploy, kill, recover, deploy, a plan
+// without changes, and destroy. Then it checks for leftovers.
+// A folder with CDK assemblies in or below it stands for those.
+//
+//	go run ./engine/enginetest/stacks [-cloud sim|ministack] [-seed N] FOLDER|FILE ...
+//
+// A test fails if the program asks for a decision although it has the evidence.
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"time"
+)
+
+func main() {
+	o := options{}
+	flag.StringVar(&o.cloud, "cloud", "sim", "sim, the simulated cloud, or ministack, which has to be installed")
+	flag.Uint64Var(&o.seed, "seed", uint64(time.Now().UnixNano()), "of the moments at which the deploys are killed")
+	flag.IntVar(&o.parallel, "parallel", 4*runtime.NumCPU(), "templates at a time; most of a test is waiting")
+	flag.BoolVar(&o.kill, "kill", true, "kill the first deploy")
+	flag.Parse()
+	if err := run(o, flag.Args()); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func run(o options, args []string) error {
+	files, err := templates(args)
+	if err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "reclaim-stacks-")
+	if err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	if o.program, err = build(ctx, dir); err != nil {
+		return err
+	}
+	fmt.Printf("%d templates on %s, repeat with: -seed %d; what is broken stays in %s\n", len(files), o.cloud, o.seed, dir)
+	results, err := o.live(ctx, dir, files)
+	if err != nil {
+		return err
+	}
+	if broken := report(os.Stdout, results); broken > 0 {
+		return fmt.Errorf("%d of %d templates failed", broken, len(files))
+	}
+	return os.RemoveAll(dir)
+}
+
+// build builds the program with the switch that shortens windows and deadlines.
+func build(ctx context.Context, dir string) (string, error) {
+	program := filepath.Join(dir, "reclaim")
+	if out, err := exec.CommandContext(ctx, "go", "build", "-tags", "crash", "-o", program, "reclaim").CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build reclaim: %w: %s", err, out)
+	}
+	return program, nil
+}
+
+// templates returns the given files, and the templates in the given folders.
+func templates(args []string) ([]string, error) {
+	var files []string
+	for _, a := range args {
+		info, err := os.Stat(a)
+		if err != nil {
+			return nil, err
+		}
+		if !info.IsDir() {
+			files = append(files, a)
+			continue
+		}
+		found, err := assemblies(a)
+		if err != nil {
+			return nil, err
+		}
+		if files = append(files, found...); len(found) > 0 {
+			continue
+		}
+		entries, err := os.ReadDir(a)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range entries {
+			if slices.Contains([]string{".yaml", ".yml", ".json", ".template"}, filepath.Ext(e.Name())) {
+				files = append(files, filepath.Join(a, e.Name()))
+			}
+		}
+	}
+	if len(files) == 0 {
+		return nil, fmt.Errorf("no templates: name folders or files of them")
+	}
+	return files, nil
+}

@@ -1,0 +1,86 @@
+package assembly
+
+import (
+	"encoding/json"
+	"os"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/words"
+)
+
+// These are the parts of the CDK's file formats that Reclaim reads. Unknown fields are ignored.
+
+const manifestName = "manifest.json"
+
+const (
+	stackArtifact    = "aws:cloudformation:stack"
+	assetsArtifact   = "cdk:asset-manifest"
+	assemblyArtifact = "cdk:cloud-assembly"
+)
+
+type manifest struct {
+	Version   string
+	Artifacts map[string]artifact
+	Missing   []Lookup
+}
+
+type artifact struct {
+	Type, Environment, DisplayName string
+	Dependencies                   []string
+	Metadata                       metadata
+	AdditionalMetadataFile         string
+	Properties                     struct {
+		TemplateFile, StackName string
+		Parameters, Tags        map[string]string
+		TerminationProtection   bool
+		NotificationArns        []string
+		File                    string // of an asset manifest
+		DirectoryName           string // of a stage
+	}
+}
+
+// metadata has the annotations of each construct, by its path.
+type metadata map[string][]struct {
+	Type string
+	Data any
+}
+
+type assetManifest struct{ Files, DockerImages map[string]assetEntry }
+
+type assetEntry struct {
+	DisplayName string
+	Source      struct {
+		asset.Image
+		Path, Packaging, Directory string
+	}
+	Destinations map[string]struct {
+		BucketName, ObjectKey, RepositoryName, ImageTag string
+		Region, AssumeRoleArn, AssumeRoleExternalID     string
+	}
+}
+
+type validationReport struct {
+	PluginReports []struct {
+		Conclusion string
+		Violations []struct {
+			Description, Severity string
+			ViolatingConstructs   []struct{ ConstructPath string }
+		}
+	}
+}
+
+func readJSON(path string, into any) error {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal(text, into); err != nil {
+		return words.NotJSONFile.With(path, err)
+	}
+	return nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}

@@ -1,0 +1,119 @@
+package assembly
+
+import (
+	"cmp"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// Stack is one stack of an assembly.
+type Stack struct {
+	Path            string // in the app: Prod/Base
+	Name            string // in the account: Prod-Base
+	Template        string
+	Account, Region string // empty for the caller's
+	Parameters      map[string]string
+	Tags            map[string]string
+	Protected       bool
+	Needs           []*Stack
+	Assets          []asset.Asset // without the stack's own template
+	Notes           []words.Fact
+	Assembly        *Assembly
+
+	errors    []error
+	postponed bool // it has let an importer go first
+}
+
+func newStack(dir, id string, art artifact) (*Stack, error) {
+	p := art.Properties
+	s := &Stack{Name: cmp.Or(p.StackName, id), Template: filepath.Join(dir, p.TemplateFile),
+		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection}
+	s.Path = strings.TrimSuffix(cmp.Or(art.DisplayName, id), " ("+s.Name+")")
+	account, region, _ := strings.Cut(strings.TrimPrefix(art.Environment, "aws://"), "/")
+	s.Account, s.Region = strings.TrimPrefix(account, "unknown-account"), strings.TrimPrefix(region, "unknown-region")
+	if len(p.NotificationArns) > 0 {
+		s.Notes = append(s.Notes, words.AssemblyTopics.With(s.Path))
+	}
+	s.readMetadata(art.Metadata)
+	if art.AdditionalMetadataFile == "" {
+		return s, nil
+	}
+	var more metadata
+	err := readJSON(filepath.Join(dir, art.AdditionalMetadataFile), &more)
+	s.readMetadata(more)
+	return s, err
+}
+
+func (s *Stack) readMetadata(m metadata) {
+	legacy := false
+	for _, construct := range slices.Sorted(maps.Keys(m)) {
+		for _, entry := range m[construct] {
+			switch entry.Type {
+			case "aws:cdk:error", "aws:cdk:warning", "aws:cdk:info":
+				s.annotate(strings.TrimPrefix(construct, "/"), entry.Data, entry.Type == "aws:cdk:error")
+			case "aws:cdk:asset":
+				legacy = true
+			}
+		}
+	}
+	if legacy {
+		s.errors = append(s.errors, words.AssemblyLegacy.With(s.Path))
+	}
+}
+
+func (s *Stack) annotate(construct string, message any, isError bool) {
+	if isError {
+		s.errors = append(s.errors, words.AssemblyError.With(construct, message))
+	} else {
+		s.Notes = append(s.Notes, words.AssemblyNote.With(construct, message))
+	}
+}
+
+func (s *Stack) readAssets(file string) error {
+	var m assetManifest
+	err := readJSON(file, &m)
+	for _, entries := range []map[string]assetEntry{m.Files, m.DockerImages} {
+		for _, id := range slices.Sorted(maps.Keys(entries)) {
+			s.addAsset(filepath.Dir(file), id, entries[id])
+		}
+	}
+	return err
+}
+
+func (s *Stack) addAsset(dir, id string, e assetEntry) {
+	a := asset.Asset{Name: cmp.Or(e.DisplayName, id[:min(len(id), 8)]), Path: cmp.Or(e.Source.Directory, e.Source.Path),
+		Zip: e.Source.Packaging == "zip"}
+	if a.Path == "" {
+		s.errors = append(s.errors, words.AssetCommand.With(s.Path, a.Name))
+	}
+	if !filepath.IsAbs(a.Path) {
+		a.Path = filepath.Join(dir, a.Path)
+	}
+	if a.Path == s.Template {
+		return
+	}
+	if e.Source.Directory != "" {
+		a.Image = &e.Source.Image
+	}
+	for _, name := range slices.Sorted(maps.Keys(e.Destinations)) {
+		d := e.Destinations[name]
+		a.Store, a.Key = cmp.Or(d.RepositoryName, d.BucketName), cmp.Or(d.ImageTag, d.ObjectKey)
+		a.Region, a.Role, a.ExternalID = d.Region, d.AssumeRoleArn, d.AssumeRoleExternalID
+		s.Assets = append(s.Assets, a)
+	}
+}
+
+// CheckScope refuses an account or region other than the one that the app names.
+func (s *Stack) CheckScope(sc resource.Scope) error {
+	want := cmp.Or(s.Account, sc.Account) + "/" + cmp.Or(s.Region, sc.Region)
+	if got := sc.Account + "/" + sc.Region; got != want {
+		return words.StackElsewhere.With(s.Path, want, got)
+	}
+	return nil
+}

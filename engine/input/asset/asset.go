@@ -1,0 +1,184 @@
+// Package asset publishes the files and container images that a stack's resources refer to.
+//
+// An asset's key names its content. Uploading one twice is harmless, so uploads need no journal.
+package asset
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// Asset is one source with one destination.
+type Asset struct {
+	Name  string // for messages
+	Path  string // absolute
+	Zip   bool   // pack Path first
+	Sum          // of local code, when its template was read; empty for the CDK
+	Image *Image // nil for a file
+	// Planned is a CDK asset's entry in the plan's Hashes, or "".
+	Planned string
+
+	Store, Key       string // bucket and object key, or repository and tag
+	Region           string
+	Role, ExternalID string // to assume for the upload, if possible
+}
+
+// Publisher is the ability of a Cloud to take assets.
+type Publisher interface {
+	// Published reports whether the asset is at its destination. It changes nothing.
+	Published(ctx context.Context, a Asset) (bool, error)
+	// Upload sends a file asset's content.
+	Upload(ctx context.Context, a Asset, content *os.File) error
+	// Registry returns where an image goes.
+	Registry(ctx context.Context, a Asset) (Registry, error)
+}
+
+// Bucket is where local code goes that no CDK app packaged. The first upload creates it.
+func Bucket(sc resource.Scope) string { return "reclaim-assets-" + sc.Account + "-" + sc.Region }
+
+// In fills in the placeholders of an asset manifest.
+func (a Asset) In(sc resource.Scope) Asset {
+	a.Region = cmp.Or(strings.ReplaceAll(a.Region, "${AWS::Region}", sc.Region), sc.Region)
+	fill := strings.NewReplacer("${AWS::AccountId}", sc.Account, "${AWS::Region}", a.Region, "${AWS::Partition}", sc.Partition).Replace
+	a.Store, a.Key, a.Role = fill(a.Store), fill(a.Key), fill(a.Role)
+	return a
+}
+
+// Destination identifies an asset among those of a stack.
+func (a Asset) Destination() string { return a.Region + "/" + a.Store + "/" + a.Key }
+
+const parallel = 8
+
+// Missing returns the assets that are not published yet, each once. It fails if this machine cannot produce one of them.
+func Missing(ctx context.Context, p Publisher, assets []Asset) ([]Asset, error) {
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(parallel)
+	seen, missing := map[string]bool{}, make([]bool, len(assets))
+	for i, a := range assets {
+		at := a.Destination()
+		if seen[at] {
+			continue
+		}
+		seen[at] = true
+		group.Go(func() error {
+			published, err := p.Published(ctx, a)
+			if published || err != nil {
+				return err
+			}
+			missing[i] = true
+			return a.check()
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+	var out []Asset
+	for i, a := range assets {
+		if missing[i] {
+			out = append(out, a)
+		}
+	}
+	return out, nil
+}
+
+func (a Asset) check() error {
+	_, err := os.Stat(a.Path)
+	if a.Zip {
+		_, err = list(a.Path)
+	}
+	if err != nil {
+		return words.CodeUnreadable.With(a.Name, err)
+	}
+	if a.Planned != "" && a.Planned != a.currentHash() {
+		return words.AssetStale.With(a.Path)
+	}
+	if a.Image != nil {
+		return a.checkDocker()
+	}
+	return nil
+}
+
+// Hashes returns the hashes of CDK assets by Destination. The app chose their keys, so an edited one keeps its key (S51).
+func Hashes(assets []Asset) map[string]string {
+	hashes := map[string]string{}
+	for _, a := range assets {
+		if a.Hash == "" {
+			hashes[a.Destination()] = a.currentHash()
+		}
+	}
+	return hashes
+}
+
+// currentHash is "" if the source cannot be read: it may exist only on the machine that deploys.
+func (a Asset) currentHash() string {
+	sum, _ := SumOf(a.Path)
+	return sum.Hash
+}
+
+// Publish uploads what is missing (S51). It never calls progress concurrently.
+func Publish(ctx context.Context, p Publisher, assets []Asset, progress func(words.Fact)) error {
+	missing, err := Missing(ctx, p, assets)
+	if err != nil {
+		return err
+	}
+	u := &uploads{to: p, progress: progress, total: len(missing)}
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(parallel)
+	for _, a := range missing {
+		group.Go(func() error {
+			if err := u.publish(ctx, a); err != nil {
+				return fmt.Errorf("upload %s to %s: %w", a.Name, a.Store, err)
+			}
+			u.finished(a)
+			return nil
+		})
+	}
+	return group.Wait()
+}
+
+type uploads struct {
+	to       Publisher
+	building sync.Mutex // one image at a time: builds share their layers and docker's login
+
+	mu          sync.Mutex
+	progress    func(words.Fact)
+	done, total int
+}
+
+func (u *uploads) report(f words.Fact) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	u.progress(f)
+}
+
+func (u *uploads) finished(a Asset) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	u.done++
+	u.progress(words.AssetUploaded.With(a.Name, u.done, u.total))
+}
+
+func (u *uploads) publish(ctx context.Context, a Asset) error {
+	if a.Image != nil {
+		u.building.Lock()
+		defer u.building.Unlock()
+		u.report(words.AssetBuilding.With(a.Name))
+		return a.push(ctx, u.to)
+	}
+	u.report(words.AssetUploading.With(a.Name))
+	content, err := a.pack(ctx)
+	if err != nil {
+		return err
+	}
+	defer content.Close()
+	return u.to.Upload(ctx, a, content)
+}

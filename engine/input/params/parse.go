@@ -1,0 +1,170 @@
+package params
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/command"
+)
+
+var assignment = regexp.MustCompile(`^[A-Za-z0-9]+=`)
+
+// FilePrefix starts an argument that names a JSON file.
+const FilePrefix = "file://"
+
+// IsArgument reports whether an argument has the form NAME=VALUE or file://FILE.
+func IsArgument(arg string) bool {
+	return assignment.MatchString(arg) || strings.HasPrefix(arg, FilePrefix)
+}
+
+var errPreviousValue = errors.New("leave the parameter out instead of setting UsePreviousValue. " +
+	"It then keeps its last value, unless reclaim.yaml lists parameters for the stack")
+
+// plainAssignment turns the aws CLI's ParameterKey=NAME,ParameterValue=VALUE into NAME=VALUE.
+func plainAssignment(arg string) string {
+	arg = valueFirst.ReplaceAllString(arg, "$2,$1")
+	rest, ok := strings.CutPrefix(strings.TrimSuffix(arg, ",UsePreviousValue=false"), "ParameterKey=")
+	name, v, both := strings.Cut(rest, ",ParameterValue=")
+	if !ok || !both || !assignment.MatchString(name+"=") {
+		return arg
+	}
+	if isQuoted(v) {
+		return name + "=" + strings.ReplaceAll(v[1:len(v)-1], `\`+v[:1], v[:1])
+	}
+	return name + "=" + strings.ReplaceAll(v, `\,`, ",")
+}
+
+var valueFirst = regexp.MustCompile(`^(?s)(ParameterValue=.*),(ParameterKey=[A-Za-z0-9]+)$`)
+
+var isQuoted = regexp.MustCompile(`^("(\\.|[^"\\])*"|'(\\.|[^'\\])*')$`).MatchString
+
+// parsed collects parameters. Its errors never quote a value, which may be a secret.
+type parsed map[string]string
+
+// Parse reads arguments and the files that they name.
+func Parse(args []string) (map[string]string, error) {
+	set := parsed{}
+	for i, arg := range args {
+		if path, ok := strings.CutPrefix(arg, FilePrefix); ok {
+			if err := set.addFile(path); err != nil {
+				return nil, fmt.Errorf("read parameters from %s: %w", path, err)
+			}
+			continue
+		}
+		name, v, _ := strings.Cut(plainAssignment(arg), "=")
+		switch {
+		case !assignment.MatchString(arg):
+			return nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
+		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
+			return nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
+		case v == command.Placeholder:
+			return nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if reclaim.yaml sets it", name, v)
+		}
+		if err := set.add(name, value.Of(v)); err != nil {
+			return nil, err
+		}
+	}
+	return set, nil
+}
+
+func (s parsed) add(name string, v value.Value) (err error) {
+	if _, twice := s[name]; twice {
+		return fmt.Errorf("parameter %s is given twice", name)
+	}
+	if s[name], err = format(v); err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return nil
+}
+
+// addFile reads a JSON object of names and values, or one of the forms that the aws CLI takes.
+func (s parsed) addFile(path string) error {
+	b, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	b = bytes.TrimPrefix(b, []byte("\xef\xbb\xbf")) // Windows editors write a byte order mark
+	v, err := value.ParseJSON(b)
+	if err != nil {
+		return notJSON(b)
+	}
+	switch v.Kind() {
+	case value.Object:
+		if inner := v.Get("Parameters"); inner.Kind() == value.Object && len(v.Fields()) == 1 {
+			v = inner
+		}
+		for _, name := range v.Fields().Keys() {
+			err = cmp.Or(err, s.add(name, v.Get(name)))
+		}
+	case value.List:
+		for i, item := range v.Items() {
+			err = cmp.Or(err, s.addItem(i+1, item))
+		}
+	default:
+		err = errors.New("expected an object or a list. " + fileForms)
+	}
+	return err
+}
+
+const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "ParameterValue": "value"}]`
+
+// notJSON gives the place of a syntax error. The parser's own message would quote a character of a value.
+func notJSON(b []byte) error {
+	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(b, new(any))); ok {
+		b = b[:max(syntax.Offset-1, 0)]
+	}
+	return fmt.Errorf("line %d, column %d: this is not JSON, which has no comments or trailing commas. %s",
+		1+bytes.Count(b, []byte("\n")), len(b)-bytes.LastIndexByte(b, '\n'), fileForms)
+}
+
+func (s parsed) addItem(n int, item value.Value) error {
+	if pair, ok := item.Str(); ok && assignment.MatchString(pair) {
+		name, v, _ := strings.Cut(pair, "=")
+		return s.add(name, value.Of(v))
+	}
+	name, ok := item.Get("ParameterKey").Str()
+	switch {
+	case !ok:
+		return fmt.Errorf("item %d has no ParameterKey", n)
+	case item.Get("UsePreviousValue").IsSet() && !item.Get("ParameterValue").IsSet():
+		return fmt.Errorf("%s: %w", name, errPreviousValue)
+	}
+	return s.add(name, item.Get("ParameterValue"))
+}
+
+// format formats a value. It joins a list with commas, as CommaDelimitedList expects.
+func format(v value.Value) (string, error) {
+	if t, ok := v.Str(); ok {
+		return t, nil
+	}
+	if v.Kind() != value.List {
+		return "", fmt.Errorf("expected text, a number, a boolean or a list of them, found %s", v.Kind())
+	}
+	var parts []string
+	for _, item := range v.Items() {
+		t, ok := item.Str()
+		if !ok {
+			return "", fmt.Errorf("expected a list of text, found %s in it", item.Kind())
+		}
+		parts = append(parts, t)
+	}
+	return strings.Join(parts, ","), nil
+}
+
+// Readable formats stored parameters. It skips secrets, which are stored only as hashes.
+func Readable(stored value.Map) map[string]string {
+	out := map[string]string{}
+	for name, v := range stored {
+		if t, err := format(v); err == nil && !v.HasSensitive() {
+			out[name] = t
+		}
+	}
+	return out
+}

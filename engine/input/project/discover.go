@@ -1,0 +1,150 @@
+package project
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/input/assembly"
+)
+
+// Template is a template that can be planned.
+type Template struct {
+	Path      string // relative to the current folder
+	Stack     string // its stack in reclaim.yaml or in the CDK app, or ""
+	Resources int
+	Local     bool // it needs no AWS account
+}
+
+// maxScanned is the size of the largest file that Templates reads.
+const maxScanned = 8 << 20
+
+// Templates lists the file's stacks, then those of the CDK app in dir, then the other templates in dir.
+// local reports whether resources of these types need no AWS account.
+func (f File) Templates(ctx context.Context, dir string, local func(types []string) bool) (found []Template, _ error) {
+	seen := map[string]bool{}
+	add := func(path, stack string) {
+		if types := resourceTypes(path); len(types) > 0 {
+			rel, _ := filepath.Rel(dir, path) // both are absolute
+			found, seen[path] = append(found, Template{rel, stack, len(types), local(types)}), true
+		}
+	}
+	for _, name := range f.Names() {
+		add(f.Stacks[name].Template, name)
+	}
+	found = append(found, cdkTemplates(dir)...)
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		path := filepath.Join(dir, e.Name())
+		if ctx.Err() == nil && !seen[path] && hasSourceName(path) {
+			add(path, "")
+		}
+	}
+	return found, cmp.Or(err, ctx.Err())
+}
+
+func hasSourceName(path string) bool {
+	return slices.Contains([]string{".yaml", ".yml", ".json", ".template"}, filepath.Ext(path))
+}
+
+// IsSource reports whether a file exists and may be a template, parameters or settings that somebody wrote.
+func IsSource(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Size() > 0 && (hasSourceName(path) || resourceTypes(path) != nil)
+}
+
+// cdkTemplates lists the stacks of a folder's app as of its last run, or else the app itself.
+func cdkTemplates(dir string) []Template {
+	out := filepath.Join(dir, "cdk.out")
+	if !assembly.IsApp(dir) {
+		return assemblyStacks(out, "cdk.out")
+	}
+	if found := assemblyStacks(out, "cdk.json"); found != nil {
+		return found
+	}
+	return []Template{{Path: "cdk.json"}}
+}
+
+// AssemblyStacks lists the stacks of a synthesized CDK app. It returns nil for any other path.
+func AssemblyStacks(dir string) []Template { return assemblyStacks(dir, dir) }
+
+func assemblyStacks(dir, source string) (found []Template) {
+	all, err := assembly.Read(dir)
+	if err != nil {
+		return nil
+	}
+	for _, s := range all.Stacks {
+		name := s.Name // as the store lists it
+		if namesakes, _ := all.Select([]string{name}); len(namesakes) > 1 {
+			name = s.Path
+		}
+		found = append(found, Template{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
+	}
+	return found
+}
+
+// resourceTypes returns the type of each resource in a file, or nil if it is no template.
+func resourceTypes(path string) (types []string) {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || info.Size() > maxScanned {
+		return nil
+	}
+	src, err := os.ReadFile(path)
+	var file struct {
+		Resources yaml.Node `yaml:"Resources"`
+	}
+	if err != nil || !bytes.Contains(src, []byte("Resources")) || yaml.Unmarshal(src, &file) != nil {
+		return nil
+	}
+	for _, node := range file.Resources.Content {
+		var r struct {
+			Type string `yaml:"Type"`
+		}
+		if node.Kind == yaml.MappingNode && node.Decode(&r) == nil && r.Type != "" {
+			types = append(types, r.Type)
+		}
+	}
+	return types
+}
+
+// FindCDK splits command line arguments into a CDK folder and stack patterns. ok is false if they mean a plain template.
+func (f File) FindCDK(args []string) (dir string, stacks []string, ok bool) {
+	if len(args) == 0 {
+		return ".", nil, len(f.Stacks) == 0 && assembly.IsApp(".")
+	}
+	first := args[0]
+	switch {
+	case f.Stacks[first].Name != "":
+		return "", nil, false
+	case filepath.Base(first) == "cdk.json":
+		return filepath.Dir(first), args[1:], true
+	case assembly.IsApp(first) || isFile(filepath.Join(first, "manifest.json")):
+		return first, args[1:], true
+	case !isFile(first) && filepath.Ext(first) == "" && assembly.IsApp("."):
+		return ".", args, true
+	}
+	info, err := os.Stat(first)
+	return first, args[1:], len(args) > 1 && err == nil && info.IsDir() // an assembly without its manifest: reading it says so
+}
+
+// Root returns the nearest folder with a reclaim.yaml or a repository, or else the current one.
+func Root(dir string) string {
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		for _, marker := range []string{FileName, ".git"} {
+			if _, err := os.Lstat(filepath.Join(dir, marker)); err == nil {
+				return dir
+			}
+		}
+	}
+	dir, _ = os.Getwd() // "" stands for the same folder
+	return dir
+}
+
+func isFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir()
+}

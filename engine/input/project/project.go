@@ -1,0 +1,147 @@
+// Package project reads the folder that a user works in: its reclaim.yaml, and the templates and CDK app in it.
+//
+// It needs neither a store nor AWS. Problems of reclaim.yaml are a template.Problems, each with its line and column.
+package project
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// FileName is the name of a project's file.
+const FileName = "reclaim.yaml"
+
+// File is a reclaim.yaml. The zero value stands for a project without one.
+type File struct {
+	Path      string // absolute
+	Stacks    map[string]Stack
+	Store     string // a URL, an absolute path, or ""
+	Transform bool   // macros may be expanded through CloudFormation
+
+	source []byte
+}
+
+// Stack is one entry of a File. The zero value stands for a stack that is not listed.
+type Stack struct {
+	Name            string
+	Template        string // absolute
+	Region, Profile string // flags override them
+	Parameters      map[string]string
+
+	scope   string // ACCOUNT/REGION[+ENDPOINT], "local", or "" for any
+	scopeAt template.Problem
+}
+
+// Find reads the nearest reclaim.yaml in dir or above.
+func Find(dir string) (File, error) {
+	file, err := os.Open(filepath.Join(dir, FileName))
+	switch missing := errors.Is(err, fs.ErrNotExist); {
+	case missing && dir == filepath.Dir(dir):
+		return File{}, nil
+	case missing:
+		return Find(filepath.Dir(dir))
+	case err != nil:
+		return File{}, err
+	}
+	defer file.Close()
+	src, err := io.ReadAll(io.LimitReader(file, maxBytes+1))
+	if err != nil {
+		return File{}, err
+	}
+	return parse(file.Name(), src)
+}
+
+var storeLine = regexp.MustCompile(`(?i)\bstore["']?\s*:|(s3|file)://`)
+
+// FindStore is like Find for File.Store. A broken file that cannot name a store is no error: a typo must not stop status.
+func FindStore(dir string) (string, error) {
+	f, err := Find(dir)
+	if f.Store == "" && f.Path != "" && len(f.source) <= maxBytes && !storeLine.Match(f.source) {
+		return "", nil
+	}
+	return f.Store, err
+}
+
+// IsURL reports whether a store's location is a team store's URL rather than a folder.
+func IsURL(location string) bool {
+	return strings.Contains(location, "://") || strings.HasPrefix(location, "s3:")
+}
+
+var stackNamePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
+
+// ValidStackName is strict because the name becomes part of resource names and tags.
+func ValidStackName(name string) bool { return len(name) <= 128 && stackNamePattern.MatchString(name) }
+
+// Names returns the names of the stacks, sorted.
+func (f File) Names() []string { return slices.Sorted(maps.Keys(f.Stacks)) }
+
+// Pick returns the stack that an argument, or --stack alone, names. It returns the zero Stack if the argument is a file.
+func (f File) Pick(arg, stack string) (none Stack, _ error) {
+	name := cmp.Or(arg, stack)
+	switch found, listed := f.Stacks[name]; {
+	case arg == "" && len(f.Stacks) == 0:
+		return none, fmt.Errorf("--stack %s needs a template FILE, because there is no %s here or in a folder above", stack, FileName)
+	case !listed && (len(f.Stacks) == 0 || strings.ContainsAny(arg, "./") || isFile(arg)):
+		return none, nil
+	case !listed:
+		return none, fmt.Errorf("%s has no stack %s%s", f.Path, name,
+			cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, name its template FILE"))
+	case isFile(arg):
+		return none, fmt.Errorf("%s is both a file and a stack in %s. Write ./%s for the file", arg, f.Path, arg)
+	case stack != "" && stack != name:
+		return none, fmt.Errorf("%s is a stack in %s; --stack cannot rename it", arg, f.Path)
+	default:
+		return found, nil
+	}
+}
+
+// ScopeHint ends errors about the wrong account or region.
+const ScopeHint = "Check --profile, --region and AWS_ENDPOINT_URL"
+
+// CheckScope fails if calls go to another scope than the listed one.
+func (s Stack) CheckScope(actual resource.Scope) error {
+	if s.scope == "" || ScopeMatches(s.scope, actual) || s.scope == resource.LocalPartition && actual.IsLocal() {
+		return nil
+	}
+	p := s.scopeAt
+	p.Text, p.Hint = fmt.Sprintf("the stack belongs to %s, but calls go to %s", s.scope, actual), ScopeHint
+	return template.Problems{p}
+}
+
+// ScopeMatches reports whether typed names the scope, with or without its endpoint.
+func ScopeMatches(typed string, scope resource.Scope) bool {
+	return typed == scope.String() || !scope.IsLocal() && typed == scope.Account+"/"+scope.Region
+}
+
+const transformLine = "transform: cloudformation"
+
+// AllowTransform saves the consent to expand macros, and keeps the rest of the file as it is. It creates the file if there is none.
+func (f File) AllowTransform() error {
+	path, line := cmp.Or(f.Path, FileName), []byte(transformLine+"\n")
+	if len(f.source) > 0 && !bytes.HasSuffix(f.source, []byte("\n")) {
+		line = slices.Insert(line, 0, '\n')
+	}
+	if extended, _ := parse(path, slices.Concat(f.source, line)); !extended.Transform {
+		return fmt.Errorf("cannot extend %s. Add this yourself: %s", path, transformLine)
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(line)
+	return errors.Join(err, file.Close())
+}

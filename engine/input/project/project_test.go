@@ -1,0 +1,124 @@
+package project
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/model/resource"
+)
+
+func configuredStacks(t *testing.T, text string) (File, error) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), FileName)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return Find(filepath.Dir(path))
+}
+
+func TestValuesOfReclaimYAMLAreTakenAsWritten(t *testing.T) {
+	f, err := configuredStacks(t,
+		"stacks:\n  a:\n    template: /a/../t.yaml\n    parameters: {Mode: 0644, Big: 1e3, On: yes, List: [a, 2], Empty: ''}\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]string{"Mode": "0644", "Big": "1e3", "On": "yes", "List": "a,2", "Empty": ""}
+	if d := cmp.Diff(want, f.Stacks["a"].Parameters); d != "" || f.Stacks["a"].Template != "/t.yaml" {
+		t.Errorf("template %s, parameters (-want +got): %s", f.Stacks["a"].Template, d)
+	}
+}
+
+func TestMessagesForAnInvalidReclaimYAML(t *testing.T) {
+	for why, c := range map[string]struct{ text, want string }{
+		"empty":              {"", "1:1: the file is empty"},
+		"a list":             {"- a\n", "1:1: the file must be a map, found a list"},
+		"another key":        {"stack: {}\n", `1:1: "stack" is not supported here. Did you mean stacks?`},
+		"no stacks":          {"stacks: {}\n", "1:1: it lists no stacks"},
+		"a duplicate stack":  {"stacks:\n  a: {template: x}\n  a: {template: y}\n", `3:3: stacks: "a" appears twice`},
+		"no template":        {"stacks:\n  a: {profile: x}\n", "2:3: stacks.a: the stack has no template"},
+		"an empty stack":     {"stacks:\n  a:\n", `2:5: stacks.a: stacks.a must be a map, found nothing`},
+		"an alias":           {"stacks:\n  a: &a {template: x}\n  b: *a\n", "3:6: stacks.b: stacks.b must be a map, found an alias"},
+		"a region alone":     {"stacks:\n  a: {template: x, scope: eu-west-1}\n", `2:27: stacks.a.scope: invalid scope`},
+		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K:"},
+		"control characters": {"stacks:\n  \"a\\e\": {template: x}\n", `2:3: stacks: invalid stack name "a\x1b"`},
+	} {
+		_, err := configuredStacks(t, c.text)
+		if err == nil {
+			t.Errorf("%s: accepted", why)
+			continue
+		}
+		_, at, _ := strings.Cut(err.Error(), FileName+":")
+		if !strings.HasPrefix(at, c.want) || strings.Contains(at, "swordfish") {
+			t.Errorf("%s: got %q, want %q", why, at, c.want)
+		}
+	}
+}
+
+func TestTheNearestReclaimYAMLCounts(t *testing.T) {
+	dir := t.TempDir()
+	deep := filepath.Join(dir, "a", "b")
+	if err := os.MkdirAll(deep, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for _, at := range []string{dir, filepath.Join(dir, "a")} {
+		if err := os.WriteFile(filepath.Join(at, FileName), []byte("stacks: {x: {template: t.yaml}}\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		f, err := Find(deep)
+		if n := f.Stacks["x"]; err != nil || n.Template != filepath.Join(at, "t.yaml") {
+			t.Errorf("got %+v, %v; want the template beside %s", n, err, at)
+		}
+	}
+	if n, err := Find(t.TempDir()); n.Path != "" || err != nil {
+		t.Errorf("a folder without one: %v, %v", n, err)
+	}
+}
+
+func TestTheScopeOfReclaimYAMLIsChecked(t *testing.T) {
+	sim := resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1", Endpoint: "sim-1"}
+	local := resource.Scope{Partition: resource.LocalPartition, Account: "m1"}
+	for why, c := range map[string]struct {
+		scope string
+		sc    resource.Scope
+		ok    bool
+	}{
+		"none": {"", sim, true}, "in full": {"123456789012/eu-west-1+sim-1", sim, true},
+		"without the endpoint": {"123456789012/eu-west-1", sim, true},
+		"another endpoint":     {"123456789012/eu-west-1+sim-2", sim, false}, "another account": {"999999999999/eu-west-1", sim, false},
+		"local": {"local", local, true}, "this machine": {"local/m1", local, true}, "another machine": {"local/m2", local, false},
+		"local for a cloud stack": {"local", sim, false}, "an account for a local stack": {"123456789012/eu-west-1", local, false},
+	} {
+		if err := (Stack{scope: c.scope}).CheckScope(c.sc); (err == nil) != c.ok {
+			t.Errorf("%s: %v", why, err)
+		}
+	}
+	f, err := configuredStacks(t, "stacks: {a: {template: t, scope: 123456789012/eu-west-1+sim-1}, b: {template: t, scope: local/m1}}")
+	if err != nil || f.Stacks["a"].Region != "eu-west-1" || f.Stacks["b"].Region != "" {
+		t.Errorf("got %+v, %v", f.Stacks, err)
+	}
+}
+
+// S57
+func TestABrokenFileHidesNoStore(t *testing.T) {
+	for text, refused := range map[string]bool{"stacks: [": false, "": false, "store: x\nstacks: [": true, "stor: s3://b/p": true} {
+		f, _ := configuredStacks(t, text)
+		if store, err := FindStore(filepath.Dir(f.Path)); store != "" || (err != nil) != refused {
+			t.Errorf("%q: got %q, %v", text, store, err)
+		}
+	}
+}
+
+func TestConsentIsAddedOnlyWhereTheFileStaysValid(t *testing.T) {
+	for text, added := range map[string]bool{"store: x # ours": true, "{store: x}\n": false} {
+		f, _ := configuredStacks(t, text)
+		addErr := f.AllowTransform()
+		f, err := Find(filepath.Dir(f.Path))
+		if err != nil || f.Transform != added || (addErr == nil) != added || !strings.HasPrefix(string(f.source), text) {
+			t.Errorf("%q became %q: %v, %v", text, f.source, addErr, err)
+		}
+	}
+}

@@ -1,0 +1,198 @@
+package project
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/input/template"
+)
+
+const maxBytes = 1 << 20
+
+// reader collects all problems of a reclaim.yaml.
+type reader struct {
+	path     string
+	problems template.Problems
+}
+
+func (r *reader) fail(n *yaml.Node, where, hint, format string, a ...any) {
+	r.problems = append(r.problems, template.Problem{File: r.path, Line: max(n.Line, 1), Col: max(n.Column, 1), Where: where,
+		Text: fmt.Sprintf(format, a...), Hint: hint})
+}
+
+var yamlLine = regexp.MustCompile(`line (\d+)`)
+
+func parse(path string, src []byte) (File, error) {
+	r, f := &reader{path: path}, File{Path: path, Stacks: map[string]Stack{}, source: src}
+	var doc yaml.Node
+	if len(src) > maxBytes {
+		r.fail(&doc, "", "", "the file is larger than 1 MiB")
+	} else if err := yaml.Unmarshal(src, &doc); err != nil {
+		fmt.Sscanf(yamlLine.FindString(err.Error()), "line %d", &doc.Line)
+		r.fail(&doc, "", "", "not YAML: %s", strings.TrimPrefix(err.Error(), "yaml: "))
+	} else {
+		r.document(&doc, &f)
+	}
+	if len(r.problems) > 0 {
+		slices.SortStableFunc(r.problems, func(a, b template.Problem) int { return cmp.Or(a.Line-b.Line, a.Col-b.Col) })
+		return File{Path: path, source: src}, r.problems
+	}
+	return f, nil
+}
+
+func (r *reader) document(doc *yaml.Node, f *File) {
+	const hint = "Add stacks: with a name and its template"
+	if len(doc.Content) == 0 {
+		r.fail(doc, "", hint, "the file is empty")
+		return
+	}
+	r.members(doc.Content[0], "", []string{"stacks", "store", "transform"}, func(section string, _, v *yaml.Node) {
+		switch section {
+		case "stacks":
+			r.members(v, section, nil, func(name string, key, v *yaml.Node) { f.Stacks[name] = r.stack(name, key, v) })
+		case "store":
+			f.Store = r.store(v)
+		case "transform":
+			if f.Transform = v.Value == "cloudformation"; !f.Transform {
+				r.fail(v, section, "Write "+transformLine, "found %s", describe(v))
+			}
+		}
+	})
+	if len(r.problems) == 0 && len(f.Stacks) == 0 && !f.Transform && f.Store == "" {
+		r.fail(doc.Content[0], "", hint, "it lists no stacks")
+	}
+}
+
+// members visits the entries of a map. If known is set, it refuses other keys.
+func (r *reader) members(n *yaml.Node, where string, known []string, visit func(name string, key, v *yaml.Node)) {
+	if n.Kind != yaml.MappingNode {
+		r.fail(n, where, "Write a map", "%s must be a map, found %s", cmp.Or(where, "the file"), describe(n))
+		return
+	}
+	seen := map[string]bool{}
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		key, v := n.Content[i], n.Content[i+1]
+		switch {
+		case key.Kind != yaml.ScalarNode:
+			r.fail(key, where, "", "a name must be text, found %s", describe(key))
+		case seen[key.Value]:
+			r.fail(key, where, "Keep one of the two", "%q appears twice", key.Value)
+		case known != nil && !slices.Contains(known, key.Value):
+			hint := "It takes " + strings.Join(known, ", ")
+			if near := template.Nearest(key.Value, known); near != "" {
+				hint = "Did you mean " + near + "?"
+			}
+			r.fail(key, where, hint, "%q is not supported here", key.Value)
+		default:
+			seen[key.Value] = true
+			visit(key.Value, key, v)
+		}
+	}
+}
+
+func describe(n *yaml.Node) string {
+	switch {
+	case n.Kind == yaml.MappingNode:
+		return "a map"
+	case n.Kind == yaml.SequenceNode:
+		return "a list"
+	case n.Kind == yaml.AliasNode:
+		return "an alias"
+	case n.Tag == "!!null":
+		return "nothing"
+	default:
+		return fmt.Sprintf("%q", n.Value)
+	}
+}
+
+var scopeShape = regexp.MustCompile(`^(?:[0-9]{12}/([a-z0-9-]+)(?:\+\S+)?|local(?:/\S+)?)?$`)
+
+func (r *reader) stack(name string, at, n *yaml.Node) Stack {
+	where, out := "stacks."+name, Stack{Name: name, Parameters: map[string]string{}}
+	if !ValidStackName(name) {
+		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
+		return out
+	}
+	r.members(n, where, []string{"template", "scope", "profile", "parameters"}, func(key string, _, v *yaml.Node) {
+		switch in := where + "." + key; key {
+		case "template":
+			out.Template = r.text(v, in)
+		case "scope":
+			out.scope, out.scopeAt = r.text(v, in), template.Problem{File: r.path, Line: v.Line, Col: v.Column, Where: in}
+			if m := scopeShape.FindStringSubmatch(out.scope); m != nil {
+				out.Region = m[1]
+			} else {
+				r.fail(v, in, "Write ACCOUNT/REGION, such as 123456789012/eu-west-1, or local", "invalid scope %q", out.scope)
+			}
+		case "profile":
+			out.Profile = r.text(v, in)
+		case "parameters":
+			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
+		}
+	})
+	if n.Kind == yaml.MappingNode && out.Template == "" {
+		r.fail(at, where, "Write template: and the path of its file", "the stack has no template")
+	}
+	out.Template = r.absolute(out.Template)
+	return out
+}
+
+func (r *reader) absolute(path string) string {
+	if filepath.IsAbs(path) {
+		return filepath.Clean(path)
+	}
+	return filepath.Join(filepath.Dir(r.path), path)
+}
+
+func (r *reader) text(n *yaml.Node, where string) string {
+	if n.Kind != yaml.ScalarNode || n.Tag == "!!null" {
+		r.fail(n, where, "", "expected text, found %s", describe(n))
+		return ""
+	}
+	return n.Value
+}
+
+// parameter takes a value exactly as written, and joins a list with commas.
+func (r *reader) parameter(n *yaml.Node, where string) string {
+	if n.Kind != yaml.SequenceNode {
+		return r.text(n, where)
+	}
+	var parts []string
+	for _, item := range n.Content {
+		parts = append(parts, r.text(item, where))
+	}
+	return strings.Join(parts, ",")
+}
+
+// store reads a folder, a URL, or a map of a URL and its options.
+func (r *reader) store(n *yaml.Node) string {
+	var location string
+	options := url.Values{}
+	if n.Kind != yaml.MappingNode {
+		location = r.text(n, "store")
+	} else {
+		r.members(n, "store", []string{"url", "region", "profile", "owner", "endpoint"}, func(key string, _, v *yaml.Node) {
+			options.Set(key, r.text(v, "store."+key))
+		})
+		location = options.Get("url")
+		options.Del("url")
+	}
+	switch {
+	case location == "":
+		r.fail(n, "store", "Write store: s3://BUCKET/PREFIX", "the store has no URL")
+	case len(options) > 0 && (!strings.HasPrefix(location, "s3://") || strings.Contains(location, "?")):
+		r.fail(n, "store", "Write url: s3://BUCKET/PREFIX", "these options need a plain s3:// URL")
+	case len(options) > 0:
+		return location + "?" + options.Encode()
+	case !IsURL(location):
+		return r.absolute(location)
+	}
+	return location
+}

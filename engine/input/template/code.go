@@ -1,0 +1,111 @@
+package template
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// codeProperty is a property that may name a local path in place of an object in S3, as for "aws cloudformation package".
+type codeProperty struct {
+	path        string // below Properties; * is every member
+	zip         bool
+	bucket, key string // the members that name the object; empty where it is an s3:// URL
+}
+
+var codeProperties = map[string][]codeProperty{
+	"AWS::Serverless::Function":        {{path: "CodeUri", zip: true}},
+	"AWS::Serverless::LayerVersion":    {{path: "ContentUri", zip: true}},
+	"AWS::Serverless::Api":             {{path: "DefinitionUri"}},
+	"AWS::Serverless::StateMachine":    {{path: "DefinitionUri"}},
+	"AWS::Serverless::GraphQLApi":      {{path: "SchemaUri"}, {path: "Functions.*.CodeUri"}, {path: "Resolvers.*.*.CodeUri"}},
+	"AWS::Lambda::Function":            {{"Code", true, "S3Bucket", "S3Key"}},
+	"AWS::Lambda::LayerVersion":        {{"Content", true, "S3Bucket", "S3Key"}},
+	"AWS::ApiGateway::RestApi":         {{"BodyS3Location", false, "Bucket", "Key"}},
+	"AWS::StepFunctions::StateMachine": {{"DefinitionS3Location", false, "Bucket", "Key"}},
+
+	"AWS::AppSync::GraphQLSchema":         {{path: "DefinitionS3Location"}},
+	"AWS::AppSync::Resolver":              resolverCode,
+	"AWS::AppSync::FunctionConfiguration": resolverCode,
+}
+
+var resolverCode = []codeProperty{
+	{path: "CodeS3Location"}, {path: "RequestMappingTemplateS3Location"}, {path: "ResponseMappingTemplateS3Location"},
+}
+
+// localCode replaces the local paths in a resource's properties by the objects that the deploy will upload.
+func (p *parser) localCode(typ string, props *node) {
+	for _, c := range codeProperties[typ] {
+		for _, n := range props.find(c.path) {
+			switch {
+			case !n.isText() || n.text == "" || strings.Contains(n.text, "://") || strings.Contains(n.text, "{{resolve:"):
+			case p.binder == nil:
+				p.late = true
+			case !p.binder.remote():
+				p.upload(n, c)
+			}
+		}
+	}
+}
+
+func (p *parser) upload(n *node, c codeProperty) {
+	a, err := p.binder.localAsset(n.text, c.zip)
+	if err != nil {
+		p.fail(n, words.HintRelativePaths, words.CodeUnreadable.With(quote(n.text), printable(err.Error())))
+	}
+	if a.Hash == "" {
+		n.unread(n.text)
+		return
+	}
+	p.binder.assets, p.binder.sources = append(p.binder.assets, a), append(p.binder.sources, a.Hash)
+	if c.bucket == "" {
+		n.kind, n.text = value.String, "s3://"+a.Store+"/"+a.Key
+		return
+	}
+	n.become(opObject, n.member(c.bucket, a.Store), n.member(c.key, a.Key))
+}
+
+// localAsset describes a local path. Offline it only checks that the path exists.
+func (b *binder) localAsset(path string, zip bool) (asset.Asset, error) {
+	a := asset.Asset{Name: path, Path: b.localPath(path), Store: asset.Bucket(b.Scope), Region: b.Scope.Region}
+	info, err := os.Stat(a.Path)
+	if err == nil && info.IsDir() && !zip {
+		err = words.AssetNotAFile.With(path)
+	}
+	if err != nil || b.Scope.Region == "" {
+		return a, err
+	}
+	if b.sums[a.Path].Hash == "" {
+		b.sums[a.Path], err = asset.SumOf(a.Path)
+	}
+	a.Sum, a.Key = b.sums[a.Path], b.sums[a.Path].Hash
+	if a.Zip = zip && (info.IsDir() || !slices.Contains([]string{".zip", ".jar"}, filepath.Ext(path))); a.Zip {
+		a.Key += ".zip"
+	}
+	return a, err
+}
+
+// member makes a text member for n, at n's position.
+func (n *node) member(key, text string) *node {
+	return &node{kind: value.String, key: key, text: text, line: n.line, col: n.col, up: n}
+}
+
+// find returns the nodes at a dotted path, in which * is every member.
+func (n *node) find(path string) []*node {
+	if path == "" {
+		return []*node{n}
+	}
+	var out []*node
+	name, rest, _ := strings.Cut(path, ".")
+	for _, m := range n.members() {
+		if name == "*" || name == m.key {
+			out = append(out, m.find(rest)...)
+		}
+	}
+	return out
+}

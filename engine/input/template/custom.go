@@ -1,0 +1,118 @@
+package template
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+)
+
+// cdkHandlers are the logical IDs, without their hash, of the CDK functions whose work Reclaim does itself.
+var cdkHandlers = map[string]string{
+	"Custom::S3AutoDeleteObjects":  "CustomS3AutoDeleteObjectsCustomResourceProviderHandler",
+	"Custom::VpcRestrictDefaultSG": "CustomVpcRestrictDefaultSGCustomResourceProviderHandler",
+	"Custom::LogRetention":         "LogRetentionaae0aa3c5b4d4f87b02d85b201efdd8a",
+}
+
+// nativeToken reports whether a property is a ServiceToken that names the CDK's own function. People reuse the type names.
+func nativeToken(r *Resource, n *node) bool {
+	prefix := cdkHandlers[r.Type]
+	return prefix != "" && n.key == resource.ServiceToken && n.op == opGetAtt && strings.HasPrefix(n.text, prefix)
+}
+
+// attachedTo lists the types that a handler needs although it does not refer to them, each with the type that it is attached to.
+var attachedTo = map[string]string{
+	"AWS::IAM::Policy":                      "AWS::IAM::Role",
+	"AWS::IAM::RolePolicy":                  "AWS::IAM::Role",
+	"AWS::IAM::ManagedPolicy":               "AWS::IAM::Role",
+	"Reclaim::IAM::RolePolicyAttachment":    "AWS::IAM::Role",
+	"AWS::Logs::LogGroup":                   "AWS::Lambda::Function",
+	"AWS::Lambda::Permission":               "AWS::SNS::Topic",
+	"AWS::SNS::Subscription":                "AWS::SNS::Topic",
+	"AWS::SNS::TopicPolicy":                 "AWS::SNS::Topic",
+	"AWS::EC2::SubnetRouteTableAssociation": "AWS::EC2::Subnet",
+	"AWS::EC2::Route":                       "AWS::EC2::RouteTable",
+	"AWS::EC2::VPCEndpoint":                 "AWS::EC2::VPC",
+	"AWS::EC2::VPCGatewayAttachment":        "AWS::EC2::VPC",
+	"AWS::EC2::SecurityGroupEgress":         "AWS::EC2::SecurityGroup",
+}
+
+// keepHandlers makes each custom resource depend on all that its handler needs, so that this outlives its last Delete (S48).
+func (b *binder) keepHandlers(g *Graph, ids []string, needs map[string]map[string]*node) {
+	for _, id := range ids {
+		r := g.byID[id]
+		token := b.serviceToken(r)
+		if token == nil || nativeToken(r, token) {
+			continue
+		}
+		handler := map[string]bool{}
+		add := func(other string) bool {
+			if handler[other] || reach(needs, other, map[string]bool{})[id] { // that would be a cycle
+				return false
+			}
+			needs[id][other] = token
+			return reach(needs, other, handler)[other]
+		}
+		for _, other := range b.handlersOf(g, ids, token) {
+			add(other)
+		}
+		for grew := true; grew; {
+			grew = slices.ContainsFunc(ids, func(other string) bool { return g.attached(other, handler) && add(other) })
+		}
+		r.DependsOn = slices.Sorted(maps.Keys(needs[id]))
+	}
+}
+
+// serviceToken returns the property that names a resource's handler, or nil. A nested stack may get one in any parameter.
+func (b *binder) serviceToken(r *Resource) *node {
+	custom := func(r *Resource) bool { return resource.IsCustom(r.Type) }
+	if child := b.children[r.ID]; child != nil && slices.ContainsFunc(child.Resources, custom) {
+		return r.declared.props.get("Parameters")
+	}
+	if !custom(r) || r.declared.badProps {
+		return nil
+	}
+	return r.declared.props.get(resource.ServiceToken)
+}
+
+// handlersOf returns what a ServiceToken refers to, and the function whose name it spells out.
+func (b *binder) handlersOf(g *Graph, ids []string, token *node) []string {
+	e := &evaluation{bound: b.bound, problems: new(Problems), needs: map[string]*node{}}
+	arn, _ := e.eval(token).v.Str()
+	out := slices.Sorted(maps.Keys(e.needs))
+	for _, id := range ids {
+		if r := g.byID[id]; arn != "" && r.Type == "AWS::Lambda::Function" && !r.declared.badProps {
+			if strings.Contains(arn+":", ":function:"+e.properties(r).Text("FunctionName")+":") {
+				out = append(out, id)
+			}
+		}
+	}
+	return out
+}
+
+func (g *Graph) attached(id string, to map[string]bool) bool {
+	r := g.byID[id]
+	return slices.ContainsFunc(r.DependsOn, func(d string) bool { return to[d] && g.byID[d] != nil && g.byID[d].Type == attachedTo[r.Type] })
+}
+
+// reach adds id and all that it needs to seen.
+func reach(needs map[string]map[string]*node, id string, seen map[string]bool) map[string]bool {
+	if !seen[id] {
+		seen[id] = true
+		for next := range needs[id] {
+			reach(needs, next, seen)
+		}
+	}
+	return seen
+}
+
+// markHandles makes handles real where a wait condition may use them. Elsewhere they are only fillers.
+func (t *Template) markHandles() {
+	if !slices.ContainsFunc(t.resources, func(d *declared) bool { return d.typ == resource.WaitCondition }) {
+		return
+	}
+	for _, d := range t.resources {
+		d.signalled = d.typ == resource.WaitHandle
+	}
+}

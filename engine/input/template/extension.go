@@ -1,0 +1,73 @@
+package template
+
+import (
+	"bytes"
+	"encoding/json"
+
+	"reclaim/engine/model/value"
+)
+
+// The functions of AWS::LanguageExtensions.
+
+func (p *parser) length(n, arg *node, in context) {
+	p.compile(arg, max(in, inConstant))
+	p.wantList(arg, "Fn::Length")
+	n.become(opLength, arg)
+}
+
+func (e *evaluation) length(n *node) result {
+	var m mix
+	items := e.list(&m, n.items[0], "Fn::Length")
+	for _, item := range items {
+		if item.either != nil { // it may be left out
+			m.add(item.v)
+		}
+	}
+	return result{v: m.apply(value.Of(len(items))), at: n}
+}
+
+func (p *parser) toJSON(n, arg *node, in context) {
+	p.compile(arg, in)
+	n.become(opToJSON, arg)
+}
+
+func (e *evaluation) toJSON(n *node) result {
+	r := e.eval(n.items[0])
+	v := r.value()
+	m := mix{sensitive: v.HasSensitive()}
+	if v.HasUnknown() || v.HasHash() {
+		m.unknown, m.waits = true, v.Waits()
+		return result{v: m.apply(value.Value{}), at: n}
+	}
+	var b bytes.Buffer
+	r.writeJSON(&b)
+	return result{v: m.apply(value.Of(b.String())), at: n}
+}
+
+// writeJSON writes compact JSON with the keys in the order of the template.
+func (r result) writeJSON(b *bytes.Buffer) {
+	kind := r.v.Kind()
+	if kind != value.List && kind != value.Object {
+		enc := json.NewEncoder(b)
+		enc.SetEscapeHTML(false)
+		enc.Encode(r.v.Plain()) // encoding plain data into memory cannot fail
+		b.Truncate(b.Len() - 1) // the newline
+		return
+	}
+	ends := "[]"
+	if kind == value.Object {
+		ends = "{}"
+	}
+	b.WriteByte(ends[0])
+	for i, part := range r.parts() {
+		if i > 0 {
+			b.WriteByte(',')
+		}
+		if kind == value.Object {
+			result{v: value.Of(part.key)}.writeJSON(b)
+			b.WriteByte(':')
+		}
+		part.writeJSON(b)
+	}
+	b.WriteByte(ends[1])
+}

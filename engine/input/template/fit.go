@@ -1,0 +1,274 @@
+package template
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// fit checks a value against its field and returns it in the field's type: "30" for an integer becomes 30. Only what is
+// known is checked.
+func (e *evaluation) fit(f *resource.Field, r result) value.Value {
+	for _, branch := range r.either {
+		if branch.v.IsSet() {
+			e.fit(f, branch)
+		}
+	}
+	v := r.v
+	if v.Kind() == value.String && v.HasReference() { // only the service sees the secret
+		return v
+	}
+	if v.Kind() != value.Unknown && v.Kind() != value.Hash {
+		v = e.fitKnown(f, r)
+	} else if v.Kind() == value.Unknown {
+		e.refForARN(f, r)
+	}
+	if f.Sensitive {
+		v = v.AsSensitive()
+	}
+	return v
+}
+
+func (e *evaluation) fitKnown(f *resource.Field, r result) value.Value {
+	r = loosen(f, r)
+	var v value.Value
+	switch f.Type {
+	case resource.TString:
+		v = e.fitString(f, r)
+	case resource.TInt:
+		v = e.fitInt(f, r)
+	case resource.TNumber:
+		v = e.fitNumber(f, r)
+	case resource.TAny:
+		v = r.value()
+	case resource.TBool:
+		v = e.fitBool(f, r)
+	case resource.TList:
+		v = e.fitList(f, r)
+	case resource.TObject, resource.TMap:
+		v = e.fitObject(f, r)
+	default:
+		v = e.fitJSON(f, r)
+	}
+	if r.v.Sensitive() {
+		v = v.AsSensitive()
+	}
+	return v
+}
+
+// wrong reports a value that does not fit, and returns a placeholder.
+func (e *evaluation) wrong(f *resource.Field, r result, hint, want string) value.Value {
+	name := f.Name
+	if name == "" {
+		name = "the value"
+	}
+	return e.bad(r.at, cmp.Or(hint, forgottenSub(r.at)), words.WrongValue.With(name, want, show(r.v))).v
+}
+
+func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
+	if !r.v.IsScalar() {
+		return e.wrong(f, r, "", "a string")
+	}
+	text := r.v.Reveal()
+	switch {
+	case len(f.Enum) > 0 && !f.Loose && !slices.Contains(f.Enum, text):
+		hint := ""
+		if !r.v.Sensitive() {
+			hint = didYouMean(text, f.Enum)
+		}
+		return e.wrong(f, r, hint, "one of "+strings.Join(f.Enum, ", "))
+	case f.Loose && misspelled(f.Enum, text) != "":
+		return e.wrong(f, r, "Write "+misspelled(f.Enum, text), "upper and lower case as the service writes it")
+	case !f.Matches(text):
+		if e.refForARN(f, r) {
+			return value.Wait()
+		}
+		return e.wrong(f, r, "", "text that matches "+f.Pattern)
+	case f.LocalPath && text == "":
+		return e.wrong(f, r, "", "a path")
+	case !e.within(f, r, int64(utf8.RuneCountInString(text)), "characters"):
+		return value.Wait()
+	}
+	if f.LocalPath {
+		if !filepath.IsAbs(text) {
+			text = filepath.Join(e.base, text)
+		}
+		text = filepath.Clean(text)
+	}
+	return value.Of(text)
+}
+
+// within checks a number, length or count against the field's bounds.
+func (e *evaluation) within(f *resource.Field, r result, n int64, unit string) bool {
+	if unit != "" {
+		unit = " " + unit
+	}
+	switch {
+	case f.Min != nil && n < *f.Min:
+		e.wrong(f, r, "", "at least "+strconv.FormatInt(*f.Min, 10)+unit)
+		return false
+	case f.Max != nil && n > *f.Max:
+		e.wrong(f, r, "", "at most "+strconv.FormatInt(*f.Max, 10)+unit)
+		return false
+	}
+	return true
+}
+
+func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
+	n, ok := r.v.Int()
+	if !ok || !number.MatchString(r.v.Reveal()) {
+		return e.wrong(f, r, "", "a whole number")
+	}
+	if len(f.Ints) > 0 && !slices.Contains(f.Ints, n) {
+		allowed := make([]string, len(f.Ints))
+		for i, a := range f.Ints {
+			allowed[i] = strconv.FormatInt(a, 10)
+		}
+		return e.wrong(f, r, "", "one of "+strings.Join(allowed, ", "))
+	}
+	if !e.within(f, r, n, "") {
+		return value.Wait()
+	}
+	return value.Of(n)
+}
+
+// fitNumber keeps a number as written. The service decides its precision.
+func (e *evaluation) fitNumber(f *resource.Field, r result) value.Value {
+	text := r.v.Reveal()
+	if (r.v.Kind() != value.Number && r.v.Kind() != value.String) || !number.MatchString(text) {
+		return e.wrong(f, r, "", "a number")
+	}
+	return value.Num(text)
+}
+
+func (e *evaluation) fitBool(f *resource.Field, r result) value.Value {
+	text := r.v.Reveal()
+	if (r.v.Kind() != value.Bool && r.v.Kind() != value.String) || text != "true" && text != "false" {
+		return e.wrong(f, r, "", "true or false")
+	}
+	return value.Of(text == "true")
+}
+
+func (e *evaluation) fitList(f *resource.Field, r result) value.Value {
+	if r.v.Kind() != value.List {
+		hint := words.HintList
+		if f.Elem != nil && len(f.Elem.Fields) > 0 {
+			hint = words.HintListOfMaps.With(strings.Join(fieldNames(f.Elem.Fields), ", ")).String()
+		}
+		return e.wrong(f, r, hint, "a list")
+	}
+	parts := r.parts()
+	if !slices.ContainsFunc(parts, result.mayVanish) && !e.within(f, r, int64(len(parts)), "items") {
+		return value.Wait()
+	}
+	out := make([]value.Value, len(parts))
+	for i, part := range parts {
+		out[i] = part.value()
+		if f.Elem != nil {
+			out[i] = e.fit(f.Elem, part)
+		}
+	}
+	if f.ItemKey != "" {
+		e.distinct(f, parts, out)
+	}
+	return value.ListOf(out...)
+}
+
+// distinct refuses items with the same identity.
+func (e *evaluation) distinct(f *resource.Field, parts []result, items []value.Value) {
+	seen := make(map[string]bool, len(items))
+	for i, item := range items {
+		id := item.Get(f.ItemKey)
+		if !id.IsScalar() {
+			continue
+		}
+		if seen[id.Reveal()] {
+			e.fail(parts[i].at, words.HintKeepOne, words.ItemsAlike.With(f.Name, f.ItemKey, show(id)))
+		}
+		seen[id.Reveal()] = true
+	}
+}
+
+func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
+	if r.v.Kind() != value.Object {
+		hint := words.HintMap
+		if len(f.Fields) > 0 { // list the members, for a user who wrote Code: ./dist
+			hint += " with some of " + strings.Join(fieldNames(f.Fields), ", ")
+		}
+		return e.wrong(f, r, hint, "a map")
+	}
+	parts := r.parts()
+	if !slices.ContainsFunc(parts, result.mayVanish) && !e.within(f, r, int64(len(parts)), "members") {
+		return value.Wait()
+	}
+	out := make(value.Map, len(parts))
+	given := make(map[string]bool, len(parts))
+	for _, part := range parts {
+		member := f.Elem
+		if f.Type == resource.TObject && len(f.Fields) > 0 {
+			if member = f.Lookup(part.key); member == nil {
+				given[e.unknownMember(f, r, part)] = true
+				continue
+			}
+		}
+		out[part.key], given[part.key] = part.value(), true
+		if member != nil {
+			out[part.key] = e.fit(member, part)
+		}
+	}
+	if !r.isOtherThan(f) {
+		e.required(r.at, f.Fields, given)
+	}
+	return value.OfMap(out)
+}
+
+// unknownMember reports a member that an object cannot have. It returns the one that was probably meant, or "".
+func (e *evaluation) unknownMember(f *resource.Field, object, member result) string {
+	names := fieldNames(f.Fields)
+	hint := cmp.Or(didYouMean(member.key, names), words.HintItHas.With(strings.Join(names, ", ")).String())
+	e.fail(member.at.atKey(), hint, words.UnknownProperty.With(cmp.Or(f.Name, object.at.name()), quote(member.key)))
+	return Nearest(member.key, names)
+}
+
+// fitJSON takes a document as it is, or as a string of JSON, and returns it as data.
+func (e *evaluation) fitJSON(f *resource.Field, r result) value.Value {
+	doc := r.value()
+	if doc.Kind() == value.String {
+		parsed, err := value.ParseJSON([]byte(doc.Reveal()))
+		if err != nil {
+			return e.wrong(f, r, "", "a JSON document, or one as a string")
+		}
+		doc = parsed
+	}
+	if doc.Kind() != value.Object && doc.Kind() != value.List || f.Equal == resource.IAMPolicy && doc.Kind() != value.Object {
+		return e.wrong(f, r, "", "a JSON document, or one as a string")
+	}
+	if mark := marked(doc); mark != "" {
+		return e.bad(r.at, words.HintRenameKey, words.MarkAsKey.With(quote(mark))).v
+	}
+	if f.Equal == resource.IAMPolicy {
+		e.distinctSids(f, r, doc)
+		for _, problem := range policyProblems(doc) {
+			e.fail(r.at, words.HintPolicy, problem)
+		}
+	}
+	return doc
+}
+
+// marked returns the key of an object that would be read back as a sensitive or unknown value.
+func marked(doc value.Value) (mark string) {
+	doc.Walk("", func(_ value.Path, v value.Value) bool {
+		if len(v.Fields()) == 1 && (v.Get("$sensitive").IsSet() || v.Get("$unknown").IsSet()) {
+			mark = v.Fields().Keys()[0]
+		}
+		return true
+	})
+	return mark
+}

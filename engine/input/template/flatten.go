@@ -1,0 +1,106 @@
+package template
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// maxID is the length of a tag's value, which has the ID.
+const maxID = 256
+
+// flatten replaces each nested stack of a graph by its resources. As in CloudFormation, a nested stack starts after all that it
+// depends on, and what depends on it waits for all of it.
+func (b *binder) flatten(g *Graph) {
+	if b.parent == nil && !slices.ContainsFunc(g.Resources, func(r *Resource) bool { return r.Type == stackType }) {
+		return
+	}
+	var all []*Resource
+	last := map[string][]string{} // by logical ID: the resources that finish it
+	for _, r := range g.Resources {
+		var after []string
+		for _, id := range r.DependsOn {
+			after = append(after, last[id]...)
+		}
+		switch child := b.children[r.ID]; {
+		case r.Type != stackType:
+			if len(b.prefix+r.ID) > maxID {
+				b.fail(r.declared.node.atKey(), "Shorten the logical IDs", words.NestedIDTooLong.With(maxID))
+			}
+			last[r.ID] = []string{b.prefix + r.ID}
+			r.ID, r.DependsOn = b.prefix+r.ID, union(after, r.reads())
+			all = append(all, r)
+		case child == nil || len(child.Resources) == 0:
+			last[r.ID] = after
+		default:
+			last[r.ID] = child.embed(r, after)
+			all = append(all, child.Resources...)
+		}
+		if r.Type == stackType && b.children[r.ID] != nil {
+			b.lift(g, r)
+		}
+	}
+	g.Resources, g.byID = all, make(map[string]*Resource, len(all))
+	for _, r := range all {
+		g.byID[r.ID] = r
+	}
+}
+
+// reads returns the resources whose values r uses, through any parameters and outputs.
+func (r *Resource) reads() (ids []string) {
+	e := &evaluation{bound: r.bound, problems: &Problems{}, facts: func(id, _ string) (value.Value, bool) {
+		ids = append(ids, id)
+		return value.Value{}, false
+	}}
+	e.properties(r)
+	return ids
+}
+
+// embed makes the first resources of a nested stack wait for after, and returns its last ones.
+func (g *Graph) embed(stack *Resource, after []string) []string {
+	last := maps.Clone(g.byID)
+	for _, r := range g.Resources {
+		for _, id := range r.DependsOn {
+			delete(last, id)
+		}
+		if !slices.ContainsFunc(r.DependsOn, func(id string) bool { return g.byID[id] != nil }) {
+			r.DependsOn = union(r.DependsOn, after)
+		}
+		r.Line, r.Col = stack.Line, stack.Col
+		if strings.HasPrefix(stack.DeletionPolicy, "Retain") && r.DeletionPolicy != "Retain" {
+			r.DeletionPolicy = stack.DeletionPolicy
+		}
+	}
+	return keys(last)
+}
+
+// lift adds the notices and exports of a nested stack to its parent's graph.
+func (b *binder) lift(g *Graph, stack *Resource) {
+	child, e := b.children[stack.ID], b.evaluation()
+	for _, n := range child.Notices {
+		if n.Line, n.Col = stack.Line, stack.Col; n.ID != "" {
+			n.ID = stack.ID + "/" + n.ID
+		}
+		g.Notices = append(g.Notices, n)
+	}
+	for _, o := range child.Outputs {
+		if o.export == nil || o.optional {
+			continue
+		}
+		o.Name, o.Line, o.Col = stack.ID+"/"+o.Name, stack.Line, stack.Col
+		name := e.in(o.bound).exportName(o.export)
+		for _, other := range g.Outputs {
+			if name != "" && other.export != nil && !other.optional && e.in(other.bound).exportName(other.export) == name {
+				e.in(o.bound).fail(o.export, words.HintRenameOne, words.ExportTwice.With(other.Name, o.Name))
+			}
+		}
+		g.Outputs = append(g.Outputs, o)
+	}
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+}

@@ -1,0 +1,152 @@
+package template
+
+import (
+	"strings"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Binding is what turns a template into the graph of one stack.
+type Binding struct {
+	Stack string // the stack's name, AWS::StackName
+	// Scope gives the pseudo parameters. Empty parts are unknown.
+	Scope      resource.Scope
+	Parameters map[string]string // by name; defaults fill the rest
+	Base       string            // folder that local paths are relative to; empty: the template's own
+	Schemas    func(typ string) (*resource.Schema, bool)
+	Known      func() []string // type names to offer when a type is unknown; may be nil
+	// Refused says why a real type is not supported, or returns "". It may be nil.
+	Refused func(typ string) string
+	StackID string // AWS::StackId; empty while there is none
+	// Answers has the results of an earlier graph's Lookups.
+	Answers map[resource.Lookup]resource.Answer
+	// Expand runs the macros of a template. Without it, what they make is Unread.
+	Expand func(Expansion) ([]byte, error)
+
+	// MayLackParameters makes a parameter without a value unknown instead of a problem. Such a graph is not to be planned.
+	MayLackParameters bool
+
+	// A CDK assembly adds these.
+	Tags       map[string]string // for every taggable resource
+	Assets     []asset.Asset
+	MayBeEmpty bool // a template without resources is no mistake
+}
+
+// Notice warns of a template feature that is not carried out.
+type Notice struct {
+	words.Fact
+	ID        string // the resource, if any
+	Line, Col int
+
+	file string // of a repeated key, which may be in an included or nested template
+}
+
+// Graph is a template bound to one stack: what exists under its conditions, in dependency order. It does not change
+// and may be used by several goroutines.
+type Graph struct {
+	Path, SHA256 string // the template's path as given, and the hex digest of its bytes
+	Sources      string // digest of nested templates, included files, local code and stack tags; "" without any
+	Base, Stack  string // Base is absolute
+	StackID      string // AWS::StackId
+	Scope        resource.Scope
+	Parameters   value.Map   // every parameter's value; NoEcho ones are sensitive
+	Missing      []string    // the parameters without a value; see Binding.MayLackParameters
+	Resources    []*Resource // dependencies first, otherwise in file order
+	Outputs      []OutputDef // sorted by place in the file
+	Notices      []Notice
+	// Lookups are still unanswered, so the graph cannot be deployed yet. Answers are those that were used.
+	Lookups []resource.Lookup
+	Answers []resource.Answered
+	// Unread names the templates and nested stacks of which parts are missing. Such a graph is not to be planned.
+	Unread []string
+	Assets []asset.Asset // to publish before the first change
+
+	bound *bound
+	byID  map[string]*Resource
+}
+
+// Resource is one resource of the graph.
+type Resource struct {
+	ID, Type  string
+	Schema    *resource.Schema
+	Line, Col int // of its logical ID in the template
+	// DependsOn are the IDs it waits for, by DependsOn, Ref, GetAtt or Sub: sorted, only those that exist.
+	DependsOn []string
+	// DeletionPolicy and UpdateReplacePolicy are as written: "", Delete, Retain, Snapshot or (deletion) RetainExceptOnCreate.
+	DeletionPolicy, UpdateReplacePolicy string
+
+	declared *declared
+	bound    *bound
+}
+
+// OutputDef is one output that exists under the conditions.
+type OutputDef struct {
+	Name, Description string
+	Line, Col         int
+
+	value, export *node
+	optional      bool // see evaluation
+	bound         *bound
+}
+
+// ResolvedOutput is an output with its value, Unknown while it waits for a resource.
+type ResolvedOutput struct {
+	Name, Description string
+	Value             value.Value
+	Export            string // the export name, if any
+}
+
+// Facts returns a resource's attribute, or its Ref if attr is "". If ok is false, the value becomes Unknown.
+type Facts func(id, attr string) (v value.Value, ok bool)
+
+// Resource returns the resource of a logical ID, nil when there is none.
+func (g *Graph) Resource(id string) *Resource { return g.byID[id] }
+
+// StackID returns the AWS::StackId of the stack that declares r, which may be a nested one.
+func (r *Resource) StackID() string { return r.bound.pseudo["AWS::StackId"].Reveal() }
+
+// Resolve returns the resource's params in the schema's types. AWS::NoValue is absent, unresolved references are Unknown, values from
+// NoEcho parameters are sensitive, and local paths are absolute. The error is Problems.
+func (r *Resource) Resolve(f Facts) (value.Map, error) {
+	var ps Problems
+	e := &evaluation{bound: r.bound, facts: f, problems: &ps}
+	m := e.properties(r)
+	if err := ps.sorted(); err != nil {
+		return nil, err
+	}
+	return m, nil
+}
+
+// Conceals reports whether a text is part of a sensitive property, as a password is even if its parameter lacks NoEcho.
+func (g *Graph) Conceals(text string) (found bool) {
+	anything := func(string, string) (value.Value, bool) { return value.Of("-"), true } // an unknown part would hide the text around it
+	for _, r := range g.Resources {
+		e := &evaluation{bound: r.bound, facts: anything, problems: new(Problems)}
+		value.OfMap(e.properties(r)).Walk("", func(_ value.Path, v value.Value) bool {
+			found = found || v.Sensitive() && strings.Contains(v.Reveal(), text)
+			return !found
+		})
+	}
+	return found
+}
+
+// ResolveOutputs returns the outputs' values, in the order of Outputs. The error is Problems.
+func (g *Graph) ResolveOutputs(f Facts) ([]ResolvedOutput, error) {
+	var ps Problems
+	out := make([]ResolvedOutput, 0, len(g.Outputs))
+	for _, o := range g.Outputs {
+		e := &evaluation{bound: o.bound, facts: f, problems: &ps}
+		r := ResolvedOutput{Name: o.Name, Description: o.Description, Value: e.output(o.value)}
+		if o.export != nil {
+			r.Export = e.exportName(o.export)
+		}
+		out = append(out, r)
+	}
+	if err := ps.sorted(); err != nil {
+		return nil, err
+	}
+	return out, nil
+}

@@ -1,0 +1,68 @@
+package template
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+var (
+	policyMembers    = []string{"Version", "Id", "Statement"}
+	statementMembers = []string{"Sid", "Effect", "Principal", "NotPrincipal", "Action", "NotAction", "Resource", "NotResource", "Condition"}
+)
+
+// policyProblems lists what breaks the grammar of every kind of policy. Unknown and secret parts pass.
+func policyProblems(doc value.Value) []words.Fact {
+	if doc.Sensitive() {
+		return nil
+	}
+	problems := slices.Concat(strayMembers(doc, policyMembers), notOneOf(doc, "Version", "2012-10-17", "2008-10-17"))
+	for _, st := range doc.Get("Statement").AsList() {
+		problems = slices.Concat(problems, strayMembers(st, statementMembers), notOneOf(st, "Effect", "Allow", "Deny"))
+		for _, action := range slices.Concat(st.Get("Action").AsList(), st.Get("NotAction").AsList()) {
+			if text, ok := plainText(action); ok && text != "*" && strings.Count(text, ":") != 1 {
+				problems = append(problems, words.PolicyAction.With(show(action)))
+			}
+		}
+	}
+	return problems
+}
+
+func plainText(v value.Value) (string, bool) {
+	text, ok := v.Str()
+	return text, ok && !v.HasReference()
+}
+
+func strayMembers(object value.Value, known []string) (problems []words.Fact) {
+	for _, name := range object.Fields().Keys() {
+		if !slices.Contains(known, name) {
+			problems = append(problems, words.PolicyMember.With(quote(name), strings.Join(known, ", ")))
+		}
+	}
+	return problems
+}
+
+func notOneOf(object value.Value, member string, allowed ...string) []words.Fact {
+	if text, ok := plainText(object.Get(member)); ok && !slices.Contains(allowed, text) {
+		return []words.Fact{words.PolicyValue.With(member, quote(text), strings.Join(allowed, " or "))}
+	}
+	return nil
+}
+
+// distinctSids refuses two statements with one Sid: the service keeps one of them.
+func (e *evaluation) distinctSids(f *resource.Field, r result, doc value.Value) {
+	seen := map[string]bool{}
+	for _, st := range doc.Get("Statement").Items() {
+		sid := st.Get("Sid")
+		if sid.Kind() != value.String || sid.Reveal() == "" {
+			continue
+		}
+		if seen[sid.Reveal()] {
+			e.fail(r.at, words.HintRenameOne, words.StatementsAlike.With(f.Name, show(sid)))
+		}
+		seen[sid.Reveal()] = true
+	}
+}

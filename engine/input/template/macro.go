@@ -1,0 +1,186 @@
+package template
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Expansion is a template whose macros only CloudFormation can run.
+type Expansion struct {
+	Macros         []string
+	Body           []byte    // JSON, with includes read and local paths replaced
+	Parameters     value.Map // as texts; NoEcho ones are sensitive
+	Stack, StackID string
+	Repeatable     bool // the same body and parameters give the same result
+}
+
+const (
+	extensionsMacro = "AWS::LanguageExtensions"
+	includeMacro    = "AWS::Include"
+)
+
+// pending stands for a parameter of a nested SAM application that comes from a resource. SAM passes most parameters through.
+const pending = "ReclaimPendingValue"
+
+// macrosOf returns the names of a template's macros, except those that Reclaim runs itself.
+func macrosOf(root *node) []string {
+	var names []string
+	root.walk(func(n *node) {
+		if n.key != "Fn::Transform" && n.tag != "!Transform" && (n.key != "Transform" || n.up != root) {
+			return
+		}
+		for _, call := range n.oneOrMore() {
+			if call.op == opObject {
+				call = call.get("Name")
+			}
+			if call != nil && call.isText() && call.text != extensionsMacro && call.text != includeMacro && !slices.Contains(names, call.text) {
+				names = append(names, call.text)
+			}
+		}
+	})
+	return names
+}
+
+// withMacros reads a template that has macros. Until they are expanded, the result has only the parts that they cannot change.
+func (p *parser) withMacros(root *node, macros []string) *Template {
+	onlySAM := len(macros) == 1 && macros[0] == samMacro
+	p.late, p.types = true, append(p.types, stackType) // expanding needs an account, whatever types the template names
+	if p.binder != nil {
+		if expanded := p.expanded(root, macros, onlySAM); expanded != nil {
+			p.refs = nil
+			return p.template(expanded)
+		}
+	}
+	p.open, p.refs = true, nil
+	p.notices = append(p.notices, Notice{Fact: words.MacroNotChecked.With(printable(strings.Join(macros, ", "))), Line: 1, Col: 1})
+	if onlySAM {
+		withoutSAM(root)
+	} else {
+		root.remove(func(m *node) bool { return m.key != "Parameters" })
+	}
+	return p.template(root)
+}
+
+// expanded asks for the template's expansion. It returns nil offline, after a problem, and while a lookup is open.
+func (p *parser) expanded(root *node, macros []string, onlySAM bool) *node {
+	b := p.binder
+	t := p.prepare(root)
+	x := Expansion{Macros: macros, Stack: b.Stack, StackID: b.StackID, Repeatable: onlySAM, Parameters: value.Map{}}
+	lenient := onlySAM && !slices.ContainsFunc(root.get("Transform").oneOrMore(), func(n *node) bool { return n.text == extensionsMacro })
+	late := p.macroParameters(t, &x, lenient)
+	if b.Expand == nil || b.err != nil || p.open || len(p.problems)+len(b.problems) > 0 || root.has(opUnread) {
+		return nil
+	}
+	x.Body = macroBody(root, late)
+	src, err := b.Expand(x)
+	if b.err = err; err != nil {
+		return nil
+	}
+	for _, name := range late {
+		if d := t.paramByName[name]; bytes.Contains(src, []byte(pending+name)) {
+			p.known.tooLate(d.node, name, p.known.argumentText(d).v)
+		}
+	}
+	return p.readExpansion(src, root, x.Parameters)
+}
+
+// prepare does what CloudFormation cannot: it reads included files and replaces local paths. The result has only parameters and mappings.
+func (p *parser) prepare(root *node) *Template {
+	t := p.declarations(root)
+	for _, m := range root.get("Mappings").members() {
+		t.mappings[m.key] = m
+	}
+	p.known = p.binder.constants(t, &p.problems)
+	root.walk(func(n *node) {
+		if n.tag == "!Transform" && n.get("Name").is(includeMacro) {
+			p.includeTagged(n)
+		} else if n.get("Fn::Transform").get("Name").is(includeMacro) {
+			p.transformed(n)
+		}
+	})
+	p.prepareSAM(root)
+	return t
+}
+
+// macroParameters gives an expansion the real parameter values. If lenient, it returns those that come from resources.
+func (p *parser) macroParameters(t *Template, x *Expansion, lenient bool) (late []string) {
+	for _, d := range t.parameters {
+		v := d.Default
+		if text, given := p.binder.Parameters[d.Name]; given {
+			v = value.Of(text)
+		} else if p.binder.args[d.Name] != nil {
+			v = p.known.argumentText(d).v
+		}
+		switch {
+		case lenient && p.known.awaited(v) != "":
+			v, late = value.Of(pending+d.Name), append(late, d.Name)
+		case p.known.tooLate(d.node, d.Name, v) || v.Kind() != value.String:
+			p.open = true
+		case d.NoEcho:
+			v = v.AsSensitive()
+		}
+		x.Parameters[d.Name], x.Repeatable = v, x.Repeatable && !d.fromSSM()
+	}
+	return late
+}
+
+// macroBody is the JSON to send. Late parameters lose their constraints, which their placeholders would break.
+func macroBody(root *node, late []string) []byte {
+	for _, name := range late {
+		n := root.get("Parameters").get(name)
+		defer func(items []*node) { n.items = items }(n.items)
+		n.items = []*node{n.member("Type", "String")}
+	}
+	var b bytes.Buffer
+	root.writeJSON(&b)
+	return b.Bytes()
+}
+
+// readExpansion reads what CloudFormation made of source.
+func (p *parser) readExpansion(src []byte, source *node, parameters value.Map) *node {
+	reader := &parser{path: p.path + " (expanded)"}
+	root := reader.read(src)
+	if p.problems = append(p.problems, reader.problems...); root == nil {
+		return nil
+	}
+	if left := macrosOf(root); len(left) > 0 {
+		p.fail(source, "", words.MacroLeftOver.With(printable(strings.Join(left, ", "))))
+		return nil
+	}
+	placeLike(root, source, 0)
+	markSecrets(root, parameters)
+	restoreApplications(root)
+	for _, n := range root.get("Parameters").members() {
+		if original := source.get("Parameters").get(n.key); original != nil {
+			n.items = original.items
+		}
+	}
+	return root
+}
+
+// placeLike gives generated nodes the position of the source that they most likely came from: OrdersRole that of Orders.
+func placeLike(n, source *node, depth int) {
+	n.line, n.col, n.keyLine, n.keyCol = source.line, source.col, source.keyLine, source.keyCol
+	for _, m := range n.items {
+		origin := &node{line: source.line, col: source.col, keyLine: source.keyLine, keyCol: source.keyCol}
+		for _, s := range source.members() {
+			if (s.key == m.key || depth == 1 && strings.HasPrefix(m.key, s.key)) && len(s.key) > len(origin.key) {
+				origin = s
+			}
+		}
+		placeLike(m, origin, depth+1)
+	}
+}
+
+// markSecrets keeps a NoEcho value sensitive where a macro copied it into the template (S32).
+func markSecrets(root *node, parameters value.Map) {
+	for _, v := range parameters {
+		if secret := v.Reveal(); v.Sensitive() && secret != "" && !v.HasReference() {
+			root.walk(func(n *node) { n.secret = n.secret || strings.Contains(n.text, secret) })
+		}
+	}
+}

@@ -1,0 +1,88 @@
+package template
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// notGiven is what the value of a missing parameter waits for. No resource can have this name.
+const notGiven = "(a parameter)"
+
+// notGiven is the value of a missing parameter. That it will be a secret is known already.
+func (p *parameter) notGiven() value.Value {
+	if p.NoEcho {
+		return value.Wait(notGiven).AsSensitive()
+	}
+	return value.Wait(notGiven)
+}
+
+// awaitsParameter reports whether v is unknown because a parameter is missing.
+func awaitsParameter(v value.Value) bool { return slices.Contains(v.Waits(), notGiven) }
+
+// missing reports the parameters without a value, each at its place; the first says how to give all of them.
+func (b *binder) missing(g *Graph, all []*parameter) {
+	var names []string
+	for _, p := range all {
+		names = append(names, p.Name)
+	}
+	flags := strings.Join(names, "=… ") + "=…"
+	hint := words.HintGiveParameter + " " + flags
+	switch {
+	case len(all) == 0:
+	case b.parent != nil:
+		hint = words.HintPassDown.With(strings.TrimSuffix(b.prefix, "/")).String()
+	case b.MayLackParameters:
+		g.Missing = names
+		g.Notices = append(g.Notices, all[0].node.notice("", words.ParametersNeeded.With(strings.Join(names, ", "), flags)))
+		return
+	case len(all) > 1:
+		hint = words.HintGiveParameters + " " + flags
+	}
+	for _, p := range all {
+		b.fail(p.node.atKey(), hint, words.NoValue.With())
+		hint = ""
+	}
+}
+
+// undecided reports whether a condition depends on a missing parameter.
+func (b *bound) undecided(condition string) bool { return awaitsParameter(b.conds[condition]) }
+
+// under returns the evaluation of a resource or output with a condition, which may be nil.
+func (b *binder) under(condition *node) *evaluation {
+	e := b.evaluation()
+	e.optional = e.optional || condition != nil && b.undecided(condition.text)
+	return e
+}
+
+// branches evaluates both values of a Fn::If whose condition is unknown.
+func (e *evaluation) branches(n *node, condition value.Value) []result {
+	defer func(was bool) { e.optional = was }(e.optional)
+	e.optional = e.optional || awaitsParameter(condition)
+	return []result{e.eval(n.items[0]), e.eval(n.items[1])}
+}
+
+// mayVanish reports whether a missing parameter decides if r is AWS::NoValue.
+func (r result) mayVanish() bool { return r.either != nil && awaitsParameter(r.v) }
+
+// openCycles removes references in undecided branches from cycles, because such branches may exclude each other.
+func (b *binder) openCycles(ids []string, needs map[string]map[string]*node) (left [][]string) {
+	for opened := true; opened; {
+		left, opened = cycles(ids, needs), false
+		for _, c := range left {
+			for i, to := range c[1:] {
+				if b.inUndecidedBranch(needs[c[i]][to]) {
+					delete(needs[c[i]], to)
+					opened = true
+				}
+			}
+		}
+	}
+	return left
+}
+
+func (b *binder) inUndecidedBranch(n *node) bool {
+	return n != nil && (n.op == opIf && b.undecided(n.text) || b.inUndecidedBranch(n.up))
+}

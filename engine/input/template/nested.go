@@ -1,0 +1,226 @@
+package template
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"net/url"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// A nested stack is no resource of the graph. Its resources are, under IDs such as Network/Vpc.
+const stackType = "AWS::CloudFormation::Stack"
+
+// These bounds stop a template that nests itself.
+const (
+	maxNesting      = 16
+	maxNestedStacks = 2000
+)
+
+var stackProperties = map[string]string{"TemplateURL": "", "Parameters": "", "Tags": "", "TimeoutInMinutes": "", "NotificationARNs": ""}
+
+// nesting is the place of a bound template among nested stacks.
+type nesting struct {
+	parent   *bound            // nil at the top
+	prefix   string            // of its resources' IDs: "Network/"
+	args     map[string]*node  // its parameters, in the parent's template
+	tagsNode *node             // its Tags, in the parent's template
+	children map[string]*Graph // by logical ID; only those that were read
+
+	optionalStack bool // a missing parameter decides whether it exists
+}
+
+// nest binds the nested stacks, each after those whose outputs it takes.
+func (b *binder) nest(g *Graph) {
+	var ids []string
+	needs := map[string]map[string]*node{}
+	for _, d := range b.Template.resources {
+		if d.typ != stackType || d.badProps || b.excluded[d.id] != "" {
+			continue
+		}
+		e := &evaluation{bound: b.bound, problems: &Problems{}, needs: map[string]*node{}}
+		e.properties(&Resource{declared: d})
+		ids, needs[d.id] = append(ids, d.id), e.needs
+	}
+	for _, of := range needs {
+		maps.DeleteFunc(of, func(id string, _ *node) bool { return needs[id] == nil })
+	}
+	b.children = map[string]*Graph{}
+	for _, id := range order(ids, needs) {
+		d := b.Template.byID[id]
+		if child := b.child(d); child != nil {
+			b.children[id] = child
+			continue
+		}
+		b.unread = append(b.unread, b.prefix+id)
+		g.Notices = append(g.Notices, Notice{Fact: words.NestedNotChecked.With(id), Line: int(d.line), Col: int(d.col)})
+	}
+}
+
+// child binds one nested stack. It returns nil if the template is broken or cannot be read yet.
+func (b *binder) child(d *declared) *Graph {
+	location := d.props.get("TemplateURL")
+	switch b.stacks++; {
+	case location == nil:
+		b.fail(d.at(), "Add TemplateURL", words.MissingProperty.With("TemplateURL"))
+		return nil
+	case strings.Count(b.prefix, "/") >= maxNesting:
+		b.fail(location, words.HintSelfNesting, words.NestedTooDeep.With(maxNesting))
+		return nil
+	case b.stacks > maxNestedStacks:
+		b.fail(location, words.HintSelfNesting, words.NestedTooMany.With(maxNestedStacks))
+		return nil
+	}
+	e := b.under(d.condition)
+	args, known := b.arguments(e, d.props.get("Parameters"))
+	t := b.nestedTemplate(location)
+	if t == nil || !known {
+		return nil
+	}
+	b.sources = append(b.sources, t.sha)
+	in := b.Binding
+	in.Stack, in.StackID, in.Base, in.Parameters, in.Tags = b.Stack+"-"+d.id, nestedStackID(b.StackID, d.id), "", nil, nil
+	imported := resource.Lookup{Kind: resource.LookupNestedID, Name: b.prefix + d.id + "/"}
+	if a, ok := b.answers[imported]; ok { // it keeps the name and ID that CloudFormation gave it
+		in.StackID, b.asked[imported] = a.Value.Reveal(), keepPlain
+		in.Stack = filepath.Base(filepath.Dir(in.StackID))
+	}
+	place := nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags"), optionalStack: e.optional}
+	inner := newBinder(in, place, b.gathered)
+	g := inner.bind(t)
+	for name, arg := range args {
+		if inner.paramByName[name] == nil {
+			b.fail(arg.atKey(), didYouMean(name, keys(inner.paramByName)), words.UnknownParameter.With(quote(name)))
+		}
+	}
+	b.problems = append(b.problems, inner.problems...)
+	return g
+}
+
+// arguments returns the parameters that a nested stack is given. known is false if they cannot be read.
+func (b *binder) arguments(e *evaluation, n *node) (args map[string]*node, known bool) {
+	if n = b.branch(n); n != nil && n.op != opObject {
+		b.fail(n, "", words.WantsMap.With("Parameters", n.what()))
+		return nil, false
+	}
+	args = map[string]*node{}
+	for _, m := range n.members() {
+		if m.op == opUnread {
+			return nil, false
+		}
+		if e.eval(m).v.IsSet() {
+			args[m.key] = m
+		}
+	}
+	return args, true
+}
+
+// nestedStackID derives an AWS::StackId that lasts as long as the parent's.
+func nestedStackID(parent, id string) string {
+	cut := strings.LastIndex(parent, "/")
+	if cut < 0 {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(parent + "/" + id))
+	return fmt.Sprintf("%s-%s/%x-%x-%x-%x-%x", parent[:cut], id, sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
+}
+
+func (b *binder) nestedTemplate(location *node) *Template {
+	path, src, ok := b.nestedSource(location)
+	if !ok {
+		return nil
+	}
+	t, err := Parse(path, src)
+	if t == nil {
+		b.problems = append(b.problems, err.(Problems)...)
+	}
+	return t
+}
+
+// nestedSource reads what a TemplateURL names: an asset of the assembly, an object in S3, or a local file.
+func (b *binder) nestedSource(location *node) (path string, src []byte, ok bool) {
+	for _, a := range b.Assets {
+		if strings.HasSuffix(lastText(location), "/"+a.Key) {
+			b.inlined[a.Key] = true
+			return b.nestedFile(location, a.Path)
+		}
+	}
+	e := b.evaluation()
+	var m mix
+	r := e.resolved(e.eval(location))
+	text := e.scalar(&m, r, "TemplateURL")
+	if e.tooLate(location, "TemplateURL", r.v) || m.unknown {
+		return "", nil, false
+	}
+	if !strings.Contains(text, "://") && !b.remote() {
+		return b.nestedFile(location, b.localPath(text))
+	}
+	if path, ok = s3Location(text); !ok {
+		b.fail(location, words.HintTemplateURL, words.NestedURL.With(show(r.v)))
+		return "", nil, false
+	}
+	q := resource.Lookup{Kind: resource.LookupObject, Name: path}
+	if m.sensitive {
+		q, path = q.Hidden(), "s3://"+resource.SecretName
+	}
+	b.asked[q] = max(b.asked[q], keepHash)
+	a, answered := b.answers[q]
+	if answered && !a.Value.IsSet() {
+		b.fail(location, "", words.NothingThere.With(printable(path)))
+	}
+	return path, []byte(a.Value.Reveal()), a.Value.IsSet()
+}
+
+func (b *binder) nestedFile(location *node, path string) (string, []byte, bool) {
+	src, err := readBounded(path)
+	if err != nil {
+		b.fail(location, words.HintRelativePaths, words.NestedUnreadable.With(printable(err.Error())))
+	}
+	return path, src, err == nil
+}
+
+// remote reports whether the template came from S3. Such a template may not touch this machine's files.
+func (b *bound) remote() bool { return strings.HasPrefix(b.path, "s3://") }
+
+func (b *bound) localPath(path string) string {
+	if filepath.IsAbs(path) {
+		return path
+	}
+	return filepath.Join(b.base, path)
+}
+
+// lastText is the literal that a joined text ends with. The CDK's URLs begin with a region, which is not known offline.
+func lastText(n *node) string {
+	for len(n.items) > 0 && slices.Contains([]op{opJoin, opSub, opList}, n.op) {
+		n = n.items[len(n.items)-1]
+	}
+	return n.text
+}
+
+var s3Host = regexp.MustCompile(`^(?:(.+)\.)?s3(?:[.-][a-z0-9.-]+)?\.amazonaws\.(?:com|com\.cn|eu)$`)
+
+// s3Location turns each form of an object's URL into s3://BUCKET/KEY.
+func s3Location(text string) (string, bool) {
+	u, err := url.Parse(text)
+	if err != nil {
+		return "", false
+	}
+	if u.Scheme == "s3" {
+		return text, true
+	}
+	m := s3Host.FindStringSubmatch(u.Hostname())
+	if m == nil {
+		return "", false
+	}
+	at := "s3://" + strings.TrimPrefix(m[1]+u.Path, "/")
+	if version := u.Query().Get("versionId"); version != "" {
+		at += "?versionId=" + version
+	}
+	return at, true
+}

@@ -1,0 +1,273 @@
+package template
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Parameter is one declared parameter.
+type Parameter struct {
+	Name, Type, Description string
+	Default                 value.Value // String; Absent without a default; sensitive when NoEcho
+	NoEcho                  bool
+	AllowedValues           []string
+	AllowedPattern          string // RE2 that the whole value must match
+	MinLength, MaxLength    string // decimal text, "" for none
+	MinValue, MaxValue      string // decimal text, "" for none
+	ConstraintDescription   string
+	Line, Col               int // of its name
+}
+
+// IsList reports whether the value is a comma-separated list.
+func (p *Parameter) IsList() bool {
+	typ := p.valueType()
+	return typ == "CommaDelimitedList" || strings.HasPrefix(typ, "List<")
+}
+
+const ssmValue = "AWS::SSM::Parameter::Value<"
+
+// fromSSM reports whether the value is the name of an SSM parameter that has the real one.
+func (p *Parameter) fromSSM() bool { return strings.HasPrefix(p.Type, ssmValue) }
+
+// valueType is the type of what Ref gives.
+func (p *Parameter) valueType() string {
+	if !p.fromSSM() {
+		return p.Type
+	}
+	return strings.TrimSuffix(strings.TrimPrefix(p.Type, ssmValue), ">")
+}
+
+// parameter is a Parameter with what is needed to check values.
+type parameter struct {
+	Parameter
+	node       *node
+	pattern    matcher // nil without a pattern, or where it cannot be checked
+	badDefault bool    // reported already
+}
+
+// parameterTypes are the supported types, apart from AWS-specific lists.
+var parameterTypes = []string{
+	"String", "Number", "CommaDelimitedList", "List<Number>", "List<String>", "AWS::SSM::Parameter::Name",
+	"AWS::EC2::AvailabilityZone::Name", "AWS::EC2::Image::Id", "AWS::EC2::Instance::Id", "AWS::EC2::KeyPair::KeyName",
+	"AWS::EC2::SecurityGroup::GroupName", "AWS::EC2::SecurityGroup::Id", "AWS::EC2::Subnet::Id", "AWS::EC2::VPC::Id",
+	"AWS::EC2::Volume::Id", "AWS::Route53::HostedZone::Id",
+}
+
+// parameterAttributes are what a parameter may have; all are plain text or lists of it.
+var parameterAttributes = map[string]string{
+	"Type": "", "Default": "", "NoEcho": "", "AllowedValues": "", "AllowedPattern": "", "MinLength": "", "MaxLength": "",
+	"MinValue": "", "MaxValue": "", "ConstraintDescription": "", "Description": "",
+}
+
+func (p *parser) parameter(n *node) *parameter {
+	if !p.isMap(n, "a parameter") {
+		return nil
+	}
+	p.members(n, parameterAttributes, "a parameter")
+	d := &parameter{node: n}
+	d.Name, d.Line, d.Col = n.key, int(n.keyLine), int(n.keyCol)
+	d.Type = p.text(n, "Type")
+	p.parameterType(n, d.Type)
+	d.Description = p.text(n, "Description")
+	d.ConstraintDescription = p.text(n, "ConstraintDescription")
+	d.NoEcho = p.noEcho(n)
+	d.AllowedValues = p.texts(n, "AllowedValues")
+	d.MinLength, d.MaxLength = p.bound(n, "MinLength"), p.bound(n, "MaxLength")
+	d.MinValue, d.MaxValue = p.bound(n, "MinValue"), p.bound(n, "MaxValue")
+	p.allowedPattern(n, d)
+	if def := n.get("Default"); def != nil {
+		p.defaultOf(def, d)
+	}
+	return d
+}
+
+func (p *parser) parameterType(n *node, typ string) {
+	t := n.get("Type")
+	inner := (&Parameter{Type: typ}).valueType()
+	item, list := strings.CutPrefix(inner, "List<")
+	item = strings.TrimSuffix(item, ">")
+	switch {
+	case t == nil:
+		p.failKey(n, "Write Type: String", words.ParameterWithoutType.With())
+	case inner != typ && !strings.HasSuffix(typ, ">"):
+		p.fail(t, "Write AWS::SSM::Parameter::Value<String>", words.ParameterTypeOpen.With(quote(typ)))
+	case inner != typ && slices.Contains(parameterTypes, inner):
+	case slices.Contains(parameterTypes, typ):
+	case list && strings.HasPrefix(item, "AWS::") && slices.Contains(parameterTypes, item):
+	default:
+		p.fail(t, didYouMean(typ, parameterTypes), words.UnsupportedParameterType.With(quote(typ)))
+	}
+}
+
+// text returns a text attribute, or "".
+func (p *parser) text(n *node, key string) string {
+	switch m := n.get(key); {
+	case m == nil:
+		return ""
+	case !m.isText():
+		p.fail(m, "", words.AttributeWantsText.With(key, m.what()))
+		return ""
+	default:
+		return m.scalar()
+	}
+}
+
+func (p *parser) texts(n *node, key string) []string {
+	m := n.get(key)
+	if m == nil {
+		return nil
+	}
+	if m.op != opList || m.tag != "" || len(m.items) == 0 {
+		p.fail(m, "", words.WantsList.With(key, describe(m)))
+		return nil
+	}
+	out := make([]string, 0, len(m.items))
+	for _, e := range m.items {
+		if !e.isText() {
+			p.fail(e, "", words.AttributeWantsTexts.With(key, e.what()))
+			continue
+		}
+		out = append(out, e.scalar())
+	}
+	return out
+}
+
+func (p *parser) noEcho(n *node) bool {
+	text := p.text(n, "NoEcho")
+	if text != "" && text != "true" && text != "false" {
+		p.fail(n.get("NoEcho"), words.HintBoolean, words.NoEchoValue.With(quote(text)))
+	}
+	return text == "true"
+}
+
+// bound returns the decimal text of a limit.
+func (p *parser) bound(n *node, key string) string {
+	text := p.text(n, key)
+	if _, ok := decimal(text); text != "" && !ok {
+		p.fail(n.get(key), words.HintNumber, words.AttributeWantsNumber.With(key, quote(text)))
+		return ""
+	}
+	return text
+}
+
+func (p *parser) allowedPattern(n *node, d *parameter) {
+	d.AllowedPattern = p.text(n, "AllowedPattern")
+	if d.AllowedPattern == "" {
+		return
+	}
+	if d.pattern = compilePattern(d.AllowedPattern); d.pattern == nil {
+		p.notices = append(p.notices, n.notice("", words.PatternNotChecked.With(d.Name)))
+	}
+}
+
+func (p *parser) defaultOf(n *node, d *parameter) {
+	if !n.isText() {
+		d.badDefault = true
+		p.fail(n, words.HintCommaList, words.DefaultWantsText.With(n.what()))
+		return
+	}
+	if text, hint := d.check(n.scalar()); text != "" {
+		d.badDefault = true
+		p.fail(n, hint, words.BadDefault.With(text))
+	}
+	d.Default = value.Of(n.scalar())
+	if d.NoEcho {
+		d.Default = d.Default.AsSensitive()
+	}
+}
+
+// decimal reads a number as JSON writes it.
+func decimal(text string) (float64, bool) {
+	f, err := strconv.ParseFloat(text, 64)
+	return f, err == nil && number.MatchString(text)
+}
+
+// check returns what is wrong with a value, and the next step. It never quotes a NoEcho value.
+func (p *parameter) check(text string) (wrong, hint string) {
+	items := []string{text}
+	if !p.fromSSM() { // the constraints apply to the name
+		items = p.split(text)
+	}
+	for _, item := range items {
+		if wrong, hint := p.checkItem(item); wrong != "" {
+			if p.ConstraintDescription != "" {
+				hint = printable(p.ConstraintDescription)
+			}
+			return p.shown(item) + " " + wrong, hint
+		}
+	}
+	return "", ""
+}
+
+func (p *parameter) checkItem(item string) (wrong, hint string) {
+	f, isNumber := decimal(item)
+	length := float64(utf8.RuneCountInString(item))
+	switch {
+	case !utf8.ValidString(item):
+		return "is not UTF-8", words.HintUTF8
+	case (p.Type == "Number" || p.Type == "List<Number>") && !isNumber:
+		return "is not a number", words.HintNumber
+	case len(p.AllowedValues) > 0 && !slices.Contains(p.AllowedValues, item):
+		return "is not one of the allowed values", p.allowed()
+	case p.pattern != nil && !p.pattern(item):
+		return "does not match " + quote(p.AllowedPattern), ""
+	case p.MinLength != "" && length < limit(p.MinLength):
+		return "is shorter than " + p.MinLength + " characters", ""
+	case p.MaxLength != "" && length > limit(p.MaxLength):
+		return "is longer than " + p.MaxLength + " characters", ""
+	case p.MinValue != "" && isNumber && f < limit(p.MinValue):
+		return "is less than " + p.MinValue, ""
+	case p.MaxValue != "" && isNumber && f > limit(p.MaxValue):
+		return "is more than " + p.MaxValue, ""
+	}
+	return "", ""
+}
+
+func limit(text string) float64 { f, _ := decimal(text); return f }
+
+func (p *parameter) shown(text string) string {
+	if p.NoEcho {
+		return "(sensitive)"
+	}
+	return quote(text)
+}
+
+// allowed lists the allowed values, but not of a NoEcho parameter.
+func (p *parameter) allowed() string {
+	if p.NoEcho {
+		return ""
+	}
+	quoted := make([]string, 0, len(p.AllowedValues))
+	for _, v := range p.AllowedValues[:min(len(p.AllowedValues), 20)] {
+		quoted = append(quoted, quote(v))
+	}
+	return "Use " + strings.Join(quoted, ", ")
+}
+
+func (p *parameter) split(text string) []string {
+	if !p.IsList() {
+		return []string{text}
+	}
+	items := strings.Split(text, ",")
+	for i := range items {
+		items[i] = strings.TrimSpace(items[i])
+	}
+	return items
+}
+
+// value returns what Ref gives: a String, as CloudFormation does for numbers too, or a List of them.
+func (p *parameter) value(text string) value.Value {
+	v := value.Of(text)
+	if p.IsList() {
+		v = value.Of(p.split(text))
+	}
+	if p.NoEcho && !v.HasReference() { // a reference to a secret is not secret itself
+		v = v.AsSensitive()
+	}
+	return v
+}

@@ -1,0 +1,141 @@
+package template
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Problem is one error in a template, with its position. Template text in it is quoted, and secrets are left out.
+type Problem struct {
+	File  string     `json:"file"`
+	Line  int        `json:"line"`            // from 1
+	Col   int        `json:"col"`             // from 1, in characters
+	Where string     `json:"where,omitempty"` // Resources.OrdersRole.Properties.Path
+	Code  words.Code `json:"code,omitempty"`  // what is wrong, for programs
+	Text  string     `json:"text"`            // what is wrong
+	Hint  string     `json:"hint,omitempty"`  // the next step
+	Count int        `json:"count,omitempty"` // the number of places, if the problem stands for several
+	// Type is set if a type is unknown or its properties do not fit. AWS may have a newer schema.
+	Type string `json:"-"`
+}
+
+// OfTypes returns the types that the problems are about; nil when a problem has nothing to do with types.
+func (ps Problems) OfTypes() []string {
+	var out []string
+	for _, p := range ps {
+		switch {
+		case p.Code == words.KeyTwice: // no obstacle by itself
+		case p.Type == "":
+			return nil
+		case !slices.Contains(out, p.Type):
+			out = append(out, p.Type)
+		}
+	}
+	return out
+}
+
+// about sets the Type of the problems from an index on.
+func (ps Problems) about(typ string, from int) {
+	for i := range ps[from:] {
+		ps[from+i].Type = typ
+	}
+}
+
+// String is "file:line:col: " and the message.
+func (p Problem) String() string {
+	return fmt.Sprintf("%s:%d:%d: %s", printable(p.File), p.Line, p.Col, p.Message())
+}
+
+// Message is "Where: text. hint".
+func (p Problem) Message() string {
+	s := p.Text
+	if p.Where != "" {
+		s = p.Where + ": " + s
+	}
+	if p.Count > 1 {
+		s += fmt.Sprintf(" (%d places)", p.Count)
+	}
+	if p.Hint != "" {
+		s += ". " + p.Hint
+	}
+	return s
+}
+
+// Problems are all the errors that were found, in the order of the file.
+type Problems []Problem
+
+// Error prints every problem on a line of its own.
+func (ps Problems) Error() string {
+	lines := make([]string, len(ps))
+	for i, p := range ps {
+		lines[i] = p.String()
+	}
+	return strings.Join(lines, "\n")
+}
+
+// maxProblems is how many problems are collected; a broken file can have millions.
+const maxProblems = 1000
+
+// full reports whether there is no point in collecting more.
+func (ps Problems) full() bool { return len(ps) >= maxProblems }
+
+// sorted returns the problems in the order of the file without repeats, nil when there are none.
+func (ps Problems) sorted() error {
+	if len(ps) == 0 {
+		return nil
+	}
+	if ps.full() {
+		last := ps[len(ps)-1]
+		last.Text, last.Hint = words.MoreProblems.With().String(), words.HintTheseFirst
+		ps = append(ps[:maxProblems-1:maxProblems-1], last)
+	}
+	ps = slices.Clone(ps)
+	slices.SortStableFunc(ps, func(a, b Problem) int {
+		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Col, b.Col))
+	})
+	return slices.CompactFunc(ps, func(a, b Problem) bool {
+		a.Type = b.Type // the same problem may be found with and without its type
+		return a == b
+	})
+}
+
+// longest is how much of a text from outside a message quotes, in characters.
+const longest = 80
+
+// quote shows text from outside.
+func quote(s string) string {
+	if utf8.RuneCountInString(s) > longest {
+		return strconv.Quote(string([]rune(s)[:longest])) + "…"
+	}
+	return strconv.Quote(s)
+}
+
+// show is quote for a value: never the text of a sensitive one.
+func show(v value.Value) string {
+	if v.HasSensitive() {
+		return "(sensitive)"
+	}
+	switch v.Kind() {
+	case value.String:
+		return quote(v.Reveal())
+	case value.Absent:
+		return "AWS::NoValue"
+	case value.List, value.Object:
+		return "a " + strings.Replace(v.Kind().String(), "object", "map", 1)
+	default:
+		return printable(v.String())
+	}
+}
+
+// printable escapes what a terminal would act on.
+func printable(s string) string {
+	q := strconv.Quote(s)
+	return strings.ReplaceAll(q[1:len(q)-1], `\"`, `"`)
+}

@@ -1,0 +1,124 @@
+package template
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// properties evaluates a resource's properties and fits them to its schema.
+func (e *evaluation) properties(r *Resource) value.Map {
+	m, before := value.Map{}, len(*e.problems)
+	given := map[string]bool{}
+	for _, n := range r.declared.props.members() {
+		res := e.resolved(e.eval(n))
+		given[n.key] = res.v.IsSet()
+		if r.Schema == nil {
+			continue
+		}
+		res.key = n.key
+		f := e.param(r.Schema, n)
+		if f == nil || !res.v.IsSet() || nativeToken(r, n) {
+			continue
+		}
+		m[n.key] = e.fit(f, res)
+		e.placeSecrets(r.Schema, n, m[n.key])
+		e.warnOfSecretName(r, f, n, m[n.key])
+		if n.key == r.Schema.TagParam {
+			e.ownTags(r.Schema, n, m[n.key])
+		}
+	}
+	if r.Schema != nil {
+		e.required(r.declared.at(), r.Schema.Params, given)
+		e.addStackTags(r, m)
+	}
+	if r.Schema != nil && r.Schema.Check != nil && len(*e.problems) == before {
+		e.checkTogether(r, m)
+	}
+	e.problems.about(r.Type, before)
+	return m
+}
+
+// checkTogether runs the type's check of how its properties combine.
+func (e *evaluation) checkTogether(r *Resource, params value.Map) {
+	for _, p := range r.Schema.Check(params) {
+		at, about := r.declared.props.get(p.Param), params[p.Param]
+		if at == nil {
+			at, about = r.declared.at(), value.OfMap(params)
+		}
+		if at.has(opIf) && awaitsParameter(about) {
+			continue // the check takes an unknown value as set, but it may be AWS::NoValue
+		}
+		switch {
+		case p.Unsure:
+			e.warnings = append(e.warnings, at.notice(r.ID, words.MayBeRefused.With(r.ID, p.Text, p.Hint)))
+		case p.Warning:
+			e.warnings = append(e.warnings, at.notice(r.ID, words.LikelyMistake.With(r.ID, p.Text, p.Hint)))
+		default:
+			e.fail(at, cmp.Or(forgottenSub(at), p.Hint), words.PropertiesDisagree.With(p.Text))
+		}
+	}
+}
+
+// at is where a missing property is reported.
+func (d *declared) at() *node {
+	if d.props != nil {
+		return d.props
+	}
+	return d.node
+}
+
+// param returns the field of a top-level property; nil when the type has none or it is refused.
+func (e *evaluation) param(s *resource.Schema, n *node) *resource.Field {
+	if f := s.Param(n.key); f != nil {
+		return f
+	}
+	if resource.IsCustom(s.Type) && s.Param(resource.ServiceToken) != nil {
+		return &resource.Field{Name: n.key, Type: resource.TAny}
+	}
+	at := n.atKey()
+	if reason, ok := s.Unsupported[n.key]; ok {
+		e.fail(at, words.HintRemove, words.UnsupportedProperty.With(n.key, s.Type, reason))
+		return nil
+	}
+	hint := didYouMean(n.key, slices.Concat(fieldNames(s.Params), slices.Collect(maps.Keys(s.Unsupported))))
+	if hint == "" && s.HasOutput(n.key) {
+		hint = words.HintReadOnly
+	}
+	e.fail(at, hint, words.UnknownProperty.With(s.Type, quote(n.key)))
+	return nil
+}
+
+func fieldNames(fields []resource.Field) []string {
+	out := make([]string, len(fields))
+	for i := range fields {
+		out[i] = fields[i].Name
+	}
+	return out
+}
+
+// required reports missing required fields. An unknown value counts as given.
+func (e *evaluation) required(at *node, fields []resource.Field, given map[string]bool) {
+	for i := range fields {
+		if fields[i].Required && !given[fields[i].Name] {
+			e.fail(at, "Add "+fields[i].Name, words.MissingProperty.With(fields[i].Name))
+		}
+	}
+}
+
+// ownTags refuses ownership tags, which would be mistaken for evidence (S4).
+func (e *evaluation) ownTags(s *resource.Schema, n *node, v value.Value) {
+	names := v.Fields().Keys()
+	for _, item := range v.Items() {
+		names = append(names, item.Fields().Text("Key"))
+	}
+	for _, name := range names {
+		if resource.IsMark(name) {
+			e.fail(n, words.HintOtherName, words.ReservedTag.With(quote(name), s.Type))
+		}
+	}
+}

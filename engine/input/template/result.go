@@ -1,0 +1,97 @@
+package template
+
+import (
+	"reclaim/engine/model/value"
+)
+
+// result is a value with the places its parts came from.
+type result struct {
+	v      value.Value // for a list or object literal, only the kind; see value
+	at     *node
+	key    string   // in the object around it
+	items  []result // parts of a list or object literal
+	either []result // both branches, while the condition is unknown
+	isID   bool     // the ID or ARN of a resource, so not empty
+}
+
+var (
+	emptyList   = value.ListOf()
+	emptyObject = value.OfMap(nil)
+)
+
+// value assembles the whole value.
+func (r result) value() value.Value {
+	if r.items == nil {
+		return r.v
+	}
+	var v value.Value
+	if r.v.Kind() == value.List {
+		l := make([]value.Value, len(r.items))
+		for i, m := range r.items {
+			l[i] = m.value()
+		}
+		v = value.ListOf(l...)
+	} else {
+		o := make(value.Map, len(r.items))
+		for _, m := range r.items {
+			o[m.key] = m.value()
+		}
+		v = value.OfMap(o)
+	}
+	if r.v.Sensitive() {
+		v = v.AsSensitive()
+	}
+	return v
+}
+
+// parts returns the items of a list, or the members of an object in order.
+func (r result) parts() []result {
+	if r.items != nil {
+		return r.items
+	}
+	var out []result
+	for _, v := range r.v.Items() {
+		out = append(out, result{v: v, at: r.at})
+	}
+	for _, k := range r.v.Fields().Keys() {
+		out = append(out, result{v: r.v.Get(k), at: r.at, key: k})
+	}
+	return out
+}
+
+// secret marks everything in r sensitive.
+func (r result) secret() result {
+	r.v = r.v.AsSensitive()
+	if r.items != nil {
+		items := make([]result, len(r.items))
+		for i, m := range r.items {
+			items[i] = m.secret()
+		}
+		r.items = items
+	}
+	return r
+}
+
+// mix tracks the parts of a value: one unknown part makes the whole unknown, and one sensitive part makes it sensitive.
+type mix struct {
+	waits              []string
+	unknown, sensitive bool
+}
+
+func (m *mix) add(v value.Value) {
+	m.sensitive = m.sensitive || v.Sensitive()
+	if v.Kind() == value.Unknown {
+		m.unknown, m.waits = true, append(m.waits, v.Waits()...)
+	}
+}
+
+// apply returns v, made unknown or sensitive if a part was.
+func (m *mix) apply(v value.Value) value.Value {
+	if m.unknown {
+		v = value.Wait(value.Wait(m.waits...).Waits()...)
+	}
+	if m.sensitive {
+		v = v.AsSensitive()
+	}
+	return v
+}

@@ -1,0 +1,85 @@
+package template
+
+import (
+	"regexp"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// subName matches a name between ${ and }.
+var subName = regexp.MustCompile(`^[A-Za-z0-9_:.]+$`)
+
+// sub compiles Fn::Sub into the parts that are joined: literals, references and the variables' values.
+func (p *parser) sub(n, arg *node, in context) {
+	text, vars := arg, (*node)(nil)
+	if arg.tag == "" && arg.op == opList && len(arg.items) == 2 {
+		text, vars = arg.items[0], arg.items[1]
+	}
+	if !text.isText() || vars != nil && (vars.op != opObject || vars.tag != "") {
+		p.fail(n, "", words.SubArguments.With(describe(arg)))
+		return
+	}
+	if vars != nil {
+		for _, v := range vars.items {
+			p.compile(v, in)
+		}
+	}
+	parts := p.subParts(n, text, vars, in)
+	n.op, n.kind, n.text, n.items = opSub, 0, "", parts
+}
+
+func (p *parser) subParts(n, text, vars *node, in context) []*node {
+	var parts []*node
+	part := func(o op, s string) *node {
+		m := &node{op: o, kind: value.String, text: s, line: text.line, col: text.col, up: n, secret: text.secret}
+		parts = append(parts, m)
+		return m
+	}
+	rest := text.text
+	for {
+		before, after, ok := strings.Cut(rest, "${")
+		name, next, closed := strings.Cut(after, "}")
+		name = strings.TrimSpace(name)
+		if !ok || !closed {
+			break
+		}
+		if before != "" {
+			part(opLiteral, before)
+		}
+		rest = next
+		switch v := vars.get(name); {
+		case strings.HasPrefix(name, "!"):
+			part(opLiteral, "${"+name[1:]+"}")
+		case v != nil:
+			parts = append(parts, v)
+		case !subName.MatchString(name):
+			p.fail(text, words.HintLiteralSub, words.SubName.With(quote("${"+name+"}")))
+		default:
+			id, attr, dotted := strings.Cut(name, ".")
+			m := part(opRef, id)
+			if dotted {
+				m.op, m.attr = opGetAtt, attr
+			}
+			p.refTo(m, in)
+		}
+	}
+	if rest != "" || len(parts) == 0 {
+		part(opLiteral, rest)
+	}
+	return parts
+}
+
+func (e *evaluation) sub(n *node) result {
+	var m mix
+	var b strings.Builder
+	for _, part := range n.items {
+		r := e.eval(part)
+		if r.v.Kind() == value.Unknown {
+			e.lateName(b.String(), r)
+		}
+		b.WriteString(e.scalar(&m, r, "Fn::Sub"))
+	}
+	return result{v: m.apply(value.Of(b.String())), at: n}
+}

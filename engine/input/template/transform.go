@@ -1,0 +1,187 @@
+package template
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// transforms reads the Transform section.
+func (p *parser) transforms(root *node) {
+	for _, m := range root.get("Transform").oneOrMore() {
+		switch {
+		case m.op == opObject && m.tag == "":
+			p.include(root, m)
+		case !m.isText() || m.text == includeMacro:
+			p.fail(m, "", words.TransformArguments.With(m.what()))
+		case m.text == extensionsMacro:
+			p.extensions = true
+		}
+	}
+}
+
+// includeTagged replaces a !Transform by what it includes.
+func (p *parser) includeTagged(n *node) {
+	call := *n
+	call.tag, call.up = "", n
+	n.tag, n.items = "", nil
+	p.include(n, &call)
+}
+
+// transformed replaces a Fn::Transform in n with its result.
+func (p *parser) transformed(n *node) {
+	for i := 0; i < len(n.items); i++ {
+		if m := n.items[i]; m.key == "Fn::Transform" && m.op != opUnread {
+			n.items = append(n.items[:i:i], n.items[i+1:]...)
+			p.include(n, m)
+			return
+		}
+	}
+}
+
+// include adds the members of the file that AWS::Include names to n.
+func (p *parser) include(n, call *node) {
+	name, location := call.get("Name"), call.get("Parameters").get("Location")
+	if includedFrom(p.from, call) != "" {
+		p.fail(call, words.HintIncludeBoth, words.IncludeInInclude.With())
+		return
+	}
+	if name == nil || !name.isText() {
+		p.fail(call, words.HintInclude, words.TransformWithoutName.With())
+		return
+	}
+	if name.text != includeMacro {
+		p.extensions = p.extensions || name.text == extensionsMacro
+		return
+	}
+	if location == nil {
+		p.fail(call, "Write Parameters: {Location: …}", words.IncludeWithoutLocation.With())
+		return
+	}
+	path, ok := p.constant(location, "the Location of AWS::Include")
+	if ok && !location.isText() && p.known.eval(location).v.Sensitive() {
+		p.fail(location, words.HintRemoveNoEcho, words.SecretInLookup.With("AWS::Include"))
+		ok = false
+	}
+	if !ok {
+		p.unread(n, call, "AWS::Include")
+		return
+	}
+	if p.known == nil {
+		p.late = true // paths are relative to the stack's folder
+		p.unread(n, call, path)
+		return
+	}
+	src, ok := p.snippet(location, path)
+	if !ok {
+		p.unread(n, call, path)
+		return
+	}
+	p.binder.sources = append(p.binder.sources, fmt.Sprintf("%x", sha256.Sum256(src)))
+	p.addMembers(n, path, src)
+}
+
+// addMembers reads an included file into n.
+func (p *parser) addMembers(n *node, path string, src []byte) {
+	inner := &parser{path: path}
+	root := inner.read(src)
+	p.problems, p.notices = append(p.problems, inner.problems...), append(p.notices, inner.notices...)
+	if root == nil {
+		return
+	}
+	if p.from == nil {
+		p.from = map[*node]string{}
+	}
+	for _, m := range root.items {
+		if had := n.get(m.key); had != nil {
+			p.failKey(had, words.HintKeepOne, words.IncludedKeyTwice.With(quote(m.key), quote(path)))
+			continue
+		}
+		m.up, p.from[m] = n, path
+		n.items = append(n.items, m)
+	}
+}
+
+// snippet reads what a Location names. ok is false while it is not known, or was refused.
+func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
+	if strings.HasPrefix(location, "s3://") {
+		r := p.known.lookup(n, resource.Lookup{Kind: resource.LookupObject, Name: location})
+		return []byte(r.v.Reveal()), r.v.Kind() == value.String
+	}
+	if strings.Contains(location, "://") || p.known.remote() {
+		p.fail(n, words.HintLocation, words.BadLocation.With(quote(location)))
+		return nil, false
+	}
+	src, err := readBounded(p.known.localPath(location))
+	if err != nil {
+		p.fail(n, words.HintRelativePaths, words.CannotInclude.With(quote(location), printable(err.Error())))
+	}
+	return src, err == nil
+}
+
+// readBounded reads a file that may not be larger than a template.
+func readBounded(path string) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	src, err := io.ReadAll(io.LimitReader(f, maxBytes+1))
+	if err == nil && len(src) > maxBytes {
+		err = fmt.Errorf("%s is larger than %d MiB", path, maxBytes>>20)
+	}
+	return src, err
+}
+
+// unread notes that n has members that are not known yet.
+func (p *parser) unread(n, call *node, from string) {
+	if n.up == nil || isSection(n) {
+		p.open = true
+		return
+	}
+	n.items = append(n.items, &node{op: opUnread, text: from, line: call.line, col: call.col, up: n, key: "Fn::Transform",
+		keyLine: call.keyLine, keyCol: call.keyCol})
+}
+
+// isSection reports whether n is a section of the template.
+func isSection(n *node) bool { return n.up != nil && n.up.up == nil }
+
+// constant returns the text of a value that parsing needs. ok is false if it was refused or waits for parameters.
+func (p *parser) constant(n *node, what string) (text string, ok bool) {
+	if n.isText() {
+		return n.text, true
+	}
+	v, ok := p.constantValue(n, what)
+	if !ok {
+		return "", false
+	}
+	if !v.IsScalar() {
+		p.fail(n, "", words.WantsText.With(what, show(v)))
+		return "", false
+	}
+	return v.Reveal(), true
+}
+
+// constantValue is constant for a value of any shape.
+func (p *parser) constantValue(n *node, what string) (value.Value, bool) {
+	if p.known == nil {
+		p.late = true
+		return value.Value{}, false
+	}
+	p.compile(n, inConstant)
+	v := p.known.eval(n).value()
+	if v.HasUnknown() {
+		if len(v.Waits()) == 0 { // refused already
+			return v, false
+		}
+		p.open = true
+		return v, false
+	}
+	return v, true
+}

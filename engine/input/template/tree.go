@@ -1,0 +1,226 @@
+package template
+
+import (
+	"slices"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Bounds of the tree. CloudFormation's own limits are far below.
+const (
+	maxDepth   = 128     // levels of nesting
+	maxAliased = 100_000 // values that YAML aliases may add
+)
+
+// op is what a node stands for.
+type op uint8
+
+const (
+	opLiteral op = iota // a scalar: kind and text
+	opList
+	opObject
+	opRef       // text names a parameter, pseudo parameter or resource
+	opGetAtt    // text is the resource, attr the attribute
+	opSub       // items are concatenated
+	opJoin      // delimiter, list
+	opSelect    // index, list
+	opSplit     // delimiter, source
+	opIf        // text is the condition; then, else
+	opFindInMap // map name, two keys, perhaps a default
+	opBase64    // one scalar
+	opZones     // a region
+	opCidr      // block, count, perhaps bits
+	opImport    // the name of an export
+	opOutputOf  // stack, output, region, role
+	opLength    // a list
+	opToJSON    // a list or an object
+	opUnread    // not read yet; text names its source
+	opAnd       // conditions
+	opOr        // conditions
+	opNot       // one condition
+	opEquals    // two values
+	opContains  // a list, a value
+	opEachIn    // two lists
+	opEachIs    // a list, a value
+	opCondition // text names a condition
+	opCall      // a function that is being compiled, or was refused
+)
+
+// node is one value with its position. Reading makes literals, lists and objects, and compile turns function calls into their op.
+type node struct {
+	op        op
+	kind      value.Kind // of a literal
+	line, col int32
+	text      string
+	attr      string
+	tag       string // short form of a function ("!Ref") until it is compiled
+	items     []*node
+	up        *node
+	// key is the node's name in its parent, with its own position.
+	key             string
+	keyLine, keyCol int32
+	cond            bool // set for a reference inside Conditions
+	secret          bool // of a literal: a macro put a NoEcho value into it
+}
+
+// get returns the member of an object, nil when there is none.
+func (n *node) get(key string) *node {
+	if n == nil || n.op != opObject {
+		return nil
+	}
+	for _, m := range n.items {
+		if m.key == key {
+			return m
+		}
+	}
+	return nil
+}
+
+// members are the members of an object, none for nil.
+func (n *node) members() []*node {
+	if n == nil || n.op != opObject {
+		return nil
+	}
+	return n.items
+}
+
+// isText reports whether n is a literal string, number or boolean.
+func (n *node) isText() bool {
+	return n.op == opLiteral && n.tag == "" && n.kind != value.Null
+}
+
+// where is the place of n in the template: Resources.OrdersRole.Properties.Policies[0]. Places inside a function are
+// shown as the function's own.
+func (n *node) where() string { return string(n.path()) }
+
+func (n *node) path() value.Path {
+	for a := n.up; a != nil; a = a.up {
+		if a.op >= opRef {
+			n = a
+		}
+	}
+	return n.plainPath()
+}
+
+func (n *node) plainPath() value.Path {
+	switch {
+	case n.up == nil:
+		return ""
+	case n.up.op == opList:
+		return n.up.plainPath().At(slices.Index(n.up.items, n))
+	default:
+		return n.up.plainPath().Child(n.key)
+	}
+}
+
+// name is the nearest key at or above n, apart from those of functions. It names an item of a list, which has no key.
+func (n *node) name() string {
+	for n.up != nil && (n.key == "" || n.up.op >= opRef) {
+		n = n.up
+	}
+	return printable(n.key)
+}
+
+// what names the shape of n for messages.
+func (n *node) what() string {
+	switch {
+	case n.tag != "":
+		return printable(n.tag)
+	case n.op == opList:
+		return "a list"
+	case n.op == opObject:
+		return "a map"
+	case n.op == opLiteral && n.kind == value.Null:
+		return "nothing"
+	case n.op == opLiteral:
+		return quote(n.text)
+	default:
+		return "a function"
+	}
+}
+
+// atKey is n placed at its key, where it has one.
+func (n *node) atKey() *node {
+	if n.keyLine == 0 {
+		return n
+	}
+	k := *n
+	k.line, k.col = n.keyLine, n.keyCol
+	return &k
+}
+
+// parser collects the problems of one file.
+type parser struct {
+	path       string
+	problems   Problems
+	refs       []*node // Ref, GetAtt, FindInMap and condition names, checked once everything is declared
+	extensions bool    // AWS::LanguageExtensions is on
+	binder     *binder // nil until the parameters are given
+	// known evaluates loops, includes and computed logical IDs. It is nil before the parameters are given; whatever needs it then sets
+	// late.
+	known   *evaluation
+	late    bool
+	open    bool             // some declarations are not known yet, so a missing name is no error
+	from    map[*node]string // files that parts of the tree were included from
+	types   []string         // of resources in loops whose items are not known yet
+	looped  int              // values that loops made
+	notices []Notice
+	count   map[string]int // problems that stand for several places: feature to index
+}
+
+// fail records a problem at n.
+func (p *parser) fail(n *node, hint string, f words.Fact) {
+	if p.problems.full() {
+		return
+	}
+	p.failAt(int(n.line), int(n.col), n.where(), hint, f)
+	if file := includedFrom(p.from, n); file != "" {
+		p.problems[len(p.problems)-1].File = file
+	}
+}
+
+// includedFrom is the included file that contains n, or "".
+func includedFrom(from map[*node]string, n *node) string {
+	for ; n != nil && len(from) > 0; n = n.up {
+		if file := from[n]; file != "" {
+			return file
+		}
+	}
+	return ""
+}
+
+// refuse reports an unsupported feature once, with the number of places that use it.
+func (p *parser) refuse(n *node, feature, hint string) {
+	if p.problems.full() {
+		return
+	}
+	if i, ok := p.count[feature]; ok {
+		p.problems[i].Count++
+		return
+	}
+	if p.count == nil {
+		p.count = map[string]int{}
+	}
+	p.count[feature] = len(p.problems)
+	p.fail(n, hint, words.NotSupportedYet.With(feature))
+	p.problems[len(p.problems)-1].Count = 1
+}
+
+// failKey records a problem at the key of n.
+func (p *parser) failKey(n *node, hint string, f words.Fact) {
+	p.fail(n.atKey(), hint, f)
+}
+
+func (p *parser) failAt(line, col int, where, hint string, f words.Fact) {
+	p.problems = append(p.problems, Problem{File: p.path, Line: max(line, 1), Col: max(col, 1), Where: where,
+		Code: f.Code, Text: f.String(), Hint: hint})
+}
+
+// object checks an object for the markers of stored values, and for repeated keys.
+func (p *parser) object(n *node) {
+	if len(n.items) == 1 && (n.items[0].key == "$sensitive" || n.items[0].key == "$unknown") {
+		p.failKey(n.items[0], words.HintRenameKey, words.MarkAsKey.With(quote(n.items[0].key)))
+	}
+	p.dropRepeated(n)
+}

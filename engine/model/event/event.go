@@ -1,0 +1,143 @@
+// Package event defines the immutable, numbered events of a run.
+//
+// A run sends each [Envelope] to a [Sink], from [Began] to [Ended]. The terminal UI, plain text, --events and watchers in other processes
+// all read the same stream. Events carry facts, never layout or secrets.
+package event
+
+import (
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+)
+
+// Event is one of the types of this file; the set is closed.
+type Event interface{ event() string }
+
+// Envelope is an event with its place in the stream, as it is written to NDJSON and given to sinks.
+type Envelope struct {
+	N         uint64    // from 1, without gaps, per execution
+	At        time.Time // local clock
+	Execution string
+	Event     Event
+}
+
+// Sink takes events. Emit is called from many goroutines, in order of N, and must not block for long.
+type Sink interface{ Emit(Envelope) }
+
+// SinkFunc makes a function a Sink.
+type SinkFunc func(Envelope)
+
+// Emit calls f.
+func (f SinkFunc) Emit(e Envelope) { f(e) }
+
+// Began is the first event of an execution.
+type Began struct {
+	Stack record.StackID `json:"stack"`
+	Verb  string         `json:"verb"`
+	Plan  string         `json:"plan,omitempty"`
+	Owner record.Owner   `json:"owner"`
+	Epoch uint64         `json:"epoch"`
+	Items []Item         `json:"items"`          // in plan order
+	Waits time.Time      `json:"waits,omitzero"` // until when calls of the lock's previous owner may still arrive
+}
+
+// Item is one line of the run's list.
+type Item struct {
+	ID       string      `json:"id"`
+	Gen      int         `json:"gen"`
+	Type     string      `json:"type"`
+	Action   action.Kind `json:"action"`
+	Physical string      `json:"physical,omitempty"`
+}
+
+// Phase says what the run is doing with a resource.
+type Phase struct {
+	ID     string    `json:"id"`
+	Gen    int       `json:"gen"`
+	Phase  string    `json:"phase"` // look, create, sync, settle, delete, confirm, wait, judge
+	Detail string    `json:"detail,omitempty"`
+	Until  time.Time `json:"until,omitzero"` // for wait
+}
+
+// Called is the outcome of a changing call.
+type Called struct {
+	ID        string        `json:"id"`
+	Gen       int           `json:"gen"`
+	Call      string        `json:"call"`
+	Detail    string        `json:"detail,omitempty"`
+	Outcome   string        `json:"outcome"` // ok, or the error's kind
+	Code      string        `json:"code,omitempty"`
+	RequestID string        `json:"requestId,omitempty"`
+	Took      time.Duration `json:"took"`
+}
+
+// Result of one item.
+type Result string
+
+const (
+	Done      Result = "done"
+	Unchanged Result = "unchanged"
+	Failed    Result = "failed"
+	Uncertain Result = "uncertain" // a create may or may not have been executed
+	Blocked   Result = "blocked"
+	Stale     Result = "stale"   // it changed after the plan was made
+	Skipped   Result = "skipped" // not reached, or waits for something that did not succeed
+	Kept      Result = "kept"    // record let go, object stays
+)
+
+// Settled is the end of one item.
+type Settled struct {
+	ID       string      `json:"id"`
+	Gen      int         `json:"gen"`
+	Action   action.Kind `json:"action"`
+	Result   Result      `json:"result"`
+	Physical string      `json:"physical,omitempty"`
+	Reason   string      `json:"reason,omitempty"` // for a person: what happened and what to do next
+}
+
+// Judged is a verdict reached during a run.
+type Judged struct {
+	ID      string       `json:"id"`
+	Gen     int          `json:"gen"`
+	Row     string       `json:"row"`
+	Verdict verdict.Kind `json:"verdict"`
+	Choice  action.Kind  `json:"choice,omitempty"` // the run's response
+	By      string       `json:"by,omitempty"`     // "beyond doubt", "decided by ops"; "" where nothing is decided yet
+}
+
+// Warning is something the user should read.
+type Warning struct {
+	ID   string `json:"id,omitempty"`
+	Text string `json:"text"`
+}
+
+// Draining says that no new change is started.
+type Draining struct {
+	Why string `json:"why"` // "interrupted", "credentials expired", "a resource failed", "hold lost", "store failed"
+}
+
+// Ended is the last event.
+type Ended struct {
+	Counts   map[Result]int `json:"counts"`
+	Exit     int            `json:"exit"`
+	Exits    []int          `json:"exits,omitempty"` // all that apply
+	Summary  string         `json:"summary"`
+	Next     []string       `json:"next,omitempty"` // commands to run next
+	Released bool           `json:"released"`       // the lock
+}
+
+func (Began) event() string    { return "began" }
+func (Phase) event() string    { return "phase" }
+func (Called) event() string   { return "called" }
+func (Settled) event() string  { return "settled" }
+func (Judged) event() string   { return "judged" }
+func (Warning) event() string  { return "warning" }
+func (Draining) event() string { return "draining" }
+func (Ended) event() string    { return "ended" }
+
+// Kinds returns an empty event of each kind, for tests that must not miss one.
+func Kinds() []Event {
+	return []Event{Began{}, Phase{}, Called{}, Settled{}, Judged{}, Warning{}, Draining{}, Ended{}}
+}

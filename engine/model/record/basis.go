@@ -1,0 +1,88 @@
+package record
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Basis is a run's input other than its template. It is written with the lock, so imports are known before anything uses them.
+type Basis struct {
+	StackID string              `json:"stackId,omitempty"` // AWS::StackId, for the life of the stack
+	Answers []resource.Answered `json:"answers,omitempty"` // sealed
+	// Parameters are those that were set rather than left to their defaults, sealed. Nil where an older version wrote it, or the template has none.
+	Parameters value.Map `json:"parameters,omitzero"`
+	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
+	Template string `json:"template,omitempty"`
+	CDK      CDK    `json:"cdk,omitzero"`
+	// Imported is set by an import.
+	Imported []ImportedStack `json:"imported,omitempty"`
+}
+
+// CDK is what a deploy of a CDK app's stack leaves for later commands.
+type CDK struct {
+	Stack     string `json:"stack,omitempty"`     // the name that the app gave it
+	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
+	Protected bool   `json:"protected,omitempty"` // against destroy
+}
+
+// LastDeploy returns the newest deploy that was not rolled back, however it ended; nil where the stack was destroyed since.
+func LastDeploy(runs []Execution) *Execution { return lastInEffect(runs, (*Execution).deploys) }
+
+// LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild but no refused deploy.
+func LastWithParameters(runs []Execution) *Execution {
+	return lastInEffect(runs, func(e *Execution) bool {
+		return e.deploys() && !e.Refused || e.Verb == VerbRebuild && e.Exit == 0 && e.Basis.Parameters != nil
+	})
+}
+
+// Protected reports whether the stack has termination protection. A refused deploy or a rebuild can set it, but not lift it.
+func Protected(runs []Execution) bool {
+	last := lastInEffect(runs, func(e *Execution) bool {
+		return (e.deploys() && !e.Refused) || (e.deploys() || e.Verb == VerbRebuild) && e.Basis.CDK.Protected
+	})
+	return last != nil && last.Basis.CDK.Protected
+}
+
+func (e *Execution) deploys() bool { return e.Verb == "deploy" || e.completed(VerbImport) }
+
+func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
+	undone := map[string]bool{}
+	for i, e := range slices.Backward(runs) {
+		switch {
+		case e.completed("destroy"):
+			return nil
+		case e.completed("rollback"):
+			undone[e.Of] = true
+		case fits(&runs[i]) && (e.Verb != "deploy" || !undone[e.ID]): // a rollback undoes only creates
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+// StackIDOf returns the AWS::StackId of a stack by its runs, "" where it was destroyed since or never had one.
+func StackIDOf(runs []Execution) string {
+	for _, e := range slices.Backward(runs) {
+		if e.completed("destroy") || e.Basis.StackID != "" {
+			return e.Basis.StackID
+		}
+	}
+	return ""
+}
+
+// Used returns the lookup answers that a stack may still depend on: those of its last complete deploy and all later runs.
+func Used(runs []Execution) []resource.Answered {
+	var out []resource.Answered
+	for _, e := range slices.Backward(runs) {
+		if e.completed("destroy") {
+			break
+		}
+		out = append(out, e.Basis.Answers...)
+		if e.completed("deploy") {
+			break
+		}
+	}
+	return out
+}

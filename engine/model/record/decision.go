@@ -1,0 +1,51 @@
+package record
+
+import (
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+)
+
+// Decision is the user's answer for one uncertain record. It is valid only for this revision and these facts (S17).
+type Decision struct {
+	Stack     StackID      `json:"stack"`
+	ID        string       `json:"id"`
+	Gen       int          `json:"gen"`
+	Rev       uint64       `json:"rev"`
+	Facts     string       `json:"facts"` // hash of Finding.Facts
+	Verdict   verdict.Kind `json:"verdict"`
+	Choice    action.Kind  `json:"choice"`
+	Physical  string       `json:"physical,omitempty"` // which candidate
+	Entered   string       `json:"entered,omitempty"`  // an ID that the user typed
+	Note      string       `json:"note,omitempty"`
+	Who       string       `json:"who"`
+	At        time.Time    `json:"at"`
+	Looks     []Look       `json:"looks"`
+	Execution string       `json:"execution,omitempty"` // that carried it out
+	Outcome   string       `json:"outcome,omitempty"`
+}
+
+// Look is one read of the cloud and its result.
+type Look struct {
+	Call   string    `json:"call"`
+	At     time.Time `json:"at"` // the service's clock
+	Result string    `json:"result"`
+}
+
+// Evidence is an acknowledgement that a run could not commit (S34, S36). Recovery reads it; it never changes a record by itself.
+type Evidence struct {
+	Seq       uint64            `json:"seq"`
+	At        time.Time         `json:"at"`
+	Stack     StackID           `json:"stack"`
+	ID        string            `json:"id"`
+	Type      string            `json:"type"`
+	Gen       int               `json:"gen"`
+	Nonce     string            `json:"nonce,omitempty"`
+	Key       resource.Key      `json:"key,omitempty"`
+	Identity  resource.Identity `json:"identity,omitzero"`
+	Execution string            `json:"execution"`
+	Epoch     uint64            `json:"epoch"`
+	Source    string            `json:"source"` // "stale holder", "emergency file"
+}

@@ -1,0 +1,178 @@
+package record
+
+import (
+	"encoding/json"
+	"errors"
+
+	"reclaim/engine/model/resource"
+)
+
+// Append appends exactly what json.Marshal writes, in about half the time. Every commit of a run waits for it.
+func (r *Record) Append(b []byte) ([]byte, error) {
+	return appendJSON(b, func(p *printer) { p.record(r) })
+}
+
+// Append appends a step as json.Marshal writes it.
+func (s *Step) Append(b []byte) ([]byte, error) {
+	return appendJSON(b, func(p *printer) { p.step(s) })
+}
+
+// appendJSON gives write an empty buffer, because a printer inspects its last byte.
+func appendJSON(b []byte, write func(*printer)) ([]byte, error) {
+	p := printer{b: b[len(b):]}
+	write(&p)
+	return append(b, p.b...), p.err // copies nothing if it was printed in place
+}
+
+func (p *printer) record(r *Record) {
+	p.head(r)
+	if !r.Identity.IsZero() {
+		p.identity("identity", r.Identity)
+	}
+	p.optional("nonce", r.Nonce)
+	p.optionalValues("output", r.Output)
+	p.optionalValues("params", r.Params)
+	p.optionalValues("pending", r.Pending)
+	if len(r.Filled) > 0 {
+		p.name("filled")
+		each(p, r.Filled, p.str)
+	}
+	if r.Intent != nil {
+		p.name("intent")
+		p.intent(r.Intent)
+	}
+	if len(r.Former) > 0 {
+		p.name("former")
+		each(p, r.Former, func(i Intent) { p.intent(&i) })
+	}
+	if r.InFlight != nil {
+		p.name("inFlight")
+		p.inFlight(r.InFlight)
+	}
+	if len(r.DependsOn) > 0 {
+		p.name("dependsOn")
+		each(p, r.DependsOn, func(d Ref) { p.text("id", d.ID); p.integer("gen", int64(d.Gen)); p.end() })
+	}
+	p.optional("deletionPolicy", r.DeletionPolicy)
+	p.optional("updateReplacePolicy", r.UpdateReplacePolicy)
+	p.optional("createdBy", r.CreatedBy)
+	p.optionalTime("ackedAt", r.AckedAt)
+	p.optionalTime("touchedAt", r.TouchedAt)
+	p.time("updatedAt", r.UpdatedAt)
+	p.optional("incomplete", r.Incomplete)
+	p.flag("rolledBack", r.RolledBack)
+	p.flag("toDelete", r.ToDelete)
+	p.flag("deleteRefused", r.DeleteRefused)
+	p.optional("note", r.Note)
+	p.optional("running", r.Running)
+	if r.Custom != nil {
+		p.name("custom")
+		text, err := json.Marshal(r.Custom)
+		p.b, p.err = append(p.b, text...), errors.Join(p.err, err)
+	}
+	p.end()
+}
+
+// head writes the members that DecodeHead reads.
+func (p *printer) head(r *Record) {
+	p.name("stack")
+	p.stack(r.Stack)
+	p.text("id", r.ID)
+	p.text("type", r.Type)
+	p.integer("gen", int64(r.Gen))
+	p.unsigned("rev", r.Rev)
+	p.unsigned("seq", r.Seq)
+	p.text("status", string(r.Status))
+	p.optional("origin", string(r.Origin))
+	p.key("key", r.Key)
+	p.optional("physical", r.Physical)
+	p.optional("claim", r.Claim)
+}
+
+func (p *printer) step(s *Step) {
+	p.unsigned("seq", s.Seq)
+	p.time("at", s.At)
+	p.text("execution", s.Execution)
+	p.unsigned("epoch", s.Epoch)
+	p.name("stack")
+	p.stack(s.Stack)
+	p.optional("id", s.ID)
+	if s.Gen != 0 {
+		p.integer("gen", int64(s.Gen))
+	}
+	p.text("name", s.Name)
+	p.optional("detail", s.Detail)
+	p.end()
+}
+
+func (p *printer) stack(s StackID) {
+	p.text("name", s.Name)
+	p.name("scope")
+	p.text("partition", s.Scope.Partition)
+	p.text("account", s.Scope.Account)
+	p.optional("region", s.Scope.Region)
+	p.optional("endpoint", s.Scope.Endpoint)
+	p.end()
+	p.end()
+}
+
+func (p *printer) identity(name string, i resource.Identity) {
+	p.name(name)
+	if p.optional("uniqueId", i.UniqueID); i.CreatedAt.IsZero() && i.UniqueID == "" {
+		p.b = append(p.b, '{')
+	}
+	p.optionalTime("createdAt", i.CreatedAt)
+	p.end()
+}
+
+func (p *printer) intent(i *Intent) {
+	p.text("nonce", i.Nonce)
+	p.optional("token", i.Token)
+	p.optional("body", i.Body)
+	p.text("execution", i.Execution)
+	p.time("at", i.At)
+	p.integer("offset", int64(i.Offset))
+	p.optional("name", i.Name)
+	p.key("key", i.Key)
+	p.values("params", i.Params)
+	p.name("preflight")
+	p.optionalTime("at", i.Preflight.At)
+	p.boolean("absent", i.Preflight.Absent)
+	if len(i.Preflight.Existing) > 0 {
+		p.name("existing")
+		each(p, i.Preflight.Existing, p.str)
+	}
+	if i.Preflight.Identity != nil {
+		p.identity("identity", *i.Preflight.Identity)
+	}
+	p.text("source", i.Preflight.Source)
+	p.end()
+	p.name("attempts")
+	each(p, i.Attempts, p.attempt)
+	p.flag("deleteFirst", i.DeleteFirst)
+	if i.Replaces != 0 {
+		p.integer("replaces", int64(i.Replaces))
+	}
+	p.end()
+}
+
+func (p *printer) attempt(a Attempt) {
+	p.integer("n", int64(a.N))
+	p.text("execution", a.Execution)
+	p.time("sentAt", a.SentAt)
+	p.text("outcome", string(a.Outcome))
+	p.optional("code", a.Code)
+	p.optional("requestId", a.RequestID)
+	p.optional("message", a.Message)
+	p.optional("request", a.Request)
+	p.flag("spent", a.Spent)
+	p.end()
+}
+
+func (p *printer) inFlight(f *InFlight) {
+	p.text("call", f.Call)
+	p.text("execution", f.Execution)
+	p.time("sentAt", f.SentAt)
+	p.integer("deadline", int64(f.Deadline))
+	p.end()
+}

@@ -1,0 +1,142 @@
+package record
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Output is one stack output.
+type Output struct {
+	Name        string      `json:"name"`
+	Value       value.Value `json:"value"`
+	Description string      `json:"description,omitempty"`
+	Export      string      `json:"export,omitempty"` // the name by which other stacks find it
+}
+
+// lastOutputs returns the outputs of a stack's last deploy, without those that were rolled back.
+func lastOutputs(runs []Execution) []Output {
+	var stale []string
+	for _, e := range slices.Backward(runs) {
+		if e.completed("destroy") || e.Outputs != nil {
+			return slices.DeleteFunc(slices.Clone(e.Outputs), func(o Output) bool { return slices.Contains(stale, o.Name) })
+		}
+		stale = append(stale, e.StaleOutputs...)
+	}
+	return nil
+}
+
+// HasExports reports whether a stack exports anything.
+func HasExports(v View, id StackID) (bool, error) {
+	runs, err := v.Executions(id)
+	return slices.ContainsFunc(lastOutputs(runs), func(o Output) bool { return o.Export != "" }), err
+}
+
+// hasRecords reports whether anything of a stack is recorded.
+func hasRecords(v View, id StackID) (bool, error) {
+	records, bad, err := v.Records(id)
+	return len(records)+len(bad) > 0, err
+}
+
+// OutputOf returns an output of a stack as its last deploy left it.
+func OutputOf(v View, id StackID, name string) (Output, bool, error) {
+	runs, err := v.Executions(id)
+	if err != nil {
+		return Output{}, false, err
+	}
+	outputs := lastOutputs(runs)
+	i := slices.IndexFunc(outputs, func(o Output) bool { return o.Name == name })
+	if i < 0 {
+		return Output{}, false, nil
+	}
+	ok, err := hasRecords(v, id)
+	return outputs[i], ok, err
+}
+
+// Exported is an output with an export name.
+type Exported struct {
+	Output
+	Stack StackID
+	// LastKnown is the value that importers have. A failed deploy can leave Value unknown.
+	LastKnown value.Value
+}
+
+func lastKnown(runs []Execution, export Output) value.Value {
+	for _, e := range slices.Backward(runs) {
+		for _, o := range e.Outputs {
+			if o.Export == export.Export && !o.Value.HasUnknown() {
+				return o.Value
+			}
+		}
+	}
+	return export.Value
+}
+
+// Exports returns what the stacks of a scope export, by name.
+func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
+	out := map[string]Exported{}
+	err := eachStack(v, sc, func(id StackID, runs []Execution) error {
+		outputs := slices.DeleteFunc(lastOutputs(runs), func(o Output) bool { return o.Export == "" })
+		if len(outputs) == 0 {
+			return nil
+		}
+		ok, err := hasRecords(v, id)
+		for _, o := range outputs {
+			if ok {
+				out[o.Export] = Exported{o, id, lastKnown(runs, o)}
+			}
+		}
+		return err
+	})
+	return out, err
+}
+
+// Importers returns which stacks of a scope import each export.
+func Importers(v View, sc resource.Scope) (map[string][]StackID, error) {
+	out := map[string][]StackID{}
+	err := eachStack(v, sc, func(id StackID, runs []Execution) error {
+		var names []string
+		for _, a := range Used(runs) {
+			if a.Kind == resource.LookupExport {
+				names = append(names, a.Name)
+			}
+		}
+		if len(names) == 0 {
+			return nil
+		}
+		_, held, err := v.Lock(id)
+		if err != nil {
+			return err
+		}
+		ok, err := hasRecords(v, id)
+		for _, name := range names {
+			if (ok || held) && !slices.Contains(out[name], id) {
+				out[name] = append(out[name], id)
+			}
+		}
+		return err
+	})
+	return out, err
+}
+
+// eachStack calls visit with the runs of each stack of a scope.
+func eachStack(v View, sc resource.Scope, visit func(StackID, []Execution) error) error {
+	all, err := v.Stacks()
+	if err != nil {
+		return err
+	}
+	for _, id := range all {
+		if id.Scope != sc {
+			continue
+		}
+		runs, err := v.Executions(id)
+		if err != nil {
+			return err
+		}
+		if err := visit(id, runs); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,210 @@
+// Package record defines what a store keeps, and the [Store] interface.
+//
+// A [Record] is one generation of one resource; a replacement makes the next generation. Before a create is sent, the record gets an
+// [Intent] with a nonce, the one-time tag that later proves ownership. Each change commits with a journal [Step]. A run, or [Execution],
+// must have the stack's lock, a [Lock]. A dropped record whose object may exist leaves a [Tombstone].
+//
+// The types only describe: nothing here reads a clock, a file or a cloud.
+package record
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+)
+
+// StackID is name and scope (S1).
+type StackID struct {
+	Name  string         `json:"name"`
+	Scope resource.Scope `json:"scope"`
+}
+
+// String is the written form: orders-prod@123456789012/eu-west-1.
+func (s StackID) String() string { return s.Name + "@" + s.Scope.String() }
+
+// IsZero reports whether s names nothing.
+func (s StackID) IsZero() bool { return s.Name == "" }
+
+// Matches reports whether text, NAME or NAME@SCOPE as typed by a user, can mean s. The scope's endpoint may be left out.
+func (s StackID) Matches(text string) bool {
+	name, scope, full := strings.Cut(text, "@")
+	place, _, _ := strings.Cut(s.Scope.String(), "+")
+	return name == s.Name && (!full || scope == s.Scope.String() || scope == place)
+}
+
+// Status of a record.
+type Status string
+
+const (
+	Creating     Status = "creating"     // an intent is written; nothing acknowledged
+	Adopting     Status = "adopting"     // a take-over is in progress; Identity names the object
+	Acknowledged Status = "acknowledged" // the service gave key and ID; not yet synced or proven ours
+	Created      Status = "created"
+	Updating     Status = "updating" // Pending is being written
+	Deleting     Status = "deleting"
+	Retired      Status = "retired" // replaced by a later generation; its policy still applies
+)
+
+// Unfinished reports whether a run still has work to do on the record.
+func (s Status) Unfinished() bool { return s != Created && s != Retired }
+
+// Origin says how a record came to have its object.
+type Origin string
+
+const (
+	ByCreate Origin = "created"
+	ByAdopt  Origin = "adopted"  // never removed by a rollback
+	Presumed Origin = "presumed" // verdict row 5; destroying or replacing it asks for its own approval
+)
+
+// InFlight is a changing call that was journaled and whose outcome is not known.
+type InFlight struct {
+	Call      string        `json:"call"`
+	Execution string        `json:"execution"`
+	SentAt    time.Time     `json:"sentAt"`
+	Deadline  time.Duration `json:"deadline"`
+}
+
+// Ref is a dependency.
+type Ref struct {
+	ID  string `json:"id"`
+	Gen int    `json:"gen"`
+}
+
+// Policy values of DeletionPolicy and UpdateReplacePolicy. "" means Delete.
+const (
+	PolicyDelete         = "Delete"
+	PolicyRetain         = "Retain"
+	PolicyRetainOnCreate = "RetainExceptOnCreate"
+	PolicySnapshot       = "Snapshot"
+)
+
+// Record is one generation of one resource. Any field may be empty in any status, so that a record always loads.
+type Record struct {
+	Stack  StackID `json:"stack"`
+	ID     string  `json:"id"`
+	Type   string  `json:"type"`
+	Gen    int     `json:"gen"` // from 1
+	Rev    uint64  `json:"rev"` // grows with each write; decisions bind to it
+	Seq    uint64  `json:"seq"` // journal sequence of the last write
+	Status Status  `json:"status"`
+	Origin Origin  `json:"origin,omitempty"`
+
+	Key      resource.Key      `json:"key,omitempty"`
+	Physical string            `json:"physical,omitempty"`
+	Claim    string            `json:"claim,omitempty"` // Schema.Claim of Key; unique among live records
+	Identity resource.Identity `json:"identity,omitzero"`
+	Nonce    string            `json:"nonce,omitempty"` // the nonce on the object
+	Output   value.Map         `json:"output,omitempty"`
+	// Params are those of the last acknowledged write, sealed.
+	Params value.Map `json:"params,omitempty"`
+	// Pending are params an unfinished write is sending, sealed.
+	Pending value.Map `json:"pending,omitempty"`
+	// Filled are keyed hashes of what the service filled in at the create (diff.Filled).
+	Filled []string `json:"filled,omitempty"`
+
+	Intent *Intent `json:"intent,omitempty"` // of the create; kept after it was acknowledged
+	// Former are intents that were given up for a new one and stay searchable (S15).
+	Former   []Intent  `json:"former,omitempty"`
+	InFlight *InFlight `json:"inFlight,omitempty"`
+
+	DependsOn           []Ref  `json:"dependsOn,omitempty"`
+	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
+	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
+
+	CreatedBy string    `json:"createdBy,omitempty"` // execution that made or adopted it
+	AckedAt   time.Time `json:"ackedAt,omitzero"`    // when the create was acknowledged, local clock
+	TouchedAt time.Time `json:"touchedAt,omitzero"`  // last changing call sent or acknowledged
+	UpdatedAt time.Time `json:"updatedAt"`
+	// Incomplete is the service's reason, if the object is half made.
+	Incomplete string `json:"incomplete,omitempty"`
+	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).
+	RolledBack bool `json:"rolledBack,omitempty"`
+	// ToDelete is set if the record was made from a tombstone in order to delete its object.
+	ToDelete bool `json:"toDelete,omitempty"`
+	// DeleteRefused is set while the status is Deleting, if every call of the delete was certainly not run (S10).
+	DeleteRefused bool `json:"deleteRefused,omitempty"`
+	// Note is free text. No run writes it, but an imported store may have it.
+	Note string `json:"note,omitempty"`
+	// Running names a create request that no run has waited for yet (--no-wait).
+	Running string `json:"running,omitempty"`
+	// Custom is nil unless this is a custom resource.
+	Custom *Custom `json:"custom,omitempty"`
+}
+
+// Uncertain reports whether a create or adoption has begun and is not acknowledged.
+func (r *Record) Uncertain() bool {
+	return r.Status == Creating || r.Status == Adopting || r.OpenRequest() != nil
+}
+
+// Refused reports whether the service refused every attempt of an unfinished create: nothing was made, and the next plan tries again.
+func (r *Record) Refused() bool {
+	if r.Status != Creating || r.Intent.Last() == nil {
+		return false
+	}
+	for _, i := range r.Intents() {
+		if slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome != verdict.Rejected }) {
+			return false
+		}
+	}
+	return true
+}
+
+// Uncompared reports whether the record is Updating only because a rebuild or a take-over found its object, and no deploy has compared it yet.
+func (r *Record) Uncompared() bool {
+	return r.Status == Updating && r.TouchedAt.IsZero() && r.Pending == nil && r.InFlight == nil
+}
+
+// Current reports whether the record is neither replaced nor rolled back.
+func (r *Record) Current() bool { return r.Status != Retired && !r.RolledBack }
+
+// Made returns the intent that created the object. It is nil if the object was adopted or found by its tags.
+func (r *Record) Made() *Intent {
+	if r.Origin == ByAdopt || r.Intent == nil {
+		return nil
+	}
+	for i := range r.Former {
+		if f := &r.Former[i]; r.Nonce != "" && f.Nonce == r.Nonce {
+			return f
+		}
+	}
+	return r.Intent
+}
+
+// Ref returns the record's own reference.
+func (r *Record) Ref() Ref { return Ref{ID: r.ID, Gen: r.Gen} }
+
+// Intents returns the former intents and then the current one.
+func (r *Record) Intents() []Intent {
+	if r.Intent == nil {
+		return r.Former
+	}
+	return append(slices.Clone(r.Former), *r.Intent)
+}
+
+// SetKey sets the key, and the physical ID and claim that follow from it.
+func (r *Record) SetKey(s *resource.Schema, key resource.Key) {
+	r.Key, r.Physical, r.Claim = key, s.Physical(key), s.Claim(r.Stack.Scope, key)
+}
+
+// Nonces returns every nonce that the record's creates sent, the current one first.
+func (r *Record) Nonces() []string {
+	var out []string
+	add := func(n string) {
+		if n != "" && !slices.Contains(out, n) {
+			out = append(out, n)
+		}
+	}
+	if r.Intent != nil {
+		add(r.Intent.Nonce)
+	}
+	for _, f := range r.Former {
+		add(f.Nonce)
+	}
+	add(r.Nonce)
+	return out
+}

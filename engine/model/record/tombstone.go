@@ -1,0 +1,88 @@
+package record
+
+import (
+	"strings"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Tombstone remains of a dropped record, so that orphan searches can still find its object (S18).
+type Tombstone struct {
+	Stack    StackID           `json:"stack"`
+	ID       string            `json:"id"`
+	Type     string            `json:"type"`
+	Gen      int               `json:"gen"`
+	Nonces   []string          `json:"nonces"`
+	Key      resource.Key      `json:"key,omitempty"`
+	Place    resource.Key      `json:"place,omitempty"` // where to search if the service assigns the key: a queue's name, a child's parent
+	Identity resource.Identity `json:"identity,omitzero"`
+	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
+	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
+	Why      string            `json:"why"`              // "abandoned", "deleted", WhyRetained
+	Note     string            `json:"note,omitempty"`
+	Who      string            `json:"who"`
+	At       time.Time         `json:"at"`
+	Seq      uint64            `json:"seq"`
+
+	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
+	Params    value.Map `json:"params,omitempty"` // sealed
+	DependsOn []Ref     `json:"dependsOn,omitempty"`
+
+	// The record's policies, which apply again once the object is reclaimed.
+	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
+	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
+}
+
+// Values of Tombstone.Why that change how a tombstone is treated.
+const (
+	WhyRetained     = "retained"                 // a policy kept the object
+	WhyNotChosen    = "not chosen"               // a recovery chose another candidate (S18)
+	WhyElsewhere    = "left in another checkout" // a local file, after a deploy from another checkout (S58)
+	WhyUnconfirmed  = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
+	WhyStoreLost    = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
+	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
+	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
+	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
+)
+
+// NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
+const NoteUnanswered = "an earlier create request was never answered"
+
+// Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
+func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }
+
+// Lost reports whether only another store had the record, so that a create could make a second object.
+func (t Tombstone) Lost() bool { return t.Why == WhyStoreLost || t.Why == WhyAfterRestore }
+
+// LostAs reports whether the tombstone is Lost and stands for this resource. A handler may ignore a custom resource's type.
+func (t Tombstone) LostAs(id, typ string) bool {
+	return t.Lost() && t.ID == id && (t.Type == typ || resource.IsCustom(t.Type) && resource.IsCustom(typ))
+}
+
+// Deleted reports whether the record was dropped because its object was deleted.
+func (t Tombstone) Deleted() bool { return strings.HasPrefix(t.Why, "deleted") }
+
+// PlaceOf returns a tombstone's Place for a request of the record. in may be nil.
+func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {
+	switch {
+	case s.KeyByParams():
+		return nil
+	case in != nil && in.Params != nil:
+		return s.Place(in.Params)
+	}
+	return s.Place(r.Params)
+}
+
+// SplitTombstones separates orphans from unconfirmed deletes.
+func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {
+	for _, t := range all {
+		if t.Unconfirmed() {
+			unconfirmed = append(unconfirmed, t)
+		} else {
+			orphans = append(orphans, t)
+		}
+	}
+	return orphans, unconfirmed
+}

@@ -1,0 +1,102 @@
+package resource
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/value"
+)
+
+// Names that the custom resource protocol fixes.
+const (
+	ServiceToken   = "ServiceToken"
+	ServiceTimeout = "ServiceTimeout"
+	PhysicalID     = "PhysicalResourceId"
+	// CustomRef is the output that Ref gives. Its name keeps it apart from a handler's own attributes.
+	CustomRef = "!Ref"
+)
+
+// Wait conditions cannot be read either, so they are handled as Native custom resources.
+const (
+	WaitCondition = "AWS::CloudFormation::WaitCondition"
+	WaitHandle    = "AWS::CloudFormation::WaitConditionHandle"
+)
+
+// IsCustom reports whether a type name is that of a custom resource.
+func IsCustom(typ string) bool {
+	return strings.HasPrefix(typ, "Custom::") || typ == "AWS::CloudFormation::CustomResource" || typ == WaitCondition || typ == WaitHandle
+}
+
+// Native reports whether Reclaim does a custom resource's work itself. The template then leaves its ServiceToken out.
+func Native(properties value.Map) bool { return !properties[ServiceToken].IsSet() }
+
+// KeepsData reports whether a handler is one of the CDK's whose Delete is known to destroy nothing.
+func KeepsData(typ string, properties value.Map) bool {
+	switch typ {
+	case "Custom::S3BucketNotifications":
+		return properties["NotificationConfiguration"].IsSet()
+	case "Custom::CDKBucketDeployment":
+		return !properties["RetainOnDelete"].IsSet() || properties["RetainOnDelete"].IsTrue()
+	case "Custom::AWS":
+		return !properties["Delete"].IsSet()
+	}
+	return false
+}
+
+// RequestType says what a handler is asked to do.
+type RequestType string
+
+// The request types of the protocol.
+const (
+	CreateRequest RequestType = "Create"
+	UpdateRequest RequestType = "Update"
+	DeleteRequest RequestType = "Delete"
+)
+
+// CustomRequest is one request to the handler of a custom resource.
+type CustomRequest struct {
+	Type                   RequestType
+	ID, StackID, LogicalID string
+	Physical               string // empty in a Create
+	Properties, Old        value.Map
+	ResponseURL            string
+}
+
+// CustomAnswer is what a handler answered. An answer that breaks the protocol is a failure.
+type CustomAnswer struct {
+	RequestID, Physical string
+	Failure             string    // the reason; empty on success
+	Data                value.Map // sensitive if the handler said NoEcho
+	Warning             string
+}
+
+// Mailbox is where the answer to one request arrives.
+type Mailbox struct {
+	Bucket, URL string
+	Life        time.Duration // how long the URL works
+}
+
+// Handler is the ability of a custom type's provider. Nothing can read a custom resource, so the engine uses these calls instead of
+// Provider's (S47).
+type Handler interface {
+	// Loss says what data a request may destroy; "" for none. It only reads.
+	Loss(ctx context.Context, r CustomRequest) (string, error)
+	// Run carries out the request of a Native resource. It is safe to repeat.
+	Run(ctx context.Context, r CustomRequest) (*CustomAnswer, error)
+
+	// Mailbox prepares for an answer. An empty bucket means the default one.
+	Mailbox(ctx context.Context, bucket, requestID string, timeout time.Duration) (Mailbox, error)
+	// Send delivers a request once, and returns the service's ID of the delivery.
+	Send(ctx context.Context, r CustomRequest) (string, error)
+	// Answer returns nil while there is none.
+	Answer(ctx context.Context, bucket, requestID string) (*CustomAnswer, error)
+	DeleteAnswer(ctx context.Context, bucket, requestID string) error
+	// Log returns the function's log group, and the last lines of the runs that mention one of the IDs.
+	Log(ctx context.Context, token, bucket string, since time.Time, ids ...string) (group string, lines []string, err error)
+
+	// PutSecrets keeps encrypted bytes in the account, and returns where they are (S49).
+	PutSecrets(ctx context.Context, name string, encrypted []byte) (string, error)
+	GetSecrets(ctx context.Context, location string) ([]byte, error)
+	DeleteSecrets(ctx context.Context, location string) error
+}

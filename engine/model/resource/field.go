@@ -1,0 +1,99 @@
+package resource
+
+import "reclaim/engine/model/value"
+
+// Field describes one param or one nested field of it.
+type Field struct {
+	Name      string
+	Doc       string // one sentence for `reclaim types`
+	Type      ValueType
+	Mode      Mode // "" in a nested field: that of its parent
+	Required  bool
+	Default   value.Value `json:",omitzero"` // the service's default; Absent if there is none or it is unknown
+	Unfilled  bool        // the service never fills it in, so somebody set any value that we did not
+	Sensitive bool
+	WriteOnly bool // never returned by a read
+	ReadOnly  bool // of a nested field: the service fills it in, and no call may carry it
+	Stays     bool // no call can unset it, so it stays when the template drops it
+	LocalPath bool // a path on this machine, made absolute against the template's folder
+	Equal     Equivalence
+	// Loose marks a field from the inexact registry, which the service may respell. It is compared by meaning: see Matches and
+	// engine/diff.
+	Loose bool `json:",omitempty"`
+
+	Enum     []string // allowed strings
+	Ints     []int64  // allowed integers
+	Min, Max *int64   // bounds of an integer, or of a string's or list's length
+	Pattern  string   // that the string must match: see Matches
+
+	Adds    string  `json:",omitempty"` // a word that the service puts into the text by itself
+	Set     bool    // list order does not count
+	ItemKey string  // items are told apart by this field (Tags: Key)
+	Shared  bool    // a collection others may add members to (S26)
+	Elem    *Field  // item of a list, value of a map
+	Fields  []Field // of TObject
+}
+
+// Lookup returns the nested field, nil when there is none.
+func (f *Field) Lookup(name string) *Field {
+	for i := range f.Fields {
+		if f.Fields[i].Name == name {
+			return &f.Fields[i]
+		}
+	}
+	return nil
+}
+
+// Nested returns the fields of the field's own object, or of the objects that are its items, however deep those are.
+func (f *Field) Nested() []Field {
+	for depth := 0; f != nil && depth < 4; f, depth = f.Elem, depth+1 {
+		if len(f.Fields) > 0 {
+			return f.Fields
+		}
+	}
+	return nil
+}
+
+// Mode says what may be done with a param after creation.
+type Mode string
+
+const (
+	Mutable   Mode = "mutable"
+	Immutable Mode = "immutable" // a change means replacement
+	KeyParam  Mode = "key"       // immutable, and part of the address
+	// MemberParam is a part of the key that lists objects. An update adds and removes them (S43).
+	MemberParam Mode = "members"
+	// MaybeMutable means that only the service knows whether a change needs a replacement.
+	MaybeMutable Mode = "maybe"
+)
+
+// ValueType is the shape of a param.
+type ValueType string
+
+const (
+	TString ValueType = "string"
+	TInt    ValueType = "integer"
+	TNumber ValueType = "number" // also with a fraction
+	TBool   ValueType = "boolean"
+	TList   ValueType = "list"
+	TObject ValueType = "object" // fixed fields: Fields
+	TMap    ValueType = "map"    // free names; Elem is the value's field
+	TJSON   ValueType = "json"   // a free document: object, or the same as a string
+	TAny    ValueType = "any"    // undocumented: any value is passed on as it is
+)
+
+// Equivalence names a normalization that engine/diff applies before it compares.
+type Equivalence string
+
+const (
+	Exact      Equivalence = ""
+	IAMPolicy  Equivalence = "iam-policy"       // see engine/diff/policy.go
+	JSONDoc    Equivalence = "json"             // compared as JSON documents
+	FoldCase   Equivalence = "case-insensitive" // strings, or a list's items
+	EmptyIsNil Equivalence = "empty-is-absent"  // {} and [] and "" equal absent
+	ARNStar    Equivalence = "arn-star"         // one trailing ":*" does not count
+	AtLeast    Equivalence = "at-least"         // the service may raise this number, so a higher one matches
+	KMSKey     Equivalence = "kms-key"          // a key's ID equals its ARN; an alias cannot be compared with either
+	SSHKey     Equivalence = "ssh-key"          // a public key: what follows the key is a comment
+	OffIsNil   Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
+)

@@ -1,0 +1,66 @@
+package resource
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/value"
+)
+
+// A key part of mode MemberParam lists the objects that one resource consists of: the roles that have a policy, the records of a group.
+
+// Beyond returns key with only those members that other lacks; false where there are none.
+func (s *Schema) Beyond(key, other Key) (Key, bool) {
+	some := false
+	out := s.mapMembers(key, func(part string) []string {
+		rest := slices.DeleteFunc(strings.Fields(key[part]), func(name string) bool {
+			return slices.ContainsFunc(strings.Fields(other[part]), func(o string) bool { return o == name || s.FoldKey && strings.EqualFold(o, name) })
+		})
+		some = some || len(rest) > 0
+		return rest
+	})
+	return out, some
+}
+
+// Shrinks reports whether key has members that params no longer name.
+func (s *Schema) Shrinks(key Key, params value.Map) bool {
+	if !slices.ContainsFunc(s.Key, s.listsMembers) {
+		return false
+	}
+	want, known := s.KeyOf(params, "")
+	_, some := s.Beyond(key, want)
+	return known && some
+}
+
+// CountMembers returns how many members a key lists.
+func (s *Schema) CountMembers(key Key) (n int) {
+	for part, names := range key {
+		if s.listsMembers(part) {
+			n += len(strings.Fields(names))
+		}
+	}
+	return n
+}
+
+func (s *Schema) listsMembers(part string) bool {
+	return s.Param(part) != nil && s.Param(part).Mode == MemberParam
+}
+
+// Joined returns key with the members of added too.
+func (s *Schema) Joined(key, added Key) Key {
+	return s.mapMembers(key, func(part string) []string { return strings.Fields(key[part] + " " + added[part]) })
+}
+
+func (s *Schema) mapMembers(key Key, members func(part string) []string) Key {
+	out := maps.Clone(key)
+	for _, part := range s.Key {
+		if !s.listsMembers(part) {
+			continue
+		}
+		if out[part] = strings.Join(slices.Sorted(slices.Values(members(part))), " "); out[part] == "" {
+			delete(out, part)
+		}
+	}
+	return out
+}

@@ -1,0 +1,153 @@
+// Package resource is the contract between the engine and the providers.
+//
+// A [Schema] describes a type, and a [Provider] reads, creates, updates and deletes its objects. A [Cloud] hands out providers for one
+// verified account and region. Failures are an [*Error], which says whether the request may have been executed. Optional abilities, such
+// as [Finder] and [Expander], are separate interfaces.
+//
+// A provider keeps no state, and never merges what it was asked for into what it read. Each Create, Call and Delete makes exactly one
+// changing call, so that the engine can journal it first and decide the order.
+package resource
+
+import (
+	"context"
+	"time"
+
+	"reclaim/engine/model/value"
+)
+
+// Create is one create. Params are resolved: nothing unknown. Tags are the ownership tags to set with it.
+type Create struct {
+	Key    Key // empty for Assigned types
+	Params value.Map
+	Tags   Tags
+	Token  string
+	// Accepted gets the ID of an asynchronous request before any waiting, so that it can be journaled. It may be nil.
+	Accepted func(request string) `json:"-"`
+}
+
+// Created acknowledges a create. It may come with an error if the service failed half way; Incomplete then says that the object exists.
+type Created struct {
+	Key      Key
+	Identity Identity
+	Output   value.Map
+	ServedAt time.Time
+	// Unsent names top-level params of the Create that this call could not carry and Sync must add.
+	Unsent []string
+	// Incomplete is the service's reason for giving up half way. The object at Key is ours and occupies its name.
+	Incomplete string
+	// Running names the request if it was not waited for (Patience).
+	Running string
+}
+
+// Change asks Sync for the calls that bring an object from observed to desired.
+type Change struct {
+	Key      Key
+	Desired  value.Map
+	Recorded value.Map    // what we last wrote, or were writing; members of shared collections not in here are not ours
+	Observed *Observation // never nil
+	// Write names the top-level params to write, as the diff decided. Sync touches no other.
+	Write []string
+	// Own are ownership tags to add (adoption); nil to leave them.
+	Own Tags
+}
+
+// Call is one changing call, run by the engine after it was shown and journaled.
+type Call struct {
+	Name   string   // the operation: "PutRolePolicy"
+	Detail string   // its subject: "inline policy table"
+	Params []string // top-level params that it sends; a blocked one stops the call (S30)
+	Run    func(context.Context) error
+}
+
+// Delete asks for the deletion of exactly the object that Expect names (S20).
+type Delete struct {
+	Key      Key
+	Expect   Identity
+	Nonce    string    // our nonce, when the object is known to carry it
+	Recorded value.Map // identifies an object without an identity, and says which members are ours
+	Consent  bool      // data may be destroyed (S25)
+	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
+}
+
+// Query asks a Finder for candidates. Nonce, tags and name each widen the search; Key narrows it to a parent.
+type Query struct {
+	Nonce    string
+	Stack    string // with Resource: our stack and resource tags
+	Resource string
+	// Key is Schema.Place of the params. With a natural key, Find returns the object that has it. For an untaggable Assigned type it
+	// returns all children of the parent, and the engine compares them. Without the parent it finds nothing.
+	Key Key
+	// Marked asks a NonceOnly type for every child of the parent that has a nonce.
+	Marked bool
+	Like   value.Map // the create's params; a taggable type takes the name from them to list namesakes
+	// Part asks a Cloud Control type for the objects whose key contains this text.
+	Part string
+}
+
+// Candidate is an object that a search found.
+type Candidate struct {
+	Observation
+	ByNonce, ByTags, ByName bool // how it was found
+	ByKey                   bool // has the natural key
+}
+
+// Provider manages one type. Errors are *Error.
+type Provider interface {
+	Schema() *Schema
+	// Read returns the object at key. NotFound means that the service said so, after all pages.
+	Read(ctx context.Context, key Key) (*Observation, error)
+	// Create makes exactly one changing call.
+	Create(ctx context.Context, c Create) (Created, error)
+	// Sync returns the calls, in order; none when nothing is to do. It calls nothing itself.
+	Sync(c Change) ([]Call, error)
+	// Unmake returns the calls that must come before Delete (detaching our own policies), in order; often none.
+	// It returns an error where observed shows that the delete would be refused (S42).
+	Unmake(d Delete, observed *Observation) ([]Call, error)
+	// Delete reads the identity again and makes one deleting call. Gone already is NotFound.
+	Delete(ctx context.Context, d Delete) error
+}
+
+// RequestState is the state of an asynchronous request.
+type RequestState string
+
+const (
+	RequestUnknown RequestState = "" // the service does not know the request, or no longer
+	RequestRunning RequestState = "running"
+	RequestDone    RequestState = "done"
+	RequestFailed  RequestState = "failed"
+)
+
+// Request is the status of an asynchronous create.
+type Request struct {
+	State RequestState
+	Key   Key   // the object that it may have created, if the service names one
+	Err   error // why it failed; AlreadyExists: Key is somebody else's
+	// EndedAt is by the service's clock. The consistency window starts then.
+	EndedAt  time.Time
+	ServedAt time.Time
+}
+
+// Requester is a Provider that can read the status of a request that it passed to Create.Accepted.
+type Requester interface {
+	Request(ctx context.Context, name string) (Request, error)
+}
+
+// Bodied is a Provider that can give the exact bytes of a create, the same each time. A token is safe only for an identical request, so
+// the engine compares their hash before it repeats one (S11).
+type Bodied interface {
+	Body(Create) ([]byte, error)
+}
+
+// Finder is a Provider that can search for objects. It returns all pages or an error.
+type Finder interface {
+	Find(ctx context.Context, q Query) ([]Candidate, error)
+}
+
+// Expander is a Provider that computes params, such as the hash of a local file. The engine expands params before it compares, records or
+// sends them.
+//
+// Expand reads only local files, changes nothing, and is idempotent. A param computed from an unknown one is unknown. If a dependency may
+// still change the files, a plan shows the computed params as unknown and the deploy expands them again.
+type Expander interface {
+	Expand(ctx context.Context, params value.Map) (value.Map, error)
+}

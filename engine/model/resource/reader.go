@@ -1,0 +1,105 @@
+package resource
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+)
+
+// Reader reads objects of one type in one scope: by key, by search, and by request ID.
+//
+// It verifies the account and region before each read, and again after one that finds nothing, so that wrong credentials never make an
+// object seem absent (S2).
+type Reader struct {
+	Cloud    Cloud
+	Provider Provider
+	Scope    Scope
+}
+
+// ReadResult is the result of one read. Finding nothing is not an error.
+type ReadResult struct {
+	Found []Candidate
+	Call  string    // that answered, or did not
+	At    time.Time // by the service's clock; zero where it does not say
+	Err   error
+}
+
+// WrongScope is the error for credentials that lead to another scope.
+type WrongScope struct{ Got, Want Scope }
+
+func (e *WrongScope) Error() string {
+	return fmt.Sprintf("credentials and endpoint lead to %s, not to %s; use --region, --profile or AWS_ENDPOINT_URL", e.Got, e.Want)
+}
+
+// Verify checks that calls go to the right place. Local types need no cloud.
+func (r Reader) Verify(ctx context.Context) error {
+	if r.Provider.Schema().Local {
+		return nil
+	}
+	got, err := r.Cloud.Verify(ctx)
+	if err != nil {
+		return err
+	}
+	if got != r.Scope {
+		return &Error{Kind: AccessDenied, Op: "Verify", Executed: No, Err: &WrongScope{got, r.Scope}}
+	}
+	return nil
+}
+
+// Read looks at one key.
+func (r Reader) Read(ctx context.Context, key Key) ReadResult {
+	return r.ask(ctx, "read of "+r.Provider.Schema().Type, func() ([]Candidate, error) {
+		obs, err := r.Provider.Read(ctx, key)
+		if err != nil {
+			return nil, err
+		}
+		return []Candidate{{Observation: *obs}}, nil
+	})
+}
+
+// Find searches. A type that cannot be searched finds nothing.
+func (r Reader) Find(ctx context.Context, q Query) ReadResult {
+	finder, ok := r.Provider.(Finder)
+	if !ok {
+		return ReadResult{Call: "search"}
+	}
+	return r.ask(ctx, "search", func() ([]Candidate, error) { return finder.Find(ctx, q) })
+}
+
+// Request returns the status of an asynchronous create. An ID that the service does not know gives RequestUnknown.
+func (r Reader) Request(ctx context.Context, name string) (Request, error) {
+	requester, ok := r.Provider.(Requester)
+	if !ok || name == "" {
+		return Request{}, nil
+	}
+	if err := r.Verify(ctx); err != nil {
+		return Request{}, err
+	}
+	return requester.Request(ctx, name)
+}
+
+func (r Reader) ask(ctx context.Context, call string, look func() ([]Candidate, error)) ReadResult {
+	a := ReadResult{Call: "Verify"}
+	if a.Err = r.Verify(ctx); a.Err != nil {
+		return a
+	}
+	a.Call = call
+	found, err := look()
+	if e, ok := errors.AsType[*Error](err); ok {
+		a.Call, a.At = cmp.Or(e.Op, call), e.ServedAt
+	}
+	if err != nil && !Is(err, NotFound) {
+		//seed:read-error
+		a.Err = err
+		return a
+	}
+	if a.Found = found; len(found) == 0 {
+		//seed:verify-absence
+		a.Err = r.Verify(ctx)
+		return a
+	}
+	a.Call, a.At = cmp.Or(found[0].Sources["object"], call), found[0].ServedAt
+	return a
+}

@@ -1,0 +1,231 @@
+package resource
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/value"
+)
+
+// Class says what a second create of the same thing would do.
+type Class string
+
+const (
+	Named    Class = "Named"    // refused by the service; types with a natural key count as Named
+	Upsert   Class = "Upsert"   // succeeds silently or overwrites
+	Assigned Class = "Assigned" // makes a duplicate
+)
+
+// NameSpace is where a key is unique (S3).
+type NameSpace string
+
+const (
+	PerRegion  NameSpace = "account and region"
+	PerAccount NameSpace = "account"
+	Global     NameSpace = "global"
+	PerMachine NameSpace = "machine"
+)
+
+// Output is one attribute only the cloud knows.
+type Output struct {
+	Name, Doc string
+	// Follows names the params whose update can change the output, as a file's content changes its hash. Dependents wait for such an
+	// update.
+	Follows []value.Path
+}
+
+// NameRule says how to generate a name for a resource that sets none.
+type NameRule struct {
+	Param string
+	Max   int               // longest name, in bytes
+	Lower bool              // lower case only
+	NoDot bool              // names cannot contain ".", although a stack's name can
+	Under bool              `json:",omitempty"` // names use "_" instead of "-"
+	Fixed string            // a required prefix
+	End   string            `json:",omitempty"` // what every name ends in
+	Ends  map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
+}
+
+// For returns the rule for an object with these params.
+func (r *NameRule) For(params value.Map) *NameRule {
+	for name, end := range r.Ends {
+		if params[name].IsTrue() {
+			c := *r
+			c.End = end
+			return &c
+		}
+	}
+	return r
+}
+
+// Schema is everything the engine knows of a type. One Schema serves validation, diff, `reclaim types` and the docs.
+type Schema struct {
+	Type     string
+	Doc      string
+	Local    bool // lives on this machine; needs no cloud, account or region
+	Identity Class
+	Space    NameSpace
+	// Create and Delete name the service's operations, "CreateRole"; empty for local types.
+	Create, Delete string
+	// Unsent names the params that the create call cannot carry and Sync must add (see Created.Unsent). It may be nil.
+	Unsent func(params value.Map) []string `json:"-"`
+	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
+	Check func(params value.Map) []Problem `json:"-"`
+	// Key lists the address: names of params (Named, Upsert), or of outputs (Assigned), in display order. "Machine"
+	// is filled in with the ID of the machine for local types.
+	Key []string
+	// AnyOf are parts of Key of which one is enough: an object is on roles, on users, or on both.
+	AnyOf []string `json:",omitempty"`
+	// SameAs names another type that makes the same objects, so that the two share claims. Their keys must be in the same order.
+	SameAs string `json:",omitempty"`
+	// MemberOf names the param of another type that may hold the same objects as members; nil where none does.
+	MemberOf *Member `json:",omitempty"`
+	// Natural names params that the service keeps unique although it assigns the ID (a route's API and route key). The
+	// type is Named and Key holds the assigned ID: until that is known, a Finder looks the object up by these params.
+	Natural []string
+	// Unlisted is set if the service cannot list the objects, so that a search finds none.
+	Unlisted bool `json:"-"`
+	// FoldKey is set if the service ignores case in keys.
+	FoldKey bool
+	// Ref names the param or output that Ref gives.
+	Ref     string
+	Params  []Field
+	Outputs []Output
+	Name    *NameRule
+	// Unsupported names properties of the CloudFormation type that are refused, with the reason.
+	Unsupported map[string]string
+
+	Tags     TagStyle
+	TagParam string // the param that holds them, "Tags"
+
+	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
+	Settles bool
+
+	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
+	// fills in such a param; a template cannot set it.
+	Derived map[string][]string
+
+	DataBearing bool   // deleting it destroys user data (S25)
+	Data        string // what that is: "log events"
+	Address     string `json:",omitempty"` // what a replacement cannot get back: "its URL"
+	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
+
+	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
+	Undeletable bool `json:",omitempty"`
+	// Replaces names changes to mutable params that still need a replacement. It may be nil.
+	Replaces func(have, want value.Map) []value.Path `json:"-"`
+	// Detaches names the shared lists that must be empty before the object can be deleted (S42).
+	Detaches []string `json:",omitempty"`
+	// Obstacles is set if a read can name more that would make the delete fail (Need).
+	Obstacles bool `json:",omitempty"`
+	// RefOf computes Ref from params where no single one gives it; nil otherwise.
+	RefOf func(params value.Map) (v value.Value, known bool) `json:"-"`
+	// Losses lists the updates that destroy data.
+	Losses []Loss `json:"-"`
+	// Serial is set where the service takes one change at a time.
+	Serial Serial `json:"-"`
+
+	// Parent names the params that identify the parent. Only children of one parent can be confused (S13).
+	Parent []string
+
+	Window    time.Duration // consistency window W (S12)
+	TokenLife time.Duration // how long a create's token is safe to use again, from its first use; 0 without tokens
+	// DeleteFirst is set if a replacement must delete the old object before it creates the new one.
+	DeleteFirst bool `json:",omitempty"`
+	Deadlines   Deadlines
+}
+
+// Member names a list in another type that can contain this object.
+type Member struct {
+	Type, Param string
+	Owner       string   // this object's param that has the physical ID of the list's owner
+	By          []string // its params that tell members apart; a member has fields of these names, or is the value of the only one
+}
+
+// Problem is what Schema.Check found.
+type Problem struct {
+	Param string // where it is shown; "" for the resource
+	Text  string // what is wrong
+	Hint  string // the next step, if any
+	// Warning is set if the service accepts it, so that the deploy can go on.
+	Warning bool
+	Unsure  bool // of a warning: the service may refuse it, but only the service knows
+}
+
+// Deadlines bound what the engine waits for, at full scale (see crash.Scale).
+type Deadlines struct {
+	Call time.Duration // one API call with its retries; for an asynchronous create, until Create.Accepted
+	// Settle is from the last changing call until the read says Ready, and from Create.Accepted until the create is answered.
+	Settle time.Duration
+	Delete time.Duration // from the delete call until the object is gone
+}
+
+// Tokened reports whether a create has an idempotency token. That is independent of the identity class.
+func (s *Schema) Tokened() bool { return s.TokenLife > 0 }
+
+// Param returns the named top-level param, nil when the type has none of that name.
+func (s *Schema) Param(name string) *Field {
+	for i := range s.Params {
+		if s.Params[i].Name == name {
+			return &s.Params[i]
+		}
+	}
+	return nil
+}
+
+// HasOutput reports whether GetAtt can name it.
+func (s *Schema) HasOutput(name string) bool {
+	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.Name == name })
+}
+
+// Gives reports whether GetAtt can name an attribute: an output, a param, or a member of one ("Endpoint.Port").
+func (s *Schema) Gives(attr string) bool {
+	if s.HasOutput(attr) || IsCustom(s.Type) && s.Param(ServiceToken) != nil {
+		return true
+	}
+	name, rest, _ := strings.Cut(attr, ".")
+	f := s.Param(name)
+	for rest != "" && f != nil && len(f.Fields) > 0 {
+		name, rest, _ = strings.Cut(rest, ".")
+		f = f.Lookup(name)
+	}
+	return f != nil && (rest == "" || f.Type == TMap || f.Type == TAny)
+}
+
+// Conceal marks Derived values as sensitive if their source is sensitive in any of the known params. A read alone cannot know that.
+func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
+	if !slices.ContainsFunc(known, func(m value.Map) bool { return hasSecret(value.OfMap(m)) }) {
+		return read
+	}
+	for _, o := range s.Outputs { // an output may repeat the param of its name
+		for _, m := range known {
+			sent := value.OfMap(m)
+			for step := range strings.SplitSeq(o.Name, ".") {
+				sent = sent.Get(step)
+			}
+			if v := read[o.Name]; v.Kind() == value.String && hasSecret(sent) && !slices.Contains(s.Key, o.Name) {
+				read = read.With(o.Name, v.AsSensitive())
+			}
+		}
+	}
+	for name, from := range s.Derived {
+		v, ok := read[name]
+		secret := slices.ContainsFunc(from, func(param string) bool {
+			return slices.ContainsFunc(known, func(m value.Map) bool { return m[param].HasSensitive() })
+		})
+		if ok && secret {
+			read = read.With(name, v.AsSensitive())
+		}
+	}
+	return read
+}
+
+func hasSecret(v value.Value) bool { return v.HasSensitive() || v.HasReference() }
+
+// CreateCall names the call that makes an object.
+func (s *Schema) CreateCall() string { return cmp.Or(s.Create, "create") }
+
+// DeleteCall names the call that deletes one.
+func (s *Schema) DeleteCall() string { return cmp.Or(s.Delete, "delete") }

@@ -1,0 +1,94 @@
+package apigatewayv2
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/prop"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+// RouteType is the CloudFormation name of the type.
+const RouteType = "AWS::ApiGatewayV2::Route"
+
+const defaultAuthorization = "NONE" // what the service fills in
+
+func routeSchema() *resource.Schema {
+	return inAPI(&resource.Schema{
+		Doc:      "Sends matching requests to an integration. Its route key is unique within the API.",
+		Identity: resource.Named,
+		Check:    checkRoute,
+		Key:      []string{"ApiId", "RouteId"},
+		Natural:  []string{"ApiId", "RouteKey"},
+		Params:   routeParams(),
+		Outputs:  []resource.Output{{Name: "RouteId", Doc: "ID of the route."}},
+	})
+}
+
+var methods = []string{"ANY", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT"}
+
+// checkRoute checks keys of the form "METHOD /path". Any other key may belong to a WebSocket API.
+func checkRoute(m value.Map) []resource.Problem {
+	if method, _, http := strings.Cut(m.Text("RouteKey"), " /"); http && !slices.Contains(methods, method) {
+		return []resource.Problem{{Param: "RouteKey", Text: "the route key does not start with an HTTP method in upper case",
+			Hint: "Use one of " + strings.Join(methods, ", ")}}
+	}
+	return nil
+}
+
+func routeParams() []resource.Field {
+	return prop.All(
+		apiID(),
+		prop.Text("RouteKey", "A method and path, $default, or a result of the selection expression (WEBSOCKET).").Required().Min(1),
+		prop.Text("Target", "Where requests go, as integrations/ID.").Default("").Max(128),
+		prop.Text("AuthorizationType", "How callers are authorized. CUSTOM calls a function. JWT is for HTTP only.").
+			Default(defaultAuthorization).OneOf(defaultAuthorization, "AWS_IAM", "CUSTOM", "JWT"),
+		prop.Text("AuthorizerId", "ID of the authorizer, for CUSTOM and JWT.").Min(1),
+		prop.Text("AuthorizationScopes", "A token must have one of these scopes (JWT).").Between(1, 64).Set().OrEmpty(),
+		prop.Bool("ApiKeyRequired", "Whether callers need an API key (WEBSOCKET).").Default(false),
+		prop.Text("ModelSelectionExpression", "Selects the request model (WEBSOCKET).").Default(""),
+		prop.Text("OperationName", "Label of the operation.").Default("").Max(64),
+		prop.Text("RequestModels", "Request models, by result of the selection expression (WEBSOCKET).").Max(128).Map().OrEmpty(),
+		prop.Object("RequestParameters", "Request parameters, by name (WEBSOCKET).",
+			prop.Bool("Required", "Whether requests must have it.").Default(false)).Map().OrEmpty(),
+		prop.Text("RouteResponseSelectionExpression", "Selects the route response (WEBSOCKET).").Default(""),
+	)
+}
+
+func routeType(c *api.Client) native.Type {
+	t := operations("Route", "/v2/apis/{ApiId}/routes", "RouteId")
+	t.UniqueID = "RouteId"
+	t.ExistsCodes = []string{conflict}
+	t.Merges = []string{"RequestModels"}
+	t.Writes[0].Together = []string{"AuthorizationType", "AuthorizerId"} // the service takes an authorizer only with the type
+	t.Drops = map[string]native.Op{"RequestParameters": {Name: "DeleteRouteRequestParameter", Method: http.MethodDelete,
+		Path: t.Read.Path + "/requestparameters/{Member}", None: []string{notFound}}}
+	t.Refused = func(ctx context.Context, err error, status int, route value.Map) error {
+		return dangling(ctx, c, overQuota(err, status), route)
+	}
+	return t
+}
+
+// dangling recognizes a route whose integration or authorizer is not visible yet. The code is that of any bad request, so it reads.
+func dangling(ctx context.Context, c *api.Client, err error, route value.Map) error {
+	return native.Retype(err, badRequest, func(e *resource.Error) {
+		integration := strings.TrimPrefix(wire.Name(route["Target"]), "integrations/")
+		missing := func(typ, param, id string) bool {
+			if id == "" {
+				return false
+			}
+			_, _, err := sibling(c, typ).Head(ctx, resource.Key{"ApiId": route.Text("ApiId"), param: id})
+			return session.Gone(err)
+		}
+		if missing(IntegrationType, "IntegrationId", integration) || missing(AuthorizerType, "AuthorizerId", wire.Name(route["AuthorizerId"])) {
+			e.Kind = resource.NotReady
+		}
+	})
+}

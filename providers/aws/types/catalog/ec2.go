@@ -1,0 +1,73 @@
+package catalog
+
+import (
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+)
+
+var ec2 = api.Service{ID: "EC2", Host: "ec2", Speaks: api.EC2Query("2016-11-15"), Codes: map[string]resource.Kind{
+	"InvalidNetworkAclID.NotFound": resource.NotFound, "InvalidNetworkAclEntry.NotFound": resource.NotFound,
+	"NetworkAclEntryAlreadyExists": resource.AlreadyExists,
+}}
+
+func init() { define("AWS::EC2::NetworkAclEntry", ec2, aclEntrySchema, native.Table(aclEntry)) }
+
+func aclEntrySchema(s *resource.Schema) {
+	s.Doc, s.Data = "One rule of a network ACL. An ACL has at most one rule of a number in each direction.", ""
+	keyedBy(s, "NetworkAclId", "Egress", "RuleNumber")
+	s.Param("RuleAction").Equal = resource.FoldCase
+}
+
+func aclEntry(*api.Client) native.Type {
+	return native.Type{
+		SilentCreate: true, Normalize: effectiveEntry,
+		Create: native.Op{Name: "CreateNetworkAclEntry"},
+		Read: native.Op{Name: "DescribeNetworkAcls", Items: "networkAclSet", Pick: pickEntry,
+			Members: func(m value.Map) value.Map { return value.Map{"NetworkAclId": value.ListOf(m["NetworkAclId"])} }},
+		Delete: native.Op{Name: "DeleteNetworkAclEntry"},
+		Writes: []native.Write{{Op: native.Op{Name: "ReplaceNetworkAclEntry"}, Everything: true}},
+	}
+}
+
+// effectiveEntry fills in the direction, which is part of the key, and drops what EC2 ignores for the protocol.
+func effectiveEntry(params value.Map) value.Map {
+	if !params["Egress"].HasUnknown() {
+		params = params.With("Egress", value.Of(strings.EqualFold(params["Egress"].Reveal(), "true")))
+	}
+	switch params.Text("Protocol") {
+	case "": // not known yet
+		return params
+	case "6", "17":
+		return params.Without("Icmp")
+	case "1", "58":
+		return params.Without("PortRange")
+	}
+	return params.Without("Icmp", "PortRange")
+}
+
+func pickEntry(answer, at value.Map) value.Map {
+	acl := native.First(answer["networkAclSet"], func(acl value.Map) bool { return acl.Text("networkAclId") == at.Text("NetworkAclId") })
+	entry := native.First(acl["entrySet"], func(e value.Map) bool {
+		return e.Text("ruleNumber") == at.Text("RuleNumber") && e.Text("egress") == at.Text("Egress")
+	})
+	if entry == nil {
+		return nil
+	}
+	return capitalized(native.Rename("icmpTypeCode", "icmp")(entry))
+}
+
+// capitalized spells a response as requests are spelled: EC2 answers with lower-case first letters.
+func capitalized(m value.Map) value.Map {
+	out := value.Map{}
+	for name, v := range m {
+		if v.Kind() == value.Object {
+			v = value.OfMap(capitalized(v.Fields()))
+		}
+		out[strings.ToUpper(name[:1])+name[1:]] = v
+	}
+	return out
+}

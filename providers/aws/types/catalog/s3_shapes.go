@@ -1,0 +1,182 @@
+package catalog
+
+import (
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/wire"
+)
+
+// s3Renames maps property names to S3's element names.
+var s3Renames = map[string]string{
+	"Rules": "Rule", "Rules.Id": "ID", "TagFilters": "Tag", "TagFilter": "Tag", "AccelerationStatus": "Status",
+
+	"ServerSideEncryptionConfiguration": "Rule", "ServerSideEncryptionByDefault": "ApplyServerSideEncryptionByDefault",
+
+	"CorsRules": "CORSRule", "CorsRules.Id": "ID", "AllowedHeaders": "AllowedHeader", "AllowedMethods": "AllowedMethod",
+	"AllowedOrigins": "AllowedOrigin", "ExposedHeaders": "ExposeHeader", "MaxAge": "MaxAgeSeconds",
+
+	"ExpirationDate": "Expiration.Date", "ExpirationInDays": "Expiration.Days", "ExpiredObjectDeleteMarker": "Expiration.ExpiredObjectDeleteMarker",
+	"Transitions": "Transition", "TransitionDate": "Date", "TransitionInDays": "Days",
+	"NoncurrentVersionTransitions": "NoncurrentVersionTransition", "NoncurrentVersionTransitions.TransitionInDays": "NoncurrentDays",
+	// modernRule rewrites these two. They must not read the elements of the lists above.
+	"Transition": "-", "NoncurrentVersionTransition": "-",
+
+	"DestinationBucketName": "LoggingEnabled.TargetBucket", "LogFilePrefix": "LoggingEnabled.TargetPrefix",
+	"TargetObjectKeyFormat": "LoggingEnabled.TargetObjectKeyFormat",
+
+	"LambdaConfigurations": "CloudFunctionConfiguration", "QueueConfigurations": "QueueConfiguration", "TopicConfigurations": "TopicConfiguration",
+	"Function": "CloudFunction", "S3Key.Rules": "FilterRule",
+
+	"ErrorDocument": "ErrorDocument.Key", "IndexDocument": "IndexDocument.Suffix", "RoutingRules": "RoutingRules.RoutingRule",
+	"RedirectRule": "Redirect", "RoutingRuleCondition": "Condition",
+
+	"DataExport.Destination": "Destination.S3BucketDestination", "InventoryConfigurations.Destination": "Destination.S3BucketDestination",
+	"BucketArn": "Bucket", "Enabled": "IsEnabled",
+	"OptionalFields": "OptionalFields.Field", "ScheduleFrequency": "Schedule.Frequency", "Tierings": "Tiering",
+}
+
+func publicAccess(blocked bool) value.Map {
+	v := value.Of(blocked)
+	return value.Map{"BlockPublicAcls": v, "BlockPublicPolicy": v, "IgnorePublicAcls": v, "RestrictPublicBuckets": v}
+}
+
+// modernBucket rewrites params into the form that reads return.
+func modernBucket(params value.Map) value.Map {
+	params = native.Edit(params, "LifecycleConfiguration.Rules", modernRule)
+	params = native.Edit(params, "NotificationConfiguration", func(m value.Map) value.Map {
+		if native.Get(m, "EventBridgeConfiguration.EventBridgeEnabled").Reveal() == "false" {
+			return m.Without("EventBridgeConfiguration")
+		}
+		return m
+	})
+	// A switch that is left out is off, although a new bucket has it on.
+	return native.Edit(params, "PublicAccessBlockConfiguration", func(m value.Map) value.Map { return native.Join(publicAccess(false), m) })
+}
+
+// modernRule replaces deprecated properties of a lifecycle rule.
+func modernRule(rule value.Map) value.Map {
+	for _, old := range []string{"Transition", "NoncurrentVersionTransition"} {
+		if wire.Set(rule[old]) {
+			rule = rule.Without(old).With(old+"s", value.ListOf(append([]value.Value{rule[old]}, rule[old+"s"].Items()...)...))
+		}
+	}
+	if days := rule["NoncurrentVersionExpirationInDays"]; wire.Set(days) {
+		rule = native.Put(rule.Without("NoncurrentVersionExpirationInDays"), "NoncurrentVersionExpiration.NoncurrentDays", days)
+	}
+	if rule.Text("ExpiredObjectDeleteMarker") == "false" { // S3 refuses it beside days or a date
+		rule = rule.Without("ExpiredObjectDeleteMarker")
+	}
+	return native.Edit(midnight("ExpirationDate")(rule), "Transitions", midnight("TransitionDate"))
+}
+
+// midnight drops the milliseconds that S3 adds to a date.
+func midnight(name string) func(value.Map) value.Map {
+	return func(m value.Map) value.Map {
+		if day, ok := strings.CutSuffix(m.Text(name), ".000Z"); ok {
+			return m.With(name, value.Of(day+"Z"))
+		}
+		return m
+	}
+}
+
+var predicates = []string{"Prefix", "Tag", "ObjectSizeGreaterThan", "ObjectSizeLessThan", "AccessPointArn"}
+
+// intoFilter moves a rule's conditions into its Filter, inside an And if there are several.
+func intoFilter(rule value.Map) value.Map {
+	filter, n := value.Map{}, 0
+	for _, name := range predicates {
+		if v := rule[name]; !wire.Empty(v) {
+			filter[name], n = v, n+len(api.Items(v))
+		}
+	}
+	if n > 1 {
+		filter = value.Map{"And": value.OfMap(filter)}
+	}
+	return rule.Without(predicates...).With("Filter", value.OfMap(filter))
+}
+
+func outOfFilter(rule value.Map) value.Map {
+	return native.Join(native.Join(rule, rule["Filter"].Fields()), native.Get(rule, "Filter.And").Fields())
+}
+
+// minimumSize moves the one lifecycle setting that is a header.
+func minimumSize(r *api.Request) {
+	const path = "LifecycleConfiguration.TransitionDefaultMinimumObjectSize"
+	if size := native.Get(r.Members, path); size.IsSet() {
+		r.Header["X-Amz-Transition-Default-Minimum-Object-Size"], r.Members = size.Reveal(), native.Put(r.Members, path, value.Value{})
+	}
+}
+
+func sendLifecycle(m value.Map) value.Map { return native.Edit(m, "Rule", intoFilter) }
+
+func lifecycleFromAPI(m value.Map) value.Map {
+	return native.Edit(native.Edit(native.Edit(m, "Rule", outOfFilter), "Rule.Expiration", midnight("Date")), "Rule.Transition", midnight("Date"))
+}
+
+const inventoryTarget = "Destination.S3BucketDestination"
+
+func sendListed(m value.Map) value.Map {
+	if m = intoFilter(m); wire.Empty(m["Filter"]) {
+		m = m.Without("Filter")
+	}
+	return native.Edit(m, inventoryTarget, native.Rename("BucketAccountId", "AccountId"))
+}
+
+func listedFromAPI(m value.Map) value.Map {
+	return native.Edit(outOfFilter(m), inventoryTarget, native.Rename("AccountId", "BucketAccountId"))
+}
+
+// sendLogging fills in what S3 requires and templates may leave out: a bucket logs to itself, without a prefix.
+func sendLogging(r *api.Request) {
+	bucket, _, _ := strings.Cut(strings.TrimPrefix(r.Path, "/"), "?")
+	r.Members = native.Edit(r.Members, "LoggingConfiguration.LoggingEnabled", func(target value.Map) value.Map {
+		return native.Join(value.Map{"TargetBucket": value.Of(bucket), "TargetPrefix": value.Of("")},
+			native.Edit(target, "TargetObjectKeyFormat", emptyElement("SimplePrefix")))
+	})
+}
+
+func loggingFromAPI(m value.Map) value.Map {
+	return native.Edit(m, "LoggingEnabled.TargetObjectKeyFormat", emptyElement("SimplePrefix"))
+}
+
+// emptyElement empties an element whose presence alone turns something on.
+func emptyElement(name string) func(value.Map) value.Map {
+	return func(m value.Map) value.Map {
+		if m[name].IsSet() {
+			return m.With(name, noFields)
+		}
+		return m
+	}
+}
+
+// notificationsFromAPI gives each event its own entry, as templates have it.
+func notificationsFromAPI(m value.Map) value.Map {
+	for _, kind := range []string{"CloudFunctionConfiguration", "QueueConfiguration", "TopicConfiguration"} {
+		var entries []value.Value
+		for _, entry := range api.Items(m[kind]) {
+			for _, event := range api.Items(entry.Get("Event")) {
+				entries = append(entries, value.OfMap(entry.Fields().With("Event", event)))
+			}
+		}
+		if len(entries) > 0 {
+			m = m.With(kind, value.ListOf(entries...))
+		}
+	}
+	if m["EventBridgeConfiguration"].IsSet() {
+		m = native.Put(m, "EventBridgeConfiguration.EventBridgeEnabled", value.Of(true))
+	}
+	return m
+}
+
+// sendReplication: a rule needs a filter or a prefix, if only an empty one.
+func sendReplication(m value.Map) value.Map {
+	return native.Edit(m, "Rule", func(rule value.Map) value.Map {
+		if rule["Filter"].IsSet() {
+			return rule
+		}
+		return native.Join(value.Map{"Prefix": value.Of("")}, rule)
+	})
+}

@@ -1,0 +1,88 @@
+package catalog
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/wire"
+)
+
+// defaults sets the values that the service fills in.
+func defaults(s *resource.Schema, all map[string]any) {
+	for name, v := range all {
+		field(s, name).Default = value.Of(v)
+	}
+}
+
+// documents marks params that contain JSON, as an object or as text.
+func documents(s *resource.Schema, names ...string) {
+	for _, name := range names {
+		f := field(s, name)
+		f.Type, f.Fields, f.Elem = resource.TJSON, nil, nil
+	}
+}
+
+// policyOn describes a resource policy that one operation sets and clears on each object of a list.
+func policyOn(over string, serial resource.Serial, operation, doc string) func(*resource.Schema) {
+	return func(s *resource.Schema) {
+		s.Doc, s.Create, s.Delete, s.Serial = doc, operation, operation, serial
+		keyedBy(s, over)
+		mutable(s)
+		s.Identity, s.Param(over).Mode, s.Param(over).Set = resource.Upsert, resource.MemberParam, true
+		documents(s, "PolicyDocument")
+		s.Param("PolicyDocument").Equal = resource.IAMPolicy
+	}
+}
+
+// document is a policy as a service returns it, absent for none.
+func document(v value.Value) value.Value {
+	if wire.Empty(v) {
+		return value.Value{}
+	}
+	return wire.Parsed(v)
+}
+
+// field returns the property at a dotted path for editing. It copies the parents, because the registry's schema is shared.
+func field(s *resource.Schema, path string) *resource.Field {
+	names := strings.Split(path, ".")
+	f := s.Param(names[0])
+	for _, name := range names[1:] {
+		if f.Elem != nil {
+			f.Elem = new(*f.Elem)
+			f = f.Elem
+		}
+		f.Fields = slices.Clone(f.Fields)
+		f = f.Lookup(name)
+	}
+	return f
+}
+
+// keyedBy makes params the key of a Named type for which CloudFormation makes up an Id. Ref gives the last of them, and Id is refused.
+// If the service returns a real Id, set Key and Ref yourself, as codecommit.go does.
+func keyedBy(s *resource.Schema, names ...string) {
+	s.Identity, s.Key, s.Ref, s.Parent = resource.Named, names, names[len(names)-1], nil
+	for _, name := range names {
+		s.Param(name).Mode = resource.KeyParam
+	}
+	refuse(s, "only CloudFormation provides it", "Id")
+}
+
+// mutable marks all params but the key as changeable in place. The registry says so only of types that Cloud Control updates.
+func mutable(s *resource.Schema) {
+	for i := range s.Params {
+		if s.Params[i].Mode != resource.KeyParam {
+			s.Params[i].Mode = resource.Mutable
+		}
+	}
+}
+
+// refuse takes properties and attributes out of the schema, with the reason that users see.
+func refuse(s *resource.Schema, why string, names ...string) {
+	for _, name := range names {
+		s.Unsupported[name] = why
+		s.Params = slices.DeleteFunc(s.Params, func(f resource.Field) bool { return f.Name == name })
+		s.Outputs = slices.DeleteFunc(s.Outputs, func(o resource.Output) bool { return strings.HasPrefix(o.Name+".", name+".") })
+	}
+}

@@ -1,0 +1,273 @@
+package catalog
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+var sns = api.Service{ID: "SNS", Host: "sns", Speaks: api.Query("2010-03-31"),
+	Codes: map[string]resource.Kind{"NotFound": resource.NotFound, "ResourceNotFound": resource.NotFound}}
+
+// withTopic sends calls to the topic's region, which may differ from the stack's.
+func withTopic(s api.Service) api.Service {
+	s.Region = func(m value.Map) string {
+		parts := strings.Split(m.Text("TopicArn")+m.Text("SubscriptionArn"), ":")
+		if len(parts) < 6 {
+			return ""
+		}
+		return parts[3]
+	}
+	return s
+}
+
+func init() {
+	define("AWS::SNS::Topic", sns, topicSchema, native.Table(topic))
+	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, native.Table(subscription))
+	define("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes",
+		"Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy.Open)
+}
+
+// topicSchema allows for a repeated, identical create, which returns the existing topic.
+func topicSchema(s *resource.Schema) {
+	s.Doc = "A topic that sends published messages to its subscribers. Its name is unique in the account and region."
+	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicName"}, nil
+	s.Name = &resource.NameRule{Param: "TopicName", Max: 256, NoDot: true, Ends: map[string]string{"FifoTopic": ".fifo"}}
+	s.Data, s.Losses = "", []resource.Loss{{Param: "ArchivePolicy", What: "archived messages", When: archivesLess}}
+	documents(s, "ArchivePolicy", "DataProtectionPolicy")
+	defaults(s, map[string]any{"DisplayName": "", "KmsMasterKeyId": "", "SignatureVersion": "1", "TracingConfig": "PassThrough",
+		"ContentBasedDeduplication": false, "FifoThroughputScope": "Topic", "FifoTopic": false})
+	s.Param("Subscription").Set, s.Param("Subscription").Shared = true, true
+}
+
+// archivesLess also counts turning the archive off, which deletes it.
+func archivesLess(have, want value.Value) bool {
+	from, _ := wire.Parsed(have).Get("MessageRetentionPeriod").Int()
+	to, _ := wire.Parsed(want).Get("MessageRetentionPeriod").Int()
+	return to < from
+}
+
+func topic(c *api.Client) native.Type {
+	resourceARN := native.Rename("TopicArn", "ResourceArn")
+	return native.Type{
+		Create: native.Op{Name: "CreateTopic", Members: newTopic},
+		Read:   native.Op{Name: "GetTopicAttributes"},
+		Delete: native.Op{Name: "DeleteTopic"},
+		Parts: []native.Part{
+			{Op: native.Op{Name: "GetDataProtectionPolicy", Members: resourceARN}, Params: []string{"DataProtectionPolicy"}},
+			{Op: native.Op{Name: "ListSubscriptionsByTopic"}, Params: []string{"Subscription"}},
+		},
+		Writes: []native.Write{
+			{Op: native.Op{Name: "SetTopicAttributes"}, Steps: setAttributes(topicAttributes)},
+			{Op: native.Op{Name: "PutDataProtectionPolicy", Members: resourceARN}, Params: []string{"DataProtectionPolicy"}},
+			{Op: native.Op{Name: "Subscribe"}, Params: []string{"Subscription"}, AfterCreate: true,
+				Steps: func(change resource.Change, _ []string) []native.Step {
+					return subscribers(c, change)
+				}},
+		},
+		Tags: native.Tags{List: true,
+			Read: native.Op{Name: "ListTagsForResource", Members: resourceARN},
+			Add:  native.Op{Name: "TagResource", Members: resourceARN}, Remove: native.Op{Name: "UntagResource", Members: resourceARN}},
+		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
+		FromAPI:     topicFromAPI,
+		ExistsCodes: []string{"InvalidParameter"},
+		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
+			arn, err := arnOf(ctx, c, q.Key["TopicName"])
+			if err != nil || q.Key["TopicName"] == "" {
+				return nil, err
+			}
+			return resource.Key{"TopicArn": arn}, nil
+		},
+	}
+}
+
+func newTopic(m value.Map) value.Map {
+	out := value.Map{"Name": m["TopicName"]}.With("Tags", m["Tags"]).With("DataProtectionPolicy", m["DataProtectionPolicy"])
+	if !m["FifoTopic"].IsTrue() {
+		m = m.Without("FifoTopic", "ContentBasedDeduplication", "FifoThroughputScope")
+	}
+	if texts := topicAttributes(m.Without("TopicName", "Tags", "DataProtectionPolicy", "Subscription")); len(texts) > 0 {
+		out["Attributes"] = api.Entries(texts)
+	}
+	return out
+}
+
+// logged are the protocols whose deliveries are logged, as attributes name them.
+var logged = map[string]string{"http/s": "HTTP", "http": "HTTP", "https": "HTTP", "sqs": "SQS", "lambda": "Lambda", "firehose": "Firehose",
+	"application": "Application"}
+
+// topicAttributes converts params to string attributes, with one for each logging setting.
+func topicAttributes(m value.Map) value.Map {
+	out := native.Texts(m.Without("DeliveryStatusLogging"))
+	for _, e := range m["DeliveryStatusLogging"].Items() {
+		for name, v := range e.Fields().Without("Protocol") {
+			out[logged[wire.Name(e.Get("Protocol"))]+name] = value.Of(v.Reveal())
+		}
+	}
+	return out
+}
+
+func topicFromAPI(answer value.Map) value.Map {
+	if list, ok := answer["Subscriptions"]; ok {
+		return value.Map{"Subscription": value.ListOf(api.Items(list)...)}
+	}
+	m := answer["Attributes"].Fields()
+	if m == nil {
+		return answer
+	}
+	arn := m.Text("TopicArn")
+	m = m.With("TopicName", value.Of(arn[strings.LastIndexByte(arn, ':')+1:]))
+	var logging []value.Value
+	for _, protocol := range []string{"http/s", "sqs", "lambda", "firehose", "application"} {
+		one := value.Map{}
+		for _, name := range []string{"SuccessFeedbackRoleArn", "SuccessFeedbackSampleRate", "FailureFeedbackRoleArn"} {
+			if v := m[logged[protocol]+name]; !wire.Empty(v) {
+				one[name] = v
+			}
+		}
+		if len(one) > 0 {
+			logging = append(logging, value.OfMap(one.With("Protocol", value.Of(protocol))))
+		}
+	}
+	if len(logging) > 0 {
+		m = m.With("DeliveryStatusLogging", value.ListOf(logging...))
+	}
+	return m
+}
+
+// setAttributes returns one call per attribute. An empty value removes it.
+func setAttributes(attributes func(value.Map) value.Map) func(resource.Change, []string) []native.Step {
+	return func(c resource.Change, params []string) []native.Step {
+		all := attributes(wire.Pick(c.Desired, params))
+		for name := range attributes(wire.Pick(c.Recorded, params)) {
+			if _, ok := all[name]; !ok {
+				all[name] = value.Value{}
+			}
+		}
+		for _, name := range params {
+			if _, ok := all[name]; !ok && name != "DeliveryStatusLogging" {
+				all[name] = value.Value{}
+			}
+		}
+		var steps []native.Step
+		for _, name := range all.Keys() {
+			steps = append(steps, native.Step{Detail: name, Members: value.Map{"AttributeName": value.Of(name), "AttributeValue": all[name]}})
+		}
+		return steps
+	}
+}
+
+// subscribers returns the calls that add and remove a topic's inline subscriptions.
+func subscribers(c *api.Client, change resource.Change) []native.Step {
+	var steps []native.Step
+	desired, recorded := change.Desired["Subscription"].Items(), change.Recorded["Subscription"].Items()
+	for _, s := range without(desired, change.Observed.Params["Subscription"].Items()) {
+		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Members: s.Fields()})
+	}
+	for _, s := range without(recorded, desired) {
+		steps = append(steps, native.Step{Detail: wire.Shown(s.Get("Endpoint")), Op: native.Op{Name: "Unsubscribe", None: []string{"NotFound"},
+			Fill: func(ctx context.Context, m value.Map) (value.Map, error) {
+				arn, err := subscriptionARN(ctx, c, s.Fields().With("TopicArn", m["TopicArn"]))
+				return value.Map{"SubscriptionArn": value.Of(arn)}, err
+			}}})
+	}
+	return steps
+}
+
+// without returns the items of a that are not in b.
+func without(a, b []value.Value) []value.Value {
+	return slices.DeleteFunc(slices.Clone(a), func(v value.Value) bool {
+		return slices.ContainsFunc(b, func(o value.Value) bool { return value.Equal(v, o) })
+	})
+}
+
+// subscriptionARN finds a subscription by topic, protocol and endpoint, of which there is one at most.
+func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn string, err error) {
+	topic := value.Map{"TopicArn": like["TopicArn"]}
+	err = session.Pages("ListSubscriptionsByTopic", "NextToken", topic, func(in value.Map) (string, error) {
+		answer, _, err := c.Call(ctx, api.Request{Operation: "ListSubscriptionsByTopic", Members: in})
+		if err != nil {
+			return "", err
+		}
+		for _, s := range api.Items(answer["Subscriptions"]) {
+			if value.Equal(s.Get("Protocol"), like["Protocol"]) && value.Equal(s.Get("Endpoint"), like["Endpoint"]) {
+				arn = s.Fields().Text("SubscriptionArn")
+			}
+		}
+		return answer.Text("NextToken"), nil
+	})
+	if err == nil && !strings.HasPrefix(arn, "arn:") { // an unconfirmed one has no ARN here, and expires by itself
+		err = &resource.Error{Kind: resource.NotFound, Code: "NotFound", Op: "ListSubscriptionsByTopic", Executed: resource.No,
+			Err: errors.New("the topic has no such subscription")}
+	}
+	return arn, err
+}
+
+// subscriptionSchema allows for a repeated create, which returns the existing subscription.
+func subscriptionSchema(s *resource.Schema) {
+	s.Doc = "Sends a topic's messages to one endpoint. A topic has at most one for each protocol and endpoint. " +
+		"AWS cannot delete an unconfirmed one: it becomes an orphan, and expires."
+	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicArn", "Protocol", "Endpoint"}, []string{"TopicArn"}
+	documents(s, "DeliveryPolicy", "FilterPolicy", "RedrivePolicy", "ReplayPolicy")
+	defaults(s, map[string]any{"FilterPolicyScope": "MessageAttributes", "RawMessageDelivery": false})
+}
+
+func subscription(c *api.Client) native.Type {
+	besides := []string{"TopicArn", "Protocol", "Endpoint", "Region"}
+	return native.Type{
+		Renames: map[string]string{"Arn": "SubscriptionArn"},
+		Create: native.Op{Name: "Subscribe", Members: func(m value.Map) value.Map {
+			out := wire.Pick(m, besides[:3]).With("ReturnSubscriptionArn", value.Of(true))
+			if texts := native.Texts(m.Without(besides...)); len(texts) > 0 {
+				out["Attributes"] = api.Entries(texts)
+			}
+			return out
+		}},
+		Read:   native.Op{Name: "GetSubscriptionAttributes"},
+		Delete: native.Op{Name: "Unsubscribe"},
+		Writes: []native.Write{{Op: native.Op{Name: "SetSubscriptionAttributes"}, Steps: subscriptionSteps}},
+		FromAPI: func(answer value.Map) value.Map {
+			if m := answer["Attributes"].Fields(); m != nil {
+				answer = m
+			}
+			return answer.With("Arn", answer["SubscriptionArn"])
+		},
+		UniqueID: "Arn",
+		InUse:    unconfirmed,
+		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
+		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
+			if q.Key["TopicArn"] == "" {
+				return nil, nil
+			}
+			arn, err := subscriptionARN(ctx, c, native.KeyParams(q.Key))
+			return resource.Key{"Arn": arn}, err
+		},
+	}
+}
+
+// unconfirmed recognizes a subscription that cannot be deleted. The code is that of any bad value.
+func unconfirmed(_ context.Context, err error, _ resource.Key) error {
+	return native.Retype(err, "InvalidParameter", func(e *resource.Error) {
+		if strings.Contains(e.Error(), "is pending confirmation") {
+			e.Kind = resource.Expiring
+		}
+	})
+}
+
+// subscriptionSteps sets the scope MessageBody first, because only that scope accepts a nested filter.
+func subscriptionSteps(c resource.Change, params []string) []native.Step {
+	steps := setAttributes(native.Texts)(c, params)
+	scope := slices.IndexFunc(steps, func(s native.Step) bool { return s.Detail == "FilterPolicyScope" })
+	if scope > 0 && c.Desired.Text("FilterPolicyScope") == "MessageBody" {
+		steps[0], steps[scope] = steps[scope], steps[0]
+	}
+	return steps
+}

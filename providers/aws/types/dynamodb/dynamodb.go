@@ -1,0 +1,150 @@
+// Package dynamodb provides AWS::DynamoDB::Table.
+//
+// DynamoDB keeps working after it responds, and takes one change at a time. So each call first waits until the table is idle.
+package dynamodb
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+var service = api.Service{ID: "DynamoDB", Host: "dynamodb", Speaks: api.JSON("1.0", "DynamoDB_20120810"), Codes: map[string]resource.Kind{
+	"ResourceInUseException":                 resource.Busy,
+	"LimitExceededException":                 resource.Busy,
+	"ContinuousBackupsUnavailableException":  resource.Busy,
+	"ResourceNotFoundException":              resource.NotFound,
+	"TableNotFoundException":                 resource.NotFound,
+	"PolicyNotFoundException":                resource.NotFound,
+	"ProvisionedThroughputExceededException": resource.Throttled,
+}}
+
+func init() { native.Define(TableType, service, tableSchema, newTable) }
+
+type table struct{ *native.Provider }
+
+func newTable(c *api.Client, s *resource.Schema) resource.Provider {
+	p := &table{}
+	p.Provider = native.New(c, s, native.Type{
+		Normalize: dropZeroCapacity,
+		Create:    native.Op{Name: "CreateTable", In: "TableDescription", Fill: fillCreate},
+		Read:      native.Op{Name: "DescribeTable", In: "Table", Needs: "Table.TableStatus"},
+		List:      native.Op{Name: "ListTables", Items: "TableNames", Token: "ExclusiveStartTableName", Next: "LastEvaluatedTableName"},
+		Delete:    native.Op{Name: "DeleteTable"},
+		Parts:     parts, PartsOf: partsOf, Writes: p.writes(), ListsNames: true,
+		Tags: native.Tags{List: true, Address: native.ARNAs("ResourceArn"), Read: native.Op{Name: "ListTagsOfResource", Items: "Tags"},
+			Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"}},
+		UniqueID: "TableId", Created: "CreationDateTime", Required: []string{"Arn", "CreationDateTime"},
+		FromAPI: fromAPI, ToAPI: toAPI, Ready: ready, Adjust: countItems, Unavailable: unavailable,
+		Validate: validate, Refused: p.refused, BeforeDelete: p.beforeDelete,
+		InUse: func(_ context.Context, err error, _ resource.Key) error { return overQuota(err) },
+	})
+	return p
+}
+
+// Sync implements resource.Provider.
+func (p *table) Sync(c resource.Change) ([]resource.Call, error) {
+	calls, err := p.Provider.Sync(c)
+	for i, call := range calls {
+		calls[i].Run = func(ctx context.Context) error {
+			if err := p.awaitIdle(ctx, call.Name, c.Key, c.Observed.Identity); err != nil {
+				return wire.Conceal(err, c.Desired)
+			}
+			return overQuota(call.Run(ctx))
+		}
+	}
+	return calls, err
+}
+
+// overQuota tells a limit that no retry lifts from too many operations at once. Both have the same code.
+func overQuota(err error) error {
+	return native.Retype(err, "LimitExceededException", func(e *resource.Error) {
+		if text := e.Err.Error(); strings.HasPrefix(text, "Subscriber limit exceeded") && !strings.Contains(text, "simultaneously") {
+			e.Kind = resource.Rejected
+		}
+	})
+}
+
+// refused reads the table to tell "exists" from "the name is not free yet". A failed read counts as "exists".
+func (p *table) refused(ctx context.Context, err error, _ int, params value.Map) error {
+	return native.Retype(overQuota(err), "ResourceInUseException", func(e *resource.Error) {
+		if e.Op != "CreateTable" {
+			return
+		}
+		switch _, answer, err := p.Head(ctx, resource.Key{"TableName": wire.Name(params["TableName"])}); {
+		case session.Gone(err):
+			e.Err = fmt.Errorf("%w; no such table is visible, so one may be being created or deleted", e.Err)
+		case err == nil && answer.Text("TableStatus") == "DELETING":
+			e.Kind, e.Err = resource.Cooldown, fmt.Errorf("%w; another table of this name is being deleted", e.Err)
+		default:
+			e.Kind = resource.AlreadyExists
+		}
+	})
+}
+
+// beforeDelete never turns deletion protection off: that is for the user to do.
+func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, answer value.Map) (underWay bool, err error) {
+	switch {
+	case answer.Text("TableStatus") == "DELETING":
+		return true, nil
+	case answer[protection].IsTrue():
+		e := session.NotSent(resource.InUse, "DeleteTable",
+			"the table is protected against deletion and nothing was sent; set DeletionProtectionEnabled to false, deploy, then delete it")
+		e.Blockers = []string{protection}
+		return false, e
+	case !o.Ready:
+		return false, p.awaitIdle(ctx, "DeleteTable", o.Key, o.Identity)
+	}
+	return false, nil
+}
+
+func (p *table) awaitIdle(ctx context.Context, operation string, key resource.Key, expect resource.Identity) error {
+	return await(ctx, operation, func() (string, error) {
+		o, _, err := p.Head(ctx, key)
+		if err != nil {
+			return "", err
+		}
+		if o.Identity.Differs(expect) {
+			return "", session.NotSent(resource.IdentityMismatch, operation, "another table has this name now; nothing was sent")
+		}
+		return o.NotReady, nil
+	})
+}
+
+// afterPart returns an operation that first waits until a part of the table has stopped changing.
+func (p *table) afterPart(operation string, read native.Op, busy func(answer value.Map) string) native.Op {
+	return native.Op{Name: operation, Fill: func(ctx context.Context, in value.Map) (value.Map, error) {
+		return in, await(ctx, operation, func() (string, error) {
+			answer, err := p.All(ctx, read, wire.Pick(in, []string{"TableName", "IndexName"}))
+			return busy(answer), err
+		})
+	}}
+}
+
+// await polls until nothing is busy. It leaves a third of ctx's time for the call that follows.
+func await(ctx context.Context, operation string, poll func() (busy string, err error)) error {
+	deadline, limited := ctx.Deadline()
+	deadline = deadline.Add(-time.Until(deadline) / 3)
+	for pause := 50 * time.Millisecond; ; pause = min(2*pause, 3*time.Second) {
+		busy, err := poll()
+		if err != nil || busy == "" {
+			return err
+		}
+		if !limited || time.Until(deadline) >= pause {
+			select {
+			case <-time.After(pause):
+				continue
+			case <-ctx.Done():
+			}
+		}
+		return session.NotSent(resource.Busy, operation, busy+", so nothing was sent; deploy again to continue")
+	}
+}

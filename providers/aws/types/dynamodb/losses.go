@@ -1,0 +1,48 @@
+package dynamodb
+
+import (
+	"cmp"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/wire"
+)
+
+// losses leaves out indexes, which can be rebuilt from the items, and streams, which stay readable until their records expire.
+var losses = []resource.Loss{
+	{Param: timeToLive, What: "items whose time to live has passed", When: func(have, want value.Value) bool {
+		return on(want, "Enabled") && (!on(have, "Enabled") || have.Get("AttributeName").Reveal() != want.Get("AttributeName").Reveal())
+	}},
+	{Param: backups, What: "earlier restore points", When: func(have, want value.Value) bool {
+		return recoveryDays(want) < recoveryDays(have)
+	}},
+}
+
+func recoveryDays(spec value.Value) int64 {
+	if !on(spec, backupsOn) {
+		return 0
+	}
+	days, _ := spec.Get("RecoveryPeriodInDays").Int()
+	return cmp.Or(days, longestRecovery)
+}
+
+// retypedKeys names the attributes that get another type and are in the key of the table or of a local index.
+func retypedKeys(have, want value.Map) (paths []value.Path) {
+	for _, name := range retyped(have, want, keyAttributes(have, nil)) {
+		paths = append(paths, value.Path(attributes).Item("AttributeName", name).Child("AttributeType"))
+	}
+	return paths
+}
+
+// retyped names the attributes among keys that get another type.
+func retyped(have, want, keys value.Map) (names []string) {
+	live := wire.Index(have[attributes], "AttributeName")
+	for _, d := range want[attributes].Items() {
+		name := wire.Name(d.Get("AttributeName"))
+		from, to := wire.Name(live[name].Get("AttributeType")), wire.Name(d.Get("AttributeType"))
+		if keys[name].IsSet() && from != "" && to != "" && from != to {
+			names = append(names, wire.Shown(d.Get("AttributeName")))
+		}
+	}
+	return names
+}

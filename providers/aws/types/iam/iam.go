@@ -1,0 +1,49 @@
+// Package iam provides AWS::IAM::Role, AWS::IAM::Policy, AWS::IAM::RolePolicy and Reclaim::IAM::RolePolicyAttachment.
+//
+// Roles are shared. Policies and tags that are not recorded as ours are reported and never removed (S26).
+package iam
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
+)
+
+var codes = map[string]resource.Kind{
+	"EntityAlreadyExists":           resource.AlreadyExists,
+	"NoSuchEntity":                  resource.NotFound,
+	"ConcurrentModification":        resource.Busy,
+	"EntityTemporarilyUnmodifiable": resource.Busy,
+	"DeleteConflict":                resource.InUse,
+	"ServiceFailure":                resource.Uncertain,
+}
+
+// Service says how IAM is called.
+var Service = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint}
+
+func init() {
+	native.Define(RoleType, Service, roleSchema, newRole)
+	native.Define(AttachmentType, Service, attachmentSchema, native.Table(attachment))
+	native.Define(RolePolicyType, Service, rolePolicySchema, native.Table(rolePolicy))
+	native.Define(PolicyType, Service, policySchema, policy.Open)
+}
+
+func list(name, items string) native.Op { return native.Op{Name: name, Items: items, Token: "Marker"} }
+
+// removal is an operation that is done when its target is already gone.
+func removal(name string) native.Op { return native.Op{Name: name, None: []string{"NoSuchEntity"}} }
+
+// dependency marks refusals about something else that is not visible yet. A missing principal has the code of a malformed document.
+func dependency(_ context.Context, err error, _ int, params value.Map) error {
+	switch e := session.Typed(err); {
+	case e.Kind == resource.NotFound && slices.Contains([]string{"PutRolePermissionsBoundary", "AttachRolePolicy", "PutRolePolicy"}, e.Op),
+		e.Code == "MalformedPolicyDocument" && e.Op != "PutRolePolicy" && namesPrincipal(params[trust]):
+		e.Kind = resource.NotReady
+	}
+	return err
+}

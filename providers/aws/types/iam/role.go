@@ -1,0 +1,158 @@
+package iam
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+var (
+	listAttached = list("ListAttachedRolePolicies", "AttachedPolicies")
+	listInline   = list("ListRolePolicies", "PolicyNames")
+	listProfiles = list("ListInstanceProfilesForRole", "InstanceProfiles")
+
+	roleSettings = []string{"Description", "MaxSessionDuration"}
+)
+
+const trust = "AssumeRolePolicyDocument"
+
+func newRole(c *api.Client, s *resource.Schema) resource.Provider {
+	t := native.New(c, s, native.Type{
+		Create: native.Op{Name: "CreateRole", In: "Role"},
+		Read:   native.Op{Name: "GetRole", In: "Role"},
+		List:   list("ListRoles", "Roles"),
+		Delete: native.Op{Name: "DeleteRole"},
+		Parts:  []native.Part{{Op: listInline, Params: []string{"Policies"}}, {Op: listAttached, Params: []string{"ManagedPolicyArns"}}},
+		Writes: []native.Write{
+			{Op: native.Op{Name: "UpdateAssumeRolePolicy", Members: native.Rename(trust, "PolicyDocument")}, Params: []string{trust}},
+			{Op: native.Op{Name: "PutRolePermissionsBoundary"}, Params: []string{"PermissionsBoundary"}},
+			{Op: native.Op{Name: "UpdateRole"}, Params: roleSettings, Together: roleSettings, Steps: settingSteps},
+			{Op: native.Op{Name: "PutRolePolicy", Members: native.Texts}, Params: []string{"Policies"}, AfterCreate: true, Steps: inlineSteps},
+			{Op: native.Op{Name: "AttachRolePolicy"}, Params: []string{"ManagedPolicyArns"}, AfterCreate: true, Steps: attachSteps},
+		},
+		Clear: map[string]native.Op{"PermissionsBoundary": removal("DeleteRolePermissionsBoundary")},
+		Tags: native.Tags{List: true, Fold: true, Read: list("ListRoleTags", "Tags"), Add: native.Op{Name: "TagRole"},
+			Remove: native.Op{Name: "UntagRole"}},
+		UniqueID: "RoleId", Created: "CreateDate", Required: []string{"RoleId"},
+		FromAPI: roleFromAPI, Refused: dependency,
+		Adjust: func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, trust, trust) },
+	})
+	t.ReadMore = func(ctx context.Context, o *resource.Observation, _ value.Map) error {
+		if err := readDocuments(ctx, t, o); err != nil {
+			return err
+		}
+		return readPrincipals(ctx, t, o)
+	}
+	t.Obstacles = func(ctx context.Context, at value.Map) (all []resource.Obstacle) {
+		answer, _ := t.All(ctx, listProfiles, at)
+		for _, profile := range answer[listProfiles.Items].Items() {
+			name := profile.Fields().Text("InstanceProfileName")
+			all = append(all, resource.Obstacle{Type: "AWS::IAM::InstanceProfile", Name: name,
+				Err: fmt.Errorf("the role is in instance profile %s. Remove it from there, or keep it with a Retain policy", name)})
+		}
+		return all
+	}
+	t.InUse = func(ctx context.Context, err error, key resource.Key) error {
+		return native.Retype(err, "DeleteConflict", func(e *resource.Error) { e.Blockers = blockers(ctx, t, key["RoleName"]) })
+	}
+	return t
+}
+
+func roleFromAPI(m value.Map) value.Map {
+	if names, ok := m[listInline.Items]; ok {
+		m["Policies"] = native.MapItems(names, func(name value.Value) value.Value { return wire.Object("PolicyName", name) })
+	}
+	if attached, ok := m[listAttached.Items]; ok {
+		m["ManagedPolicyArns"] = native.MapItems(attached, func(p value.Value) value.Value { return p.Get("PolicyArn") })
+	}
+	return m.With("PermissionsBoundary", m["PermissionsBoundary"].Get("PermissionsBoundaryArn"))
+}
+
+// readDocuments adds its document to each inline policy: the list has only names.
+func readDocuments(ctx context.Context, t *native.Provider, o *resource.Observation) error {
+	policies := slices.Clone(o.Params["Policies"].Items())
+	answers, errs := make([]value.Map, len(policies)), make([]error, len(policies))
+	var wg sync.WaitGroup
+	for i, p := range policies {
+		in := p.Fields().With("RoleName", o.Params["RoleName"])
+		wg.Go(func() { answers[i], errs[i] = t.All(ctx, native.Op{Name: "GetRolePolicy"}, in) })
+	}
+	wg.Wait()
+	for i, p := range policies {
+		at := value.Path("Policies").Item("PolicyName", p.Fields().Text("PolicyName")).Child("PolicyDocument")
+		if answer, err := answers[i], errs[i]; err == nil {
+			decodeIn(o, answer, "PolicyDocument", at)
+			policies[i] = value.OfMap(p.Fields().With("PolicyDocument", answer["PolicyDocument"]))
+		} else if err := session.Gap(o, at, err); err != nil {
+			return err
+		}
+	}
+	if len(policies) > 0 {
+		o.Params["Policies"] = value.ListOf(policies...)
+	}
+	return nil
+}
+
+// settingSteps sends both settings, since UpdateRole resets the one that it is not given.
+func settingSteps(c resource.Change, params []string) []native.Step {
+	in := wire.Pick(c.Desired, params)
+	for name, v := range wire.Pick(c.Observed.Params, params) {
+		if !slices.Contains(c.Write, name) && v.IsSet() {
+			in[name] = v
+		}
+	}
+	return []native.Step{{Detail: "description and session duration", Members: in}}
+}
+
+func inlineSteps(c resource.Change, _ []string) (steps []native.Step) {
+	name := func(p value.Value) value.Value { return p.Get("PolicyName") }
+	put, remove := native.ListChange(c, "Policies", name, func(a, b value.Value) bool {
+		return wire.SameDocument(a.Get("PolicyDocument"), b.Get("PolicyDocument"))
+	})
+	for _, p := range put {
+		steps = append(steps, native.Step{Detail: "inline policy " + wire.Shown(name(p)), Members: p.Fields()})
+	}
+	for _, name := range remove {
+		steps = append(steps, native.Step{Op: removal("DeleteRolePolicy"), Detail: "inline policy " + name,
+			Members: value.Map{"PolicyName": value.Of(name)}})
+	}
+	return steps
+}
+
+func attachSteps(c resource.Change, _ []string) (steps []native.Step) {
+	attach, detach := native.ListChange(c, "ManagedPolicyArns", func(arn value.Value) value.Value { return arn }, value.Equal)
+	for _, arn := range attach {
+		steps = append(steps, native.Step{Detail: "managed policy " + wire.Shown(arn), Members: value.Map{"PolicyArn": arn}})
+	}
+	for _, arn := range detach {
+		steps = append(steps, native.Step{Op: removal("DetachRolePolicy"), Detail: "managed policy " + arn,
+			Members: value.Map{"PolicyArn": value.Of(arn)}})
+	}
+	return steps
+}
+
+// blockers names what keeps a role from being deleted, and what could not be listed.
+func blockers(ctx context.Context, t *native.Provider, role string) (all []string) {
+	for _, kind := range []struct {
+		what string
+		op   native.Op
+	}{{"attached policy", listAttached}, {"inline policy", listInline}, {"instance profile", listProfiles}} {
+		answer, err := t.All(ctx, kind.op, value.Map{"RoleName": value.Of(role)})
+		for _, e := range answer[kind.op.Items].Items() {
+			all = append(all, kind.what+" "+cmp.Or(e.Fields().Text("PolicyArn"), e.Fields().Text("InstanceProfileName"), e.Reveal()))
+		}
+		if err != nil {
+			all = append(all, "perhaps an "+kind.what+": the list failed with "+string(resource.KindOf(err)))
+		}
+	}
+	return all
+}

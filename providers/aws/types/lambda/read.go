@@ -1,0 +1,100 @@
+package lambda
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+var parts = []native.Part{{
+	Op:     native.Op{Name: "GetFunctionRecursionConfig", Method: "GET", Path: recursion, Needs: "RecursiveLoop"},
+	Params: []string{"RecursiveLoop"},
+}, {
+	Op:     native.Op{Name: "GetRuntimeManagementConfig", Method: "GET", Path: runtimeUpdates, Needs: "UpdateRuntimeOn", Pick: pickRuntime},
+	Params: []string{"RuntimeManagementConfig"}, If: isArchive,
+}, {
+	Op:     native.Op{Name: "GetFunctionCodeSigningConfig", Method: "GET", Path: signing, Needs: "FunctionName"},
+	Params: []string{"CodeSigningConfigArn"}, If: isArchive,
+}}
+
+func isArchive(answer value.Map) bool { return answer.Text("PackageType") != "Image" }
+
+func pickRuntime(answer, _ value.Map) value.Map {
+	if answer.Text("UpdateRuntimeOn") != "Manual" {
+		answer = answer.Without("RuntimeVersionArn")
+	}
+	return value.Map{"RuntimeManagementConfig": value.OfMap(wire.Compact(answer))}
+}
+
+// unavailable allows for emulators, which say "no such function" for a call that they lack.
+func unavailable(_ value.Map, _ value.Path, err error) string {
+	if !session.Gone(err) {
+		return ""
+	}
+	return "the function exists, but this call does not find it: " + err.Error()
+}
+
+// flatten gives the response of GetFunction the shape that CreateFunction and ListFunctions return.
+func flatten(answer, _ value.Map) value.Map {
+	return native.Join(answer, answer["Configuration"].Fields())
+}
+
+func fromAPI(m value.Map) value.Map {
+	m["Code"] = value.OfMap(wire.Compact(value.Map{"ImageUri": m["Code"].Get("ImageUri")}))
+	m["ImageConfig"] = m["ImageConfigResponse"].Get("ImageConfig")
+	m["ReservedConcurrentExecutions"] = m["Concurrency"].Get("ReservedConcurrentExecutions")
+	if wire.Set(m["Layers"]) {
+		m["Layers"] = native.MapItems(m["Layers"], func(layer value.Value) value.Value { return layer.Get("Arn") })
+	}
+	if vpc := m["VpcConfig"]; wire.Empty(vpc.Get("SubnetIds")) && wire.Empty(vpc.Get("SecurityGroupIds")) {
+		delete(m, "VpcConfig")
+	}
+	m["SnapStartResponse"] = m["SnapStart"]
+	for name, v := range m["SnapStart"].Fields() {
+		m["SnapStartResponse."+name] = v
+	}
+	return withoutEmpty(m)
+}
+
+// adjust marks a function that Lambda has given up on (S41), and keeps what it could not return from reading as empty (S30).
+func adjust(o *resource.Observation, answer value.Map) {
+	state, update := answer.Text("State"), answer.Text("LastUpdateStatus")
+	o.Failed = state != "Pending" && update != "InProgress" && (state == "Failed" || update == "Failed")
+	if !o.Params["Code"].IsSet() {
+		o.Gaps["Code"] = resource.Gap{Kind: resource.GapNotReturned, Reason: "Lambda returns only the hash of an archive"}
+	}
+	errorAt := map[string]string{"Tags": "TagsError", "Environment": "Environment.Error", "ImageConfig": "ImageConfigResponse.Error"}
+	for param, member := range errorAt {
+		if e := native.Get(answer, member).Fields(); e != nil {
+			delete(o.Params, param)
+			o.Gaps[value.Path(param)] = resource.Gap{Kind: resource.GapDenied, Reason: e.Text("ErrorCode") + ": " + e.Text("Message")}
+		}
+	}
+}
+
+func ready(answer value.Map) (bool, string) {
+	var why, member string
+	switch state, update := answer.Text("State"), answer.Text("LastUpdateStatus"); {
+	case state == "Failed":
+		why, member = "the function has failed", "State"
+	case !slices.Contains([]string{"", "Active", "Inactive", "ActiveNonInvocable"}, state): // an idle function wakes up by itself
+		why, member = "the function is "+state, "State"
+	case update == "InProgress":
+		why, member = "an update is in progress", "LastUpdateStatus"
+	case update == "Failed":
+		why, member = "its last update has failed", "LastUpdateStatus"
+	default:
+		return true, ""
+	}
+	if reason := answer.Text(member + "Reason"); reason != "" {
+		why += ": " + reason
+	}
+	if code := answer.Text(member + "ReasonCode"); code != "" {
+		why += " (" + code + ")"
+	}
+	return false, why
+}

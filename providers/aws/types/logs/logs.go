@@ -1,0 +1,95 @@
+// Package logs provides AWS::Logs::LogGroup.
+//
+// Log events cannot be recreated, so a delete needs approval (S25). "Never expire" is the absence of a retention, not a number.
+package logs
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/wire"
+)
+
+// classDelivery is the class with a fixed retention.
+const classDelivery = "DELIVERY"
+
+var service = api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: map[string]resource.Kind{
+	"ResourceAlreadyExistsException": resource.AlreadyExists,
+	"ResourceNotFoundException":      resource.NotFound,
+	"OperationAbortedException":      resource.Busy,
+}}
+
+func init() { native.Define(LogGroupType, service, groupSchema, native.Table(group)) }
+
+func group(*api.Client) native.Type {
+	protection := func(verb string) native.Op {
+		return native.Op{Name: verb + "DataProtectionPolicy", Members: native.Rename("logGroupName", "logGroupIdentifier")}
+	}
+	return native.Type{
+		Spell: native.Lower, Renames: map[string]string{"DataProtectionPolicy": "policyDocument"},
+		Create: native.Op{Name: "CreateLogGroup"},
+		Read: native.Op{Name: "DescribeLogGroups", Items: "logGroups",
+			Members: native.Rename("logGroupName", "logGroupNamePrefix"), Pick: exactName},
+		List:   native.Op{Name: "DescribeLogGroups", Items: "logGroups"},
+		Delete: native.Op{Name: "DeleteLogGroup"},
+		Parts:  []native.Part{{Op: protection("Get"), Params: []string{"DataProtectionPolicy"}, If: protected}},
+		Writes: []native.Write{
+			{Op: native.Op{Name: "AssociateKmsKey"}, Params: []string{"KmsKeyId"}},
+			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, AfterCreate: true},
+			{Op: native.Op{Name: "PutRetentionPolicy"}, Params: []string{"RetentionInDays"}, AfterCreate: true, Unless: delivers},
+		},
+		Clear: map[string]native.Op{"KmsKeyId": {Name: "DisassociateKmsKey"}, "DataProtectionPolicy": protection("Delete"),
+			"RetentionInDays": {Name: "DeleteRetentionPolicy"}},
+		Tags: native.Tags{Read: native.Op{Name: "ListTagsForResource", Items: "tags"}, Add: native.Op{Name: "TagResource"},
+			Remove: native.Op{Name: "UntagResource"},
+			Address: func(_ context.Context, g value.Map) (value.Map, error) {
+				return value.Map{"ResourceArn": value.Of(bareARN(g))}, nil
+			}},
+		SilentCreate: true, Created: "CreationTime", Required: []string{"CreationTime"}, Adjust: adjust,
+	}
+}
+
+// exactName picks the group from a search, which the service only does by prefix.
+func exactName(answer, at value.Map) value.Map {
+	return native.First(answer["logGroups"], func(g value.Map) bool { return g.Text("logGroupName") == at.Text("LogGroupName") })
+}
+
+func protected(g value.Map) bool {
+	return !slices.Contains([]string{"", "DELETED"}, g.Text("dataProtectionStatus"))
+}
+
+func delivers(params value.Map) bool { return wire.Name(params["LogGroupClass"]) == classDelivery }
+
+// bareARN is the ARN without ":*", as the tagging operations take it.
+func bareARN(output value.Map) string { return strings.TrimSuffix(output.Text("Arn"), ":*") }
+
+func adjust(o *resource.Observation, answer value.Map) {
+	o.Holds = size(answer)
+	if arn := bareARN(o.Output); arn != "" {
+		o.Output["Arn"] = value.Of(arn + ":*")
+	}
+	if delivers(o.Params) {
+		delete(o.Params, "RetentionInDays")
+		o.Gaps["RetentionInDays"] = resource.Gap{Kind: resource.GapNotReturned, Reason: "the service fixes it for class " + classDelivery}
+	}
+}
+
+// size says how much a group holds.
+func size(g value.Map) string {
+	n, _ := g["storedBytes"].Int()
+	if n == 0 {
+		return "" // may be a count from before the first event
+	}
+	unit := []string{"kB", "MB", "GB", "TB"}
+	amount := float64(n) / 1000
+	for amount >= 1000 && len(unit) > 1 {
+		amount, unit = amount/1000, unit[1:]
+	}
+	return fmt.Sprintf("%.1f %s", amount, unit[0])
+}

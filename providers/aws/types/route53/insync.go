@@ -1,0 +1,37 @@
+package route53
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"path"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/crash"
+	"reclaim/providers/aws/api"
+)
+
+// syncDeadline is far above the minute that Route 53 usually takes.
+const syncDeadline = 10 * time.Minute
+
+// awaitSync waits until all name servers have the change that an answer names.
+func (p *provider) awaitSync(ctx context.Context, answer value.Map) (err error) {
+	ctx, cancel := context.WithTimeout(resource.Taken(ctx), crash.Scale(syncDeadline))
+	defer cancel()
+	id := path.Base(answer["ChangeInfo"].Fields().Text("Id"))
+	for pause := 250 * time.Millisecond; answer["ChangeInfo"].Fields().Text("Status") != "INSYNC"; pause = min(2*pause, 5*time.Second) {
+		select {
+		case <-ctx.Done():
+		case <-time.After(crash.Scale(pause)):
+		}
+		answer, _, err = p.client.Call(ctx, api.Request{Operation: "GetChange", Method: http.MethodGet,
+			Path: "2013-04-01/change/" + url.PathEscape(id)})
+		if err != nil {
+			return &resource.Error{Kind: resource.Uncertain, Op: change, Executed: resource.Yes, Err: fmt.Errorf("wait until it is in sync: %w", err)}
+		}
+	}
+	return nil
+}

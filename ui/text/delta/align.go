@@ -1,0 +1,55 @@
+package delta
+
+import (
+	"slices"
+
+	"github.com/aymanbagabas/go-udiff/lcs"
+
+	"reclaim/engine/model/value"
+)
+
+// pair has the positions of an item that both lists have.
+type pair struct{ a, b int }
+
+const (
+	// searchDepth is about how many differences lcs finds before it reports the rest as one.
+	searchDepth = 50
+	// maxRounds bounds how often that rest is searched again.
+	maxRounds = 20
+)
+
+// align returns the items that both lists have, in order.
+func align(a, b []string) []pair { return appendAligned(nil, a, b, pair{}, maxRounds) }
+
+func appendAligned(out []pair, a, b []string, offset pair, rounds int) []pair {
+	i, j := 0, 0
+	end := lcs.Diff{Start: len(a), End: len(a), ReplStart: len(b), ReplEnd: len(b)}
+	for _, d := range append(lcs.DiffLines(a, b), end) {
+		for ; i < d.Start; i, j = i+1, j+1 {
+			out = append(out, pair{offset.a + i, offset.b + j})
+		}
+		old, new := a[d.Start:d.End], b[d.ReplStart:d.ReplEnd]
+		if size := len(old) + len(new); rounds > 0 && size > searchDepth && size < len(a)+len(b) {
+			out = appendAligned(out, old, new, pair{offset.a + d.Start, offset.b + d.ReplStart}, rounds-1)
+		}
+		i, j = d.End, d.ReplEnd
+	}
+	return out
+}
+
+// alignValues is align for values. Unknown values equal nothing, even if they wait for the same thing.
+func alignValues(a, b []value.Value) []pair {
+	return slices.DeleteFunc(align(keys(a), keys(b)), func(p pair) bool { return !same(a[p.a], b[p.b]) })
+}
+
+func keys(list []value.Value) []string {
+	out := make([]string, len(list))
+	for i, v := range list {
+		var scalar bool
+		if out[i], scalar = v.Str(); !scalar {
+			sum := value.Digest(v)
+			out[i] = string(sum[:])
+		}
+	}
+	return out
+}
