@@ -80,6 +80,8 @@ var rules = map[string][]string{
 	"engine/enginetest/crashtest/...": {"..."},
 	"engine/enginetest/network":       nil,
 	"engine/enginetest/stacks":        {"..."},
+	"engine/enginetest/rig":           {"..."},
+	"engine/enginetest/releases":      nil,
 	"engine/enginetest/explore/...":   {"..."},
 }
 

@@ -1,0 +1,8 @@
+// Package releases checks that this version goes on where each earlier release left off. It has only tests.
+//
+// Each folder of testdata/releases has what one release stored: a local store, a team store, saved plans, and the simulated cloud
+// that goes with them. The script testdata/releases/pin makes such a folder. Never make one again to get a test to pass: users have
+// these files.
+//
+// Package store has a store and a plan of the first release, which had no team stores and no Cloud Control.
+package releases

@@ -1,0 +1,128 @@
+package releases
+
+import (
+	"archive/tar"
+	"compress/gzip"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/providers/awssim"
+	"reclaim/store"
+	"reclaim/store/bucket"
+)
+
+func TestMain(m *testing.M) { rig.Main(m) }
+
+// pinned is a copy of what a release left, opened by this version.
+type pinned struct {
+	*testing.T
+	app   *app.App
+	cloud *awssim.Server
+	dir   string
+}
+
+// eachPinned runs a test on every store of every release, on a clock that starts an hour after the release's last plan.
+func eachPinned(t *testing.T, test func(p *pinned)) {
+	t.Parallel()
+	archives, err := filepath.Glob("../../../testdata/releases/*/*.tar.gz")
+	must(t, err)
+	if len(archives) == 0 {
+		t.Fatal("found no release")
+	}
+	for _, archive := range archives {
+		release := filepath.Base(filepath.Dir(archive))
+		kind := strings.TrimSuffix(filepath.Base(archive), ".tar.gz")
+		t.Run(release+"/"+kind, func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) { test(open(t, archive, kind == "team")) })
+		})
+	}
+}
+
+func open(t *testing.T, archive string, team bool) *pinned {
+	p := &pinned{T: t, dir: t.TempDir()}
+	must(t, os.CopyFS(p.dir, os.DirFS(filepath.Dir(archive))))
+	must(t, unpack(archive, p.dir))
+	time.Sleep(time.Until(p.planHead("jobs.plan").MadeAt) + time.Hour)
+
+	var err error
+	p.cloud, err = awssim.New(awssim.Config{StateFile: p.path("cloud.json")})
+	must(t, err)
+	p.app = rig.NewApp(p.dir, p.cloud)
+	if team {
+		p.app.StorePath = "file://" + p.path("bucket")
+		p.app.OpenStore = func(url string, _ app.StoreOptions) (app.Store, error) {
+			return store.Open(p.path("copy"), store.Options{Team: &store.Team{URL: url, Bucket: bucket.Folder(p.path("bucket"))}})
+		}
+	}
+	t.Cleanup(func() { must(t, errors.Join(p.app.Close(), p.cloud.Close())) })
+	return p
+}
+
+func (p *pinned) path(name string) string { return filepath.Join(p.dir, name) }
+
+// planHead has members of a plan file as the release wrote them.
+type planHead struct {
+	Fingerprint string
+	MadeAt      time.Time
+}
+
+func (p *pinned) planHead(file string) planHead {
+	text, err := os.ReadFile(p.path(file))
+	must(p.T, err)
+	var head planHead
+	must(p.T, json.Unmarshal(text, &head))
+	return head
+}
+
+func unpack(archive, dir string) error {
+	file, err := os.Open(archive)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	unzipped, err := gzip.NewReader(file)
+	if err != nil {
+		return err
+	}
+	entries := tar.NewReader(unzipped)
+	for {
+		entry, err := entries.Next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if err := extract(filepath.Join(dir, entry.Name), entry, entries); err != nil {
+			return err
+		}
+	}
+}
+
+func extract(path string, entry *tar.Header, content io.Reader) error {
+	if entry.Typeflag == tar.TypeDir {
+		return os.Mkdir(path, 0o700)
+	}
+	data, err := io.ReadAll(content)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, data, 0o600)
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,223 @@
+package releases
+
+import (
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+)
+
+// password is the secret parameter that the release deployed.
+const password = "Password=swordfish"
+
+func TestAStoreOpensWhole(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		check, err := p.app.CheckStore(p.Context())
+		must(p.T, err)
+		if len(check.Flaws) > 0 || check.Stacks != 2 {
+			p.Errorf("the check gives %+v", check)
+		}
+		state, err := p.app.State(p.Context(), p.stack("shop"))
+		must(p.T, err)
+		if len(state.Unreadable) > 0 {
+			p.Errorf("unreadable records: %+v", state.Unreadable)
+		}
+		p.wantOutput("Logs", "/shop/app")
+	})
+}
+
+// Reading a plan computes its fingerprint again, and refuses it if that differs.
+func TestASavedPlanKeepsItsFingerprint(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		for _, file := range []string{"shop.plan", "jobs.plan"} {
+			want := p.planHead(file).Fingerprint
+			for _, name := range []string{p.path(file), want} {
+				saved, err := p.app.LoadPlan(p.Context(), name)
+				must(p.T, err)
+				if saved.Fingerprint != want {
+					p.Errorf("%s has the fingerprint %s, want %s", name, saved.Fingerprint, want)
+				}
+			}
+		}
+	})
+}
+
+func TestWhatAReleaseDeployedHasNoChangeAndNoDrift(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		p.wantSettled(p.planShop("2"))
+		p.deploy(p.planShop("2"))
+		if sent := p.changingCalls(); len(sent) > 0 {
+			p.Errorf("a deploy without an edit sent %v", sent)
+		}
+	})
+}
+
+func TestTheCreatesOfAKilledReleaseAreFinished(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		p.finishJobs()
+		p.wantSettled(p.plan("jobs"))
+		for _, create := range []string{"CreateRole", "CreateApi"} {
+			if slices.Contains(p.changingCalls(), create) {
+				p.Errorf("%s was sent again", create)
+			}
+		}
+		if n := p.objects()["AWS::ECS::Cluster"]; n != 1 {
+			p.Errorf("there are %d clusters", n)
+		}
+	})
+}
+
+func TestASavedPlanIsDeployed(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		saved, err := p.app.LoadPlan(p.Context(), p.path("shop.plan"))
+		must(p.T, err)
+		for _, kind := range []action.Kind{action.Create, action.Update, action.Replace, action.Delete} {
+			if saved.Counts()[kind] == 0 {
+				p.Errorf("the plan has no %s", kind)
+			}
+		}
+		saved.Template.Path = p.path("shop.yaml") // A plan names its template by the path on the machine that made it.
+		change, err := p.app.Reopen(p.Context(), saved, app.PlanRequest{Parameters: []string{password}})
+		must(p.T, err)
+		p.deploy(change)
+		p.wantSettled(p.planShop("3"))
+		p.wantOutput("Logs", "/shop/orders")
+	})
+}
+
+func TestWhatAReleaseDeployedIsEditedAndDestroyed(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		edit := p.planShop("4")
+		if n := edit.Plan.Counts()[action.Replace]; n != 1 {
+			p.Errorf("the plan replaces %d resources, want only the log group", n)
+		}
+		p.deploy(edit)
+		p.wantSettled(p.planShop("4"))
+		p.wantOutput("Rows", "20")
+
+		p.finishJobs()
+		for _, name := range []string{"jobs", "shop"} {
+			destroy, err := p.app.PlanDestroy(p.Context(), p.stack(name))
+			must(p.T, err)
+			p.deploy(destroy)
+		}
+		// No stack has the log group that Lambda made, or the bucket for the answers of custom resources.
+		want := map[string]int{"AWS::Logs::LogGroup": 1, "AWS::S3::Bucket": 1}
+		if left := p.objects(); !maps.Equal(left, want) {
+			p.Errorf("the cloud has %v, want %v", left, want)
+		}
+	})
+}
+
+func (p *pinned) stack(name string) record.StackID {
+	p.Helper()
+	id, err := p.app.FindStack(p.Context(), name)
+	must(p.T, err)
+	return id
+}
+
+func (p *pinned) plan(stack string, parameters ...string) *app.Change {
+	p.Helper()
+	change, err := p.app.Plan(p.Context(), app.PlanRequest{Target: p.path(stack + ".yaml"), Stack: stack, Parameters: parameters})
+	must(p.T, err)
+	return change
+}
+
+func (p *pinned) planShop(version string) *app.Change {
+	p.Helper()
+	return p.plan("shop", "Version="+version, password)
+}
+
+// deploy runs a plan with its approvals, and lets the cloud come to rest.
+func (p *pinned) deploy(change *app.Change) {
+	p.Helper()
+	result, err := p.app.Apply(p.Context(), change, rig.Approved(change), app.Control{})
+	must(p.T, err)
+	if result.Exit != deploy.ExitDone {
+		p.Fatalf("exit %d: %s\n%+v", result.Exit, result.Summary, result.Items)
+	}
+	time.Sleep(time.Hour)
+}
+
+// finishJobs does what `deploy --take-lock` does.
+func (p *pinned) finishJobs() {
+	p.Helper()
+	jobs := p.stack("jobs")
+	status, err := p.app.Status(p.Context(), jobs)
+	must(p.T, err)
+	if status.Lock == nil || len(status.Uncertain) != 3 {
+		p.Fatalf("want the killed run's lock and three uncertain creates, got %+v", status)
+	}
+	_, err = p.app.Recover(p.Context(), deploy.RecoverRequest{Stack: jobs, TakeLock: status.Lock.Execution, Auto: true}, app.Control{})
+	must(p.T, err)
+	p.deploy(p.plan("jobs"))
+}
+
+// wantSettled checks that a plan is empty, and that its stack has no drift.
+func (p *pinned) wantSettled(change *app.Change) {
+	p.Helper()
+	for _, item := range change.Plan.Items {
+		if item.Action != action.Noop {
+			p.Errorf("the plan says %s %s: %s\n%+v", item.Action, item.ID, item.Detail, item.Fields)
+		}
+	}
+	if change.OnlyOutputs {
+		p.Error("the plan changes outputs")
+	}
+	drift, _, err := p.app.Drift(p.Context(), change.Plan.Stack)
+	must(p.T, err)
+	for _, item := range drift.Items {
+		if item.Drifted() || item.Unreadable() || item.State == verdict.DriftUnfinished {
+			p.Errorf("drift says %s is %s: %s\n%+v", item.ID, item.State, item.Detail, item.Fields)
+		}
+	}
+}
+
+func (p *pinned) wantOutput(name, want string) {
+	p.Helper()
+	outputs, err := p.app.Outputs(p.Context(), p.stack("shop"))
+	must(p.T, err)
+	for _, output := range outputs.Run.Outputs {
+		if output.Name == name && output.Value.Reveal() == want {
+			return
+		}
+	}
+	p.Errorf("want the output %s = %s, got %+v", name, want, outputs.Run.Outputs)
+}
+
+// changingCalls lists the changing operations that this version has sent.
+func (p *pinned) changingCalls() []string {
+	var operations []string
+	for _, request := range p.cloud.Log() {
+		if request.Changing {
+			operations = append(operations, request.Operation)
+		}
+	}
+	return operations
+}
+
+// objects counts what the cloud has, by type.
+func (p *pinned) objects() map[string]int {
+	state := p.cloud.State()
+	counts := map[string]int{
+		"AWS::IAM::Role":         len(state.Roles),
+		"AWS::Lambda::Function":  len(state.Functions),
+		"AWS::DynamoDB::Table":   len(state.Tables),
+		"AWS::ApiGatewayV2::Api": len(state.Apis),
+		"AWS::Logs::LogGroup":    len(state.LogGroups),
+	}
+	for _, object := range state.Resources {
+		if object.GoneAt.IsZero() {
+			counts[object.Type]++
+		}
+	}
+	maps.DeleteFunc(counts, func(_ string, n int) bool { return n == 0 })
+	return counts
+}
