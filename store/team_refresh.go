@@ -59,7 +59,7 @@ func (t *team) beforeRead(ctx context.Context) error {
 	}
 	own := t.ownLocks()
 	switch latest := record.WantsLatest(ctx); {
-	case latest && len(own) > 0:
+	case latest && len(own) > 0 && !record.WantsAll(ctx):
 		return t.refreshEach(ctx, own)
 	case latest:
 		return t.await(ctx, t.refreshAll)

@@ -3,7 +3,6 @@ package template
 import (
 	"crypto/sha256"
 	"fmt"
-	"maps"
 	"net/url"
 	"path/filepath"
 	"regexp"
@@ -27,34 +26,32 @@ var stackProperties = map[string]string{"TemplateURL": "", "Parameters": "", "Ta
 
 // nesting is the place of a bound template among nested stacks.
 type nesting struct {
-	parent   *bound            // nil at the top
-	prefix   string            // of its resources' IDs: "Network/"
-	args     map[string]*node  // its parameters, in the parent's template
-	tagsNode *node             // its Tags, in the parent's template
-	children map[string]*Graph // by logical ID; only those that were read
+	parent   *bound               // nil at the top
+	prefix   string               // of its resources' IDs: "Network/"
+	args     map[string]*node     // its parameters, in the parent's template
+	tagsNode *node                // its Tags, in the parent's template
+	children map[string]*Graph    // by logical ID; only those that were read
+	exports  map[string]OutputDef // see exportsBefore
 
 	optionalStack bool // a missing parameter decides whether it exists
 }
 
-// nest binds the nested stacks, each after those whose outputs it takes.
+// nest binds the nested stacks, each after those that it waits for.
 func (b *binder) nest(g *Graph) {
 	var ids []string
 	needs := map[string]map[string]*node{}
+	memo := map[string]map[string]*node{}
 	for _, d := range b.Template.resources {
 		if d.typ != stackType || d.badProps || b.excluded[d.id] != "" {
 			continue
 		}
-		e := &evaluation{bound: b.bound, problems: &Problems{}, needs: map[string]*node{}}
-		e.properties(&Resource{declared: d})
-		ids, needs[d.id] = append(ids, d.id), e.needs
-	}
-	for _, of := range needs {
-		maps.DeleteFunc(of, func(id string, _ *node) bool { return needs[id] == nil })
+		ids = append(ids, d.id)
+		needs[d.id] = b.awaitedStacks(d, memo)
 	}
 	b.children = map[string]*Graph{}
 	for _, id := range order(ids, needs) {
 		d := b.Template.byID[id]
-		if child := b.child(d); child != nil {
+		if child := b.child(d, b.exportsBefore(needs[id])); child != nil {
 			b.children[id] = child
 			continue
 		}
@@ -64,7 +61,7 @@ func (b *binder) nest(g *Graph) {
 }
 
 // child binds one nested stack. It returns nil if the template is broken or cannot be read yet.
-func (b *binder) child(d *declared) *Graph {
+func (b *binder) child(d *declared, exports map[string]OutputDef) *Graph {
 	location := d.props.get("TemplateURL")
 	switch b.stacks++; {
 	case location == nil:
@@ -91,7 +88,8 @@ func (b *binder) child(d *declared) *Graph {
 		in.StackID, b.asked[imported] = a.Value.Reveal(), keepPlain
 		in.Stack = filepath.Base(filepath.Dir(in.StackID))
 	}
-	place := nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags"), optionalStack: e.optional}
+	place := nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags"), exports: exports,
+		optionalStack: e.optional}
 	inner := newBinder(in, place, b.gathered)
 	g := inner.bind(t)
 	for name, arg := range args {

@@ -63,8 +63,7 @@ func (e *evaluation) nestedFact(n *node) result {
 	var names []string
 	for _, o := range child.Outputs {
 		if names = append(names, "Outputs."+o.Name); n.attr == "Outputs."+o.Name {
-			r := e.in(o.bound).eval(o.value)
-			return result{v: r.value(), at: n, isID: r.isID}
+			return e.nestedOutput(n, o)
 		}
 	}
 	if child.bound.open || e.optional && child.bound.root.get("Outputs").get(strings.TrimPrefix(n.attr, "Outputs.")) != nil {

@@ -74,6 +74,9 @@ func (e *evaluation) importValue(n *node) result {
 	if m.unknown {
 		return result{v: m.apply(value.Value{}), at: n}
 	}
+	if o, ok := e.exports[name]; ok {
+		return e.nestedOutput(n, o)
+	}
 	return e.storedLookup(n, resource.Lookup{Kind: resource.LookupExport, Name: name}, m, "Fn::ImportValue")
 }
 

@@ -15,8 +15,8 @@ type Output struct {
 	Export      string      `json:"export,omitempty"` // the name by which other stacks find it
 }
 
-// lastOutputs returns the outputs of a stack's last deploy, without those that were rolled back.
-func lastOutputs(runs []Execution) []Output {
+// LastOutputs returns the outputs of a stack's last deploy, without those that a later run has ended.
+func LastOutputs(runs []Execution) []Output {
 	var stale []string
 	for _, e := range slices.Backward(runs) {
 		if e.completed("destroy") || e.Outputs != nil {
@@ -30,7 +30,7 @@ func lastOutputs(runs []Execution) []Output {
 // HasExports reports whether a stack exports anything.
 func HasExports(v View, id StackID) (bool, error) {
 	runs, err := v.Executions(id)
-	return slices.ContainsFunc(lastOutputs(runs), func(o Output) bool { return o.Export != "" }), err
+	return slices.ContainsFunc(LastOutputs(runs), func(o Output) bool { return o.Export != "" }), err
 }
 
 // hasRecords reports whether anything of a stack is recorded.
@@ -45,7 +45,7 @@ func OutputOf(v View, id StackID, name string) (Output, bool, error) {
 	if err != nil {
 		return Output{}, false, err
 	}
-	outputs := lastOutputs(runs)
+	outputs := LastOutputs(runs)
 	i := slices.IndexFunc(outputs, func(o Output) bool { return o.Name == name })
 	if i < 0 {
 		return Output{}, false, nil
@@ -77,7 +77,7 @@ func lastKnown(runs []Execution, export Output) value.Value {
 func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 	out := map[string]Exported{}
 	err := eachStack(v, sc, func(id StackID, runs []Execution) error {
-		outputs := slices.DeleteFunc(lastOutputs(runs), func(o Output) bool { return o.Export == "" })
+		outputs := slices.DeleteFunc(LastOutputs(runs), func(o Output) bool { return o.Export == "" })
 		if len(outputs) == 0 {
 			return nil
 		}

@@ -66,7 +66,9 @@ type Execution struct {
 	LeftOut int `json:"leftOut,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
-	// StaleOutputs names the stored outputs whose resources this rollback removed.
+	// OutputSources has, by the name of an output, the versions of resources that it is made of. It is nil where an older version wrote Outputs.
+	OutputSources map[string][]Ref `json:"outputSources,omitzero"`
+	// StaleOutputs names the outputs of an earlier run that this one has ended. Until it finishes, that is all it may end.
 	StaleOutputs []string `json:"staleOutputs,omitempty"`
 }
 

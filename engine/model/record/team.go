@@ -31,5 +31,15 @@ type latestKey struct{}
 // In a process that has locked stacks it covers those stacks only.
 func Latest(ctx context.Context) context.Context { return context.WithValue(ctx, latestKey{}, true) }
 
+// LatestOfAll is Latest for all stacks, also in a process that has locked some.
+func LatestOfAll(ctx context.Context) context.Context {
+	return context.WithValue(Latest(ctx), allKey{}, true)
+}
+
+type allKey struct{}
+
+// WantsAll reports whether ctx comes from LatestOfAll.
+func WantsAll(ctx context.Context) bool { return ctx.Value(allKey{}) != nil }
+
 // WantsLatest reports whether ctx comes from Latest.
 func WantsLatest(ctx context.Context) bool { return ctx.Value(latestKey{}) != nil }

@@ -85,6 +85,10 @@ type Schema struct {
 	// Natural names params that the service keeps unique although it assigns the ID (a route's API and route key). The
 	// type is Named and Key holds the assigned ID: until that is known, a Finder looks the object up by these params.
 	Natural []string
+	// Exclusive lists what else only one object can have, so that a successor must wait for it to be free.
+	Exclusive []Exclusive `json:",omitempty"`
+	// HeldBy names the types, or whole services, whose objects keep one of this type from being deleted while they refer to it.
+	HeldBy []string `json:",omitempty"`
 	// Unlisted is set if the service cannot list the objects, so that a search finds none.
 	Unlisted bool `json:"-"`
 	// FoldKey is set if the service ignores case in keys.

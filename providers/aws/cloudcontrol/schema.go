@@ -66,6 +66,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		s.Parent = parents(t, s)
 	}
 	tag(t, s)
+	s.Exclusive = exclusivesOf(t, s)
+	s.HeldBy = heldBy[t.Name]
 	s.Data, s.Address = dataOf(t.Name), addresses[t.Name]
 	s.DataBearing = s.Data != ""
 	_, s.Snapshots = snapshots[t.Name]

@@ -1,0 +1,65 @@
+package resource
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/value"
+)
+
+// Exclusive is something besides its key that only one object of a type can have at a time,
+// such as a target group's name or a subnet's addresses. A second object cannot be created until the first gives it up.
+type Exclusive struct {
+	Param string
+	// Within names the params that limit the rule, as a subnet's addresses are exclusive only within its VPC. They may be unset.
+	Within []string `json:",omitempty"`
+	// Range is set if Param is an address range, which excludes every range that overlaps it.
+	Range bool `json:",omitempty"`
+}
+
+// Contested returns the param for which two objects cannot exist side by side, or "". An unknown value contests nothing.
+func (s *Schema) Contested(a, b value.Map) (param string) {
+	for _, e := range s.exclusives() {
+		if s.contests(e, a, b) {
+			return e.Param
+		}
+	}
+	return ""
+}
+
+// exclusives adds the natural key to Exclusive.
+func (s *Schema) exclusives() []Exclusive {
+	if len(s.Natural) == 0 {
+		return s.Exclusive
+	}
+	last := len(s.Natural) - 1
+	return append(slices.Clone(s.Exclusive), Exclusive{Param: s.Natural[last], Within: s.Natural[:last]})
+}
+
+func (s *Schema) contests(e Exclusive, a, b value.Map) bool {
+	differs := func(name string) bool {
+		if a[name].IsNil() && b[name].IsNil() {
+			return false
+		}
+		return a[name].HasUnknown() || !value.Equal(a[name], b[name])
+	}
+	if a[e.Param].IsNil() || slices.ContainsFunc(e.Within, differs) {
+		return false
+	}
+	if e.Range {
+		return overlap(a.Text(e.Param), b.Text(e.Param))
+	}
+	return !differs(e.Param)
+}
+
+func overlap(a, b string) bool {
+	x, errX := netip.ParsePrefix(a)
+	y, errY := netip.ParsePrefix(b)
+	return errX == nil && errY == nil && x.Overlaps(y)
+}
+
+// IsHeldBy reports whether the service refuses to delete an object while one of another type refers to it.
+func (s *Schema) IsHeldBy(typ string) bool {
+	return slices.ContainsFunc(s.HeldBy, func(holder string) bool { return typ == holder || strings.HasPrefix(typ, holder+"::") })
+}
