@@ -67,7 +67,7 @@ emulators:
 	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
-RACING  := ./engine/deploy ./engine/plan ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
+RACING  := ./engine/deploy ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
 	./engine/watch ./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages

@@ -45,10 +45,20 @@ var rules = map[string][]string{
 	"engine/recovery": {"engine/support/schedule", "engine/words", "engine/model/value", "engine/model/resource", "engine/model/record",
 		"engine/diff", "engine/support/crash"},
 	"engine/plan": {
-		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
+		"engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
 		"engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},
+	"engine/state": {"engine/model/...", "engine/words"},
+	"engine/decide": {
+		"engine/plan", "engine/state", "engine/recovery", "engine/diff", "engine/input/template", "engine/model/...", "engine/support/...",
+		"engine/words",
+	},
+	"engine/planner": {
+		"engine/decide", "engine/plan", "engine/state", "engine/recovery", "engine/diff", "engine/input/template", "engine/input/cfn",
+		"engine/model/...", "engine/support/...", "engine/words",
+	},
 	"engine/deploy": {
+		"engine/planner", "engine/decide", "engine/state",
 		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
 		"engine/plan", "engine/model/event", "engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},
@@ -78,6 +88,7 @@ var rules = map[string][]string{
 
 	"engine/enginetest/bench/...":     {"..."},
 	"engine/enginetest/crashtest/...": {"..."},
+	"engine/enginetest/fakes":         {"engine/model/..."},
 	"engine/enginetest/network":       nil,
 	"engine/enginetest/stacks":        {"..."},
 	"engine/enginetest/rig":           {"..."},
@@ -87,6 +98,9 @@ var rules = map[string][]string{
 
 // vocabularies may be imported wherever records may.
 var vocabularies = []string{"engine/model/action", "engine/model/verdict"}
+
+// belowTheApplication are the packages that make plans.
+var belowTheApplication = []string{"engine/planner", "engine/decide"}
 
 // forTests are packages that only test files and each other may import.
 var forTests = []string{
@@ -136,6 +150,9 @@ func complaints(pkg string, allowed []string, f file, imported string) (list []s
 		if f.test {
 			list = append(list, "engine/model/value imports nothing of ours, not even in tests")
 		}
+		if fits(ours, belowTheApplication) && fits(pkg, []string{"ui/..."}) {
+			list = append(list, "the UI only shows plans; it asks engine/app for them")
+		}
 		if fits(ours, forTests) && !fits(pkg, forTests) {
 			list = append(list, "that package is for tests")
 		}
@@ -170,6 +187,7 @@ func TestTheImportRulesCatchViolations(t *testing.T) {
 		"bubbles stay in the terminal UI":               {"ui/cli", "charm.land/bubbles/v2/textinput", false, true},
 		"widgets may import bubbles":                    {"ui/tui/widget", "charm.land/bubbles/v2/textinput", false, false},
 		"bbolt stays in the store":                      {"engine/model/record", "go.etcd.io/bbolt", false, true},
+		"screens may not decide":                        {"ui/tui", "reclaim/engine/decide", false, true},
 		"screens may import the engine":                 {"ui/tui", "reclaim/engine/deploy", false, false},
 		"providers fulfil the engine's contract":        {"providers/std/fs", "reclaim/engine/model/resource", false, false},
 		"the store fulfils the engine's port":           {"store", "reclaim/engine/model/record", false, false},

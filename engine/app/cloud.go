@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/input/cfn"
@@ -66,8 +67,8 @@ func (a *App) newWorkspace(ctx context.Context, id record.StackID) (*workspace, 
 	return w, err
 }
 
-func (a *App) planEnv(w *workspace) plan.Env {
-	return plan.Env{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now, Parallel: a.Parallel, Flags: a.flags(),
+func (a *App) planEnv(w *workspace) decide.Env {
+	return decide.Env{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now, Parallel: a.Parallel, Flags: a.flags(),
 		Earlier: w.earlier}
 }
 

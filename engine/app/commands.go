@@ -96,7 +96,7 @@ func (a *App) planArgs(p *plan.Plan) []string {
 // verbArgs run a plan that has no template.
 func (a *App) verbArgs(p *plan.Plan) []string {
 	if p.Verb == plan.VerbRollback {
-		return []string{"rollback", p.Of}
+		return []string{"rollback", p.RolledBackRun}
 	}
 	args := []string{string(p.Verb), p.Stack.String()}
 	if a.Throwaway {

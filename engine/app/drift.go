@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 )
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
@@ -16,7 +17,7 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	if err != nil {
 		return nil, nil, err
 	}
-	if d, err = plan.FindDrift(ctx, a.planEnv(w), id); err != nil {
+	if d, err = planner.FindDrift(ctx, a.planEnv(w), id); err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
 	}
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {

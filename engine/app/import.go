@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -39,7 +40,7 @@ type Import struct {
 
 	workspace *workspace
 	service   cfn.Service
-	survey    *plan.Import
+	survey    *planner.Import
 }
 
 // PlanImport reads a CloudFormation stack and its resources, and saves its templates as files. It changes nothing in AWS.
@@ -58,7 +59,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 	if im.Files, err = cfn.SaveTemplates(r.Folder, stacks); err != nil {
 		return nil, err
 	}
-	im.survey = &plan.Import{Stacks: stacks, Attributes: r.Attributes, AllowDrift: r.AllowDrift}
+	im.survey = &planner.Import{Stacks: stacks, Attributes: r.Attributes, AllowDrift: r.AllowDrift}
 	if err := a.bindImport(ctx, im, r.Parameters); err != nil {
 		return nil, err
 	}
@@ -124,8 +125,8 @@ func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err e
 	if _, err := a.checkTemplate(ctx, t); err != nil {
 		return err
 	}
-	im.survey.Options = plan.Options{StoreDir: w.store.Dir(), Set: slices.Collect(maps.Keys(t.params.Values))}
-	im.survey.Graph, err = plan.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)
+	im.survey.Options = planner.Options{StoreDir: w.store.Dir(), Set: slices.Collect(maps.Keys(t.params.Values))}
+	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)
 	return err
 }
 

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -199,7 +200,7 @@ func (a *App) namedByGraph(ctx context.Context, id record.StackID, t *target, g 
 			return nil, words.OrphanSecret.With(secret.Args[0])
 		}
 	}
-	items, err := plan.Outline(ctx, w.cloud, g, state.Records)
+	items, err := planner.Outline(ctx, w.cloud, g, state.Records)
 	return a.namedByItems(id.Scope, items, t.file), err
 }
 

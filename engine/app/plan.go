@@ -7,10 +7,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 )
 
@@ -53,7 +55,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 		return nil, err
 	}
 	t.params.GiveExported(w.graph.Conceals)
-	c, err := a.planTemplate(ctx, w, t, plan.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
+	c, err := a.planTemplate(ctx, w, t, planner.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
 		Kept: t.params.Kept, Reset: r.Reset, NamedByFile: t.namedByFile, Selected: r.Only})
 	if c != nil {
 		c.args = append(a.requestArgs(t, w.graph.Parameters, withoutRenamed(r.TakeOver, c.Plan)), command.Each("--only", c.Plan.Selected)...)
@@ -61,7 +63,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	return c, err
 }
 
-func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.Options) (*Change, error) {
+func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o planner.Options) (*Change, error) {
 	outdated, err := missingRuns(ctx, w.store, w.stack)
 	if err != nil {
 		return nil, err
@@ -79,7 +81,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plan.
 	if !a.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
-	p, err := plan.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
+	p, err := planner.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 	}
@@ -105,7 +107,7 @@ func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 	case p.Verb == plan.VerbDestroy:
 		return a.PlanDestroy(ctx, p.Stack)
 	case p.Verb == plan.VerbRollback:
-		return a.PlanRollback(ctx, p.Stack, p.Of)
+		return a.PlanRollback(ctx, p.Stack, p.RolledBackRun)
 	default:
 		return a.ReplanTakingOver(ctx, c, nil)
 	}
@@ -138,7 +140,7 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	}
 	takeOver := p.TakeOvers()
 	maps.Copy(takeOver, more)
-	return a.planTemplate(ctx, w, t, plan.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
+	return a.planTemplate(ctx, w, t, planner.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
 		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected})
 }
 
@@ -190,7 +192,7 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) 
 		return nil, err
 	}
 	if e := status.Unfinished; e != nil {
-		return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), Of: e.Of}})
+		return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of}})
 	}
 	return a.PlanStack(ctx, id)
 }
@@ -200,7 +202,7 @@ func (a *App) PlanDestroy(ctx context.Context, id record.StackID) (*Change, erro
 	if err := a.CheckUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
-	c, err := a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeDestroy(ctx, env, id) })
+	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) { return planner.MakeDestroy(ctx, env, id) })
 	if err != nil {
 		return nil, err
 	}
@@ -212,7 +214,7 @@ func (a *App) PlanRollback(ctx context.Context, id record.StackID, run string) (
 	if err := a.CheckUnlocked(ctx, id); err != nil {
 		return nil, err
 	}
-	c, err := a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeRollback(ctx, env, id, run) })
+	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) { return planner.MakeRollback(ctx, env, id, run) })
 	if err != nil || len(c.Plan.Items) == 0 {
 		return c, err
 	}
@@ -221,10 +223,10 @@ func (a *App) PlanRollback(ctx context.Context, id record.StackID, run string) (
 
 // PlanRemoval plans to delete the given resources and nothing else. It does not save the plan.
 func (a *App) PlanRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
-	return a.planRecords(ctx, id, func(env plan.Env) (*plan.Plan, error) { return plan.MakeRemoval(ctx, env, id, refs...) })
+	return a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) { return planner.MakeRemoval(ctx, env, id, refs...) })
 }
 
-func (a *App) planRecords(ctx context.Context, id record.StackID, build func(plan.Env) (*plan.Plan, error)) (*Change, error) {
+func (a *App) planRecords(ctx context.Context, id record.StackID, build func(decide.Env) (*plan.Plan, error)) (*Change, error) {
 	w, err := a.connect(ctx, id)
 	if err != nil {
 		return nil, err

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -79,7 +80,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if err := cmp.Or(a.checkPlanFits(p, w, t), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return nil, err
 	}
-	changed, err := plan.Overtaken(ctx, a.planEnv(w), p)
+	changed, err := planner.Overtaken(ctx, a.planEnv(w), p)
 	for _, fact := range changed {
 		a.notifyFact(fact)
 	}

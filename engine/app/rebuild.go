@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
 
@@ -33,7 +34,7 @@ func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*
 	if err != nil {
 		return nil, err
 	}
-	survey, err := plan.MakeSurvey(ctx, reader.planEnv(w), w.graph, w.stack, from)
+	survey, err := planner.MakeSurvey(ctx, reader.planEnv(w), w.graph, w.stack, from)
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,7 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
 
@@ -150,7 +150,7 @@ func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 	}
 	in := a.binding(t, w.stack.Scope)
 	in.Expand = a.expand(ctx, w, t)
-	w.graph, err = plan.Bind(ctx, a.planEnv(w), t.template, in, w.stack, t.basis)
+	w.graph, err = planner.Bind(ctx, a.planEnv(w), t.template, in, w.stack, t.basis)
 	if err != nil && len(t.params.Kept) > 0 {
 		a.notifyFact(words.ParametersKept.With(ShortList(t.params.Kept)))
 	}

@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -14,7 +15,7 @@ import (
 )
 
 // reclaim records an object that the evidence shows to be ours (S16).
-func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.Finding == nil {
 		return t.reclaimByTags(ctx, s, it)
 	}
@@ -39,7 +40,7 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 		}
 		return t.save(ctx, rec, why)
 	}
-	rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, c.Observation))
+	rec.Params = t.env.Sealer.SealMap(decide.AsFound(rec.Intent, c.Observation))
 	switch end := t.save(ctx, rec, why); {
 	case end.ended():
 		return end
@@ -52,14 +53,14 @@ func (t *task) reclaim(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 }
 
 // reclaimByTags records an object that carries our tags and has no record (S5).
-func (t *task) reclaimByTags(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) reclaimByTags(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	rec := t.recordFor(s, it, s.Look.Object())
 	rec.Origin, rec.Status = record.ByCreate, record.Updating
 	return t.save(ctx, rec, words.RunReclaimedByTags.With().String(), t.dropGone(s)...)
 }
 
 // takeOver adopts an object that the user named. It gets ownership tags but no nonce (S4).
-func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) takeOver(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
 		c := chosen(s.Finding)
 		if c == nil {
@@ -75,7 +76,7 @@ func (t *task) takeOver(ctx context.Context, s *plan.Subject, it *plan.Item) end
 }
 
 // recordFor returns a new record for an existing object.
-func (t *task) recordFor(s *plan.Subject, it *plan.Item, obs *resource.Observation) *record.Record {
+func (t *task) recordFor(s *decide.Subject, it *plan.Item, obs *resource.Observation) *record.Record {
 	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, CreatedBy: t.lock.Execution}
 	s.Annotate(rec)
 	t.attach(rec, obs)

@@ -57,7 +57,7 @@ func TestAnObjectIsTakenOverByItsID(t *testing.T) {
 		Params: map[string]any{"resourceArn": "arn:aws:apigateway:eu-west-1::/apis/" + made.ID, "tagKeys": slices.Collect(maps.Keys(made.Tags))}}))
 	w.elapse()
 	w.wantRow("Api", "14")
-	wantDone(t, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.entered("Api", made.ID), action.Adopt, made.ID)}}))
+	wantDone(t, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(w.entered("Api", made.ID), action.Adopt, made.ID)}}))
 	wantDone(t, w.deploy(text))
 	w.wantNoop(text)
 	if apis := w.sim.State().Apis; len(apis) != 1 || apis[0].ID != made.ID {
@@ -284,8 +284,8 @@ func TestAnOrphanThatNeverExisted(t *testing.T) {
 			}
 			wantDone(t, o)
 			s := w.state()
-			if len(s.Records) != 0 || !slices.ContainsFunc(s.Tombs, func(t record.Tombstone) bool { return t.ID == c.id && len(t.Nonces) > 0 }) {
-				t.Errorf("records %v, tombstones %v", s.Records, s.Tombs)
+			if len(s.Records()) != 0 || !slices.ContainsFunc(s.Tombstones(), func(t record.Tombstone) bool { return t.ID == c.id && len(t.Nonces) > 0 }) {
+				t.Errorf("records %v, tombstones %v", s.Records(), s.Tombstones())
 			}
 			for _, sent := range w.changing(before) {
 				if !strings.HasPrefix(sent, "DeleteApi") || c.id == "Api" {

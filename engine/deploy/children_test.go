@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -146,7 +147,7 @@ func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
 	}
 	take := func(w *world, text, id, physical string) deploy.Outcome {
 		g, opt := w.graph(text), map[string]string{id: physical}
-		p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: opt})
+		p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: opt})
 		must(t, err)
 		return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Adopt: opt})
 	}

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
@@ -35,7 +35,7 @@ func (t *task) dropChange(rec *record.Record, why string) change {
 }
 
 // dropGone drops the record whose object is gone, if another object replaces it.
-func (t *task) dropGone(s *plan.Subject) []change {
+func (t *task) dropGone(s *decide.Subject) []change {
 	if s.Elsewhere != nil {
 		return []change{t.dropElsewhere(s.Elsewhere)}
 	}

@@ -4,10 +4,11 @@ import (
 	"context"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -25,7 +26,7 @@ func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, vis
 	t.releaseDependents()
 	conclusive := !t.now().Before(visible)
 	switch l := t.read(resource.Briefly(ctx), rec.Key); {
-	case l.Obs != nil && !plan.MayBeDeleted(tomb, l.Obs):
+	case l.Obs != nil && !decide.MayBeDeleted(tomb, l.Obs):
 		t.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
 		return ends(event.Done, words.CameBack.With())
 	case l.Obs == nil && l.Err == nil && conclusive:
@@ -53,18 +54,18 @@ func (s *shared) confirmDeletes(ctx context.Context) {
 func (s *shared) confirmDelete(ctx context.Context, p resource.Provider, tomb *record.Tombstone) {
 	successor, err := record.ClaimantIn(ctx, s.env.Store, p.Schema().Claim(s.stack.Scope, tomb.Key))
 	claimed := successor != nil
-	if err == nil && claimed && !plan.NeedsVerdict(successor, p.Schema()) {
+	if err == nil && claimed && !recovery.NeedsVerdict(successor, p.Schema()) {
 		s.replaceTombstone(ctx, tomb, nil, words.DeleteSuperseded.With())
 	}
 	if err != nil || claimed || !Confirmable(s.env.Cloud, tomb, s.now()) {
 		return
 	}
-	switch l := plan.At(resource.Briefly(ctx), s.env.Cloud, p, s.stack.Scope, tomb.Key); {
+	switch l := decide.At(resource.Briefly(ctx), s.env.Cloud, p, s.stack.Scope, tomb.Key); {
 	case l.Err != nil:
 	//seed:confirming-read
 	case l.Obs == nil:
 		s.replaceTombstone(ctx, tomb, nil, words.DeleteConfirmed.With())
-	case plan.MayBeDeleted(tomb, l.Obs):
+	case decide.MayBeDeleted(tomb, l.Obs):
 		s.keepAsOrphan(ctx, tomb, words.DeleteIgnored.With(), words.DeleteIgnored.With())
 	default:
 		s.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())

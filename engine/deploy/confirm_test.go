@@ -51,9 +51,9 @@ func (w *world) hookLogGroups() *hookedType {
 
 func (w *world) wantLeft(records, unconfirmed, orphans int) {
 	w.t.Helper()
-	if s := w.state(); len(s.Records) != records || len(s.Unconfirmed) != unconfirmed || len(s.Tombs) != orphans {
+	if s := w.state(); len(s.Records()) != records || len(s.Unconfirmed) != unconfirmed || len(s.Tombstones()) != orphans {
 		w.t.Errorf("%d records, %d unconfirmed deletes and %d orphans, want %d, %d and %d",
-			len(s.Records), len(s.Unconfirmed), len(s.Tombs), records, unconfirmed, orphans)
+			len(s.Records()), len(s.Unconfirmed), len(s.Tombstones()), records, unconfirmed, orphans)
 	}
 }
 

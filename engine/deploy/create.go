@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -16,14 +17,14 @@ import (
 )
 
 // create records a new create and sends it, or retries an unfinished one.
-func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) create(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
 	rec := s.Record
 	first, unlock := t.siblings.lock(t.provider.Schema(), s.Desired)
 	defer unlock()
-	if plan.NeedsVerdict(rec, t.provider.Schema()) && s.Finding.Verdict != verdict.Gone {
+	if recovery.NeedsVerdict(rec, t.provider.Schema()) && s.Finding.Verdict != verdict.Gone {
 		return t.retry(ctx, s)
 	}
 	if other := t.equalCreate(s.Desired); other != "" {
@@ -53,21 +54,20 @@ func (t *task) create(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 // equalCreate returns the ID of an unresolved create with equal params, or "" (S13).
 func (t *task) equalCreate(desired value.Map) string {
 	schema := t.provider.Schema()
-	if !plan.Alike(schema) {
+	if !decide.Alike(schema) {
 		return ""
 	}
 	params := t.env.Sealer.SealMap(desired)
-	for _, r := range t.journal.find(func(r *record.Record) bool { return r.ID != t.planned.ID && plan.EqualCreate(r, schema, params) }) {
+	for _, r := range t.records.Find(func(r *record.Record) bool { return r.ID != t.planned.ID && decide.EqualCreate(r, schema, params) }) {
 		return r.ID
 	}
 	return ""
 }
 
 // preflight reads the new object's key into s.Look, and blocks if something is there (S5).
-func (t *task) preflight(ctx context.Context, s *plan.Subject) ending {
-	probe := *s
-	probe.Record, probe.Adopt = nil, nil
-	if err := t.refresh(ctx, &probe); err != nil {
+func (t *task) preflight(ctx context.Context, s *decide.Subject) ending {
+	probe, err := t.refresh(ctx, s.AsNew(), nil)
+	if err != nil {
 		return failed(err)
 	}
 	s.Look = probe.Look
@@ -82,7 +82,7 @@ func (t *task) preflight(ctx context.Context, s *plan.Subject) ending {
 }
 
 // newRecord returns the record that must be stored before a create is sent (S6).
-func (t *task) newRecord(s *plan.Subject, gen int) *record.Record {
+func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 	schema := t.provider.Schema()
 	r := &record.Record{
 		Stack: t.stack, ID: t.planned.ID, Type: schema.Type, Gen: gen, Status: record.Creating, Origin: record.ByCreate,
@@ -98,7 +98,7 @@ func (t *task) newRecord(s *plan.Subject, gen int) *record.Record {
 	return r
 }
 
-func (t *task) newIntent(s *plan.Subject) *record.Intent {
+func (t *task) newIntent(s *decide.Subject) *record.Intent {
 	schema := t.provider.Schema()
 	now := t.now().UTC()
 	//seed:new-nonce
@@ -128,7 +128,7 @@ func (t *task) setToken(in *record.Intent, params value.Map) {
 }
 
 // send commits an attempt and the other changes in one transaction, sends it, and commits the answer.
-func (t *task) send(ctx context.Context, s *plan.Subject, rec *record.Record, with ...change) ending {
+func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, with ...change) ending {
 	retries := &retrier{t: t, rec: rec}
 	for {
 		release, end := t.awaitTurn(rec)
@@ -170,7 +170,7 @@ func (t *task) addAttempt(rec *record.Record) time.Time {
 	return now
 }
 
-func (t *task) callCreate(ctx context.Context, s *plan.Subject, rec *record.Record) (resource.Created, error) {
+func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Record) (resource.Created, error) {
 	t.phase("create", "", time.Time{})
 	began := t.now()
 	params, err := t.withSecrets(ctx, s.Desired)

@@ -5,18 +5,18 @@ import (
 	"errors"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
 // recordAnswer commits an attempt's outcome, and reports whether to retry it.
-func (t *task) recordAnswer(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created, err error,
+func (t *task) recordAnswer(ctx context.Context, s *decide.Subject, rec *record.Record, created resource.Created, err error,
 	retries *retrier) (end ending, retry bool) {
 	if err == nil || created.Incomplete != "" && len(created.Key) > 0 {
 		if len(created.Key) == 0 {
@@ -66,7 +66,7 @@ func outcomeOf(err error) verdict.Kind {
 }
 
 // acknowledge commits key, identity and output before any further call (S8).
-func (t *task) acknowledge(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created) ending {
+func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.Record, created resource.Created) ending {
 	schema := t.provider.Schema()
 	now := t.now().UTC()
 	rec.SetKey(schema, created.Key)
@@ -119,7 +119,7 @@ func conclusive(schema *resource.Schema, rec *record.Record) bool {
 }
 
 // sendRest writes the params that the create could not carry. The acknowledgement said all that a read would (S45).
-func (t *task) sendRest(ctx context.Context, s *plan.Subject, rec *record.Record, created resource.Created) ending {
+func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Record, created resource.Created) ending {
 	params, err := t.withSecrets(ctx, s.Desired)
 	if err != nil {
 		return failed(err)
@@ -209,7 +209,7 @@ func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string
 	//seed:half-made-owner
 	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
 		t.attach(rec, l.Obs)
-		rec.Params = t.env.Sealer.SealMap(plan.AsFound(rec.Intent, l.Obs))
+		rec.Params = t.env.Sealer.SealMap(decide.AsFound(rec.Intent, l.Obs))
 		if end := t.save(uncancelled(ctx, rec.ID), rec, words.HalfMade.With(why).String()); end.ended() {
 			return end
 		}

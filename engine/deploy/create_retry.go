@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 )
@@ -18,7 +18,7 @@ import (
 const maxAttempts = 6
 
 // retry repeats a create. It reuses the intent only if that created nothing and the params are the same (S15).
-func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
+func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 	rec := s.Record
 	if rec.Intent == nil {
 		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
@@ -54,7 +54,7 @@ func (t *task) retry(ctx context.Context, s *plan.Subject) ending {
 }
 
 // replay repeats the identical request, even if the template has changed: a new token could create a second object (S11).
-func (t *task) replay(ctx context.Context, s *plan.Subject) ending {
+func (t *task) replay(ctx context.Context, s *decide.Subject) ending {
 	params, same := recovery.Identical(t.provider, t.env.Sealer, t.stores[0], s.Record, s.Desired)
 	if !same {
 		return ends(event.Uncertain, words.TokenConflict.With())

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -16,14 +17,14 @@ import (
 // customStep is one step in the life of a custom resource: at most one request and its answer.
 type customStep struct {
 	*task
-	s       *plan.Subject
+	s       *decide.Subject
 	rec     *record.Record
 	handler resource.Handler
-	secrets *plan.Secrets
+	secrets *decide.Secrets
 }
 
 // custom takes the place of the step table for a custom resource.
-func (t *task) custom(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	c := &customStep{task: t, s: s, rec: s.Record, handler: t.provider.(resource.Handler), secrets: s.Custom.Secrets}
 	switch {
 	case s.Finding != nil && s.Look.Err == nil:
@@ -74,7 +75,7 @@ func (c *customStep) successor() string {
 	if !resource.Native(c.rec.Params) {
 		return ""
 	}
-	for _, r := range c.journal.find(func(r *record.Record) bool { return r.Type == c.rec.Type && r.Physical == c.rec.Physical }) {
+	for _, r := range c.records.Find(func(r *record.Record) bool { return r.Type == c.rec.Type && r.Physical == c.rec.Physical }) {
 		if r.ID != c.rec.ID && c.known.Has(r.ID) {
 			return r.ID
 		}
@@ -223,17 +224,17 @@ func (c *customStep) warn(facts ...words.Fact) {
 
 // deletesLast reports whether a generation is a custom resource's. Handlers count on a Delete coming after all creates and updates.
 func (d *deployment) deletesLast(ref record.Ref) bool {
-	r := d.journal.generation(ref.ID, ref.Gen)
+	r := d.records.Generation(ref)
 	return r != nil && r.Custom != nil
 }
 
 // moveUnchanged points the unchanged dependents of a replaced custom resource at its new generation. No plan could foresee that one.
 func (d *deployment) moveUnchanged(ctx context.Context, old, next *record.Record) {
-	for _, user := range d.journal.usersOf(old.Ref()) {
+	for _, user := range d.records.Users(old.Ref()) {
 		if it := d.req.Plan.Item(user.ID, user.Gen); it == nil || it.Action != action.Noop {
 			continue
 		}
-		r := d.journal.generation(user.ID, user.Gen)
+		r := d.records.Generation(user)
 		if i := slices.Index(r.DependsOn, old.Ref()); i >= 0 {
 			r.DependsOn = slices.Replace(slices.Clone(r.DependsOn), i, i+1, next.Ref())
 			_ = d.journal.put(ctx, r, record.StepPersist(r.ID), "") // if this fails, the old generation stays

@@ -88,7 +88,7 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 		with = c.retire()
 	}
 	c.closeRequest(a)
-	for _, old := range c.journal.generations(c.rec.ID) {
+	for _, old := range c.records.Generations(c.rec.ID) {
 		// The handler went back to an earlier ID, so a Delete for that generation would hit the live resource (S48).
 		if q.Type != resource.DeleteRequest && old.Gen < c.rec.Gen && old.Physical == c.rec.Physical {
 			with = append(with, c.dropChange(&old, why.String()))
@@ -102,7 +102,7 @@ func (c *customStep) retire() []change {
 	old, next := *c.rec, c.rec
 	old.Status, old.Pending, old.InFlight = record.Retired, nil, nil
 	old.SetRequest(record.Request{})
-	next.Gen, next.Rev, next.Intent = c.journal.lastGen(next.ID)+1, 0, nil
+	next.Gen, next.Rev, next.Intent = c.records.LastGen(next.ID)+1, 0, nil
 	return []change{{rec: &old, step: record.StepRetired(old.ID, old.Gen)}}
 }
 

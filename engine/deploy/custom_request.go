@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
@@ -29,14 +30,14 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	if waits := value.OfMap(next.Properties).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
-	q := record.Request{ID: plan.NewUUID(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
+	q := record.Request{ID: planner.NewUUID(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
 	switch q.Type {
 	case resource.CreateRequest:
 		c.rec = c.newRecord(c.s, c.s.LastGen+1)
 		c.rec.Custom = &record.Custom{StackID: c.wanted.stackID}
 	case resource.UpdateRequest:
 		c.rec.Status, c.rec.DependsOn = record.Updating, union(c.rec.DependsOn, c.s.Refs)
-		if !plan.Keeps(c.rec.UpdateReplacePolicy) { // either policy keeps what the answer may replace
+		if !state.Keeps(c.rec.UpdateReplacePolicy) { // either policy keeps what the answer may replace
 			c.rec.UpdateReplacePolicy = c.s.Policies.UpdateReplace
 		}
 	case resource.DeleteRequest:
@@ -53,7 +54,7 @@ func (c *customStep) awaitPolicies(ctx context.Context) bool {
 	var until time.Time
 	seen := map[record.Ref]bool{}
 	for todo := slices.Clone(c.rec.DependsOn); len(todo) > 0; todo = todo[1:] {
-		r := c.journal.generation(todo[0].ID, todo[0].Gen)
+		r := c.records.Generation(todo[0])
 		if r == nil || seen[todo[0]] {
 			continue
 		}
@@ -67,7 +68,7 @@ func (c *customStep) awaitPolicies(ctx context.Context) bool {
 
 // deliver sends a request, new or open, and repeats it only while AWS certainly refuses it (S47).
 func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
-	before := c.journal.generation(c.rec.ID, c.rec.Gen)
+	before := c.records.Generation(c.rec.Ref())
 	retries := &retrier{t: c.task, rec: c.rec}
 	for {
 		answer, end, err := c.sendOnce(ctx, &q)

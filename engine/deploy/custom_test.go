@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
@@ -106,7 +107,7 @@ func (w *customWorld) decides(row string, c action.Kind) deploy.Outcome {
 	if f.Row != row {
 		w.t.Fatal("row ", f.Row, ", want ", row, ": ", f.Summary)
 	}
-	return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, c, "")}, AllowDataLoss: []string{"Thing"}})
+	return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, c, "")}, AllowDataLoss: []string{"Thing"}})
 }
 
 func (w *customWorld) objects() (keys []string) {
@@ -388,7 +389,7 @@ func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
 		must(t, w.sim.Do(awssim.Action{Op: "PutObject", Params: map[string]any{"Bucket": "pages", "Key": "a", "Body": "x"}}))
 	}
 	w.exits(0, w.deploy(stack(handlerNamed(fn), bucket, "  Renamed"+auto)))
-	p, err := plan.MakeDestroy(t.Context(), w.planEnv(), w.stack)
+	p, err := planner.MakeDestroy(t.Context(), w.planEnv(), w.stack)
 	must(t, err)
 	it := p.Item("Bucket", 0)
 	it.Needs = []plan.Grant{plan.GrantDelete}
@@ -472,7 +473,7 @@ func TestCustomResourcesGetTheirNestedStacksID(t *testing.T) {
 	outer, err := template.Parse(filepath.Join(w.dir, "outer.yaml"), []byte(stack("  A"+nested, "  B"+nested)))
 	must(t, err)
 	in := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := plan.Bind(t.Context(), w.planEnv(), outer, in, w.stack, nil)
+	g, err := planner.Bind(t.Context(), w.planEnv(), outer, in, w.stack, nil)
 	must(t, err)
 	p := w.plan(g)
 	w.exits(0, w.run(approved(p, g)))

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -17,7 +18,7 @@ import (
 )
 
 // applyVerdict applies the user's decision or the automatic choice (S19) to an uncertain record.
-func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	f := s.Finding
 	if f == nil {
 		return proceed
@@ -58,7 +59,7 @@ func (t *task) applyVerdict(ctx context.Context, s *plan.Subject, it *plan.Item)
 }
 
 // applyDecision applies the user's decision, unless its facts have changed (S17).
-func (t *task) applyDecision(ctx context.Context, s *plan.Subject, it *plan.Item, d *record.Decision) ending {
+func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
 	//seed:decision-facts
 	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != f.Verdict {

@@ -15,6 +15,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/providers/awssim"
 )
 
@@ -106,7 +108,7 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 		t.Fatalf("row %s, auto %v", f.Row, f.Auto)
 	}
 	old := w.records()["Api"].Intent.Nonce
-	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}}))
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Retry, "")}}))
 	rec := w.records()["Api"]
 	if rec.Intent.Nonce == old || len(rec.Former) != 1 || rec.Former[0].Nonce != old { // S15
 		t.Errorf("a retry in row 14 is a new intent with a new nonce, the old one stays searchable: %q, former %+v", rec.Intent.Nonce, rec.Former)
@@ -135,14 +137,14 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 	if f.Auto || f.Verdict != verdict.Unproven && f.Verdict != verdict.Foreign {
 		t.Fatalf("verdict %q, row %s, auto %v", f.Verdict, f.Row, f.Auto)
 	}
-	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Abandon, "")}}))
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Abandon, "")}}))
 	if _, still := w.records()["Logs"]; still {
 		t.Error("the abandoned record is still there")
 	}
-	s, err := plan.ReadState(t.Context(), w.store, w.stack)
+	s, err := state.Read(t.Context(), w.store, w.stack, endOfTime)
 	must(t, err)
-	if len(s.Tombs) != 1 || s.Tombs[0].Who != "ops" || len(s.Tombs[0].Nonces) != 1 { // S18
-		t.Errorf("tombstones %+v; want one with the nonce and who gave it up", s.Tombs)
+	if len(s.Tombstones()) != 1 || s.Tombstones()[0].Who != "ops" || len(s.Tombstones()[0].Nonces) != 1 { // S18
+		t.Errorf("tombstones %+v; want one with the nonce and who gave it up", s.Tombstones())
 	}
 	if sent := w.changing(before); len(sent) > 0 {
 		t.Errorf("abandoning sent %v", sent)
@@ -160,7 +162,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 		Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}))
 	g := w.graph(stack(logs))
 	adopt := map[string]string{"Logs": "/orders/app"}
-	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: adopt})
+	p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: adopt})
 	must(t, err)
 	if it := p.Item("Logs", 0); it.Action != action.Adopt || !slices.Contains(it.Needs, plan.GrantAdopt) {
 		t.Fatalf("planned %s %v: %s", it.Action, it.Needs, it.Detail)
@@ -307,7 +309,7 @@ func TestDestroy(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(whole)
 	must(t, os.Remove(filepath.Join(w.dir, "stack.yaml")))
-	p, err := plan.MakeDestroy(t.Context(), w.planEnv(), w.stack)
+	p, err := planner.MakeDestroy(t.Context(), w.planEnv(), w.stack)
 	must(t, err)
 	before := len(w.sim.Log())
 	if o := w.run(deploy.Request{Plan: p, Approvals: yes(p)}); o.Exit != deploy.ExitBlocked || len(w.changing(before)) > 0 {
@@ -418,7 +420,7 @@ func TestADecisionIsStaleWhenItsFactsChange(t *testing.T) {
 	must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Region: "eu-west-1",
 		Params: map[string]any{"name": "orders", "protocolType": "HTTP", "tags": map[string]any{"reclaim:nonce": nonce}}}))
 	before := len(w.sim.Log())
-	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}})
+	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Retry, "")}})
 	if result(o, "Api") != event.Stale || len(w.changing(before)) != 0 {
 		t.Errorf("%+v, sent %v; want the decision void and nothing sent", o.Items, w.changing(before))
 	}

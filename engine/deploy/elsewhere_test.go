@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers"
 )
 
@@ -83,7 +83,7 @@ func TestAnotherMachinesFileStopsNeitherDriftNorDestroy(t *testing.T) {
 	w := newWorld(t)
 	deployNote(t, w, "one", action.Create)
 	w.switchTo("runner", w.dir)
-	d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+	d, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
 	if must(t, err); len(d.Items) != 0 || len(d.Notes) != 1 {
 		t.Errorf("drift: %+v", d)
 	}

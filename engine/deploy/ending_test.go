@@ -6,14 +6,14 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 )
 
 // A destroy of the same IDs would take their current versions too.
 func TestACleanUpOfSeveralOrphansIsNotResumedAsADestroy(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role, api))
-	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Role", Gen: 1}, record.Ref{ID: "Api", Gen: 1})
+	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Role", Gen: 1}, record.Ref{ID: "Api", Gen: 1})
 	must(t, err)
 	w.run(deploy.Request{Plan: p})
 	if args := deploy.ResumeArgs(w.executions()[1], "orders"); args[0] != "orphans" {

@@ -92,7 +92,7 @@ func (x *explorer) check(before map[string]string) {
 func (x *explorer) known() {
 	s := x.state()
 	nonces, keys := map[string]string{}, map[string]string{}
-	for _, r := range s.Records {
+	for _, r := range s.Records() {
 		at := fmt.Sprintf("%s/%d", r.ID, r.Gen)
 		nonces[r.Nonce], keys[r.ID+" "+r.Physical] = at, at
 		if r.Intent != nil {
@@ -102,7 +102,7 @@ func (x *explorer) known() {
 			nonces[f.Nonce] = at
 		}
 	}
-	for _, tomb := range s.Tombs {
+	for _, tomb := range s.Tombstones() {
 		at := fmt.Sprintf("tombstone %s/%d", tomb.ID, tomb.Gen)
 		for _, n := range tomb.Nonces {
 			nonces[n] = at
@@ -201,7 +201,7 @@ func (x *explorer) resolve(e deploy.Env) {
 				continue
 			}
 			x.note("  %s row %s %s: %s %s", f.ID, f.Row, f.Verdict, c, o.Physical)
-			ds = append(ds, decide(f, c, o.Physical))
+			ds = append(ds, decision(f, c, o.Physical))
 			break
 		}
 	}
@@ -245,14 +245,14 @@ func (x *explorer) unblock(it plan.Item) {
 func (x *explorer) once() {
 	s := x.state()
 	spare := map[string]bool{}
-	for _, tomb := range s.Tombs {
+	for _, tomb := range s.Tombstones() {
 		for _, n := range tomb.Nonces {
 			spare[n] = true
 		}
 		spare[tomb.ID+" "+anyPart(tomb.Key)] = true
 	}
 	current := map[string]record.Record{}
-	for _, r := range s.Records {
+	for _, r := range s.Records() {
 		current[r.ID] = r
 		for _, f := range r.Former {
 			spare[f.Nonce] = true

@@ -12,11 +12,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
 	"reclaim/providers/awssim"
 )
@@ -210,14 +212,14 @@ func (x *explorer) ours(verb func(deploy.Env)) {
 	x.check(before)
 }
 
-func (x *explorer) planning(e deploy.Env) plan.Env {
-	return plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now}
+func (x *explorer) planning(e deploy.Env) decide.Env {
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now}
 }
 
 // deployAll deploys the approved items; nil approves all.
 func (x *explorer) deployAll(e deploy.Env, approved func(plan.Item) bool) {
 	g := x.graph(x.text())
-	p, err := plan.Make(x.rt.Context(), x.planning(e), g, x.stack, plan.Options{Adopt: x.adopt})
+	p, err := planner.Make(x.rt.Context(), x.planning(e), g, x.stack, planner.Options{Adopt: x.adopt})
 	if err != nil {
 		x.mayFail(err)
 		return
@@ -237,7 +239,7 @@ func (x *explorer) deployAll(e deploy.Env, approved func(plan.Item) bool) {
 }
 
 func (x *explorer) destroyAll(e deploy.Env) {
-	p, err := plan.MakeDestroy(x.rt.Context(), x.planning(e), x.stack)
+	p, err := planner.MakeDestroy(x.rt.Context(), x.planning(e), x.stack)
 	if err != nil {
 		x.mayFail(err)
 		return
@@ -258,7 +260,7 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 	}
 	execution := rapid.SampledFrom(ids).Draw(x.rt, "execution")
 	others := map[string]string{}
-	for _, r := range x.state().Records {
+	for _, r := range x.state().Records() {
 		if r.CreatedBy != execution && r.Nonce != "" && (r.Intent == nil || r.Intent.Maker() != execution) {
 			others[r.Nonce] = r.ID
 		}
@@ -272,7 +274,7 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 	}
 	time.Sleep(5 * time.Millisecond) // do not blame the rollback for an earlier run's delayed request
 	before := there()
-	p, err := plan.MakeRollback(x.rt.Context(), x.planning(e), x.stack, execution)
+	p, err := planner.MakeRollback(x.rt.Context(), x.planning(e), x.stack, execution)
 	if err != nil {
 		x.mayFail(err)
 		return
@@ -334,7 +336,7 @@ func (x *explorer) decideOne(e deploy.Env) {
 		}
 		o := rapid.SampledFrom(options).Draw(x.rt, "option of "+f.ID)
 		x.note("  %s row %s %s: %s %s", f.ID, f.Row, f.Verdict, o.Choice, o.Physical)
-		ds = append(ds, decide(f, o.Choice, o.Physical))
+		ds = append(ds, decision(f, o.Choice, o.Physical))
 	}
 	x.recovering(e, deploy.RecoverRequest{Decide: ds, Auto: rapid.Bool().Draw(x.rt, "auto"), AllowDataLoss: allIDs})
 }
@@ -405,7 +407,7 @@ func (x *explorer) strange() {
 			x.note("  wrote %s", filepath.Base(path))
 		}
 	case "edit":
-		for _, r := range x.state().Records {
+		for _, r := range x.state().Records() {
 			path := r.Key["Path"]
 			if b, err := os.ReadFile(path); r.ID == "File" && err == nil && x.strangers[path] == "" {
 				must(x.rt, os.WriteFile(path, append(b, '!'), 0o644))

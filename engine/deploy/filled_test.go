@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 )
 
 // S29
@@ -13,7 +14,7 @@ func TestDriftTellsFilledInFromSetOutside(t *testing.T) {
 	w := newWorld(t, quickCloud)
 	want := func(paths string) {
 		t.Helper()
-		d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+		d, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
 		must(t, err)
 		got := ""
 		for _, f := range plan.Outside(d.Items[0].Fields) {

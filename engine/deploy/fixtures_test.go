@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers/awssim"
 )
 
@@ -159,7 +159,7 @@ func (w *world) wantRow(id, row string) {
 // decideAs refreshes the evidence and applies one decision.
 func (w *world) decideAs(id string, c action.Kind, physical string) deploy.Outcome {
 	w.t.Helper()
-	return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()[id], c, physical)}})
+	return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(w.findings()[id], c, physical)}})
 }
 
 func wantDone(t *testing.T, o deploy.Outcome) {
@@ -185,7 +185,7 @@ func (w *world) adopting(text, id string) deploy.Outcome {
 	w.t.Helper()
 	g := w.graph(text)
 	opt := map[string]string{id: ""}
-	p, err := plan.Make(w.t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: opt})
+	p, err := planner.Make(w.t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: opt})
 	must(w.t, err)
 	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Adopt: opt})
 }

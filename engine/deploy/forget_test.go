@@ -16,7 +16,9 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
+	"reclaim/engine/state"
 	"reclaim/store"
 )
 
@@ -51,7 +53,7 @@ func TestAnyRecordCanBeForgotten(t *testing.T) {
 			w.tamper(func(r *record.Record) { r.Status = record.Updating; blank(r) })
 			before := len(w.sim.Log())
 			o := w.forget(deploy.ForgetRequest{ID: "Role", Gen: 1, Rev: w.records()["Role"].Rev})
-			if o.Exit != 0 || len(w.records()) > 0 || len(w.state().Tombs) > 0 || w.state().Lock != nil {
+			if o.Exit != 0 || len(w.records()) > 0 || len(w.state().Tombstones()) > 0 || w.state().Lock != nil {
 				t.Errorf("exit %d %+v, records %v", o.Exit, o.Items, w.records())
 			}
 			if len(w.sim.Log()) != before || len(w.sim.State().Roles) != 1 {
@@ -85,7 +87,7 @@ func TestAnUnusableRecordCanBeForgotten(t *testing.T) {
 	must(t, err)
 	t.Cleanup(func() { w.store.Close() })
 	g := w.graph(stack(role))
-	if _, err := deploy.Run(t.Context(), w.env(), deploy.Request{Plan: w.plan(g), Graph: g}); !errors.Is(err, plan.ErrBadRecords) {
+	if _, err := deploy.Run(t.Context(), w.env(), deploy.Request{Plan: w.plan(g), Graph: g}); !errors.Is(err, state.ErrBadRecords) {
 		t.Fatalf("deploy: %v", err)
 	}
 	bad := w.state().Bad[0]
@@ -125,8 +127,8 @@ func (w *world) abandoned() record.Tombstone {
 	w.deploy(stack(api))
 	w.tamper(func(r *record.Record) { r.Status = record.Creating })
 	f := w.findings()["Api"]
-	w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Abandon, "")}})
-	tombs := w.state().Tombs
+	w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Abandon, "")}})
+	tombs := w.state().Tombstones()
 	if len(tombs) != 1 || len(w.records()) != 0 {
 		w.t.Fatal("abandoning left", w.records(), tombs)
 	}
@@ -152,7 +154,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	before := len(w.sim.Log())
 	o, err := deploy.Restore(t.Context(), w.env(), deploy.RestoreRequest{Tombstone: tomb, Who: "ops"})
 	must(t, err)
-	if sent := w.changing(before); o.Exit != 0 || len(sent) > 0 || len(w.state().Tombs) > 0 {
+	if sent := w.changing(before); o.Exit != 0 || len(sent) > 0 || len(w.state().Tombstones()) > 0 {
 		t.Fatalf("exit %d %+v, sent %v", o.Exit, o.Items, sent)
 	}
 	r := w.records()["Api"]
@@ -163,7 +165,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	if step := w.lastStep(); step.Name != "state:restore:Api:1" {
 		t.Errorf("step %+v", step)
 	}
-	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
+	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 	must(t, err)
 	if it := p.Item("Api", 1); len(p.Items) != 1 || it.Action != action.Delete || it.Needs[0] != plan.GrantDelete {
 		t.Fatalf("planned %+v", p.Items)
@@ -197,7 +199,7 @@ func TestHowATombstoneFindsItsObject(t *testing.T) {
 		t.Errorf("absent: %+v", s)
 	}
 	o, err := deploy.Restore(t.Context(), w.env(), deploy.RestoreRequest{Tombstone: tomb})
-	if must(t, err); o.Exit != deploy.ExitBlocked || len(w.state().Tombs) != 1 {
+	if must(t, err); o.Exit != deploy.ExitBlocked || len(w.state().Tombstones()) != 1 {
 		t.Errorf("restored what is not there: exit %d", o.Exit)
 	}
 	h := w.hook()
@@ -212,7 +214,7 @@ func TestAnOrphanThatIsUsedStays(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(role, api, file))
 	w.elapse()
-	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Api", Gen: 1})
+	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Api", Gen: 1})
 	must(t, err)
 	if o := w.run(approved(p, nil)); o.Exit == 0 || len(w.sim.State().Apis) != 1 {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
@@ -235,7 +237,7 @@ func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(api))
 	r := w.records()["Api"]
-	p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
+	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 	must(t, err)
 	w.run(approved(p, nil))
 	if all := w.executions(); all[len(all)-1].Gen != r.Gen {

@@ -9,6 +9,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/providers/awssim"
 	"reclaim/store"
 )
@@ -201,9 +203,9 @@ func (w *world) tamper(change func(*record.Record)) {
 	must(w.t, w.store.Release(w.t.Context(), fence, record.Execution{ID: lock.Execution, Stack: w.stack, Verb: "tamper"}))
 }
 
-func (w *world) state() plan.State {
+func (w *world) state() *state.Stack {
 	w.t.Helper()
-	s, err := plan.ReadState(w.t.Context(), w.store, w.stack)
+	s, err := state.Read(w.t.Context(), w.store, w.stack, endOfTime)
 	must(w.t, err)
 	return s
 }
@@ -216,7 +218,7 @@ func (w *world) stranger(op string, params map[string]any) {
 
 func (w *world) planDestroy() *plan.Plan {
 	w.t.Helper()
-	p, err := plan.MakeDestroy(w.t.Context(), w.planEnv(), w.stack)
+	p, err := planner.MakeDestroy(w.t.Context(), w.planEnv(), w.stack)
 	must(w.t, err)
 	return p
 }

@@ -31,7 +31,7 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 func NoChanges(p *plan.Plan) Outcome {
 	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes."}
 	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
-		o.Exits, o.Summary = []int{}, "Nothing to roll back: the stack has nothing that "+p.Of+" created."
+		o.Exits, o.Summary = []int{}, "Nothing to roll back: the stack has nothing that "+p.RolledBackRun+" created."
 	}
 	for i := range p.Items {
 		it := &p.Items[i]

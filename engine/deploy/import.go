@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -16,10 +18,10 @@ import (
 
 // Import records the resources of a CloudFormation stack in one transaction, tags them, and proves that a deploy would change nothing.
 // Only a run that ends well allows LetGo (S50). The error is non-nil only when nothing was recorded.
-func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcome, error) {
+func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Outcome, error) {
 	p := im.Plan
 	// Taking the lock records the stack's ID, so a stack that must be refused is refused before that too.
-	if err := errors.Join(im.Check(p), plan.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
+	if err := errors.Join(im.Check(p), planner.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
 		return Outcome{}, err
 	}
 	lock := env.newLock(p.Stack, record.VerbImport)
@@ -28,7 +30,7 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 	if err != nil {
 		return Outcome{}, err
 	}
-	s, err := begin(ctx, env, lock, parallel)
+	s, err := begin(ctx, env, lock, nil, parallel)
 	if err == nil {
 		err = s.recordImport(ctx, im)
 	}
@@ -46,18 +48,18 @@ func Import(ctx context.Context, env Env, im *plan.Import, parallel int) (Outcom
 }
 
 // recordImport replaces whatever an earlier import of the stack recorded.
-func (s *shared) recordImport(ctx context.Context, im *plan.Import) error {
-	if err := plan.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
+func (s *shared) recordImport(ctx context.Context, im *planner.Import) error {
+	if err := planner.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
 		return err
 	}
 	var changes []change
-	for _, old := range s.journal.all() {
+	for _, old := range s.records.Records() {
 		changes = append(changes, change{rec: &old, step: record.StepDropped(old.ID), drop: true})
 	}
 	for _, r := range im.Records {
 		if r.CreatedBy = s.lock.Execution; r.Custom != nil {
 			p, _ := s.env.Cloud.Provider(r.Type)
-			secrets := plan.NewSecrets(p.(resource.Handler), s.env.Sealer)
+			secrets := decide.NewSecrets(p.(resource.Handler), s.env.Sealer)
 			r.Params, r.Output = secrets.Seal(r.Params), secrets.Seal(r.Output)
 			if err := secrets.Save(ctx, &r); err != nil {
 				return err

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers"
 )
 
@@ -27,7 +28,7 @@ func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
 			must(t, err)
 			parsed, err := template.Parse(file, text)
 			must(t, err)
-			g, err := plan.Bind(t.Context(), w.planEnv(), parsed,
+			g, err := planner.Bind(t.Context(), w.planEnv(), parsed,
 				template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}, w.stack, nil)
 			must(t, err)
 			p := w.plan(g)
@@ -44,7 +45,7 @@ func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
 				_, err = deploy.Forget(t.Context(), w.env(), deploy.ForgetRequest{Stack: w.stack, ID: id, Gen: r.Gen, Rev: r.Rev})
 				must(t, err)
 			}
-			im := &plan.Import{Stacks: []*cfn.Stack{{ID: g.StackID, Resources: listed}}, Graph: g}
+			im := &planner.Import{Stacks: []*cfn.Stack{{ID: g.StackID, Resources: listed}}, Graph: g}
 			must(t, im.Make(t.Context(), w.planEnv(), w.stack))
 			for _, it := range im.Plan.Items {
 				if it.Action != action.Noop || it.Physical != deployed[it.ID].Physical {

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
@@ -181,7 +182,7 @@ func (h *handover) pollUntil(ctx context.Context, check func() (bool, error)) er
 }
 
 func (h *handover) confirmAlive(ctx context.Context) error {
-	drift, err := plan.FindDrift(ctx, h.env.forPlan(), h.stack)
+	drift, err := planner.FindDrift(ctx, h.env.forPlan(), h.stack)
 	if err != nil {
 		return err
 	}

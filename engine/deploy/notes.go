@@ -3,9 +3,9 @@ package deploy
 import (
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
 )
 
 // tombstone returns what must remain of a record so that its object can still be found (S18).
@@ -23,7 +23,7 @@ func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombsto
 }
 
 // stayingTombstone is the tombstone of an object that stays. It has the key that an unanswered create never recorded, if a tag proves it.
-func (t *task) stayingTombstone(s *plan.Subject, why, note string) *record.Tombstone {
+func (t *task) stayingTombstone(s *decide.Subject, why, note string) *record.Tombstone {
 	rec := s.Record
 	tomb := t.tombstone(rec, why, note)
 	if provable := rec.Nonce != "" || !rec.Identity.IsZero(); provable && !rec.Status.Unfinished() && rec.Custom == nil {

@@ -41,7 +41,7 @@ func (d *deployment) order() order {
 			continue
 		}
 		o.applied[it.ID], o.usable[it.ID] = name, first
-		if rec := d.journal.current(it.ID); rec != nil {
+		if rec := d.records.Current(it.ID); rec != nil {
 			o.unlinked[rec.Ref()] = []string{name, "old " + name}
 		}
 	}
@@ -68,7 +68,7 @@ func (d *deployment) nodes() []node {
 		}
 		if it.Action == action.Replace || it.MayBeReplaced() {
 			old := schedule.Node{Name: "old " + n.Name, After: append(pick(o.applied, d.users[it.ID]), n.Name)}
-			if rec := d.journal.current(it.ID); rec != nil {
+			if rec := d.records.Current(it.ID); rec != nil {
 				old.After = append(old.After, o.beforeRemoval(rec.Ref())...)
 			}
 			out = append(out, node{old, func(ctx context.Context) { d.removeReplaced(ctx, it) }})
@@ -91,11 +91,11 @@ func (o order) before(it *plan.Item) []string {
 
 // removedUsers returns the removals of a resource's dependents. It omits those that wait for anything, which could form a cycle.
 func (o order) removedUsers(id string) (names []string) {
-	rec := o.journal.current(id)
+	rec := o.records.Current(id)
 	if rec == nil {
 		return nil
 	}
-	for _, user := range o.journal.usersOf(rec.Ref()) {
+	for _, user := range o.records.Users(rec.Ref()) {
 		if i, ok := o.removed[user]; ok && len(o.before(&o.req.Plan.Items[i])) == 0 {
 			names = append(names, strconv.Itoa(i))
 		}
@@ -105,7 +105,7 @@ func (o order) removedUsers(id string) (names []string) {
 
 // beforeRemoval follows the recorded dependencies, because the template may have reversed them since (S22).
 func (o order) beforeRemoval(ref record.Ref) (names []string) {
-	for _, user := range o.journal.usersOf(ref) {
+	for _, user := range o.records.Users(ref) {
 		names = append(names, o.unlinked[user]...)
 	}
 	if o.req.OnFailure != nil || o.deletesLast(ref) { // a rollback cannot undo a delete

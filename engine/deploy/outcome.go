@@ -72,7 +72,7 @@ func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.
 	for _, it := range items {
 		counts[it.Result]++
 	}
-	uncertain := s.journal.uncertain()
+	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
 	if ids := s.unfinishedDeletes(); s.lock.Verb == recoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
@@ -83,7 +83,7 @@ func (s *shared) finish(ctx context.Context, items []ItemResult, outputs []plan.
 }
 
 func (s *shared) unfinishedDeletes() (ids []string) {
-	for _, r := range s.journal.find(func(r *record.Record) bool { return r.Status == record.Deleting }) {
+	for _, r := range s.records.Find(func(r *record.Record) bool { return r.Status == record.Deleting }) {
 		ids = append(ids, r.ID)
 	}
 	slices.Sort(ids)

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
 
@@ -43,14 +44,14 @@ func (s *shared) staleOutputs(ctx context.Context) []string {
 		s.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
 		return nil
 	}
-	stays := func(r record.Record) bool { return s.journal.generation(r.ID, r.Gen) != nil }
-	return plan.StaleOutputs(runs, s.lock.Of, slices.DeleteFunc(slices.Clone(s.atStart.Records), stays))
+	stays := func(r record.Record) bool { return s.records.Generation(r.Ref()) != nil }
+	return planner.StaleOutputs(runs, s.lock.Of, slices.DeleteFunc(slices.Clone(s.atStart.Records()), stays))
 }
 
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.
 func (d *deployment) publishRecorded() {
 	for _, r := range d.req.Graph.Resources {
-		rec := d.journal.current(r.ID)
+		rec := d.records.Current(r.ID)
 		if rec == nil || rec.Status != record.Created || rec.Type != r.Type || d.known.Has(r.ID) {
 			continue
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -36,7 +36,7 @@ func TestAVariableSetByHandCountsAndStays(t *testing.T) {
 	must(t, w.sim.Do(awssim.Action{Service: "lambda", Op: "UpdateFunctionConfiguration", Region: "eu-west-1", Params: map[string]any{
 		"FunctionName": "fn", "Environment": map[string]any{"Variables": map[string]any{"KEY": "hidden-key", "SWITCH": theirValue}}}}))
 	w.elapse()
-	d, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+	d, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
 	if must(t, err); !d.Drifted() {
 		t.Error("no drift")
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
 
@@ -48,7 +48,7 @@ func TestTheChildOfAStrangersParentIsLeftAlone(t *testing.T) {
 		"update":   func(w *world) deploy.Request { return w.request(strings.Replace(text, "s3:PutObject", "s3:*", 1)) },
 		"only": func(w *world) deploy.Request {
 			r := w.records()["Policy"]
-			p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
+			p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 			must(w.t, err)
 			return approved(p, nil)
 		},

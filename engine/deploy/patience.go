@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -43,7 +45,7 @@ func (d *deployment) neededReady(it *plan.Item) bool {
 	for _, f := range it.Fields {
 		// Of a value that no read returns, only the end of the request shows that it was applied.
 		if !schema.Settles && (f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown) ||
-			slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return plan.Moves(o, f) }) {
+			slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return decide.Moves(o, f) }) {
 			return true
 		}
 	}
@@ -106,17 +108,17 @@ func (t *task) finishRunning(ctx context.Context) ending {
 
 // awaitVisible ends a full wait: it waits out the visibility delay of all that changed, so that this run confirms its own deletes too.
 func (d *deployment) awaitVisible(ctx context.Context) {
-	state, err := plan.ReadState(ctx, d.env.Store, d.stack)
+	now, err := state.Read(ctx, d.env.Store, d.stack, d.now())
 	if err != nil {
 		d.out.emit(event.Warning{Text: err.Error()})
 		return
 	}
-	state.ClampTimes(d.now())
-	for _, tomb := range state.Unconfirmed {
-		state.Records = append(state.Records, record.Record{Type: tomb.Type, TouchedAt: tomb.At})
+	changed := slices.Clone(now.Records())
+	for _, tomb := range now.Unconfirmed {
+		changed = append(changed, record.Record{Type: tomb.Type, TouchedAt: tomb.At})
 	}
 	until := d.now()
-	for _, r := range state.Records {
+	for _, r := range changed {
 		if p, ok := d.env.Cloud.Provider(r.Type); ok {
 			until = later(until, windowEnd(&r, p.Schema()))
 		}
@@ -127,5 +129,5 @@ func (d *deployment) awaitVisible(ctx context.Context) {
 	for d.now().Before(until) && d.halt.draining() == "" && ctx.Err() == nil {
 		_ = d.env.Clock.Sleep(ctx, min(firstPause, until.Sub(d.now()))) // in steps, so that Ctrl-C ends it
 	}
-	d.atStart.Unconfirmed = state.Unconfirmed
+	d.atStart.Unconfirmed = now.Unconfirmed
 }

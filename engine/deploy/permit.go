@@ -3,6 +3,7 @@ package deploy
 import (
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -110,7 +111,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 			shown[f.Path.Top()] = true // the object is unchanged; a dependency gave the field a new value
 		}
 	}
-	write, _, _ := plan.Sort(it.Fields)
+	write, _, _ := decide.Sort(it.Fields)
 	for _, w := range write {
 		if !shown[w] {
 			return ends(event.Stale, words.RunFieldChanged.With(w))
@@ -153,7 +154,7 @@ func (t *task) consented() bool {
 }
 
 // guardData blocks a delete that destroys data without consent (S25).
-func (t *task) guardData(s *plan.Subject) ending {
+func (t *task) guardData(s *decide.Subject) ending {
 	if loss := s.Loss(); loss != "" && !t.consented() {
 		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))
 	}

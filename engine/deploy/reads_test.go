@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 )
 
 // logChain is n log groups. Each has a tag with the value link, in which %d is the number of the one before.
@@ -78,7 +78,7 @@ func TestAnEarlyReadIsJudgedByItsOwnTime(t *testing.T) {
 	}
 	env := w.planEnv()
 	env.Parallel = 1
-	p, err := plan.Make(t.Context(), env, w.graph(text), w.stack, plan.Options{})
+	p, err := planner.Make(t.Context(), env, w.graph(text), w.stack, planner.Options{})
 	if must(t, err); p.Items[0].Action != action.Wait {
 		t.Errorf("absence inside the window leads to %s", p.Items[0].Action)
 	}

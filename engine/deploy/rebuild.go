@@ -53,7 +53,7 @@ func (s *shared) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 		}
 	}
 	for _, c := range sv.Unproven {
-		tomb := s.tombstone(&record.Record{ID: c.ID, Type: c.Type, Gen: max(1, s.journal.lastGen(c.ID))}, record.WhyStoreLost, "")
+		tomb := s.tombstone(&record.Record{ID: c.ID, Type: c.Type, Gen: max(1, s.records.LastGen(c.ID))}, record.WhyStoreLost, "")
 		if err := tx.PutTombstone(*tomb, s.step(record.StepDropped(c.ID), record.WhyStoreLost)); err != nil {
 			return err
 		}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 )
 
 // S59: only the user can allow a second Create.
@@ -16,7 +16,7 @@ func TestARebuildBlocksTheCreateOfACustomResource(t *testing.T) {
 	for _, r := range w.records() {
 		w.exits(0, w.forget(deploy.ForgetRequest{ID: r.ID, Gen: r.Gen, Rev: r.Rev}))
 	}
-	survey, err := plan.MakeSurvey(t.Context(), w.planEnv(), w.graph(text), w.stack, "")
+	survey, err := planner.MakeSurvey(t.Context(), w.planEnv(), w.graph(text), w.stack, "")
 	if must(t, err); len(survey.Missing) > 0 {
 		t.Errorf("called missing: %+v", survey.Missing)
 	}
@@ -26,7 +26,7 @@ func TestARebuildBlocksTheCreateOfACustomResource(t *testing.T) {
 	w.exits(deploy.ExitBlocked, w.deploy(text))
 	w.got()
 
-	w.exits(0, w.forget(deploy.ForgetRequest{ID: "Thing", Tombstones: w.state().Tombs}))
+	w.exits(0, w.forget(deploy.ForgetRequest{ID: "Thing", Tombstones: w.state().Tombstones()}))
 	w.exits(0, w.deploy(text))
 	w.got("Create")
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -13,7 +14,7 @@ import (
 
 // S27, S30: blocked or withheld fields are not recorded as written. Fields that cannot be unset stay recorded.
 func TestOnlyWhatWasWrittenIsRecorded(t *testing.T) {
-	s := &plan.Subject{}
+	s := &decide.Subject{}
 	s.Desired = value.Map{"Size": value.Of(4), "Label": value.Of("new"), "Note": value.Of("new"), "Extra": value.Of("new")}
 	s.Record = &record.Record{Params: value.Map{"Size": value.Of(3), "Label": value.Of("old"), "Note": value.Of("old"), "Gone": value.Of("old"),
 		"Kept": value.Of("old"), "Unread": value.Of("old")}}

@@ -8,11 +8,13 @@ import (
 	"strings"
 	"sync"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -36,7 +38,7 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	if lock.Taken != nil {
 		lock.Template = lock.Taken.Template
 	}
-	sh, err := begin(ctx, env, lock, r.Parallel)
+	sh, err := begin(ctx, env, lock, nil, r.Parallel)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
@@ -115,9 +117,9 @@ func nodeName(r record.Ref) string { return fmt.Sprintf("%s %d", r.ID, r.Gen) }
 
 // needingVerdict returns the records that need a verdict.
 func (c *recoveryRun) needingVerdict() []record.Record {
-	return c.journal.find(func(r *record.Record) bool {
+	return c.records.Find(func(r *record.Record) bool {
 		p, ok := c.env.Cloud.Provider(r.Type)
-		return r.Uncertain() || ok && plan.NeedsVerdict(r, p.Schema())
+		return r.Uncertain() || ok && recovery.NeedsVerdict(r, p.Schema())
 	})
 }
 
@@ -157,12 +159,12 @@ func fromIntent(rec *record.Record) *source {
 	for _, d := range rec.DependsOn {
 		deps = append(deps, d.ID)
 	}
-	return &source{dependsOn: deps, policies: plan.Policies{Deletion: rec.DeletionPolicy, UpdateReplace: rec.UpdateReplacePolicy},
-		resolve: func(_ context.Context, now *record.Record) (plan.Resolved, error) {
+	return &source{dependsOn: deps,
+		resolve: func(_ context.Context, now *record.Record) (decide.Resolved, error) {
 			if now == nil {
 				now = rec
 			}
-			res := plan.Resolved{Desired: value.Map{}}
+			res := decide.Resolved{Desired: value.Map{}}
 			if now.Intent != nil {
 				res.Desired, res.Name, res.Generated = now.Intent.Params, now.Intent.Name, now.Intent.Name != ""
 			}

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers/awssim"
 )
 
@@ -90,7 +91,7 @@ func TestAnUnrecordedObjectIsNotPlannedForDeletion(t *testing.T) {
 	w.stranger("PutRule", map[string]any{"Name": "nightly", "ScheduleExpression": "rate(1 day)"})
 	g := w.graph(stack(rule))
 	opt := map[string]string{"Rule": ""}
-	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: opt})
+	p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: opt})
 	must(t, err)
 	e := w.env()
 	e.Store = &doomed{Store: w.store, die: func() {}, dead: func(r record.Record) bool { return r.Status == record.Updating }}

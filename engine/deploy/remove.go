@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -15,7 +16,7 @@ import (
 )
 
 // delete removes a record and, where it still has one, its object.
-func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	rec, with := s.Record, t.restoreChange(s)
 	if f := s.Finding; f != nil {
 		if f.Verdict == verdict.Ours || f.Verdict == verdict.Presumed {
@@ -41,7 +42,7 @@ func (t *task) delete(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 }
 
 // deleteAndDrop deletes the object and drops its record. It leaves tomb, unless that is nil.
-func (t *task) deleteAndDrop(ctx context.Context, s *plan.Subject, tomb *record.Tombstone, why string) ending {
+func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *record.Tombstone, why string) ending {
 	rec, schema := s.Record, t.provider.Schema()
 	visible := windowEnd(rec, schema)
 	acknowledged, end := t.sendDelete(ctx, s)
@@ -78,21 +79,21 @@ func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record
 }
 
 // dropUnwanted drops an unwanted generation that created nothing.
-func (t *task) dropUnwanted(ctx context.Context, s *plan.Subject) ending {
+func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 	why := words.RunNothingCreated.With().String()
 	if s.Record != nil {
 		why = words.RunBackTo.With(s.Record.Gen).String()
 	}
-	return t.dropRecord(ctx, s.Void, nil, why, "")
+	return t.dropRecord(ctx, s.RefusedCreate, nil, why, "")
 }
 
 // retain keeps the object and replaces its record by a tombstone.
-func (t *task) retain(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	return t.dropRecord(ctx, s.Record, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
 // sendDelete deletes exactly the object that was read (S20). An answer of "not found" is no acknowledgement.
-func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bool, end ending) {
+func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (acknowledged bool, end ending) {
 	rec, obs := s.Record, s.Look.Obs
 	if t.sharesObject(rec) {
 		return false, ends(event.Blocked, words.RunSameObject.With())
@@ -103,7 +104,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 	}
 	t.intact = rec.Status != record.Deleting || rec.DeleteRefused
 	rec.Status = record.Deleting
-	before, err := s.Unmake(d, obs)
+	before, err := s.CallsBeforeDelete(d, obs)
 	if err != nil {
 		return false, failed(err)
 	}
@@ -124,7 +125,7 @@ func (t *task) sendDelete(ctx context.Context, s *plan.Subject) (acknowledged bo
 
 // sharesObject reports whether another generation has the same object. A service may answer a create with the old one (S22).
 func (t *task) sharesObject(rec *record.Record) bool {
-	return slices.ContainsFunc(t.journal.generations(rec.ID), func(r record.Record) bool { return r.Gen != rec.Gen && sameObject(&r, rec) })
+	return slices.ContainsFunc(t.records.Generations(rec.ID), func(r record.Record) bool { return r.Gen != rec.Gen && sameObject(&r, rec) })
 }
 
 func sameObject(a, b *record.Record) bool {
@@ -162,7 +163,7 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 }
 
 // abandon replaces a record by a tombstone (S18).
-func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision) ending {
+func (t *task) abandon(ctx context.Context, s *decide.Subject, d *record.Decision) ending {
 	tomb := t.stayingTombstone(s, "abandoned", d.Note)
 	tomb.Who = d.Who
 	//seed:abandon
@@ -170,7 +171,7 @@ func (t *task) abandon(ctx context.Context, s *plan.Subject, d *record.Decision)
 }
 
 // deleteFound deletes the candidate that the user chose. It records the object first, so that a crash does not lose it.
-func (t *task) deleteFound(ctx context.Context, s *plan.Subject) ending {
+func (t *task) deleteFound(ctx context.Context, s *decide.Subject) ending {
 	c := chosen(s.Finding)
 	if c == nil {
 		return ends(event.Blocked, words.RunNothingToDelete.With())

@@ -5,17 +5,19 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
 // replace creates the next generation, in the approved order.
-func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) replace(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
@@ -33,7 +35,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 		return end
 	}
 	old.Status = record.Retired
-	if !plan.Keeps(old.UpdateReplacePolicy) { // either policy can keep the old one
+	if !state.Keeps(old.UpdateReplacePolicy) { // either policy can keep the old one
 		old.UpdateReplacePolicy = s.Policies.UpdateReplace
 	}
 	next.Intent.Replaces = old.Gen
@@ -43,7 +45,7 @@ func (t *task) replace(ctx context.Context, s *plan.Subject, it *plan.Item) endi
 }
 
 // awaitFreeKey waits until a late delete of an old generation can no longer hit the new object's key.
-func (t *task) awaitFreeKey(ctx context.Context, s *plan.Subject) ending {
+func (t *task) awaitFreeKey(ctx context.Context, s *decide.Subject) ending {
 	schema := t.provider.Schema()
 	claim := schema.ClaimNatural(t.stack.Scope, schema.Place(s.Desired))
 	if key, ok := schema.KeyOf(s.Desired, t.env.Cloud.Machine()); ok {
@@ -69,13 +71,13 @@ func (t *task) dropVacated(next, current *record.Record) []change {
 
 // oldClaimants returns the replaced generations that have the claim.
 func (t *task) oldClaimants(claim string, current *record.Record) []record.Record {
-	return slices.DeleteFunc(t.journal.replacedGenerations(t.planned.ID), func(r record.Record) bool {
+	return slices.DeleteFunc(t.records.Replaced(t.planned.ID), func(r record.Record) bool {
 		return claim == "" || r.Claim != claim || r.Gen == current.Gen
 	})
 }
 
 // nextGeneration checks that the new key is free (S5) and returns the new record. It updates s to the new name.
-func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Item) (*record.Record, ending) {
+func (t *task) nextGeneration(ctx context.Context, s *decide.Subject, it *plan.Item) (*record.Record, ending) {
 	if s.Generated && it.Name != "" {
 		s.Name = it.Name
 		s.Desired = s.Desired.With(t.provider.Schema().Name.Param, value.Of(it.Name))
@@ -84,7 +86,7 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 		return nil, end
 	}
 	for _, c := range s.Look.Ours {
-		known, err := s.Explained(ctx, t.env.forPlan(), &c.Observation)
+		known, err := s.Explained(ctx, &c.Observation)
 		if err != nil {
 			return nil, failed(err)
 		}
@@ -96,7 +98,7 @@ func (t *task) nextGeneration(ctx context.Context, s *plan.Subject, it *plan.Ite
 }
 
 // replaceDeleteFirst deletes first. One transaction drops the old record and writes the new one (S22).
-func (t *task) replaceDeleteFirst(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	old := s.Record
 	visible := windowEnd(old, t.provider.Schema())
 	if _, end := t.sendDelete(ctx, s); end.ended() {
@@ -125,7 +127,7 @@ func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resourc
 
 // removeReplaced removes the generation that a replacement of this run retired, as its policy says.
 func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item) {
-	next, old := d.journal.current(it.ID), d.journal.retiredHere(it.ID)
+	next, old := d.records.Current(it.ID), d.journal.retiredHere(it.ID)
 	if old == nil || next == nil {
 		return
 	}

@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
@@ -79,7 +79,7 @@ func (w *world) importJobs() {
 		[]byte(stack("  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}")))
 	must(w.t, err)
 	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := plan.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
+	g, err := planner.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
 	must(w.t, err)
 	w.exits(0, w.run(approved(w.plan(g), g)))
 }
@@ -91,7 +91,7 @@ func TestAnImportedExportCannotMoveToAReusedLogicalID(t *testing.T) {
 	w.exits(0, w.deploy(stack(jobsQueue)+export))
 	w.importJobs()
 	moved := stack(jobsQueue, "  Other: {Type: AWS::SQS::Queue}\n") + strings.Replace(export, "Jobs.", "Other.", 1)
-	_, err := plan.Make(t.Context(), w.planEnv(), w.graph(moved), w.stack, plan.Options{})
+	_, err := planner.Make(t.Context(), w.planEnv(), w.graph(moved), w.stack, planner.Options{})
 	if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
 		t.Errorf("got %v", err)
 	}
@@ -121,7 +121,7 @@ func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 
 	refuses := func(from, to string) {
 		t.Helper()
-		_, err := plan.Make(t.Context(), w.planEnv(), w.graph(strings.Replace(text, from, to, 1)), w.stack, plan.Options{})
+		_, err := planner.Make(t.Context(), w.planEnv(), w.graph(strings.Replace(text, from, to, 1)), w.stack, planner.Options{})
 		if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
 			t.Errorf("%s: %v", to, err)
 		}
@@ -134,7 +134,7 @@ func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 
 	w.deleteJobsQueue()
 	refuses("Jobs.Arn", "Jobs.QueueUrl")
-	_, err := plan.Overtaken(t.Context(), w.planEnv(), w.plan(w.graph(text)))
+	_, err := planner.Overtaken(t.Context(), w.planEnv(), w.plan(w.graph(text)))
 	must(t, err)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
 	w.exits(deploy.ExitError, w.deploy(text))

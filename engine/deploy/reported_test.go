@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers/awssim"
 )
 
@@ -278,8 +279,8 @@ func TestAnObjectThatARollbackKeptIsReused(t *testing.T) {
 	w := newWorld(t)
 	text := stack(withPolicy(logs, "DeletionPolicy", "Retain"))
 	o := w.deploy(text)
-	if back := w.rollback(o.Execution); back.Exit != 0 || len(w.sim.State().LogGroups) != 1 || len(w.state().Tombs) != 1 {
-		t.Fatalf("rollback: exit %d, tombstones %v", back.Exit, w.state().Tombs)
+	if back := w.rollback(o.Execution); back.Exit != 0 || len(w.sim.State().LogGroups) != 1 || len(w.state().Tombstones()) != 1 {
+		t.Fatalf("rollback: exit %d, tombstones %v", back.Exit, w.state().Tombstones())
 	}
 	w.elapse()
 	if it := w.plan(w.graph(text)).Item("Logs", 0); it.Action != action.Reclaim {
@@ -348,18 +349,18 @@ func TestFailingCredentialsChangeNoRecord(t *testing.T) {
 	changed := strings.Replace(text, "RetentionInDays: 14", "RetentionInDays: 30", 1)
 	g := w.graph(changed)
 	p, d := w.plan(g), w.planDestroy()
-	before := w.state().Records
+	before := w.state().Records()
 	w.hook().verify = func() (resource.Scope, error) {
 		return resource.Scope{}, &resource.Error{Kind: resource.Expired, Op: "GetCallerIdentity", Executed: resource.No, Err: errors.New("expired")}
 	}
 	w.elapse()
-	_, _ = plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{})
+	_, _ = planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{})
 	for _, r := range []deploy.Request{{Plan: p, Graph: g, Approvals: approveAll(p)}, {Plan: d, Approvals: approveAll(d)}} {
 		if o, err := deploy.Run(t.Context(), w.env(), r); err == nil && o.Exit == 0 {
 			t.Errorf("it ended well: %+v", o.Items)
 		}
 	}
-	after := w.state().Records
+	after := w.state().Records()
 	if d := cmp.Diff(before, after, cmp.Comparer(func(a, b value.Value) bool { return value.Equal(a, b) })); d != "" {
 		t.Errorf("records (-before +after):\n%s", d)
 	}

@@ -6,6 +6,7 @@ package deploy
 import (
 	"context"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -32,8 +33,8 @@ type Env struct {
 	Flags command.Flags
 }
 
-func (e Env) forPlan() plan.Env {
-	return plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags}
+func (e Env) forPlan() decide.Env {
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags}
 }
 
 // newLock returns the lock that a new run asks for.

@@ -70,17 +70,17 @@ func (s *shared) findTombstoned(ctx context.Context, tomb *record.Tombstone) (*r
 		return nil, ending{event.Blocked, seen.Summary}
 	}
 	gen := tomb.Gen
-	if s.journal.generation(tomb.ID, gen) != nil {
-		gen = s.journal.lastGen(tomb.ID) + 1
+	if s.records.Generation(record.Ref{ID: tomb.ID, Gen: gen}) != nil {
+		gen = s.records.LastGen(tomb.ID) + 1
 	}
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
 		TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
 	s.attachProven(rec, p.Schema(), seen.Object, tomb)
-	if now := s.journal.current(tomb.ID); now != nil && (now.Status != record.Retired || tomb.Why == record.WhyLate) {
+	if now := s.records.Current(tomb.ID); now != nil && (now.Status != record.Retired || tomb.Why == record.WhyLate) {
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // or it would be the current one while it is being deleted
 	} else {
-		rec.DependsOn = slices.DeleteFunc(slices.Clone(tomb.DependsOn), func(d record.Ref) bool { return s.journal.generation(d.ID, d.Gen) == nil })
+		rec.DependsOn = slices.DeleteFunc(slices.Clone(tomb.DependsOn), func(d record.Ref) bool { return s.records.Generation(d) == nil })
 	}
 	return rec, proceed
 }

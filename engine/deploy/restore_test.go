@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
 )
 
@@ -20,12 +21,12 @@ func TestAnUnfinishedDeleteOfARetainedOrphanKeepsItsPolicy(t *testing.T) {
 		if len(w.sim.State().Apis) != 1 {
 			t.Fatal("a destroy deleted the retained API")
 		}
-		o, err := deploy.Restore(t.Context(), w.env(), deploy.RestoreRequest{Tombstone: w.state().Tombs[0], ToDelete: true})
+		o, err := deploy.Restore(t.Context(), w.env(), deploy.RestoreRequest{Tombstone: w.state().Tombstones()[0], ToDelete: true})
 		must(t, err)
 		w.exits(0, o)
 	}
 	removal := func() *plan.Plan {
-		p, err := plan.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Api", Gen: 1})
+		p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Api", Gen: 1})
 		must(t, err)
 		return p
 	}

@@ -67,7 +67,7 @@ func (r *retrier) freshDependency() bool {
 		depends = slices.Concat(depends, t.refs(t.wanted.dependsOn))
 	}
 	return slices.ContainsFunc(depends, func(d record.Ref) bool {
-		parent := t.journal.generation(d.ID, d.Gen)
+		parent := t.records.Generation(d)
 		if parent == nil {
 			return false
 		}

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -179,7 +180,7 @@ func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
 			if n := w.requests("GetFunction"); n > 30 {
 				t.Errorf("read %d times", n)
 			}
-			drift, err := plan.FindDrift(t.Context(), w.planEnv(), w.stack)
+			drift, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
 			must(t, err)
 			g := w.graph(text)
 			p := w.plan(g)

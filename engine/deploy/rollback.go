@@ -6,14 +6,16 @@ import (
 	"errors"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
 
 // restoreChange returns the change that makes the replaced generation current again in a rollback, if any.
-func (t *task) restoreChange(s *plan.Subject) []change {
+func (t *task) restoreChange(s *decide.Subject) []change {
 	if s.Undo == nil || s.Undo.Old == nil || s.Undo.Old.Status != record.Retired {
 		return nil
 	}
@@ -51,7 +53,7 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome {
 	penv := env.forPlan()
 	penv.Parallel = r.Parallel
-	p, err := plan.MakeRollback(ctx, penv, r.Plan.Stack, execution)
+	p, err := planner.MakeRollback(ctx, penv, r.Plan.Stack, execution)
 	if err == nil {
 		err = plan.Save(ctx, env.Store, p)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -24,7 +25,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		r.Only = r.Plan.Limits() // or history would show one removal as a full destroy
 	}
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
-	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.Of, r.Only, r.Plan.Basis
+	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.RolledBackRun, r.Only, r.Plan.Basis
 	if len(r.Plan.Only) > 0 {
 		lock.Gen = r.Plan.Only[0].Gen
 	}
@@ -32,7 +33,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	sh, err := begin(ctx, env, lock, r.Parallel)
+	sh, err := begin(ctx, env, lock, r.Graph, r.Parallel)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
@@ -154,7 +155,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 func (d *deployment) publishUnchanged(ctx context.Context, it *plan.Item) {
 	d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
 	t, err := d.newTask(it)
-	rec := d.journal.current(it.ID)
+	rec := d.records.Current(it.ID)
 	if err != nil || rec == nil || t.wanted == nil {
 		return
 	}
@@ -215,7 +216,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 		t.newName = it.Name
 	}
 	if it.Removal {
-		t.gen, t.undo = it.Gen, d.req.Plan.Of
+		t.gen, t.undo = it.Gen, d.req.Plan.RolledBackRun
 		return t, nil
 	}
 	t.wanted = d.source(it)
@@ -225,14 +226,13 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 // source resolves the item's params from the template when the task asks for them.
 func (d *deployment) source(it *plan.Item) *source {
 	r := d.req.Graph.Resource(it.ID)
-	return &source{dependsOn: r.DependsOn, policies: plan.Policies{Deletion: r.DeletionPolicy, UpdateReplace: r.UpdateReplacePolicy},
-		inPlace: r.KeptInPlace(), stackID: r.StackID(),
-		resolve: func(ctx context.Context, rec *record.Record) (plan.Resolved, error) {
-			name := plan.PinnedName(rec, r.Schema)
+	return &source{dependsOn: r.DependsOn, stackID: r.StackID(),
+		resolve: func(ctx context.Context, rec *record.Record) (decide.Resolved, error) {
+			name := decide.PinnedName(rec, r.Schema)
 			if name == "" {
 				name = it.Name
 			}
 			p, _ := d.env.Cloud.Provider(r.Type)
-			return plan.Resolve(ctx, p, r, d.known.Facts, d.stack.Name, name, nil)
+			return decide.Resolve(ctx, p, r, d.known.Facts, d.stack.Name, name, nil)
 		}}
 }

@@ -16,7 +16,8 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/providers/awssim"
 )
 
@@ -28,10 +29,10 @@ func TestARecordOfAnotherScopeBlocksChanges(t *testing.T) {
 	before := len(w.sim.Log())
 	e := w.env()
 	e.Store = badStore{e.Store}
-	if _, err := deploy.Run(t.Context(), e, approved(p, nil)); !errors.Is(err, plan.ErrBadRecords) {
+	if _, err := deploy.Run(t.Context(), e, approved(p, nil)); !errors.Is(err, state.ErrBadRecords) {
 		t.Errorf("destroy: %v, want that records cannot be used", err)
 	}
-	if _, err := deploy.Recover(t.Context(), e, deploy.RecoverRequest{Stack: w.stack, Auto: true}); !errors.Is(err, plan.ErrBadRecords) {
+	if _, err := deploy.Recover(t.Context(), e, deploy.RecoverRequest{Stack: w.stack, Auto: true}); !errors.Is(err, state.ErrBadRecords) {
 		t.Errorf("recover: %v, want that records cannot be used", err)
 	}
 	if sent := w.changing(before); len(sent) > 0 {
@@ -39,7 +40,7 @@ func TestARecordOfAnotherScopeBlocksChanges(t *testing.T) {
 	}
 	env := w.planEnv()
 	env.Store = e.Store
-	if p, err := plan.MakeDestroy(t.Context(), env, w.stack); err != nil || len(p.Notes) == 0 {
+	if p, err := planner.MakeDestroy(t.Context(), env, w.stack); err != nil || len(p.Notes) == 0 {
 		t.Errorf("plan %+v, %v; want a note of the record", p, err)
 	}
 	if w.state().Lock != nil {
@@ -412,7 +413,7 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 	t.Run("what it replaces was not visible", func(t *testing.T) {
 		w := uncertain(t)
 		w.elapse() // a service's Date has whole seconds: the run may have ended a moment before the window
-		if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], action.Retry, "")}}); o.Exit != 0 ||
+		if o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(w.findings()["Api"], action.Retry, "")}}); o.Exit != 0 ||
 			w.executed("CreateApi") != 2 {
 			t.Errorf("exit %d, %d made: %+v", o.Exit, w.executed("CreateApi"), o.Items)
 		}
@@ -421,7 +422,7 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 		w := uncertain(t)
 		f := w.findings()["Api"]
 		tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(),
-			"reclaim:resource": "Api", "reclaim:nonce": w.state().Records[1].Intent.Nonce}
+			"reclaim:resource": "Api", "reclaim:nonce": w.state().Records()[1].Intent.Nonce}
 		before, appeared := len(w.sim.Log()), false
 		w.hook().verify = func() (resource.Scope, error) { // asked after the search for the verdict, and before the next one
 			if searched := len(w.sim.Log()) > before; searched && !appeared {
@@ -431,7 +432,7 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 			}
 			return w.stack.Scope, nil
 		}
-		w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Retry, "")}})
+		w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Retry, "")}})
 		if sent := w.changing(before); len(sent) != 0 {
 			t.Errorf("sent %v", sent)
 		}

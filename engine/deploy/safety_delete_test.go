@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -79,7 +80,7 @@ func TestAnObjectWhoseTagsWentIsLeftAloneAndRemembered(t *testing.T) {
 	if sent := w.changing(before); len(sent) > 0 || len(w.sim.State().LogGroups) != 1 {
 		t.Errorf("sent %v", sent)
 	}
-	if s := w.state(); len(s.Records) == 0 && len(s.Tombs) == 0 {
+	if s := w.state(); len(s.Records()) == 0 && len(s.Tombstones()) == 0 {
 		t.Error("nothing remembers the group")
 	}
 }
@@ -115,7 +116,7 @@ func TestAGivenUpCreateLeavesATombstone(t *testing.T) {
 	if o.Exit != 0 || len(w.records()) != 0 {
 		t.Fatalf("destroy: exit %d %+v", o.Exit, o.Items)
 	}
-	tombs := w.state().Tombs
+	tombs := w.state().Tombstones()
 	if len(tombs) != 1 || !slices.Contains(tombs[0].Nonces, nonce) {
 		t.Fatalf("tombstones %+v, want one with nonce %s", tombs, nonce)
 	}
@@ -131,8 +132,8 @@ func TestARefusedCreateLeavesNoTombstone(t *testing.T) {
 		t.Fatalf("exit %d, record %+v; want a refused create", o.Exit, rec)
 	}
 	w.elapse()
-	if o := w.destroy(); o.Exit != 0 || len(w.records()) != 0 || len(w.state().Tombs) != 0 {
-		t.Errorf("destroy: exit %d, %d records, tombstones %+v", o.Exit, len(w.records()), w.state().Tombs)
+	if o := w.destroy(); o.Exit != 0 || len(w.records()) != 0 || len(w.state().Tombstones()) != 0 {
+		t.Errorf("destroy: exit %d, %d records, tombstones %+v", o.Exit, len(w.records()), w.state().Tombstones())
 	}
 }
 
@@ -143,9 +144,9 @@ func TestTheNonceOfAnUnansweredAttemptOutlivesTheRecord(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.deploy(stack(api))
 	former := w.records()["Api"].Intent.Nonce
-	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Api"], action.Retry, "")}}))
+	w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(w.findings()["Api"], action.Retry, "")}}))
 	w.exits(0, w.destroy())
-	if tombs := w.state().Tombs; len(tombs) != 1 || !slices.Contains(tombs[0].Nonces, former) {
+	if tombs := w.state().Tombstones(); len(tombs) != 1 || !slices.Contains(tombs[0].Nonces, former) {
 		t.Errorf("tombstones %+v, want one with nonce %s", tombs, former)
 	}
 }
@@ -205,7 +206,7 @@ func TestALeftoverGenerationNeedsItsOwnApproval(t *testing.T) {
 	w.deploy(pathed(stack(role, two)))
 	h.changing = nil
 	left := map[string]bool{}
-	for _, r := range w.state().Records {
+	for _, r := range w.state().Records() {
 		if r.Status == record.Retired || r.Status == record.Deleting {
 			left[r.Physical] = true
 		}
@@ -253,8 +254,8 @@ func TestTheOldObjectIsKeptWhenEitherPolicySaysSo(t *testing.T) {
 					t.Errorf("sent %s", sent)
 				}
 			}
-			if s := w.state(); len(w.sim.State().Roles) != 2 || len(s.Records) != 1 || len(s.Tombs) != 1 {
-				t.Errorf("%d roles, records %v, tombstones %v", len(w.sim.State().Roles), s.Records, s.Tombs)
+			if s := w.state(); len(w.sim.State().Roles) != 2 || len(s.Records()) != 1 || len(s.Tombstones()) != 1 {
+				t.Errorf("%d roles, records %v, tombstones %v", len(w.sim.State().Roles), s.Records(), s.Tombstones())
 			}
 			w.wantNoop(next)
 		})
@@ -298,8 +299,8 @@ func TestRetainAppliesToAnUnfinishedCreate(t *testing.T) {
 		t.Errorf("planned %s: %s", it.Action, it.Detail)
 	}
 	o := w.run(approved(d, nil))
-	if s := w.state(); o.Exit != 0 || len(w.sim.State().Roles) != 1 || len(s.Records) != 0 || len(s.Tombs) != 1 {
-		t.Errorf("exit %d, %d roles, records %v, tombstones %v", o.Exit, len(w.sim.State().Roles), s.Records, s.Tombs)
+	if s := w.state(); o.Exit != 0 || len(w.sim.State().Roles) != 1 || len(s.Records()) != 0 || len(s.Tombstones()) != 1 {
+		t.Errorf("exit %d, %d roles, records %v, tombstones %v", o.Exit, len(w.sim.State().Roles), s.Records(), s.Tombstones())
 	}
 }
 
@@ -309,7 +310,7 @@ func TestAnAdoptedObjectIsNotDeletedByYes(t *testing.T) {
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}})
 	g := w.graph(stack(logs))
 	adopt := map[string]string{"Logs": "/orders/app"}
-	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: adopt})
+	p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: adopt})
 	must(t, err)
 	w.run(deploy.Request{Plan: p, Graph: g, Adopt: adopt, Approvals: approveAll(p)})
 	d := w.planDestroy()
@@ -330,7 +331,7 @@ func TestADecisionToDeleteNeedsConsentForData(t *testing.T) {
 		t.Fatalf("--strict reclaimed by itself: %+v", w.records()["Logs"]) // S19
 	}
 	deleteIt := func(consent ...string) deploy.Outcome {
-		return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(w.findings()["Logs"], action.Delete, "")}, AllowDataLoss: consent})
+		return w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(w.findings()["Logs"], action.Delete, "")}, AllowDataLoss: consent})
 	}
 	if o := deleteIt(); len(w.sim.State().LogGroups) != 1 || len(w.records()) != 1 {
 		t.Fatalf("without consent: %+v", o.Items)
@@ -421,7 +422,7 @@ func TestAfterAnAbandonedReplacementTheOldGenerationIsCurrentAgain(t *testing.T)
 			h.answered = nil
 			w.elapse()
 			for _, f := range w.findings() {
-				w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Abandon, "")}}))
+				w.exits(0, w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Abandon, "")}}))
 			}
 			if it := w.planDestroy().Item(p.Items[0].ID, 1); it.Action != action.Retain {
 				t.Errorf("destroying it is planned as %s; its DeletionPolicy is Retain", it.Action)
@@ -472,7 +473,7 @@ func TestADecisionToDeleteAPresumedFile(t *testing.T) {
 	if f.Row != "5" {
 		t.Fatalf("row %s: %s", f.Row, f.Summary)
 	}
-	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decide(f, action.Delete, f.Physical)}})
+	o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{decision(f, action.Delete, f.Physical)}})
 	if _, err := os.Lstat(f.Physical); !errors.Is(err, os.ErrNotExist) || o.Exit != 0 || len(w.records()) != 0 {
 		t.Errorf("exit %d, %v: %+v", o.Exit, err, o.Items)
 	}

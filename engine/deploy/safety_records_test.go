@@ -69,10 +69,10 @@ func (w *world) nothingLost(after string) {
 	w.t.Helper()
 	s := w.state()
 	known := map[string]int{}
-	for _, r := range s.Records {
+	for _, r := range s.Records() {
 		known[r.ID]++
 	}
-	for _, tomb := range s.Tombs {
+	for _, tomb := range s.Tombstones() {
 		known[tomb.ID]++
 	}
 	cloud := w.sim.State()

@@ -16,13 +16,14 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
 func (w *world) planRollback(execution string) *plan.Plan {
 	w.t.Helper()
-	p, err := plan.MakeRollback(w.t.Context(), w.planEnv(), w.stack, execution)
+	p, err := planner.MakeRollback(w.t.Context(), w.planEnv(), w.stack, execution)
 	must(w.t, err)
 	return p
 }
@@ -165,8 +166,7 @@ func TestRollingAReplacementBackMakesTheOldGenerationCurrentFirst(t *testing.T) 
 		}
 		deletes++
 		s := w.state()
-		ix := s.Index()
-		if c := ix.Current("Api"); c == nil || c.Gen != 1 || c.Status != record.Created {
+		if c := s.Current("Api"); c == nil || c.Gen != 1 || c.Status != record.Created {
 			t.Errorf("at the delete the current generation is %+v", c)
 		}
 		return nil
@@ -251,7 +251,7 @@ func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 	}
 	g := w.graph(stack(plainFile, logs, api))
 	adopt := map[string]string{"Logs": "/orders/app"}
-	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: adopt})
+	p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: adopt})
 	must(t, err)
 	o := w.run(deploy.Request{Plan: p, Graph: g, Adopt: adopt, Approvals: approveAll(p)})
 	h.answered = nil
@@ -284,7 +284,7 @@ func TestARollbackOfUnfinishedCreates(t *testing.T) {
 		t.Fatalf("%+v", f)
 	}
 	back := w.rollback(o.Execution)
-	if tombs := w.state().Tombs; back.Exit != 0 || len(w.things()) != 0 || len(w.records()) != 0 || len(tombs) == 0 {
+	if tombs := w.state().Tombstones(); back.Exit != 0 || len(w.things()) != 0 || len(w.records()) != 0 || len(tombs) == 0 {
 		t.Errorf("exit %d %+v, %v, tombstones %v", back.Exit, back.Items, w.things(), tombs)
 	}
 }
@@ -316,8 +316,8 @@ func TestPoliciesInARollback(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(withPolicy(api, "DeletionPolicy", "RetainExceptOnCreate"), withPolicy(role, "DeletionPolicy", "Retain")))
 	back := w.rollback(o.Execution)
-	if tombs := w.state().Tombs; back.Exit != 0 || len(tombs) != 1 || tombs[0].ID != "Role" || len(w.records()) != 0 {
-		t.Errorf("exit %d %+v, tombstones %v", back.Exit, back.Items, w.state().Tombs)
+	if tombs := w.state().Tombstones(); back.Exit != 0 || len(tombs) != 1 || tombs[0].ID != "Role" || len(w.records()) != 0 {
+		t.Errorf("exit %d %+v, tombstones %v", back.Exit, back.Items, w.state().Tombstones())
 	}
 	w.wantNames("Role")
 }
@@ -334,7 +334,7 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 		back.Execution: words.RollbackOfRollback.With(back.Execution, "reclaim *"),
 		"e-none":       words.RollbackNoRun.With("e-none", "*", "reclaim *"),
 	} {
-		if _, err := plan.MakeRollback(t.Context(), w.planEnv(), w.stack, execution); err == nil || !testtool.Says(err.Error(), want) {
+		if _, err := planner.MakeRollback(t.Context(), w.planEnv(), w.stack, execution); err == nil || !testtool.Says(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", execution, err, want)
 		}
 	}
@@ -500,8 +500,8 @@ func TestTheOldTemplateCancelsARefusedReplacement(t *testing.T) {
 			if c.why == "to a third" || c.why == "gone meanwhile" {
 				made++
 			}
-			if o.Exit != 0 || c.left(w) != 1 || w.executed(c.op) != made || len(w.state().Records) != 1 || len(w.state().Tombs) != 0 {
-				t.Errorf("exit %d, %d left, %d made, %d records, %+v", o.Exit, c.left(w), w.executed(c.op), len(w.state().Records), o.Items)
+			if o.Exit != 0 || c.left(w) != 1 || w.executed(c.op) != made || len(w.state().Records()) != 1 || len(w.state().Tombstones()) != 0 {
+				t.Errorf("exit %d, %d left, %d made, %d records, %+v", o.Exit, c.left(w), w.executed(c.op), len(w.state().Records()), o.Items)
 			}
 			w.wantNoop(c.then)
 		})

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"sync"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
 )
 
 // siblings serializes creates of children that differ only in their params (S13). The zero value is ready to use.
@@ -21,7 +21,7 @@ type parent struct {
 
 // lock waits for a create's turn, and reports whether it is this run's first under that parent.
 func (s *siblings) lock(schema *resource.Schema, params value.Map) (first bool, unlock func()) {
-	if !plan.Alike(schema) {
+	if !decide.Alike(schema) {
 		return true, func() {}
 	}
 	entry, _ := s.parents.LoadOrStore(fmt.Sprint(schema.Type, schema.Place(params)), &parent{})

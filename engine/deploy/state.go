@@ -10,9 +10,12 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 )
 
 // shared is the state that all tasks of a run share.
@@ -26,8 +29,9 @@ type shared struct {
 	out        *emitter
 	halt       *halt
 	known      *plan.Known
-	nests      *plan.Nests
-	atStart    *plan.State
+	records    *state.Stack // as committed
+	atStart    *state.Stack
+	decisions  *decide.Shared          // nil in a run that changes only the store
 	hosts      map[string]record.Owner // of earlier runs; see loadHosts
 	slots      chan struct{}           // one slot for each of --parallel
 
@@ -37,33 +41,29 @@ type shared struct {
 	used     sync.Map // record.Ref → when this run last changed something that depends on it
 }
 
-// begin reads the stack's state under the lock.
-func begin(ctx context.Context, env Env, lock record.Lock, parallel int) (*shared, error) {
-	state, err := plan.ReadState(ctx, env.Store, lock.Stack)
+// begin reads the stack's state under the lock. g is nil in a run without a template.
+func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, parallel int) (*shared, error) {
+	records, err := state.Read(ctx, env.Store, lock.Stack, env.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
-	if len(state.Bad) > 0 {
+	if len(records.Bad) > 0 {
 		return nil, fmt.Errorf("%w: %s: %s. Nothing was changed; see: %s",
-			plan.ErrBadRecords, state.Bad[0].Key, state.Bad[0].Reason, env.Flags.Line("state", "check"))
+			state.ErrBadRecords, records.Bad[0].Key, records.Bad[0].Reason, env.Flags.Line("state", "check"))
 	}
-	s := newShared(env, lock, state, parallel)
+	s := newShared(env, lock, records, parallel)
+	s.decisions = decide.NewShared(env.forPlan(), s.records, s.atStart, g)
 	return s, s.loadHosts(ctx)
 }
 
-func newShared(env Env, lock record.Lock, state plan.State, parallel int) *shared {
+func newShared(env Env, lock record.Lock, records *state.Stack, parallel int) *shared {
 	out := &emitter{execution: lock.Execution, clock: env.Clock, sink: env.Sink}
 	h := &halt{onDrain: func(why string) { out.emit(event.Draining{Why: why}) }}
-	j := newJournal(env.Store, env.Clock, h)
-	j.fence = lock.Fence()
-	state.ClampTimes(env.Clock.Now().UTC())
-	j.load(state.Records, state.Tombs)
-	s := &shared{env: env, stack: lock.Stack, stores: state.Stores, lock: lock, journal: j, out: out, halt: h, known: plan.NewKnown(),
-		atStart: &state, slots: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel))}
-	if env.Cloud != nil { // a run that changes only the store has none
-		s.nests = plan.NewNests(env.Cloud.Provider, &state)
+	return &shared{
+		env: env, stack: lock.Stack, stores: records.Stores, lock: lock, out: out, halt: h, known: plan.NewKnown(),
+		journal: newJournal(env.Store, lock.Fence(), records, env.Clock, h), records: records, atStart: records.Snapshot(),
+		slots: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel)),
 	}
-	return s
 }
 
 // abort unlocks a run that could not start, and returns why.

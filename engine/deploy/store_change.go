@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 )
 
 // runStoreChange is runStoreChanges for one item, which do may refine.
@@ -26,11 +27,11 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 	if err != nil {
 		return Outcome{}, err
 	}
-	state, err := plan.ReadState(ctx, env.Store, lock.Stack)
+	records, err := state.Read(ctx, env.Store, lock.Stack, env.Clock.Now())
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
-	s := newShared(env, lock, state, 1)
+	s := newShared(env, lock, records, 1)
 	s.out.emit(event.Began{Stack: lock.Stack, Verb: lock.Verb, Owner: lock.Owner, Epoch: lock.Epoch, Items: slices.Clone(items)})
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}

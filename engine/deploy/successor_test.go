@@ -10,6 +10,8 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -62,9 +64,9 @@ func TestAnUnrecordedSuccessorIsNotCreatedTwice(t *testing.T) {
 			if o := w.deploy(stack(c.after)); o.Exit != 0 || !slices.Equal(c.there(w), there) {
 				t.Errorf("exit %d, and there are %v: %s", o.Exit, c.there(w), reason(o, c.id))
 			}
-			s, err := plan.ReadState(t.Context(), w.store, w.stack)
-			if must(t, err); len(s.Records) != 1 || s.Records[0].Physical != there[0] {
-				t.Errorf("recorded are %+v", s.Records)
+			s, err := state.Read(t.Context(), w.store, w.stack, endOfTime)
+			if must(t, err); len(s.Records()) != 1 || s.Records()[0].Physical != there[0] {
+				t.Errorf("recorded are %+v", s.Records())
 			}
 			w.wantNoop(stack(c.after))
 		})
@@ -94,7 +96,7 @@ func TestAdoptionOfWhatWasFoundByItsTags(t *testing.T) {
 	tags["reclaim:store"] = "s-other"
 	w.stranger("CreateApi", map[string]any{"name": "orders", "protocolType": "HTTP", "tags": tags})
 	g := w.graph(stack(api))
-	p, err := plan.Make(t.Context(), w.planEnv(), g, w.stack, plan.Options{Adopt: map[string]string{"Api": ""}})
+	p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: map[string]string{"Api": ""}})
 	must(t, err)
 	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Adopt: map[string]string{"Api": ""}})
 	if o.Exit != 0 || w.executed("CreateApi") != 0 || w.records()["Api"].Physical != w.sim.State().Apis[0].ID {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -16,10 +17,8 @@ import (
 
 // source gives a task its desired params.
 type source struct {
-	resolve   func(ctx context.Context, rec *record.Record) (plan.Resolved, error)
+	resolve   func(ctx context.Context, rec *record.Record) (decide.Resolved, error)
 	dependsOn []string
-	policies  plan.Policies
-	inPlace   bool   // see plan.Goal
 	stackID   string // AWS::StackId
 }
 
@@ -54,8 +53,8 @@ type task struct {
 	attempts        int
 	polls           int // reads that did not show the new object yet
 
-	release  func()           // lets dependents start; nil where they wait for the task's end
-	lastRead *plan.Prefetched // a read that the next round need not repeat
+	release  func()             // lets dependents start; nil where they wait for the task's end
+	lastRead *decide.Prefetched // a read that the next round need not repeat
 }
 
 // ending is a step's result. Without a result, the task continues.
@@ -79,7 +78,7 @@ func failed(err error) ending { return ending{event.Failed, err.Error()} }
 func ends(result event.Result, why words.Fact) ending { return ending{result, why.String()} }
 
 // step runs one action.
-type step func(t *task, ctx context.Context, s *plan.Subject, it *plan.Item) ending
+type step func(t *task, ctx context.Context, s *decide.Subject, it *plan.Item) ending
 
 // steps has an entry for every action of a plan.
 var steps = map[action.Kind]step{
@@ -121,7 +120,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if err != nil {
 		return failed(err)
 	}
-	it := plan.Decide(s)
+	it := decide.Decide(s)
 	if s.Custom != nil {
 		return t.custom(ctx, &s, &it)
 	}
@@ -134,7 +133,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if t.afterWait == "" && it.Action != action.Wait && it.Action != action.Noop {
 		t.afterWait = it.Action
 	}
-	if s.Void != nil && it.CanRun() && it.Action != action.Wait {
+	if s.RefusedCreate != nil && it.CanRun() && it.Action != action.Wait {
 		return t.dropUnwanted(ctx, &s)
 	}
 	return steps[it.Action](t, ctx, &s, &it)
@@ -162,13 +161,13 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 
 func (t *task) record() *record.Record {
 	if t.gen > 0 {
-		return t.journal.generation(t.planned.ID, t.gen)
+		return t.records.Generation(record.Ref{ID: t.planned.ID, Gen: t.gen})
 	}
-	return t.journal.current(t.planned.ID)
+	return t.records.Current(t.planned.ID)
 }
 
 // blocked ends a task that may not change anything.
-func (t *task) blocked(_ context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) blocked(_ context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
 		return ending{event.Uncertain, it.Detail}
 	}
@@ -176,7 +175,7 @@ func (t *task) blocked(_ context.Context, s *plan.Subject, it *plan.Item) ending
 }
 
 // unchanged ends a task that has nothing left to do.
-func (t *task) unchanged(_ context.Context, s *plan.Subject, _ *plan.Item) ending {
+func (t *task) unchanged(_ context.Context, s *decide.Subject, _ *plan.Item) ending {
 	t.publish(s.Desired, s.Look.Obs.Output)
 	if t.acted {
 		return done("")

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -77,12 +78,12 @@ func TestWhatComesBackAfterItsDeleteIsAnOrphan(t *testing.T) {
 	o, err := deploy.Run(t.Context(), env, approved(p, nil))
 	must(t, err)
 	wantDone(t, o)
-	state, err := plan.ReadState(t.Context(), w.store, w.stack)
+	state, err := state.Read(t.Context(), w.store, w.stack, endOfTime)
 	must(t, err)
-	if len(warnings) != 1 || !testtool.Says(warnings[0], words.CameBack.With()) || len(state.Records) != 0 || len(state.Tombs) != 1 {
-		t.Fatalf("warnings %q, %d records, %d tombstones", warnings, len(state.Records), len(state.Tombs))
+	if len(warnings) != 1 || !testtool.Says(warnings[0], words.CameBack.With()) || len(state.Records()) != 0 || len(state.Tombstones()) != 1 {
+		t.Fatalf("warnings %q, %d records, %d tombstones", warnings, len(state.Records()), len(state.Tombstones()))
 	}
-	orphan := &recovery.Orphan{Stack: w.stack, Tombstone: &state.Tombs[0]}
+	orphan := &recovery.Orphan{Stack: w.stack, Tombstone: &state.Tombstones()[0]}
 	g := recovery.Gatherer{Store: w.store, Cloud: w.cloud, Sealer: env.Sealer, Now: w.clock.Now}
 	seen, err := g.Sight(t.Context(), orphan)
 	must(t, err)

@@ -6,22 +6,24 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
 // update sends the changes, waits until the object is ready, and records the new params.
-func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
 	rec, obs := s.Record, s.Look.Obs
-	write, _, _ := plan.Sort(it.Fields)
+	write, _, _ := decide.Sort(it.Fields)
 	change := s.Change(obs, write)
 	if len(write) > 0 {
 		var err error
@@ -29,7 +31,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 			return failed(err)
 		}
 	}
-	calls, withheld, err := plan.SyncCalls(t.provider, change, it.Fields)
+	calls, withheld, err := decide.SyncCalls(t.provider, change, it.Fields)
 	if err != nil {
 		return failed(err)
 	}
@@ -40,7 +42,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 		return end
 	}
 	if len(calls) > 0 { // an earlier unfinished update may have been applied too (S31)
-		rec.Pending = plan.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired))
+		rec.Pending = state.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired))
 		t.oldDependencies = new(rec.DependsOn)
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // until the update ends, it may use both
 	}
@@ -52,7 +54,7 @@ func (t *task) update(ctx context.Context, s *plan.Subject, it *plan.Item) endin
 }
 
 // finishUpdate waits until the object is ready and records it. withheld are the params that could not be written (S30).
-func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item, write, withheld []string, sent bool) ending {
+func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, it *plan.Item, write, withheld []string, sent bool) ending {
 	rec, obs := s.Record, s.Look.Obs
 	output, read, end := t.awaitResult(ctx, s, sent)
 	if end.ended() {
@@ -86,7 +88,7 @@ func (t *task) finishUpdate(ctx context.Context, s *plan.Subject, it *plan.Item,
 }
 
 // recorded returns the params to record. Fields that could not be written or removed keep their recorded values.
-func (t *task) recorded(s *plan.Subject, it *plan.Item, withheld []string) value.Map {
+func (t *task) recorded(s *decide.Subject, it *plan.Item, withheld []string) value.Map {
 	out := t.env.Sealer.SealMap(s.Desired)
 	for _, name := range withheld {
 		out = out.With(name, s.Record.Params[name])
@@ -114,7 +116,7 @@ func union[T comparable](list, more []T) []T {
 
 // ignoredRemovals reads the object after an update that removed properties, and says which of them AWS kept: some handlers report
 // success and change nothing. It returns "" where all went.
-func (t *task) ignoredRemovals(ctx context.Context, s *plan.Subject, it *plan.Item) string {
+func (t *task) ignoredRemovals(ctx context.Context, s *decide.Subject, it *plan.Item) string {
 	schema := t.provider.Schema()
 	removed := slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool {
 		return f.Verdict != diff.Removed || !f.Observed.IsSet() || !schema.Param(f.Path.Top()).Loose

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -18,7 +19,7 @@ import (
 func minWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Millisecond) }
 
 // wait sleeps until the resource can be judged again.
-func (t *task) wait(ctx context.Context, s *plan.Subject, it *plan.Item) ending {
+func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if f := s.Finding; f != nil && f.Request != "" {
 		return t.awaitRequest(ctx, f.Request)
 	}
@@ -61,7 +62,7 @@ func (t *task) awaitRequest(ctx context.Context, name string) ending {
 }
 
 // awaitResult waits until the object is ready. It returns the outputs, and the read after the last call if there was one.
-func (t *task) awaitResult(ctx context.Context, s *plan.Subject, changed bool) (value.Map, *resource.Observation, ending) {
+func (t *task) awaitResult(ctx context.Context, s *decide.Subject, changed bool) (value.Map, *resource.Observation, ending) {
 	schema, rec := t.provider.Schema(), s.Record
 	switch {
 	case !changed && (!schema.Settles || s.Look.Obs.Ready):
@@ -91,7 +92,7 @@ func (t *task) awaitReady(ctx context.Context, rec *record.Record) (*resource.Ob
 		}
 		//seed:final-state
 		if l.Obs != nil && l.Obs.Failed {
-			return l.Obs, failed(plan.GaveUp(rec.ID, l.Obs))
+			return l.Obs, failed(decide.GaveUp(rec.ID, l.Obs))
 		}
 		if !t.now().Before(deadline) {
 			return nil, failed(words.RunNeverReady.With(notReady(l)))
@@ -106,7 +107,7 @@ func (t *task) awaitReady(ctx context.Context, rec *record.Record) (*resource.Ob
 	}
 }
 
-func notReady(l plan.Look) string {
+func notReady(l decide.Look) string {
 	switch {
 	case l.Err != nil:
 		return l.Err.Error()

@@ -10,7 +10,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
-	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
@@ -69,7 +69,7 @@ func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
 		"Properties: {HostedZoneId: !Ref Zone, Name: a.example.org, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]}}\n"
 	w.exits(0, w.deploy(stack(zone, logs)))
 	w.exits(0, w.deployWith(stack(zone, record), deploy.Request{FullWait: true}))
-	state, err := plan.ReadState(t.Context(), w.store, w.stack)
+	state, err := state.Read(t.Context(), w.store, w.stack, endOfTime)
 	if must(t, err); w.executed("GetChange") == 0 || len(state.Unconfirmed) > 0 {
 		t.Errorf("%d checks of DNS, unconfirmed: %v", w.executed("GetChange"), state.Unconfirmed)
 	}

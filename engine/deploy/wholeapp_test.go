@@ -9,10 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/providers/awssim"
 )
 
@@ -86,7 +88,7 @@ func (w *world) settle(text string) deploy.Outcome {
 		}
 		for _, f := range w.findings() {
 			if f.Row == "14" { // here an unanswered call was never executed
-				r.Decide = append(r.Decide, decide(f, action.Retry, ""))
+				r.Decide = append(r.Decide, decision(f, action.Retry, ""))
 			}
 		}
 		w.recover(r)
@@ -100,14 +102,14 @@ func (w *world) settle(text string) deploy.Outcome {
 
 // to deploys text, or destroys where it is "".
 func (w *world) to(e deploy.Env, text string) deploy.Outcome {
-	pe := plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now}
+	pe := decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now}
 	r := deploy.Request{Parallel: 1}
 	var err error
 	if text == "" {
-		r.Plan, err = plan.MakeDestroy(w.t.Context(), pe, w.stack)
+		r.Plan, err = planner.MakeDestroy(w.t.Context(), pe, w.stack)
 	} else {
 		r.Graph = w.graph(text)
-		r.Plan, err = plan.Make(w.t.Context(), pe, r.Graph, w.stack, plan.Options{})
+		r.Plan, err = planner.Make(w.t.Context(), pe, r.Graph, w.stack, planner.Options{})
 	}
 	if err != nil {
 		return deploy.Outcome{Exit: deploy.ExitError, Summary: err.Error()}

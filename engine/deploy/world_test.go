@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/input/template"
@@ -25,6 +26,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
@@ -187,9 +189,9 @@ func (w *world) env() deploy.Env {
 		})}
 }
 
-func (w *world) planEnv() plan.Env {
+func (w *world) planEnv() decide.Env {
 	e := w.env()
-	return plan.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now}
 }
 
 // graph binds template text.
@@ -206,7 +208,7 @@ func (w *world) graph(text string) *template.Graph {
 
 func (w *world) plan(g *template.Graph) *plan.Plan {
 	w.t.Helper()
-	p, err := plan.Make(w.t.Context(), w.planEnv(), g, w.stack, plan.Options{})
+	p, err := planner.Make(w.t.Context(), w.planEnv(), g, w.stack, planner.Options{})
 	must(w.t, err)
 	return p
 }
@@ -302,7 +304,7 @@ func (w *world) findings() map[string]recovery.Finding {
 	return out
 }
 
-func decide(f recovery.Finding, c action.Kind, physical string) record.Decision {
+func decision(f recovery.Finding, c action.Kind, physical string) record.Decision {
 	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts,
 		Verdict: f.Verdict, Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
 }
@@ -310,7 +312,7 @@ func decide(f recovery.Finding, c action.Kind, physical string) record.Decision 
 func (w *world) records() map[string]record.Record {
 	w.t.Helper()
 	out := map[string]record.Record{}
-	for _, r := range w.state().Records {
+	for _, r := range w.state().Records() {
 		out[r.ID] = r
 	}
 	return out
@@ -395,3 +397,6 @@ const file = `  File:
       Path: ./out/where.env
       Content: !Sub "url=${Api.ApiEndpoint} role=${Role.Arn}"
 `
+
+// endOfTime lets tests see times as they are stored.
+var endOfTime = time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC)

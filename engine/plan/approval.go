@@ -68,7 +68,18 @@ func (i *Item) Approvals(given map[Grant]bool) []string {
 	return args
 }
 
-// approvalLine is an approval for one object, quoted for a shell.
-func approvalLine(g Grant, id, physical string) string {
+// ApprovalLine is an approval for one object, quoted for a shell.
+func ApprovalLine(g Grant, id, physical string) string {
 	return command.Shell((&Item{ID: id, Physical: physical}).Approval(g)...)
+}
+
+// ReplacementFlags returns the flags that let an update turn into a replacement. It is nil if the item already needs them.
+func (i *Item) ReplacementFlags() []string {
+	switch {
+	case len(i.MaybeReplace) == 0 || !i.CanRun() || slices.Contains(i.Needs, GrantReplace):
+		return nil
+	case len(i.MayNeed) == 0:
+		return i.Approval(GrantReplace)
+	}
+	return (&Item{ID: i.ID, Needs: i.MayNeed}).Approvals(nil)
 }

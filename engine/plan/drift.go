@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"time"
@@ -10,7 +9,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 
@@ -58,27 +56,7 @@ func (d *Drift) Drifted() bool {
 	return slices.ContainsFunc(d.Items, func(it DriftItem) bool { return it.Drifted() })
 }
 
-// FindDrift reads the object of every record. It needs no template and writes nothing.
-func FindDrift(ctx context.Context, env Env, stack record.StackID) (*Drift, error) {
-	m, err := newMaker(ctx, env, stack)
-	if err != nil {
-		return nil, err
-	}
-	d := &Drift{Stack: stack, Notes: m.newPlan("", nil).Notes}
-	m.state.Records = slices.DeleteFunc(m.state.Records, func(r record.Record) bool {
-		away := onAnotherMachine(&r, env.Cloud.Machine())
-		if away {
-			d.Notes = append(d.Notes, words.NotComparable.With(r.ID).String())
-		}
-		return away
-	})
-	d.Items = make([]DriftItem, len(m.state.Records))
-	schedule.Each(ctx, len(d.Items), m.parallel(), func(i int) { d.Items[i] = m.drift(ctx, &m.state.Records[i]) })
-	d.noteCustom()
-	return d, ctx.Err()
-}
-
-func (d *Drift) noteCustom() {
+func (d *Drift) NoteCustom() {
 	var ids []string
 	for _, it := range d.Items {
 		if resource.IsCustom(it.Type) {
@@ -90,93 +68,32 @@ func (d *Drift) noteCustom() {
 	}
 }
 
-// drift compares one record with its object.
-func (m *maker) drift(ctx context.Context, r *record.Record) DriftItem {
-	it := DriftItem{ID: r.ID, Type: r.Type, Gen: r.Gen, Status: r.Status, Physical: r.Physical}
-	p, ok := m.env.Cloud.Provider(r.Type)
-	switch {
-	case !ok:
-		it.set(verdict.ReadFailed, words.TypeUnknown.With(r.Type))
-		return it
-	case NeedsVerdict(r, p.Schema()):
-		it.set(verdict.DriftUnfinished, words.DriftUnfinished.With())
-		return it
-	case r.Custom != nil:
-		it.State, it.Detail = verdict.DriftNone, words.CustomUnreadable.With().String()
-		return it
-	case recordedKey(r) == nil:
-		it.set(verdict.ReadFailed, words.DriftNoID.With())
-		return it
-	}
-	s := NewSubject(m.env, m.stack, &m.state, r.ID, p)
-	s.Record, s.Desired, s.Look = r, r.Params, At(ctx, m.env.Cloud, p, m.stack.Scope, recordedKey(r))
-	it.ReadAt = s.Look.At
-	s.judgeDrift(&it)
-	m.attributeOutside(r, p.Schema(), it.Fields)
-	if it.State == verdict.DriftOutside && len(Outside(it.Fields)) == 0 {
-		it.State = verdict.DriftNone
-	}
-	return it
-}
-
-// judgeDrift sets the item's state from the read.
-func (s Subject) judgeDrift(it *DriftItem) {
-	switch obs := s.Look.Obs; {
-	case s.Look.Err != nil:
-		it.set(verdict.OfError(s.Look.Err), words.DriftUnread.With(s.Look.Err))
-	case obs == nil && s.inWindow():
-		it.set(verdict.NotVisible, words.DriftEarly.With(words.Clock(s.visibleFrom())))
-	case obs == nil:
-		it.set(verdict.DriftGone, words.DriftGone.With())
-	case s.tagsLag(obs):
-		it.set(verdict.NotVisible, words.TagsNotVisible.With())
-	case s.isStranger(obs):
-		it.set(verdict.DriftAnother, s.whyStranger(obs))
-	default:
-		s.compareWithRecord(it, obs)
-		if obs.Failed {
-			it.set(verdict.DriftDiffers, words.DriftBroken.With(obs.NotReady))
-		}
-	}
-}
-
-// compareWithRecord compares field by field with the params of the last acknowledged write.
-func (s Subject) compareWithRecord(it *DriftItem, obs *resource.Observation) {
-	r := s.Record
-	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Filled: r.Filled,
-		Observed: obs, Sealer: s.Sealer})
-	for _, f := range res.Fields {
-		if f.Verdict == diff.Match {
-			it.Matches++
-		} else {
-			it.Fields = append(it.Fields, f)
-		}
-	}
-	n := count(it.Fields, diff.Differs)
-	switch {
-	case res.Invalid:
-		it.set(verdict.InvalidRead, words.DriftImpossible.With())
-	case n > 0:
-		it.set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
-	case len(Outside(it.Fields)) > 0:
-		it.State = verdict.DriftOutside
-	default:
-		it.State = verdict.DriftNone
-	}
-	if r.Pending != nil && (res.Invalid || n > 0) {
-		it.also(words.DriftHalfUpdated.With())
-	}
-	if b := count(it.Fields, diff.Blocked); b > 0 {
-		it.also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
-	}
-}
-
-func (it *DriftItem) set(state verdict.Kind, why words.Fact) {
+func (it *DriftItem) Set(state verdict.Kind, why words.Fact) {
 	it.State, it.Why = state, nil
-	it.also(why)
+	it.Also(why)
 }
 
-func (it *DriftItem) also(why words.Fact) {
+func (it *DriftItem) Also(why words.Fact) {
 	it.Why = append(it.Why, why)
 	it.Detail = it.Why.String()
+}
+
+// Outside returns the fields that somebody set where the template says nothing.
+func Outside(fields []diff.Field) []diff.Field {
+	var out []diff.Field
+	for i := range fields {
+		if fields[i].Outside {
+			out = append(out, fields[i])
+		}
+	}
+	return out
+}
+
+// CountOutside is how many fields of all items were set outside the template.
+func (p *Plan) CountOutside() int {
+	n := 0
+	for i := range p.Items {
+		n += len(Outside(p.Items[i].Fields))
+	}
+	return n
 }

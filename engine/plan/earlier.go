@@ -12,8 +12,8 @@ import (
 // Overtaken refuses it as long as the store disagrees.
 type Earlier []*Plan
 
-// answer returns the export or output that one of the plans will leave. Its value may be unknown.
-func (e Earlier) answer(sc resource.Scope, q resource.Lookup) (resource.Answer, bool) {
+// Answer returns the export or output that one of the plans will leave. Its value may be unknown.
+func (e Earlier) Answer(sc resource.Scope, q resource.Lookup) (resource.Answer, bool) {
 	sc.Region = cmp.Or(q.Region, sc.Region)
 	for _, p := range e {
 		for _, o := range p.Outputs {
@@ -27,8 +27,8 @@ func (e Earlier) answer(sc resource.Scope, q resource.Lookup) (resource.Answer, 
 	return resource.Answer{}, false
 }
 
-// releases reports whether a stack will have stopped importing an export.
-func (e Earlier) releases(stack record.StackID, export string) bool {
+// Releases reports whether a stack will have stopped importing an export.
+func (e Earlier) Releases(stack record.StackID, export string) bool {
 	imports := func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.Name == export }
 	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == stack && !slices.ContainsFunc(p.Basis.Answers, imports) })
 }

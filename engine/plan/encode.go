@@ -63,7 +63,7 @@ func Decode(b []byte) (*Plan, error) {
 	if err := json.Unmarshal(b, &p); err != nil {
 		return nil, fmt.Errorf("read plan %s: %w", head.Fingerprint, err)
 	}
-	sum, err := fingerprint(&p)
+	sum, err := Fingerprint(&p)
 	if err != nil {
 		return nil, err
 	}
@@ -76,8 +76,8 @@ func Decode(b []byte) (*Plan, error) {
 // chunkSize is how many items are hashed as one: part of the format.
 const chunkSize = 256
 
-// fingerprint is a SHA-256 of the whole plan, except itself, read times and advice. Items are hashed in chunks so that all CPUs can help.
-func fingerprint(p *Plan) (string, error) {
+// Fingerprint is a SHA-256 of the whole plan, except itself, read times and advice. Items are hashed in chunks so that all CPUs can help.
+func Fingerprint(p *Plan) (string, error) {
 	c := *p
 	c.Fingerprint, c.MadeAt, c.Items = "", time.Time{}, nil
 	text, err := json.Marshal(c)

@@ -3,6 +3,7 @@ package plan
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/diff"
@@ -12,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -73,8 +75,8 @@ type Item struct {
 	PolicyReplace string `json:"updateReplacePolicy,omitempty"`
 }
 
-// There names the existing object, which approvals of a loss refer to.
-func (i *Item) There() string { return cmp.Or(i.Old, i.Physical, i.ID) }
+// ExistingID names the existing object, which approvals of a loss refer to.
+func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 
 // MayBeReplaced reports whether an update could use an approval to replace.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
@@ -84,28 +86,95 @@ func (i *Item) Adoptable() (why string, ok bool) {
 	return i.Why.Without(words.TakeOverWith).String(), i.Reason == verdict.Foreign && i.Why.Has(words.TakeOverWith)
 }
 
-// explain replaces the item's explanation.
-func (i *Item) explain(why ...words.Fact) { i.Why, i.Detail = why, words.Facts(why).String() }
+// Explain replaces the item's explanation.
+func (i *Item) Explain(why ...words.Fact) { i.Why, i.Detail = why, words.Facts(why).String() }
 
-// also adds to the item's explanation.
-func (i *Item) also(why ...words.Fact) { i.explain(slices.Concat(i.Why, why)...) }
+// Also adds to the item's explanation.
+func (i *Item) Also(why ...words.Fact) { i.Explain(slices.Concat(i.Why, why)...) }
 
-// act sets the action, the approval that it needs, and the explanation.
-func (i *Item) act(a action.Kind, needs Grant, why ...words.Fact) {
+// Act sets the action, the approval that it needs, and the explanation.
+func (i *Item) Act(a action.Kind, needs Grant, why ...words.Fact) {
 	i.Action, i.Needs = a, []Grant{needs}
-	i.explain(why...)
+	i.Explain(why...)
 }
 
-func (i *Item) block(r verdict.Kind, why ...words.Fact) {
+func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	if i.Action == action.Create {
 		i.Fields = nil // there is nothing to compare them with
 	}
 	i.Action, i.Reason, i.Needs, i.Calls = action.Blocked, r, nil, nil
-	i.explain(why...)
+	i.Explain(why...)
 }
 
-// lose records what the item destroys.
-func (i *Item) lose(lost ...words.Fact) { i.Lost, i.Loss = lost, lossText(lost) }
+// Lose records what the item destroys.
+func (i *Item) Lose(lost ...words.Fact) { i.Lost, i.Loss = lost, LossText(lost) }
 
 // CanRun reports whether the item does anything once it is approved.
 func (i *Item) CanRun() bool { return i.Action != action.Blocked && i.Action != action.Noop }
+
+// BlockClaimedBy blocks an item whose object belongs to another record.
+func (it *Item) BlockClaimedBy(by *record.Record, stack record.StackID) {
+	it.Block(verdict.ClaimedTwice, words.InStack.With(cmp.Or(it.Physical, by.Physical), by.ID, by.Stack.Name))
+	if by.Stack != stack {
+		it.Also(words.MeantThatStack.With(command.Shell("--stack", by.Stack.Name)))
+	}
+}
+
+// Collide resolves two items with one key: it blocks the newcomer, or both if neither has priority.
+func (it *Item) Collide(other *Item) {
+	mine, theirs := it.TakesKey() || !other.TakesKey(), other.TakesKey() || !it.TakesKey()
+	if mine {
+		it.Block(verdict.ClaimedTwice, words.NamedTwice.With(it.ID, other.ID))
+	}
+	if theirs {
+		other.Block(verdict.ClaimedTwice, words.NamedTwice.With(other.ID, it.ID))
+	}
+}
+
+// FreesKey reports whether the item is a replaced generation that seems to be gone, so that its key may soon be free.
+func (it *Item) FreesKey() bool {
+	return it.Removal && it.Action == action.Wait && it.Finding == nil && (it.Status == record.Retired || it.Status == record.Deleting)
+}
+
+// TakesKey reports whether the item would take a key that it does not have.
+func (it *Item) TakesKey() bool {
+	return it.Action == action.Create || it.Action == action.Adopt || it.Action == action.Replace && it.Order == CreateFirst
+}
+
+// WhyMayReplace says why the item may turn out to be a replacement. It is zero otherwise.
+func (i *Item) WhyMayReplace() words.Fact {
+	if len(i.MaybeReplace) == 0 || i.Action == action.Replace {
+		return words.Fact{}
+	}
+	if resource.IsCustom(i.Type) {
+		return words.CustomMaybeNew.With()
+	}
+	if slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Verdict == diff.Unknown && slices.Contains(i.MaybeReplace, f.Path) }) {
+		return words.MaybeUnknown.With(JoinPaths(i.MaybeReplace))
+	}
+	return words.MaybeRefused.With(JoinPaths(i.MaybeReplace))
+}
+
+func LossText(lost words.Facts) string {
+	var out []string
+	for _, f := range lost {
+		out = append(out, f.String())
+	}
+	return strings.Join(out, "; ")
+}
+
+// RenamedTo returns the logical ID under which the template now has the item's object, or "".
+func (i *Item) RenamedTo() string {
+	if len(i.Why) == 0 || i.Why[0].Code != words.Renamed || len(i.Why[0].Args) < 2 {
+		return ""
+	}
+	return i.Why[0].Args[1]
+}
+
+func JoinPaths(ps []value.Path) string {
+	var out []string
+	for _, p := range ps {
+		out = append(out, string(p))
+	}
+	return strings.Join(out, ", ")
+}

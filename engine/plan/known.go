@@ -89,3 +89,23 @@ func member(e known, attr string) (value.Value, bool) {
 	}
 	return v, true
 }
+
+// Readable returns the recorded outputs without those that are stored only as hashes.
+func Readable(recorded value.Map) value.Map {
+	out := recorded
+	for k, v := range recorded {
+		if v.HasHash() {
+			out = out.Without(k)
+		}
+	}
+	return out
+}
+
+// Awaited returns the resources that a value waits for.
+func Awaited(v value.Value) (ids []string) {
+	for _, ref := range v.Waits() {
+		id, _, _ := strings.Cut(ref, ".")
+		ids = append(ids, id)
+	}
+	return ids
+}

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 )
 
 // SetParameters are the parameters that were not left to their defaults, sealed.
@@ -60,30 +59,4 @@ func Assignments(params value.Map, names []string) string {
 		out = append(out, name+"="+text)
 	}
 	return strings.Join(out, ", ")
-}
-
-// noteParameters records which are set, and notes those that are kept and those that go back to their defaults.
-func (m *maker) noteParameters(p *Plan, previous value.Map) {
-	now := p.Template.Parameters
-	if len(now) == 0 {
-		return
-	}
-	p.Basis.Parameters = value.Map{}
-	var reset []string
-	for _, name := range now.Keys() {
-		if slices.Contains(m.opts.Set, name) {
-			p.Basis.Parameters[name] = now[name]
-		} else if previous[name].IsSet() && !value.Equal(previous[name], now[name]) {
-			if now[name].HasSensitive() { // it may have become NoEcho since
-				previous = previous.With(name, now[name])
-			}
-			reset = append(reset, name)
-		}
-	}
-	if len(p.Template.Kept) > 0 {
-		p.note(words.ParametersKept.With(Assignments(now, p.Template.Kept)))
-	}
-	if len(reset) > 0 {
-		p.note(words.ParametersLeft.With(Assignments(previous, reset)))
-	}
 }

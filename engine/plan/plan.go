@@ -1,10 +1,3 @@
-// Package plan decides what a deploy, destroy or rollback would do, and why.
-//
-// [Bind] resolves a template's lookups, and [Make] turns the result into a [Plan] with one [Item] for each resource. [MakeDestroy] and
-// [MakeRollback] work from records alone. For each resource, [Observe] reads the cloud and [Decide] chooses the action. A deploy calls the
-// same two functions again before it changes anything, so a plan may be more careful than the deploy, but never less.
-//
-// A plan is immutable and named by its fingerprint. It lists the approvals that each item needs, and collects none.
 package plan
 
 import (
@@ -13,10 +6,12 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 
@@ -32,12 +27,12 @@ const (
 
 // Plan is immutable. Fingerprint is its name.
 type Plan struct {
-	Schema      int            `json:"schema"` // of this format
-	Fingerprint string         `json:"fingerprint"`
-	Stack       record.StackID `json:"stack"`
-	StoreID     string         `json:"storeId"`
-	Verb        Verb           `json:"verb"`
-	Of          string         `json:"of,omitempty"` // of a rollback: the execution
+	Schema        int            `json:"schema"` // of this format
+	Fingerprint   string         `json:"fingerprint"`
+	Stack         record.StackID `json:"stack"`
+	StoreID       string         `json:"storeId"`
+	Verb          Verb           `json:"verb"`
+	RolledBackRun string         `json:"of,omitempty"` // of a rollback: the execution
 	// Only limits a removal to these generations. Empty means the whole stack.
 	Only     []record.Ref `json:"only,omitempty"`
 	MadeAt   time.Time    `json:"madeAt"`
@@ -131,7 +126,7 @@ func (p *Plan) Counts() map[action.Kind]int {
 	return c
 }
 
-func (p *Plan) note(f words.Fact) { p.Notes = append(p.Notes, f.String()) }
+func (p *Plan) Note(f words.Fact) { p.Notes = append(p.Notes, f.String()) }
 
 // Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
 // them.
@@ -153,4 +148,28 @@ func (p *Plan) CountBlocked() int {
 		}
 	}
 	return len(ids)
+}
+
+// Refusals are the codes of plans that are refused to protect other stacks.
+var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
+	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned, words.AssetStale, words.ImportFirst,
+	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
+	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable}
+
+// DefaultParallel is the default number of resources to work on at once.
+const DefaultParallel = schedule.DefaultParallel
+
+// AppendOutputs appends a template's outputs, sealed.
+func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value.Sealer) []Output {
+	for _, o := range outputs {
+		out = append(out, Output{Name: o.Name, Value: sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
+	}
+	return out
+}
+
+// ProposesNames reports whether the plan shows generated names that only a deploy of this very plan uses.
+func (p *Plan) ProposesNames() bool {
+	return p.Awaits() == "" && p.Any(func(it *Item) bool {
+		return it.Name != "" && (it.Action == action.Replace || it.Action == action.Create && it.Status == "")
+	})
 }

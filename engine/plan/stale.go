@@ -10,51 +10,13 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 )
 
-// seenObject is a key of Item.Seen. Saved plans contain these keys, so they must not change.
-const seenObject = "the object"
-
-// seen records the facts other than fields, so that a stale approval can say what changed. It is nil if nothing was there.
-func seen(l Look) map[string]string {
-	out := map[string]string{}
-	switch {
-	case l.Err != nil:
-		out[seenObject] = "not readable"
-	case l.Obs != nil:
-		out[seenObject] = "there"
-		if !l.Obs.Identity.IsZero() {
-			out["its identity"] = identityWords(l.Obs.Identity)
-		}
-		if o := tagWords(l.Obs.Owner); o != "" {
-			out["its marking"] = o
-		}
-	}
-	var ours []string
-	for _, c := range l.Ours {
-		ours = append(ours, c.Identity.UniqueID)
-	}
-	if len(ours) > 0 {
-		slices.Sort(ours)
-		out["what carries its tags"] = strings.Join(ours, ", ")
-	}
-	if len(out) == 0 {
-		return nil
-	}
-	return out
-}
-
-func tagWords(t resource.Tags) string {
-	var out []string
-	for _, k := range slices.Sorted(maps.Keys(t)) {
-		out = append(out, k+"="+t[k])
-	}
-	return strings.Join(out, ", ")
-}
+// SeenObject is a key of Item.Seen. Saved plans contain these keys, so they must not change.
+const SeenObject = "the object"
 
 // Moved lists what changed between a plan and a later read: identity, owner, verdict and compared fields.
 func Moved(planned, now *Item) []string {
@@ -69,13 +31,13 @@ func Moved(planned, now *Item) []string {
 		compare("the list of candidates", candidates(planned.Finding), candidates(now.Finding))
 	}
 	if planned.Finding == nil && now.Finding == nil {
-		before, after := cmp.Or(planned.Seen[seenObject], "absent"), cmp.Or(now.Seen[seenObject], "absent")
-		compare(seenObject, before, after)
+		before, after := cmp.Or(planned.Seen[SeenObject], "absent"), cmp.Or(now.Seen[SeenObject], "absent")
+		compare(SeenObject, before, after)
 		facts := maps.Clone(now.Seen)
 		if before == after && facts != nil {
 			maps.Copy(facts, planned.Seen)
 		}
-		delete(facts, seenObject)
+		delete(facts, SeenObject)
 		for _, f := range slices.Sorted(maps.Keys(facts)) {
 			compare(f, planned.Seen[f], now.Seen[f])
 		}

@@ -76,13 +76,22 @@ func (g *Gatherer) Survey(ctx context.Context, stack record.StackID, readCloud b
 	return out, nil
 }
 
-// needsVerdict includes acknowledged upserts, whose success does not prove ownership (S9).
+// NeedsVerdict reports whether recovery must decide whose a record's object is. r may be nil.
+// That includes an acknowledged upsert, whose success does not prove ownership (S9).
+func NeedsVerdict(r *record.Record, s *resource.Schema) bool {
+	if r == nil {
+		return false
+	}
+	return r.Uncertain() || (r.Status == record.Acknowledged && s.Identity == resource.Upsert)
+}
+
+// needsVerdict is NeedsVerdict for a record whose type may be unknown.
 func (g *Gatherer) needsVerdict(r *record.Record) bool {
-	if r.Uncertain() || r.Status != record.Acknowledged {
+	p, ok := g.provider(r.Type)
+	if !ok {
 		return r.Uncertain()
 	}
-	p, ok := g.provider(r.Type)
-	return ok && p.Schema().Identity == resource.Upsert
+	return NeedsVerdict(r, p.Schema())
 }
 
 func (g *Gatherer) provider(typ string) (resource.Provider, bool) {

@@ -94,7 +94,7 @@ func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, 
 }
 
 func grantQuestion(grant plan.Grant, it *plan.Item) string {
-	name := it.ID + " (" + it.There() + ")"
+	name := it.ID + " (" + it.ExistingID() + ")"
 	switch grant {
 	case plan.GrantReplace:
 		return fmt.Sprintf("Replace %s? %s", name, it.OldFate)
@@ -107,7 +107,7 @@ func grantQuestion(grant plan.Grant, it *plan.Item) string {
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:
-		return dataQuestion(it.ID, it.There(), it.Loss)
+		return dataQuestion(it.ID, it.ExistingID(), it.Loss)
 	}
 }
 

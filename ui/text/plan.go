@@ -46,7 +46,7 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 // PlanHead shows a plan's heading and counts.
 func (pg Page) PlanHead(p *plan.Plan) string {
 	w := pg.open()
-	w.line(bold, fmt.Sprintf("plan %s  %s  %s", words.Short(p.Fingerprint), p.Stack, words.Join(" of ", string(p.Verb), p.Of)))
+	w.line(bold, fmt.Sprintf("plan %s  %s  %s", words.Short(p.Fingerprint), p.Stack, words.Join(" of ", string(p.Verb), p.RolledBackRun)))
 	w.linef("made %s%s", words.Stamp(p.MadeAt), when(!w.Now.IsZero(), " ("+words.Age(w.Now, p.MadeAt)+")"))
 	if p.Template.Path != "" {
 		w.linef("template %s  sha256 %s", p.Template.Path, words.Short(p.Template.SHA256))
@@ -75,7 +75,7 @@ func countActions(p *plan.Plan, format func(a action.Kind, count string) string)
 // NotBegun is the heading of a run that did not begin, since nothing of its plan can run.
 func (pg Page) NotBegun(p *plan.Plan) string {
 	w := pg.open()
-	w.line(bold, words.Join(" of ", string(p.Verb), p.Of)+"  "+p.Stack.String())
+	w.line(bold, words.Join(" of ", string(p.Verb), p.RolledBackRun)+"  "+p.Stack.String())
 	w.notes(p.Notes)
 	w.outside(outsideOf(p))
 	return w.String()

@@ -97,7 +97,7 @@ func (s *planScreen) entries() (lines [describe.Unchanged]widget.Text, items [de
 		}
 		it, what := same[0], pick(len(same) > 1, g, s.rowOf[same[0]]).Row
 		if g.Class < describe.UndoesDrift {
-			what = g.Noun + " " + it.There() + when(what != it.There(), ": "+what)
+			what = g.Noun + " " + it.ExistingID() + when(what != it.ExistingID(), ": "+what)
 		}
 		add(g.Class, same, g.Sign, what)
 		if s.mayReplace[it] { // such an item never shares a row

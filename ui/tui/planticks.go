@@ -55,7 +55,7 @@ func (s *planScreen) toggle() {
 		s.list.Move(1)
 	}
 	if it := items[0]; on && needsName(it) {
-		s.askName(itemTitle(it), cost(it), nameToType(it.There(), it.ID), flip)
+		s.askName(itemTitle(it), cost(it), nameToType(it.ExistingID(), it.ID), flip)
 		return
 	}
 	flip()
@@ -149,7 +149,7 @@ func (s *planScreen) carryTicks(old *review) {
 }
 
 func sameChange(a, b *plan.Item) bool {
-	return a.Action == b.Action && slices.Equal(a.Needs, b.Needs) && (a.Action == action.Create || a.There() == b.There()) &&
+	return a.Action == b.Action && slices.Equal(a.Needs, b.Needs) && (a.Action == action.Create || a.ExistingID() == b.ExistingID()) &&
 		slices.EqualFunc(describe.Changes(a), describe.Changes(b), func(x, y describe.Change) bool {
 			generated := a.Name != "" && x.New == a.Name && y.New == b.Name
 			return x.Label == y.Label && x.Old == y.Old && (generated || value.Digest(x.Field.Desired) == value.Digest(y.Field.Desired))
@@ -185,14 +185,14 @@ func (s *planScreen) replacementChoices(it *plan.Item) []choice {
 	return []choice{
 		{number: 1, name: "only change", effect: "stops if a new one is needed", chosen: !s.mayReplace[it], do: func() { allow(false) }},
 		{number: 2, name: "may replace", effect: "asks for its name", risky: true, chosen: s.mayReplace[it], do: func() {
-			s.askName(itemTitle(it), s.replacementCost(it)+when(needsName(it), " "+cost(it)), nameToType(it.There(), it.ID), func() { allow(true) })
+			s.askName(itemTitle(it), s.replacementCost(it)+when(needsName(it), " "+cost(it)), nameToType(it.ExistingID(), it.ID), func() { allow(true) })
 		}},
 	}
 }
 
 func (s *planScreen) replacementCost(it *plan.Item) string {
 	data := s.app.Types.Data(it.Type)
-	return fmt.Sprintf("If needed, deletes %s%s and creates a new one.", it.There(), when(data != "", " with its data ("+data+")"))
+	return fmt.Sprintf("If needed, deletes %s%s and creates a new one.", it.ExistingID(), when(data != "", " with its data ("+data+")"))
 }
 
 // approval is what a tick gives an item.

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
+	"reclaim/engine/state"
 )
 
 // check verifies the invariants that apply between processes.
@@ -19,14 +19,14 @@ func (x *run) check() {
 	if len(s.Bad) > 0 {
 		x.broken("a record cannot be used: %s", s.Bad[0].Reason)
 	}
-	x.checkTracked(&s)
+	x.checkTracked(s)
 	if x.asleep == nil && len(x.late) == 0 {
-		x.checkRecords(&s)
+		x.checkRecords(s)
 	}
 }
 
 // checkTracked checks that the store knows every live object of ours, and that duplicates exist only where the user took that risk.
-func (x *run) checkTracked(s *plan.State) {
+func (x *run) checkTracked(s *state.Stack) {
 	for _, o := range x.cloud.objects {
 		if o.stranger && !o.cameBack || !o.live() || x.asleep != nil && o.maker == x.asleep.execution {
 			continue
@@ -41,9 +41,9 @@ func (x *run) checkTracked(s *plan.State) {
 }
 
 // trackedAs says where the store knows an object: "record", "former", "tombstone" or "".
-func (x *run) trackedAs(s *plan.State, o *object) string {
+func (x *run) trackedAs(s *state.Stack, o *object) string {
 	former := false
-	for _, r := range s.Records {
+	for _, r := range s.Records() {
 		if r.Nonce == o.nonce || r.Intent != nil && r.Intent.Nonce == o.nonce || r.Type == o.typ && r.Key.Equal(o.key()) {
 			return "record"
 		}
@@ -52,7 +52,7 @@ func (x *run) trackedAs(s *plan.State, o *object) string {
 	if former {
 		return "former"
 	}
-	for _, t := range slices.Concat(s.Tombs, s.Unconfirmed) {
+	for _, t := range slices.Concat(s.Tombstones(), s.Unconfirmed) {
 		if slices.Contains(t.Nonces, o.nonce) || t.Type == o.typ && resource.Key(t.Key).Equal(o.key()) {
 			return "tombstone"
 		}
@@ -61,8 +61,8 @@ func (x *run) trackedAs(s *plan.State, o *object) string {
 }
 
 // checkRecords checks that finished records match the cloud, unless a stranger changed it.
-func (x *run) checkRecords(s *plan.State) {
-	for _, r := range s.Records {
+func (x *run) checkRecords(s *state.Stack) {
+	for _, r := range s.Records() {
 		if r.Status != record.Created || r.InFlight != nil {
 			continue
 		}
@@ -101,7 +101,7 @@ func (x *run) end() {
 	s := x.state()
 	has := map[*object]string{} // the resource of each object
 	for _, r := range x.text {
-		rec := s.Index().Current(r.id)
+		rec := s.Current(r.id)
 		if rec == nil || rec.Type != r.typ || rec.Status != record.Created {
 			x.broken("no finished record stands for %s", r.id)
 			continue
@@ -135,7 +135,7 @@ func (x *run) checkParams(r *res, o *object) {
 
 // retains reports whether some record's policy kept an object of the resource.
 func (x *run) retains(id string) bool {
-	return slices.ContainsFunc(x.state().Tombs, func(t record.Tombstone) bool { return t.ID == id && t.Why == record.WhyRetained })
+	return slices.ContainsFunc(x.state().Tombstones(), func(t record.Tombstone) bool { return t.ID == id && t.Why == record.WhyRetained })
 }
 
 // checkJournal checks that the journal has no gap.

@@ -116,17 +116,18 @@ func (x *run) place(at string) [32]byte {
 		b.WriteByte('\n')
 	}
 	s := x.state()
-	s.Records, s.Tombs = slices.Clone(s.Records), slices.Concat(s.Tombs, s.Unconfirmed)
-	for i := range s.Records {
-		s.Records[i].Rev, s.Records[i].Seq, s.Records[i].UpdatedAt = 0, 0, time.Time{}
+	records := slices.Clone(s.Records())
+	tombs := slices.Concat(s.Tombstones(), s.Unconfirmed)
+	for i := range records {
+		records[i].Rev, records[i].Seq, records[i].UpdatedAt = 0, 0, time.Time{}
 	}
-	for i := range s.Tombs {
-		s.Tombs[i].Seq = 0
+	for i := range tombs {
+		tombs[i].Seq = 0
 	}
 	say(at)
 	say(x.text.String())
-	say(s.Records)
-	say(s.Tombs)
+	say(records)
+	say(tombs)
 	say(s.Lock != nil)
 	say(x.evidence())
 	for _, o := range x.cloud.objects {

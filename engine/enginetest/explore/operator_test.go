@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
 )
 
@@ -29,16 +30,16 @@ func (x *run) makePlan(p *process, verb string) *plan.Plan {
 	var err error
 	switch verb {
 	case "destroy":
-		made, err = plan.MakeDestroy(ctx, x.planEnv(p), stackID)
+		made, err = planner.MakeDestroy(ctx, x.planEnv(p), stackID)
 	case "rollback":
-		made, err = plan.MakeRollback(ctx, x.planEnv(p), stackID, x.rolled)
+		made, err = planner.MakeRollback(ctx, x.planEnv(p), stackID, x.rolled)
 	default:
 		g, gerr := x.text.graph()
 		if gerr != nil {
 			x.broken("the stack file is refused: %v", gerr)
 			return nil
 		}
-		made, err = plan.Make(ctx, x.planEnv(p), g, stackID, plan.Options{Adopt: x.adoptions()})
+		made, err = planner.Make(ctx, x.planEnv(p), g, stackID, planner.Options{Adopt: x.adoptions()})
 	}
 	if err != nil {
 		x.checkStartError(p, err)
@@ -129,7 +130,7 @@ func (x *run) runRecovery(p *process) {
 				Choice: o.Choice, Physical: o.Physical, Who: "ops", At: x.clock.now, Looks: f.Looks})
 			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == action.Delete})
 			d := &p.decided[len(p.decided)-1]
-			for _, r := range x.state().Records {
+			for _, r := range x.state().Records() {
 				if r.ID == f.ID && r.Gen == f.Gen {
 					d.at = r.Key
 					if r.Intent != nil {
@@ -224,7 +225,7 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 // facts describes the visible objects that a decision may concern.
 func (x *run) facts(d *decided) string {
 	var b strings.Builder
-	others := slices.DeleteFunc(slices.Clone(x.state().Records), func(r record.Record) bool { return r.ID == d.id && r.Gen == d.gen })
+	others := slices.DeleteFunc(slices.Clone(x.state().Records()), func(r record.Record) bool { return r.ID == d.id && r.Gen == d.gen })
 	for _, o := range x.cloud.objects {
 		if slices.ContainsFunc(others, func(r record.Record) bool { return r.Type == o.typ && r.Key.Equal(o.key()) }) {
 			continue
@@ -314,7 +315,7 @@ func (x *run) deleteStrays(parent *object) {
 	}
 	s := x.state()
 	for _, o := range x.cloud.children(parent) {
-		if x.trackedAs(&s, o) != "record" {
+		if x.trackedAs(s, o) != "record" {
 			x.note("the operator takes %s away", o.id)
 			x.cloud.remove(o, false)
 			o.last().stranger = true

@@ -416,14 +416,14 @@ func (p *process) checkAckRecorded(op string) {
 
 // acked reports whether the acknowledgement of a create is recorded.
 func (x *run) acked(nonce string) bool {
-	return slices.ContainsFunc(x.state().Records, func(r record.Record) bool {
+	return slices.ContainsFunc(x.state().Records(), func(r record.Record) bool {
 		return r.Intent != nil && r.Intent.Nonce == nonce && !r.AckedAt.IsZero()
 	})
 }
 
 // checkJournaled checks that a create was recorded before it was sent (S6).
 func (x *run) checkJournaled(typ, nonce string) {
-	for _, r := range x.state().Records {
+	for _, r := range x.state().Records() {
 		if r.Intent != nil && r.Intent.Nonce == nonce && len(r.Intent.Attempts) > 0 && (r.Status == record.Creating || !r.AckedAt.IsZero()) {
 			return
 		}
@@ -433,7 +433,7 @@ func (x *run) checkJournaled(typ, nonce string) {
 			}
 		}
 	}
-	for _, t := range slices.Concat(x.state().Tombs, x.state().Unconfirmed) {
+	for _, t := range slices.Concat(x.state().Tombstones(), x.state().Unconfirmed) {
 		if slices.Contains(t.Nonces, nonce) {
 			return
 		}

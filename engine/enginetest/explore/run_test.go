@@ -14,13 +14,14 @@ import (
 	"syscall"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/store"
 )
 
@@ -37,7 +38,7 @@ type run struct {
 	dir      string
 	store    *store.Store
 	seal     value.Sealer
-	known    *plan.State // cache of state; nil after a commit
+	known    *state.Stack // cache of state; nil after a commit
 	trace    []string
 	failures []string
 
@@ -246,7 +247,7 @@ func (x *run) onEvent(p *process, e event.Envelope) {
 
 // typeOf is the type of a recorded generation.
 func (x *run) typeOf(id string, gen int) string {
-	for _, r := range x.state().Records {
+	for _, r := range x.state().Records() {
 		if r.ID == id && r.Gen == gen {
 			return r.Type
 		}
@@ -256,7 +257,7 @@ func (x *run) typeOf(id string, gen int) string {
 
 // countWithNonce counts the objects that carry a record's nonce and were there when the process last looked.
 func (x *run) countWithNonce(p *process, id string, gen int) (n int) {
-	for _, r := range x.state().Records {
+	for _, r := range x.state().Records() {
 		for _, o := range x.cloud.objects {
 			if v := o.seen(x.clock.now); v != nil && r.ID == id && r.Gen == gen && r.Intent != nil &&
 				v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastRead(o.typ, o.key()) && schemas[r.Type].Taggable() {
@@ -267,20 +268,23 @@ func (x *run) countWithNonce(p *process, id string, gen int) (n int) {
 	return n
 }
 
-func (x *run) planEnv(p *process) plan.Env {
-	return plan.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Parallel: 1}
+func (x *run) planEnv(p *process) decide.Env {
+	return decide.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Parallel: 1}
 }
 
+// endOfTime lets the checks see times as they are stored.
+var endOfTime = time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC)
+
 // state returns the stack's cached state. Callers must not change it.
-func (x *run) state() plan.State {
+func (x *run) state() *state.Stack {
 	if x.known == nil {
-		s, err := plan.ReadState(context.Background(), x.store, stackID)
+		s, err := state.Read(context.Background(), x.store, stackID, endOfTime)
 		if err != nil {
 			x.broken("state cannot be read: %v", err)
 		}
-		x.known = &s
+		x.known = s
 	}
-	return *x.known
+	return x.known
 }
 
 // stack is a template.

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 )
 
 // scenario is a change from one template to another.
@@ -256,8 +256,8 @@ func (s *scenario) round(x *run, seen func(string) bool, end stack, n int) bool 
 // unfinished reports whether there is something to recover.
 func (x *run) unfinished() bool {
 	s := x.state()
-	for i := range s.Records {
-		if plan.NeedsVerdict(&s.Records[i], schemas[s.Records[i].Type]) {
+	for i := range s.Records() {
+		if recovery.NeedsVerdict(&s.Records()[i], schemas[s.Records()[i].Type]) {
 			return true
 		}
 	}

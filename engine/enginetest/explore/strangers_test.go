@@ -266,7 +266,7 @@ func (x *run) checkDelete(p *process, o *object) {
 
 // unidentified reports whether the record at the object's key has neither identity nor nonce.
 func (x *run) unidentified(o *object) bool {
-	return slices.ContainsFunc(x.state().Records, func(r record.Record) bool {
+	return slices.ContainsFunc(x.state().Records(), func(r record.Record) bool {
 		return r.Type == o.typ && r.Key.Equal(o.key()) && r.Identity.IsZero() && r.Nonce == "" && r.Origin == record.ByAdopt
 	})
 }
@@ -278,7 +278,7 @@ func (x *run) another(v *version) bool { return v.tags[resource.TagStore] == "s-
 func (x *run) user(o *object) *object {
 	s := x.state()
 	for _, by := range x.cloud.objects {
-		if by == o || by.stranger || by.tampered || !by.live() || x.trackedAs(&s, by) != "record" {
+		if by == o || by.stranger || by.tampered || !by.live() || x.trackedAs(s, by) != "record" {
 			continue
 		}
 		for _, text := range by.last().params {
@@ -293,7 +293,7 @@ func (x *run) user(o *object) *object {
 // deleteApproved reports whether the object's delete was approved.
 func (x *run) deleteApproved(p *process, o *object) bool {
 	if p.plan != nil && p.plan.Verb != "deploy" {
-		return p.plan.Of == "" || o.maker == p.plan.Of
+		return p.plan.RolledBackRun == "" || o.maker == p.plan.RolledBackRun
 	}
 	for _, d := range p.decided {
 		if d.id == o.forID && d.deletes {
@@ -306,9 +306,9 @@ func (x *run) deleteApproved(p *process, o *object) bool {
 // replaced reports whether a newer generation exists and no policy keeps the object.
 func (x *run) replaced(o *object) bool {
 	s := x.state()
-	for _, r := range s.Records {
+	for _, r := range s.Records() {
 		if r.Type == o.typ && r.Key.Equal(o.key()) && r.ID == o.forID {
-			now := s.Index().Current(r.ID)
+			now := s.Current(r.ID)
 			return now != nil && now.Gen > r.Gen && !now.AckedAt.IsZero() && r.UpdateReplacePolicy != record.PolicyRetain
 		}
 	}
@@ -318,8 +318,8 @@ func (x *run) replaced(o *object) bool {
 // replacing reports whether the object is that of a current record, and what it replaced is still there.
 func (x *run) replacing(o *object) bool {
 	s := x.state()
-	now := s.Index().Current(o.forID)
-	return now != nil && now.Type == o.typ && now.Key.Equal(o.key()) && slices.ContainsFunc(s.Records, func(r record.Record) bool {
+	now := s.Current(o.forID)
+	return now != nil && now.Type == o.typ && now.Key.Equal(o.key()) && slices.ContainsFunc(s.Records(), func(r record.Record) bool {
 		return r.ID == o.forID && r.Gen < now.Gen && x.cloud.at(r.Type, r.Key) != nil
 	})
 }

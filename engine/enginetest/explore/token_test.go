@@ -204,7 +204,7 @@ func (x *run) named(p *process, name string) {
 	if p.dead || p.full || p.execution != x.holder {
 		return
 	}
-	if !slices.ContainsFunc(x.state().Records, func(r record.Record) bool { return r.Intent.Request() == name }) {
+	if !slices.ContainsFunc(x.state().Records(), func(r record.Record) bool { return r.Intent.Request() == name }) {
 		x.broken("S11: the service named the request %s, and no record holds that", name)
 	}
 }
@@ -215,7 +215,7 @@ func (x *run) checkAutomatic(p *process, f *recovery.Finding) {
 	if f.Auto || meddled || p.readFailed || !schemas[f.Type].Tokened() {
 		return
 	}
-	for _, r := range x.state().Records {
+	for _, r := range x.state().Records() {
 		in := r.Intent
 		if r.ID != f.ID || r.Gen != f.Gen || in == nil || len(r.Former) > 0 || value.OfMap(in.Params).HasHash() ||
 			x.clock.now.After(in.At.Add(tokenLife/2)) {
@@ -230,7 +230,7 @@ func (x *run) checkAutomatic(p *process, f *recovery.Finding) {
 
 // unpublished reports whether the object has a generated name that no run has reported yet. Row 2 relies on nobody else using such a name.
 func (x *run) unpublished(o *object) bool {
-	return slices.ContainsFunc(x.state().Records, func(r record.Record) bool {
+	return slices.ContainsFunc(x.state().Records(), func(r record.Record) bool {
 		return r.Status == record.Creating && r.Intent != nil && r.Intent.Name != "" && r.Key.Equal(o.key())
 	})
 }

@@ -208,3 +208,25 @@ func (r *Record) Nonces() []string {
 	add(r.Nonce)
 	return out
 }
+
+// Clone returns a copy whose fields, intents and calls can be changed without touching r. Values are immutable, so it shares them.
+// The clone of nil is nil.
+func (r *Record) Clone() *Record {
+	if r == nil {
+		return nil
+	}
+	c := *r
+	c.Former = slices.Clone(r.Former)
+	c.DependsOn = slices.Clone(r.DependsOn)
+	if r.Intent != nil {
+		c.Intent = new(*r.Intent)
+		c.Intent.Attempts = slices.Clone(r.Intent.Attempts)
+	}
+	if r.InFlight != nil {
+		c.InFlight = new(*r.InFlight)
+	}
+	if r.Custom != nil {
+		c.Custom = new(*r.Custom)
+	}
+	return &c
+}

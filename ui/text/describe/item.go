@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -113,7 +114,7 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 	}
 	out := []string{why}
 	if it.CanRun() {
-		out = append(out, snapshot(it), it.OldFate, it.Perhaps().String())
+		out = append(out, snapshot(it), it.OldFate, it.WhyMayReplace().String())
 	}
 	for _, c := range rowChanges(it) {
 		out = append(out, c.Wider)
@@ -136,11 +137,11 @@ func deed(it *plan.Item) string {
 }
 
 func subject(it *plan.Item) string {
-	return "the " + words.Noun(cmp.Or(it.OldType, it.Type)) + " " + it.There()
+	return "the " + words.Noun(cmp.Or(it.OldType, it.Type)) + " " + it.ExistingID()
 }
 
 func snapshot(it *plan.Item) string {
-	deletes := it.Action == action.Replace && !plan.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)
+	deletes := it.Action == action.Replace && !state.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)
 	if deletes && (it.PolicyReplace == record.PolicySnapshot || it.PolicyDelete == record.PolicySnapshot) { // either policy asks for one
 		return "Takes a snapshot first."
 	}

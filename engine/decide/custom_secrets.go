@@ -1,0 +1,123 @@
+package decide
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Secrets are the values behind the keyed hashes of a custom resource's record. A Delete needs the last properties, and no read returns
+// the attributes, so they are kept in the account, encrypted with the store's key (S49).
+type Secrets struct {
+	handler resource.Handler
+	sealer  value.Sealer
+	byHash  value.Map
+}
+
+// NewSecrets returns an empty set.
+func NewSecrets(h resource.Handler, sealer value.Sealer) *Secrets {
+	return &Secrets{handler: h, sealer: sealer}
+}
+
+func (s *Secrets) load(ctx context.Context, r *record.Record) error {
+	if r == nil || r.Custom == nil || r.Custom.Secrets == "" {
+		return nil
+	}
+	encrypted, err := s.handler.GetSecrets(ctx, r.Custom.Secrets)
+	if err == nil {
+		err = s.decrypt(encrypted)
+	}
+	if err != nil {
+		return words.CustomNoSecrets.With(r.Custom.Secrets, err)
+	}
+	return nil
+}
+
+// Seal returns m as a record keeps it, and remembers its secrets.
+func (s *Secrets) Seal(m value.Map) value.Map {
+	value.OfMap(m).Walk("", func(_ value.Path, v value.Value) bool {
+		if v.Sensitive() && v.Kind() != value.Hash {
+			s.byHash = s.byHash.With(s.sealer.Seal(v).Reveal(), v)
+		}
+		return !v.Sensitive()
+	})
+	return s.sealer.SealMap(m)
+}
+
+// Unseal is the reverse of Seal.
+func (s *Secrets) Unseal(m value.Map) value.Map {
+	return value.OfMap(m).Rewrite(func(v value.Value) value.Value {
+		if plain, ok := s.byHash[v.Reveal()]; ok && v.Kind() == value.Hash {
+			return plain
+		}
+		return v
+	}).Fields()
+}
+
+// Mask hides the secrets in a text that a handler wrote.
+func (s *Secrets) Mask(text string) string { return value.OfMap(s.byHash).Mask(text, "****") }
+
+// Save keeps the secrets that r needs, and notes in r where. It never overwrites what the committed record needs.
+func (s *Secrets) Save(ctx context.Context, r *record.Record) (err error) {
+	c, needed := *r.Custom, value.Map{}
+	value.Of([]any{r.Params, r.Pending, r.Output, c.Request.Properties, c.Request.Old}).Walk("", func(_ value.Path, v value.Value) bool {
+		if v.Kind() == value.Hash {
+			needed[v.Reveal()] = s.byHash[v.Reveal()]
+		}
+		return true
+	})
+	r.Custom = &c
+	name := s.sealer.Sum(fmt.Appendln(nil, r.Stack, r.ID, r.Gen, needed.Keys()))
+	switch {
+	case len(needed) == 0:
+		c.Secrets = ""
+	case !strings.HasSuffix(c.Secrets, "/"+name):
+		var encrypted []byte
+		if encrypted, err = s.encrypt(needed); err == nil {
+			c.Secrets, err = s.handler.PutSecrets(ctx, name, encrypted)
+		}
+	}
+	return err
+}
+
+func (s *Secrets) cipher() (cipher.AEAD, error) {
+	key, _ := hex.DecodeString(s.sealer.Sum([]byte("\x00custom resource secrets"))) // no value hashes to this
+	block, err := aes.NewCipher(key)
+	if err != nil {
+		return nil, errors.New("the store has no key")
+	}
+	return cipher.NewGCMWithRandomNonce(block)
+}
+
+func (s *Secrets) encrypt(secrets value.Map) ([]byte, error) {
+	c, err := s.cipher()
+	if err != nil {
+		return nil, err
+	}
+	text, err := json.Marshal(value.OfMap(secrets).Plain())
+	return c.Seal(nil, nil, text, nil), err
+}
+
+func (s *Secrets) decrypt(encrypted []byte) error {
+	c, err := s.cipher()
+	if err != nil {
+		return err
+	}
+	text, err := c.Open(nil, nil, encrypted, nil)
+	if err != nil {
+		return errors.New("another key encrypted them")
+	}
+	all, err := value.ParseJSON(text)
+	s.byHash = all.AsSensitive().Fields()
+	return err
+}

@@ -1,0 +1,129 @@
+package decide
+
+import (
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/words"
+)
+
+// Decide returns what to do with one resource, and why.
+func Decide(s Subject) plan.Item {
+	it := s.newItem()
+	switch {
+	case s.Wanted && s.IsCustom():
+		s.decideCustom(&it)
+	case recovery.NeedsVerdict(s.Record, s.Provider.Schema()) && s.Finding == nil:
+		it.Block(verdict.ReadFailed, words.CreateUnchecked.With())
+	case s.Record != nil && s.Finding == nil && s.Look.Unplaced:
+		it.Block(verdict.ReadFailed, words.IDMissing.With(s.flags.Line("state", "forget", s.Stack.String(), s.ID)))
+	case s.Undo != nil:
+		s.decideRollback(&it)
+	case !s.Wanted:
+		s.decideRemoval(&it)
+	case s.Record == nil:
+		s.decideNew(&it)
+	case recovery.NeedsVerdict(s.Record, s.Provider.Schema()):
+		s.decideUncertain(&it)
+	default:
+		s.decideExisting(&it)
+	}
+	s.blockIfLost(&it)
+	s.blockSecretName(&it)
+	s.blockIfParent(&it)
+	s.spareStrangersChild(&it)
+	if s.RefusedCreate != nil && it.Action != action.Blocked {
+		if s.Record == nil {
+			it.Also(words.EarlierCreateRefused.With())
+		} else {
+			it.Also(words.ReplacementDropped.With())
+		}
+	}
+	if f := it.Finding; f != nil && len(f.Looks) > 0 {
+		it.ReadAt = f.Looks[len(f.Looks)-1].At
+	}
+	it.Facts = facts(&it, s.Look)
+	if it.Finding == nil {
+		it.Seen = seen(s.Look)
+	}
+	return it
+}
+
+// newItem returns what is known of the item before the decision.
+func (s Subject) newItem() plan.Item {
+	it := plan.Item{
+		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
+		Desired: s.Sealer.SealMap(s.Desired), ReadAt: s.Look.At,
+		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace,
+	}
+	if r := s.Record; r != nil {
+		it.Gen, it.Rev, it.Status, it.Physical, it.Key = r.Gen, r.Rev, r.Status, r.Physical, r.Key
+		if !s.Wanted {
+			it.PolicyDelete, it.PolicyReplace = r.DeletionPolicy, r.UpdateReplacePolicy
+		}
+	}
+	return it
+}
+
+// decideExisting handles a record with a known object.
+func (s Subject) decideExisting(it *plan.Item) {
+	r, obs := s.Record, s.Look.Obs
+	switch {
+	case s.Look.Err != nil:
+		s.BlockUnread(it)
+	case obs == nil && s.inWindow(), s.tagsLag(obs):
+		s.wait(it, words.NotVisibleYet.With())
+	case obs == nil:
+		s.planCreate(it, words.DeletedOutside.With())
+		it.Gen = s.LastGen + 1
+		s.setKey(it, s.Desired)
+		it.Fields = s.compare(nil).Fields
+		s.blockIfKeyTaken(it)
+	case s.isStranger(obs):
+		if s.adopts(it.Physical) {
+			it.Act(action.Adopt, plan.GrantAdopt, words.TakenOver.With(), s.whyStranger(obs))
+			s.planSync(it, obs)
+			return
+		}
+		it.Block(verdict.Foreign, s.whyStranger(obs), takeOver(s.ID, it.Physical))
+	case r.Status == record.Deleting && !r.DeleteRefused && s.inWindow():
+		s.wait(it, words.BeingDeleted.With())
+	default:
+		s.planSync(it, obs)
+		s.noteIncomplete(it, r.Incomplete)
+		s.noteFailed(it, obs)
+	}
+}
+
+// inWindow reports whether the consistency window after the last send or acknowledgement is still open (S12).
+//
+//seed:plan-window
+func (s Subject) inWindow() bool { return s.Now.Before(s.visibleFrom()) }
+
+func (s Subject) visibleFrom() time.Time {
+	return s.Record.TouchedAt.Add(crash.Scale(s.recordedSchema().Window))
+}
+
+func (s Subject) wait(it *plan.Item, why words.Fact) {
+	until := s.visibleFrom()
+	if c := s.Record.InFlight; c != nil && c.SentAt.Add(c.Deadline).After(until) { // a run also waits for an unanswered call (S33)
+		until = c.SentAt.Add(c.Deadline)
+	}
+	it.Act(action.Wait, plan.GrantChange, why, words.CheckedAgainAt.With(words.Clock(until)))
+}
+
+var readErrors = map[verdict.Kind]words.Code{
+	verdict.Denied:      words.ReadDenied,
+	verdict.InvalidRead: words.AnswerUnreadable,
+	verdict.ReadFailed:  words.ReadFailed,
+}
+
+func (s Subject) BlockUnread(it *plan.Item) {
+	v := verdict.OfError(s.Look.Err)
+	it.Block(v, readErrors[v].With(s.Look.Err))
+}

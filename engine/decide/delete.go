@@ -1,0 +1,130 @@
+package decide
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// CallsBeforeDelete returns the calls that come before a delete, or an error where a stranger's member would make the delete fail (S42).
+func (s Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
+	var inTheWay []string
+	for _, param := range s.recordedSchema().Detaches {
+		if names := s.strangers(s.recordedSchema().Param(param), d.Recorded[param], obs); len(names) > 0 {
+			inTheWay = append(inTheWay, param+": "+strings.Join(names, ", "))
+		}
+	}
+	//seed:in-the-way
+	if len(inTheWay) > 0 {
+		return nil, words.MembersInTheWay.With(strings.Join(inTheWay, "; "))
+	}
+	if obs != nil {
+		for _, o := range obs.Obstacles {
+			if !s.goesFirst(func(by record.Record) bool { return clears(&by, s.Record, o) }) {
+				return nil, o.Err
+			}
+		}
+	}
+	return s.Provider.Unmake(d, obs)
+}
+
+// goesFirst reports whether a matching record of this stack is deleted or moved before the subject is deleted.
+func (s Subject) goesFirst(match func(record.Record) bool) bool {
+	moves := s.Wanted || s.replaced()
+	return slices.ContainsFunc(s.shared.atStart.Records(), func(r record.Record) bool {
+		return (moves || !state.Keeps(r.DeletionPolicy) || s.shared.atStart.OverridesPolicy(&r)) && match(r)
+	})
+}
+
+// clears reports whether deleting a record may remove an obstacle. A custom resource may empty what it depends on.
+func clears(by, holder *record.Record, o resource.Obstacle) bool {
+	if o.Type != "" {
+		return by.Type == o.Type && by.Physical == o.Name
+	}
+	return by.Custom != nil && !resource.Native(by.Params) && !resource.KeepsData(by.Type, by.Params) &&
+		(state.RefersTo(by, holder) || slices.Contains(by.DependsOn, holder.Ref()))
+}
+
+// strangers names the members of a shared list that no record added.
+func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation) (names []string) {
+	if obs == nil {
+		return nil
+	}
+	id := func(member value.Value) value.Value {
+		if list.ItemKey == "" || member.Sensitive() {
+			return member
+		}
+		return member.Get(list.ItemKey)
+	}
+	secret := recorded.Sensitive() || slices.ContainsFunc(recorded.Items(), func(m value.Value) bool { return id(m).Sensitive() })
+	for _, member := range obs.Params[list.Name].Items() {
+		name := id(member)
+		ours := func(m value.Value) bool { return value.Equal(id(m), name) }
+		adds := func(by record.Record) bool { return state.AddsMember(&by, s.Record, name) }
+		switch {
+		case slices.ContainsFunc(recorded.Items(), ours), s.goesFirst(adds):
+		case secret: // this may be the member with the secret name
+			names = append(names, name.AsSensitive().String())
+		default:
+			names = append(names, name.Reveal())
+		}
+	}
+	return names
+}
+
+// DeleteOf builds the request to delete the record's object as it was read.
+func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
+	r := s.Record
+	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
+		Snapshot: r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot} // one too many loses nothing
+	//seed:delete-identity
+	if d.Expect.IsZero() && obs != nil {
+		d.Expect = obs.Identity
+	}
+	switch {
+	case r.Pending == nil || r.Incomplete != "": // Params has what was found of a half-made object
+	case d.Expect.IsZero() && !s.Provider.Schema().Taggable(): // only params identify it: either the old or the pending ones
+		if len(r.Params) == 0 || obs == nil || len(s.differingFrom(r.Params, obs)) > 0 {
+			d.Recorded = r.Pending
+		}
+	default: // the members of both are ours and must be removed first
+		d.Recorded = state.JoinMembers(r.Params, r.Pending)
+	}
+	if d.Expect.IsZero() && obs != nil {
+		d.Recorded = s.asRead(d.Recorded, obs)
+	}
+	return d
+}
+
+// asRead respells equivalent params as the read had them, because the provider compares literally. Secrets compare by reference.
+func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
+	moved := s.differingFrom(params, obs)
+	for _, f := range s.recordedSchema().Params {
+		// A loose field may be the same although the service fills parts in and hides others.
+		same := f.Loose && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() &&
+			!slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })
+		if same || params[f.Name].HasReference() ||
+			(f.Type == resource.TJSON || f.Loose) && diff.Equal(&f, params[f.Name], obs.Params[f.Name], s.Sealer) {
+			params = params.With(f.Name, obs.Params[f.Name])
+		}
+	}
+	return params
+}
+
+// findObstacles reads what would stop the delete of an object that must be replaced. If that read fails, the delete will tell.
+func (s *Subject) findObstacles(ctx context.Context, p resource.Provider) {
+	if !s.Wanted || s.Record == nil || s.Look.Obs == nil || !p.Schema().Obstacles || !s.mustReplace() {
+		return
+	}
+	ctx = resource.Needing(ctx, resource.Need{Obstacles: true, Param: func(string) bool { return false }})
+	if l := At(ctx, s.shared.env.Cloud, p, s.Stack.Scope, s.Look.Obs.Key); l.Obs != nil {
+		s.Look.Obs.Obstacles = l.Obs.Obstacles
+	}
+}

@@ -1,0 +1,74 @@
+package decide
+
+import (
+	"context"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// Drift reads a record's object, and sets the item's state from that read.
+func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provider, it *plan.DriftItem) {
+	s := sh.NewInput(Request{ID: r.ID, Gen: r.Gen, Provider: p}).subject
+	s.Desired = r.Params
+	s.Now = sh.env.Now()
+	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
+	it.ReadAt = s.Look.At
+	s.judgeDrift(it)
+}
+
+func (s Subject) judgeDrift(it *plan.DriftItem) {
+	switch obs := s.Look.Obs; {
+	case s.Look.Err != nil:
+		it.Set(verdict.OfError(s.Look.Err), words.DriftUnread.With(s.Look.Err))
+	case obs == nil && s.inWindow():
+		it.Set(verdict.NotVisible, words.DriftEarly.With(words.Clock(s.visibleFrom())))
+	case obs == nil:
+		it.Set(verdict.DriftGone, words.DriftGone.With())
+	case s.tagsLag(obs):
+		it.Set(verdict.NotVisible, words.TagsNotVisible.With())
+	case s.isStranger(obs):
+		it.Set(verdict.DriftAnother, s.whyStranger(obs))
+	default:
+		s.compareWithRecord(it, obs)
+		if obs.Failed {
+			it.Set(verdict.DriftDiffers, words.DriftBroken.With(obs.NotReady))
+		}
+	}
+}
+
+// compareWithRecord compares field by field with the params of the last acknowledged write.
+func (s Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation) {
+	r := s.Record
+	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Filled: r.Filled,
+		Observed: obs, Sealer: s.Sealer})
+	for _, f := range res.Fields {
+		if f.Verdict == diff.Match {
+			it.Matches++
+		} else {
+			it.Fields = append(it.Fields, f)
+		}
+	}
+	n := count(it.Fields, diff.Differs)
+	switch {
+	case res.Invalid:
+		it.Set(verdict.InvalidRead, words.DriftImpossible.With())
+	case n > 0:
+		it.Set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
+	case len(plan.Outside(it.Fields)) > 0:
+		it.State = verdict.DriftOutside
+	default:
+		it.State = verdict.DriftNone
+	}
+	if r.Pending != nil && (res.Invalid || n > 0) {
+		it.Also(words.DriftHalfUpdated.With())
+	}
+	if b := count(it.Fields, diff.Blocked); b > 0 {
+		it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
+	}
+}

@@ -1,0 +1,52 @@
+package decide
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+)
+
+// relocated returns the key of this checkout's copy of a recorded file; nil if the record is about this checkout.
+func (s *Subject) relocated() resource.Key {
+	schema, r := s.Provider.Schema(), s.Record
+	if r == nil || !s.Wanted || s.template == "" || !schema.Local || r.Type != schema.Type {
+		return nil
+	}
+	key, ok := schema.KeyOf(s.Desired, s.Look.Machine)
+	if !ok || key.Equal(state.RecordedKey(r)) {
+		return nil
+	}
+	then, errThen := filepath.Rel(s.shared.atStart.TemplateDir(r.CreatedBy), r.Physical)
+	now, errNow := filepath.Rel(filepath.Dir(s.template), schema.Physical(key))
+	if state.OnAnotherMachine(r, s.Look.Machine) || errThen == nil && errNow == nil && then == now {
+		return key
+	}
+	return nil
+}
+
+// observeCopy reads this checkout's copy as if nothing were recorded.
+func (s *Subject) observeCopy(ctx context.Context, key resource.Key) (err error) {
+	s.Look = At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, key)
+	s.conceal()
+	s.Elsewhere, s.Record = s.Record, nil
+	s.claimant, err = record.ClaimantIn(ctx, s.shared.env.Store, s.Provider.Schema().Claim(s.Stack.Scope, key))
+	return err
+}
+
+// ownCopy reports whether a file has the bytes that we last wrote, here or in the other checkout.
+func (s Subject) ownCopy(obs *resource.Observation) bool {
+	if s.Elsewhere == nil {
+		return false
+	}
+	address := s.Provider.Schema().Key
+	found := value.OfMap(s.Sealer.SealMap(obs.Output.Without(address...)))
+	same := func(output value.Map) bool { return value.Equal(value.OfMap(output.Without(address...)), found) }
+	return same(s.Elsewhere.Output) || slices.ContainsFunc(s.shared.atStart.Tombstones(), func(t record.Tombstone) bool {
+		return t.ID == s.ID && t.Key.Equal(obs.Key) && same(t.Output)
+	})
+}

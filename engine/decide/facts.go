@@ -1,0 +1,106 @@
+package decide
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).
+func facts(it *plan.Item, l Look) string {
+	if it.Finding != nil {
+		return it.Finding.Facts
+	}
+	b := appendTexts(make([]byte, 0, 1024), strconv.FormatBool(l.Err != nil), strconv.FormatBool(l.Obs != nil))
+	if l.Obs != nil {
+		b = appendObject(b, l.Obs, it.Fields)
+	}
+	for _, c := range l.Ours {
+		b = appendTexts(b, c.Identity.UniqueID)
+	}
+	sum := sha256.Sum256(b)
+	return hex.EncodeToString(sum[:])
+}
+
+// appendTexts prefixes each text with its length, so that different lists never give the same bytes.
+func appendTexts(b []byte, texts ...string) []byte {
+	for _, t := range texts {
+		b = append(append(strconv.AppendInt(b, int64(len(t)), 10), ':'), t...)
+	}
+	return b
+}
+
+// appendObject appends an object's identity, owner and template-set fields, in a fixed order.
+func appendObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
+	identity := ""
+	if !o.Identity.IsZero() {
+		identity = identityWords(o.Identity)
+	}
+	b = appendTexts(b, identity, strconv.FormatBool(o.Owner != nil), strconv.Itoa(len(o.Owner)))
+	for _, name := range slices.Sorted(maps.Keys(o.Owner)) {
+		b = appendTexts(b, name, o.Owner[name])
+	}
+	seen := make([]string, 0, len(fields))
+	for i := range fields {
+		if f := &fields[i]; f.By == diff.ByConfig {
+			digest := value.Digest(f.Observed)
+			seen = append(seen, string(f.Path)+"="+string(digest[:]))
+		}
+	}
+	slices.Sort(seen)
+	return appendTexts(appendTexts(b, strconv.Itoa(len(seen))), seen...)
+}
+
+// identityWords is hashed into Item.Facts: other words would make stored plans stale.
+func identityWords(i resource.Identity) string {
+	if i.UniqueID != "" {
+		return "ID " + i.UniqueID
+	}
+	return "creation time " + i.CreatedAt.UTC().Format(time.RFC3339Nano)
+}
+
+// seen records the facts other than fields, so that a stale approval can say what changed. It is nil if nothing was there.
+func seen(l Look) map[string]string {
+	out := map[string]string{}
+	switch {
+	case l.Err != nil:
+		out[plan.SeenObject] = "not readable"
+	case l.Obs != nil:
+		out[plan.SeenObject] = "there"
+		if !l.Obs.Identity.IsZero() {
+			out["its identity"] = identityWords(l.Obs.Identity)
+		}
+		if o := tagWords(l.Obs.Owner); o != "" {
+			out["its marking"] = o
+		}
+	}
+	var ours []string
+	for _, c := range l.Ours {
+		ours = append(ours, c.Identity.UniqueID)
+	}
+	if len(ours) > 0 {
+		slices.Sort(ours)
+		out["what carries its tags"] = strings.Join(ours, ", ")
+	}
+	if len(out) == 0 {
+		return nil
+	}
+	return out
+}
+
+func tagWords(t resource.Tags) string {
+	var out []string
+	for _, k := range slices.Sorted(maps.Keys(t)) {
+		out = append(out, k+"="+t[k])
+	}
+	return strings.Join(out, ", ")
+}

@@ -1,0 +1,82 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// noteIncomplete offers both ways to finish a half-made object: an update, or an approved replacement.
+func (s Subject) noteIncomplete(it *plan.Item, why string) {
+	if why == "" || it.Action == action.Blocked {
+		return
+	}
+	it.Incomplete = why
+	if !it.Why.Has(words.HalfMadeKept) {
+		it.Explain(slices.Concat(words.Facts{words.HalfMade.With(why)}, it.Why)...)
+	}
+	if it.Action != action.Update {
+		return
+	}
+	flags := it.Approval(plan.GrantDeleteFirst)
+	if s.Loss() != "" {
+		flags = append(flags, it.Approval(plan.GrantDataLoss)...)
+	}
+	it.Also(words.HalfMadeAgain.With(command.Shell(flags...)))
+}
+
+// missingTags returns the ownership tags that a half-made object lacks, or nil if it has them or no call can add them.
+func (s Subject) missingTags(obs *resource.Observation) resource.Tags {
+	schema, r := s.Provider.Schema(), s.Record
+	if r == nil || r.Incomplete == "" || r.Intent == nil || obs.Owner == nil || obs.Owner[resource.TagNonce] == r.Intent.Nonce {
+		return nil
+	}
+	if f := schema.Param(schema.TagParam); f == nil || f.Mode != resource.Mutable {
+		return nil
+	}
+	return recovery.Marks(s.stores[0], s.Stack, s.ID, r.Intent.Nonce)
+}
+
+// AsFound returns the sent params as a half-made object has them. They identify it until it is complete.
+func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
+	out := value.Map{}
+	for name, sent := range in.Params {
+		if v, ok := obs.Params[name]; ok {
+			//seed:half-made-secret
+			if sent.HasHash() || sent.HasReference() { // the read has the secret in plain text
+				v = sent
+			}
+			out[name] = v
+		}
+	}
+	return out
+}
+
+// noteFailed shows a state that the service calls final, and offers the replacement (S41).
+func (s Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
+	if !obs.Failed || it.Incomplete != "" {
+		return
+	}
+	if it.Action == action.Noop {
+		it.Action, it.Needs = action.Update, []plan.Grant{plan.GrantChange}
+	}
+	switch {
+	case it.Action == action.Update:
+		it.Incomplete = obs.NotReady
+		it.Explain(GaveUp(s.ID, obs))
+	case it.Action == action.Replace && s.remake:
+		it.Explain(words.HalfMade.With(obs.NotReady))
+	}
+}
+
+// GaveUp gives the service's reason for a failed object, and the ways out.
+func GaveUp(id string, obs *resource.Observation) words.Fact {
+	return words.ServiceGaveUp.With(obs.NotReady, plan.ApprovalLine(plan.GrantDeleteFirst, id, ""))
+}

@@ -1,0 +1,171 @@
+// Package decide reads one resource and chooses what to do with it.
+//
+// [NewInput] says what is wanted and recorded, [Observe] adds what the cloud shows, and [Decide] turns that into a plan's item.
+// A plan and its deploy go through the same three steps, and [RunState] is the whole difference between them. So a plan may be more
+// careful than its deploy, but never less. The package changes neither the cloud nor the store, and never compares two items.
+package decide
+
+import (
+	"sync"
+	"time"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+// Env is what making a plan needs from outside.
+type Env struct {
+	Store    record.Store
+	Cloud    resource.Cloud
+	Sealer   value.Sealer
+	Now      func() time.Time
+	Parallel int // concurrent reads; 0 means DefaultParallel
+	// Flags are added to commands in messages.
+	Flags   command.Flags
+	Earlier plan.Earlier
+}
+
+// Shared is what all decisions of one plan or one run have in common.
+type Shared struct {
+	env     Env
+	records *state.Stack
+	// atStart is from the start of the plan or run, because a read may still show members that a since deleted resource added.
+	atStart     *state.Stack
+	graph       *template.Graph
+	parents     *state.ParentIndex // of atStart
+	parentReads sync.Map           // by *record.Record; see checkParents
+}
+
+// NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.
+func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *Shared {
+	return &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart)}
+}
+
+// inTemplate reports whether the template names a resource.
+func (sh *Shared) inTemplate(id string) bool { return sh.graph != nil && sh.graph.Resource(id) != nil }
+
+// Request is all that a caller chooses. NewInput derives the rest from the records and the template.
+type Request struct {
+	ID         string
+	Gen        int // 0 means the current generation
+	Provider   resource.Provider
+	Goal       *Goal       // nil means remove it
+	Rollback   *Rollback   // set in a rollback
+	Run        *RunState   // nil while planning
+	Prefetched *Prefetched // spares Observe its read; may be nil
+}
+
+// Goal is what the template and the user ask for.
+type Goal struct {
+	Resolved
+	NewName string  // generated for a replacement
+	Adopt   *string // set if the user asked to take the object over: a physical ID or ""
+	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
+	Planned func(id string) *plan.Item
+}
+
+// Rollback says which run is undone.
+type Rollback struct {
+	Execution string
+	UsedBy    string // a resource that stays and refers to the record; only a plan checks that
+}
+
+// RunState is the whole difference between a plan and its deploy.
+type RunState struct {
+	Execution      string
+	RefusedInPlace []value.Path // fields that the service refused to change in place during this run
+	MayRemake      bool         // the user approved deleting a half-made object and creating it again
+	ShownAsFailed  bool         // the plan showed this very object as failed, and the run has not changed it since
+	TypedID        string       // what the user typed for an unfinished create; it is read too
+}
+
+// Prefetched is a read that was made before Observe needs it.
+type Prefetched struct {
+	Key   resource.Key
+	Look  Look
+	Began time.Time
+}
+
+// Input is what is wanted and recorded of one resource, before anything is read.
+type Input struct{ subject Subject }
+
+// NewInput is the only way to a decision, so that a plan and its deploy cannot fill one in differently.
+func (sh *Shared) NewInput(r Request) Input {
+	s := Subject{ID: r.ID, Provider: r.Provider, Stack: sh.records.ID, Sealer: sh.env.Sealer, shared: sh, stores: sh.records.Stores,
+		flags: sh.env.Flags, run: r.Run, prefetched: r.Prefetched, LastGen: sh.records.LastGen(r.ID), retired: sh.records.Replaced(r.ID)}
+	if r.Gen == 0 {
+		s.Record = sh.records.Current(r.ID)
+	} else {
+		s.Record = sh.records.Generation(record.Ref{ID: r.ID, Gen: r.Gen})
+	}
+	s.current = s.Record != nil && sh.records.IsCurrent(s.Record.Ref())
+	if r.Goal != nil {
+		s.want(r.Goal)
+	}
+	if r.Rollback != nil && s.Record != nil {
+		s.Undo = undoOf(r.Rollback.Execution, s.Record, sh.records)
+		s.Undo.UsedBy = r.Rollback.UsedBy
+	}
+	return Input{s}
+}
+
+// want fills in the goal. A recovery has no template, so it keeps the dependencies and policies of the record.
+func (s *Subject) want(g *Goal) {
+	sh := s.shared
+	s.Wanted = true
+	s.Resolved = g.Resolved
+	s.newName = g.NewName
+	s.adopt = g.Adopt
+	if sh.graph != nil {
+		r := sh.graph.Resource(s.ID)
+		s.DependsOn = r.DependsOn
+		s.Policies = Policies{r.DeletionPolicy, r.UpdateReplacePolicy}
+		s.inPlace = r.KeptInPlace()
+		s.template = sh.graph.Path
+	} else if s.Record != nil {
+		s.DependsOn = lists.Map(s.Record.DependsOn, func(d record.Ref) string { return d.ID })
+		s.Policies = Policies{s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy}
+	}
+	for _, id := range s.DependsOn {
+		recorded := sh.records.Current(id)
+		switch {
+		case g.Planned != nil:
+			planned := g.Planned(id)
+			s.Refs = append(s.Refs, record.Ref{ID: id, Gen: planned.Gen})
+			if planned.Action == action.Create && recorded == nil {
+				s.absentDeps = append(s.absentDeps, id)
+			}
+		case recorded != nil:
+			s.Refs = append(s.Refs, recorded.Ref())
+		}
+	}
+}
+
+// Reread returns the input without its prefetched read.
+func (in Input) Reread() Input {
+	in.subject.prefetched = nil
+	return in
+}
+
+// AsNew returns the input for a read of the subject's key as if nothing were recorded. It reads at a generated name too (S5).
+func (s Subject) AsNew() Input {
+	s.Record = nil
+	s.adopt = nil
+	s.prefetched = nil
+	s.probing = true
+	return Input{s}
+}
+
+// AsNamed is AsNew under another name, which the template gives in param.
+func (s Subject) AsNamed(param, name string) Input {
+	s.Name = name
+	s.Desired = s.Desired.With(param, value.Of(name))
+	return s.AsNew()
+}

@@ -1,0 +1,78 @@
+package decide
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/resource"
+)
+
+// Look is the result of reading one resource. It is never merged with the template or the record.
+type Look struct {
+	Obs      *resource.Observation // the object at the key or natural key; nil if absent or not read
+	Ours     []resource.Candidate  // objects with our tags, for an unrecorded resource whose ID the service assigns
+	Existing []string              // unique IDs of all candidates that the search found
+	Others   []resource.Candidate  // candidates with neither our key nor our tags: namesakes or siblings
+	Err      error                 // why the read failed; never NotFound
+	Unplaced bool                  // nothing was read, because the record has no key
+	At       time.Time             // the service's clock
+	Machine  string
+	Source   string
+}
+
+// At reads the object at key.
+func At(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, key resource.Key) Look {
+	a := resource.Reader{Cloud: cloud, Provider: p, Scope: scope}.Read(ctx, key)
+	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
+	if len(a.Found) > 0 {
+		l.Obs = &a.Found[0].Observation
+	}
+	return l
+}
+
+// Search finds objects whose ID the service assigns, by natural key and by our tags. It also lists what already exists (S5).
+func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, q resource.Query) Look {
+	a := resource.Reader{Cloud: cloud, Provider: p, Scope: scope}.Find(ctx, q)
+	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
+	for _, c := range a.Found {
+		if c.Identity.UniqueID != "" {
+			l.Existing = append(l.Existing, c.Identity.UniqueID)
+		}
+		switch {
+		case c.ByKey:
+			l.Obs = &c.Observation
+		case c.ByTags:
+			l.Ours = append(l.Ours, c)
+		default:
+			l.Others = append(l.Others, c)
+		}
+	}
+	return l
+}
+
+// Object returns the object that was found by its tags or at its key, or nil if there are none or several.
+func (l Look) Object() *resource.Observation {
+	switch len(l.Ours) {
+	case 0:
+		return l.Obs
+	case 1:
+		return &l.Ours[0].Observation
+	}
+	return nil
+}
+
+func Physicals(schema *resource.Schema, list []resource.Candidate) string {
+	var out []string
+	for _, c := range list {
+		out = append(out, schema.Physical(c.Key))
+	}
+	return strings.Join(out, ", ")
+}
+
+func KeysOf(found []resource.Candidate) (keys []resource.Key) {
+	for _, c := range found {
+		keys = append(keys, c.Key)
+	}
+	return keys
+}

@@ -1,0 +1,80 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// guardUpdate asks for consent where writing these params destroys data (S25).
+func (s Subject) guardUpdate(it *plan.Item, obs *resource.Observation, write []string) {
+	schema := s.Provider.Schema()
+	var lost words.Facts
+	for _, l := range schema.Losses {
+		if !slices.Contains(write, l.Param) || s.partOfCreate(l.Param) {
+			continue
+		}
+		have := obs.Params[l.Param]
+		if _, unread := obs.Gaps[value.Path(l.Param)]; unread && s.Record != nil {
+			have = s.Record.Params[l.Param]
+		}
+		f := schema.Param(l.Param)
+		if l.When(orDefault(have, f), orDefault(s.Desired[l.Param], f)) {
+			lost = append(lost, words.LosesByUpdate.With(l.What))
+		}
+	}
+	if len(lost) > 0 && len(it.Calls) > 0 {
+		//seed:lossy-update
+		it.Needs = append(it.Needs, plan.GrantDataLoss)
+		it.Lose(lost...)
+	}
+}
+
+// partOfCreate reports whether writing a param only finishes the create that asked for it, such as a new log group's retention.
+func (s Subject) partOfCreate(param string) bool {
+	r := s.Record
+	return r != nil && r.Origin != record.ByAdopt && r.Intent != nil && r.Intent.Params[param].IsSet() &&
+		value.Equal(r.Intent.Params[param], s.Sealer.Seal(s.Desired[param]))
+}
+
+func orDefault(v value.Value, f *resource.Field) value.Value {
+	if !v.IsNil() {
+		return v
+	}
+	return f.Default
+}
+
+// Loss names the user data and kept children that are destroyed with the object, or "".
+func (s Subject) Loss() string { return plan.LossText(s.lost()) }
+
+func (s Subject) lost() (out words.Facts) {
+	switch schema, obs := s.recordedSchema(), s.Look.Obs; {
+	case !schema.DataBearing:
+	case obs != nil && obs.Holds != "":
+		out = append(out, words.LosesCountedData.With(schema.Data, obs.Holds))
+	default:
+		out = append(out, words.LosesData.With(schema.Data))
+	}
+	if len(s.keptChildren) > 0 {
+		out = append(out, words.LosesInside.With(strings.Join(s.keptChildren, "; "), len(s.keptChildren)))
+	}
+	return out
+}
+
+// guardDelete adds the approvals for destroying data (S25) and for giving up a presumed object (S19).
+func (s Subject) guardDelete(it *plan.Item, destroyed bool) {
+	if lost := s.lost(); destroyed && len(lost) > 0 {
+		it.Needs = append(it.Needs, plan.GrantDataLoss)
+		it.Lose(lost...)
+	} else if address := s.recordedSchema().Address; destroyed && address != "" {
+		it.Lose(words.LosesAddress.With(address))
+	}
+	if s.Record.Origin == record.Presumed {
+		it.Needs = append(it.Needs, plan.GrantPresumed)
+	}
+}

@@ -1,0 +1,72 @@
+package decide
+
+import (
+	"slices"
+	"strconv"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// MayDouble reports whether a create succeeds beside an earlier object. If the template gives the key, the read before it finds that one (S5).
+func (s Subject) MayDouble() bool {
+	schema := s.Provider.Schema()
+	return s.IsCustom() || s.Generated || !schema.KeyByParams() && len(schema.Natural) == 0
+}
+
+// lostNote returns the newest note of a version whose record this store lacks, or nil. A newer record has settled the question.
+func (s Subject) lostNote() *record.Tombstone {
+	for i, t := range slices.Backward(s.shared.atStart.Tombstones()) {
+		if t.LostAs(s.ID, s.Provider.Schema().Type) && (s.Record == nil || s.Record.Gen < t.Gen) {
+			return &s.shared.atStart.Tombstones()[i]
+		}
+	}
+	return nil
+}
+
+// blockIfLost blocks what could make a second object after a rebuild or a restore (S59).
+func (s Subject) blockIfLost(it *plan.Item) {
+	creates := it.Action == action.Create || it.Action == action.Replace || slices.Contains(it.Calls, string(resource.UpdateRequest)) && s.IsCustom()
+	if !creates || !s.MayDouble() {
+		return
+	}
+	note := s.lostNote()
+	if note == nil {
+		return
+	}
+	found := s.Twins
+	if len(note.Key) > 0 {
+		found = []string{s.Provider.Schema().Physical(note.Key)}
+	}
+	why := words.RebuildUnproven.With()
+	switch {
+	case note.Why == record.WhyAfterRestore:
+		why = words.RestoreLater.With()
+	case s.IsCustom():
+		why = words.RebuildCustom.With()
+	}
+	forgetNote := s.flags.Line("state", "forget", s.Stack.String(), s.ID, "--note", "--gen", strconv.Itoa(note.Gen))
+	it.Block(verdict.Unsupported, why, words.LostAllowCreate.With(forgetNote))
+	if s.Record != nil {
+		it.Also(words.LostOlderRecord.With(s.Record.Physical, s.ForgetCommand()))
+	} else {
+		s.offerTakeOver(it, found)
+	}
+}
+
+func (s Subject) offerTakeOver(it *plan.Item, found []string) {
+	it.Key, it.Physical = nil, "" // they were the new object's
+	switch len(found) {
+	case 0:
+		it.Also(words.LostTakeOver.With(plan.ApprovalLine(plan.GrantAdopt, s.ID, "ID")))
+	case 1:
+		it.Reason, it.Physical = verdict.Foreign, found[0]
+		it.Also(takeOver(s.ID, found[0]))
+	default:
+		it.Also(words.LostSeveral.With(words.Some(found, 5)), words.LostTakeOver.With(plan.ApprovalLine(plan.GrantAdopt, s.ID, "ID")))
+	}
+}

@@ -1,0 +1,70 @@
+package decide
+
+import (
+	"cmp"
+	"crypto/rand"
+	"encoding/hex"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+)
+
+// NameDigits is how many random hex digits a generated name has.
+const NameDigits = 8
+
+// NewName makes a name: stack, logical ID and random digits, cut to the type's limit.
+func NewName(stack, id string, rule *resource.NameRule) string {
+	var b [NameDigits / 2]byte
+	rand.Read(b[:])
+	head, end := NameParts(stack, id, rule)
+	return head + hex.EncodeToString(b[:]) + end
+}
+
+// NameParts returns what comes before and after the digits of a generated name.
+func NameParts(stack, id string, rule *resource.NameRule) (head, end string) {
+	if rule.NoDot {
+		stack = strings.ReplaceAll(stack, ".", "-")
+	}
+	head = rule.Fixed + stack + "-" + id[strings.LastIndex(id, "/")+1:] // without the nested stacks around it
+	if room := rule.Max - len("-") - NameDigits - len(rule.End); rule.Max > 0 && len(head) > room {
+		head = head[:room]
+	}
+	if rule.Lower {
+		head = strings.ToLower(head)
+	}
+	if rule.Under {
+		return strings.ReplaceAll(head, "-", "_") + "_", strings.ReplaceAll(rule.End, "-", "_")
+	}
+	return head + "-", rule.End
+}
+
+// PinnedName returns the generated name that a record already has.
+func PinnedName(r *record.Record, s *resource.Schema) string {
+	if r == nil || s.Name == nil {
+		return ""
+	}
+	if r.Intent != nil && r.Intent.Name != "" {
+		return r.Intent.Name
+	}
+	if name := r.Key[s.Name.Param]; name != "" {
+		return name
+	}
+	return r.Params.Text(s.Name.Param) // the service addresses the object by an ID of its own
+}
+
+// pinFoundName keeps the name of a recorded object if the record lacks it, as one made from a note may. A new name would replace it.
+func (s *Subject) pinFoundName() {
+	schema, r, obs := s.Provider.Schema(), s.Record, s.Look.Obs
+	if s.Generated && r != nil && r.Type == schema.Type && obs != nil && PinnedName(r, schema) == "" && !r.Params[schema.Name.Param].IsSet() {
+		s.rename(cmp.Or(obs.Params.Text(schema.Name.Param), s.Name))
+	}
+}
+
+// TakeFoundName gives s the name of the object that was found for it. A new name would call for a replacement.
+func (s *Subject) TakeFoundName() {
+	if obs := s.Look.Object(); obs != nil && s.Generated && s.Record == nil {
+		param := s.Provider.Schema().Name.Param
+		s.rename(cmp.Or(obs.Key[param], obs.Params.Text(param), s.Name))
+	}
+}

@@ -1,0 +1,227 @@
+package decide
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/recovery"
+	"reclaim/engine/state"
+)
+
+// Observe makes the reads that Decide needs. It does not change its input. Errors of the cloud are part of the subject, and not returned.
+func Observe(ctx context.Context, in Input) (Subject, error) {
+	s, err := in.subject.observed(ctx)
+	if err != nil {
+		return s, err
+	}
+	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate)
+	s.remake = s.mayRemake()
+	s.checkParents(ctx)
+	return s, nil
+}
+
+// observed returns the subject with a new read of its object.
+func (s Subject) observed(ctx context.Context) (Subject, error) {
+	s.Observed = Observed{Now: s.shared.env.Now(), Look: Look{Machine: s.shared.env.Cloud.Machine()}}
+	s.skipImportedHashes()
+	if s.IsCustom() {
+		err := s.observeCustom(ctx)
+		return s, err
+	}
+	if key := s.relocated(); key != nil {
+		err := s.observeCopy(ctx, key)
+		return s, err
+	}
+	if s.Undo != nil {
+		s.Undo = new(*s.Undo)
+	}
+	if err := s.Undo.readOld(ctx, s.shared.env.Cloud, s.Stack.Scope); err != nil {
+		return s, err
+	}
+	if recovery.NeedsVerdict(s.Record, s.Provider.Schema()) {
+		return s.judged(ctx)
+	}
+	err := s.observeObject(ctx)
+	return s, err
+}
+
+// mayRemake reports whether the run may delete the object and create it again. A new object that fails too is kept.
+func (s Subject) mayRemake() bool {
+	if s.Record == nil || !s.runState().MayRemake {
+		return false
+	}
+	failed := s.Look.Obs != nil && s.Look.Obs.Failed && s.run.ShownAsFailed
+	return failed || s.Record.Incomplete != ""
+}
+
+// judged returns the subject with the verdict on its unfinished create.
+func (s Subject) judged(ctx context.Context) (Subject, error) {
+	env := s.shared.env
+	g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted}
+	e, err := g.Enter(ctx, *s.Record, s.runState().TypedID)
+	if err != nil {
+		return s, fmt.Errorf("gather evidence on %s: %w", s.ID, err)
+	}
+	s.Finding = new(recovery.Judge(e))
+	if s.Finding.Verdict != verdict.Gone {
+		return s.withoutRefusedCreate(ctx)
+	}
+	s.readNextKey(ctx, state.RecordedKey(s.Record))
+	err = s.findSuccessor(ctx)
+	return s, err
+}
+
+// observeObject reads the object at its key, or searches for it.
+func (s *Subject) observeObject(ctx context.Context) error {
+	schema, rec := s.Provider.Schema(), s.Record
+	p := s.Provider
+	if rec != nil && rec.Type != schema.Type {
+		var ok bool
+		if p, ok = s.shared.env.Cloud.Provider(rec.Type); !ok {
+			return fmt.Errorf("%s: its record is of type %s, which is not supported", s.ID, rec.Type)
+		}
+		s.oldProvider = p
+	}
+	key, err := keyToRead(*s)
+	if err != nil {
+		return err
+	}
+	switch {
+	case key == nil && rec != nil:
+		s.Look.Unplaced = true
+	case key != nil:
+		s.Look = s.read(s.narrowed(ctx), p, key)
+		s.conceal()
+		s.pinFoundName()
+		s.findObstacles(ctx, p)
+		s.readNextKey(ctx, key)
+		if err := s.findSuccessor(ctx); err != nil {
+			return err
+		}
+	case !schema.KeyByParams():
+		s.Look = s.search(ctx)
+	}
+	if rec == nil {
+		s.hideDeleted(&s.Look)
+	}
+	if s.Look.Obs != nil && rec == nil {
+		s.claimant, err = record.ClaimantIn(ctx, s.shared.env.Store, schema.Claim(s.Stack.Scope, s.Look.Obs.Key))
+		return err
+	}
+	return s.findTwins(ctx)
+}
+
+// findTwins finds objects that a create would duplicate: unclaimed and unmarked, with the same name or, without tags, the same params.
+func (s *Subject) findTwins(ctx context.Context) error {
+	schema := s.Provider.Schema()
+	s.Twins = nil
+	// A nonce alone names no store, so it proves nothing without a record.
+	marked := schema.Tags == resource.NonceOnly
+	if s.Record != nil || s.sendsNext() || schema.Identity != resource.Assigned && !marked { // a deploy does what its plan has shown
+		return nil
+	}
+	sent := s.Sealer.SealMap(s.Desired)
+	for _, c := range s.Look.Others {
+		if len(c.Owner) > 0 && !marked || (marked || Alike(schema)) && len(s.differingFrom(sent, &c.Observation)) > 0 {
+			continue
+		}
+		switch r, err := record.ClaimantIn(ctx, s.shared.env.Store, schema.Claim(s.Stack.Scope, c.Key)); {
+		case err != nil:
+			return err
+		case r == nil:
+			s.Twins = append(s.Twins, schema.Physical(c.Key))
+		}
+	}
+	if len(s.Twins) == 0 || !Alike(schema) {
+		return nil
+	}
+	return s.shared.env.Store.Read(ctx, func(v record.View) error { // an unresolved create of an equal sibling may explain it
+		records, _, err := v.Records(s.Stack)
+		if slices.ContainsFunc(records, func(r record.Record) bool { return EqualCreate(&r, schema, sent) }) {
+			s.Twins = nil
+		}
+		return err
+	})
+}
+
+func (s *Subject) search(ctx context.Context) Look {
+	return Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
+		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.sendsNext() && s.Record == nil})
+}
+
+// conceal marks outputs that derive from sensitive params. A read alone cannot know that (S32).
+func (s *Subject) conceal() {
+	if s.Look.Obs == nil {
+		return
+	}
+	known := []value.Map{s.Desired}
+	if s.Record != nil {
+		known = append(known, s.Record.Params, s.Record.Pending)
+	}
+	obs := *s.Look.Obs
+	obs.Output = s.Provider.Schema().Conceal(obs.Output, known...)
+	s.Look.Obs = &obs
+}
+
+// keyToRead returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown or newly
+// generated.
+func keyToRead(s Subject) (resource.Key, error) {
+	schema := s.Provider.Schema()
+	if s.Record != nil {
+		return state.RecordedKey(s.Record), nil
+	}
+	if s.adopt != nil && *s.adopt != "" {
+		return schema.ParsePhysical(*s.adopt, s.Look.Machine)
+	}
+	if s.Generated && !s.sendsNext() {
+		return nil, nil
+	}
+	key, ok := schema.KeyOf(s.Desired, s.Look.Machine)
+	if !ok {
+		return nil, nil
+	}
+	return key, nil
+}
+
+// narrowed limits the read of a recorded object. Only a plan shows what was set outside, so a deploy and a removal skip unset params.
+func (s *Subject) narrowed(ctx context.Context) context.Context {
+	r, schema, desired, wanted := s.Record, s.recordedSchema(), s.Desired, s.Wanted
+	if r == nil || wanted && !s.sendsNext() {
+		return ctx
+	}
+	return resource.Needing(ctx, resource.Need{Obstacles: !wanted, Param: func(name string) bool {
+		f := schema.Param(name)
+		baseline := wanted && r.Status != record.Created && f != nil && f.Loose // the record keeps what the service filled in (S29)
+		return baseline || desired[name].IsSet() || r.Params[name].IsSet() || r.Pending[name].IsSet() || slices.Contains(schema.Detaches, name)
+	}})
+}
+
+// skipImportedHashes leaves out what asDeployed dropped, until its sources change.
+func (s *Subject) skipImportedHashes() {
+	r := s.Record
+	if r == nil || r.Origin != record.ByAdopt || len(r.Params) == 0 {
+		return
+	}
+	changed := func(source string) bool { return !value.Equal(r.Params[source], s.Sealer.Seal(s.Desired[source])) }
+	for name, sources := range s.Provider.Schema().Derived {
+		if !r.Params[name].IsSet() && !r.Pending[name].IsSet() && !slices.ContainsFunc(sources, changed) {
+			s.Desired = s.Desired.Without(name)
+		}
+	}
+}
+
+// read reads the object at key, unless that was prefetched. A prefetched read serves once.
+func (s *Subject) read(ctx context.Context, p resource.Provider, key resource.Key) Look {
+	ahead := s.prefetched
+	if s.prefetched = nil; ahead == nil || !ahead.Key.Equal(key) {
+		return At(ctx, s.shared.env.Cloud, p, s.Stack.Scope, key)
+	}
+	//seed:read-time
+	s.Now = ahead.Began // "not found" counts only if the window had passed at the read (S45)
+	return ahead.Look
+}

@@ -1,0 +1,86 @@
+package decide
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+)
+
+// readNextKey reads the key that a new generation would have, if it differs from the recorded one.
+func (s *Subject) readNextKey(ctx context.Context, key resource.Key) {
+	schema, rec := s.Provider.Schema(), s.Record
+	if rec == nil || !s.Wanted || s.Generated {
+		return
+	}
+	if next, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok && (rec.Type != schema.Type || !next.Equal(key)) {
+		s.next = At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, next)
+	}
+	gone := s.Look.Err == nil && s.Look.Obs == nil
+	natural := len(schema.Natural) > 0 && s.Look.Err == nil
+	if natural && (gone || rec.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(rec.Params))) ||
+		gone && schema.Taggable() && !schema.KeyByParams() {
+		s.next = s.search(ctx)
+	}
+	s.hideDeleted(&s.next)
+}
+
+// findSuccessor handles a record whose object is gone while an unexplained one has its name or tags. It proceeds as if nothing were recorded.
+// The store may be an older copy, in which case another create would make a second object (S5). A stranger's object can be adopted.
+func (s *Subject) findSuccessor(ctx context.Context) error {
+	if s.Record == nil || !s.Wanted || s.Look.Err != nil || s.Look.Obs != nil || s.next.Err != nil || s.inWindow() {
+		return nil
+	}
+	next := s.next
+	next.Ours = nil
+	for _, c := range s.next.Ours {
+		if known, err := s.Explained(ctx, &c.Observation); err != nil {
+			return err
+		} else if !known {
+			next.Ours = append(next.Ours, c)
+		}
+	}
+	if o := next.Obs; o != nil {
+		explained := s.claimed // only a record can explain a stranger's object
+		if s.OwnTags(o.Owner) {
+			explained = s.Explained
+		}
+		if known, err := explained(ctx, o); known || err != nil {
+			return err
+		}
+	}
+	if next.Obs != nil || len(next.Ours) > 0 {
+		s.Look, s.next, s.Gone, s.Record, s.oldProvider, s.Finding = next, Look{}, s.Record, nil, nil, nil
+	}
+	return nil
+}
+
+// Explained reports whether a record or a tombstone says why an object carries this resource's tags.
+func (s *Subject) Explained(ctx context.Context, obs *resource.Observation) (known bool, err error) {
+	nonce := obs.Owner[resource.TagNonce]
+	if known, err := s.claimed(ctx, obs); known || err != nil {
+		return known, err
+	}
+	if s.Record != nil && slices.Contains(s.Record.Nonces(), nonce) {
+		return true, nil // a tagged copy, or a late duplicate that recovery left alone
+	}
+	err = s.shared.env.Store.Read(ctx, func(v record.View) error {
+		tombs, err := v.Tombstones(s.Stack)
+		known = slices.ContainsFunc(tombs, func(t record.Tombstone) bool {
+			return t.ID == s.ID && !t.Lost() && (t.Key.Equal(obs.Key) || slices.Contains(t.Nonces, nonce))
+		})
+		return err
+	})
+	return known, err
+}
+
+// claimed reports whether a record has the object.
+func (s *Subject) claimed(ctx context.Context, obs *resource.Observation) (bool, error) {
+	schema := s.Provider.Schema()
+	if slices.ContainsFunc(s.retired, func(r record.Record) bool { return r.Physical == schema.Physical(obs.Key) }) {
+		return true, nil
+	}
+	r, err := record.ClaimantIn(ctx, s.shared.env.Store, schema.Claim(s.Stack.Scope, obs.Key))
+	return r != nil, err
+}

@@ -1,0 +1,116 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// decideFound handles an unrecorded object that is at the key or carries our tags (S5).
+func (s Subject) decideFound(it *plan.Item, obs *resource.Observation) {
+	schema := s.Provider.Schema()
+	it.Key, it.Physical = obs.Key, schema.Physical(obs.Key)
+	//seed:own-tags
+	ours := s.OwnTags(obs.Owner)
+	switch {
+	case s.ownCopy(obs):
+		it.Act(action.Reclaim, plan.GrantChange, words.OwnCopy.With())
+	case len(s.absentDeps) > 0:
+		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(s.absentDeps, ", ")))
+	case ours:
+		it.Act(action.Reclaim, plan.GrantReclaim, words.YoursByTags.With())
+		if s.Gone != nil {
+			it.Also(words.RecordedOneGone.With(s.Gone.Physical))
+		}
+	case s.adopts(it.Physical):
+		it.Act(action.Adopt, plan.GrantAdopt, words.TakenOver.With(), s.owner(obs))
+	default:
+		taken := words.NameTaken
+		if obs.Owner[resource.TagStore] == s.stores[0] {
+			taken = words.LetGoBefore
+		}
+		it.Block(verdict.Foreign, taken.With(it.Physical), s.owner(obs))
+		if s.TaggedByAStore(obs.Owner) && s.shared.atStart.Empty() {
+			it.Also(words.RebuildAdvised.With())
+		}
+		it.Also(takeOver(s.ID, it.Physical))
+		it.Fields = s.compare(obs).Fields
+		return
+	}
+	if it.Action != action.Blocked {
+		s.planSync(it, obs)
+	}
+}
+
+func takeOver(id, physical string) words.Fact {
+	return words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, id, physical))
+}
+
+// adopts reports whether the user asked to take this object over.
+func (s Subject) adopts(physical string) bool {
+	return s.adopt != nil && (*s.adopt == "" || *s.adopt == physical)
+}
+
+// OwnTags reports whether tags name our store, stack and resource. An ancestor store's tags prove nothing: it may still be in use (S4).
+func (s Subject) OwnTags(t resource.Tags) bool {
+	store := t[resource.TagStore]
+	return (store == s.stores[0] || s.stores[0] == anyStore) && s.TaggedByAStore(t)
+}
+
+// TaggedByAStore reports whether tags name this stack and resource, in whichever store.
+func (s Subject) TaggedByAStore(t resource.Tags) bool {
+	return t[resource.TagStore] != "" && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
+}
+
+func (s Subject) owner(o *resource.Observation) words.Fact {
+	switch {
+	case !s.Provider.Schema().Taggable():
+		return words.OwnerUntaggable.With()
+	case o.Owner == nil:
+		return words.OwnerUnreadable.With()
+	case o.Owner[resource.TagStore] == s.stores[0]:
+		return words.OwnerThisStore.With(o.Owner[resource.TagResource], o.Owner[resource.TagStack])
+	case o.Owner[resource.TagStore] != "":
+		return words.OwnerStore.With(o.Owner[resource.TagStore], o.Owner[resource.TagResource], o.Owner[resource.TagStack])
+	case len(o.Owner.Foreign()) > 0:
+		return words.OwnerTags.With(strings.Join(o.Owner.Foreign(), ", "))
+	default:
+		return words.OwnerNone.With()
+	}
+}
+
+// isStranger reports whether the object at the recorded key is not the recorded one.
+func (s Subject) isStranger(obs *resource.Observation) bool { return !s.whyStranger(obs).IsZero() }
+
+// whyStranger gives the reason for isStranger.
+func (s Subject) whyStranger(obs *resource.Observation) words.Fact {
+	same, known := s.Record.Identity.Same(obs.Identity)
+	if known && !same {
+		return words.AnotherOneNow.With(identityWords(s.Record.Identity), identityWords(obs.Identity))
+	}
+	nonce := s.Record.Nonce
+	proven := known || nonce != "" && obs.Owner[resource.TagNonce] == nonce
+	store := obs.Owner[resource.TagStore]
+	//seed:other-store
+	if store != "" && store != s.stores[0] && !(proven && slices.Contains(s.stores, store)) {
+		return words.Retagged.With(store)
+	}
+	if !proven && nonce != "" && s.recordedSchema().Taggable() && obs.Owner != nil {
+		return words.TagGone.With()
+	}
+	return words.Fact{}
+}
+
+// tagsLag reports whether only missing tags make the object look like a stranger's, while they may still appear (S12).
+func (s Subject) tagsLag(obs *resource.Observation) bool {
+	if obs == nil || !s.inWindow() || !s.recordedSchema().Untagged(obs) {
+		return false
+	}
+	_, known := s.Record.Identity.Same(obs.Identity)
+	return !known && s.isStranger(obs)
+}

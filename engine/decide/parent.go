@@ -1,0 +1,144 @@
+package decide
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// checkParents finds the parents of the subject's object that are no longer ours, since a child without tags cannot show that itself (S20).
+// It reads each parent once in a plan or run.
+func (s *Subject) checkParents(ctx context.Context) {
+	if s.run != nil && s.Record != nil && s.Record.CreatedBy == s.run.Execution {
+		return
+	}
+	if schema := s.recordedSchema(); s.Record == nil || schema.Local || schema.HasTags() || s.Look.Obs == nil && s.Finding == nil {
+		return
+	}
+	for _, r := range s.shared.parents.ParentsOf(s.Record) {
+		elsewhere := r.Stack != s.Stack
+		if r.Uncertain() || !elsewhere && s.vouchedFor(r) {
+			continue
+		}
+		read, _ := s.shared.parentReads.LoadOrStore(r, sync.OnceValue(func() Look { return s.strangerAt(ctx, r) }))
+		switch l := read.(func() Look)(); {
+		case elsewhere && resource.Is(l.Err, resource.AccessDenied): // this stack's credentials need not cover another's resources
+		case l.Err != nil:
+			s.parentErr = l.Err
+		case l.Obs != nil && !(elsewhere && s.mayBeOurParent(r, l.Obs)):
+			s.lostParents = append(s.lostParents, s.label(r))
+		}
+	}
+}
+
+// mayBeOurParent reports whether the child may have been created on an object that another stack has lost.
+// It may be the same object with other tags, or older than the child.
+func (s *Subject) mayBeOurParent(r *record.Record, obs *resource.Observation) bool {
+	same, known := r.Identity.Same(obs.Identity)
+	return known && same || !obs.CreatedAt.IsZero() && obs.CreatedAt.Before(s.Record.AckedAt)
+}
+
+// strangerAt reads a record's key. The result has an object only if it is a stranger's.
+func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
+	p, ok := s.shared.env.Cloud.Provider(r.Type)
+	if !ok || len(r.Key) == 0 {
+		return Look{}
+	}
+	l := At(resource.Needing(ctx, resource.Need{Param: func(string) bool { return false }}), s.shared.env.Cloud, p, s.Stack.Scope, r.Key)
+	parent := s.about(r, p, l)
+	if l.Obs != nil && (!parent.isStranger(l.Obs) || parent.tagsLag(l.Obs)) {
+		l.Obs = nil
+	}
+	return l
+}
+
+// label is a record's ID, with its stack if that is another.
+func (s Subject) label(r *record.Record) string {
+	if r.Stack == s.Stack {
+		return r.ID
+	}
+	return words.OfOtherStack.With(r.ID, r.Stack.Name).String()
+}
+
+// spareStrangersChild keeps an item from changing the child of a parent that is not known to be ours.
+func (s Subject) spareStrangersChild(it *plan.Item) {
+	deletes := it.Action == action.Delete && len(it.Calls) > 0 || it.Removal && it.Reason == verdict.Foreign
+	if !deletes && it.Action != action.Update && it.Order != plan.DeleteFirst || s.parentErr == nil && len(s.lostParents) == 0 {
+		return
+	}
+	it.Lose()
+	switch lost := words.ParentLost.With(strings.Join(s.lostParents, ", ")); {
+	case s.parentErr != nil:
+		it.Block(verdict.OfError(s.parentErr), words.ParentUnread.With(s.parentErr))
+	case deletes && s.recordedSchema().CountMembers(s.Record.Key) <= len(s.lostParents):
+		it.Calls, it.Reason = nil, ""
+		it.Act(action.Delete, plan.GrantChange, lost, words.LeftAlone.With())
+	case deletes:
+		it.Block(verdict.Foreign, lost, words.RemoveFromOthers.With(), words.ToDropRecord.With(s.ForgetCommand()))
+	default:
+		it.Block(verdict.Foreign, lost, words.ToDropRecord.With(s.ForgetCommand()))
+	}
+}
+
+// blockIfParent blocks a delete-first replacement while recorded children would vanish with the old object, or stop its delete (S22).
+func (s Subject) blockIfParent(it *plan.Item) {
+	if it.Action != action.Replace || it.Order != plan.DeleteFirst || s.recordedSchema().Local {
+		return
+	}
+	var ids []string
+	isSubject := func(r *record.Record) bool { return r.Stack == s.Stack && r.Ref() == s.Record.Ref() }
+	for r := range s.shared.atStart.All {
+		child := state.Service(r.Type) == state.Service(s.Record.Type) && slices.ContainsFunc(s.shared.parents.ParentsOf(r), isSubject) || s.stopsDelete(r)
+		if child && (r.Stack != s.Stack || state.Keeps(r.DeletionPolicy) || !s.removedFirst(r)) {
+			ids = append(ids, s.label(r))
+		}
+	}
+	if len(ids) == 0 {
+		return
+	}
+	it.Lose()
+	it.OldFate = ""
+	it.Block(verdict.StillUsed, it.Why[0], words.HasChildren.With(it.Old, strings.Join(slices.Compact(ids), ", ")))
+	if !s.Provider.Schema().DeleteFirst && !s.remake {
+		it.Also(words.OrRename.With())
+	}
+}
+
+// stopsDelete reports whether the subject's object cannot be deleted before another record's is (S42).
+func (s Subject) stopsDelete(by *record.Record) bool {
+	obs := s.Look.Obs
+	return slices.ContainsFunc(obs.Obstacles, func(o resource.Obstacle) bool { return o.Type != "" && clears(by, s.Record, o) }) ||
+		slices.Contains(by.DependsOn, s.Record.Ref()) && slices.ContainsFunc(s.recordedSchema().Detaches, func(list string) bool {
+			return slices.ContainsFunc(obs.Params[list].Items(), value.Of(by.Physical).Equal)
+		})
+}
+
+// vouchedFor reports whether a parent in this stack needs no read of its own.
+func (s Subject) vouchedFor(parent *record.Record) bool {
+	records := s.shared.records
+	if s.run == nil { // the plan decides about each dependency first, and a blocked one blocks this item too
+		return slices.Contains(s.DependsOn, parent.ID) && records.IsCurrent(parent.Ref())
+	}
+	now := records.Current(parent.ID) // the run has created, taken over or changed what has the parent's key
+	return now != nil && now.Seq != parent.Seq && now.Claim == parent.Claim
+}
+
+// removedFirst reports whether a child is deleted before the subject's object is replaced. A child with users would have to wait for them.
+func (s Subject) removedFirst(child *record.Record) bool {
+	records := s.shared.records
+	if s.run != nil {
+		return records.Generation(child.Ref()) == nil
+	}
+	usesSubject := slices.Contains(records.Users(s.Record.Ref()), child.Ref())
+	return usesSubject && !s.shared.inTemplate(child.ID) && len(records.Users(child.Ref())) == 0
+}

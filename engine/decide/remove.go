@@ -1,0 +1,154 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// decideRemoval handles a resource that left the template, was replaced, or is being destroyed.
+func (s Subject) decideRemoval(it *plan.Item) {
+	policy := s.Record.DeletionPolicy
+	if s.replaced() && (s.IsCustom() || !recovery.NeedsVerdict(s.Record, s.Provider.Schema())) {
+		policy = s.Record.UpdateReplacePolicy
+	}
+	if s.shared.atStart.OverridesPolicy(s.Record) {
+		policy, it.PolicyDelete, it.PolicyReplace = record.PolicyDelete, "", ""
+	}
+	s.remove(it, policy)
+}
+
+// remove deletes or retains the record's object, according to policy.
+func (s Subject) remove(it *plan.Item, policy string) {
+	if s.IsCustom() {
+		s.removeCustom(it, policy)
+		return
+	}
+	if recovery.NeedsVerdict(s.Record, s.Provider.Schema()) {
+		s.removeUnfinished(it, policy)
+		return
+	}
+	obs := s.Look.Obs
+	switch {
+	case state.Keeps(policy):
+		it.Act(action.Retain, plan.GrantChange, words.Retained.With("DeletionPolicy"))
+		if s.replaced() {
+			it.Explain(words.Retained.With("UpdateReplacePolicy"))
+		}
+	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
+		it.Block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
+	case s.Provider.Schema().Undeletable:
+		it.Act(action.Delete, plan.GrantChange, words.GoesWithParent.With())
+	case state.OnAnotherMachine(s.Record, s.Look.Machine):
+		it.Act(action.Retain, plan.GrantChange, words.OnOtherMachine.With())
+	case s.Look.Err != nil:
+		s.BlockUnread(it)
+	case obs == nil && s.inWindow() && s.Record.Status == record.Deleting && !s.Record.DeleteRefused:
+		s.wait(it, words.BeingDeleted.With())
+	case obs == nil && s.inWindow(), s.tagsLag(obs):
+		s.wait(it, words.NotVisibleYet.With())
+	case obs == nil:
+		it.Act(action.Delete, plan.GrantChange, words.GoneAlready.With())
+	case s.isStranger(obs):
+		it.Act(action.Delete, plan.GrantChange, s.whyStranger(obs), words.LeftAlone.With())
+	//seed:nothing-recorded
+	case s.unidentifiable(obs):
+		it.Block(verdict.Foreign, words.NothingToTellBy.With())
+	case s.edited(obs) != "":
+		it.Block(verdict.Foreign, words.EditedSince.With(s.edited(obs)))
+	default:
+		s.planDelete(it, obs)
+	}
+}
+
+// replaced reports whether a later generation, which was not given up, took the record's place.
+func (s Subject) replaced() bool {
+	return !s.current && (s.Record.Status == record.Retired || s.LastGen > s.Record.Gen)
+}
+
+// unidentifiable reports whether nothing identifies the object. An interrupted adoption, for example, has no nonce and no params (S20).
+func (s Subject) unidentifiable(obs *resource.Observation) bool {
+	r := s.Record
+	return r.Identity.IsZero() && obs.Identity.IsZero() && r.Nonce == "" && len(r.Params) == 0 && len(r.Pending) == 0
+}
+
+// edited names outside changes to an object that only its params identify (S20). The params of an interrupted update count as ours.
+// Unrecorded fields are ignored, since no deploy would restore them.
+func (s Subject) edited(obs *resource.Observation) string {
+	r := s.Record
+	if !r.Identity.IsZero() || r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce {
+		return ""
+	}
+	moved := s.differingFrom(r.Params, obs)
+	if len(moved) > 0 && r.Pending != nil {
+		moved = s.differingFrom(r.Pending, obs)
+	}
+	return plan.JoinPaths(slices.DeleteFunc(moved, func(p value.Path) bool { return !r.Params[p.Top()].IsSet() && !r.Pending[p.Top()].IsSet() }))
+}
+
+func (s Subject) planDelete(it *plan.Item, obs *resource.Observation) {
+	it.Act(action.Delete, plan.GrantDelete, words.WillBeDeleted.With())
+	if s.replaced() && !s.Record.ToDelete { // a note's object is retired only because the ID has another record
+		it.Explain(words.OldOneDeleted.With())
+	}
+	var err error
+	if it.Calls, err = s.deleteCalls(obs); err != nil {
+		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		return
+	}
+	s.guardDelete(it, true)
+}
+
+// deleteCalls names the calls that delete the record's object.
+func (s Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
+	calls, err := s.CallsBeforeDelete(s.DeleteOf(obs, false), obs)
+	return append(callNames(calls), s.recordedSchema().DeleteCall()), err
+}
+
+func (s Subject) removeUnfinished(it *plan.Item, policy string) {
+	f := s.Finding
+	it.Finding, it.Physical = f, cmp.Or(f.Physical, it.Physical)
+	ours := f.Verdict == verdict.Ours || f.Verdict == verdict.Presumed
+	switch {
+	case ours && state.Keeps(policy):
+		it.Act(action.Retain, plan.GrantChange, f.Why...)
+		it.Also(words.Retained.With("DeletionPolicy"))
+		return
+	case ours && policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
+		it.Block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
+		return
+	}
+	switch f.Verdict {
+	case verdict.Ours, verdict.Presumed:
+		it.Action, it.Needs, it.Calls = action.Delete, []plan.Grant{plan.GrantDelete}, []string{s.recordedSchema().DeleteCall()}
+		it.Explain(f.Why...)
+		it.Also(words.ReclaimedThenDeleted.With())
+		if f.Verdict == verdict.Presumed {
+			it.Needs = append(it.Needs, plan.GrantPresumed)
+		}
+		if schema := s.Provider.Schema(); schema.DataBearing {
+			it.Needs = append(it.Needs, plan.GrantDataLoss)
+			it.Lose(words.LosesData.With(schema.Data))
+		}
+	case verdict.NotCreated, verdict.Gone:
+		it.Act(action.Delete, plan.GrantChange, words.NothingToDelete.With())
+		if s.Record.Refused() {
+			it.Explain(words.NeverCreated.With())
+		}
+	case verdict.Adopting:
+		it.Act(action.Retain, plan.GrantChange, words.TakeOverDropped.With())
+	case verdict.NotVisible, verdict.Deleting:
+		it.Act(action.Wait, plan.GrantChange, f.Why...)
+	default:
+		it.Block(verdict.Uncertain, f.Why...)
+	}
+}

@@ -1,0 +1,60 @@
+package decide
+
+import (
+	"context"
+	"fmt"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Resolved has a template resource's params, as far as they are known.
+type Resolved struct {
+	Desired   value.Map // with explicit unknowns and the generated name filled in
+	Generated bool      // the template sets no name, so a replacement may get a new one
+	Name      string    // the generated name, if any
+}
+
+// Resolve evaluates a resource's params and expands computed ones. name is its generated name, or "" to make a new one. writers are the
+// dependencies that may still write files; params computed from files wait for them.
+func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f template.Facts,
+	stack, name string, writers []string) (Resolved, error) {
+	params, err := r.Resolve(f)
+	if err != nil {
+		return Resolved{}, err
+	}
+	if e, ok := p.(resource.Expander); ok {
+		if params, err = expand(ctx, e, r, params, writers); err != nil {
+			return Resolved{}, fmt.Errorf("%s (line %d): %w", r.ID, r.Line, err)
+		}
+	}
+	out := Resolved{Desired: params}
+	if rule := r.Schema.Name; rule != nil {
+		if _, set := params[rule.Param]; !set {
+			out.Generated, out.Name = true, name
+			if name == "" {
+				out.Name = NewName(stack, r.ID, rule.For(params))
+			}
+			out.Desired = params.With(rule.Param, value.Of(out.Name))
+		}
+	}
+	return out, nil
+}
+
+func expand(ctx context.Context, e resource.Expander, r *template.Resource, params value.Map, writers []string) (value.Map, error) {
+	full, err := e.Expand(ctx, params)
+	if len(writers) == 0 {
+		return full, err
+	}
+	out := params
+	for k, v := range full {
+		switch _, set := params[k]; {
+		case r.Schema.Derived[k] == nil:
+			out = out.With(k, v) // only normalized, which no dependency can affect
+		case !set:
+			out = out.With(k, value.Wait(writers...))
+		}
+	}
+	return out, nil
+}

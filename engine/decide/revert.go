@@ -1,0 +1,115 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// withoutRefusedCreate sets aside a create that the service always refused and that the template no longer asks for.
+// The generation that it was to replace becomes the subject again. Without one, a new name or type starts from no record.
+func (s Subject) withoutRefusedCreate(ctx context.Context) (Subject, error) {
+	r := s.Record
+	refused := s.Wanted && r.Refused() && s.Finding.Verdict == verdict.NotCreated
+	if !refused || value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
+		return s, nil
+	}
+	moved := s.changedSinceIntent() != ""
+	i := slices.IndexFunc(s.retired, func(o record.Record) bool { return o.Gen == r.Intent.Replaces && o.Status == record.Retired })
+	if i < 0 && !moved {
+		return s, nil
+	}
+	back := s
+	back.Record = nil
+	if i >= 0 {
+		back.Record = s.retired[i].Clone()
+		back.retired = slices.Delete(slices.Clone(s.retired), i, i+1)
+		if name := PinnedName(back.Record, s.Provider.Schema()); s.Generated && name != "" {
+			back.rename(name)
+		}
+	}
+	back, err := back.observed(ctx)
+	if err != nil {
+		return s, err
+	}
+	back.RefusedCreate = r
+	it := Decide(back)
+	onlyUpdates := it.Action == action.Update && len(it.MaybeReplace) == 0
+	if moved || back.Look.Err != nil || onlyUpdates {
+		return back, nil
+	}
+	return s, nil
+}
+
+// replacedAtKey returns the replaced generation whose key the template names, or nil.
+func (s Subject) replacedAtKey() *record.Record {
+	key, ok := s.Provider.Schema().KeyOf(s.Desired, s.Look.Machine)
+	if !ok || s.Generated {
+		return nil
+	}
+	i := slices.IndexFunc(s.retired, func(r record.Record) bool { return r.Type == s.Provider.Schema().Type && key.Equal(r.Key) })
+	if i < 0 {
+		return nil
+	}
+	return &s.retired[i]
+}
+
+// replacedAtNewKey returns the replaced generation whose object has the new key, or nil.
+func (s Subject) replacedAtNewKey() *record.Record {
+	obs, schema := s.next.Obs, s.Provider.Schema()
+	i := slices.IndexFunc(s.retired, func(r record.Record) bool {
+		return r.Type == schema.Type && r.Physical == schema.Physical(obs.Key) && !r.Identity.Differs(obs.Identity)
+	})
+	if i < 0 {
+		return nil
+	}
+	return &s.retired[i]
+}
+
+// rollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
+func (s Subject) rollbackAdvice(old *record.Record) words.Fact {
+	if old.Status == record.Deleting {
+		return words.OldOneHalfDeleted.With(old.Physical)
+	}
+	run := "RUN"
+	if in := s.Record.Made(); in != nil {
+		run = cmp.Or(in.Maker(), run)
+	}
+	if outlasts(s.shared.atStart, run, s.Record, map[record.Ref]bool{}) {
+		return s.forgetAdvice(old)
+	}
+	return words.OldOneInTheWay.With(old.Physical, s.flags.Line("rollback", run))
+}
+
+// outlasts reports whether a rollback of run would leave a record, or something that uses it (S23, S24).
+func outlasts(records *state.Stack, run string, r *record.Record, seen map[record.Ref]bool) bool {
+	seen[r.Ref()] = true
+	for _, ref := range records.Users(r.Ref()) {
+		if seen[ref] {
+			continue
+		}
+		user := records.Generation(ref)
+		made := user.Made()
+		if made == nil || made.Maker() != run || user.DeletionPolicy == record.PolicyRetain {
+			return true
+		}
+		u := undoOf(run, user, records)
+		noWayBack := made.Replaces > 0 && (u.Old == nil || u.Old.Status == record.Deleting)
+		if u.Later > 0 || noWayBack || outlasts(records, run, user, seen) {
+			return true
+		}
+	}
+	return r.Origin == record.Presumed
+}
+
+// forgetAdvice is the way back once dependents have moved: without the new record, the replaced one is current again.
+func (s Subject) forgetAdvice(old *record.Record) words.Fact {
+	return words.BackByForgetting.With(old.Physical, s.ForgetCommand(), s.Record.Physical)
+}

@@ -1,0 +1,150 @@
+package decide
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// Undo is the context of one record in a rollback (S23, S24).
+type Undo struct {
+	Execution   string
+	UsedBy      string         // a resource that stays and refers to it, "" for none
+	Later       int            // a later generation that is recorded, 0 for none
+	Old         *record.Record // the generation that it replaced; nil where none did, or that is gone
+	OldLook     Look           // at Old's object
+	OldProvider resource.Provider
+}
+
+// readOld reads the generation that the rollback restores.
+func (u *Undo) readOld(ctx context.Context, cloud resource.Cloud, scope resource.Scope) error {
+	if u == nil || u.Old == nil {
+		return nil
+	}
+	p, ok := cloud.Provider(u.Old.Type)
+	if !ok {
+		return fmt.Errorf("%s: the one it replaced is of type %s, which is not supported", u.Old.ID, u.Old.Type)
+	}
+	u.OldProvider = p
+	if key := state.RecordedKey(u.Old); key != nil {
+		u.OldLook = At(ctx, cloud, p, scope, key)
+	} else {
+		u.OldLook = Look{Unplaced: true}
+	}
+	return nil
+}
+
+// decideRollback handles a record in a rollback.
+// Only its nonce, or without tags its acknowledged key, proves that the run created the object (S24).
+func (s Subject) decideRollback(it *plan.Item) {
+	r, u := s.Record, s.Undo
+	switch in := r.Made(); {
+	case in == nil || in.Maker() != u.Execution:
+		it.Block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.Execution))
+		return
+	case r.Origin == record.Presumed, !s.Provider.Schema().Taggable() && !r.Uncertain() && !in.Confirmed():
+		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())
+		return
+	case u.UsedBy != "":
+		it.Block(verdict.StillUsed, words.StillUsed.With(u.UsedBy))
+		if u.Later == 0 && u.OldLook.Obs != nil && u.Old.Status == record.Retired {
+			it.Also(s.forgetAdvice(u.Old))
+		}
+		return
+	case u.Later > 0:
+		it.Block(verdict.NotRolledBack, words.NewerOneExists.With())
+		return
+	}
+	if in := r.Made(); in.Replaces > 0 && !s.canRestore(it) {
+		return
+	}
+	if obs := s.Look.Obs; s.Finding == nil && obs != nil && !s.Record.Identity.Differs(obs.Identity) && s.blockIfUnmarked(it, obs) {
+		return
+	}
+	policy := r.DeletionPolicy
+	if policy == record.PolicyRetainOnCreate {
+		policy = record.PolicyDelete // the create itself is rolled back
+	}
+	s.remove(it, policy)
+	s.adaptToRollback(it)
+}
+
+// blockIfUnmarked blocks an object that lacks the nonce of the create being rolled back.
+func (s Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool {
+	nonce := s.Record.Made().Nonce
+	switch {
+	case !s.Provider.Schema().Taggable() || nonce != "" && obs.Owner[resource.TagNonce] == nonce:
+		return false
+	case obs.Owner == nil:
+		it.Block(verdict.NotRolledBack, words.OwnerUnreadable.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
+	default:
+		it.Block(verdict.NotRolledBack, words.TagGone.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
+	}
+	return true
+}
+
+// canRestore reports whether the generation that was replaced can be current again, and blocks where it cannot.
+func (s Subject) canRestore(it *plan.Item) bool {
+	u := s.Undo
+	if u.Old == nil {
+		it.Block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployEarlier.With())
+		return false
+	}
+	old := s.about(u.Old, u.OldProvider, u.OldLook)
+	switch obs := u.OldLook.Obs; {
+	case u.Old.Status == record.Deleting:
+		it.Block(verdict.NotRolledBack, words.OldOneGoing.With(), words.DeployBoth.With())
+	case u.OldLook.Unplaced:
+		it.Block(verdict.NotRolledBack, words.OldIDMissing.With())
+	case u.OldLook.Err != nil:
+		old.BlockUnread(it)
+		it.Explain(slices.Concat(words.Facts{words.NeedsOldOne.With(u.Old.Physical)}, it.Why)...)
+	case obs == nil && old.inWindow():
+		old.wait(it, words.OldOneNotVisible.With(u.Old.Physical))
+	case obs == nil:
+		it.Block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployBoth.With())
+	case old.isStranger(obs):
+		it.Block(verdict.NotRolledBack, words.OldOneGone.With(), old.whyStranger(obs), words.DeployBoth.With())
+	default:
+		return true
+	}
+	return false
+}
+
+// adaptToRollback adapts a removal to a rollback.
+func (s Subject) adaptToRollback(it *plan.Item) {
+	if f := s.Finding; f != nil && it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantPresumed) {
+		it.Lose()
+		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())
+		return
+	}
+	if it.Action == action.Delete && s.Finding == nil && len(it.Calls) > 0 {
+		it.Explain(words.CreatedByRun.With(s.Undo.Execution))
+	}
+	if old := s.Undo.Old; old != nil && (it.Action == action.Delete || it.Action == action.Retain) {
+		it.OldFate = words.OldOneRestored.With(old.Physical).String()
+	}
+}
+
+// undoOf returns a record's Undo without UsedBy.
+func undoOf(execution string, r *record.Record, records *state.Stack) *Undo {
+	u := &Undo{Execution: execution}
+	made := r.Made()
+	for _, other := range records.Generations(r.ID) {
+		if made != nil && made.Replaces == other.Gen && other.Gen != r.Gen {
+			u.Old = &other
+		}
+		if other.Gen > r.Gen {
+			u.Later = max(u.Later, other.Gen)
+		}
+	}
+	return u
+}

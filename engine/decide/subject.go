@@ -1,0 +1,115 @@
+package decide
+
+import (
+	"cmp"
+	"strconv"
+	"time"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
+)
+
+// Subject is one resource as it is wanted, recorded and observed. The three are never merged (S27). Observe makes it from an Input.
+type Subject struct {
+	ID       string
+	Provider resource.Provider
+	Stack    record.StackID
+	Sealer   value.Sealer
+
+	Wanted bool // a template names the resource; otherwise its record is to be removed
+	Resolved
+	DependsOn []string
+	Refs      []record.Ref // DependsOn as records store it
+	Policies  Policies
+	Undo      *Undo // set in a rollback
+
+	// Record stands for the resource. It is nil if nothing is recorded, or if Observed says that the record is superseded.
+	Record  *record.Record
+	LastGen int // the highest generation that was ever recorded
+
+	Observed
+
+	shared     *Shared
+	stores     []string      // our store ID, then its ancestors (S4)
+	flags      command.Flags // added to commands in messages
+	run        *RunState     // nil while planning
+	probing    bool          // see AsNew
+	prefetched *Prefetched
+
+	newName    string   // see Goal
+	adopt      *string  // see Goal
+	inPlace    bool     // the template asks for an upgrade in place (template.Resource.KeptInPlace)
+	template   string   // its path; "" in a recovery
+	absentDeps []string // dependencies without a record that do not exist (S38)
+
+	current bool            // Record is the current generation of its ID
+	retired []record.Record // generations that were replaced and are not removed yet
+}
+
+// Observed is what the reads have found out.
+type Observed struct {
+	Now        time.Time         // when the reads began
+	Look       Look              // the read at the object's key
+	Finding    *recovery.Finding // of a record that needs a verdict
+	Custom     *Custom           // nil unless it is a custom resource
+	Twins      []string          // physical IDs of unclaimed objects that the user may mean
+	DeleteLags bool              // a read still showed an object that the stack has just deleted
+
+	// A record that no longer stands for the resource is in one of these.
+	RefusedCreate *record.Record // it created nothing; see withoutRefusedCreate
+	Gone          *record.Record // its object is gone, and another has its name or tags
+	Elsewhere     *record.Record // its local file is in another checkout
+
+	next         Look              // the read at the template's key, if the record has another key (S5)
+	claimant     *record.Record    // live record of another resource that has the object
+	oldProvider  resource.Provider // of the record's type, if the template has changed the type
+	keptChildren []string          // children that should stay but would be deleted with the record's object
+	remake       bool              // the object is half made, and the user approved making it again
+	lostParents  []string          // IDs of parents that are no longer ours
+	parentErr    error             // why a parent could not be read
+}
+
+// Policies are a resource's DeletionPolicy and UpdateReplacePolicy.
+type Policies struct{ Deletion, UpdateReplace string }
+
+// sendsNext reports whether a create may follow the read at once, so that a newly generated name must be read too (S5).
+func (s Subject) sendsNext() bool { return s.run != nil || s.probing }
+
+// runState returns what the run knows. While planning it is empty.
+func (s Subject) runState() *RunState { return cmp.Or(s.run, &RunState{}) }
+
+// Annotate copies into a record what a destroy needs without a template: dependencies and policies (S6).
+func (s Subject) Annotate(r *record.Record) {
+	r.DependsOn = s.Refs
+	r.DeletionPolicy = s.Policies.Deletion
+	r.UpdateReplacePolicy = s.Policies.UpdateReplace
+	r.ToDelete = false // it is wanted again
+}
+
+// ForgetCommand is the command line that drops the subject's record.
+func (s Subject) ForgetCommand() string {
+	return s.flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
+}
+
+// recordedSchema is the schema of the record's object.
+func (s Subject) recordedSchema() *resource.Schema {
+	if s.oldProvider != nil {
+		return s.oldProvider.Schema()
+	}
+	return s.Provider.Schema()
+}
+
+func (s *Subject) rename(name string) {
+	s.Name, s.Desired = name, s.Desired.With(s.Provider.Schema().Name.Param, value.Of(name))
+}
+
+// anyStore stands for a store ID that is not known yet.
+const anyStore = ""
+
+// about returns a subject that only serves to ask whether a read shows another record's object.
+func (s Subject) about(r *record.Record, p resource.Provider, l Look) Subject {
+	return Subject{ID: r.ID, Provider: p, Stack: r.Stack, Record: r, stores: s.stores, Observed: Observed{Now: s.Now, Look: l}}
+}

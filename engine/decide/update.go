@@ -1,0 +1,125 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+func (s Subject) compare(obs *resource.Observation) diff.Result {
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true}
+	if r := s.Record; r != nil {
+		in.Recorded, in.Sending, in.Filled = r.Params, r.Pending, r.Filled
+	}
+	if in.Observed == nil {
+		in.Observed = &resource.Observation{}
+	}
+	return diff.Compare(in)
+}
+
+// planSync compares the template with obs and chooses update, replace or noop. A reclaim or adopt keeps its action and gains the calls.
+func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
+	if s.Record != nil && s.Record.Type != it.Type { // it cannot be compared with params of another type
+		it.OldType = s.Record.Type
+		s.planReplace(it, []value.Path{"Type"})
+		return
+	}
+	res := s.compare(obs)
+	it.Fields = res.Fields
+	if res.Invalid {
+		it.Block(verdict.InvalidRead, words.ImpossibleValue.With())
+		return
+	}
+	write, _, maybe := Sort(res.Fields)
+	cause := s.replacementCauses(res.Fields, obs)
+	it.MaybeReplace = append(maybe, maybeReplacing(s.Provider.Schema(), res.Fields)...)
+	if len(cause) > 0 || s.remake {
+		s.planReplace(it, cause)
+		return
+	}
+	if edits := s.unprovenEdits(res.Fields, write); len(edits) > 0 {
+		it.Block(verdict.Unsupported, words.ChangeUnproven.With(plan.JoinPaths(edits)))
+		return
+	}
+	calls, withheld, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
+	if err != nil {
+		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		return
+	}
+	if len(withheld) > 0 && len(calls) == 0 && it.Action == "" {
+		it.Block(verdict.Denied, words.PartUnreadable.With(strings.Join(withheld, ", ")))
+		return
+	}
+	it.Calls = append(it.Calls, callNames(calls)...)
+	s.chooseAction(it, calls)
+	s.guardUpdate(it, obs, write)
+}
+
+func (s Subject) chooseAction(it *plan.Item, calls []resource.Call) {
+	n, unknown := count(it.Fields, diff.Differs)+count(it.Fields, diff.Changed)+count(it.Fields, diff.Removed), count(it.Fields, diff.Unknown)
+	var changes words.Facts
+	if n > 0 || unknown == 0 {
+		changes = append(changes, words.ChangesSettings.With(words.Plural(n, "setting", "settings")))
+	}
+	if unknown > 0 {
+		changes = append(changes, words.KnownLater.With(words.Plural(unknown, "setting", "settings")))
+	}
+	recordOnly := s.recordOnly(it)
+	switch {
+	case it.Action == action.Reclaim || it.Action == action.Adopt:
+		if len(calls) > 0 || unknown > 0 {
+			it.Also(changes...)
+		}
+	case len(calls) > 0 || unknown > 0:
+		it.Act(action.Update, plan.GrantChange, changes...)
+		if moved := s.changedByOthers(); len(moved) > 0 {
+			it.Needs = append(it.Needs, plan.GrantPresumed)
+			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(moved)))
+		}
+	case s.RefusedCreate != nil:
+		it.Act(action.Update, plan.GrantChange, words.AsTemplateSays.With())
+	case s.Record.Running != "":
+		it.Act(action.Update, plan.GrantChange, words.AwaitsEarlier.With())
+	case s.Record.Status != record.Created:
+		it.Act(action.Update, plan.GrantChange, words.FinishesOnly.With())
+	case recordOnly != "":
+		it.Act(action.Update, plan.GrantChange, words.NotedOnly.With(recordOnly))
+	default:
+		it.Action = action.Noop
+		it.Explain(words.AsTemplateSays.With())
+		if b := count(it.Fields, diff.Blocked); b > 0 {
+			it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
+		}
+	}
+}
+
+// changedByOthers lists outside changes to a presumed object. Equal settings were the only evidence, so it may be somebody else's (S19).
+func (s Subject) changedByOthers() []value.Path {
+	r, obs := s.Record, s.Look.Obs
+	if r.Origin != record.Presumed || obs == nil {
+		return nil
+	}
+	if r.Pending == nil {
+		return s.differingFrom(r.Params, obs)
+	}
+	moved := s.differingFrom(r.Pending, obs)
+	if len(r.Params) == 0 {
+		return moved
+	}
+	before := s.differingFrom(r.Params, obs) // an interrupted update may be partly applied
+	return slices.DeleteFunc(moved, func(p value.Path) bool { return !slices.Contains(before, p) })
+}
+
+// differingFrom lists the fields of obs that differ from params.
+func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
+	_, because := diff.EqualParams(s.Provider.Schema(), params, obs.Params, obs.Gaps, s.Sealer)
+	return because
+}

@@ -1,0 +1,122 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+)
+
+// Sort divides the fields of a comparison: top-level params to write, fields that force a replacement (S28), and
+// immutable fields that may turn out to.
+func Sort(fields []diff.Field) (write []string, cause, maybe []value.Path) {
+	for _, f := range fields {
+		top := f.Path.Top()
+		switch f.Verdict {
+		case diff.Differs:
+			switch {
+			case f.Immutable && f.Observed.IsSet():
+				cause = append(cause, f.Path)
+			case !f.Immutable:
+				write = append(write, top)
+			}
+		case diff.Changed, diff.Removed:
+			if !f.Immutable {
+				write = append(write, top)
+			}
+		case diff.Unknown:
+			if f.Immutable {
+				maybe = append(maybe, f.Path)
+			}
+		}
+	}
+	slices.Sort(write)
+	return slices.Compact(write), cause, maybe
+}
+
+// SyncCalls returns the calls of a change, except those that carry a blocked param (S30). withheld lists the params that this leaves
+// unwritten.
+func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, withheld []string, err error) {
+	if len(c.Write) == 0 && len(c.Own) == 0 && !p.Schema().Shrinks(c.Key, c.Desired) {
+		return nil, nil, nil
+	}
+	if !p.Schema().Local { // a file keeps its mode by itself, unless it becomes secret
+		c.Desired = diff.WithKept(c.Desired, c.Observed.Params, fields)
+	}
+	all, err := p.Sync(c)
+	if err != nil {
+		return nil, nil, err
+	}
+	var blocked []string
+	for _, f := range fields {
+		if f.Verdict == diff.Blocked {
+			blocked = append(blocked, f.Path.Top())
+		}
+	}
+	for _, call := range all {
+		if slices.ContainsFunc(call.Params, func(p string) bool { return slices.Contains(blocked, p) }) {
+			withheld = append(withheld, call.Params...)
+		} else {
+			calls = append(calls, call)
+		}
+	}
+	withheld = slices.DeleteFunc(withheld, func(p string) bool { return !slices.Contains(c.Write, p) })
+	slices.Sort(withheld)
+	return calls, slices.Compact(withheld), nil
+}
+
+// createCalls names the create and the calls that complete it. For a param that is not known yet, it names the param instead.
+func (s Subject) createCalls(desired value.Map) []string {
+	schema := s.Provider.Schema()
+	out := []string{schema.CreateCall()}
+	if schema.Unsent == nil {
+		return out
+	}
+	key, _ := schema.KeyOf(desired, s.Look.Machine)
+	for _, param := range schema.Unsent(desired) {
+		empty := &resource.Observation{Key: key, Params: value.Map{}}
+		calls, err := s.Provider.Sync(resource.Change{Key: key, Desired: desired, Observed: empty, Write: []string{param}})
+		if err != nil || len(desired[param].Waits()) > 0 {
+			out = append(out, "later "+param)
+			continue
+		}
+		out = append(out, callNames(calls)...)
+	}
+	return out
+}
+
+func callNames(calls []resource.Call) []string {
+	var out []string
+	for _, c := range calls {
+		name := c.Name
+		if c.Detail != "" {
+			name += " (" + c.Detail + ")"
+		}
+		out = append(out, name)
+	}
+	return out
+}
+
+func count(fields []diff.Field, v diff.Verdict) int {
+	n := 0
+	for _, f := range fields {
+		if f.Verdict == v {
+			n++
+		}
+	}
+	return n
+}
+
+// Change builds the request for Provider.Sync.
+func (s Subject) Change(obs *resource.Observation, write []string) resource.Change {
+	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs)}
+	if r := s.Record; r != nil {
+		c.Recorded = r.Params
+		if r.Pending != nil {
+			c.Recorded = state.JoinMembers(r.Params, r.Pending)
+		}
+	}
+	return c
+}

@@ -1,0 +1,215 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// Bind builds a stack's graph and answers the template's lookups. The stack ID and zones stay as in the last run. planned is the basis of
+// a saved plan, or nil for a new plan.
+func Bind(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
+	planned *record.Basis) (*template.Graph, error) {
+	if stack.Scope.IsLocal() {
+		g, err := t.Bind(in)
+		if err == nil && len(g.Lookups) > 0 {
+			return nil, words.CannotAsk.With(g.Lookups[0])
+		}
+		return g, err
+	}
+	basis, err := basisOf(ctx, env, stack, planned)
+	if err != nil {
+		return nil, err
+	}
+	in.StackID, in.Answers = basis.StackID, map[resource.Lookup]resource.Answer{}
+	for _, a := range basis.Answers {
+		if !a.Value.HasHash() { // a secret must be read again
+			in.Answers[a.Lookup] = a.Answer
+		}
+	}
+	for {
+		g, err := t.Bind(in)
+		if err != nil {
+			return nil, err
+		}
+		if len(g.Lookups) == 0 {
+			return g, checkHidden(env, g, basis)
+		}
+		found, err := answer(ctx, env, stack.Scope, g.Lookups)
+		if err != nil {
+			return nil, err
+		}
+		maps.Copy(in.Answers, found)
+	}
+}
+
+// checkHidden refuses a saved plan if a lookup with a secret name has another answer now. The plan has only a hash of its own answer.
+func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error {
+	for _, was := range planned.Answers {
+		same := func(a resource.Answered) bool {
+			return a.Lookup == was.Lookup && value.Equal(env.Sealer.Seal(a.Value), was.Value)
+		}
+		if was.Name == resource.SecretName && was.Found() && !slices.ContainsFunc(g.Answers, same) {
+			return words.ImportStale.With(was.Lookup)
+		}
+	}
+	return nil
+}
+
+// Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports or imports no longer fit.
+func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
+	if first := p.Awaits(); first != "" {
+		return nil, words.PlanIsAPreview.With(first)
+	}
+	if err := recheckExports(ctx, env, p); err != nil {
+		return nil, err
+	}
+	var questions []resource.Lookup
+	planned := map[resource.Lookup]resource.Answer{}
+	for _, a := range p.Basis.Answers {
+		if (a.Kind == resource.LookupParameter || a.Kind == resource.LookupObject) && a.Name != resource.SecretName {
+			questions = append(questions, a.Lookup)
+			planned[a.Lookup] = a.Answer
+		}
+	}
+	cloud, ok := env.Cloud.(resource.Answerer)
+	if !ok || len(questions) == 0 {
+		return nil, nil
+	}
+	now, err := cloud.Answer(ctx, questions)
+	var out []words.Fact
+	for _, q := range questions {
+		if a := now[q]; err == nil && (a.Version != planned[q].Version || a.Found() != planned[q].Found()) {
+			out = append(out, words.AnswerMoved.With(q))
+		}
+	}
+	return out, err
+}
+
+// basisOf returns the stack ID and the answers that a run must reuse.
+func basisOf(ctx context.Context, env decide.Env, stack record.StackID, planned *record.Basis) (record.Basis, error) {
+	if planned != nil && planned.StackID != "" {
+		return *planned, nil
+	}
+	var out record.Basis
+	err := env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(stack)
+		out.StackID = record.StackIDOf(runs)
+		for _, a := range record.Used(runs) {
+			if a.Kind == resource.LookupZones || a.Kind == resource.LookupNestedID {
+				out.Answers = append(out.Answers, a)
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return out, fmt.Errorf("read the last runs of %s: %w", stack, err)
+	}
+	if out.StackID == "" {
+		out.StackID = newStackID(stack)
+	}
+	return out, nil
+}
+
+// newStackID includes a UUID like CloudFormation's, because templates cut names out of it.
+func newStackID(stack record.StackID) string {
+	at := stack.Scope
+	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%s", at.Partition, at.Region, at.Account, stack.Name, NewUUID())
+}
+
+// NewUUID returns a random UUID.
+func NewUUID() string {
+	var b [16]byte
+	rand.Read(b[:])
+	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80
+	return fmt.Sprintf("%x-%x-%x-%x-%x", b[:4], b[4:6], b[6:8], b[8:10], b[10:])
+}
+
+// answer asks our own stacks for their exports and outputs, and the cloud for the rest.
+func answer(ctx context.Context, env decide.Env, sc resource.Scope, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
+	own, err := ownAnswers(ctx, env, sc, questions)
+	if err != nil {
+		return nil, err
+	}
+	var rest []resource.Lookup
+	for _, q := range questions {
+		if a, ok := env.Earlier.Answer(sc, q); ok {
+			own[q] = a
+		} else if _, ok := own[q]; !ok {
+			rest = append(rest, q)
+		}
+	}
+	if len(rest) == 0 {
+		return own, nil
+	}
+	cloud, ok := env.Cloud.(resource.Answerer)
+	if !ok {
+		return nil, words.CannotAsk.With(rest[0])
+	}
+	found, err := cloud.Answer(ctx, rest)
+	if err != nil {
+		return nil, err
+	}
+	for _, q := range rest {
+		if _, ok := found[q]; !ok {
+			return nil, words.CannotAsk.With(q)
+		}
+		own[q] = found[q]
+	}
+	return own, nil
+}
+
+// ownAnswers answers the lookups that the store knows.
+func ownAnswers(ctx context.Context, env decide.Env, sc resource.Scope, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
+	out := map[resource.Lookup]resource.Answer{}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		exports, err := record.Exports(v, sc)
+		if err != nil {
+			return err
+		}
+		for _, q := range questions {
+			switch q.Kind {
+			case resource.LookupExport:
+				e, ok := exports[q.Name]
+				if ok && e.Value.HasHash() {
+					return words.ExportSecret.With(q.Name, e.Stack.Name)
+				}
+				if ok {
+					out[q] = resource.Answer{Value: e.Value, From: e.Stack.Name}
+				}
+			case resource.LookupOutput:
+				if q.Role != "" {
+					continue
+				}
+				scope := sc
+				scope.Region = cmp.Or(q.Region, sc.Region)
+				o, ok, err := record.OutputOf(v, record.StackID{Name: q.Name, Scope: scope}, q.Output)
+				if err != nil {
+					return err
+				}
+				if ok && o.Value.HasHash() {
+					return words.OutputSecret.With(q)
+				}
+				if ok {
+					out[q] = resource.Answer{Value: o.Value, From: q.Name}
+				}
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the exports of other stacks: %w", err)
+	}
+	return out, nil
+}

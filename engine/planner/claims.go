@@ -1,0 +1,59 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// blockClaimed blocks creates of a physical key that another live record, or another item of this plan, has.
+func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
+	first := make(map[string]int, len(items))
+	err := m.env.Store.Read(ctx, func(v record.View) error {
+		clear(first)
+		for i := range items {
+			it := &items[i]
+			p, ok := m.env.Cloud.Provider(it.Type)
+			if !ok || it.Action == action.Blocked || it.Action == action.Delete || it.Action == action.Retain {
+				continue
+			}
+			claim := claimOf(p.Schema(), m.stack.Scope, it.Key, it.Desired)
+			if claim == "" || it.FreesKey() {
+				continue
+			}
+			if j, twice := first[claim]; twice {
+				it.Collide(&items[j])
+				continue
+			}
+			first[claim] = i
+			if !it.TakesKey() {
+				continue
+			}
+			r, claimed, err := v.Claimant(claim)
+			if err != nil {
+				return err
+			}
+			if claimed && !(r.Stack == m.stack && r.ID == it.ID) {
+				it.BlockClaimedBy(&r, m.stack)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("check claims: %w", err)
+	}
+	return nil
+}
+
+// claimOf returns a key as a claim, or the natural key of params if there is no ID yet. It is "" while neither is known.
+func claimOf(schema *resource.Schema, scope resource.Scope, key resource.Key, params value.Map) string {
+	if len(key) > 0 {
+		return schema.Claim(scope, key)
+	}
+	return schema.ClaimNatural(scope, schema.Place(params))
+}

@@ -1,0 +1,61 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/state"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// FindDrift reads the object of every record. It needs no template and writes nothing.
+func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan.Drift, error) {
+	m, err := newMaker(ctx, env, stack, nil)
+	if err != nil {
+		return nil, err
+	}
+	d := &plan.Drift{Stack: stack, Notes: m.newPlan("", nil).Notes}
+	records := slices.DeleteFunc(slices.Clone(m.state.Records()), func(r record.Record) bool {
+		away := state.OnAnotherMachine(&r, env.Cloud.Machine())
+		if away {
+			d.Notes = append(d.Notes, words.NotComparable.With(r.ID).String())
+		}
+		return away
+	})
+	d.Items = make([]plan.DriftItem, len(records))
+	schedule.Each(ctx, len(d.Items), m.parallel(), func(i int) { d.Items[i] = m.drift(ctx, &records[i]) })
+	d.NoteCustom()
+	return d, ctx.Err()
+}
+
+// drift compares one record with its object.
+func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
+	it := plan.DriftItem{ID: r.ID, Type: r.Type, Gen: r.Gen, Status: r.Status, Physical: r.Physical}
+	p, ok := m.env.Cloud.Provider(r.Type)
+	switch {
+	case !ok:
+		it.Set(verdict.ReadFailed, words.TypeUnknown.With(r.Type))
+		return it
+	case recovery.NeedsVerdict(r, p.Schema()):
+		it.Set(verdict.DriftUnfinished, words.DriftUnfinished.With())
+		return it
+	case r.Custom != nil:
+		it.State, it.Detail = verdict.DriftNone, words.CustomUnreadable.With().String()
+		return it
+	case state.RecordedKey(r) == nil:
+		it.Set(verdict.ReadFailed, words.DriftNoID.With())
+		return it
+	}
+	m.decisions.Drift(ctx, r, p, &it)
+	m.attributeOutside(r, p.Schema(), it.Fields)
+	if it.State == verdict.DriftOutside && len(plan.Outside(it.Fields)) == 0 {
+		it.State = verdict.DriftNone
+	}
+	return it
+}

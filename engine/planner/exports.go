@@ -1,0 +1,190 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// basis returns the graph's stack ID and sealed lookup answers.
+func basis(env decide.Env, g *template.Graph) record.Basis {
+	out := record.Basis{StackID: g.StackID}
+	for _, a := range g.Answers {
+		a.Value = env.Sealer.Seal(a.Value)
+		out.Answers = append(out.Answers, a)
+	}
+	return out
+}
+
+// checkExports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
+func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
+	if m.stack.Scope.IsLocal() {
+		return nil
+	}
+	var current map[string]record.Exported
+	var users map[string][]record.StackID
+	err := m.env.Store.Read(ctx, func(v record.View) error {
+		had, err := record.HasExports(v, m.stack)
+		if err != nil || !had && !slices.ContainsFunc(p.Outputs, func(o plan.Output) bool { return o.Export != "" }) {
+			return err
+		}
+		if current, err = record.Exports(v, m.stack.Scope); err == nil && had {
+			users, err = record.Importers(v, m.stack.Scope)
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("read the exports of other stacks: %w", err)
+	}
+	planned := map[string]value.Value{}
+	var added []resource.Lookup
+	for _, o := range p.Outputs {
+		if o.Export == "" {
+			continue
+		}
+		planned[o.Export] = o.Value
+		had, ok := current[o.Export]
+		if ok && had.Stack != m.stack {
+			return words.ExportTaken.With(o.Export, had.Stack.Name)
+		}
+		if !ok {
+			added = append(added, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
+		}
+	}
+	if err := m.checkImporters(p, current, planned, users); err != nil {
+		return err
+	}
+	return m.checkCloudFormationExports(ctx, added)
+}
+
+// checkImporters refuses to remove or change an export that another stack imports.
+func (m *maker) checkImporters(p *plan.Plan, current map[string]record.Exported, planned value.Map, users map[string][]record.StackID) error {
+	for _, name := range slices.Sorted(maps.Keys(current)) {
+		export := current[name]
+		if export.Stack != m.stack {
+			continue
+		}
+		for _, user := range users[name] {
+			now, stays := planned[name]
+			switch {
+			case user == m.stack || m.env.Earlier.Releases(user, name):
+			case p.Verb == plan.VerbDestroy:
+				return words.StackImported.With(name, user.Name)
+			case !stays:
+				return exportInUse(name, user.Name, current, planned)
+			case !value.Equal(now, export.LastKnown) && !m.repairsExport(p, export, now):
+				return words.ExportMoves.With(name, user.Name)
+			}
+		}
+	}
+	return nil
+}
+
+// exportInUse has the plan's new exports as further arguments: an importer that needs one of them cannot go first.
+func exportInUse(name, importer string, current map[string]record.Exported, planned value.Map) words.Fact {
+	f := words.ExportInUse.With(name, importer)
+	for _, export := range planned.Keys() {
+		if _, exists := current[export]; !exists {
+			f.Args = append(f.Args, export)
+		}
+	}
+	return f
+}
+
+// checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
+func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(m.stack)
+		if err != nil {
+			return err
+		}
+		now, changed := outputsSince(runs, execution)
+		users, err := record.Importers(v, m.stack.Scope)
+		for _, o := range now {
+			if changed(o) && len(users[o.Export]) > 0 {
+				return words.StackImported.With(o.Export, users[o.Export][0].Name)
+			}
+		}
+		return err
+	})
+}
+
+// outputsSince returns the stored outputs, and a test for those that a run or a later one added or changed.
+func outputsSince(runs []record.Execution, execution string) (now []plan.Output, changed func(plan.Output) bool) {
+	var before []plan.Output
+	for _, e := range runs {
+		if e.ID == execution {
+			before = now
+		}
+		if e.Outputs != nil {
+			now = e.Outputs
+		}
+	}
+	return now, func(o plan.Output) bool {
+		return !slices.ContainsFunc(before, func(b plan.Output) bool { return b.Export == o.Export && value.Equal(b.Value, o.Value) })
+	}
+}
+
+// StaleOutputs names the stored outputs that mention what a rollback removed. It compares texts, because a rollback has no template.
+func StaleOutputs(runs []record.Execution, execution string, removed []record.Record) (stale []string) {
+	var names []string
+	for _, r := range removed {
+		names = append(names, state.NamesOf(&r)...)
+	}
+	now, changed := outputsSince(runs, execution)
+	for _, o := range now {
+		if changed(o) && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(o.Value.Reveal(), name) }) {
+			stale = append(stale, o.Name)
+		}
+	}
+	return stale
+}
+
+// recheckExports checks a saved plan again: other stacks may have imported or changed exports since it was made.
+func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	var imports []resource.Lookup
+	for _, a := range p.Basis.Answers {
+		if a.Kind == resource.LookupExport {
+			imports = append(imports, a.Lookup)
+		}
+	}
+	now, err := answer(ctx, env, p.Stack.Scope, imports)
+	if err != nil {
+		return err
+	}
+	for _, a := range p.Basis.Answers {
+		if a.Kind == resource.LookupExport && !value.Equal(a.Value, now[a.Lookup].Value) {
+			return words.ImportStale.With(a.Lookup)
+		}
+	}
+	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
+}
+
+// checkCloudFormationExports refuses names that a CloudFormation stack exports.
+func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource.Lookup) error {
+	cloud, ok := m.env.Cloud.(resource.Answerer)
+	if !ok || len(names) == 0 || m.importing {
+		return nil
+	}
+	found, err := cloud.Answer(ctx, names)
+	if err != nil {
+		return err
+	}
+	for _, q := range names {
+		if a := found[q]; a.Value.IsSet() {
+			return words.ExportTaken.With(q.Name, a.From)
+		}
+	}
+	return nil
+}

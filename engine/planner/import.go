@@ -1,0 +1,180 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// Import is the take-over of a CloudFormation stack (S50). Make fills in Records and Plan.
+type Import struct {
+	Stacks     []*cfn.Stack
+	Graph      *template.Graph
+	Options    Options
+	Attributes map[string]string // of custom resources, by ID.NAME
+	AllowDrift []string          // IDs that the next deploy may update
+
+	// Records are those to write. Only those of custom resources are not sealed yet.
+	Records []record.Record
+	// Plan is what a deploy would do after the import.
+	Plan *plan.Plan
+}
+
+// Make finds every resource, and plans as if they were recorded. It writes nothing.
+func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID) (err error) {
+	if err := cmp.Or(CanImport(ctx, env.Store, stack, im.Stacks[0].ID), im.match()); err != nil {
+		return err
+	}
+	if im.Records, err = (&importer{im, env, stack, plan.NewKnown()}).records(ctx); err != nil {
+		return err
+	}
+	if im.Plan, err = im.planWith(ctx, env, stack, im.Records); err != nil {
+		return err
+	}
+	for _, s := range im.Stacks {
+		im.Plan.Basis.Imported = append(im.Plan.Basis.Imported, record.ImportedStack{ID: s.ID, Digest: s.Digest()})
+	}
+	im.addNotes()
+	return nil
+}
+
+// planWith plans a deploy as if the store had these records. With nil, it takes the store's own.
+func (im *Import) planWith(ctx context.Context, env decide.Env, stack record.StackID, records []record.Record) (*plan.Plan, error) {
+	m, err := newTemplateMaker(ctx, env, im.Graph, stack, im.Options)
+	if err != nil {
+		return nil, err
+	}
+	m.importing = true
+	if records != nil {
+		m.state.Reset(records, m.state.Tombstones())
+		m.use(m.state)
+	}
+	return m.planDeploy(ctx)
+}
+
+// CanImport refuses a stack with records, unless an import of the same CloudFormation stack wrote them and no deploy has run since.
+func CanImport(ctx context.Context, st record.Store, stack record.StackID, id string) error {
+	return st.Read(ctx, func(v record.View) error {
+		records, bad, err := v.Records(stack)
+		if err != nil || len(records)+len(bad) == 0 {
+			return err
+		}
+		runs, err := v.Executions(stack)
+		imported := map[string]bool{}
+		for _, e := range runs {
+			if e.Verb == string(plan.VerbDeploy) {
+				clear(imported)
+			}
+			imported[e.ID] = e.Verb == record.VerbImport && e.Basis.StackID == id
+		}
+		if err == nil && (len(bad) > 0 || slices.ContainsFunc(records, func(r record.Record) bool { return !imported[r.CreatedBy] })) {
+			return words.ImportNameTaken.With(stack.Name)
+		}
+		return err
+	})
+}
+
+// source returns a resource of the graph as CloudFormation lists it.
+func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
+	dir, name := path.Split(id)
+	for _, s := range im.Stacks {
+		if s.Path == dir {
+			return s, s.Resources[name]
+		}
+	}
+	return nil, cfn.Resource{}
+}
+
+// match refuses unless the template and the stack have the same resources. Any other would be let go of and recorded nowhere.
+func (im *Import) match() error {
+	var unmatched []string
+	for _, r := range im.Graph.Resources {
+		stack, listed := im.source(r.ID)
+		if stack == nil && im.Graph.Resource(path.Dir(r.ID)) != nil { // a part of an API, not of a nested stack
+			return words.ImportOpenAPI.With(path.Dir(r.ID))
+		}
+		if listed.Type != r.Type || listed.Physical == "" || !strings.HasSuffix(listed.Status, "_COMPLETE") || listed.Status == "DELETE_COMPLETE" {
+			unmatched = append(unmatched, r.ID)
+		}
+	}
+	for _, s := range im.Stacks {
+		for id, r := range s.Resources {
+			if im.Graph.Resource(s.Path+id) == nil && r.Type != cfn.NestedType && !template.MakesNothing(r.Type) {
+				unmatched = append(unmatched, s.Path+id)
+			}
+		}
+	}
+	if slices.Sort(unmatched); len(unmatched) > 0 {
+		return words.ImportUnmatched.With(strings.Join(unmatched, ", "))
+	}
+	for name := range im.Attributes {
+		id, _, dotted := strings.Cut(name, ".")
+		if r := im.Graph.Resource(id); !dotted || r == nil || !resource.IsCustom(r.Type) {
+			return words.ImportNotCustom.With(name)
+		}
+	}
+	return nil
+}
+
+func (im *Import) addNotes() {
+	p := im.Plan
+	var unchecked []string
+	for _, it := range p.Items {
+		for _, f := range it.Fields {
+			if f.By == diff.ByConfig && f.Desired.IsSet() && (f.Verdict == diff.Unverified || f.Verdict == diff.Blocked) {
+				unchecked = append(unchecked, it.ID+"."+f.Path.Top())
+			}
+		}
+		if resource.IsCustom(it.Type) {
+			unchecked = append(unchecked, it.ID)
+		}
+	}
+	if len(unchecked) > 0 {
+		p.Note(words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")))
+	}
+	if tags := im.Stacks[0].Tags; len(tags) > 0 {
+		p.Note(words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")))
+	}
+}
+
+// Check refuses a plan that changes anything but the allowed drift.
+func (im *Import) Check(p *plan.Plan) error {
+	var changed []string
+	for _, it := range p.Items {
+		if it.Action != action.Noop && (it.Action != action.Update || !slices.Contains(im.AllowDrift, it.ID)) {
+			changed = append(changed, it.ID)
+		}
+	}
+	if len(changed) > 0 {
+		return words.ImportDiffers.With(strings.Join(changed, ", "))
+	}
+	for _, o := range p.Outputs { // other stacks may import these; a plain output may just be outdated
+		deployed := im.Stacks[0].Outputs[o.Name]
+		if text, plain := o.Value.Str(); o.Export != "" && plain && text != deployed && !isMasked(deployed) {
+			return words.ImportOutput.With(o.Name)
+		}
+	}
+	return nil
+}
+
+// Prove plans again from the records that the store has now, and checks that plan.
+func (im *Import) Prove(ctx context.Context, env decide.Env) error {
+	p, err := im.planWith(ctx, env, im.Plan.Stack, nil)
+	if err != nil {
+		return err
+	}
+	return im.Check(p)
+}

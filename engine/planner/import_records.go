@@ -1,0 +1,124 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/schedule"
+)
+
+// importer finds the resources of an Import.
+type importer struct {
+	*Import
+	env   decide.Env
+	stack record.StackID
+	known *plan.Known
+}
+
+func (im *importer) records(ctx context.Context) (out []record.Record, first error) {
+	var nodes []schedule.Node
+	for _, r := range im.Graph.Resources {
+		nodes = append(nodes, schedule.Node{Name: r.ID, After: r.DependsOn})
+	}
+	var mu sync.Mutex
+	schedule.Run(ctx, nodes, cmp.Or(im.env.Parallel, plan.DefaultParallel), func(ctx context.Context, id string) {
+		rec, err := im.record(ctx, im.Graph.Resource(id))
+		mu.Lock()
+		defer mu.Unlock()
+		if out = append(out, rec); first == nil {
+			first = err
+		}
+	})
+	slices.SortFunc(out, func(a, b record.Record) int { return cmp.Compare(a.ID, b.ID) })
+	return out, first
+}
+
+// record takes the template's values for the recorded ones, because CloudFormation has applied them.
+func (im *importer) record(ctx context.Context, r *template.Resource) (record.Record, error) {
+	rec := record.Record{Stack: im.stack, ID: r.ID, Type: r.Type, Gen: 1, Status: record.Created, Origin: record.ByAdopt,
+		DeletionPolicy: r.DeletionPolicy, UpdateReplacePolicy: r.UpdateReplacePolicy}
+	for _, id := range r.DependsOn {
+		rec.DependsOn = append(rec.DependsOn, record.Ref{ID: id, Gen: 1})
+	}
+	p, _ := im.env.Cloud.Provider(r.Type) // the graph has only supported types
+	res, err := decide.Resolve(ctx, p, r, im.known.Facts, im.stack.Name, "", nil)
+	if err != nil {
+		return rec, err
+	}
+	if resource.IsCustom(r.Type) {
+		im.recordCustom(&rec, res.Desired)
+		im.known.Set(r.ID, r.Schema, nil, rec.Output)
+		return rec, nil
+	}
+	obs, err := im.locate(ctx, p, r.ID, res)
+	if err != nil {
+		return rec, err
+	}
+	params := asDeployed(r.Schema, res, obs)
+	output := r.Schema.Conceal(obs.Output, params)
+	im.known.Set(r.ID, r.Schema, params, output)
+	rec.SetKey(r.Schema, obs.Key)
+	rec.Identity = obs.Identity
+	rec.Params, rec.Output = im.env.Sealer.SealMap(params), im.env.Sealer.SealMap(output)
+	return rec, im.checkOwner(ctx, &rec, obs)
+}
+
+// asDeployed gives params CloudFormation's generated name. It drops a hash that differs: CloudFormation zips inline code its own way.
+func asDeployed(schema *resource.Schema, res decide.Resolved, obs *resource.Observation) value.Map {
+	params := res.Desired
+	if res.Generated {
+		name := schema.Name.Param
+		params = params.With(name, value.Of(cmp.Or(obs.Key[name], obs.Params.Text(name))))
+	}
+	for name := range schema.Derived {
+		if !value.Equal(params[name], obs.Params[name]) && !slices.Contains(schema.Key, name) {
+			params = params.Without(name)
+		}
+	}
+	return params
+}
+
+// recordCustom never calls the handler. Attributes come from the stack's outputs and from the user.
+func (im *importer) recordCustom(rec *record.Record, properties value.Map) {
+	stack, listed := im.source(rec.ID)
+	rec.Physical, rec.Key = listed.Physical, resource.Key{resource.PhysicalID: listed.Physical}
+	rec.Params, rec.Custom = properties, &record.Custom{StackID: stack.ID}
+	rec.Output = value.Map{resource.CustomRef: value.Of(listed.Physical)}
+	if resource.Native(properties) {
+		rec.Output = rec.Output.With("LogGroupName", properties["LogGroupName"])
+	}
+	const mark = "\x00"
+	outputs, _ := im.Graph.ResolveOutputs(func(id, attr string) (value.Value, bool) { // without them the user is asked
+		return value.Of(mark + attr + mark), id == rec.ID && attr != ""
+	})
+	for _, o := range outputs {
+		attr := strings.Trim(o.Value.Reveal(), mark)
+		if text := im.Stacks[0].Outputs[o.Name]; o.Value.Reveal() == mark+attr+mark && !strings.Contains(attr, mark) && !isMasked(text) {
+			rec.Output[attr] = value.Of(text)
+		}
+	}
+	for name, text := range im.Attributes {
+		if attr, ok := strings.CutPrefix(name, rec.ID+"."); ok {
+			rec.Output[attr] = attribute(text)
+		}
+	}
+}
+
+// attribute reads a value that the user typed. A JSON array is a list.
+func attribute(text string) value.Value {
+	if list, err := value.ParseJSON([]byte(text)); err == nil && list.Kind() == value.List {
+		return list
+	}
+	return value.Of(text)
+}
+
+func isMasked(text string) bool { return strings.Contains(text, "****") }

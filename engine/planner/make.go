@@ -1,0 +1,233 @@
+// Package planner plans a whole stack: a deploy, a destroy or a rollback. It also finds drift, and prepares imports and rebuilds.
+//
+// Start at [Make]. It asks package decide about each resource in dependency order, and then makes the checks that compare items.
+// [MakeDestroy] and [MakeRollback] work from records alone. The package changes no resource and no record.
+package planner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// Options of a plan.
+type Options struct {
+	Adopt map[string]string // ID → physical ID, or "" for what is at the key
+	// Given, Listed, Kept and Reset become TemplateRef's.
+	Given, Listed, Kept, Reset []string
+	// Set names the parameters that are not left to their defaults.
+	Set []string
+	// NamedByFile says that the stack's name is only the stem of the template's file.
+	NamedByFile bool
+	// StoreDir is the store's folder, by which a template is recognized in another checkout.
+	StoreDir string
+	// Notes are added to Plan.Notes.
+	Notes []string
+	// Selected is copied into the plan.
+	Selected []string
+	// Expansions and Assets become TemplateRef's, and CDK becomes Basis's.
+	Expansions map[string][]byte
+	Assets     map[string]string
+	CDK        record.CDK
+	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
+	InCloudFormation func(ctx context.Context, stack string) (bool, error)
+}
+
+// maker is the state of making one plan.
+type maker struct {
+	env       decide.Env
+	stack     record.StackID
+	opts      Options
+	state     *state.Stack
+	decisions *decide.Shared
+	known     *plan.Known
+	graph     *template.Graph
+	undo      *rollback // of a rollback; nil otherwise
+
+	importing    bool // CloudFormation still has the stack and its exports
+	ownStoreOnly bool // searches by tags ignore the objects of other stores
+
+	inventory  resource.Inventory // nil where the cloud has none
+	unsearched map[string]bool    // errors of inventory searches; guarded by mu
+
+	prefetched map[string]*decide.Prefetched // by ID
+	items      map[string]*plan.Item         // by ID; each is complete before its dependents are planned
+	referenced map[string]bool               // IDs that another resource or an output refers to
+	byText     func() map[string][]*record.Record
+
+	mu       sync.Mutex
+	restored map[record.Ref]bool  // replaced generations that are current again; see decide.Observed.RefusedCreate
+	writes   map[string]bool      // see writers
+	holder   map[string]bool      // see holders
+	desired  map[string]value.Map // by ID: the params of resources of these types, since items drop them
+	users    map[string][]string  // see usersByID
+	twins    []string             // IDs whose create may duplicate an existing object
+	err      error
+}
+
+func idsOf(g *template.Graph) (ids []string) {
+	for _, r := range g.Resources {
+		ids = append(ids, r.ID)
+	}
+	return ids
+}
+
+// Make plans a deploy. It reads every resource that the template or the stack's records name.
+func Make(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*plan.Plan, error) {
+	m, err := newTemplateMaker(ctx, env, g, stack, o)
+	if err != nil {
+		return nil, err
+	}
+	if o.InCloudFormation != nil && !stack.Scope.IsLocal() && m.state.Empty() {
+		return m.planFirstDeploy(ctx)
+	}
+	return m.planDeploy(ctx)
+}
+
+func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*maker, error) {
+	if len(g.Unread) > 0 { // their resources would be planned as deletes (S52)
+		return nil, words.TemplatePartial.With(strings.Join(g.Unread, ", "))
+	}
+	m, err := newMaker(ctx, env, stack, g)
+	if err != nil {
+		return nil, err
+	}
+	m.opts = o
+	// An unusable record may claim what a search finds, and stops a deploy anyway.
+	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 {
+		m.inventory, m.unsearched = l.Inventory(ctx, stack.String()), map[string]bool{}
+	}
+	for id := range o.Adopt {
+		if g.Resource(id) == nil {
+			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, idsOf(g)))
+		}
+	}
+	return m, nil
+}
+
+func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
+	items, err := m.deployItems(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return m.assemble(ctx, items)
+}
+
+func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
+	items := m.templateItems(ctx, m.planResource)
+	items = append(items, m.removals(ctx, m.unwanted())...)
+	if m.err != nil {
+		return nil, m.err
+	}
+	if err := m.blockClaimed(ctx, items); err != nil {
+		return nil, err
+	}
+	m.blockRenamed(items)
+	m.blockDoubleMembers(items)
+	blockDependents(items)
+	return items, nil
+}
+
+// assemble adds the template's inputs, outputs and notes to the items.
+func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, error) {
+	env, g, o := m.env, m.graph, m.opts
+	outputs, err := g.ResolveOutputs(m.known.Facts)
+	if err != nil {
+		return nil, err
+	}
+	p := m.newPlan(plan.VerbDeploy, items)
+	p.Template = plan.TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters),
+		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
+	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
+	p.Selected, p.Template.Assets = o.Selected, o.Assets
+	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
+	if first := p.Awaits(); first != "" {
+		p.Note(words.PlanIsAPreview.With(first))
+	}
+	if err := m.compareWithLastDeploy(ctx, p); err != nil {
+		return nil, err
+	}
+	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
+	m.noteSearches(p)
+	m.noteLost(p)
+	for _, n := range g.Notices {
+		p.Notes = append(p.Notes, n.String())
+	}
+	if err := m.checkExports(ctx, p); err != nil {
+		return nil, err
+	}
+	return finish(p)
+}
+
+// noteSearches warns of creates that may duplicate an existing object.
+func (m *maker) noteSearches(p *plan.Plan) {
+	if slices.Sort(m.twins); len(m.twins) > 0 {
+		p.Note(words.SecondOne.With(strings.Join(m.twins, ", ")))
+	}
+	if len(m.unsearched) > 0 {
+		p.Note(words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(m.unsearched)), "; ")))
+	}
+}
+
+// newMaker reads a stack's records. g is nil where there is no template.
+func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *template.Graph) (*maker, error) {
+	records, err := state.Read(ctx, env.Store, stack, env.Now())
+	if err != nil {
+		return nil, err
+	}
+	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}}
+	m.use(records)
+	return m, nil
+}
+
+// use makes the plan go by these records.
+func (m *maker) use(records *state.Stack) {
+	m.state = records
+	m.decisions = decide.NewShared(m.env, records, records, m.graph)
+	m.byText = sync.OnceValue(records.ByText)
+}
+
+func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, plan.DefaultParallel) }
+
+// fail keeps the first error.
+func (m *maker) fail(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.err == nil {
+		m.err = err
+	}
+}
+
+// inTemplate reports whether the template names a resource.
+func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
+
+func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
+	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
+	for _, b := range m.state.Bad {
+		p.Note(words.BadRecord.With(b.Key, b.Reason))
+	}
+	if h := m.state.Lock; h != nil {
+		p.Locked = true
+		p.Note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
+	}
+	return p
+}
+
+func finish(p *plan.Plan) (*plan.Plan, error) {
+	var err error
+	p.Fingerprint, err = plan.Fingerprint(p)
+	return p, err
+}

@@ -1,0 +1,174 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// templateItems decides about the template's resources in dependency order. The items count only if m.err is nil.
+func (m *maker) templateItems(ctx context.Context, decide func(context.Context, *template.Resource) (plan.Item, error)) []plan.Item {
+	g, n := m.graph, len(m.graph.Resources)
+	nodes, items := make([]schedule.Node, n), make([]plan.Item, n)
+	m.items, m.writes = make(map[string]*plan.Item, n), map[string]bool{}
+	for i, r := range g.Resources {
+		nodes[i], m.items[r.ID] = schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID))}, &items[i]
+	}
+	m.holder, m.desired, m.referenced = m.holders(), map[string]value.Map{}, referenced(g)
+	m.prefetched = m.prefetch(ctx)
+	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, id string) {
+		it, err := decide(ctx, g.Resource(id))
+		m.fail(err)
+		*m.items[id] = it
+		if g.Resource(id).Schema.Local && it.Action != action.Noop || len(m.writers(it.DependsOn)) > 0 {
+			m.mu.Lock()
+			defer m.mu.Unlock()
+			m.writes[id] = true
+		}
+	})
+	return items
+}
+
+// planResource reads one resource of the template and decides about it.
+func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
+	s, err := m.observe(ctx, r)
+	if err != nil {
+		return plan.Item{}, err
+	}
+	return m.makeItem(ctx, s)
+}
+
+// observe resolves a resource's params and reads its object.
+func (m *maker) observe(ctx context.Context, r *template.Resource) (*decide.Subject, error) {
+	p, ok := m.env.Cloud.Provider(r.Type)
+	if !ok {
+		return nil, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
+	}
+	rec := m.state.Current(r.ID)
+	res, err := decide.Resolve(ctx, p, r, m.known.Facts, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
+	if err != nil {
+		return nil, err
+	}
+	s, err := decide.Observe(ctx, m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: m.goal(r, res), Prefetched: m.prefetched[r.ID]}))
+	if err != nil {
+		return nil, err
+	}
+	if s.RefusedCreate != nil && s.Record != nil {
+		m.mu.Lock()
+		m.restored[s.Record.Ref()] = true
+		m.mu.Unlock()
+	}
+	return &s, nil
+}
+
+func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
+	g := &decide.Goal{Resolved: res, Planned: func(id string) *plan.Item { return m.items[id] }}
+	if res.Generated {
+		g.NewName = decide.NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
+	}
+	if physical, ok := m.opts.Adopt[r.ID]; ok {
+		g.Adopt = &physical
+	}
+	return g
+}
+
+// makeItem decides about a subject, and fits the item to the rest of the plan.
+func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, error) {
+	it, err := m.decide(ctx, s)
+	if err != nil {
+		return plan.Item{}, err
+	}
+	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
+	m.orderAfterSiblings(&it, s.Provider.Schema())
+	m.inheritBlock(&it)
+	m.foreseeReplacement(&it, *s)
+	noteNotKept(&it, s.Provider.Schema())
+	m.hideSecrets(it.Fields)
+	m.publish(&it, *s)
+	if it.Action == action.Create && len(s.Twins) > 0 {
+		m.mu.Lock()
+		m.twins = append(m.twins, it.ID)
+		m.mu.Unlock()
+	}
+	return it, nil
+}
+
+// writers returns the dependencies that may still write local files, directly or through their own dependencies.
+func (m *maker) writers(ids []string) []string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	var out []string
+	for _, id := range ids {
+		if m.writes[id] {
+			out = append(out, id)
+		}
+	}
+	return out
+}
+
+// inheritBlock blocks a change whose dependency is blocked.
+func (m *maker) inheritBlock(it *plan.Item) {
+	if it.Action == action.Noop || it.Action == action.Blocked {
+		return
+	}
+	for _, id := range it.DependsOn {
+		if m.items[id].Action == action.Blocked {
+			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(id))
+			return
+		}
+	}
+}
+
+// blockDependents passes late blocks on to dependents; items are in dependency order. It also keeps an old generation whose successor must
+// itself be replaced, until a plan shows that.
+func blockDependents(items []plan.Item) {
+	blocked, replacedNext := map[string]bool{}, map[string]bool{}
+	for i := range items {
+		it := &items[i]
+		if it.Removal && replacedNext[it.ID] && it.CanRun() {
+			it.Block(verdict.DependencyBlocked, words.WaitsForReplacement.With(it.ID))
+		}
+		if len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt) {
+			replacedNext[it.ID] = true
+		}
+		if blocked[it.ID] && slices.Contains(it.DependsOn, it.ID) && it.CanRun() {
+			it.Block(verdict.DependencyBlocked, words.OldOneWaits.With())
+		}
+		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
+			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
+		}
+		if it.Action == action.Blocked {
+			blocked[it.ID] = true
+		}
+	}
+}
+
+// trim keeps plans small. A create keeps Desired, other items keep Fields, and unchanged items only the notable ones.
+func trim(it *plan.Item) {
+	if it.Action == action.Create {
+		it.Fields = nil
+		return
+	}
+	it.Desired = nil
+	if it.Action != action.Noop {
+		return
+	}
+	it.Seen = nil // needs no approval
+	var notable []diff.Field
+	for _, f := range it.Fields {
+		if f.Verdict != diff.Match && !f.Folded {
+			notable = append(notable, f)
+		}
+	}
+	it.Fields = notable
+}

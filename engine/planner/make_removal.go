@@ -1,0 +1,214 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// MakeDestroy plans the destruction of a stack, from records alone.
+func MakeDestroy(ctx context.Context, env decide.Env, stack record.StackID) (*plan.Plan, error) {
+	return makeRemovals(ctx, env, stack, nil)
+}
+
+// MakeRemoval plans the removal of one or more generations, from records alone. Its run is limited to them too.
+func MakeRemoval(ctx context.Context, env decide.Env, stack record.StackID, refs ...record.Ref) (*plan.Plan, error) {
+	return makeRemovals(ctx, env, stack, refs)
+}
+
+// makeRemovals plans the removal of the given generations, or of all if none is given.
+func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, only []record.Ref) (*plan.Plan, error) {
+	m, err := newMaker(ctx, env, stack, nil)
+	if err != nil {
+		return nil, err
+	}
+	m.state.Only = only
+	var records []*record.Record
+	for i := range m.state.Records() {
+		if r := &m.state.Records()[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {
+			records = append(records, r)
+		}
+	}
+	items := m.removals(ctx, records)
+	if m.err != nil {
+		return nil, m.err
+	}
+	blockDependents(items)
+	p := m.newPlan(plan.VerbDestroy, items)
+	if p.Only = only; len(only) == 0 {
+		m.noteLost(p)
+		if err := m.checkExports(ctx, p); err != nil {
+			return nil, err
+		}
+	}
+	return finish(p)
+}
+
+// unwanted returns the records of removed resources and replaced generations.
+func (m *maker) unwanted() []*record.Record {
+	var out []*record.Record
+	for i := range m.state.Records() {
+		r := &m.state.Records()[i]
+		if m.graph.Resource(r.ID) == nil || (!m.state.IsCurrent(r.Ref()) && !m.restored[r.Ref()]) {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// removals decides about records to remove, dependents first.
+func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.Item {
+	m.users = m.usersByID()
+	items := make([]*plan.Item, len(records))
+	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
+		it, err := m.remove(ctx, records[i])
+		m.fail(err)
+		items[i] = it
+	})
+	keepParts(records, items)
+	var out []plan.Item
+	for _, it := range items {
+		if it != nil {
+			out = append(out, *it)
+		}
+	}
+	return afterDependents(out, m.userTest())
+}
+
+func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error) {
+	it := plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Removal: true, DependsOn: m.dependents(r)}
+	p, ok := m.env.Cloud.Provider(r.Type)
+	if !ok {
+		it.Block(verdict.Unsupported, words.TypeUnknown.With(r.Type))
+		return &it, nil
+	}
+	request := decide.Request{ID: r.ID, Gen: r.Gen, Provider: p}
+	waitsFor := it.DependsOn
+	if m.undo != nil {
+		request.Rollback, waitsFor = m.undo.usersOf(m.state, r)
+	}
+	s, err := decide.Observe(ctx, m.decisions.NewInput(request))
+	if err != nil {
+		return nil, err
+	}
+	it = decide.Decide(s)
+	it.DependsOn = waitsFor
+	return &it, nil
+}
+
+// dependents returns the IDs that must be deleted or updated before r can go.
+func (m *maker) dependents(r *record.Record) []string {
+	out := slices.DeleteFunc(slices.Clone(m.users[r.ID]), func(id string) bool { return id == r.ID })
+	if m.inTemplate(r.ID) {
+		out = append(out, r.ID) // the generation that replaced it
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// usersByID maps each ID to its dependents in records and template, possibly with repeats.
+func (m *maker) usersByID() map[string][]string {
+	out := map[string][]string{}
+	for i := range m.state.Records() {
+		for _, d := range m.state.Records()[i].DependsOn {
+			out[d.ID] = append(out[d.ID], m.state.Records()[i].ID)
+		}
+	}
+	if m.graph != nil {
+		for _, g := range m.graph.Resources {
+			for _, id := range g.DependsOn {
+				out[id] = append(out[id], g.ID)
+			}
+		}
+	}
+	return out
+}
+
+// userTest returns a test for whether one removal's record depends on another's. It compares generations, because older ones may depend
+// the other way round. Generations of one resource count as using each other.
+func (m *maker) userTest() func(user, used *plan.Item) bool {
+	users := map[*plan.Item][]record.Ref{}
+	return func(user, used *plan.Item) bool {
+		if users[used] == nil {
+			users[used] = m.state.Users(record.Ref{ID: used.ID, Gen: used.Gen})
+		}
+		return user.ID == used.ID || slices.Contains(users[used], record.Ref{ID: user.ID, Gen: user.Gen})
+	}
+}
+
+// afterDependents sorts removals so that each comes after the ones that it waits for and that use it; ties keep the newest first.
+func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) []plan.Item {
+	byID := map[string][]int{}
+	for i, it := range items {
+		byID[it.ID] = append(byID[it.ID], i)
+	}
+	var out []plan.Item
+	seen := make([]bool, len(items))
+	var visit func(int)
+	visit = func(i int) {
+		if seen[i] {
+			return
+		}
+		seen[i] = true
+		for _, d := range items[i].DependsOn {
+			for _, j := range byID[d] {
+				if uses(&items[j], &items[i]) {
+					visit(j)
+				}
+			}
+		}
+		out = append(out, items[i])
+	}
+	for i := len(items) - 1; i >= 0; i-- {
+		visit(i)
+	}
+	return out
+}
+
+// keepParts blocks the deletes that would strip an object which cannot be deleted, such as that of a full bucket's policy (S42).
+// items[i] is about records[i].
+func keepParts(records []*record.Record, items []*plan.Item) {
+	for i, holder := range records {
+		if items[i] == nil || items[i].Reason != verdict.Unsupported {
+			continue
+		}
+		for j, part := range records {
+			if items[j] != nil && items[j].Action == action.Delete && state.Service(part.Type) == state.Service(holder.Type) &&
+				slices.Contains(part.DependsOn, holder.Ref()) && state.RefersTo(part, holder) {
+				items[j].Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
+			}
+		}
+	}
+}
+
+// noteLost names the lost resources that a plan's deletes pass over. A custom resource may lose its handler that way (S48).
+func (m *maker) noteLost(p *plan.Plan) {
+	if !slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Action == action.Delete }) {
+		return
+	}
+	var custom, others []string
+	for _, t := range m.state.Tombstones() {
+		switch {
+		case !t.Lost() || m.inTemplate(t.ID):
+		case resource.IsCustom(t.Type):
+			custom = append(custom, t.ID)
+		default:
+			others = append(others, t.ID)
+		}
+	}
+	for _, id := range slices.Compact(custom) {
+		p.Note(words.LostNoDelete.With(id, plan.ApprovalLine(plan.GrantAdopt, id, "ID")))
+	}
+	if len(others) > 0 {
+		p.Note(words.LostNotDeleted.With(words.Join(", ", slices.Compact(others)...)))
+	}
+}

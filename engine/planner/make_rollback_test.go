@@ -1,0 +1,26 @@
+package planner
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+)
+
+// S24: a retained object keeps its dependencies, transitively.
+func TestARetainedObjectsDependenciesAreNotRolledBack(t *testing.T) {
+	items := []plan.Item{{ID: "Kept", Action: action.Retain},
+		{ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []plan.Grant{plan.GrantDelete}},
+		{ID: "Key", Action: action.Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: action.Delete}}
+	keepUsed(items)
+	blockDependents(items)
+	var got []string
+	for _, it := range items {
+		got = append(got, it.ID+" "+string(it.Action)+" "+string(it.Reason))
+	}
+	want := []string{"Kept retain ", "Role blocked still used", "Key blocked dependency blocked", "Free delete "}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

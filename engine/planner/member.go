@@ -1,0 +1,116 @@
+package planner
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// blockDoubleMembers guards an object that is both a resource and a member of another's list, such as a role's policy, or that moves
+// between the two. They would overwrite each other, and removing one would take it from the other (S26).
+func (m *maker) blockDoubleMembers(items []plan.Item) {
+	owners := map[string][]*plan.Item{} // by physical ID in lower case
+	for i := range items {
+		if it := &items[i]; !it.Removal && m.holder[it.Type] {
+			name := strings.ToLower(it.Physical)
+			owners[name] = append(owners[name], it)
+		}
+	}
+	for i := range items {
+		it := &items[i]
+		p, ok := m.env.Cloud.Provider(it.Type)
+		if !ok || p.Schema().MemberOf == nil {
+			continue
+		}
+		of := p.Schema().MemberOf
+		names := slices.Concat(state.Scalars(m.desired[it.ID][of.Owner]), state.Scalars(m.recordedParams(it)[of.Owner]))
+		slices.Sort(names)
+		for _, name := range slices.Compact(names) {
+			for _, owner := range owners[strings.ToLower(name)] {
+				if owner.Type == of.Type {
+					m.blockDoubleMember(it, owner, p.Schema())
+				}
+			}
+		}
+	}
+}
+
+func (m *maker) blockDoubleMember(it, owner *plan.Item, schema *resource.Schema) {
+	param := schema.MemberOf.Param
+	listed := func(params, ownerParams value.Map) bool {
+		return m.hasMember(owner, ownerParams[param], schema, params)
+	}
+	switch creates := it.Action == action.Create || it.Action == action.Replace; {
+	case !it.Removal && listed(m.desired[it.ID], m.desired[owner.ID]):
+		for _, o := range []*plan.Item{it, owner} {
+			if o.CanRun() {
+				o.Block(verdict.ClaimedTwice, words.AlsoInList.With(it.ExistingID(), it.ID, param, owner.ID))
+			}
+		}
+	case len(it.Calls) > 0 && it.Action != action.Create && listed(m.recordedParams(it), m.desired[owner.ID]):
+		forget := m.env.Flags.Line("state", "forget", m.stack.String(), it.ID)
+		it.Block(verdict.ClaimedTwice, words.NowInList.With(it.ExistingID(), owner.ID, param, forget))
+	case !it.Removal && !creates && owner.CanRun() && owner.Action != action.Create && listed(m.desired[it.ID], m.recordedParams(owner)):
+		for _, o := range []*plan.Item{it, owner} {
+			o.Block(verdict.ClaimedTwice, words.LeavesList.With(it.ID, owner.ID, param))
+		}
+	}
+}
+
+// recordedParams returns what was sent for an item's existing object.
+func (m *maker) recordedParams(it *plan.Item) value.Map {
+	r := cmp.Or(m.state.Generation(record.Ref{ID: it.ID, Gen: it.Gen}), m.state.Current(it.ID))
+	if r == nil {
+		return nil
+	}
+	return state.SentParams(r)
+}
+
+// holders returns this stack's types that can be members, and the types that can list them.
+func (m *maker) holders() map[string]bool {
+	out := map[string]bool{}
+	add := func(s *resource.Schema) {
+		if s.MemberOf != nil {
+			out[s.Type], out[s.MemberOf.Type] = true, true
+		}
+	}
+	for _, r := range m.graph.Resources {
+		add(r.Schema)
+	}
+	for i := range m.state.Records() {
+		if p, ok := m.env.Cloud.Provider(m.state.Records()[i].Type); ok {
+			add(p.Schema())
+		}
+	}
+	return out
+}
+
+// hasMember reports whether a list of owner has the object with these params and schema.
+func (m *maker) hasMember(owner *plan.Item, list value.Value, s *resource.Schema, params value.Map) bool {
+	same := func(a, b value.Value) bool {
+		x, isText := a.Str()
+		y, _ := b.Str()
+		return isText && s.FoldKey && strings.EqualFold(x, y) || !a.HasUnknown() && m.env.Sealer.Seal(a).Equal(m.env.Sealer.Seal(b))
+	}
+	if !slices.ContainsFunc(params[s.MemberOf.Owner].AsList(), func(v value.Value) bool { return same(v, value.Of(owner.Physical)) }) {
+		return false
+	}
+	return slices.ContainsFunc(list.Items(), func(member value.Value) bool {
+		return !slices.ContainsFunc(s.MemberOf.By, func(name string) bool {
+			v := member
+			if member.Kind() == value.Object {
+				v = member.Get(name)
+			}
+			return !same(params[name], v)
+		})
+	})
+}

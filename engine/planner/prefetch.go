@@ -1,0 +1,51 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/recovery"
+	"reclaim/engine/state"
+	"reclaim/engine/support/schedule"
+)
+
+// prefetch reads all objects with a known key in parallel. Decisions follow the dependency order, but reads need not.
+func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
+	resources := m.graph.Resources
+	if !slices.ContainsFunc(resources, func(r *template.Resource) bool { return len(r.DependsOn) > 0 }) {
+		return nil
+	}
+	reads := map[string]*decide.Prefetched{}
+	schedule.Each(ctx, len(resources), m.parallel(), func(i int) {
+		r := resources[i]
+		p, supported := m.env.Cloud.Provider(r.Type)
+		key := m.knownKey(r)
+		if !supported || key == nil {
+			return
+		}
+		read := &decide.Prefetched{Key: key, Began: m.env.Now()}
+		read.Look = decide.At(ctx, m.env.Cloud, p, m.stack.Scope, key)
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		reads[r.ID] = read
+	})
+	return reads
+}
+
+// knownKey returns the key of a cloud object if its record or the template alone gives it.
+func (m *maker) knownKey(r *template.Resource) resource.Key {
+	switch rec := m.state.Current(r.ID); {
+	case r.Schema.Local, resource.IsCustom(r.Type), recovery.NeedsVerdict(rec, r.Schema), rec != nil && rec.Type != r.Type:
+		return nil
+	case rec != nil:
+		return state.RecordedKey(rec)
+	}
+	params, err := r.Resolve(m.known.Facts) // the decision reports an error
+	if key, ok := r.Schema.KeyOf(params, m.env.Cloud.Machine()); ok && err == nil {
+		return key
+	}
+	return nil
+}

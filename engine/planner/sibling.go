@@ -1,0 +1,58 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// siblings returns the unresolved creates that may equal that of id and so must come first. It leaves out dependents of id.
+func (m *maker) siblings(id string) []string {
+	own := m.graph.Resource(id)
+	if !decide.Alike(own.Schema) || m.state.Current(id) != nil {
+		return nil
+	}
+	var out []string
+	for i := range m.state.Records() {
+		r := &m.state.Records()[i]
+		if r.ID != id && r.Type == own.Type && r.Status == record.Creating && m.graph.Resource(r.ID) != nil &&
+			!m.waitsFor(r.ID, id, map[string]bool{}) {
+			out = append(out, r.ID)
+		}
+	}
+	return out
+}
+
+// waitsFor reports whether one resource of the template depends on another, directly or not.
+func (m *maker) waitsFor(id, on string, seen map[string]bool) bool {
+	if seen[id] {
+		return false
+	}
+	seen[id] = true
+	r := m.graph.Resource(id)
+	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on, seen) })
+}
+
+// orderAfterSiblings orders a create behind equal unresolved ones, or blocks it if that is impossible.
+func (m *maker) orderAfterSiblings(it *plan.Item, s *resource.Schema) {
+	if it.Action != action.Create || !decide.Alike(s) || m.state.Current(it.ID) != nil {
+		return
+	}
+	before := m.siblings(it.ID)
+	for i := range m.state.Records() {
+		switch r := &m.state.Records()[i]; {
+		case r.ID == it.ID || !decide.EqualCreate(r, s, it.Desired):
+		case slices.Contains(before, r.ID):
+			it.DependsOn = append(slices.Clone(it.DependsOn), r.ID)
+		default:
+			it.Block(verdict.Uncertain, words.WaitsForTwin.With(r.ID))
+			return
+		}
+	}
+}

@@ -1,0 +1,104 @@
+package planner
+
+import (
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// cfnNameKept is how much of a stack's name and of a logical ID is surely left in a role name that CloudFormation shortened.
+const cfnNameKept = 16
+
+// findUnderOtherNames searches a survey's inventory for a resource whose name the template does not give:
+// CloudFormation generated it, or it came from the lost AWS::StackId or from a custom resource. Only tags prove a find (S59).
+func (m *maker) findUnderOtherNames(ctx context.Context, s *decide.Subject) error {
+	if m.inventory == nil || s.Look.Err != nil {
+		return nil
+	}
+	schema := s.Provider.Schema()
+	param := nameParam(schema)
+	if param == "" || len(s.Look.Ours) > 0 || s.Look.Obs != nil && s.OwnTags(s.Look.Obs.Owner) {
+		return nil
+	}
+	var found decide.Look
+	listed, failure := m.inventory(schema.Type)
+	for _, name := range namesIn(s, listed, resembles) {
+		at, err := decide.Observe(ctx, s.AsNamed(param, name))
+		if err != nil {
+			return err
+		}
+		if at.Look.Err != nil && !resource.Is(at.Look.Err, resource.Rejected) { // a wrong guess may be no valid name
+			failure = at.Look.Err
+		}
+		obs := at.Look.Object()
+		if obs != nil && obs.Owner == nil {
+			failure = words.OwnerUnreadable.With()
+		}
+		if obs != nil && s.OwnTags(obs.Owner) && !slices.ContainsFunc(decide.KeysOf(found.Ours), obs.Key.Equal) {
+			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
+			found = at.Look
+		}
+	}
+	if len(found.Ours) > 0 {
+		s.Look = found
+	}
+	if len(found.Ours) == 1 && found.Obs != nil {
+		s.Look.Ours = nil // as if read at its name
+	}
+	s.Look.Err = failure
+	return nil
+}
+
+// nameParam returns the param that names an object with tags, or "".
+func nameParam(schema *resource.Schema) string {
+	switch {
+	case !schema.HasTags():
+		return ""
+	case schema.Name != nil:
+		return schema.Name.Param
+	case len(schema.Key) == 1 && schema.Param(schema.Key[0]) != nil:
+		return schema.Key[0]
+	}
+	return ""
+}
+
+// namesIn guesses the subject's name from ARNs. Roles are listed without tags, so only those with a likely name are read.
+func namesIn(s *decide.Subject, listed []resource.Listed, likely func(s *decide.Subject, lowerName string) bool) (names []string) {
+	for _, l := range listed {
+		fields := strings.SplitN(strings.TrimSuffix(l.ARN, ":*"), ":", 6)
+		tail := fields[len(fields)-1] // NAME, KIND:NAME, KIND/NAME or KIND/PATH/NAME
+		switch {
+		case l.Resource == s.ID:
+			name := tail[strings.IndexAny(tail, ":/")+1:]
+			if names = append(names, name, lastPart(tail)); strings.HasPrefix(tail, "parameter/") {
+				names = append(names, "/"+name)
+			}
+		case l.Resource == "" && likely(s, strings.ToLower(lastPart(tail))):
+			names = append(names, lastPart(tail))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// resembles reports whether a name in lower case has the starts of the stack's name and of the logical ID.
+func resembles(s *decide.Subject, name string) bool {
+	start := func(text string) string { return strings.ToLower(text[:min(len(text), cfnNameKept)]) }
+	return strings.HasPrefix(name, start(s.Stack.Name)) && strings.Contains(name, start(path.Base(s.ID)))
+}
+
+// namedByCloudFormation narrows resembles to STACK-ID-RANDOM, so that a plan of "shop" does not read the roles of "shop-test".
+func namedByCloudFormation(s *decide.Subject, name string) bool {
+	parts := strings.Split(name, "-")
+	if len(parts) < 3 || !resembles(s, name) {
+		return false
+	}
+	stack, id := strings.Join(parts[:len(parts)-2], "-"), parts[len(parts)-2]
+	nested := strings.Contains(s.ID, "/") // its stack's name has a random part too
+	return strings.HasPrefix(strings.ToLower(path.Base(s.ID)), id) && (nested || strings.HasPrefix(strings.ToLower(s.Stack.Name), stack))
+}

@@ -1,0 +1,44 @@
+package state
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/model/record"
+)
+
+// A local file belongs to one checkout on one machine. Another checkout writes its own copy and deletes nothing (S58).
+
+// templateDirs returns the folder of each run's template, if the stack has local files.
+func templateDirs(v record.View, stack record.StackID, records []record.Record) (map[string]string, error) {
+	if !slices.ContainsFunc(records, func(r record.Record) bool { return r.Key.Machine() != "" }) {
+		return nil, nil
+	}
+	runs, err := v.Executions(stack)
+	dirs := make(map[string]string, len(runs))
+	for _, run := range runs {
+		dirs[run.ID] = filepath.Dir(run.Template)
+	}
+	return dirs, err
+}
+
+func OnAnotherMachine(r *record.Record, machine string) bool {
+	at := RecordedKey(r).Machine()
+	return at != "" && at != machine
+}
+
+// OutOfReach reports whether a record's file is on another machine, or inside a checkout that no longer exists.
+func (s *Stack) OutOfReach(r *record.Record, machine string) bool {
+	dir := s.templateDirs[r.CreatedBy]
+	if inside, err := filepath.Rel(dir, r.Physical); err != nil || !filepath.IsLocal(inside) || r.Key.Machine() != machine {
+		return OnAnotherMachine(r, machine)
+	}
+	_, err := os.Stat(dir)
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// TemplateDir returns the folder of the template that a run deployed, if the stack has local files.
+func (s *Stack) TemplateDir(execution string) string { return s.templateDirs[execution] }

@@ -1,0 +1,127 @@
+package state
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// ParentIndex finds the resources that AWS deletes with their parent. AWS deletes an API's integrations and routes, whatever their policies say.
+type ParentIndex struct {
+	provider func(typ string) (resource.Provider, bool)
+	inside   map[string][]string // by type: the params that name its parent
+	parents  map[string]bool     // those params, so that most objects need no search
+	state    *Stack
+	byName   func() map[string][]*record.Record
+}
+
+// NewParentIndex indexes a stack as it is now.
+func NewParentIndex(provider func(typ string) (resource.Provider, bool), s *Stack) *ParentIndex {
+	n := &ParentIndex{provider: provider, inside: map[string][]string{}, parents: map[string]bool{}, state: s, byName: sync.OnceValue(s.byName)}
+	for r := range s.All {
+		n.addType(r.Type)
+	}
+	for _, t := range s.Tombstones() {
+		n.addType(t.Type)
+	}
+	return n
+}
+
+func (n *ParentIndex) addType(typ string) {
+	if _, known := n.inside[typ]; known {
+		return
+	}
+	n.inside[typ] = nil
+	if p, ok := n.provider(typ); ok {
+		n.inside[typ] = p.Schema().Parent
+		for _, param := range n.inside[typ] {
+			n.parents[param] = true
+		}
+	}
+}
+
+// KeptChildren names the children of r that a policy keeps or another stack owns, but that AWS deletes with their parent.
+// For example, deleting an API deletes its stages, even those with DeletionPolicy: Retain (S25).
+// now has the present records, and wanted reports whether the template still has a resource.
+func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id string) bool) []string {
+	if r == nil || len(r.Key) != 1 || !n.mayBeParent(r.Key) {
+		return nil
+	}
+	within := func(typ string, key resource.Key) bool {
+		return slices.ContainsFunc(n.inside[typ], func(param string) bool { return r.Key[param] != "" && key[param] == r.Key[param] })
+	}
+	var out []string
+	for _, c := range now.Records() {
+		policy := c.DeletionPolicy
+		if c.Status == record.Retired || wanted(c.ID) {
+			policy = c.UpdateReplacePolicy
+		}
+		if Keeps(policy) && !n.state.OverridesPolicy(&c) && within(c.Type, c.Key) {
+			out = append(out, words.InsideToKeep.With(c.ID, c.Physical).String())
+		}
+	}
+	for _, c := range n.state.Others {
+		if within(c.Type, c.Key) {
+			out = append(out, words.InsideOfStack.With(c.ID, c.Physical, c.Stack.Name).String())
+		}
+	}
+	for _, t := range now.Tombstones() {
+		if t.Why == record.WhyRetained && within(t.Type, t.Key) {
+			out = append(out, words.InsideKept.With(t.ID).String())
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// mayBeParent reports whether the key may be a parent's.
+func (n *ParentIndex) mayBeParent(key resource.Key) bool {
+	for param := range key {
+		if n.parents[param] {
+			return true
+		}
+	}
+	return false
+}
+
+// ParentsOf returns the records of a child's service that a fixed part of its address names, such as a policy's role.
+func (n *ParentIndex) ParentsOf(child *record.Record) (parents []*record.Record) {
+	p, ok := n.provider(child.Type)
+	if !ok || child.Refused() {
+		return nil
+	}
+	address := p.Schema().Place(SentParams(child))
+	maps.Copy(address, RecordedKey(child))
+	for _, part := range slices.Sorted(maps.Keys(address)) {
+		if f := p.Schema().Param(part); f == nil || f.Mode == resource.Mutable {
+			continue
+		}
+		for name := range strings.FieldsSeq(address[part]) {
+			for _, r := range n.byName()[name] {
+				// An equal name alone says nothing: an instance profile often has that of its role.
+				meant := strings.HasPrefix(name, "arn:") || strings.Contains(part, r.Type[strings.LastIndexByte(r.Type, ':')+1:]) ||
+					part != "Name" && r.Key[part] != "" && len(address) > 1
+				if meant && r.Type != child.Type && Service(r.Type) == Service(child.Type) && !slices.Contains(parents, r) {
+					parents = append(parents, r)
+				}
+			}
+		}
+	}
+	return parents
+}
+
+// byName indexes all records by physical ID and ARN.
+func (s *Stack) byName() map[string][]*record.Record {
+	out := map[string][]*record.Record{}
+	for r := range s.All {
+		for _, name := range []string{r.Physical, r.Output.Text("Arn")} {
+			out[name] = append(out[name], r)
+		}
+	}
+	return out
+}

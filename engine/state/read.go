@@ -1,0 +1,95 @@
+package state
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"reclaim/engine/model/record"
+)
+
+// ErrBadRecords refuses a changing verb while records cannot be used (S1).
+var ErrBadRecords = errors.New("records that cannot be used")
+
+// Read reads a stack from the store. Times after now count as now: waits would otherwise grow when the clock is set back.
+func Read(ctx context.Context, st record.Store, id record.StackID, now time.Time) (*Stack, error) {
+	var s *Stack
+	err := st.Read(ctx, func(v record.View) (err error) {
+		s, err = read(v, id, now.UTC())
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read state of %s: %w", id, err)
+	}
+	return s, nil
+}
+
+func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
+	records, bad, err := v.Records(id)
+	if err != nil {
+		return nil, err
+	}
+	all, err := v.Tombstones(id)
+	if err != nil {
+		return nil, err
+	}
+	notes, unconfirmed := record.SplitTombstones(all)
+	clampTimes(records, unconfirmed, now)
+
+	s := New(records, notes)
+	s.ID = id
+	s.Stores = append([]string{v.StoreID()}, v.Ancestors()...)
+	s.Bad = bad
+	s.Unconfirmed = unconfirmed
+	lock, locked, err := v.Lock(id)
+	if err != nil {
+		return nil, err
+	}
+	if locked {
+		s.Lock = &lock
+	}
+	s.templateDirs, err = templateDirs(v, id, records)
+	if err != nil || id.Scope.IsLocal() {
+		return s, err
+	}
+	s.Others, err = otherStacksRecords(v, id)
+	return s, err
+}
+
+func otherStacksRecords(v record.View, stack record.StackID) (out []record.Record, err error) {
+	all, err := v.Stacks()
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range all {
+		if other.Scope != stack.Scope || other == stack {
+			continue
+		}
+		list, _, err := v.Records(other)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, list...)
+	}
+	return out, nil
+}
+
+func clampTimes(records []record.Record, unconfirmed []record.Tombstone, now time.Time) {
+	for i := range unconfirmed {
+		if t := &unconfirmed[i]; t.At.After(now) {
+			t.At = now
+		}
+	}
+	for i := range records {
+		r := &records[i]
+		if r.TouchedAt.After(now) {
+			r.TouchedAt = now
+		}
+		if r.InFlight != nil && r.InFlight.SentAt.After(now) {
+			call := *r.InFlight
+			call.SentAt = now
+			r.InFlight = &call
+		}
+	}
+}

@@ -1,0 +1,57 @@
+package state
+
+import (
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Keeps reports whether a policy keeps the object. RetainExceptOnCreate deletes only when a create is rolled back.
+func Keeps(policy string) bool {
+	return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
+}
+
+// RecordedKey returns the record's key, or nil. It ignores the template, which may name another key by now.
+func RecordedKey(r *record.Record) resource.Key {
+	if len(r.Key) == 0 && r.Intent != nil && len(r.Intent.Key) > 0 {
+		return r.Intent.Key
+	}
+	if len(r.Key) == 0 {
+		return nil
+	}
+	return r.Key
+}
+
+// SentParams returns a record's params, or those of its unfinished create.
+func SentParams(r *record.Record) value.Map {
+	if len(r.Params) == 0 && r.Intent != nil {
+		return r.Intent.Params
+	}
+	return JoinMembers(r.Params, r.Pending)
+}
+
+// JoinMembers merges recorded and pending params. After an interrupted write, the members of both are ours (S26).
+func JoinMembers(recorded, pending value.Map) value.Map {
+	out := value.Map{}
+	maps.Copy(out, recorded)
+	for k, v := range pending {
+		old, ok := out[k]
+		switch {
+		case ok && old.Kind() == value.Object && v.Kind() == value.Object:
+			v = value.OfMap(JoinMembers(old.Fields(), v.Fields()))
+		case ok && old.Kind() == value.List && v.Kind() == value.List:
+			all := slices.Clone(old.Items())
+			for _, member := range v.Items() {
+				if !slices.ContainsFunc(all, member.Equal) {
+					all = append(all, member)
+				}
+			}
+			v = value.ListOf(all...)
+		}
+		out[k] = v
+	}
+	return out
+}

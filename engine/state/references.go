@@ -1,0 +1,87 @@
+package state
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+)
+
+// ByText indexes all records by the texts in their values, in lower case.
+func (s *Stack) ByText() map[string][]*record.Record {
+	out := map[string][]*record.Record{}
+	for r := range s.All {
+		for _, text := range Scalars(values(r)) {
+			text = strings.ToLower(text)
+			out[text] = append(out[text], r)
+		}
+	}
+	return out
+}
+
+// NamesOf returns the texts by which others may refer to a record's object.
+func NamesOf(r *record.Record) []string {
+	return Scalars(value.ListOf(value.Of(r.Physical), value.OfMap(r.Output)))
+}
+
+// values returns everything that a record sent and received.
+func values(r *record.Record) value.Value {
+	all := []value.Value{value.Of(r.Physical), value.OfMap(r.Params), value.OfMap(r.Pending), value.OfMap(r.Output)}
+	if r.Intent != nil {
+		all = append(all, value.OfMap(r.Intent.Params))
+	}
+	return value.ListOf(all...)
+}
+
+// NamedIn returns a test for the texts in v. It ignores case, as IAM does.
+func NamedIn(v value.Value) func(string) bool {
+	names := Scalars(v)
+	return func(text string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(name, text) })
+	}
+}
+
+// RefersTo reports whether a resource of another type names the holder.
+func RefersTo(by, holder *record.Record) bool {
+	return by.Type != holder.Type && slices.ContainsFunc(NamesOf(holder), NamedIn(values(by)))
+}
+
+// AddsMember reports whether a resource of the same service names both the holder and its member,
+// as a role's policy or a topic's subscription does.
+func AddsMember(by, holder *record.Record, member value.Value) bool {
+	if Service(by.Type) != Service(holder.Type) || !RefersTo(by, holder) {
+		return false
+	}
+	if by.Uncertain() && by.Physical == "" { // the member may be the ID that its create never answered
+		return true
+	}
+	known := values(by)
+	named, parts := NamedIn(known), Scalars(member)
+	if known.HasHash() && len(parts) > 1 { // a secret part cannot be compared
+		return slices.ContainsFunc(parts, named)
+	}
+	return !slices.ContainsFunc(parts, func(text string) bool { return !named(text) })
+}
+
+// Service is the IAM of AWS::IAM::Role.
+func Service(typ string) string {
+	_, rest, _ := strings.Cut(typ, "::")
+	name, _, _ := strings.Cut(rest, "::")
+	return name
+}
+
+// Scalars are the readable texts in a value.
+func Scalars(v value.Value) []string {
+	if text, ok := v.Str(); ok && text != "" {
+		return []string{text}
+	}
+	var out []string
+	for _, item := range v.Items() {
+		out = append(out, Scalars(item)...)
+	}
+	for _, member := range v.Fields() {
+		out = append(out, Scalars(member)...)
+	}
+	return out
+}

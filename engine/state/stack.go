@@ -1,0 +1,264 @@
+// Package state keeps one stack's records in memory, and answers questions about them.
+//
+// It never reads the cloud and never writes the store. Start at [Stack]. A plan only reads it; a run's journal tells it of each commit.
+package state
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+
+	"reclaim/engine/model/record"
+)
+
+// Stack is one stack's records and notes. It is safe for concurrent use.
+//
+// A method that returns records of one resource returns copies, which the caller may change.
+type Stack struct {
+	ID     record.StackID
+	Stores []string // our store ID, then its ancestors
+	Bad    []record.BadRecord
+	Lock   *record.Lock
+	// Others are the records of other stacks in the same scope, which may own children of our objects.
+	Others []record.Record
+	// Unconfirmed are acknowledged deletes that no read has confirmed. Tombstones leaves them out.
+	Unconfirmed []record.Tombstone
+	// Only has the generations that the user removes by name; see plan.Plan.
+	Only []record.Ref
+
+	templateDirs map[string]string // by execution
+
+	mu         sync.Mutex
+	byID       map[string][]*record.Record    // newest first; a stored record is replaced, never changed
+	list       []record.Record                // what Records returns; nil after a change
+	lastGen    map[string]int                 // by ID
+	dependents map[string]map[record.Ref]bool // ID → records that depend on any of its generations
+	tombstones []record.Tombstone
+}
+
+// New returns a stack with these records and notes, and no store behind it.
+func New(records []record.Record, notes []record.Tombstone) *Stack {
+	s := &Stack{}
+	s.Reset(records, notes)
+	return s
+}
+
+// Reset replaces all records and notes. It keeps records; do not change them afterwards.
+func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.byID = make(map[string][]*record.Record, len(records))
+	s.lastGen = make(map[string]int, len(records))
+	s.dependents = map[string]map[record.Ref]bool{}
+	s.tombstones = slices.Clone(notes)
+	for i := range records {
+		s.link(&records[i])
+	}
+	for _, t := range notes {
+		s.lastGen[t.ID] = max(s.lastGen[t.ID], t.Gen)
+	}
+	s.list = records
+}
+
+// Snapshot returns the stack as it is now. Later changes do not reach it.
+func (s *Stack) Snapshot() *Stack {
+	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Only: s.Only,
+		templateDirs: s.templateDirs}
+	c.Reset(s.Records(), s.Tombstones())
+	return c
+}
+
+// Records returns all records, by ID and then oldest first. They are shared: do not change them.
+func (s *Stack) Records() []record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.list == nil {
+		for _, id := range slices.Sorted(maps.Keys(s.byID)) {
+			for _, r := range slices.Backward(s.byID[id]) {
+				s.list = append(s.list, *r)
+			}
+		}
+	}
+	return s.list
+}
+
+// All yields the records of this stack, then those of the others. They are shared: do not change them.
+func (s *Stack) All(yield func(*record.Record) bool) {
+	for _, list := range [][]record.Record{s.Records(), s.Others} {
+		for i := range list {
+			if !yield(&list[i]) {
+				return
+			}
+		}
+	}
+}
+
+// Tombstones returns the stack's notes, oldest first. They are shared: do not change them.
+func (s *Stack) Tombstones() []record.Tombstone {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clip(s.tombstones)
+}
+
+// Empty reports whether the stack has no record, not even an unusable one.
+func (s *Stack) Empty() bool { return len(s.Records())+len(s.Bad) == 0 }
+
+// Find returns copies of the records that fit, in no order.
+func (s *Stack) Find(fits func(*record.Record) bool) []record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var found []record.Record
+	for _, generations := range s.byID {
+		for _, r := range generations {
+			if fits(r) {
+				found = append(found, *r.Clone())
+			}
+		}
+	}
+	return found
+}
+
+// Current returns the record that stands for a resource, or nil. That is the newest one that is not replaced.
+// Where a replacement was given up or is rolled back, the newest replaced one is current again (S23).
+func (s *Stack) Current(id string) *record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.current(id).Clone()
+}
+
+// IsCurrent reports whether a generation is the one that Current returns.
+func (s *Stack) IsCurrent(ref record.Ref) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r := s.current(ref.ID)
+	return r != nil && r.Gen == ref.Gen
+}
+
+func (s *Stack) current(id string) *record.Record {
+	generations := s.byID[id]
+	if len(generations) == 0 {
+		return nil
+	}
+	i := slices.IndexFunc(generations, (*record.Record).Current)
+	return generations[max(i, 0)]
+}
+
+// Generation returns one generation of a resource, or nil.
+func (s *Stack) Generation(ref record.Ref) *record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.generation(ref).Clone()
+}
+
+func (s *Stack) generation(ref record.Ref) *record.Record {
+	for _, r := range s.byID[ref.ID] {
+		if r.Gen == ref.Gen {
+			return r
+		}
+	}
+	return nil
+}
+
+// Generations returns all records of a resource, newest first.
+func (s *Stack) Generations(id string) []record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var out []record.Record
+	for _, r := range s.byID[id] {
+		out = append(out, *r.Clone())
+	}
+	return out
+}
+
+// Replaced returns the generations of a resource that await their removal, newest first. It never has the current one.
+func (s *Stack) Replaced(id string) []record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	current := s.current(id)
+	var out []record.Record
+	for _, r := range s.byID[id] {
+		leaving := r.Status == record.Retired || r.Status == record.Deleting
+		if leaving && r != current {
+			out = append(out, *r.Clone())
+		}
+	}
+	return out
+}
+
+// LastGen returns the highest generation that a resource ever had, or 0.
+func (s *Stack) LastGen(id string) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.lastGen[id]
+}
+
+// Users returns the records of other resources that depend on a generation, sorted.
+// A reference to a generation that is no longer recorded counts too, because it may mean this one.
+func (s *Stack) Users(of record.Ref) []record.Ref {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	means := func(d record.Ref) bool { return d == of || (d.ID == of.ID && s.generation(d) == nil) }
+	var users []record.Ref
+	for ref := range s.dependents[of.ID] {
+		if ref.ID != of.ID && slices.ContainsFunc(s.generation(ref).DependsOn, means) {
+			users = append(users, ref)
+		}
+	}
+	slices.SortFunc(users, func(a, b record.Ref) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
+	return users
+}
+
+// OverridesPolicy reports whether this is the delete for which r was made from a tombstone (S23).
+func (s *Stack) OverridesPolicy(r *record.Record) bool {
+	return r.ToDelete && slices.Contains(s.Only, r.Ref())
+}
+
+// Put takes note of a committed record.
+func (s *Stack) Put(r *record.Record) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.unlink(r.Ref())
+	s.link(r.Clone())
+}
+
+// Drop takes note of a dropped record.
+func (s *Stack) Drop(ref record.Ref) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.unlink(ref)
+}
+
+// AddTombstone takes note of a committed tombstone.
+func (s *Stack) AddTombstone(t record.Tombstone) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.tombstones = append(s.tombstones, t)
+	s.lastGen[t.ID] = max(s.lastGen[t.ID], t.Gen)
+}
+
+func (s *Stack) link(r *record.Record) {
+	generations := append(s.byID[r.ID], r)
+	slices.SortFunc(generations, func(a, b *record.Record) int { return cmp.Compare(b.Gen, a.Gen) })
+	s.byID[r.ID] = generations
+	s.lastGen[r.ID] = max(s.lastGen[r.ID], r.Gen)
+	s.list = nil
+	for _, d := range r.DependsOn {
+		if s.dependents[d.ID] == nil {
+			s.dependents[d.ID] = map[record.Ref]bool{}
+		}
+		s.dependents[d.ID][r.Ref()] = true
+	}
+}
+
+func (s *Stack) unlink(ref record.Ref) {
+	old := s.generation(ref)
+	if old == nil {
+		return
+	}
+	for _, d := range old.DependsOn {
+		delete(s.dependents[d.ID], ref)
+	}
+	s.byID[ref.ID] = slices.DeleteFunc(s.byID[ref.ID], func(r *record.Record) bool { return r == old })
+	s.list = nil
+}
