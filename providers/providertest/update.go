@@ -29,7 +29,7 @@ func changedInPlace(t *testing.T, c *Case) {
 			}
 			is := c.check(t, o.key, desired)
 			for _, out := range c.Provider.Schema().Outputs {
-				follows := slices.ContainsFunc(out.Follows, func(p value.Path) bool { return p.Top() == f.Name })
+				follows := c.Provider.Schema().Moves(out, value.Path(f.Name))
 				if was, is := was.Output[out.Name], is.Output[out.Name]; !follows && !value.Equal(was, is) {
 					t.Errorf("output %s was %v and is %v: the schema does not say that it follows %s, so dependents count on it",
 						out.Name, was, is, f.Name)

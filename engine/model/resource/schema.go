@@ -28,14 +28,6 @@ const (
 	PerMachine NameSpace = "machine"
 )
 
-// Output is one attribute only the cloud knows.
-type Output struct {
-	Name, Doc string
-	// Follows names the params whose update can change the output, as a file's content changes its hash. Dependents wait for such an
-	// update.
-	Follows []value.Path
-}
-
 // NameRule says how to generate a name for a resource that sets none.
 type NameRule struct {
 	Param string
@@ -128,6 +120,8 @@ type Schema struct {
 	RefOf func(params value.Map) (v value.Value, known bool) `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
+	// Handovers are the ways in which a stack lets the service move params.
+	Handovers []Handover `json:"-"`
 	// Serial is set where the service takes one change at a time.
 	Serial Serial `json:"-"`
 
@@ -180,9 +174,7 @@ func (s *Schema) Param(name string) *Field {
 }
 
 // HasOutput reports whether GetAtt can name it.
-func (s *Schema) HasOutput(name string) bool {
-	return slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.Name == name })
-}
+func (s *Schema) HasOutput(name string) bool { return s.Output(name) != nil }
 
 // Gives reports whether GetAtt can name an attribute: an output, a param, or a member of one ("Endpoint.Port").
 func (s *Schema) Gives(attr string) bool {

@@ -51,6 +51,9 @@ func (p Path) Within(q Path) bool {
 	return ok && (q == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
+// Overlaps reports whether one of the two paths lies within the other.
+func (p Path) Overlaps(q Path) bool { return p.Within(q) || q.Within(p) }
+
 // plain reports whether s can stand in a Path as it is: it has no separators and nothing that a terminal would act on.
 func plain(s string) bool {
 	return s != "" && utf8.ValidString(s) && !strings.ContainsAny(s, ".[]=\" ") &&

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
+	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/registry"
 )
 
@@ -66,6 +66,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		s.Parent = parents(t, s)
 	}
 	tag(t, s)
+	s.Handovers = handover.Of(t.Name)
 	s.Exclusive = exclusivesOf(t, s)
 	s.HeldBy = heldBy[t.Name]
 	s.Data, s.Address = dataOf(t.Name), addresses[t.Name]
@@ -119,11 +120,7 @@ func outputs(t *registry.Type, others []string) []resource.Output {
 	}
 	var out []resource.Output
 	for _, name := range slices.Sorted(maps.Keys(names)) {
-		o := resource.Output{Name: name}
-		if slices.Contains(others, name) && t.Root.Fields[name] != nil { // it follows the param of the same name
-			o.Follows = []value.Path{value.Path(name)}
-		}
-		out = append(out, o)
+		out = append(out, output(t, name))
 	}
 	return out
 }

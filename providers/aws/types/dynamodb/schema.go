@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -64,6 +65,7 @@ func tableSchema() *resource.Schema {
 		Data:      "items",
 		Losses:    losses,
 		Replaces:  retypedKeys,
+		Handovers: handover.Of("AWS::DynamoDB::Table"),
 		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
 	}
 }

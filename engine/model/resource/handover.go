@@ -1,0 +1,20 @@
+package resource
+
+import "reclaim/engine/model/value"
+
+// Managed is a part of a resource that something else moves. A deploy leaves it alone until the template edits it.
+type Managed struct {
+	Path value.Path `json:"path"`
+	By   string     `json:"by"` // what moves it, in words that follow "managed by"
+}
+
+// Handover is one way in which a stack lets the service move params of a type, as a scalable target moves a service's count of tasks.
+type Handover struct {
+	// Through is the type of the resource that asks for it. It is "" where the object's own params do.
+	Through string
+	// To names what moves the params: "auto scaling".
+	To string
+	// Paths returns the params that are handed over, if any. own has the object's params and outputs, and through the params of
+	// one resource of type Through, which may be about another object. Both may have unknown values.
+	Paths func(own, through value.Map) []value.Path
+}

@@ -1,0 +1,39 @@
+package resource
+
+import (
+	"slices"
+
+	"reclaim/engine/model/value"
+)
+
+// Output is one attribute only the cloud knows. It stays as it is for the life of the object, unless a field here says otherwise.
+type Output struct {
+	Name, Doc string
+	// Follows names the params whose update can change the output, as a file's content changes its hash. Dependents wait for such an
+	// update.
+	Follows []value.Path
+	// Unstable is set for a version, a state or a count: any update but one of tags may change it, and so may the service.
+	Unstable bool `json:",omitempty"`
+	// FilledBy names the types that change the output of an object that they refer to, as an address block adds itself to its network.
+	FilledBy []string `json:",omitempty"`
+}
+
+// Stable reports whether nothing but a replacement changes the output.
+func (o Output) Stable() bool { return len(o.Follows) == 0 && !o.Unstable && len(o.FilledBy) == 0 }
+
+// Output returns the named output, nil when the type has none of that name.
+func (s *Schema) Output(name string) *Output {
+	at := slices.IndexFunc(s.Outputs, func(o Output) bool { return o.Name == name })
+	if at < 0 {
+		return nil
+	}
+	return &s.Outputs[at]
+}
+
+// Moves reports whether an update of the param at a path can change an output. One that repeats a param always follows it.
+func (s *Schema) Moves(o Output, updated value.Path) bool {
+	if o.Unstable && updated.Top() != s.TagParam {
+		return true
+	}
+	return updated.Overlaps(value.Path(o.Name)) || slices.ContainsFunc(o.Follows, updated.Overlaps)
+}
