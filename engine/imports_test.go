@@ -38,7 +38,7 @@ var rules = map[string][]string{
 	"engine/input/macro":         {"engine/model/value", "engine/model/resource", "engine/words", "engine/model/record", "engine/input/template"},
 	"engine/input/template":      {"engine/input/asset", "engine/support/schedule", "engine/model/value", "engine/model/resource", "engine/support/command", "engine/words"},
 	"engine/input/params":        {"engine/model/value", "engine/input/template", "engine/support/command", "engine/words"},
-	"engine/input/project":       {"engine/model/resource", "engine/input/template", "engine/input/assembly", "engine/words"},
+	"engine/input/project":       {"engine/model/value", "engine/model/resource", "engine/input/template", "engine/input/assembly", "engine/words"},
 	"engine/watch":               {"engine/model/record", "engine/model/event", "engine/plan", "engine/model/action"},
 	"engine/diff":                {"engine/model/value", "engine/model/resource", "engine/words"},
 	"engine/input/cfn":           {"engine/words"},

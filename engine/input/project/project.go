@@ -32,7 +32,8 @@ type File struct {
 	Store     string // a URL, an absolute path, or ""
 	Transform bool   // macros may be expanded through CloudFormation
 
-	source []byte
+	ignores Ignores // of every stack
+	source  []byte
 }
 
 // Stack is one entry of a File. The zero value stands for a stack that is not listed.
@@ -44,6 +45,7 @@ type Stack struct {
 
 	scope   string // ACCOUNT/REGION[+ENDPOINT], "local", or "" for any
 	scopeAt template.Problem
+	ignores Ignores
 }
 
 // Find reads the nearest reclaim.yaml in dir or above.

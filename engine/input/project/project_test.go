@@ -44,6 +44,10 @@ func TestMessagesForAnInvalidReclaimYAML(t *testing.T) {
 		"an alias":           {"stacks:\n  a: &a {template: x}\n  b: *a\n", "3:6: stacks.b: stacks.b must be a map, found an alias"},
 		"a region alone":     {"stacks:\n  a: {template: x, scope: eu-west-1}\n", `2:27: stacks.a.scope: invalid scope`},
 		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K:"},
+		"ignore as a list":   {"ignore: [DesiredCount]\n", "1:9: ignore: ignore must be a map, found a list"},
+		"nothing to ignore":  {"ignore:\n  Web:\n", "2:7: ignore.Web: expected the path of a property, found nothing"},
+		"a broken path":      {"ignore:\n  Web: [A, 'Tags[team']\n", `2:12: ignore.Web: expected the path of a property, found "Tags[team"`},
+		"an empty target":    {"ignore: {/: A}\n", `1:10: ignore: "/" names no resource`},
 		"control characters": {"stacks:\n  \"a\\e\": {template: x}\n", `2:3: stacks: invalid stack name "a\x1b"`},
 	} {
 		_, err := configuredStacks(t, c.text)

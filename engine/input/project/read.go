@@ -23,8 +23,15 @@ type reader struct {
 }
 
 func (r *reader) fail(n *yaml.Node, where, hint, format string, a ...any) {
-	r.problems = append(r.problems, template.Problem{File: r.path, Line: max(n.Line, 1), Col: max(n.Column, 1), Where: where,
-		Text: fmt.Sprintf(format, a...), Hint: hint})
+	p := r.place(n, where)
+	p.Text = fmt.Sprintf(format, a...)
+	p.Hint = hint
+	r.problems = append(r.problems, p)
+}
+
+// place returns a problem that has only its position so far.
+func (r *reader) place(n *yaml.Node, where string) template.Problem {
+	return template.Problem{File: r.path, Line: max(n.Line, 1), Col: max(n.Column, 1), Where: where}
 }
 
 var yamlLine = regexp.MustCompile(`line (\d+)`)
@@ -53,19 +60,22 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		r.fail(doc, "", hint, "the file is empty")
 		return
 	}
-	r.members(doc.Content[0], "", []string{"stacks", "store", "transform"}, func(section string, _, v *yaml.Node) {
+	r.members(doc.Content[0], "", []string{"stacks", "store", "transform", "ignore"}, func(section string, _, v *yaml.Node) {
 		switch section {
 		case "stacks":
 			r.members(v, section, nil, func(name string, key, v *yaml.Node) { f.Stacks[name] = r.stack(name, key, v) })
 		case "store":
 			f.Store = r.store(v)
+		case "ignore":
+			f.ignores = r.ignores(v, section, true)
 		case "transform":
 			if f.Transform = v.Value == "cloudformation"; !f.Transform {
 				r.fail(v, section, "Write "+transformLine, "found %s", describe(v))
 			}
 		}
 	})
-	if len(r.problems) == 0 && len(f.Stacks) == 0 && !f.Transform && f.Store == "" {
+	hasSettings := f.Transform || f.Store != "" || len(f.ignores) > 0
+	if len(r.problems) == 0 && len(f.Stacks) == 0 && !hasSettings {
 		r.fail(doc.Content[0], "", hint, "it lists no stacks")
 	}
 }
@@ -120,7 +130,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 		return out
 	}
-	r.members(n, where, []string{"template", "scope", "profile", "parameters"}, func(key string, _, v *yaml.Node) {
+	r.members(n, where, []string{"template", "scope", "profile", "parameters", "ignore"}, func(key string, _, v *yaml.Node) {
 		switch in := where + "." + key; key {
 		case "template":
 			out.Template = r.text(v, in)
@@ -133,6 +143,8 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			}
 		case "profile":
 			out.Profile = r.text(v, in)
+		case "ignore":
+			out.ignores = r.ignores(v, in, false)
 		case "parameters":
 			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
 		}

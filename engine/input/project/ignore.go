@@ -1,0 +1,184 @@
+package project
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Ignores are the paths under ignore: that apply to one stack.
+type Ignores []Ignore
+
+// Ignore is one path of one entry under ignore:.
+type Ignore struct {
+	// Target is a logical ID, a type, or a construct path, which covers all resources below it.
+	Target string
+	Path   value.Path
+
+	everyStack       bool // it stands at the top of the file, so most stacks may lack its target
+	targetAt, pathAt template.Problem
+}
+
+// Ignores returns what applies to a stack: the entries at the top of the file, and its own.
+func (f File) Ignores(stack string) Ignores { return slices.Concat(f.ignores, f.Stacks[stack].ignores) }
+
+// For returns the paths to leave alone in one resource. construct is "" outside a CDK app.
+func (all Ignores) For(id, construct string, schema *resource.Schema) []resource.Managed {
+	var managed []resource.Managed
+	for _, ignore := range all {
+		if ignore.selects(id, construct, schema.Type) && schema.Param(ignore.Path.Top()) != nil {
+			managed = append(managed, resource.Managed{Path: ignore.Path, By: words.ManagedByOthers.With().String()})
+		}
+	}
+	return managed
+}
+
+func (i Ignore) selects(id, construct, typ string) bool {
+	return i.Target == id || i.Target == typ || strings.HasPrefix(construct+"/", i.Target+"/")
+}
+
+// Check refuses a path that none of its resources has. It warns of a target that the template lacks, which is no error because
+// a condition may leave it out.
+func (all Ignores) Check(g *template.Graph) (warnings []string, err error) {
+	var problems template.Problems
+	for _, ignore := range all {
+		selected := slices.DeleteFunc(slices.Clone(g.Resources), func(r *template.Resource) bool {
+			return !ignore.selects(r.ID, r.Construct(), r.Type)
+		})
+		if len(selected) > 0 {
+			problems = append(problems, ignore.checkPath(selected)...)
+		} else if warning := ignore.unmatched(g); warning != "" {
+			warnings = append(warnings, warning)
+		}
+	}
+	if len(problems) > 0 {
+		return nil, problems
+	}
+	return slices.Compact(warnings), nil
+}
+
+// unmatched warns that a target selects nothing. An entry for every stack gets a warning only if it looks like a typing error.
+func (i Ignore) unmatched(g *template.Graph) string {
+	var targets []string
+	for _, r := range g.Resources {
+		targets = append(targets, r.ID, r.Type)
+		for construct := r.Construct(); strings.Contains(construct, "/"); {
+			targets = append(targets, construct)
+			construct = construct[:strings.LastIndex(construct, "/")]
+		}
+	}
+	slices.Sort(targets)
+	near := template.Nearest(i.Target, slices.Compact(targets))
+	if near == "" && i.everyStack {
+		return ""
+	}
+	p := i.targetAt
+	p.Text = fmt.Sprintf("the stack has no resource, type or construct %q, so nothing is ignored for it", i.Target)
+	if near != "" {
+		p.Hint = words.HintDidYouMean.With(near).String()
+	}
+	return p.String()
+}
+
+// checkPath returns no problem if the path fits one of the resources.
+func (i Ignore) checkPath(selected []*template.Resource) template.Problems {
+	var first template.Problems
+	for _, r := range selected {
+		p := i.pathAt
+		p.Text, p.Hint = misfit(r.Schema, i.Path)
+		if p.Text == "" {
+			return nil
+		}
+		if first == nil || r.Schema.Param(i.Path.Top()) != nil {
+			first = template.Problems{p}
+		}
+	}
+	return first
+}
+
+// The steps of a value.Path: a name, or in brackets an index, a quoted name, or an item's key and its value.
+const (
+	plainName  = `[^.\[\]=" ]+`
+	quotedName = `"(?:[^"\\]|\\.)*"`
+	bracketed  = `\[(?:[0-9]+|` + quotedName + `|(` + plainName + `)=(?:` + plainName + `|` + quotedName + `))\]`
+)
+
+var (
+	pathShape = regexp.MustCompile(`^` + plainName + `(?:\.` + plainName + `|` + bracketed + `)*$`)
+	pathStep  = regexp.MustCompile(`\.?(` + plainName + `)|` + bracketed)
+)
+
+// misfit says why a type has no such path, and what to write instead. Both are "" if it has.
+func misfit(schema *resource.Schema, path value.Path) (text, hint string) {
+	if resource.IsCustom(schema.Type) {
+		return "a custom resource is never read, so there is nothing to ignore", "Remove the entry"
+	}
+	field := &resource.Field{Type: resource.TObject, Fields: schema.Params}
+	reached := ""
+	for _, match := range pathStep.FindAllStringSubmatch(string(path), -1) {
+		step, name, itemKey := match[0], match[1], match[2]
+		switch {
+		case field == nil || field.Type == resource.TAny:
+			return "", ""
+		case field.Type == resource.TObject && field.Lookup(name) == nil:
+			return fmt.Sprintf("%s has no property %s", schema.Type, reached+step), similarField(field, name)
+		case field.Type == resource.TObject:
+			field = field.Lookup(name)
+		case field.Type == resource.TMap && itemKey == "":
+			field = field.Elem
+		case field.Type == resource.TList && field.ItemKey != "" && itemKey != field.ItemKey:
+			return "the items of " + reached + " go by their " + field.ItemKey, fmt.Sprintf("Write %s[%s=NAME]", reached, field.ItemKey)
+		case field.Type == resource.TList && name == "" && itemKey == field.ItemKey:
+			field = field.Elem
+		default:
+			return reached + " has no part " + step + " that is compared by itself", "Write " + reached
+		}
+		reached += step
+	}
+	return "", ""
+}
+
+func similarField(object *resource.Field, name string) string {
+	var names []string
+	for _, f := range object.Fields {
+		names = append(names, f.Name)
+	}
+	if near := template.Nearest(name, names); near != "" {
+		return words.HintDidYouMean.With(near).String()
+	}
+	return words.HintItHas.With(words.Some(names, 10)).String()
+}
+
+// ignores reads a map from targets to a path or a list of paths.
+func (r *reader) ignores(n *yaml.Node, where string, everyStack bool) Ignores {
+	const hint = "Write paths as a plan shows them, such as DesiredCount or Tags[Key=team]"
+	var all Ignores
+	r.members(n, where, nil, func(target string, key, v *yaml.Node) {
+		if strings.Trim(target, "/") == "" {
+			r.fail(key, where, "Write a logical ID, a construct path or a type", "%q names no resource", target)
+			return
+		}
+		in := where + "." + target
+		paths := []*yaml.Node{v}
+		if v.Kind == yaml.SequenceNode && len(v.Content) > 0 {
+			paths = v.Content
+		}
+		for _, path := range paths {
+			if path.Kind != yaml.ScalarNode || path.Tag == "!!null" || !pathShape.MatchString(path.Value) {
+				r.fail(path, in, hint, "expected the path of a property, found %s", describe(path))
+				continue
+			}
+			all = append(all, Ignore{Target: strings.Trim(target, "/"), Path: value.Path(path.Value), everyStack: everyStack,
+				targetAt: r.place(key, where), pathAt: r.place(path, in)})
+		}
+	})
+	return all
+}

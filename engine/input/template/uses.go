@@ -1,0 +1,75 @@
+package template
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/value"
+)
+
+// Use is one Ref or GetAtt, followed through the parameters and outputs of nested stacks.
+type Use struct {
+	ID   string
+	Attr string // "" for Ref
+}
+
+// Uses returns the references in the resource's properties, each once.
+func (r *Resource) Uses() []Use {
+	var uses []Use
+	r.Sketch(func(id, attr string) (value.Value, bool) {
+		if use := (Use{id, attr}); !slices.Contains(uses, use) {
+			uses = append(uses, use)
+		}
+		return value.Value{}, false
+	})
+	return uses
+}
+
+// Sketch is Resolve for facts that may be made up. A value that cannot be computed from them is Unknown, and no error.
+func (r *Resource) Sketch(f Facts) value.Map {
+	e := &evaluation{bound: r.bound, facts: f, problems: new(Problems)}
+	return e.properties(r)
+}
+
+// UsedAttributes returns the attributes of a resource that other resources or outputs use. Ref counts as the one that it gives.
+func (g *Graph) UsedAttributes(id string) []string {
+	var attrs []string
+	note := func(of, attr string) (value.Value, bool) {
+		if of == id {
+			attrs = append(attrs, cmp.Or(attr, g.byID[id].Schema.Ref))
+		}
+		return value.Value{}, false
+	}
+	for _, r := range g.Resources {
+		if slices.Contains(r.DependsOn, id) {
+			r.Sketch(note)
+		}
+	}
+	_, _ = g.ResolveOutputs(note) // Bind has reported the problems that need no facts
+	return attrs
+}
+
+// Precedes reports whether the resource later depends on the resource earlier, directly or through others.
+func (g *Graph) Precedes(earlier, later string) bool {
+	seen := map[string]bool{}
+	for todo := []string{later}; len(todo) > 0; todo = todo[1:] {
+		for _, id := range g.byID[todo[0]].DependsOn {
+			if id == earlier {
+				return true
+			}
+			if !seen[id] {
+				seen[id] = true
+				todo = append(todo, id)
+			}
+		}
+	}
+	return false
+}
+
+// Construct returns the resource's path in its CDK app, such as Prod/Api/Service. It is "" if the template does not say.
+func (r *Resource) Construct() string {
+	if path := r.declared.node.get("Metadata").get("aws:cdk:path"); path != nil && path.isText() {
+		return path.text
+	}
+	return ""
+}
