@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/providers"
+	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/sandbox"
 	"reclaim/store"
 	"reclaim/store/locate"
@@ -183,6 +184,6 @@ func exampleStacks() fs.FS {
 	return sub
 }
 
-func newSim(address, region, stateFile string) (cli.Sim, error) {
-	return sandbox.Start(address, region, stateFile)
+func newSim(o cli.SimOptions) (cli.Sim, error) {
+	return sandbox.Start(o.Address, awssim.Config{Region: o.Region, StateFile: o.StateFile, Scale: o.DelayScale})
 }

@@ -31,7 +31,7 @@ type App struct {
 	Terminal       Terminal
 	// Signals starts delivering interrupts, until the returned function is called.
 	Signals func() (<-chan os.Signal, func())
-	Sim     func(address, region, stateFile string) (Sim, error)
+	Sim     func(SimOptions) (Sim, error)
 	Stacks  fs.FS // example templates for the demo
 }
 

@@ -90,7 +90,7 @@ func (s *session) prepareDemo(dir string) (*demoRun, error) {
 	if err := cmp.Or(err, readErr, os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, demoStack), source, 0o644)); err != nil {
 		return nil, err
 	}
-	cloud, err := s.Sim(anyPort, simRegion, filepath.Join(dir, "cloud.json"))
+	cloud, err := s.Sim(SimOptions{Address: anyPort, Region: simRegion, StateFile: filepath.Join(dir, "cloud.json"), DelayScale: 1})
 	return &demoRun{dir, self, cloud}, err
 }
 

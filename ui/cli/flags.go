@@ -32,9 +32,11 @@ type options struct {
 	all, detailedExit, markdown, changes, follow, check, waits bool
 	out, format, theme                                         string
 
-	gen                             int
-	note, printOnly                 bool
-	from, why, until, listen, state string
+	gen              int
+	note, printOnly  bool
+	from, why, until string
+
+	sim SimOptions
 }
 
 // Flags that several commands share.
@@ -133,8 +135,9 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.from, "from", "", "")
 	f.BoolVar(&o.printOnly, "print", false, "only print a template of the bucket and its access policies")
 	f.StringVar(&o.until, "until", "", "`TIME` such as 2026-03-01T14:00:00Z, or 2h for two hours ago")
-	f.StringVar(&o.listen, "listen", anyPort, "loopback `ADDRESS` to serve on; port 0 picks a free one")
-	f.StringVar(&o.state, "state", "", "keep the simulated resources in `FILE`")
+	f.StringVar(&o.sim.Address, "listen", anyPort, "loopback `ADDRESS` to serve on; port 0 picks a free one")
+	f.StringVar(&o.sim.StateFile, "state", "", "keep the simulated resources in `FILE`")
+	f.Float64Var(&o.sim.DelayScale, "delay-scale", 1, "multiply the simulated delays by `FACTOR`, such as 0.1 or 20")
 	return f
 }
 

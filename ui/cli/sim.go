@@ -23,7 +23,20 @@ type Sim interface {
 	Close() error
 }
 
-const anyPort, simRegion = "127.0.0.1:0", "eu-west-1"
+// SimOptions say which cloud to simulate, and where.
+type SimOptions struct {
+	Address, Region string
+	StateFile       string  // "" keeps the cloud in memory only
+	DelayScale      float64 // factor on how long everything takes
+}
+
+const (
+	anyPort   = "127.0.0.1:0"
+	simRegion = "eu-west-1"
+
+	// maxDelayScale makes the quickest change take minutes, and keeps the longest delay, a week, within a time.Duration.
+	maxDelayScale = 10000
+)
 
 var simCommand = spec{
 	use:   "sim [-- COMMAND ARGS...]",
@@ -32,7 +45,7 @@ var simCommand = spec{
 
 With COMMAND it runs that command against the simulation and exits with its
 code. Without, it prints the variables to export and serves until interrupted.`,
-	flags:     "listen state",
+	flags:     "listen state delay-scale",
 	completes: "FILE",
 	anyArgs:   true,
 	run:       (*session).sim,
@@ -42,7 +55,12 @@ func (s *session) sim(ctx context.Context) (err error) {
 	if s.json && len(s.args) > 0 {
 		return errors.New("sim --json takes no COMMAND: its output would mix with the JSON")
 	}
-	cloud, err := s.Sim(s.opt.listen, cmp.Or(s.app.Region, simRegion), s.opt.state)
+	options := s.opt.sim
+	options.Region = cmp.Or(s.app.Region, simRegion)
+	if inRange := options.DelayScale > 0 && options.DelayScale <= maxDelayScale; !inRange {
+		return fmt.Errorf("--delay-scale is %g: give a factor above 0 and at most %d", options.DelayScale, maxDelayScale)
+	}
+	cloud, err := s.Sim(options)
 	if err != nil {
 		return err
 	}

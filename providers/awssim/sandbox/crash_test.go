@@ -4,10 +4,12 @@ import (
 	"context"
 	"testing"
 	"time"
+
+	"reclaim/providers/awssim"
 )
 
 func TestADeployThatEndsEarlyIsAnError(t *testing.T) {
-	s, err := Start("127.0.0.1:0", "eu-west-1", "")
+	s, err := Start("127.0.0.1:0", awssim.Config{Region: "eu-west-1"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,9 +17,9 @@ type Sandbox struct {
 	url, region string
 }
 
-// Start serves on a loopback address. With stateFile "", the cloud lives in memory only.
-func Start(address, region, stateFile string) (*Sandbox, error) {
-	server, err := awssim.New(awssim.Config{Region: region, StateFile: stateFile})
+// Start serves a cloud on a loopback address.
+func Start(address string, cfg awssim.Config) (*Sandbox, error) {
+	server, err := awssim.New(cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -27,7 +27,7 @@ func Start(address, region, stateFile string) (*Sandbox, error) {
 	if err != nil {
 		return nil, errors.Join(err, server.Close())
 	}
-	return &Sandbox{server, url, region}, nil
+	return &Sandbox{server, url, cfg.Region}, nil
 }
 
 // URL is where the cloud serves.
