@@ -209,16 +209,25 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 		return fail("NotFound", 0, "Resource of type '%s' with identifier '%s' was not found.", r.Type, r.Identifier)
 	}
 	after := models.Copy(r.Model)
-	if changed := models.Changed(t.MaybeCreateOnly, s.shown(c, t, at), after); len(changed) > 0 && models.Set(at.Model, changed[0]) {
-		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", changed[0])
+	if path := models.NotUpdatable(t, s.shown(c, t, at), after); path != "" {
+		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", path)
 	}
 	if blank := models.RefusedBlank(t, after); blank != "" {
 		return fail("InvalidRequest", 0, "%s must have a value that is not empty", blank)
 	}
-	s.separate(c, t, at, after)
 	models.Keep(t, at.Model, after)
-	models.Renew(t, after, c.place())
-	at.Model, r.Event = after, identifying(t, at)
+	for _, other := range s.resources(c, r.Type) {
+		if other != at && models.Clash(t, other.Model, after) {
+			return alreadyExists(other)
+		}
+	}
+	if f := s.admit(c, r.Type, after); f != nil {
+		return f
+	}
+	s.separate(c, t, at, after)
+	models.Renew(t, after, s.place(c))
+	at.Model = after
+	r.Event = identifying(t, at)
 	return nil
 }
 
@@ -230,7 +239,13 @@ func (s *Server) runDelete(c *call, r *ResourceRequest) *failure {
 	if setting := protection(at.Model); setting != "" {
 		return fail("InvalidRequest", 0, "%s cannot be deleted while %s is on", at.ID, setting)
 	}
-	return s.dropResource(c, at, r.EndsAt)
+	if f := s.dropResource(c, at, r.EndsAt); f != nil {
+		return f
+	}
+	if deleted := handlerOf(r.Type).deleted; deleted != nil {
+		deleted(s, c, at)
+	}
+	return nil
 }
 
 func (s *Server) request(c *call) (*ResourceRequest, *failure) {

@@ -68,7 +68,7 @@ func (s *Server) createMapping(c *call, fn *Function) (any, *failure) {
 		return nil, badFunction("Unrecognized event source.")
 	}
 	for _, r := range s.resources(c, mappingType) {
-		if source != "" && r.Model["EventSourceArn"] == any(source) && r.Model["FunctionName"] == any(fn.arn()) {
+		if source != "" && r.Model["EventSourceArn"] == any(source) && r.Model["FunctionName"] == any(fn.arn()+c.qualified()) {
 			return nil, conflict("An event source mapping with event source arn (\" %s \") and function (\" %s \") already exists. "+
 				"Please update or delete the existing mapping with UUID %s",
 				source, fn.Name, r.ID)

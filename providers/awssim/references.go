@@ -23,8 +23,9 @@ func (s *Server) refuseReferences(c *call, t *registry.Type, model map[string]an
 		if gone.exists(c.now) || gone.Account != c.account {
 			continue
 		}
-		for _, holder := range models.Of(gone.Type).HeldBy {
-			if holder.Name == t.Name && refersTo(model[holder.Value], gone.ID) && s.resource(c, gone.Type, gone.ID) == nil {
+		habits := models.Of(gone.Type)
+		for _, link := range slices.Concat(habits.HeldBy, habits.Owns) {
+			if link.Type == t.Name && gone.namedIn(model[link.Property]) && s.resource(c, gone.Type, gone.ID) == nil {
 				return fail("InvalidRequest", 0, "%s %s does not exist", gone.Type, gone.ID)
 			}
 		}

@@ -60,26 +60,24 @@ func (s *Server) resource(c *call, typeName, id string) *Resource {
 	})
 }
 
-// makeResource creates an object from a validated model.
+// makeResource creates an object from a validated model. If it exists already, the other one comes with the failure.
 func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (*Resource, *failure) {
-	models.Complete(t, model, c.place())
-	r := &Resource{Birth: c.born(), Account: c.account, Region: c.regionOf(t.Name), Type: t.Name, Model: model}
-	r.ID = models.Identifier(t, models.Shown(t, model))
-	if s.hasDedicated(c, t.Name, r.ID) {
-		return r, fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", t.Name, r.ID)
+	if f := s.admit(c, t.Name, model); f != nil {
+		return nil, f
 	}
-	unique := models.Of(t.Name).Unique
+	models.Complete(t, model, s.place(c))
+	r := &Resource{Birth: c.born(), Account: c.account, Region: c.regionOf(t.Name), Type: t.Name, Model: model}
+	r.ID = models.Identifier(t, model)
+	if s.hasDedicated(c, t.Name, r.ID) {
+		return r, alreadyExists(r)
+	}
 	for _, other := range s.state.Resources {
-		if other.Type != r.Type || other.Region != r.Region || other.Account != r.Account && t.Name != "AWS::S3::Bucket" {
-			continue
-		}
-		same := other.ID == r.ID || len(unique) > 0 && !slices.ContainsFunc(unique, func(p string) bool {
-			return models.Text(other.Model, p) != models.Text(model, p)
-		})
+		sameSpace := other.Type == r.Type && other.Region == r.Region && (other.Account == r.Account || t.Name == bucketType)
 		switch {
-		case !same:
+		case !sameSpace:
+		case other.ID != r.ID && !models.Clash(t, other.Model, model):
 		case other.exists(c.now):
-			return other, fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", t.Name, other.ID)
+			return other, alreadyExists(other)
 		case c.now.Before(other.GoneAt.Add(s.scaled(nameCooldown[t.Name]))):
 			return nil, fail("InvalidRequest", 0,
 				"The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
@@ -90,8 +88,8 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 	return r, nil
 }
 
-func (c *call) place() models.Place {
-	return models.Place{Account: c.account, Region: c.region, Now: c.now}
+func alreadyExists(r *Resource) *failure {
+	return fail("AlreadyExists", 0, "Resource of type '%s' with identifier '%s' already exists.", r.Type, r.ID)
 }
 
 // hasDedicated reports whether an object with a dedicated struct has that name.
@@ -130,58 +128,6 @@ func (s *Server) seen(c *call, typeName, id string) *Resource {
 		return r
 	}
 	return nil
-}
-
-// dropResource deletes an object and its children at a given time, unless another object uses it.
-func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
-	for _, holder := range models.Of(r.Type).HeldBy {
-		for _, other := range s.state.Resources {
-			if other != r && other.Type == holder.Name && other.Account == r.Account && other.exists(c.now) &&
-				refersTo(other.Model[holder.Value], r.ID) {
-				return fail("InvalidRequest", 0, "resource %s has a dependent object: %s %s", r.ID, other.Type, other.ID)
-			}
-		}
-	}
-	if len(objectKeys(r)) > 0 {
-		return fail("GeneralServiceException", 0, "The bucket you tried to delete is not empty")
-	}
-	r.GoneAt = at
-	for _, other := range s.state.Resources {
-		if s.livesIn(other, r) && other.exists(at) {
-			other.GoneAt = at
-		}
-	}
-	return nil
-}
-
-// livesIn reports whether an object is a child: it has the same service, and its identifier contains the parent's.
-func (s *Server) livesIn(child, parent *Resource) bool {
-	service, _, _ := strings.Cut(strings.TrimPrefix(parent.Type, "AWS::"), "::")
-	if child == parent || child.Account != parent.Account || child.Region != parent.Region || !strings.HasPrefix(child.Type, "AWS::"+service+"::") {
-		return false
-	}
-	t := typeOf(parent.Type)
-	if t == nil || len(t.Identifier) != 1 || t.Identifier[0] == "Id" || t.Identifier[0] == "Name" {
-		return false
-	}
-	return models.Text(child.Model, t.Identifier[0]) == parent.ID && slices.Contains(strings.Split(child.ID, "|"), parent.ID)
-}
-
-// refersTo reports whether a property's value names an object, by its ID or as the last part of an ARN.
-func refersTo(value any, id string) bool {
-	switch v := value.(type) {
-	case string:
-		return v == id || strings.HasSuffix(v, "/"+id) || strings.HasSuffix(v, ":"+id) || strings.HasSuffix(id, "/"+v)
-	case []any:
-		return slices.ContainsFunc(v, func(e any) bool { return refersTo(e, id) })
-	case map[string]any:
-		for _, e := range v {
-			if refersTo(e, id) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // pruneDeleted forgets deleted objects once neither their names nor references to them matter.

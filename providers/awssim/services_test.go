@@ -125,6 +125,18 @@ var stories = map[string][]step{
 		{"cloudformation", "ListExports", "", 200, "<Value>vpc-1</Value>"},
 		{"cloudformation", "DescribeType", "Type=RESOURCE&TypeName=AWS::SQS::Queue", 200, "primaryIdentifier"},
 	},
+	"a snapshot needs its database and a new name": {
+		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=last", 404, "DBInstanceNotFound"},
+		{"cloudcontrolapi", "CreateResource", `{"TypeName":"AWS::RDS::DBInstance","DesiredState":"{\"DBInstanceIdentifier\":\"db\"}"}`, 200, ""},
+		{"cloudcontrolapi", "ListResourceRequests", `{}`, 200, "IN_PROGRESS"},
+		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=last--one", 400, "InvalidParameterValue"},
+		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=Last", 200, "<Status>creating</Status>"},
+		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=last", 400, "DBSnapshotAlreadyExists"},
+		{"cloudcontrolapi", "DeleteResource", `{"TypeName":"AWS::RDS::DBInstance","Identifier":"db"}`, 200, ""},
+		{"rds", "DescribeDBSnapshots", "DBSnapshotIdentifier=last", 200, "<Status>available</Status>"},
+		{"rds", "DeleteDBSnapshot", "DBSnapshotIdentifier=last", 200, ""},
+		{"rds", "DescribeDBSnapshots", "DBSnapshotIdentifier=last", 404, "DBSnapshotNotFound"},
+	},
 	"a secret is found by its name": {
 		{"secretsmanager", "CreateSecret", `{"Name":"db","SecretString":"s"}`, 200, ":secret:db-"},
 		{"secretsmanager", "GetSecretValue", `{"SecretId":"db"}`, 200, `"SecretString":"s"`},

@@ -18,6 +18,9 @@ func (s *Server) shown(c *call, t *registry.Type, r *Resource) map[string]any {
 			out[g.List] = append(list, member(t, g, sibling))
 		}
 	}
+	if read := handlerOf(t.Name).read; read != nil {
+		read(s, c, r, out)
+	}
 	return out
 }
 

@@ -19,6 +19,10 @@ type State struct {
 	Functions  []*Function        `json:"functions"`
 	Resources  []*Resource        `json:"resources,omitempty"`        // of all other types
 	Requests   []*ResourceRequest `json:"resourceRequests,omitempty"` // Cloud Control's
+
+	// Revisions has the last number of each series, such as a family of task definitions. A delete frees no number.
+	// Only the state file has it, since it is no object.
+	Revisions map[string]int `json:"revisions,omitempty"`
 }
 
 func emptyState(id string) State {
@@ -132,6 +136,7 @@ func (s *Server) State() State {
 	defer s.mu.Unlock()
 	s.settle(s.cfg.Now())
 	out := clone(s.state)
+	out.Revisions = nil
 	out.Resources = slices.DeleteFunc(out.Resources, func(r *Resource) bool { return !r.exists(s.cfg.Now()) })
 	return out
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/providers/awssim"
@@ -32,6 +33,9 @@ func objects(state awssim.State) ([]string, error) {
 		for _, o := range list {
 			if o.Type == "AWS::SNS::Subscription" && !o.GoneAt.IsZero() {
 				continue // SNS deletes it some time after its topic
+			}
+			if strings.HasSuffix(o.Type, "Snapshot") {
+				continue // it is meant to outlive its database
 			}
 			if !o.CreatedAt.IsZero() && (o.GoneAt.IsZero() || o.GoneAt.After(time.Now())) {
 				out = append(out, fmt.Sprintf("%s %s%s%s%s", kind, o.Type, o.Name, o.ID, o.ApiID))

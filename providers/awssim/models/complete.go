@@ -14,6 +14,7 @@ import (
 type Place struct {
 	Account, Region string
 	Now             time.Time
+	Next            func(series string) int // counts from 1
 }
 
 // Complete adds to the model of a new object what its service assigns and fills in.
@@ -25,6 +26,7 @@ func Complete(t *registry.Type, model map[string]any, p Place) {
 			m.set(path, m.newName(path))
 		}
 	}
+	m.lower() // before an ARN is made of a name
 	for _, made := range m.habits.Made {
 		m.need(made.Name)
 	}
@@ -38,10 +40,15 @@ func Complete(t *registry.Type, model map[string]any, p Place) {
 	m.normalize()
 }
 
-// Renew restores the defaults of an updated model.
+// Renew restores the defaults of an updated model, and gives it its next revision.
 func Renew(t *registry.Type, model map[string]any, p Place) {
 	m := maker{Place: p, t: t, model: model, habits: Of(t.Name), busy: map[string]bool{}}
 	m.fill()
+	m.lower()
+	for _, path := range m.habits.Renewed {
+		remove(model, path)
+		m.need(path)
+	}
 	m.normalize()
 }
 
@@ -69,8 +76,21 @@ func (m *maker) fill() {
 	}
 }
 
+func (m *maker) lower() {
+	for _, path := range m.habits.Lower {
+		if s, ok := Get(m.model, path).(string); ok {
+			m.set(path, strings.ToLower(s))
+		}
+	}
+}
+
 // normalize converts properties to the form that the service stores.
 func (m *maker) normalize() {
+	for _, dropped := range m.habits.Dropped {
+		if Text(m.model, dropped.Name) == dropped.Value {
+			remove(m.model, dropped.Name)
+		}
+	}
 	for _, kept := range m.habits.Kept {
 		head, _, _ := strings.Cut(kept.Value, "{")
 		tail := kept.Value[strings.LastIndex(kept.Value, "}")+1:]
@@ -176,17 +196,28 @@ func Value(t *registry.Type, property, text string) any {
 	return literal(p, text)
 }
 
-var placeholders = regexp.MustCompile(`(/?)\{(/?)([A-Za-z][A-Za-z0-9]*)\}`)
+var placeholders = regexp.MustCompile(`(/?)\{([/#]?)([A-Za-z][A-Za-z0-9]*)\}`)
 
 // expand fills in a form's placeholders, which habits.txt lists.
 func (m *maker) expand(form string) string {
 	return placeholders.ReplaceAllStringFunc(form, func(placeholder string) string {
 		parts := placeholders.FindStringSubmatch(placeholder)
-		return parts[1] + strings.TrimPrefix(m.placeholder(parts[3], parts[2] != ""), parts[1]) // a name may begin with the slash before it
+		slash, sign, name := parts[1], parts[2], parts[3]
+		text := m.placeholder(name)
+		switch sign {
+		case "/":
+			text = lastPart(text)
+		case "#":
+			text = strconv.Itoa(m.Next(m.t.Name + " " + lastPart(text)))
+		}
+		return slash + strings.TrimPrefix(text, slash) // a name may begin with the slash before it
 	})
 }
 
-func (m *maker) placeholder(what string, last bool) string {
+// lastPart reduces an ARN to the name that it ends in.
+func lastPart(text string) string { return text[strings.LastIndexAny(text, "/:")+1:] }
+
+func (m *maker) placeholder(what string) string {
 	switch what {
 	case "account":
 		return m.Account
@@ -204,11 +235,7 @@ func (m *maker) placeholder(what string, last bool) string {
 			return random(alphabets[what[0]], n)
 		}
 		m.need(what)
-		v := Text(m.model, what)
-		if last {
-			v = v[strings.LastIndexAny(v, "/:")+1:]
-		}
-		return v
+		return Text(m.model, what)
 	}
 }
 

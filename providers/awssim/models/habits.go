@@ -2,33 +2,41 @@ package models
 
 import (
 	_ "embed"
+	"fmt"
 	"strconv"
 	"strings"
 	"sync"
 )
 
-// habitsText describes service behaviour that the registry omits. Its header explains the format.
+// habitsText describes service behaviour that the registry omits. Its header explains the format and names the sources.
 //
 //go:embed habits.txt
 var habitsText string
 
 // Habits are what a service does with the objects of one type.
 type Habits struct {
-	Made   []Pair // read-only property → its form, in the order in which they are created
-	Filled []Pair // property → the value that it gets when none is given
-	Kept   []Pair // property → the form in which the service keeps it
-	Blanks []Pair // property → an empty value that reads add, and updates refuse
-	HeldBy []Pair // type → its property; an object that such a property names cannot be deleted
-	Gather []Sibling
-	Unique []string // properties that must be unique together
-	Lower  []string // shown in lower case
-	Roles  []string // roles that the service must be able to assume
-	Sticky []string // removing it is answered with success, and changes nothing
-	Slow   int      // how many times as long as usual it takes
+	Made    []Pair     // read-only property → its form, in the order in which they are created
+	Renewed []string   // those of Made that each update makes anew
+	Filled  []Pair     // property → the value that it gets when none is given
+	Kept    []Pair     // property → the form in which the service keeps it
+	Dropped []Pair     // property → a value that the service does not keep
+	Blanks  []Pair     // property → an empty value that reads add, and updates refuse
+	HeldBy  []Link     // an object that such a property names cannot be deleted
+	Owns    []Link     // an object that names this one is deleted with it
+	Gather  []Sibling  // lists that show the objects of another type
+	Unique  [][]string // sets of properties that no two objects have in common
+	Fixed   []Fixed    // the changes of conditionally create-only properties that the handler refuses
+	Lower   []string   // kept in lower case
+	Roles   []string   // roles that the service must be able to assume
+	Sticky  []string   // removing it is answered with success, and changes nothing
+	Slow    int        // how many times as long as usual it takes
 }
 
 // Sibling is a type whose objects also appear in a list of this type.
 type Sibling struct{ List, Type, Key string }
+
+// Link is a property by which the objects of a type name another object.
+type Link struct{ Type, Property string }
 
 // Pair is a name and its value.
 type Pair struct{ Name, Value string }
@@ -38,42 +46,63 @@ var habits = sync.OnceValue(func() map[string]*Habits {
 	var h *Habits
 	for line := range strings.Lines(habitsText) {
 		line = strings.TrimSpace(line)
-		first, rest, _ := strings.Cut(line, " ")
-		word, value, _ := strings.Cut(rest, " ")
 		switch {
-		case line == "" || first == "#":
-		case strings.HasPrefix(first, "AWS::") && rest == "":
+		case line == "" || strings.HasPrefix(line, "#"):
+		case strings.HasPrefix(line, "AWS::"):
 			h = &Habits{Slow: 1}
-			out[first] = h
-		case word == "=":
-			h.Made = append(h.Made, Pair{first, value})
-		case word == "?":
-			h.Filled = append(h.Filled, Pair{first, value})
-		case word == ":":
-			h.Kept = append(h.Kept, Pair{first, value})
-		case first == "blank":
-			h.Blanks = append(h.Blanks, Pair{word, value})
-		case first == "gathers":
-			typeName, key, _ := strings.Cut(value, " ")
-			h.Gather = append(h.Gather, Sibling{word, typeName, key})
-		case first == "held":
-			h.HeldBy = append(h.HeldBy, Pair{word, value})
-		case first == "unique":
-			h.Unique = strings.Fields(rest)
-		case first == "lower":
-			h.Lower = strings.Fields(rest)
-		case first == "assumes":
-			h.Roles = strings.Fields(rest)
-		case first == "sticky":
-			h.Sticky = strings.Fields(rest)
-		case first == "slow":
-			h.Slow, _ = strconv.Atoi(rest)
+			out[line] = h
 		default:
-			panic("models: habits.txt: " + line) // a test reads it whole
+			if err := h.add(line); err != nil {
+				panic(fmt.Sprintf("models: habits.txt: %s: %v", line, err)) // a test reads it whole
+			}
 		}
 	}
 	return out
 })
+
+// add reads one line of habits.txt.
+func (h *Habits) add(line string) (err error) {
+	first, rest, _ := strings.Cut(line, " ")
+	second, value, _ := strings.Cut(rest, " ")
+	switch {
+	case second == "=":
+		h.Made = append(h.Made, Pair{first, value})
+	case second == "?":
+		h.Filled = append(h.Filled, Pair{first, value})
+	case second == ":":
+		h.Kept = append(h.Kept, Pair{first, value})
+	case first == "renews":
+		h.Renewed = strings.Fields(rest)
+	case first == "drops":
+		h.Dropped = append(h.Dropped, Pair{second, value})
+	case first == "blank":
+		h.Blanks = append(h.Blanks, Pair{second, value})
+	case first == "gathers":
+		typeName, key, _ := strings.Cut(value, " ")
+		h.Gather = append(h.Gather, Sibling{second, typeName, key})
+	case first == "held":
+		h.HeldBy = append(h.HeldBy, Link{second, value})
+	case first == "owns":
+		h.Owns = append(h.Owns, Link{second, value})
+	case first == "unique":
+		h.Unique = append(h.Unique, strings.Fields(rest))
+	case first == "fixed":
+		var fixed Fixed
+		fixed, err = parseFixed(second, strings.Fields(value))
+		h.Fixed = append(h.Fixed, fixed)
+	case first == "lower":
+		h.Lower = strings.Fields(rest)
+	case first == "assumes":
+		h.Roles = strings.Fields(rest)
+	case first == "sticky":
+		h.Sticky = strings.Fields(rest)
+	case first == "slow":
+		h.Slow, err = strconv.Atoi(rest)
+	default:
+		err = fmt.Errorf("%q is no habit", first)
+	}
+	return err
+}
 
 // Of returns the habits of a type; those of an unknown one are empty.
 func Of(typeName string) *Habits {

@@ -9,7 +9,8 @@ import (
 	"reclaim/providers/aws/registry"
 )
 
-var somewhere = Place{Account: "123456789012", Region: "eu-west-1", Now: time.Date(2026, 8, 1, 12, 0, 0, 0, time.UTC)}
+var somewhere = Place{Account: "123456789012", Region: "eu-west-1", Now: time.Date(2026, 8, 1, 12, 0, 0, 0, time.UTC),
+	Next: func(string) int { return 1 }}
 
 func typeOf(t *testing.T, name string) *registry.Type {
 	t.Helper()
@@ -55,15 +56,22 @@ func TestHabitsNameTypesAndPropertiesThatAreThere(t *testing.T) {
 				t.Errorf("%s: %s", name, wrong)
 			}
 		}
-		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Blanks) {
+		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Dropped, h.Blanks) {
 			there(name, p.Name)
 		}
-		for _, path := range slices.Concat(h.Unique, h.Lower, h.Sticky, h.Roles) {
+		for _, path := range slices.Concat(slices.Concat(h.Unique...), h.Renewed, h.Lower, h.Sticky, h.Roles) {
 			there(name, path)
 		}
-		for _, p := range h.HeldBy {
-			if p.Name != "AWS::Route53::RecordSet" { // has no handlers, so the registry has no facts of it
-				there(p.Name, p.Value)
+		for _, f := range h.Fixed {
+			conditional := func(path string) bool { return strings.HasPrefix(f.Path+"/", path+"/") }
+			if !slices.ContainsFunc(typeOf(t, name).MaybeCreateOnly, conditional) {
+				t.Errorf("%s: %s is not conditionally create-only", name, f.Path)
+			}
+			there(name, f.Path)
+		}
+		for _, link := range slices.Concat(h.HeldBy, h.Owns) {
+			if link.Type != "AWS::Route53::RecordSet" { // has no handlers, so the registry has no facts of it
+				there(link.Type, link.Property)
 			}
 		}
 	}

@@ -84,6 +84,9 @@ func remove(model map[string]any, path string) {
 	each(model, strings.Split(path, "/"), func(object map[string]any, key string) { delete(object, key) })
 }
 
+// nothing is what [at] returns for a path without a value.
+const nothing = "null"
+
 // at returns all values at a path as one comparable string.
 func at(model map[string]any, path string) string {
 	var found []any

@@ -26,19 +26,13 @@ func Identifier(t *registry.Type, model map[string]any) string {
 	return strings.Join(parts, "|")
 }
 
-// Shown returns a model as a read does: no write-only values, sets reordered, the service's case, and its empty placeholders.
+// Shown returns a model as a read does: no write-only values, sets reordered, and the service's empty placeholders.
 func Shown(t *registry.Type, model map[string]any) map[string]any {
 	out := Copy(model)
 	for _, path := range t.WriteOnly {
 		remove(out, path)
 	}
-	h := Of(t.Name)
-	for _, path := range h.Lower {
-		if s, ok := Get(out, path).(string); ok {
-			put(out, path, strings.ToLower(s))
-		}
-	}
-	for _, blank := range h.Blanks {
+	for _, blank := range Of(t.Name).Blanks {
 		if out[blank.Name] == nil {
 			out[blank.Name] = literal(nil, blank.Value)
 		}
@@ -82,9 +76,12 @@ func Changed(paths []string, before, after map[string]any) []string {
 	return out
 }
 
-// Set reports whether a property has a value, by the registry's pointer to it.
-func Set(model map[string]any, pointer string) bool {
-	return at(model, strings.TrimPrefix(pointer, "/properties/")) != "null"
+// Clash reports whether two objects of a type have in common what must be unique. What has no value is in common with nothing.
+func Clash(t *registry.Type, a, b map[string]any) bool {
+	return slices.ContainsFunc(Of(t.Name).Unique, func(paths []string) bool {
+		differs := slices.ContainsFunc(paths, func(path string) bool { return Text(a, path) != Text(b, path) })
+		return !differs && Text(a, paths[0]) != ""
+	})
 }
 
 // RefusedBlank returns the first empty value of a model that its service adds to reads and refuses in updates, "" for none.
@@ -107,8 +104,14 @@ func StripSettings(t *registry.Type, model map[string]any) {
 	}
 }
 
-// Keep restores the removed properties that the service silently keeps.
+// Keep restores what an update cannot change: read-only and create-only properties, which a read may hide or add to,
+// and the removed ones that the service silently keeps.
 func Keep(t *registry.Type, before, after map[string]any) {
+	for _, name := range slices.Concat(t.ReadOnly, t.CreateOnly) {
+		if v, ok := before[name]; ok {
+			after[name] = v
+		}
+	}
 	for _, path := range Of(t.Name).Sticky {
 		if v := Get(before, path); v != nil && Get(after, path) == nil {
 			put(after, path, v)

@@ -1,0 +1,57 @@
+package awssim
+
+import (
+	"reclaim/providers/awssim/models"
+)
+
+// typeHandler is what a type's handlers do beyond models/habits.txt, because it takes a calculation or other objects. Each part may be nil.
+type typeHandler struct {
+	write   func(s *Server, c *call, model map[string]any) *failure // refuses or rewrites the model of a create or an update
+	read    func(s *Server, c *call, r *Resource, shown map[string]any)
+	deleted func(s *Server, c *call, r *Resource)
+}
+
+func handlerOf(typeName string) typeHandler {
+	switch typeName {
+	case vpcType:
+		return typeHandler{read: (*Server).showVpcRanges}
+	case vpcRangeType:
+		return typeHandler{write: (*Server).provideIpv6Range}
+	case subnetType:
+		return typeHandler{write: (*Server).refuseOverlap, read: (*Server).showSubnetRanges}
+	case "AWS::EC2::Route":
+		return typeHandler{write: (*Server).setRouteDestination}
+	case "AWS::EC2::VPCGatewayAttachment":
+		return typeHandler{write: (*Server).setAttachmentType}
+	case dbInstanceType, dbClusterType:
+		return typeHandler{deleted: (*Server).takeUnaskedSnapshot}
+	}
+	return typeHandler{}
+}
+
+// admit lets a type's handler refuse or rewrite a model that is about to be stored.
+func (s *Server) admit(c *call, typeName string, model map[string]any) *failure {
+	if write := handlerOf(typeName).write; write != nil {
+		return write(s, c, model)
+	}
+	return nil
+}
+
+// place says where an object is made, and counts its revisions.
+func (s *Server) place(c *call) models.Place {
+	next := func(series string) int {
+		if s.state.Revisions == nil {
+			s.state.Revisions = map[string]int{}
+		}
+		key := c.account + " " + c.region + " " + series
+		s.state.Revisions[key]++
+		return s.state.Revisions[key]
+	}
+	place := c.place()
+	place.Next = next
+	return place
+}
+
+func (c *call) place() models.Place {
+	return models.Place{Account: c.account, Region: c.region, Now: c.now}
+}
