@@ -1,27 +1,35 @@
 package deploy
 
 import (
-	"sync"
-
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 
+// A turn is a lock that is kept during calls and waits. It is no sync.Mutex, because a simulated clock stands still while a goroutine
+// waits for one of those.
+type turn chan struct{}
+
+func newTurn() turn { return make(turn, 1) }
+
+func (t turn) take() { t <- struct{}{} }
+
+func (t turn) release() { <-t }
+
 // awaitTurn waits until no other call of this run changes the same parent (S39).
 // The caller has no slot and has journaled nothing yet, so the wait costs neither parallelism nor deadline.
 func (t *task) awaitTurn(rec *record.Record) (release func(), end ending) {
 	//seed:serial
-	var held []*sync.Mutex
+	var held []turn
 	for _, name := range t.provider.Schema().Serial.Objects(rec.Key, rec.Params, rec.Pending, sentParams(rec)) {
-		entry, _ := t.turns.LoadOrStore(name, new(sync.Mutex))
-		lock := entry.(*sync.Mutex)
-		lock.Lock()
+		entry, _ := t.turns.LoadOrStore(name, newTurn())
+		lock := entry.(turn)
+		lock.take()
 		held = append(held, lock)
 	}
 	release = func() {
 		for _, lock := range held {
-			lock.Unlock()
+			lock.release()
 		}
 	}
 	if why := t.halt.draining(); why != "" && len(held) > 0 && !t.acted { // a long queue must not outlast Ctrl-C

@@ -15,7 +15,7 @@ type siblings struct {
 }
 
 type parent struct {
-	turn sync.Mutex
+	turn turn
 	sent bool // this run has created a child
 }
 
@@ -24,9 +24,9 @@ func (s *siblings) lock(schema *resource.Schema, params value.Map) (first bool, 
 	if !decide.Alike(schema) {
 		return true, func() {}
 	}
-	entry, _ := s.parents.LoadOrStore(fmt.Sprint(schema.Type, schema.Place(params)), &parent{})
+	entry, _ := s.parents.LoadOrStore(fmt.Sprint(schema.Type, schema.Place(params)), &parent{turn: newTurn()})
 	p := entry.(*parent)
-	p.turn.Lock()
+	p.turn.take()
 	first, p.sent = !p.sent, true
-	return first, p.turn.Unlock
+	return first, p.turn.release
 }

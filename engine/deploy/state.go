@@ -37,7 +37,7 @@ type shared struct {
 
 	leftOut  atomic.Int64 // see record.Execution
 	siblings siblings
-	turns    sync.Map // shared object → *sync.Mutex
+	turns    sync.Map // shared object → turn
 	used     sync.Map // record.Ref → when this run last changed something that depends on it
 }
 
