@@ -51,5 +51,8 @@ func encodeReply(out any, namespace, requestID string) answer {
 func (x xmlWire) encodeFailure(f *failure, requestID string) answer {
 	body := document("ErrorResponse", x.namespace,
 		tree{"Error": tree{"Type": "Sender", "Code": f.Code, "Message": f.Message}, "RequestId": requestID})
+	if f.Code == "InvalidChangeBatch" { // Route 53 has a document of its own for this one
+		body = document(f.Code, x.namespace, tree{"Messages": tree{"Message": f.Message}, "RequestId": requestID})
+	}
 	return answer{status: f.Status, header: queryHeader(requestID), body: body}
 }

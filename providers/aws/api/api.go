@@ -187,6 +187,9 @@ func (c *Client) attempt(ctx context.Context, req *smithyhttp.Request, region st
 	if err != nil {
 		return nil, &smithy.DeserializationError{Err: err}
 	}
+	if resp.StatusCode == http.StatusOK && c.Speaks.failedLate(text) {
+		resp.StatusCode = http.StatusInternalServerError // so that it is retried like any other server error
+	}
 	if resp.StatusCode >= 300 {
 		return nil, &smithyhttp.ResponseError{Response: resp, Err: c.Speaks.refusal(resp.Header, text)}
 	}

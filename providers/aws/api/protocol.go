@@ -141,20 +141,35 @@ func (p Protocol) decode(text []byte) (value.Map, error) {
 	return v.Fields(), err
 }
 
+// failedLate reports whether a response with a good status holds an error. S3 sends the status of a slow call before it knows the outcome.
+func (p Protocol) failedLate(text []byte) bool {
+	return p == RESTXML && rootName(text) == "Error"
+}
+
 // refusal decodes an error response.
 func (p Protocol) refusal(h http.Header, text []byte) error {
 	p.bytes = false
 	decoded, _ := p.decode(text)
-	e := &smithy.GenericAPIError{}
 	if p.xml {
-		for at := decoded; at != nil && e.Code == ""; at = inner(at, "Error", "Errors", "member") {
-			e.Code, e.Message = at.Text("Code"), at.Text("Message")
-		}
-		return e
+		return xmlRefusal(rootName(text), decoded)
 	}
+	e := &smithy.GenericAPIError{}
 	e.Code = cmp.Or(h.Get("X-Amzn-Errortype"), decoded.Text("__type"), decoded.Text("code"))
 	e.Message = cmp.Or(decoded.Text("message"), decoded.Text("Message"))
 	e.Code, _, _ = strings.Cut(e.Code[strings.Index(e.Code, "#")+1:], ":") // namespace#Code:URL
+	return e
+}
+
+// xmlRefusal finds code and message at any depth. Route 53 refuses a batch in another form: the root is the code, and lists the messages.
+func xmlRefusal(root string, decoded value.Map) error {
+	if listed := Items(decoded["Messages"].Get("Message")); len(listed) > 0 {
+		return &smithy.GenericAPIError{Code: root, Message: strings.Join(wire.Strings(value.ListOf(listed...)), "; ")}
+	}
+	e := &smithy.GenericAPIError{}
+	for at := decoded; at != nil && e.Code == ""; at = inner(at, "Error", "Errors", "member") {
+		e.Code = at.Text("Code")
+		e.Message = at.Text("Message")
+	}
 	return e
 }
 

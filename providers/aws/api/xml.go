@@ -3,10 +3,30 @@ package api
 import (
 	"bytes"
 	"encoding/xml"
+	"errors"
 	"strings"
 
 	"reclaim/engine/model/value"
 )
+
+// maxDepth is far above the nesting of any real answer. It keeps a broken one from exhausting the stack.
+const maxDepth = 200
+
+var errTooDeep = errors.New("the answer is nested too deeply")
+
+// rootName names the root element, or is "" if there is none.
+func rootName(text []byte) string {
+	d := xml.NewDecoder(bytes.NewReader(text))
+	for {
+		t, err := d.Token()
+		if err != nil {
+			return ""
+		}
+		if start, ok := t.(xml.StartElement); ok {
+			return start.Name.Local
+		}
+	}
+}
 
 // decodeXML returns the contents of the root element. Repeated elements, "member" and "item" become lists, and "entry" a map.
 // A single element stays single, because only a schema knows whether it is a list.
@@ -18,7 +38,7 @@ func decodeXML(text []byte) (value.Map, error) {
 			return nil, err
 		}
 		if _, ok := t.(xml.StartElement); ok {
-			v, err := element(d)
+			v, err := element(d, 0)
 			if err == nil && v.Kind() != value.Object && strings.TrimSpace(v.Reveal()) != "" {
 				err = errNoObject
 			}
@@ -27,7 +47,10 @@ func decodeXML(text []byte) (value.Map, error) {
 	}
 }
 
-func element(d *xml.Decoder) (value.Value, error) {
+func element(d *xml.Decoder, depth int) (value.Value, error) {
+	if depth > maxDepth {
+		return value.Value{}, errTooDeep
+	}
 	var text strings.Builder
 	children := map[string][]value.Value{}
 	for {
@@ -39,7 +62,7 @@ func element(d *xml.Decoder) (value.Value, error) {
 		case xml.CharData:
 			text.Write(t)
 		case xml.StartElement:
-			v, err := element(d)
+			v, err := element(d, depth+1)
 			if err != nil {
 				return v, err
 			}
