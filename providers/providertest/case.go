@@ -50,7 +50,9 @@ type Case struct {
 
 	// Disagrees names claims that this backend is known to break, with the reason; they are skipped by name.
 	Disagrees map[string]string
-	// Unsent names the params that are not sent verbatim, with the reason.
+	// Respelled names the params that are not sent verbatim, with the reason.
+	Respelled map[string]string
+	// Unsent names the unreadable params or parts that the service has no member for, with the reason.
 	Unsent map[string]string
 	// Lacks names params that this backend does not keep, with the reason; they are left out of every sample.
 	Lacks map[string]string

@@ -57,7 +57,7 @@ func everythingIsSent(t *testing.T, c *Case) {
 		sent.Write(params)
 	}
 	for name, v := range o.params {
-		if c.Unsent[name] != "" || c.Provider.Schema().Derived[name] != nil {
+		if c.Respelled[name] != "" || c.Unsent[name] != "" || c.Provider.Schema().Derived[name] != nil {
 			continue
 		}
 		for _, leaf := range leaves(v) {

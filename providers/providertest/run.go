@@ -18,6 +18,7 @@ type claim struct {
 var claims = []claim{
 	{"create", single(createReadsBack)},
 	{"every value is sent", single(everythingIsSent)},
+	{"unreadable values are sent", unreadableIsSent},
 	{"second create", single(createTwice)},
 	{"absent", single(absentIsNotFound)},
 	{"change a param", changedInPlace},

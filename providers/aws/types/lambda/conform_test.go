@@ -117,9 +117,9 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 			"DurableConfig": "a function stays durable", "RuntimeManagementConfig.RuntimeVersionArn": "Manual is about one version",
 			"VpcConfig.SubnetIds": together, "VpcConfig.SecurityGroupIds": together,
 		},
-		Unsent: map[string]string{"Code": "it goes out as the bytes of an archive, whose hash comes back"},
-		Absent: resource.Key{"FunctionName": "ledger"},
-		Busy:   "ResourceConflictException", CreateOp: "CreateFunction", DeleteOp: "DeleteFunction",
+		Respelled: map[string]string{"Code": "it goes out as the bytes of an archive, whose hash comes back"},
+		Absent:    resource.Key{"FunctionName": "ledger"},
+		Busy:      "ResourceConflictException", CreateOp: "CreateFunction", DeleteOp: "DeleteFunction",
 		ReadOp: "GetFunction", ListOp: "ListFunctions", Page: 50,
 		Parts: map[string]string{"GetFunctionRecursionConfig": "RecursiveLoop", "GetRuntimeManagementConfig": "RuntimeManagementConfig",
 			"GetFunctionCodeSigningConfig": "CodeSigningConfigArn"},
@@ -174,7 +174,7 @@ func storedCase(b *providertest.Backend, runs value.Value) providertest.Case {
 		return object(map[string]any{"S3Bucket": "ledger-builds", "S3Key": key, "S3ObjectVersion": "3sL4kqtJ", "S3ObjectStorageMode": "COPY",
 			"SourceKMSKeyArn": "arn:aws:kms:eu-west-1:111122223333:key/11111111-0000-4000-8000-000000000003"})
 	}
-	c.Name, c.ListOp, c.Unsent = b.Name+" stored", "", nil
+	c.Name, c.ListOp, c.Respelled = b.Name+" stored", "", nil
 	sample := c.Sample
 	c.Sample = func(n int) value.Map {
 		m := value.Map{"Code": object("v1.zip"), "FunctionName": value.Of(fmt.Sprintf("ledger-stored-%03d", n))}
@@ -196,7 +196,7 @@ func imageCase(b *providertest.Backend, runs value.Value) providertest.Case {
 		return object(map[string]any{"ImageUri": "111122223333.dkr.ecr.eu-west-1.amazonaws.com/ledger:" + tag})
 	}
 	c.Name = b.Name + " image"
-	c.Unsent = nil
+	c.Respelled = nil
 	c.Sample = func(n int) value.Map {
 		return value.Map{
 			"FunctionName": value.Of(fmt.Sprintf("ledger-image-%03d", n)),
