@@ -1,9 +1,11 @@
 package providers
 
 import (
+	"context"
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // widened returns the schema with a consistency window of at least atLeast.
@@ -46,6 +48,11 @@ type raised struct {
 
 // Schema implements resource.Provider.
 func (r raised) Schema() *resource.Schema { return r.schema }
+
+// Held implements resource.Releaser.
+func (r raised) Held(ctx context.Context, key resource.Key, params value.Map) (string, error) {
+	return resource.Held(ctx, r.Provider, key, params)
+}
 
 type raisedFinder struct {
 	raised

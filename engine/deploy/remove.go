@@ -33,6 +33,9 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		return t.dropRecord(ctx, rec, t.tombstone(rec, "not ours any more", it.Detail), it.Detail, event.Done, with...)
 	}
 	if len(it.Calls) == 0 {
+		if end := t.awaitRelease(ctx, rec); end.ended() {
+			return end
+		}
 		return t.dropRecord(ctx, rec, t.lateCreateTombstone(rec), it.Detail, event.Done, with...)
 	}
 	if end := t.restore(ctx, rec, with); end.ended() {
@@ -46,6 +49,9 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	rec, schema := s.Record, t.provider.Schema()
 	visible := windowEnd(rec, schema)
 	acknowledged, end := t.sendDelete(ctx, s)
+	if !end.ended() {
+		end = t.awaitRelease(ctx, rec)
+	}
 	switch {
 	case t.expiring: // somebody may still confirm it, so a tombstone keeps it in sight (S18)
 		return t.dropRecord(ctx, rec, t.tombstone(rec, "left to expire", ""), words.LeftToExpire.With().String(), event.Kept)

@@ -16,6 +16,7 @@ func networkOperations() []operation {
 		{"DescribeAvailabilityZones", nil, (*Server).describeZones},
 		{"DescribeVpcs", nil, (*Server).describeVpcs},
 		{"DescribeSubnets", nil, (*Server).describeSubnets},
+		{"DescribeNetworkInterfaces", nil, (*Server).describeNetworkInterfaces},
 		{"DescribeNetworkAcls", acl, (*Server).describeNetworkAcls},
 		{"CreateNetworkAclEntry", acl, on((*Server).entryOf, (*Server).createAclEntry)},
 		{"ReplaceNetworkAclEntry", acl, (*Server).replaceAclEntry},

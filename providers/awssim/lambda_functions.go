@@ -328,6 +328,7 @@ func (s *Server) deleteFunction(c *call, fn *Function) (any, *failure) {
 		return nil, conflict("The operation cannot be performed at this time. The function is currently in the following state: %s", state)
 	}
 	s.state.Functions = without(s.state.Functions, fn)
+	s.leaveInterfaces(c, fn)
 	return nil, nil
 }
 

@@ -1,0 +1,44 @@
+package deploy
+
+import (
+	"context"
+	"time"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/words"
+)
+
+// releaseDeadline is well above the half hour for which a function's network interface has been seen to stay.
+const releaseDeadline = 45 * time.Minute
+
+// awaitRelease waits until a deleted object has let go of what it held, so that its dependencies outlive that (S21).
+// The record stays meanwhile, so the run after a kill waits too.
+func (t *task) awaitRelease(ctx context.Context, rec *record.Record) ending {
+	deadline := t.now().Add(crash.Scale(releaseDeadline))
+	for n := 0; ; n++ {
+		var held string
+		var err error
+		t.withSlot(func() { held, err = resource.Held(ctx, t.provider, rec.Key, rec.Params) })
+		switch {
+		case ctx.Err() != nil && err != nil:
+			return ends(event.Skipped, words.RunStoppedDeleting.With())
+		case resource.Is(err, resource.AccessDenied): // no later run could tell either
+			t.out.emit(event.Warning{ID: rec.ID, Text: words.HeldNotVisible.With(err).String()})
+			return proceed
+		case err != nil:
+			return failed(words.HeldNotVisible.With(err))
+		case held == "":
+			return proceed
+		case !t.now().Before(deadline):
+			t.out.emit(event.Warning{ID: rec.ID, Text: words.HeldTooLong.With(held).String()})
+			return proceed
+		}
+		t.phase("confirm", words.StillHeld.With(held).String(), deadline)
+		if t.env.Clock.Sleep(ctx, crash.Scale(t.backoff(n, longestPause))) != nil {
+			return ends(event.Skipped, words.RunStoppedDeleting.With())
+		}
+	}
+}
