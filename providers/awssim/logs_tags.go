@@ -18,7 +18,11 @@ func (c *call) checkGroupTags(add map[string]string, arn string, total int) *fai
 }
 
 // taggedGroup finds the group that a resourceArn names. The ARN has no :* here; the model's pattern does not allow one.
+// The older tagging operations take the group's name instead.
 func (s *Server) taggedGroup(c *call) (*LogGroup, *failure) {
+	if c.has("logGroupName") {
+		return s.group(c, c.need("logGroupName", groupNameShape))
+	}
 	arn := c.need("resourceArn", tagARNShape)
 	if f := c.violations(); f != nil {
 		return nil, f
@@ -48,9 +52,13 @@ func (s *Server) tagLogGroup(c *call) (any, *failure) {
 }
 
 func (s *Server) untagLogGroup(c *call) (any, *failure) {
-	c.require("tagKeys")
-	keys := c.list("tagKeys", tagKeyShape)
-	c.atMost("tagKeys", len(keys), maxGroupTags, "keys")
+	member := "tagKeys"
+	if c.has("logGroupName") {
+		member = "tags"
+	}
+	c.require(member)
+	keys := c.list(member, tagKeyShape)
+	c.atMost(member, len(keys), maxGroupTags, "keys")
 	g, f := s.taggedGroup(c)
 	if f != nil {
 		return nil, f

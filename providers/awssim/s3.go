@@ -183,11 +183,14 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		r.Parts[partKey(c, word)] = body
 		return reply{status: http.StatusNoContent}, nil
 	}
-	if owner, _ := r.part("ownershipControls"); word == "acl" && strings.Contains(owner, "BucketOwnerEnforced") {
-		return nil, reject("AccessControlListNotSupported", "The bucket does not allow ACLs")
+	if word == "acl" {
+		return putACL(c, r)
+	}
+	if word == "ownershipControls" && strings.Contains(body, "BucketOwnerEnforced") && r.Parts[grantingACL] == true {
+		return nil, reject("InvalidBucketAclWithObjectOwnership", "Bucket cannot have ACLs set with ObjectOwnership's BucketOwnerEnforced setting")
 	}
 	sent, err := readXML([]byte(body))
-	if err != nil && word != "acl" { // it may be in a header
+	if err != nil {
 		return nil, malformedXML()
 	}
 	if word == "tagging" {
@@ -196,6 +199,18 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		return reply{status: http.StatusNoContent}, nil
 	}
 	r.Parts[partKey(c, word)] = body
+	return reply{}, nil
+}
+
+// grantingACL is the part that says whether a bucket's canned ACL grants others access.
+const grantingACL = "granting acl"
+
+func putACL(c *call, r *Resource) (any, *failure) {
+	if owner, _ := r.part("ownershipControls"); strings.Contains(owner, "BucketOwnerEnforced") {
+		return nil, reject("AccessControlListNotSupported", "The bucket does not allow ACLs")
+	}
+	r.Parts["part acl"] = c.str("Body")
+	r.Parts[grantingACL] = c.str("X-Amz-Acl") != "private"
 	return reply{}, nil
 }
 

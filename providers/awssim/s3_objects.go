@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -192,6 +193,29 @@ func pageSize(c *call) int {
 	return maxKeys
 }
 
+// encodeKeys applies the encoding that a list asks for to the keys of its answer.
+func encodeKeys(c *call, body tree) tree {
+	if c.str("Encoding-Type") != "url" {
+		return body
+	}
+	encode := func(in tree) {
+		for _, name := range []string{"Key", "Prefix", "NextKeyMarker"} {
+			if text, ok := in[name].(string); ok {
+				in[name] = strings.ReplaceAll(url.QueryEscape(text), "%2F", "/")
+			}
+		}
+	}
+	encode(body)
+	for _, member := range body {
+		entries, _ := member.(flat)
+		for _, entry := range entries {
+			encode(entry.(tree))
+		}
+	}
+	body["EncodingType"] = "url"
+	return body
+}
+
 func (v objectVersion) listed(key string) tree {
 	return tree{"Key": key, "Size": v["Size"], "ETag": v["ETag"], "LastModified": v["At"], "StorageClass": "STANDARD"}
 }
@@ -226,7 +250,7 @@ func (s *Server) listObjects(c *call, r *Resource) (any, *failure) {
 	if next != "" {
 		body["NextContinuationToken"] = next
 	}
-	return reply{root: "ListBucketResult", body: body}, nil
+	return reply{root: "ListBucketResult", body: encodeKeys(c, body)}, nil
 }
 
 func (s *Server) listVersions(c *call, r *Resource) (any, *failure) {
@@ -245,7 +269,7 @@ func (s *Server) listVersions(c *call, r *Resource) (any, *failure) {
 		}
 	}
 	body["Version"], body["DeleteMarker"] = versions, markers
-	return reply{root: "ListVersionsResult", body: body}, nil
+	return reply{root: "ListVersionsResult", body: encodeKeys(c, body)}, nil
 }
 
 func versionsAfter(r *Resource, prefix, lastKey, lastID string) []tree {

@@ -93,6 +93,21 @@ func setAttributes(r *Resource, attributes map[string]any, known []string) *fail
 	return nil
 }
 
+// configureQueue also keeps the two kinds of encryption apart: a key turns SQS's own off, and that drops the key.
+func configureQueue(r *Resource, attributes map[string]any) *failure {
+	byKey := orText(attributes["KmsMasterKeyId"], "") != ""
+	managed := attributes["SqsManagedSseEnabled"] == "true"
+	switch {
+	case byKey && managed:
+		return reject("InvalidAttributeName", "You can use one type of server-side encryption (SSE) at one time.")
+	case byKey:
+		attributes = merged(attributes, map[string]any{"SqsManagedSseEnabled": "false"})
+	case managed:
+		attributes = merged(attributes, map[string]any{"KmsMasterKeyId": ""})
+	}
+	return setAttributes(r, attributes, queueAttributes)
+}
+
 func (s *Server) createQueue(c *call) (any, *failure) {
 	name := c.need("QueueName", newShape(1, 80, `[\w-]+(\.fifo)?`))
 	if f := c.violations(); f != nil {
@@ -104,7 +119,7 @@ func (s *Server) createQueue(c *call) (any, *failure) {
 			"underscores, must end with .fifo suffix and be 1 to 80 in length.")
 	}
 	wanted := &Resource{Type: queueType, Model: properties{"QueueName": name}}
-	if f := setAttributes(wanted, attributes, queueAttributes); f != nil {
+	if f := configureQueue(wanted, attributes); f != nil {
 		return nil, f
 	}
 	if known := find(s.resources(c, queueType), func(r *Resource) bool { return models.Text(r.Model, "QueueName") == name }); known != nil {
@@ -162,7 +177,7 @@ func (s *Server) setQueueAttributes(c *call, r *Resource) (any, *failure) {
 	if attributes["FifoQueue"] != nil {
 		return nil, reject("InvalidAttributeName", "You can specify the FifoQueue only when the queue is created.")
 	}
-	if f := setAttributes(r, attributes, queueAttributes); f != nil {
+	if f := configureQueue(r, attributes); f != nil {
 		return nil, f
 	}
 	models.Renew(typeOf(queueType), r.Model, c.place())

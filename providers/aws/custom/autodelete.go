@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"
 )
@@ -17,9 +18,13 @@ import (
 const (
 	autoDeleteTag = "aws-cdk:auto-delete-objects"
 	maxCounted    = 10000
+	notEmpty      = "BucketNotEmpty"
 )
 
-var errMore = errors.New("the bucket has more objects")
+var (
+	errMore         = errors.New("the bucket has more objects")
+	errKeepsFilling = errors.New("new objects keep arriving in the bucket. Stop what writes to it")
+)
 
 type bucketProvider interface {
 	resource.Provider
@@ -75,6 +80,21 @@ func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resour
 		return calls, err
 	}
 	return append(calls, resource.Call{Name: "DeleteObjects", Run: func(ctx context.Context) error { return b.empty(ctx, d) }}), nil
+}
+
+// Delete empties the bucket again if objects have arrived since Unmake, as logs do. It tries again at once, before the next ones come.
+func (b autoDelete) Delete(ctx context.Context, d resource.Delete) error {
+	err := b.bucketProvider.Delete(ctx, d)
+	if session.Typed(err).Code != notEmpty || !mayEmpty(d.Recorded) {
+		return err
+	}
+	if err := b.empty(ctx, d); err != nil {
+		return err
+	}
+	return native.Retype(b.bucketProvider.Delete(ctx, d), notEmpty, func(e *resource.Error) {
+		e.Kind = resource.Busy
+		e.Err = errKeepsFilling
+	})
 }
 
 // empty stops well before the call's deadline and asks to be called again, so a run that has lost its lock stops deleting (S33).

@@ -75,3 +75,31 @@ func TestABucketThatLostItsTagIsNotEmptied(t *testing.T) {
 	_, err = objects.Get(ctx, "pages", "index", "")
 	must(t, err)
 }
+
+func TestObjectsThatArriveDuringTheDeleteGoToo(t *testing.T) {
+	tagged := value.Map{"Tags": value.ListOf(providertest.Tag("aws-cdk:auto-delete-objects", "true"))}
+	for name, c := range map[string]struct {
+		recorded value.Map
+		arrivals int
+		want     resource.Kind
+	}{
+		"one late object":              {tagged, 1, ""},
+		"a steady stream":              {tagged, -1, resource.Busy},
+		"the template has not the tag": {value.Map{}, 1, resource.Rejected},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := providertest.Sim(t)
+			p := custom.AutoDelete(b.Session, native.Open(b.Session, "AWS::S3::Bucket"))
+			key := resource.Key{"BucketName": "logs"}
+			_, err := p.Create(t.Context(), resource.Create{Key: key, Params: tagged, Tags: resource.Tags{resource.TagNonce: "ours"}})
+			must(t, err)
+			arrive := awssim.Action{Service: "s3", Op: "PutObject", Params: map[string]any{"Bucket": "logs", "Key": "late", "Body": "x"}}
+			b.Sim.AddFault(awssim.Fault{Operation: "DeleteBucket", Times: c.arrivals, Then: []awssim.Action{arrive}})
+
+			err = p.Delete(t.Context(), resource.Delete{Key: key, Nonce: "ours", Recorded: c.recorded, Consent: true})
+			if resource.KindOf(err) != c.want {
+				t.Errorf("delete: %v, want %q", err, c.want)
+			}
+		})
+	}
+}

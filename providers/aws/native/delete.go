@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -26,6 +27,9 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err := p.confirm(ctx, d, o, answer); err != nil {
 		return err
 	}
+	if err := p.checkProtection(o); err != nil {
+		return &resource.Error{Kind: resource.InUse, Op: op.Name, Executed: resource.No, Err: err}
+	}
 	if p.BeforeDelete != nil {
 		if underWay, err := p.BeforeDelete(ctx, o, answer); underWay || err != nil {
 			return err
@@ -40,6 +44,13 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 		err = p.InUse(ctx, err, d.Key)
 	}
 	return err
+}
+
+func (t *Type) checkProtection(o *resource.Observation) error {
+	if o.Params[t.Protection].IsTrue() {
+		return words.DeleteProtected.With(t.Protection)
+	}
+	return nil
 }
 
 // confirm checks that this is the object to delete: by identity, else by our nonce, else by its params (S20).
@@ -86,8 +97,11 @@ func changed(operation string) error {
 
 // Unmake implements resource.Provider: it removes our members from shared lists. Those of others stay (S26).
 func (p *Provider) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
-	if o == nil || len(p.Schema().Detaches) == 0 {
+	if o == nil {
 		return nil, nil
+	}
+	if err := p.checkProtection(o); err != nil || len(p.Schema().Detaches) == 0 {
+		return nil, err
 	}
 	read := slices.DeleteFunc(slices.Clone(p.Schema().Detaches), func(name string) bool { return !o.Params[name].IsSet() })
 	return p.Sync(resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: read})

@@ -63,6 +63,8 @@ type Type struct {
 	Required []string // a response without these is invalid
 	Keyless  bool     // a read does not repeat the key
 	Hidden   []string // params that a response may leave out although they are set
+	// Unreadable corrects the error of the object's own read.
+	Unreadable func(ctx context.Context, err error, key resource.Key) error
 	// Unavailable says why a part that failed with err cannot be read for now; "" treats err as usual.
 	Unavailable func(answer value.Map, part value.Path, err error) string
 	// Ready reports whether the service has finished its work. It is nil if changes are immediate.
@@ -83,6 +85,8 @@ type Type struct {
 	Validate func(resource.Change) error
 	// Matches replaces the exact comparison that identifies an object without identity or nonce (S20).
 	Matches func(recorded value.Map, o *resource.Observation) bool
+	// Protection names the param that makes the service refuse a delete. Only the user turns it off (S42).
+	Protection string
 	// BeforeDelete runs once the object is confirmed as ours. It may wait, refuse, or report that the delete is under way.
 	BeforeDelete func(ctx context.Context, o *resource.Observation, answer value.Map) (underWay bool, err error)
 	// Refused corrects the error of a create or a write, InUse that of a delete.

@@ -32,6 +32,9 @@ func (p *Provider) Head(ctx context.Context, key resource.Key) (*resource.Observ
 	}
 	op := p.Type.Read
 	answer, reply, err := p.one(ctx, op, at)
+	if err != nil && p.Unreadable != nil {
+		err = p.Unreadable(ctx, err, key)
+	}
 	if err != nil {
 		return nil, nil, err
 	}

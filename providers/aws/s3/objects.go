@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/aws/smithy-go/encoding/httpbinding"
@@ -96,11 +97,23 @@ func (c *Client) Get(ctx context.Context, bucket, key, version string) ([]byte, 
 	return []byte(out.Text("Body")), err
 }
 
+// listQuery asks for URL encoding, because a key may have characters that XML cannot hold.
+func listQuery(prefix string) string { return "encoding-type=url&prefix=" + url.QueryEscape(prefix) }
+
+// listedKey decodes a key of a page. Some servers ignore the request to encode it.
+func listedKey(page value.Map, key value.Value) string {
+	decoded, err := url.QueryUnescape(key.Reveal())
+	if err != nil || page.Text("EncodingType") != "url" {
+		return key.Reveal()
+	}
+	return decoded
+}
+
 // Size returns the size of an object, if it exists. It lists, because HeadObject cannot tell a missing key from a missing bucket.
 func (c *Client) Size(ctx context.Context, bucket, key string) (size int64, exists bool, err error) {
-	out, err := c.onBucket(ctx, "ListObjectsV2", http.MethodGet, bucket, "list-type=2&max-keys=1&prefix="+url.QueryEscape(key), nil)
+	out, err := c.onBucket(ctx, "ListObjectsV2", http.MethodGet, bucket, "list-type=2&max-keys=1&"+listQuery(key), nil)
 	for _, o := range api.Items(out["Contents"]) {
-		if o.Fields().Text("Key") == key {
+		if listedKey(out, o.Get("Key")) == key {
 			size, err = strconv.ParseInt(o.Fields().Text("Size"), 10, 64)
 			return size, true, err
 		}
@@ -111,7 +124,7 @@ func (c *Client) Size(ctx context.Context, bucket, key string) (size int64, exis
 // Versions calls visit with each page of the versions and delete markers under a prefix.
 func (c *Client) Versions(ctx context.Context, bucket, prefix string, visit func([]Version) error) error {
 	return session.Pages("ListObjectVersions", "markers", nil, func(in value.Map) (string, error) {
-		query := "versions&prefix=" + url.QueryEscape(prefix) + in.Text("markers")
+		query := "versions&" + listQuery(prefix) + in.Text("markers")
 		out, err := c.onBucket(ctx, "ListObjectVersions", http.MethodGet, bucket, query, nil)
 		if err != nil {
 			return "", err
@@ -119,13 +132,14 @@ func (c *Client) Versions(ctx context.Context, bucket, prefix string, visit func
 		var page []Version
 		for _, kind := range []string{"Version", "DeleteMarker"} {
 			for _, v := range api.Items(out[kind]) {
-				page = append(page, Version{Key: v.Fields().Text("Key"), ID: v.Fields().Text("VersionId"), Marker: kind == "DeleteMarker"})
+				page = append(page, Version{Key: listedKey(out, v.Get("Key")), ID: v.Fields().Text("VersionId"), Marker: kind == "DeleteMarker"})
 			}
 		}
 		if err := visit(page); err != nil || !out["IsTruncated"].IsTrue() {
 			return "", err
 		}
-		return "&" + url.Values{"key-marker": {out.Text("NextKeyMarker")}, "version-id-marker": {out.Text("NextVersionIdMarker")}}.Encode(), nil
+		markers := url.Values{"key-marker": {listedKey(out, out["NextKeyMarker"])}, "version-id-marker": {out.Text("NextVersionIdMarker")}}
+		return "&" + markers.Encode(), nil
 	})
 }
 
@@ -137,6 +151,27 @@ func (c *Client) Delete(ctx context.Context, bucket, key string) error {
 
 // DeleteVersions deletes versions for good.
 func (c *Client) DeleteVersions(ctx context.Context, bucket string, versions []Version) error {
+	var together []Version
+	for _, v := range versions {
+		if !strings.ContainsFunc(v.Key, outsideXML) {
+			together = append(together, v)
+			continue
+		}
+		at := path(bucket, v.Key) + "?versionId=" + url.QueryEscape(v.ID)
+		if _, err := call(ctx, c.raw, api.Request{Operation: "DeleteObject", Method: http.MethodDelete, Path: at}); err != nil {
+			return err
+		}
+	}
+	return c.deleteInBatches(ctx, bucket, together)
+}
+
+// outsideXML reports whether XML 1.0 cannot hold a character. A batch would name another key in its place.
+func outsideXML(r rune) bool {
+	control := r < ' ' && !strings.ContainsRune("\t\n\r", r)
+	return control || r == 0xFFFE || r == 0xFFFF
+}
+
+func (c *Client) deleteInBatches(ctx context.Context, bucket string, versions []Version) error {
 	for batch := range slices.Chunk(versions, 1000) {
 		objects := make([]value.Value, len(batch))
 		for i, v := range batch {

@@ -3,6 +3,7 @@ package s3_test
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -83,4 +84,23 @@ func TestAllVersionsAreListedAndDeleted(t *testing.T) {
 		t.Errorf("listed %d versions and markers", n)
 	}
 	do("DeleteBucket", "", "")
+}
+
+func TestKeysThatXMLCannotHoldAreListedAndDeleted(t *testing.T) {
+	c, sim := open(t)
+	keys := []string{"a+b c%20", "bell\a", "bell\uFFFD"}
+	for _, key := range keys {
+		must(t, c.Put(t.Context(), "files", key, strings.NewReader("x"), nil))
+	}
+	var listed []string
+	must(t, c.Versions(t.Context(), "files", "", func(page []s3.Version) error {
+		for _, v := range page {
+			listed = append(listed, v.Key)
+		}
+		return c.DeleteVersions(t.Context(), "files", page)
+	}))
+	if !slices.Equal(listed, keys) {
+		t.Errorf("listed %q, want %q", listed, keys)
+	}
+	providertest.Stranger(t, sim, "s3", "DeleteBucket", map[string]any{"Bucket": "files"})
 }

@@ -73,7 +73,7 @@ func bucket(c *api.Client) native.Type {
 		Tags: native.Tags{List: true, Read: tags, Replace: s3Op("PutBucketTagging", http.MethodPut, "tagging", func(r *api.Request) {
 			r.Body = api.XML("Tagging", s3Namespace, native.Put(nil, "TagSet.Tag", r.Members["Tags"]))
 		})},
-		InUse: notEmpty, Obstacles: objectsInTheWay(c),
+		InUse: notEmpty, Obstacles: objectsInTheWay(c), Unreadable: whoseBucket(c), Refused: takenMeanwhile,
 		RetryCodes: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
 		ReadMore:   func(ctx context.Context, o *resource.Observation, _ value.Map) error { return addresses(ctx, c, o) },
 	}
@@ -84,7 +84,7 @@ func bucket(c *api.Client) native.Type {
 func objectsInTheWay(c *api.Client) func(context.Context, value.Map) []resource.Obstacle {
 	return func(ctx context.Context, at value.Map) []resource.Obstacle {
 		page, _, _ := c.Call(ctx, api.Request{Operation: "ListObjectVersions", Method: http.MethodGet,
-			Path:   "/" + url.PathEscape(at.Text("Bucket")) + "?versions&max-keys=1",
+			Path:   "/" + url.PathEscape(at.Text("Bucket")) + "?versions&encoding-type=url&max-keys=1",
 			Header: map[string]string{"X-Amz-Expected-Bucket-Owner": at.Text("Owner")}})
 		if !page["Version"].IsSet() && !page["DeleteMarker"].IsSet() {
 			return nil

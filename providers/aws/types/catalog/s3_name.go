@@ -1,10 +1,18 @@
 package catalog
 
 import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
 	"regexp"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 )
 
 // bucketNameRules are S3's rules for the name of a new bucket, each with what breaks it.
@@ -34,4 +42,49 @@ func checkBucketName(params value.Map) []resource.Problem {
 		}
 	}
 	return nil
+}
+
+var errNameTaken = errors.New("the name is taken: another account has a bucket of this name. " +
+	"Choose another name, or leave BucketName out for a generated one")
+
+// whoseBucket explains a read that S3 denied or redirected. It does both for another account's bucket and for ours, so the
+// account's own list decides. If that cannot be read, the error stays as it is.
+func whoseBucket(c *api.Client) func(context.Context, error, resource.Key) error {
+	return func(ctx context.Context, refusal error, key resource.Key) error {
+		code := session.Typed(refusal).Code
+		if code != "AccessDenied" && code != "PermanentRedirect" {
+			return refusal
+		}
+		ours, err := ownBucket(ctx, c, key["BucketName"])
+		if err != nil {
+			return refusal
+		}
+		return native.Retype(refusal, code, func(e *resource.Error) {
+			switch region := ours.Text("BucketRegion"); {
+			case ours == nil:
+				e.Kind = resource.AlreadyExists
+				e.Err = errNameTaken
+			case region != "" && region != c.Session.Region():
+				e.Kind = resource.AlreadyExists
+				e.Err = fmt.Errorf("the name is taken: this account has a bucket of this name in %s. Choose another name", region)
+			}
+		})
+	}
+}
+
+// ownBucket returns the account's bucket of a name in any region, or nil. The list is sorted, so its first page has the exact name.
+func ownBucket(ctx context.Context, c *api.Client, name string) (value.Map, error) {
+	page, _, err := c.Call(ctx, api.Request{Operation: "ListBuckets", Method: http.MethodGet, Path: "/?prefix=" + url.QueryEscape(name)})
+	if err != nil {
+		return nil, err
+	}
+	if !page["Buckets"].IsSet() {
+		return nil, session.Invalid("ListBuckets", "the response has no Buckets")
+	}
+	return native.First(page["Buckets"].Get("Bucket"), func(bucket value.Map) bool { return bucket.Text("Name") == name }), nil
+}
+
+// takenMeanwhile explains a refused create. It stays a plain refusal, because such a bucket cannot be ours.
+func takenMeanwhile(_ context.Context, err error, _ int, _ value.Map) error {
+	return native.Retype(err, "BucketAlreadyExists", func(e *resource.Error) { e.Err = errNameTaken })
 }

@@ -25,7 +25,7 @@ type setting struct {
 
 var versioning = setting{param: "VersioningConfiguration", query: "versioning", name: "BucketVersioning"}
 
-// settings are in the order of writing: replication needs versioning, and an ACL needs ownership and public access.
+// settings are in the order of writing: replication needs versioning, which comes before them all.
 func settings() []setting {
 	return []setting{
 		{param: "OwnershipControls", query: "ownershipControls", name: "BucketOwnershipControls", none: []string{"OwnershipControlsNotFoundError"}},
@@ -50,15 +50,19 @@ func settings() []setting {
 	}
 }
 
+// addSettings puts an ACL that grants last, since it needs ownership and public access. A private one comes first, because S3 refuses
+// to turn ACLs off while one grants access.
 func addSettings(t *native.Type) {
-	t.Writes, t.Clear = []native.Write{versioning.write()}, map[string]native.Op{}
+	acl := []string{"AccessControl"}
+	t.Writes = []native.Write{{Params: acl, Steps: revokeACL}, versioning.write()}
+	t.Clear = map[string]native.Op{}
 	for _, s := range settings() {
 		t.Parts, t.Writes = append(t.Parts, native.Part{Op: s.read(), Params: []string{s.param}}), append(t.Writes, s.write())
 		if s.remove != "" {
 			t.Clear[s.param] = s3Op(s.remove, http.MethodDelete, s.query, nil)
 		}
 	}
-	t.Writes = append(t.Writes, native.Write{Params: []string{"AccessControl"}, AfterCreate: true, Steps: aclSteps})
+	t.Writes = append(t.Writes, native.Write{Params: acl, AfterCreate: true, Steps: grantACL})
 	addObjectLock(t)
 	addList(t, "AnalyticsConfiguration", "analytics")
 	addList(t, "IntelligentTieringConfiguration", "intelligent-tiering")
@@ -94,15 +98,29 @@ func (s setting) write() native.Write {
 		})}
 }
 
-// aclSteps puts a canned ACL. Those that are meant for objects leave a bucket private.
-func aclSteps(c resource.Change, _ []string) []native.Step {
-	canned := map[string]string{"PublicRead": "public-read", "PublicReadWrite": "public-read-write", "AuthenticatedRead": "authenticated-read",
-		"LogDeliveryWrite": "log-delivery-write", "AwsExecRead": "aws-exec-read"}[c.Desired["AccessControl"].Reveal()]
-	op := s3Op("PutBucketAcl", http.MethodPut, "acl", func(r *api.Request) { r.Header["X-Amz-Acl"] = cmp.Or(canned, "private") })
-	if canned == "" {
-		op.None = []string{"AccessControlListNotSupported"} // a bucket without ACLs is private
+// grantingACLs are the canned ACLs that open a bucket. Those that are meant for objects leave it private.
+var grantingACLs = map[string]string{"PublicRead": "public-read", "PublicReadWrite": "public-read-write",
+	"AuthenticatedRead": "authenticated-read", "LogDeliveryWrite": "log-delivery-write", "AwsExecRead": "aws-exec-read"}
+
+func grantACL(c resource.Change, _ []string) []native.Step {
+	canned, grants := grantingACLs[c.Desired["AccessControl"].Reveal()]
+	if !grants {
+		return nil
 	}
+	return []native.Step{{Op: putACL(canned)}}
+}
+
+func revokeACL(c resource.Change, _ []string) []native.Step {
+	if _, grants := grantingACLs[c.Desired["AccessControl"].Reveal()]; grants {
+		return nil
+	}
+	op := putACL("private")
+	op.None = []string{"AccessControlListNotSupported"} // a bucket without ACLs is private
 	return []native.Step{{Op: op}}
+}
+
+func putACL(canned string) native.Op {
+	return s3Op("PutBucketAcl", http.MethodPut, "acl", func(r *api.Request) { r.Header["X-Amz-Acl"] = canned })
 }
 
 // addObjectLock: one document holds the switch, which cannot be turned off, and the default retention.

@@ -1,9 +1,12 @@
 package catalog_test
 
 import (
+	"strings"
 	"testing"
 
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
 
@@ -14,9 +17,10 @@ func TestBucket(t *testing.T) {
 		"LoggingConfiguration.TargetObjectKeyFormat.SimplePrefix", object(), "ObjectLockConfiguration.ObjectLockEnabled", "Enabled")
 	c := fullCase(typ, "GetBucketVersioning", func(n int) value.Map { return both(numbered("BucketName")(n), fixed) })
 	c.Changed = override(c.Changed, fixed).Without("ObjectLockEnabled")
-	c.Unsent = map[string]string{"AccessControl": "it is spelled as a canned ACL"}
+	c.Respelled = map[string]string{"AccessControl": "it is spelled as a canned ACL"}
 	c.Needs = map[string]string{"ObjectLockConfiguration.ObjectLockEnabled": "it cannot be turned off",
 		"PublicAccessBlockConfiguration.BlockPublicPolicy": "it is off already"}
+	c.Instead = map[string]value.Map{"OwnershipControls": {"AccessControl": value.Value{}}} // the default turns ACLs off
 	c.Parts = map[string]string{"GetBucketCors": "CorsConfiguration", "GetBucketTagging": "Tags"}
 	c.Disagrees = map[string]string{"second create": "only us-east-1 answers a second create with success"}
 	plain := providertest.Case{Sample: func(n int) value.Map { return numbered("BucketName")(500 + n) }, Changed: params("ObjectLockEnabled", true),
@@ -32,4 +36,53 @@ func TestBucketPolicy(t *testing.T) {
 	}
 	c := fullCase(typ, "GetBucketPolicy", numbered("Bucket"))
 	runFull(t, b, typ, c)
+}
+
+func TestABucketsACLIsWrittenWhileACLsAreOn(t *testing.T) {
+	owner := func(who string) value.Map {
+		return params("OwnershipControls", object("Rules", list(object("ObjectOwnership", who))))
+	}
+	granting := owner("ObjectWriter").With("AccessControl", value.Of("LogDeliveryWrite"))
+	for name, c := range map[string]struct {
+		before, after value.Map
+		want          string
+	}{
+		"turned on":  {params(), granting, "log-delivery-write"},
+		"turned off": {granting, owner("BucketOwnerEnforced"), "private"},
+		"dropped":    {granting, params(), "private"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := providertest.Sim(t)
+			edit(t, b, "AWS::S3::Bucket", params("BucketName", "logs"), c.before, c.after)
+			if got := providertest.LastSent(t, b.Sim, "PutBucketAcl")["X-Amz-Acl"]; got != c.want {
+				t.Errorf("the last ACL is %v, want %s", got, c.want)
+			}
+		})
+	}
+}
+
+func TestABucketNameInUseElsewhereIsCalledTaken(t *testing.T) {
+	const typ = "AWS::S3::Bucket"
+	b := providertest.Sim(t)
+	for _, a := range []awssim.Action{
+		{Account: "444455556666", Region: "us-east-1", Params: map[string]any{"Bucket": "theirs"}},
+		{Region: "us-east-1", Params: map[string]any{"Bucket": "ours-elsewhere"}},
+	} {
+		a.Service = "s3"
+		a.Op = "CreateBucket"
+		if err := b.Sim.Do(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	p := b.Provider(t, typ, "")
+	for name, whose := range map[string]string{"theirs": "another account", "ours-elsewhere": "us-east-1"} {
+		_, err := p.Read(t.Context(), resource.Key{"BucketName": name})
+		if !resource.Is(err, resource.AlreadyExists) || !strings.Contains(err.Error(), whose) {
+			t.Errorf("%s: %v, want a taken name and %q", name, err, whose)
+		}
+	}
+	b.Sim.AddFault(awssim.Fault{Operation: "ListBuckets", Kind: awssim.Denied})
+	if _, err := p.Read(t.Context(), resource.Key{"BucketName": "theirs"}); !resource.Is(err, resource.AccessDenied) {
+		t.Errorf("without the account's list: %v, want S3's own denial", err)
+	}
 }

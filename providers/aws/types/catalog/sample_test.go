@@ -83,6 +83,21 @@ func runFull(t *testing.T, b *providertest.Backend, typ string, cases ...provide
 	providertest.CheckRequests(t, b.Sim.LogAfter(setUp))
 }
 
+// edit deploys an object with the params that stay and those from before, updates it to those from after, and reads it.
+func edit(t *testing.T, b *providertest.Backend, typ string, stay, before, after value.Map) *resource.Observation {
+	t.Helper()
+	p := b.Provider(t, typ, "")
+	key := parent(t, b, typ, both(stay, before))
+	write := func(desired, recorded value.Map, names []string) {
+		providertest.Sync(t, p, resource.Change{Key: key, Desired: desired, Recorded: recorded, Observed: providertest.AwaitReady(t, p, key),
+			Write: names})
+	}
+	write(both(stay, before), stay, p.Schema().Unsent(before))
+	edited := slices.DeleteFunc(both(before, after).Keys(), func(name string) bool { return value.Equal(before[name], after[name]) })
+	write(both(stay, after), both(stay, before), edited)
+	return providertest.Read(t, p, key)
+}
+
 // parent creates an object of any type, and returns its key.
 func parent(t *testing.T, b *providertest.Backend, typ string, params value.Map) resource.Key {
 	t.Helper()

@@ -19,15 +19,21 @@ var sns = api.Service{ID: "SNS", Host: "sns", Speaks: api.Query("2010-03-31"),
 
 // withTopic sends calls to the topic's region, which may differ from the stack's.
 func withTopic(s api.Service) api.Service {
-	s.Region = func(m value.Map) string {
-		parts := strings.Split(m.Text("TopicArn")+m.Text("SubscriptionArn"), ":")
-		if len(parts) < 6 {
-			return ""
-		}
-		return parts[3]
-	}
+	s.Region = func(m value.Map) string { return regionOf(m.Text("TopicArn") + m.Text("SubscriptionArn")) }
 	return s
 }
+
+// regionOf returns the region in an ARN, or "".
+func regionOf(arn string) string {
+	parts := strings.Split(arn, ":")
+	if len(parts) < 6 {
+		return ""
+	}
+	return parts[3]
+}
+
+// newRoleCodes: for some seconds SNS refuses a new role, for delivery logs or for Firehose, as it does any bad value.
+var newRoleCodes = []string{"InvalidParameter"}
 
 func init() {
 	define("AWS::SNS::Topic", sns, topicSchema, native.Table(topic))
@@ -79,6 +85,7 @@ func topic(c *api.Client) native.Type {
 		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
 		FromAPI:     topicFromAPI,
 		ExistsCodes: []string{"InvalidParameter"},
+		RetryCodes:  newRoleCodes,
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			arn, err := arnOf(ctx, c, q.Key["TopicName"])
 			if err != nil || q.Key["TopicName"] == "" {
@@ -190,20 +197,14 @@ func without(a, b []value.Value) []value.Value {
 }
 
 // subscriptionARN finds a subscription by topic, protocol and endpoint, of which there is one at most.
-func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn string, err error) {
-	topic := value.Map{"TopicArn": like["TopicArn"]}
-	err = session.Pages("ListSubscriptionsByTopic", "NextToken", topic, func(in value.Map) (string, error) {
-		answer, _, err := c.Call(ctx, api.Request{Operation: "ListSubscriptionsByTopic", Members: in})
-		if err != nil {
-			return "", err
-		}
-		for _, s := range api.Items(answer["Subscriptions"]) {
-			if value.Equal(s.Get("Protocol"), like["Protocol"]) && value.Equal(s.Get("Endpoint"), like["Endpoint"]) {
-				arn = s.Fields().Text("SubscriptionArn")
-			}
-		}
-		return answer.Text("NextToken"), nil
-	})
+// Another account's topic seldom lets us list its subscriptions, but our account's own list in that region has ours.
+func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (string, error) {
+	arn, err := listedSubscription(ctx, c, "ListSubscriptionsByTopic", value.Map{"TopicArn": like["TopicArn"]}, like)
+	if resource.Is(err, resource.AccessDenied) {
+		there := sns
+		there.Region = func(value.Map) string { return regionOf(like.Text("TopicArn")) }
+		arn, err = listedSubscription(ctx, api.Open(c.Session, there), "ListSubscriptions", value.Map{}, like)
+	}
 	if err == nil && !strings.HasPrefix(arn, "arn:") { // an unconfirmed one has no ARN here, and expires by itself
 		err = &resource.Error{Kind: resource.NotFound, Code: "NotFound", Op: "ListSubscriptionsByTopic", Executed: resource.No,
 			Err: errors.New("the topic has no such subscription")}
@@ -211,11 +212,28 @@ func subscriptionARN(ctx context.Context, c *api.Client, like value.Map) (arn st
 	return arn, err
 }
 
+// listedSubscription searches all pages of a list. It returns "" if none is like the wanted one.
+func listedSubscription(ctx context.Context, c *api.Client, operation string, in, like value.Map) (arn string, err error) {
+	err = session.Pages(operation, "NextToken", in, func(in value.Map) (string, error) {
+		answer, _, err := c.Call(ctx, api.Request{Operation: operation, Members: in})
+		for _, s := range api.Items(answer["Subscriptions"]) {
+			differs := func(name string) bool { return s.Get(name).Reveal() != like[name].Reveal() }
+			if !slices.ContainsFunc(subscriptionKey, differs) {
+				arn = s.Fields().Text("SubscriptionArn")
+			}
+		}
+		return answer.Text("NextToken"), err
+	})
+	return arn, err
+}
+
+var subscriptionKey = []string{"TopicArn", "Protocol", "Endpoint"}
+
 // subscriptionSchema allows for a repeated create, which returns the existing subscription.
 func subscriptionSchema(s *resource.Schema) {
 	s.Doc = "Sends a topic's messages to one endpoint. A topic has at most one for each protocol and endpoint. " +
 		"AWS cannot delete an unconfirmed one: it becomes an orphan, and expires."
-	s.Identity, s.Natural, s.Parent = resource.Upsert, []string{"TopicArn", "Protocol", "Endpoint"}, []string{"TopicArn"}
+	s.Identity, s.Natural, s.Parent = resource.Upsert, subscriptionKey, []string{"TopicArn"}
 	documents(s, "DeliveryPolicy", "FilterPolicy", "RedrivePolicy", "ReplayPolicy")
 	defaults(s, map[string]any{"FilterPolicyScope": "MessageAttributes", "RawMessageDelivery": false})
 }
@@ -225,7 +243,7 @@ func subscription(c *api.Client) native.Type {
 	return native.Type{
 		Renames: map[string]string{"Arn": "SubscriptionArn"},
 		Create: native.Op{Name: "Subscribe", Members: func(m value.Map) value.Map {
-			out := wire.Pick(m, besides[:3]).With("ReturnSubscriptionArn", value.Of(true))
+			out := wire.Pick(m, subscriptionKey).With("ReturnSubscriptionArn", value.Of(true))
 			if texts := native.Texts(m.Without(besides...)); len(texts) > 0 {
 				out["Attributes"] = api.Entries(texts)
 			}
@@ -240,9 +258,10 @@ func subscription(c *api.Client) native.Type {
 			}
 			return answer.With("Arn", answer["SubscriptionArn"])
 		},
-		UniqueID: "Arn",
-		InUse:    unconfirmed,
-		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
+		UniqueID:   "Arn",
+		InUse:      unconfirmed,
+		RetryCodes: newRoleCodes,
+		Reset:      resets(map[string]any{"FilterPolicy": "{}"}),
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			if q.Key["TopicArn"] == "" {
 				return nil, nil

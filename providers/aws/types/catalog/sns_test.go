@@ -8,6 +8,8 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
 
@@ -143,5 +145,42 @@ func TestATopicLosesDataByArchivingLess(t *testing.T) {
 		if got := slices.ContainsFunc(s.Losses, func(l resource.Loss) bool { return l.When(c.have, c.want) }); got != c.loses {
 			t.Errorf("%s: loses data: %v", name, got)
 		}
+	}
+}
+
+// S5: a topic of another account usually grants nothing but Subscribe.
+func TestASubscriptionIsFoundWithoutListingItsTopic(t *testing.T) {
+	const typ = "AWS::SNS::Subscription"
+	b := providertest.Sim(t)
+	b.Sim.AddFault(awssim.Fault{Operation: "ListSubscriptionsByTopic", Kind: awssim.Denied, Times: -1})
+	to := func(topic string) value.Map {
+		arn := parent(t, b, "AWS::SNS::Topic", params("TopicName", topic))["TopicArn"]
+		return params("TopicArn", arn, "Protocol", "sqs", "Endpoint", "arn:aws:sqs:eu-west-1:111122223333:inbox")
+	}
+	elsewhere := b.Provider(t, typ, "us-west-2")
+	find := func(like value.Map) []resource.Candidate {
+		found, err := elsewhere.(resource.Finder).Find(t.Context(), resource.Query{Key: elsewhere.Schema().Place(like)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return found
+	}
+	news := to("news")
+	key := parent(t, b, typ, news)
+	if found := find(news); len(found) != 1 || !found[0].Key.Equal(key) {
+		t.Errorf("found %v, want %v", found, key)
+	}
+	if found := find(to("sports")); len(found) > 0 {
+		t.Errorf("found %v for another topic", found)
+	}
+}
+
+// S14
+func TestARefusedLoggingRoleMayBeNew(t *testing.T) {
+	b := providertest.Sim(t)
+	b.Sim.AddFault(awssim.Fault{Operation: "CreateTopic", Kind: awssim.Refused, Code: "InvalidParameter"})
+	_, err := b.Provider(t, "AWS::SNS::Topic", "").Create(t.Context(), resource.Create{Params: params("TopicName", "news")})
+	if !session.Typed(err).Young {
+		t.Errorf("%v would not be tried again beside a new role", err)
 	}
 }

@@ -42,10 +42,12 @@ func queueSchema(s *resource.Schema) {
 
 func queue(c *api.Client) native.Type {
 	return native.Type{
-		Create:  native.Op{Name: "CreateQueue", Members: newQueue},
-		Read:    native.Op{Name: "GetQueueAttributes", Members: with("AttributeNames", []string{"All"})},
-		Delete:  native.Op{Name: "DeleteQueue"},
-		Writes:  []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")}}},
+		Create: native.Op{Name: "CreateQueue", Members: newQueue},
+		Read:   native.Op{Name: "GetQueueAttributes", Members: with("AttributeNames", []string{"All"})},
+		Delete: native.Op{Name: "DeleteQueue"},
+		Writes: []native.Write{{Op: native.Op{Name: "SetQueueAttributes", Members: attributes("QueueUrl")},
+			Together: []string{"KmsMasterKeyId", "SqsManagedSseEnabled"}}},
+		Reset:   map[string]func(value.Map) value.Value{"SqsManagedSseEnabled": withoutKey},
 		Tags:    native.Tags{Read: native.Op{Name: "ListQueueTags"}, Add: native.Op{Name: "TagQueue"}, Remove: native.Op{Name: "UntagQueue"}},
 		FromAPI: queueFromAPI, Keyless: true, Required: []string{"Arn"}, Created: "CreatedTimestamp",
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
@@ -56,6 +58,11 @@ func queue(c *api.Client) native.Type {
 			return resource.Key{"QueueUrl": got.Text("QueueUrl")}, err
 		},
 	}
+}
+
+// withoutKey is the default of SqsManagedSseEnabled. SQS refuses both kinds of encryption at once, and dropping the key alone leaves none.
+func withoutKey(desired value.Map) value.Value {
+	return value.Of(wire.Empty(desired["KmsMasterKeyId"]))
 }
 
 // attributes puts all members but those named into a map of strings, called Attributes.

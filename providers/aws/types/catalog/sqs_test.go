@@ -19,6 +19,7 @@ func testQueue(t *testing.T, b *providertest.Backend) {
 		"Tags", list(tag("team", "ledger"), tag("cost", "42")))
 	fifo := params("FifoQueue", true, "ContentBasedDeduplication", true, "DeduplicationScope", "messageGroup",
 		"FifoThroughputLimit", "perMessageGroupId", "KmsMasterKeyId", "alias/aws/sqs", "KmsDataKeyReusePeriodSeconds", 600)
+	encryption := []string{"KmsMasterKeyId", "SqsManagedSseEnabled"}
 	cases := []providertest.Case{{
 		Name:   "standard",
 		Sample: func(n int) value.Map { return standard.With("QueueName", value.Of(fmt.Sprintf("ledger-%03d", n))) },
@@ -26,18 +27,36 @@ func testQueue(t *testing.T, b *providertest.Backend) {
 			"VisibilityTimeout", 0, "SqsManagedSseEnabled", true, "RedrivePolicy", redrive(7), "RedriveAllowPolicy", allow("allowAll"),
 			"Tags", list(tag("team", "audit"))),
 		Stranger: params("Tags", list(tag("scanner", "seen"))),
-		Absent:   nobody, ReadOp: "GetQueueAttributes",
+		Absent:   nobody, ReadOp: "GetQueueAttributes", Together: encryption,
 	}, {
 		Name:   "FIFO",
 		Sample: func(n int) value.Map { return fifo.With("QueueName", value.Of(fmt.Sprintf("ledger-%03d.fifo", n))) },
 		Changed: params("ContentBasedDeduplication", false, "DeduplicationScope", "queue", "FifoThroughputLimit", "perQueue",
 			"KmsMasterKeyId", "alias/orders", "KmsDataKeyReusePeriodSeconds", 60),
 		Instead: map[string]value.Map{"KmsMasterKeyId": {"KmsDataKeyReusePeriodSeconds": value.Value{}}},
-		Absent:  nobody, ReadOp: "GetQueueAttributes",
+		Absent:  nobody, ReadOp: "GetQueueAttributes", Together: encryption,
 	}}
 	run(t, b, "AWS::SQS::Queue",
 		lacks{"moto": {"RedriveAllowPolicy": "moto does not return it"}},
 		lacks{"": {"second create": "a second queue with other attributes is refused, and only with the same is it the first"}}, cases...)
+}
+
+func TestAQueueMovesBetweenAllKindsOfEncryption(t *testing.T) {
+	const key, managed = "KmsMasterKeyId", "SqsManagedSseEnabled"
+	kinds := map[string]struct{ template, shown value.Map }{
+		"none":    {params(managed, false), params(managed, false)},
+		"default": {params(), params(managed, true)},
+		"kms":     {params(key, "alias/orders"), params(key, "alias/orders", managed, false)},
+	}
+	b := providertest.Sim(t)
+	for from, was := range kinds {
+		for to, is := range kinds {
+			got := edit(t, b, "AWS::SQS::Queue", params("QueueName", from+"-to-"+to), was.template, is.template).Params
+			if !value.Equal(got[key], is.shown[key]) || !value.Equal(got[managed], is.shown[managed]) {
+				t.Errorf("from %s to %s: key %v, managed %v; want %v", from, to, got[key], got[managed], is.shown)
+			}
+		}
+	}
 }
 
 // policyCases are a policy on one, and one on two, of the objects that a list names. One operation writes, reads and deletes.

@@ -44,7 +44,7 @@ func newTable(c *api.Client, s *resource.Schema) resource.Provider {
 			Add: native.Op{Name: "TagResource"}, Remove: native.Op{Name: "UntagResource"}},
 		UniqueID: "TableId", Created: "CreationDateTime", Required: []string{"Arn", "CreationDateTime"},
 		FromAPI: fromAPI, ToAPI: toAPI, Ready: ready, Adjust: countItems, Unavailable: unavailable,
-		Validate: validate, Refused: p.refused, BeforeDelete: p.beforeDelete,
+		Validate: validate, Refused: p.refused, Protection: protection, BeforeDelete: p.beforeDelete,
 		InUse: func(_ context.Context, err error, _ resource.Key) error { return overQuota(err) },
 	})
 	return p
@@ -90,16 +90,11 @@ func (p *table) refused(ctx context.Context, err error, _ int, params value.Map)
 	})
 }
 
-// beforeDelete never turns deletion protection off: that is for the user to do.
+// beforeDelete waits for a busy table, because DynamoDB deletes only an idle one.
 func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, answer value.Map) (underWay bool, err error) {
 	switch {
 	case answer.Text("TableStatus") == "DELETING":
 		return true, nil
-	case answer[protection].IsTrue():
-		e := session.NotSent(resource.InUse, "DeleteTable",
-			"the table is protected against deletion and nothing was sent; set DeletionProtectionEnabled to false, deploy, then delete it")
-		e.Blockers = []string{protection}
-		return false, e
 	case !o.Ready:
 		return false, p.awaitIdle(ctx, "DeleteTable", o.Key, o.Identity)
 	}

@@ -322,10 +322,11 @@ func TestAProtectedTableIsNotDeletedAndSaysWhatToDo(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", value.Map{"DeletionProtectionEnabled": value.Of(true)})
 	o := s.read(t, "orders")
-	if calls, err := s.p.Unmake(resource.Delete{Key: o.Key, Expect: o.Identity, Consent: true}, o); err != nil || len(calls) > 0 {
-		t.Errorf("%d calls before the delete, %v; want none", len(calls), err)
+	d := resource.Delete{Key: o.Key, Expect: o.Identity, Consent: true}
+	if _, err := s.p.Unmake(d, o); err == nil {
+		t.Error("nothing tells a plan that the delete must fail")
 	}
-	err := s.delete(t, "orders", true)
+	err := s.p.Delete(t.Context(), d)
 	if !resource.Is(err, resource.InUse) || !resource.DefinitelyNotExecuted(err) || !strings.Contains(err.Error(), "DeletionProtectionEnabled") {
 		t.Errorf("delete: %v, want it to say what to do first", err)
 	}

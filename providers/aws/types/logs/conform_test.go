@@ -33,18 +33,20 @@ func groupCase(b *providertest.Backend) providertest.Case {
 		Provider: native.Open(b.Session, logs.LogGroupType),
 		Sample: func(n int) value.Map {
 			return value.Map{
-				"LogGroupName":         value.Of(fmt.Sprintf("/ledger/worker-%03d", n)),
-				"RetentionInDays":      value.Of(14),
-				"KmsKeyId":             value.Of(key(1)),
-				"DataProtectionPolicy": masks("EmailAddress"),
-				"Tags":                 value.ListOf(tag("team", "ledger"), tag("cost", "42")),
+				"LogGroupName":              value.Of(fmt.Sprintf("/ledger/worker-%03d", n)),
+				"RetentionInDays":           value.Of(14),
+				"DeletionProtectionEnabled": value.Of(false), // so that the suite can delete it
+				"KmsKeyId":                  value.Of(key(1)),
+				"DataProtectionPolicy":      masks("EmailAddress"),
+				"Tags":                      value.ListOf(tag("team", "ledger"), tag("cost", "42")),
 			}
 		},
 		Changed: value.Map{
-			"RetentionInDays":      value.Of(30),
-			"KmsKeyId":             value.Of(key(2)),
-			"DataProtectionPolicy": masks("Address"),
-			"Tags":                 value.ListOf(tag("team", "audit"), tag("stage", "test")),
+			"RetentionInDays":           value.Of(30),
+			"DeletionProtectionEnabled": value.Of(true),
+			"KmsKeyId":                  value.Of(key(2)),
+			"DataProtectionPolicy":      masks("Address"),
+			"Tags":                      value.ListOf(tag("team", "audit"), tag("stage", "test")),
 		},
 		Stranger: value.Map{"Tags": value.ListOf(tag("scanner", "seen"))},
 		Absent:   resource.Key{"LogGroupName": "/ledger/worker"},
@@ -60,7 +62,7 @@ func rareCase(b *providertest.Backend) providertest.Case {
 	c := groupCase(b)
 	c.Name += " infrequent access"
 	c.Sample = func(n int) value.Map {
-		return groupCase(b).Sample(n).Without("DataProtectionPolicy").With("LogGroupClass", value.Of("INFREQUENT_ACCESS"))
+		return groupCase(b).Sample(500+n).Without("DataProtectionPolicy").With("LogGroupClass", value.Of("INFREQUENT_ACCESS"))
 	}
 	c.Changed = c.Changed.Without("DataProtectionPolicy")
 	c.Parts = map[string]string{"ListTagsForResource": "Tags"}
@@ -68,18 +70,32 @@ func rareCase(b *providertest.Backend) providertest.Case {
 	return c
 }
 
+// hashCase is a group whose name no ARN of the tagging operations may have.
+func hashCase(b *providertest.Backend) providertest.Case {
+	c := groupCase(b)
+	c.Name += " with a hash sign"
+	c.Sample = func(n int) value.Map {
+		return groupCase(b).Sample(n).With("LogGroupName", value.Of(fmt.Sprintf("/ledger/c#-%03d", n)))
+	}
+	c.Parts = map[string]string{"ListTagsLogGroup": "Tags"}
+	c.ListOp = ""
+	return c
+}
+
 func TestLogGroup(t *testing.T) {
 	b := providertest.Sim(t)
-	providertest.Run(t, groupCase(b), rareCase(b))
+	providertest.Run(t, groupCase(b), rareCase(b), hashCase(b))
+	providertest.CheckRequests(t, b.Sim.Log())
 }
 
 func TestMoto(t *testing.T) {
 	b := providertest.Moto(t)
 	plain, rare := groupCase(b), rareCase(b)
 	plain.Lacks = map[string]string{
-		"DataProtectionPolicy": "moto has no PutDataProtectionPolicy",
-		"KmsKeyId":             "moto has no AssociateKmsKey",
-		"LogGroupClass":        "moto does not return it",
+		"DataProtectionPolicy":      "moto has no PutDataProtectionPolicy",
+		"DeletionProtectionEnabled": "moto has no PutLogGroupDeletionProtection",
+		"KmsKeyId":                  "moto has no AssociateKmsKey",
+		"LogGroupClass":             "moto does not return it",
 	}
 	rare.Lacks = plain.Lacks
 	providertest.Run(t, plain, rare)

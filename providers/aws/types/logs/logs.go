@@ -19,6 +19,8 @@ import (
 // classDelivery is the class with a fixed retention.
 const classDelivery = "DELIVERY"
 
+const deletionProtection = "DeletionProtectionEnabled"
+
 var service = api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON("1.1", "Logs_20140328"), Codes: map[string]resource.Kind{
 	"ResourceAlreadyExistsException": resource.AlreadyExists,
 	"ResourceNotFoundException":      resource.NotFound,
@@ -28,8 +30,9 @@ var service = api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.JSON(
 func init() { native.Define(LogGroupType, service, groupSchema, native.Table(group)) }
 
 func group(*api.Client) native.Type {
+	byIdentifier := native.Rename("logGroupName", "logGroupIdentifier")
 	protection := func(verb string) native.Op {
-		return native.Op{Name: verb + "DataProtectionPolicy", Members: native.Rename("logGroupName", "logGroupIdentifier")}
+		return native.Op{Name: verb + "DataProtectionPolicy", Members: byIdentifier}
 	}
 	return native.Type{
 		Spell: native.Lower, Renames: map[string]string{"DataProtectionPolicy": "policyDocument"},
@@ -43,15 +46,33 @@ func group(*api.Client) native.Type {
 			{Op: native.Op{Name: "AssociateKmsKey"}, Params: []string{"KmsKeyId"}},
 			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, AfterCreate: true},
 			{Op: native.Op{Name: "PutRetentionPolicy"}, Params: []string{"RetentionInDays"}, AfterCreate: true, Unless: delivers},
+			{Op: native.Op{Name: "PutLogGroupDeletionProtection", Members: byIdentifier}, Params: []string{deletionProtection}},
 		},
 		Clear: map[string]native.Op{"KmsKeyId": {Name: "DisassociateKmsKey"}, "DataProtectionPolicy": protection("Delete"),
 			"RetentionInDays": {Name: "DeleteRetentionPolicy"}},
-		Tags: native.Tags{Read: native.Op{Name: "ListTagsForResource", Items: "tags"}, Add: native.Op{Name: "TagResource"},
-			Remove: native.Op{Name: "UntagResource"},
+		Tags: native.Tags{
+			Read:   native.Op{Name: "ListTagsForResource", Items: "tags", Request: byNameIfNeeded("ListTagsLogGroup")},
+			Add:    native.Op{Name: "TagResource", Request: byNameIfNeeded("TagLogGroup")},
+			Remove: native.Op{Name: "UntagResource", Request: byNameIfNeeded("UntagLogGroup")},
 			Address: func(_ context.Context, g value.Map) (value.Map, error) {
 				return value.Map{"ResourceArn": value.Of(bareARN(g))}, nil
 			}},
-		SilentCreate: true, Created: "CreationTime", Required: []string{"CreationTime"}, Adjust: adjust,
+		SilentCreate: true, Created: "CreationTime", Required: []string{"CreationTime"}, Adjust: adjust, Protection: deletionProtection,
+	}
+}
+
+// byNameIfNeeded turns a tagging request into its older form where the group's name has a "#", which the newer one refuses in an ARN.
+func byNameIfNeeded(older string) func(*api.Request) {
+	return func(r *api.Request) {
+		_, name, _ := strings.Cut(r.Members.Text("resourceArn"), ":log-group:")
+		if !strings.Contains(name, "#") {
+			return
+		}
+		r.Operation = older
+		r.Members = r.Members.Without("resourceArn").With("logGroupName", value.Of(name))
+		if r.Members["tagKeys"].IsSet() {
+			r.Members = native.Rename("tagKeys", "tags")(r.Members)
+		}
 	}
 }
 

@@ -24,7 +24,6 @@ func groupSchema() *resource.Schema {
 		Name:     &resource.NameRule{Param: "LogGroupName", Max: 512},
 		Unsupported: map[string]string{
 			"BearerTokenAuthenticationEnabled": "not supported yet; leave it out",
-			"DeletionProtectionEnabled":        "a protected group could not be replaced or destroyed; leave it out",
 			"FieldIndexPolicies":               "index policies are not supported yet; leave it out",
 			"ResourcePolicyDocument":           "resource policies are not supported yet; leave it out",
 		},
@@ -43,6 +42,7 @@ func groupParams() []resource.Field {
 		prop.Int("RetentionInDays", "Days until events expire. 0 means never.").Default(0).OneOfInts(retentions...),
 		prop.Text("KmsKeyId", "ARN of the KMS key that encrypts the events.").Default("").OrEmpty(),
 		prop.JSON("DataProtectionPolicy", "Says which data is masked in events.").Default(value.Map{}).Equal(resource.JSONDoc),
+		prop.Bool(deletionProtection, "Makes CloudWatch refuse to delete the group.").Default(false),
 		prop.Tags(),
 	)
 }
