@@ -75,6 +75,7 @@ const (
 	HintBracket             = "Close the bracket that opens here, and put commas between its items. Quote items that contain brackets"
 	HintQuoteText           = "Quote text that begins with *, &, @, % or a backquote"
 	HintCloseQuote          = "Add the closing quote"
+	HintLongText            = "Check for functions that repeat each other's result"
 	HintPlainSpaces         = "Replace it with spaces"
 	HintFlatten             = "Flatten it"
 	HintWriteValues         = "Write the values out"

@@ -118,6 +118,8 @@ var (
 	NotYAML                  = define("template.not-yaml", "not YAML: %1")
 	TabIndents               = define("template.tab-indents", "not YAML: a tab indents this line")
 	OddSpace                 = define("template.odd-space", "not YAML: the character %1 is no plain space, and often comes with pasted text")
+	OddSpaceInJSON           = define("template.odd-space-in-json", "not JSON: the character %1 is no plain space, and often comes with pasted text")
+	TextTooLong              = define("template.text-too-long", "this function builds a text of more than %1 MiB")
 	QuoteNotClosed           = define("template.quote-not-closed", "not YAML: the quote that opens here is not closed")
 	TooDeep                  = define("template.too-deep", "nested more than %1 levels deep")
 	AnchorInItself           = define("template.anchor-in-itself", "the anchor %1 contains itself")

@@ -103,6 +103,7 @@ func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Sta
 		}
 	}
 	s.Assembly = a
+	s.Notes = append(s.Notes, s.assetsOutside()...)
 	added[id], a.Stacks = s, append(a.Stacks, s)
 	return s, err
 }

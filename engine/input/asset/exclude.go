@@ -19,6 +19,7 @@ func isState(at string) bool {
 var (
 	planHeader  = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stack":\s*\{`)
 	eventHeader = regexp.MustCompile(`^\{"n":1,"at":"[^"]*","execution":"e-`)
+	traceHeader = regexp.MustCompile(`^\{"trace":\d+,"time":"`)
 )
 
 // IsPlanFile reports whether a file starts like a saved plan.
@@ -26,6 +27,12 @@ func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
 
 // IsEventFile reports whether a file starts like the events of a run.
 func IsEventFile(path string) bool { return startsLike(path, eventHeader) }
+
+// IsTraceFile reports whether a file starts like a trace.
+func IsTraceFile(path string) bool { return startsLike(path, traceHeader) }
+
+// isOwnOutput reports whether Reclaim wrote a file. It would change the hash of the code that it lies in.
+func isOwnOutput(path string) bool { return IsPlanFile(path) || isEventLog(path) || IsTraceFile(path) }
 
 // isEventLog also accepts an empty, private file, because --events creates one before the upload.
 func isEventLog(path string) bool {

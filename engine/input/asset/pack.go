@@ -8,60 +8,15 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path"
-	"path/filepath"
-	"slices"
 	"time"
 
 	"reclaim/engine/words"
 )
 
-// entry is one file of a source.
-type entry struct {
-	name, path string
-	mode       os.FileMode
-}
-
-// list returns the files of a source in a fixed order. It follows links, as package managers fill folders with them.
-func list(source string) ([]entry, error) { return walk(nil, source, "", nil) }
-
-func walk(found []entry, at, name string, parents []os.FileInfo) ([]entry, error) {
-	info, err := os.Stat(at)
-	switch {
-	case err != nil:
-		return nil, err
-	case info.Mode().IsRegular():
-		return append(found, newEntry(at, name, info)), nil
-	case !info.IsDir():
-		return nil, words.AssetNotAFile.With(at)
-	case slices.ContainsFunc(parents, func(p os.FileInfo) bool { return os.SameFile(p, info) }):
-		return nil, words.AssetLinkLoop.With(at)
-	}
-	children, err := os.ReadDir(at)
-	for _, child := range children {
-		if inner := filepath.Join(at, child.Name()); err == nil && !isState(inner) {
-			found, err = walk(found, inner, path.Join(name, child.Name()), append(parents, info))
-		}
-	}
-	return found, err
-}
-
-// newEntry makes the file readable by all, whatever the umask was: Lambda runs code as another user.
-func newEntry(at, name string, info os.FileInfo) entry {
-	e := entry{name: name, path: at, mode: 0o644}
-	if name == "" {
-		e.name = filepath.Base(at)
-	}
-	if info.Mode()&0o111 != 0 {
-		e.mode = 0o755
-	}
-	return e
-}
-
 // Sum describes a source as it was read.
 type Sum struct {
 	Hash    string // of its names, executable bits and bytes
-	LeftOut string // the plan and event files in it, for a message
+	LeftOut string // the plan, trace and event files in it, for a message
 }
 
 // SumOf reads a file or folder of local code.
@@ -78,7 +33,7 @@ func read(source string, local bool, next func(entry) (io.Writer, error)) (Sum, 
 	var leftOut []string
 	all := sha256.New()
 	for _, e := range entries {
-		if local && e.path != source && (IsPlanFile(e.path) || isEventLog(e.path)) {
+		if local && e.path != source && isOwnOutput(e.path) {
 			leftOut = append(leftOut, e.name)
 			continue
 		}

@@ -32,6 +32,8 @@ func TestParameterFilesAreParsedOrExplained(t *testing.T) {
 		"a string":         {file: `"A"`, err: "expected an object"},
 		"broken":           {file: `{`, err: "line 1, column 1"},
 		"empty":            {err: "line 1, column 1"},
+		"a no-break space": {file: "{\n\u00a0\"A\": \"swordfish\"}", err: `line 2, column 1: not JSON: the character "\u00a0"`},
+		"UTF-16":           {file: "\xff\xfe[\x00\"\x00A\x00=\x00\xe9\x00\"\x00]\x00", want: map[string]string{"A": "é"}},
 		"a trailing comma": {file: "{\"A\": \"swordfish\",\n }", err: "line 2, column 2"},
 	} {
 		path := filepath.Join(t.TempDir(), "p.json")

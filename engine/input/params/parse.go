@@ -10,8 +10,10 @@ import (
 	"regexp"
 	"strings"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
 var assignment = regexp.MustCompile(`^[A-Za-z0-9]+=`)
@@ -90,7 +92,7 @@ func (s parsed) addFile(path string) error {
 	if err != nil {
 		return err
 	}
-	b = bytes.TrimPrefix(b, []byte("\xef\xbb\xbf")) // Windows editors write a byte order mark
+	b = template.AsUTF8(b)
 	v, err := value.ParseJSON(b)
 	if err != nil {
 		return notJSON(b)
@@ -117,11 +119,15 @@ const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "Paramet
 
 // notJSON gives the place of a syntax error. The parser's own message would quote a character of a value.
 func notJSON(b []byte) error {
+	at := len(b)
 	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(b, new(any))); ok {
-		b = b[:max(syntax.Offset-1, 0)]
+		at = int(max(syntax.Offset-1, 0))
 	}
-	return fmt.Errorf("line %d, column %d: this is not JSON, which has no comments or trailing commas. %s",
-		1+bytes.Count(b, []byte("\n")), len(b)-bytes.LastIndexByte(b, '\n'), fileForms)
+	place := fmt.Sprintf("line %d, column %d", 1+bytes.Count(b[:at], []byte("\n")), at-bytes.LastIndexByte(b[:at], '\n'))
+	if space, ok := template.OddSpace(b[at:]); ok {
+		return fmt.Errorf("%s: %w. %s", place, words.OddSpaceInJSON.With(space), words.HintPlainSpaces)
+	}
+	return fmt.Errorf("%s: this is not JSON, which has no comments or trailing commas. %s", place, fileForms)
 }
 
 func (s parsed) addItem(n int, item value.Value) error {

@@ -41,6 +41,9 @@ func (e *evaluation) toJSON(n *node) result {
 	}
 	var b bytes.Buffer
 	r.writeJSON(&b)
+	if b.Len() > maxText {
+		return e.tooLong(n)
+	}
 	return result{v: m.apply(value.Of(b.String())), at: n}
 }
 

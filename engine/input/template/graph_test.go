@@ -106,7 +106,7 @@ func TestTheExampleStacksBind(t *testing.T) {
 		"site.yaml":     {"Style", "Page", "Robots", "Bundle", "Checksums"},
 		"checkout.yaml": {"CheckoutRole", "CheckoutApi", "CheckoutLogs", "Settings"},
 	} {
-		tpl, err := ParseFile(filepath.Join("..", "..", "testdata", "stacks", file))
+		tpl, err := ParseFile(filepath.Join("..", "..", "..", "testdata", "stacks", file))
 		if err != nil {
 			t.Fatal(err)
 		}

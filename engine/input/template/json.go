@@ -58,6 +58,10 @@ func (r *jsonReader) syntax(err error) {
 		r.advance(len(r.src))
 		err = errors.New("the file ends in the middle of a value")
 	}
+	if space, ok := OddSpace(r.src[r.off:]); ok {
+		r.failAt(int(r.line), int(r.col), "", words.HintPlainSpaces, words.OddSpaceInJSON.With(space))
+		return
+	}
 	r.failAt(int(r.line), int(r.col), "", words.HintSyntax, words.NotJSON.With(printable(err.Error())))
 }
 

@@ -46,7 +46,7 @@ func TestMessagesForInvalidJSON(t *testing.T) {
 // FuzzParse checks that no input panics and that every error has a position.
 func FuzzParse(f *testing.F) {
 	for _, file := range []string{"site.yaml", "orders.yaml"} {
-		src, err := os.ReadFile(filepath.Join("..", "..", "testdata", "stacks", file))
+		src, err := os.ReadFile(filepath.Join("..", "..", "..", "testdata", "stacks", file))
 		if err != nil {
 			f.Fatal(err)
 		}

@@ -74,12 +74,20 @@ func (p *parser) subParts(n, text, vars *node, in context) []*node {
 func (e *evaluation) sub(n *node) result {
 	var m mix
 	var b strings.Builder
+	computed := map[*node]result{} // a variable may be used many times, and be an Fn::Sub itself
 	for _, part := range n.items {
-		r := e.eval(part)
+		r, ok := computed[part]
+		if !ok {
+			r = e.eval(part)
+			computed[part] = r
+		}
 		if r.v.Kind() == value.Unknown {
 			e.lateName(b.String(), r)
 		}
 		b.WriteString(e.scalar(&m, r, "Fn::Sub"))
+		if b.Len() > maxText {
+			return e.tooLong(n)
+		}
 	}
 	return result{v: m.apply(value.Of(b.String())), at: n}
 }

@@ -53,15 +53,28 @@ func (p *parser) base64(n, arg *node, in context) {
 	n.become(opBase64, arg)
 }
 
+// maxText bounds a text that a function builds, in bytes. It is twice what CloudFormation allows for a whole template.
+const maxText = 2 << 20
+
+func (e *evaluation) tooLong(n *node) result {
+	return e.bad(n, words.HintLongText, words.TextTooLong.With(maxText>>20))
+}
+
 func (e *evaluation) join(n *node) result {
 	var m mix
 	delimiter := e.scalar(&m, e.eval(n.items[0]), "Fn::Join")
 	var texts []string
+	length := -len(delimiter)
 	for _, item := range e.list(&m, n.items[1], "Fn::Join") {
 		if item.v.Kind() == value.Unknown {
 			e.lateName(strings.Join(texts, delimiter)+delimiter, item)
 		}
-		texts = append(texts, e.scalar(&m, item, "Fn::Join"))
+		text := e.scalar(&m, item, "Fn::Join")
+		texts = append(texts, text)
+		length += len(delimiter) + len(text)
+		if length > maxText {
+			return e.tooLong(n)
+		}
 	}
 	return result{v: m.apply(value.Of(strings.Join(texts, delimiter))), at: n}
 }
@@ -76,6 +89,9 @@ func (e *evaluation) split(n *node) result {
 func (e *evaluation) base64(n *node) result {
 	var m mix
 	text := e.scalar(&m, e.eval(n.items[0]), "Fn::Base64")
+	if base64.StdEncoding.EncodedLen(len(text)) > maxText {
+		return e.tooLong(n)
+	}
 	return result{v: m.apply(value.Of(base64.StdEncoding.EncodeToString([]byte(text)))), at: n}
 }
 

@@ -18,7 +18,7 @@ import (
 // read makes the tree of a file, nil when its syntax is broken. A file that starts with "{" and is JSON is read as
 // JSON, since YAML refuses some of it (surrogate pairs in strings).
 func (p *parser) read(src []byte) *node {
-	src = bytes.TrimPrefix(src, []byte("\xef\xbb\xbf"))
+	src = AsUTF8(src)
 	head := bytes.TrimLeft(src, " \t\r\n")
 	if len(head) == 0 {
 		p.failAt(1, 1, "", words.HintResources, words.EmptyFile.With())

@@ -28,7 +28,7 @@ const (
 var (
 	yamlLine    = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
 	indentTab   = regexp.MustCompile(`^[ -]*(\t)`)
-	oddIndent   = regexp.MustCompile(`^(?:[ -]*|[^#:]*:)([\x{a0}\x{2000}-\x{200b}\x{202f}\x{3000}])`)
+	oddIndent   = regexp.MustCompile(`^(?:[ -]*|[^#:]*:)(` + oddSpaces + `)`)
 	openQuote   = regexp.MustCompile(`(?:^|[\s\[{,:])("(?:[^"\\]|\\.)*\\?|'(?:[^']|'')*)$`)
 	openBracket = regexp.MustCompile(`([\[{])`)
 	firstWord   = regexp.MustCompile(`(\S)`)
@@ -70,6 +70,13 @@ func tryYAML(lines []string) yamlError {
 			return yamlErrorOf(err)
 		}
 	}
+}
+
+// ExplainYAML turns the library's error about any YAML file into the place and the cause, as for a template.
+func ExplainYAML(path string, src []byte, err error) Problems {
+	p := &parser{path: path}
+	p.yamlSyntax(src, err)
+	return p.problems
 }
 
 // yamlSyntax reports the cause of the library's error, or else that error in the first line that brings it about.

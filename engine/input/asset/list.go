@@ -1,0 +1,117 @@
+package asset
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+	"syscall"
+
+	"reclaim/engine/words"
+)
+
+// maxFiles is far above what a function's 250 MB hold. Links can make a folder of a hundred entries stand for billions.
+const maxFiles = 250_000
+
+// entry is one file of a source.
+type entry struct {
+	name, path string
+	mode       os.FileMode
+}
+
+// list returns the files of a source in a fixed order. It follows links, as package managers fill folders with them.
+func list(source string) ([]entry, error) {
+	l := lister{source: source, folders: map[folderID]*listing{}}
+	if err := l.walk(source, ""); err != nil {
+		return nil, err
+	}
+	return l.found, nil
+}
+
+// A lister reads each folder once, however many links lead to it.
+type lister struct {
+	source  string
+	found   []entry
+	folders map[folderID]*listing
+}
+
+type folderID struct{ device, inode uint64 }
+
+// A listing is what a folder added to lister.found.
+type listing struct {
+	name     string
+	from, to int
+	done     bool
+}
+
+func (l *lister) walk(at, name string) error {
+	info, err := os.Stat(at)
+	switch {
+	case err != nil:
+		return err
+	case info.Mode().IsRegular():
+		return l.add(newEntry(at, name, info))
+	case !info.IsDir():
+		return words.AssetNotAFile.With(at)
+	}
+	stat := info.Sys().(*syscall.Stat_t)
+	id := folderID{uint64(stat.Dev), stat.Ino}
+	switch earlier := l.folders[id]; {
+	case earlier == nil:
+		return l.readFolder(at, name, id)
+	case earlier.done:
+		return l.repeat(earlier, name)
+	}
+	return words.AssetLinkLoop.With(at)
+}
+
+func (l *lister) readFolder(at, name string, id folderID) error {
+	own := &listing{name: name, from: len(l.found)}
+	l.folders[id] = own
+	children, err := os.ReadDir(at)
+	if err != nil {
+		return err
+	}
+	for _, child := range children {
+		inner := filepath.Join(at, child.Name())
+		if isState(inner) {
+			continue
+		}
+		if err := l.walk(inner, path.Join(name, child.Name())); err != nil {
+			return err
+		}
+	}
+	own.to = len(l.found)
+	own.done = true
+	return nil
+}
+
+// repeat adds a folder's files again under another name.
+func (l *lister) repeat(earlier *listing, name string) error {
+	for _, e := range l.found[earlier.from:earlier.to] {
+		e.name = name + e.name[len(earlier.name):]
+		if err := l.add(e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (l *lister) add(e entry) error {
+	if len(l.found) == maxFiles {
+		return words.AssetTooManyFiles.With(l.source, words.Count(maxFiles, "file"))
+	}
+	l.found = append(l.found, e)
+	return nil
+}
+
+// newEntry makes the file readable by all, whatever the umask was: Lambda runs code as another user.
+func newEntry(at, name string, info os.FileInfo) entry {
+	e := entry{name: name, path: at, mode: 0o644}
+	if name == "" {
+		e.name = filepath.Base(at)
+	}
+	if info.Mode()&0o111 != 0 {
+		e.mode = 0o755
+	}
+	return e
+}
