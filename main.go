@@ -19,6 +19,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/support/trace"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/sandbox"
@@ -39,6 +40,7 @@ const (
 )
 
 func main() {
+	abortOnCrash()
 	tuneGC()
 	os.Exit(program().Run(context.Background(), os.Args[1:]))
 }
@@ -146,7 +148,7 @@ func signals() (<-chan os.Signal, func()) {
 
 func openStore(location string, o app.StoreOptions) (app.Store, error) {
 	admin := storeAdmin(o)
-	place, err := admin.Place(context.Background(), location)
+	place, err := admin.Place(trace.With(context.Background(), o.Tracer), location)
 	if err != nil {
 		return nil, err
 	}
@@ -167,8 +169,8 @@ func storeAdmin(o app.StoreOptions) locate.Admin {
 }
 
 func openCloud(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
-	return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine, MinWindow: c.MinWindow,
-		Timeouts: c.Timeouts}, types)
+	return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Role: c.Role, Machine: c.Machine,
+		MinWindow: c.MinWindow, Timeouts: c.Timeouts}, types)
 }
 
 // The demo deploys one of these templates.

@@ -27,6 +27,7 @@ var rules = map[string][]string{
 	"engine/words":               nil,
 	"engine/support/command":     nil,
 	"engine/support/crash":       nil,
+	"engine/support/trace":       {"engine/model/value"},
 	"engine/support/schedule":    nil,
 	"engine/support/lists":       nil,
 	"engine/enginetest/testtool": {"engine/words"},
@@ -43,7 +44,7 @@ var rules = map[string][]string{
 	"engine/diff":                {"engine/model/value", "engine/model/resource", "engine/words"},
 	"engine/input/cfn":           {"engine/words"},
 	"engine/recovery": {"engine/support/schedule", "engine/words", "engine/model/value", "engine/model/resource", "engine/model/record",
-		"engine/diff", "engine/support/crash"},
+		"engine/diff", "engine/support/crash", "engine/support/trace"},
 	"engine/plan": {
 		"engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
 		"engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
@@ -58,7 +59,7 @@ var rules = map[string][]string{
 		"engine/model/...", "engine/support/...", "engine/words",
 	},
 	"engine/deploy": {
-		"engine/planner", "engine/decide", "engine/state",
+		"engine/planner", "engine/decide", "engine/state", "engine/support/trace",
 		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
 		"engine/plan", "engine/model/event", "engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},
@@ -67,7 +68,7 @@ var rules = map[string][]string{
 	"providers": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/support/crash", "engine/input/asset", "engine/input/assembly",
 		"engine/input/macro", "providers/..."},
 	"providers/aws/...": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/words", "engine/support/crash", "engine/support/command",
-		"engine/input/asset", "engine/input/assembly", "providers/aws/..."},
+		"engine/support/trace", "engine/input/asset", "engine/input/assembly", "providers/aws/..."},
 	"providers/std/...":      {"engine/model/resource", "engine/model/value", "engine/support/crash"},
 	"providers/aws/registry": nil,
 	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // the simulator is independent of its clients
@@ -89,6 +90,7 @@ var rules = map[string][]string{
 	"engine/enginetest/bench/...":     {"..."},
 	"engine/enginetest/crashtest/...": {"..."},
 	"engine/enginetest/fakes":         {"engine/model/..."},
+	"engine/enginetest/edits":         nil,
 	"engine/enginetest/network":       nil,
 	"engine/enginetest/stacks":        {"..."},
 	"engine/enginetest/rig":           {"..."},

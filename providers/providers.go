@@ -56,6 +56,7 @@ func Refused(typ string) string {
 type Config struct {
 	Region  string // --region; empty leaves it to the SDK's chain
 	Profile string // --profile; empty leaves it to the SDK's chain
+	Role    string // --role-arn; empty assumes none
 	Machine string // ID of this machine, part of the keys of local types
 	// MinWindow raises shorter consistency windows of cloud types (--visibility-delay).
 	MinWindow time.Duration
@@ -88,7 +89,7 @@ func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
 	if !slices.ContainsFunc(types, inAWS) {
 		return out, nil
 	}
-	config := session.Config{Region: c.Region, Profile: c.Profile, Transport: c.Transport}
+	config := session.Config{Region: c.Region, Profile: c.Profile, Role: c.Role, Transport: c.Transport}
 	s, err := session.Open(ctx, config)
 	if err != nil {
 		return nil, err

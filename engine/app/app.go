@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -23,6 +24,8 @@ type App struct {
 	Options
 	// Notify receives warnings and remarks for the user, from any goroutine. It may be nil.
 	Notify func(message string)
+	// Tracer is the one that the requests' contexts carry. It may be nil.
+	Tracer *trace.Tracer
 
 	supplied sync.Map // parameterKey → value
 
@@ -59,6 +62,7 @@ type Options struct {
 	StaysOpen        bool // a UI: reads never wait for a team store
 	Region           string
 	Profile          string
+	Role             string        // assumed for every stack, but not for the store
 	Scope            string        // ACCOUNT/REGION; picks among stacks of one name
 	VisibilityDelay  time.Duration // the least time that AWS gets to show a new resource
 	Parallel         int           // concurrent calls

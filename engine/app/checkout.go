@@ -50,7 +50,7 @@ func (a *App) inThisCheckout(p *plan.Plan) *plan.Plan {
 }
 
 func (a *App) templateFits(p *plan.Plan) bool {
-	if listed, _ := a.listed(p.Stack.Name); listed.Name != "" {
+	if listed, _ := a.listed(p.Stack.Name); listed.Template != "" {
 		return listed.Template == p.Template.Path
 	}
 	text, err := os.ReadFile(p.Template.Path)

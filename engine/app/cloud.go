@@ -38,6 +38,7 @@ type Cloud interface {
 // CloudConfig selects the cloud. The AWS SDK's own configuration provides the rest.
 type CloudConfig struct {
 	Region, Profile string
+	Role            string        // the ARN of a role to assume, or ""
 	Machine         string        // this machine's ID, part of the keys of local types
 	MinWindow       time.Duration // see Options.VisibilityDelay
 	Timeouts        map[string]time.Duration
@@ -131,14 +132,15 @@ func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, e
 	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
 		listed = project.Stack{}
 	}
+	a.showToTracer(ctx, w)
 	w.cloud, err = a.openCloud(ctx, listed, id.Scope.Region, a.Types.anyCloudType())
 	return w, err
 }
 
-// openCloud takes profile and region from the flags, then from reclaim.yaml. region is the fallback.
+// openCloud takes profile, role and region from the flags, then from reclaim.yaml. region is the fallback.
 func (a *App) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
 	cloud, err := a.OpenCloud(ctx, CloudConfig{Region: cmp.Or(a.Region, listed.Region, region), Profile: cmp.Or(a.Profile, listed.Profile),
-		Machine: a.MachineID(), MinWindow: a.VisibilityDelay, Timeouts: a.Timeouts}, types)
+		Role: cmp.Or(a.Role, listed.Role), Machine: a.MachineID(), MinWindow: a.VisibilityDelay, Timeouts: a.Timeouts}, types)
 	if err != nil {
 		return nil, fmt.Errorf("connect to AWS: %w", err)
 	}
@@ -165,8 +167,12 @@ func (a *App) openNamed(ctx context.Context, name, region string, types []string
 	if err := cmp.Or(openErr, err); err != nil {
 		return nil, err
 	}
+	exists := func(local bool) bool {
+		return slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && id.Scope.IsLocal() == local })
+	}
 	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
-	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && !id.Scope.IsLocal() }) {
+	// A template that creates nothing is one for AWS too, unless it empties a local stack.
+	if exists(false) || (len(types) == 0 && !exists(true)) {
 		types = slices.Concat(types, a.Types.anyCloudType())
 	}
 	w.cloud, w.stack, err = a.locate(ctx, name, region, types)

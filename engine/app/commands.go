@@ -26,7 +26,8 @@ import (
 func (a *App) Line(args ...string) string { return a.flags().Line(args...) }
 
 func (a *App) flags() command.Flags {
-	flags := slices.Concat(command.Optional("--store", a.StorePath), command.Optional("--region", a.Region), command.Optional("--profile", a.Profile))
+	flags := slices.Concat(command.Optional("--store", a.StorePath), command.Optional("--region", a.Region), command.Optional("--profile", a.Profile),
+		command.Optional("--role-arn", a.Role))
 	if a.VisibilityDelay != 0 {
 		flags = append(flags, "--visibility-delay", a.VisibilityDelay.String())
 	}

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/watch"
 )
 
@@ -60,6 +61,7 @@ type StoreOptions struct {
 	Offline         bool   // read only this machine's copy
 	Background      bool   // open the copy at once and refresh it behind
 	Region, Profile string // unless its URL names them
+	Tracer          *trace.Tracer
 }
 
 // Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.
@@ -112,6 +114,7 @@ func (a *App) explainOpen(location string, err error) error {
 
 func (a *App) storeOptions(o StoreOptions) StoreOptions {
 	o.ReadOnly, o.Offline, o.Background, o.Region, o.Profile = a.ReadOnly, a.Offline, a.StaysOpen, a.Region, a.Profile
+	o.Tracer = a.Tracer
 	o.Note = func(m string) { a.notify("%s", m) }
 	return o
 }

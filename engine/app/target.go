@@ -30,7 +30,7 @@ func (a *App) Project() (project.File, error) {
 
 func (a *App) listed(stack string) (project.Stack, error) {
 	file, err := a.Project()
-	return file.Stacks[stack], err
+	return file.Entry(stack), err
 }
 
 // Templates lists what can be planned in the current folder. It needs no store.

@@ -76,7 +76,11 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 		return nil, err
 	}
 	w.graph, w.earlier = graph, t.earlier
-	return w, a.blameUndeployed(ctx, t, a.bindToStack(ctx, w, t))
+	if err := a.bindToStack(ctx, w, t); err != nil {
+		return w, a.blameUndeployed(ctx, t, err)
+	}
+	a.showToTracer(ctx, w)
+	return w, nil
 }
 
 // checkTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.
@@ -108,7 +112,7 @@ func (a *App) checkTemplate(ctx context.Context, t *target) (*template.Graph, er
 // offlineBinding leaves account and region unknown.
 func (a *App) offlineBinding(t *target) template.Binding {
 	var scope resource.Scope
-	if a.Types.allLocal(a.typesOf(t)) {
+	if types := a.typesOf(t); len(types) > 0 && a.Types.allLocal(types) {
 		scope = a.localScope()
 	}
 	return a.binding(t, scope)

@@ -11,10 +11,12 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
+	"reclaim/engine/support/trace"
 )
 
 // Observe makes the reads that Decide needs. It does not change its input. Errors of the cloud are part of the subject, and not returned.
 func Observe(ctx context.Context, in Input) (Subject, error) {
+	ctx = trace.WithResource(ctx, in.subject.ID)
 	s, err := in.subject.observed(ctx)
 	if err != nil {
 		return s, err

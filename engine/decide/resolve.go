@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/trace"
 )
 
 // Resolved has a template resource's params, as far as they are known.
@@ -24,6 +25,7 @@ func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f t
 	if err != nil {
 		return Resolved{}, err
 	}
+	trace.From(ctx).Notice(params)
 	if e, ok := p.(resource.Expander); ok {
 		if params, err = expand(ctx, e, r, params, writers); err != nil {
 			return Resolved{}, fmt.Errorf("%s (line %d): %w", r.ID, r.Line, err)

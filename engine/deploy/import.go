@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -25,6 +26,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 		return Outcome{}, err
 	}
 	lock := env.newLock(p.Stack, record.VerbImport)
+	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template, lock.Basis = p.Template.Path, p.Basis
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
@@ -84,7 +86,7 @@ func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemR
 		r := &records[i]
 		t := &task{shared: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt}}
 		t.provider, _ = s.env.Cloud.Provider(r.Type)
-		items[i] = t.end(t.tagImported(crash.With(ctx, r.ID)))
+		items[i] = t.end(t.tagImported(crash.With(trace.WithResource(ctx, r.ID), r.ID)))
 	})
 	return items
 }

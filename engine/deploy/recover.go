@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -26,6 +27,7 @@ const recoverVerb = "recover"
 // It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	lock := env.newLock(r.Stack, recoverVerb)
+	ctx = trace.WithRun(ctx, lock.Execution)
 	var err error
 	if r.TakeLock != "" {
 		lock, err = env.Store.Take(ctx, r.TakeLock, lock)

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -25,6 +26,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		r.Only = r.Plan.Limits() // or history would show one removal as a full destroy
 	}
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
+	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.RolledBackRun, r.Only, r.Plan.Basis
 	if len(r.Plan.Only) > 0 {
 		lock.Gen = r.Plan.Only[0].Gen

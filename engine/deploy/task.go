@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -100,6 +101,7 @@ const maxRounds = 24
 // reconcile reads, decides and acts until the resource is finished or blocked.
 func (t *task) reconcile(ctx context.Context) ItemResult {
 	ctx = crash.With(ctx, t.planned.ID)
+	ctx = trace.WithResource(ctx, t.planned.ID)
 	for n := range maxRounds {
 		if end := t.round(ctx, n); end.ended() {
 			return t.end(end)

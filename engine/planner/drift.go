@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -36,6 +37,7 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 
 // drift compares one record with its object.
 func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
+	ctx = trace.WithResource(ctx, r.ID)
 	it := plan.DriftItem{ID: r.ID, Type: r.Type, Gen: r.Gen, Status: r.Status, Physical: r.Physical}
 	p, ok := m.env.Cloud.Provider(r.Type)
 	switch {

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
 )
 
 // prefetch reads all objects with a known key in parallel. Decisions follow the dependency order, but reads need not.
@@ -27,7 +28,7 @@ func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
 			return
 		}
 		read := &decide.Prefetched{Key: key, Began: m.env.Now()}
-		read.Look = decide.At(ctx, m.env.Cloud, p, m.stack.Scope, key)
+		read.Look = decide.At(trace.WithResource(ctx, r.ID), m.env.Cloud, p, m.stack.Scope, key)
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		reads[r.ID] = read

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
 )
 
 // Gatherer collects evidence. It writes nothing and changes nothing.
@@ -104,6 +105,7 @@ func (g *Gatherer) provider(typ string) (resource.Provider, bool) {
 // gather completes e, which has what the caller knows.
 func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, entered string) (Evidence, error) {
 	r := e.Record
+	ctx = trace.WithResource(ctx, r.ID)
 	e.Now, e.Sealer = g.Now(), g.Sealer
 	p, ok := g.provider(r.Type)
 	if ok {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"sync"
 	"testing"
 
@@ -34,8 +33,7 @@ var checker struct {
 }
 
 func startChecker(t *testing.T) {
-	ministack, _ := filepath.EvalSymlinks(testtool.Need(t, "ministack")) // it brings a botocore that is as new as our facts
-	cmd := exec.Command(testtool.Need(t, filepath.Dir(ministack)+"/python3"), "-c", checkScript)
+	cmd := exec.Command(testtool.Botocore(t), "-c", checkScript)
 	cmd.Stderr = os.Stderr
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()

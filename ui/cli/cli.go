@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/app"
+	"reclaim/engine/support/trace"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )
@@ -57,6 +58,8 @@ type session struct {
 	*App
 	app                  *app.App
 	json, plain, noColor bool
+	tracePath            string
+	traceFile            *os.File // nil without a trace
 
 	typed []string       // the whole command line
 	cmd   *cobra.Command // nil until its body runs
@@ -74,7 +77,8 @@ type session struct {
 
 func (a *App) newSession() *session {
 	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), interrupt: &interrupts{stderr: a.Stderr}}
-	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: func(m string) { s.note("%s", m) }}
+	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: func(m string) { s.note("%s", m) },
+		Tracer: trace.New(a.Build.Version)}
 	return s
 }
 
@@ -84,7 +88,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	defer s.app.Close()
 	signals, stop := a.Signals()
 	defer stop()
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancel(trace.With(ctx, s.app.Tracer))
 	defer cancel()
 	go s.interrupt.listen(ctx, signals, cancel)
 
@@ -104,7 +108,9 @@ func (a *App) Run(ctx context.Context, args []string) int {
 			s.rep.result = s.rep.text
 		}
 	}
-	return s.finish(err)
+	exit := s.finish(err)
+	s.endTrace(exit)
+	return exit
 }
 
 // page returns the layout for stdout.

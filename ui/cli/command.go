@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/input/asset"
 	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 )
@@ -63,6 +64,12 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
 		}
 		if err := checkOverwrite("--events", s.opt.events, asset.IsEventFile); err != nil {
+			return err
+		}
+		if s.app.Role != "" && !project.IsRole(s.app.Role) {
+			return fmt.Errorf("--role-arn %s: expected the ARN of a role, such as %s", s.app.Role, project.RoleExample)
+		}
+		if err := s.startTrace(); err != nil {
 			return err
 		}
 		return sp.run(s, c.Context())

@@ -52,6 +52,8 @@ func (s *session) globalFlags(f *pflag.FlagSet) {
 	f.BoolVar(&s.app.Offline, "offline", false, "read a team store from this machine's copy")
 	f.StringVar(&s.app.Region, "region", "", "AWS `REGION`")
 	f.StringVar(&s.app.Profile, "profile", "", "AWS `PROFILE`")
+	f.StringVar(&s.app.Role, "role-arn", "", "assume the role `ARN` for the stack's calls")
+	f.StringVar(&s.tracePath, "trace", "", "add each call to AWS to `FILE`, without secrets (or set $RECLAIM_TRACE)")
 	f.DurationVar(&s.app.VisibilityDelay, "visibility-delay", 0, "give AWS at least this `TIME` to show a new resource, such as 2m")
 	f.BoolVar(&s.json, "json", false, "print one JSON value")
 	f.BoolVar(&s.plain, "plain", false, "for screen readers: words instead of signs, numbered questions")

@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/template"
 )
 
 // Template is a template that can be planned.
@@ -94,6 +95,7 @@ func resourceTypes(path string) (types []string) {
 		return nil
 	}
 	src, err := os.ReadFile(path)
+	src = template.AsUTF8(src)
 	var file struct {
 		Resources yaml.Node `yaml:"Resources"`
 	}

@@ -28,7 +28,7 @@ type Ignore struct {
 }
 
 // Ignores returns what applies to a stack: the entries at the top of the file, and its own.
-func (f File) Ignores(stack string) Ignores { return slices.Concat(f.ignores, f.Stacks[stack].ignores) }
+func (f File) Ignores(stack string) Ignores { return slices.Concat(f.ignores, f.Entry(stack).ignores) }
 
 // For returns the paths to leave alone in one resource. construct is "" outside a CDK app.
 func (all Ignores) For(id, construct string, schema *resource.Schema) []resource.Managed {

@@ -29,8 +29,9 @@ const FileName = "reclaim.yaml"
 type File struct {
 	Path      string // absolute
 	Stacks    map[string]Stack
-	Store     string // a URL, an absolute path, or ""
-	Transform bool   // macros may be expanded through CloudFormation
+	AppStacks map[string]Stack // entries without a template, which give a role to a stack of a CDK app
+	Store     string           // a URL, an absolute path, or ""
+	Transform bool             // macros may be expanded through CloudFormation
 
 	ignores Ignores // of every stack
 	source  []byte
@@ -41,6 +42,7 @@ type Stack struct {
 	Name            string
 	Template        string // absolute
 	Region, Profile string // flags override them
+	Role            string // the ARN of a role to assume; a flag overrides it
 	Parameters      map[string]string
 
 	scope   string // ACCOUNT/REGION[+ENDPOINT], "local", or "" for any
@@ -72,7 +74,7 @@ var storeLine = regexp.MustCompile(`(?i)\bstore["']?\s*:|(s3|file)://`)
 // FindStore is like Find for File.Store. A broken file that cannot name a store is no error: a typo must not stop status.
 func FindStore(dir string) (string, error) {
 	f, err := Find(dir)
-	if f.Store == "" && f.Path != "" && len(f.source) <= maxBytes && !storeLine.Match(f.source) {
+	if f.Store == "" && f.Path != "" && len(f.source) <= maxBytes && !storeLine.Match(template.AsUTF8(f.source)) {
 		return "", nil
 	}
 	return f.Store, err
@@ -90,6 +92,14 @@ func ValidStackName(name string) bool { return len(name) <= 128 && stackNamePatt
 
 // Names returns the names of the stacks, sorted.
 func (f File) Names() []string { return slices.Sorted(maps.Keys(f.Stacks)) }
+
+// Entry returns what the file says about a stack, or the zero Stack.
+func (f File) Entry(name string) Stack {
+	if s, ok := f.AppStacks[name]; ok {
+		return s
+	}
+	return f.Stacks[name]
+}
 
 // Pick returns the stack that an argument, or --stack alone, names. It returns the zero Stack if the argument is a file.
 func (f File) Pick(arg, stack string) (none Stack, _ error) {
@@ -112,7 +122,7 @@ func (f File) Pick(arg, stack string) (none Stack, _ error) {
 }
 
 // ScopeHint ends errors about the wrong account or region.
-const ScopeHint = "Check --profile, --region and AWS_ENDPOINT_URL"
+const ScopeHint = "Check --profile, --role-arn, --region and AWS_ENDPOINT_URL"
 
 // CheckScope fails if calls go to another scope than the listed one.
 func (s Stack) CheckScope(actual resource.Scope) error {

@@ -48,6 +48,9 @@ func TestMessagesForAnInvalidReclaimYAML(t *testing.T) {
 		"nothing to ignore":  {"ignore:\n  Web:\n", "2:7: ignore.Web: expected the path of a property, found nothing"},
 		"a broken path":      {"ignore:\n  Web: [A, 'Tags[team']\n", `2:12: ignore.Web: expected the path of a property, found "Tags[team"`},
 		"an empty target":    {"ignore: {/: A}\n", `1:10: ignore: "/" names no resource`},
+		"a role's name":      {"stacks:\n  a: {template: x, role: deploy}\n", `2:26: stacks.a.role: expected a role, found "deploy"`},
+		"a tab":              {"stacks:\n\ta: {template: x}\n", "2:1: not YAML: a tab indents this line"},
+		"a no-break space":   {"stacks: {a: {template: x}}\n\u00a0store: s\n", `2:1: "\u00a0store" is not supported here. It starts with "\u00a0"`},
 		"control characters": {"stacks:\n  \"a\\e\": {template: x}\n", `2:3: stacks: invalid stack name "a\x1b"`},
 	} {
 		_, err := configuredStacks(t, c.text)
@@ -124,5 +127,20 @@ func TestConsentIsAddedOnlyWhereTheFileStaysValid(t *testing.T) {
 		if err != nil || f.Transform != added || (addErr == nil) != added || !strings.HasPrefix(string(f.source), text) {
 			t.Errorf("%q became %q: %v, %v", text, f.source, addErr, err)
 		}
+	}
+}
+
+func TestAFileInUTF16IsReadAndHidesNoStore(t *testing.T) {
+	inUTF16 := func(ascii string) string { return "\xff\xfe" + strings.Join(strings.Split(ascii, ""), "\x00") + "\x00" }
+	f, err := configuredStacks(t, inUTF16("store: s3://bucket/a\r\n"))
+	if err != nil || f.Store != "s3://bucket/a" {
+		t.Errorf("got %q, %v", f.Store, err)
+	}
+	if err := f.AllowTransform(); err == nil {
+		t.Error("a line of UTF-8 was added")
+	}
+	broken, _ := configuredStacks(t, inUTF16("store: [\r\n"))
+	if _, err := FindStore(filepath.Dir(broken.Path)); err == nil {
+		t.Error("a broken file that names a store was passed over")
 	}
 }

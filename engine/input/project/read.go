@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/words"
 )
 
 const maxBytes = 1 << 20
@@ -34,16 +35,14 @@ func (r *reader) place(n *yaml.Node, where string) template.Problem {
 	return template.Problem{File: r.path, Line: max(n.Line, 1), Col: max(n.Column, 1), Where: where}
 }
 
-var yamlLine = regexp.MustCompile(`line (\d+)`)
-
 func parse(path string, src []byte) (File, error) {
-	r, f := &reader{path: path}, File{Path: path, Stacks: map[string]Stack{}, source: src}
+	r, f := &reader{path: path}, File{Path: path, Stacks: map[string]Stack{}, AppStacks: map[string]Stack{}, source: src}
 	var doc yaml.Node
+	text := template.AsUTF8(src)
 	if len(src) > maxBytes {
 		r.fail(&doc, "", "", "the file is larger than 1 MiB")
-	} else if err := yaml.Unmarshal(src, &doc); err != nil {
-		fmt.Sscanf(yamlLine.FindString(err.Error()), "line %d", &doc.Line)
-		r.fail(&doc, "", "", "not YAML: %s", strings.TrimPrefix(err.Error(), "yaml: "))
+	} else if err := yaml.Unmarshal(text, &doc); err != nil {
+		r.problems = template.ExplainYAML(path, text, err)
 	} else {
 		r.document(&doc, &f)
 	}
@@ -63,7 +62,13 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 	r.members(doc.Content[0], "", []string{"stacks", "store", "transform", "ignore"}, func(section string, _, v *yaml.Node) {
 		switch section {
 		case "stacks":
-			r.members(v, section, nil, func(name string, key, v *yaml.Node) { f.Stacks[name] = r.stack(name, key, v) })
+			r.members(v, section, nil, func(name string, key, v *yaml.Node) {
+				if s := r.stack(name, key, v); s.Template != "" {
+					f.Stacks[name] = s
+				} else {
+					f.AppStacks[name] = s
+				}
+			})
 		case "store":
 			f.Store = r.store(v)
 		case "ignore":
@@ -75,7 +80,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		}
 	})
 	hasSettings := f.Transform || f.Store != "" || len(f.ignores) > 0
-	if len(r.problems) == 0 && len(f.Stacks) == 0 && !hasSettings {
+	if len(r.problems) == 0 && len(f.Stacks)+len(f.AppStacks) == 0 && !hasSettings {
 		r.fail(doc.Content[0], "", hint, "it lists no stacks")
 	}
 }
@@ -96,7 +101,9 @@ func (r *reader) members(n *yaml.Node, where string, known []string, visit func(
 			r.fail(key, where, "Keep one of the two", "%q appears twice", key.Value)
 		case known != nil && !slices.Contains(known, key.Value):
 			hint := "It takes " + strings.Join(known, ", ")
-			if near := template.Nearest(key.Value, known); near != "" {
+			if space, odd := template.OddSpace([]byte(key.Value)); odd {
+				hint = "It starts with " + space + ", which is no plain space. " + words.HintPlainSpaces
+			} else if near := template.Nearest(key.Value, known); near != "" {
 				hint = "Did you mean " + near + "?"
 			}
 			r.fail(key, where, hint, "%q is not supported here", key.Value)
@@ -130,7 +137,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 		return out
 	}
-	r.members(n, where, []string{"template", "scope", "profile", "parameters", "ignore"}, func(key string, _, v *yaml.Node) {
+	r.members(n, where, []string{"template", "scope", "profile", "role", "parameters", "ignore"}, func(key string, _, v *yaml.Node) {
 		switch in := where + "." + key; key {
 		case "template":
 			out.Template = r.text(v, in)
@@ -145,14 +152,21 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			out.Profile = r.text(v, in)
 		case "ignore":
 			out.ignores = r.ignores(v, in, false)
+		case "role":
+			out.Role = v.Value
+			if !IsRole(out.Role) {
+				r.fail(v, in, "Write its ARN, such as "+RoleExample, "expected a role, found %s", describe(v))
+			}
 		case "parameters":
 			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
 		}
 	})
-	if n.Kind == yaml.MappingNode && out.Template == "" {
+	ofCDKApp := out.Role != "" && len(out.Parameters) == 0
+	if out.Template != "" {
+		out.Template = r.absolute(out.Template)
+	} else if n.Kind == yaml.MappingNode && !ofCDKApp {
 		r.fail(at, where, "Write template: and the path of its file", "the stack has no template")
 	}
-	out.Template = r.absolute(out.Template)
 	return out
 }
 

@@ -22,20 +22,20 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/trace"
+	"reclaim/providers/aws/hosts"
 	"reclaim/providers/aws/session"
 )
 
 // Service describes how to call one service.
 type Service struct {
 	ID      string // the SDK's name: "SQS"
-	Host    string // first label of the host name: "sqs"
+	Host    string // the start of its usual host names: "sqs". Run `make hosts` after adding a service
 	Signing string // its name in signatures; "" for Host
 	Speaks  Protocol
 	Codes   map[string]resource.Kind // error codes specific to this service
 	// Messages classifies refusals by a part of their text, where one code has several meanings.
 	Messages map[string]resource.Kind
-	// Global returns the one endpoint of a service without regions, and the region to sign for.
-	Global func(region string, fips, dualStack bool) (host, signing string)
 	// Region says where a request goes, by its members; nil or "" for the session's region.
 	Region func(members value.Map) string
 }
@@ -55,7 +55,7 @@ type Client struct {
 func Open(s *session.Session, service Service) *Client {
 	at := s.Endpoint(service.ID)
 	return &Client{Service: service, Session: s, svc: s.Service(service.ID, at, service.Codes), endpoint: at,
-		signer: v4.NewSigner(func(o *v4.SignerOptions) { o.DisableURIPathEscaping = service.Host == "s3" }),
+		signer: v4.NewSigner(func(o *v4.SignerOptions) { o.DisableURIPathEscaping = service.isS3() }),
 		sender: smithyhttp.NewClientHandlerWithOptions(s.AWS().HTTPClient)}
 }
 
@@ -96,7 +96,7 @@ func (c *Client) EntryError(operation, code string, r session.Reply, done resour
 }
 
 func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
-	at, region, err := c.locate(ctx, r)
+	at, region, err := c.locate(r)
 	if err != nil {
 		return nil, err
 	}
@@ -111,30 +111,56 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
 	var answer value.Map
 	attempt := func(ctx context.Context, in middleware.FinalizeInput) (_ middleware.FinalizeOutput, _ middleware.Metadata, err error) {
-		answer, err = c.attempt(ctx, in.Request.(*smithyhttp.Request), region)
+		began := time.Now()
+		var resp *http.Response
+		answer, resp, err = c.attempt(ctx, in.Request.(*smithyhttp.Request), region)
+		c.Session.Tracer().Record(ctx, session.Outcome(c.traced(r, region, began, answer), resp, err))
 		return
 	}
 	_, _, err = attempts.HandleFinalize(ctx, middleware.FinalizeInput{Request: req}, middleware.FinalizeHandlerFunc(attempt))
 	return answer, err
 }
 
-// locate returns where a request goes, and the region to sign for.
-func (c *Client) locate(ctx context.Context, r *Request) (url, region string, err error) {
+// traced describes an attempt for the trace. An object's bytes stay out of it.
+func (c *Client) traced(r *Request, region string, began time.Time, answer value.Map) trace.Call {
+	call := trace.Call{Service: c.ID, Operation: r.Operation, Region: region, Began: began, Path: r.Path}
+	if c.Speaks.bytes || !c.Session.Tracer().Writing() {
+		return call
+	}
+	members := r.Members
+	if len(r.Body) > 0 {
+		members, _ = decodeXML(r.Body) // a body that is no XML is left out
+	}
+	if len(members) > 0 {
+		call.Request = value.OfMap(members)
+	}
+	if len(answer) > 0 {
+		call.Answer = value.OfMap(answer)
+	}
+	return call
+}
+
+// locate returns the URL of a request's path, and the region to sign for.
+func (c *Client) locate(r *Request) (url, region string, err error) {
 	region = c.Session.Region()
 	if c.Region != nil {
 		region = cmp.Or(c.Region(r.Members), region)
 	}
-	switch {
-	case c.endpoint != nil:
-		return *c.endpoint, region, nil
-	case c.Global != nil:
-		fips, dualStack := c.Session.Variants()
-		host, signing := c.Global(region, fips, dualStack)
-		return "https://" + host, signing, nil
+	path := "/" + strings.TrimPrefix(r.Path, "/")
+	if c.endpoint != nil {
+		return strings.TrimSuffix(*c.endpoint, "/") + path, region, nil
 	}
-	url, err = c.Session.OwnEndpoint(ctx, c.Host, region)
-	return url, region, err
+	own, err := hosts.Find(c.ID, c.Host, region, c.Session.Variant())
+	if err != nil {
+		return "", "", err
+	}
+	if c.isS3() {
+		own.Host, path = hosts.ForBucket(own.Host, path)
+	}
+	return "https://" + own.Host + path, own.SigningRegion, nil
 }
+
+func (s Service) isS3() bool { return s.Host == "s3" }
 
 // request builds the unsigned request.
 func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
@@ -143,8 +169,7 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	if err != nil {
 		return nil, err
 	}
-	plain, err := http.NewRequest(cmp.Or(r.Method, http.MethodPost),
-		strings.TrimSuffix(at, "/")+"/"+strings.TrimPrefix(r.Path, "/")+c.Speaks.query(r), nil)
+	plain, err := http.NewRequest(cmp.Or(r.Method, http.MethodPost), at+c.Speaks.query(r), nil)
 	if err != nil {
 		return nil, err
 	}
@@ -163,39 +188,42 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	return req.SetStream(bytes.NewReader(body))
 }
 
-// attempt signs the request, sends it and reads the response.
-func (c *Client) attempt(ctx context.Context, req *smithyhttp.Request, region string) (value.Map, error) {
+// attempt signs the request, sends it and reads the response. That is nil if none came.
+func (c *Client) attempt(ctx context.Context, req *smithyhttp.Request, region string) (value.Map, *http.Response, error) {
 	creds, err := c.Session.AWS().Credentials.Retrieve(ctx)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	hash, err := hashOf(req)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	req.Header.Set("X-Amz-Content-Sha256", hash)
-	if err := c.signer.SignHTTP(ctx, creds, req.Request, hash, cmp.Or(c.Signing, c.Host), region, time.Now()); err != nil {
-		return nil, err
+	req.Header.Set("User-Agent", c.Session.Tracer().UserAgent(ctx))
+	signedAt := c.Session.Clock().Now()
+	if err := c.signer.SignHTTP(ctx, creds, req.Request, hash, cmp.Or(c.Signing, c.Host), region, signedAt); err != nil {
+		return nil, nil, err
 	}
 	got, _, err := c.sender.Handle(ctx, req)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	resp := got.(*smithyhttp.Response)
 	defer resp.Body.Close()
 	text, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return nil, &smithy.DeserializationError{Err: err}
+		return nil, resp.Response, &smithy.DeserializationError{Err: err}
 	}
 	if resp.StatusCode == http.StatusOK && c.Speaks.failedLate(text) {
 		resp.StatusCode = http.StatusInternalServerError // so that it is retried like any other server error
 	}
 	if resp.StatusCode >= 300 {
-		return nil, &smithyhttp.ResponseError{Response: resp, Err: c.Speaks.refusal(resp.Header, text)}
+		refusal := &smithyhttp.ResponseError{Response: resp, Err: c.Speaks.refusal(resp.Header, text)}
+		return nil, resp.Response, c.Session.Clock().Correct(refusal, signedAt, resp.Header)
 	}
 	answer, err := c.Speaks.decode(text)
 	if err != nil {
-		return nil, &smithy.DeserializationError{Err: err}
+		return nil, resp.Response, &smithy.DeserializationError{Err: err}
 	}
-	return answer, nil
+	return answer, resp.Response, nil
 }

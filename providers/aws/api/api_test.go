@@ -4,7 +4,6 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"net/url"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -12,7 +11,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/providertest"
 )
 
@@ -114,21 +112,5 @@ func TestACallThatGoesOutOnceIsNotRepeated(t *testing.T) {
 	_, _, err := client.Call(t.Context(), api.Request{Operation: "PutBook", Members: book, Once: true})
 	if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) || len(*all) != 1 {
 		t.Errorf("%v after %d requests, want uncertain after one", err, len(*all))
-	}
-}
-
-func TestAServiceIsCalledInItsOwnPartition(t *testing.T) {
-	for region, want := range map[string]string{
-		"eu-west-1": "shelf.eu-west-1.amazonaws.com", "cn-north-1": "shelf.cn-north-1.amazonaws.com.cn", "us-east-1": "shelf.us-east-1.amazonaws.com",
-	} {
-		providertest.OpenAt(t, "http://127.0.0.1:0") // sets the environment
-		s, err := session.Open(t.Context(), session.Config{Region: region})
-		if err != nil {
-			t.Fatal(err)
-		}
-		at, err := s.OwnEndpoint(t.Context(), "shelf", region)
-		if u, _ := url.Parse(at); err != nil || u.Host != want {
-			t.Errorf("%s: %s, %v; want %s", region, at, err, want)
-		}
 	}
 }

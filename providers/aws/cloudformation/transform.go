@@ -109,7 +109,7 @@ func (c *Client) stage(ctx context.Context, stack string, body []byte) (string, 
 	if err := objects.Put(ctx, bucket, stack, bytes.NewReader(body), nil); err != nil {
 		return "", err
 	}
-	return objects.URL(ctx, bucket, stack)
+	return objects.URL(bucket, stack)
 }
 
 // unstage ignores errors: most templates are not staged, and their users may have no rights in S3.

@@ -197,6 +197,6 @@ func (c *Client) PresignPut(ctx context.Context, bucket, key string, life time.D
 }
 
 // URL returns the unsigned address of an object.
-func (c *Client) URL(ctx context.Context, bucket, key string) (string, error) {
-	return c.raw.URL(ctx, path(bucket, key))
+func (c *Client) URL(bucket, key string) (string, error) {
+	return c.raw.URL(path(bucket, key))
 }

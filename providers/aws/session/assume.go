@@ -14,10 +14,12 @@ import (
 // so they would send credentials to AWS even with AWS_ENDPOINT_URL set.
 type endpoint struct{ base *string }
 
-// assume sends AssumeRole to the same endpoint as every other call. It asks for an hour, as the AWS CLI does:
-// the SDK's 15 minutes would cut a custom resource's timeout short.
+// sessionLength is what the AWS CLI asks for, and what every role allows. The SDK's 15 minutes would cut a custom resource's timeout short.
+const sessionLength = time.Hour
+
+// assume sends AssumeRole to the same endpoint as every other call.
 func (e *endpoint) assume(o *stscreds.AssumeRoleOptions) {
-	o.Client, o.Duration = &assumer{o.Client, e}, cmp.Or(o.Duration, time.Hour)
+	o.Client, o.Duration = &assumer{o.Client, e}, cmp.Or(o.Duration, sessionLength)
 }
 
 type assumer struct {
@@ -34,21 +36,28 @@ func (a *assumer) AssumeRole(ctx context.Context, in *sts.AssumeRoleInput, opts 
 	})...)
 }
 
-// Derive returns a session in another region. If role is set, the session assumes it on first use.
+// renewalLead is how long before its end a role's session is renewed, so that no call arrives with credentials that have just expired.
+const renewalLead = time.Minute
+
+// Derive returns a session in another region. If role is set, the session assumes it on first use, and again whenever it runs out.
 func (s *Session) Derive(region, role, externalID string) *Session {
 	if region == s.Region() && role == "" {
 		return s
 	}
-	out := &Session{cfg: s.cfg.Copy(), creds: s.creds, endpoints: map[string]string{}}
+	out := &Session{cfg: s.cfg.Copy(), creds: s.creds, clock: s.clock, tracer: s.tracer, endpoints: map[string]string{}}
 	if role != "" {
 		assumed := stscreds.NewAssumeRoleProvider(s.sts, role, func(o *stscreds.AssumeRoleOptions) {
-			if o.RoleSessionName = "reclaim"; externalID != "" {
+			o.RoleSessionName = "reclaim"
+			o.Duration = sessionLength
+			if externalID != "" {
 				o.ExternalID = &externalID
 			}
 		})
-		out.creds = &credentials{next: aws.NewCredentialsCache(assumed), profile: s.creds.profile, root: s.creds.root, signIn: s.creds.signIn}
+		renewed := aws.NewCredentialsCache(assumed, func(o *aws.CredentialsCacheOptions) { o.ExpiryWindow = renewalLead })
+		out.creds = &credentials{next: renewed, role: role, assumedWith: s.creds}
 	}
-	out.cfg.Region, out.cfg.Credentials = region, out.creds
+	out.cfg.Region = region
+	out.cfg.Credentials = out.creds
 	out.openSTS()
 	return out
 }

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"net/http"
@@ -75,8 +74,7 @@ func (w *watch) attempt(connected bool, resp *http.Response) {
 	if w.last.Status >= 500 {
 		w.unanswered = true // an earlier attempt has an unknown outcome
 	}
-	id := cmp.Or(resp.Header.Get("X-Amzn-Requestid"), resp.Header.Get("X-Amz-Request-Id"), resp.Header.Get("Apigw-Requestid"))
-	w.last = Reply{Status: resp.StatusCode, Header: resp.Header, RequestID: id}
+	w.last = Reply{Status: resp.StatusCode, Header: resp.Header, RequestID: requestID(resp.Header)}
 	if at, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
 		w.last.ServedAt = at.UTC()
 	}

@@ -8,13 +8,16 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/smithy-go/logging"
+	"github.com/aws/smithy-go/middleware"
+
+	"reclaim/engine/support/trace"
 )
 
-// Load reads the SDK's configuration. It calls no service.
+// Load reads the SDK's configuration. It calls no service. Clients made from it report to the tracer of ctx.
 func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error) (aws.Config, error) {
 	at := &endpoint{}
 	cfg, err := config.LoadDefaultConfig(ctx, append(opts, config.WithRegion(c.Region), config.WithSharedConfigProfile(c.Profile),
-		config.WithAssumeRoleCredentialOptions(at.assume))...)
+		config.WithAssumeRoleCredentialOptions(at.assume), config.WithAPIOptions([]func(*middleware.Stack) error{traceSDK(trace.From(ctx))}))...)
 	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
 		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile or AWS_PROFILE", missing)
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -26,6 +27,10 @@ type credentials struct {
 	profile string // for messages only; may be empty
 	root    string // the first profile of a role chain, which is the one to sign in to
 	signIn  string // the root's sign-in command, if any: "aws sso login"
+
+	// Where Reclaim itself assumes a role, these replace the three above.
+	role        string
+	assumedWith *credentials
 
 	source atomic.Value                    // name of the provider that gave the last credentials
 	spare  atomic.Pointer[aws.Credentials] // used until they expire, during an early renewal and after a failed one
@@ -79,9 +84,12 @@ var expiredCodes = map[string]bool{"ExpiredToken": true, "ExpiredTokenException"
 
 // explain classifies a failed Retrieve and adds the next step. Lapsed credentials and a missing or ended sign-in are Expired.
 // A refused role is denied. A failing process, or no credentials at all, is a configuration error.
-func (c *credentials) explain(err error) error {
+func (c *credentials) explain(ctx context.Context, err error) error {
 	if resource.Interrupted(err) {
 		return err
+	}
+	if c.assumedWith != nil {
+		return c.explainRole(ctx, err)
 	}
 	source, _ := c.source.Load().(string)
 	api, answered := errors.AsType[smithy.APIError](err)
@@ -99,8 +107,28 @@ func (c *credentials) explain(err error) error {
 		"aws configure", err)
 }
 
+// explainRole tells a role that refuses from a failure of the credentials that were to assume it.
+func (c *credentials) explainRole(ctx context.Context, err error) error {
+	if _, sourceErr := c.assumedWith.Retrieve(ctx); sourceErr != nil {
+		return c.assumedWith.explain(ctx, sourceErr)
+	}
+	api, answered := errors.AsType[smithy.APIError](err)
+	switch {
+	case !answered:
+		return fmt.Errorf("assume %s: %w", c.role, err)
+	case expiredCodes[api.ErrorCode()]:
+		return &resource.Error{Kind: resource.Expired, Executed: resource.No, Err: fmt.Errorf("%w; next: %s", err, c.renew())}
+	}
+	return &resource.Error{Kind: resource.AccessDenied, Op: "AssumeRole", Code: api.ErrorCode(), Executed: resource.No,
+		Err: fmt.Errorf("%s. The role %s must trust you: one that trusts only CloudFormation is not enough",
+			strings.TrimSuffix(api.ErrorMessage(), "."), c.role)}
+}
+
 // renew tells the user how to renew the credentials.
 func (c *credentials) renew() string {
+	if c.assumedWith != nil {
+		return c.assumedWith.renew()
+	}
 	signIn, profile := c.signIn, c.root
 	switch source, _ := c.source.Load().(string); source {
 	case ssocreds.ProviderName:

@@ -2,12 +2,12 @@ package session
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/sts"
+
+	"reclaim/providers/aws/hosts"
 )
 
 // Endpoint returns the configured endpoint of a service by its SDK ID ("SQS"), or nil for AWS's own.
@@ -37,37 +37,10 @@ func (s *Session) Endpoint(id string) *string {
 	return nil
 }
 
-// OwnEndpoint returns AWS's endpoint for a host label. It derives partition, FIPS and dual stack from STS, which every region has.
-func (s *Session) OwnEndpoint(ctx context.Context, label, region string) (string, error) {
-	fips, dualStack := s.Variants()
-	at, err := sts.NewDefaultEndpointResolverV2().ResolveEndpoint(ctx, sts.EndpointParameters{
-		Region:            &region,
-		UseFIPS:           &fips,
-		UseDualStack:      &dualStack,
-		UseGlobalEndpoint: aws.Bool(false),
-	})
-	if err != nil {
-		return "", fmt.Errorf("find the endpoint of %s: %w", label, err)
-	}
-	rest := strings.TrimPrefix(at.URI.Host, "sts")
-	if fips && strings.HasPrefix(region, "us-gov-") { // there, services differ in whether the plain endpoint serves FIPS
-		switch label {
-		case "lambda", "cloudcontrolapi":
-			rest = "-fips" + strings.TrimPrefix(rest, "-fips")
-		case "events":
-			rest = strings.TrimPrefix(rest, "-fips")
-		}
-	}
-	if fips && label == "api.sagemaker" {
-		label, rest = "api-fips.sagemaker", strings.TrimPrefix(rest, "-fips")
-	}
-	return "https://" + label + rest, nil
-}
-
-// Variants reports which kind of AWS's own endpoints the configuration asks for.
-func (s *Session) Variants() (fips, dualStack bool) {
+// Variant returns which kind of AWS's own endpoints the configuration asks for.
+func (s *Session) Variant() hosts.Variant {
 	o := s.sts.Options().EndpointOptions
-	return o.UseFIPSEndpoint == aws.FIPSEndpointStateEnabled, o.UseDualStackEndpoint == aws.DualStackEndpointStateEnabled
+	return hosts.Variant{FIPS: o.UseFIPSEndpoint == aws.FIPSEndpointStateEnabled, DualStack: o.UseDualStackEndpoint == aws.DualStackEndpointStateEnabled}
 }
 
 // SharesEndpoint reports whether a service's calls would go where all others go. Registering one that does not makes Verify fail.

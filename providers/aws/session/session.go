@@ -23,6 +23,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/trace"
 )
 
 // SimHeader is how a simulated cloud names itself, so that its scope stays the same when its port changes.
@@ -35,6 +36,7 @@ var simID = regexp.MustCompile(`^[A-Za-z0-9-]{1,64}$`)
 type Config struct {
 	Region  string // --region
 	Profile string // --profile
+	Role    string // --role-arn: assumed with the credentials that the rest selects
 
 	Transport http.RoundTripper // replaces the network; may be nil
 }
@@ -45,6 +47,8 @@ type Session struct {
 	creds    *credentials
 	sts      *sts.Client
 	stsCalls *Service
+	clock    *Clock
+	tracer   *trace.Tracer
 
 	mu        sync.Mutex
 	endpoints map[string]string // service name to the host of its endpoint, or "" if it is AWS's own
@@ -66,13 +70,13 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 		cfg.HTTPClient = &http.Client{Transport: c.Transport}
 	}
 	cfg.Retryer = func() aws.Retryer { return newRetryer(cfg.RetryMode, cfg.RetryMaxAttempts) }
-	s := &Session{cfg: cfg, endpoints: map[string]string{}}
+	s := &Session{cfg: cfg, clock: &Clock{}, tracer: trace.From(ctx), endpoints: map[string]string{}}
 	s.creds = newCredentials(c, cfg)
 	s.cfg.Credentials = s.creds
 	// The SDK sets its socket timeouts only on a client that is not wrapped, so let it build one first.
 	s.cfg.HTTPClient = &client{next: limited{sts.NewFromConfig(cfg).Options().HTTPClient, readLimit}}
 	s.openSTS()
-	return s, nil
+	return s.Derive(s.Region(), c.Role, ""), nil
 }
 
 func (s *Session) openSTS() {
@@ -82,6 +86,9 @@ func (s *Session) openSTS() {
 
 // AWS returns the SDK's configuration: credentials, retryer and HTTP client.
 func (s *Session) AWS() aws.Config { return s.cfg }
+
+// Clock returns the clock for signatures.
+func (s *Session) Clock() *Clock { return s.clock }
 
 // Region returns the region calls go to.
 func (s *Session) Region() string { return s.cfg.Region }
@@ -98,7 +105,7 @@ func (s *Session) Service(name string, endpoint *string, codes map[string]resour
 func (s *Session) Verify(ctx context.Context) (resource.Scope, error) {
 	creds, err := s.creds.Retrieve(ctx)
 	if err != nil {
-		return resource.Scope{}, s.creds.explain(err)
+		return resource.Scope{}, s.creds.explain(ctx, err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,9 +138,13 @@ func (s *Session) Caller() string {
 	return s.caller
 }
 
-// Expires returns when the current credentials expire, or false if that is unknown.
+// Expires returns when the current credentials expire, or false if that is unknown. A role lasts as long as those that assume it again.
 func (s *Session) Expires(ctx context.Context) (time.Time, bool) {
-	creds, err := s.creds.Retrieve(ctx)
+	source := s.creds
+	for source.assumedWith != nil {
+		source = source.assumedWith
+	}
+	creds, err := source.Retrieve(ctx)
 	return creds.Expires, err == nil && creds.CanExpire
 }
 

@@ -3,7 +3,6 @@ package catalog
 import (
 	"context"
 	"strconv"
-	"strings"
 	"time"
 
 	"reclaim/engine/model/resource"
@@ -12,15 +11,8 @@ import (
 	"reclaim/providers/aws/native"
 )
 
-var budgets = api.Service{ID: "Budgets", Host: "budgets", Speaks: api.JSON("1.1", "AWSBudgetServiceGateway"), Global: budgetsEndpoint,
+var budgets = api.Service{ID: "Budgets", Host: "budgets", Speaks: api.JSON("1.1", "AWSBudgetServiceGateway"),
 	Codes: map[string]resource.Kind{"NotFoundException": resource.NotFound, "DuplicateRecordException": resource.AlreadyExists}}
-
-func budgetsEndpoint(region string, _, _ bool) (host, signing string) {
-	if strings.HasPrefix(region, "cn-") {
-		return "budgets.amazonaws.com.cn", "cn-northwest-1"
-	}
-	return "budgets.amazonaws.com", "us-east-1"
-}
 
 func init() { define("AWS::Budgets::Budget", budgets, budgetSchema, native.Table(budget)) }
 

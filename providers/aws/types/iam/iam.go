@@ -24,7 +24,7 @@ var codes = map[string]resource.Kind{
 }
 
 // Service says how IAM is called.
-var Service = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes, Global: endpoint}
+var Service = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08"), Codes: codes}
 
 func init() {
 	native.Define(RoleType, Service, roleSchema, newRole)

@@ -27,22 +27,11 @@ const (
 	list   = "ListResourceRecordSets"
 )
 
-var service = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML, Global: endpoint, Codes: map[string]resource.Kind{
+var service = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML, Codes: map[string]resource.Kind{
 	"NoSuchHostedZone": resource.NotFound, "PriorRequestNotComplete": resource.Busy, "InvalidChangeBatch": resource.Rejected,
+}, Messages: map[string]resource.Kind{
+	"is marked disabled for mutation": resource.Cooldown, // for some minutes, while accelerated recovery is switched
 }}
-
-// endpoint is the one that Route 53 has in a partition.
-func endpoint(region string, fips, _ bool) (host, signing string) {
-	switch {
-	case strings.HasPrefix(region, "cn-"):
-		return "route53.amazonaws.com.cn", "cn-northwest-1"
-	case strings.HasPrefix(region, "us-gov-"):
-		return "route53.us-gov.amazonaws.com", "us-gov-west-1"
-	case fips:
-		return "route53-fips.amazonaws.com", "us-east-1"
-	}
-	return "route53.amazonaws.com", "us-east-1"
-}
 
 func init() {
 	open := func(c *api.Client, s *resource.Schema) resource.Provider { return &provider{s, c} }
