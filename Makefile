@@ -121,6 +121,7 @@ stacks:
 # The long searches; see engine/enginetest/explore/doc.go. EXPLORE limits the one with two faults; 0 runs it to the end.
 EXPLORE   ?= 10m
 SCHEDULES ?= 100000
+STORIES   ?= 3000
 KILLS     ?= 1000
 FLIPS     ?= 20000
 explore: SHELL := bash
@@ -129,6 +130,7 @@ explore:
 	$(GO) test -count=1 -timeout 0 -v -run TestEverySchedule ./engine/enginetest/explore -faults 2 -scenario . -for $(EXPLORE) -order $$RANDOM | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 0 -v -run TestMutants ./engine/enginetest/explore -faults 2 -mutants . -table mutants.md | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 0 -v -run TestRandomSchedules ./engine/enginetest/explore -rapid.checks $(SCHEDULES) | grep --line-buffered -v '=== '
+	$(GO) test -count=1 -timeout 0 -v -run TestRandomEdits ./engine/enginetest/edits -rapid.checks $(STORIES) -rapid.seed $$RANDOM | grep --line-buffered -v '=== '
 	$(GO) test -tags crash -count=1 -timeout 3h -v -run TestKills ./engine/enginetest/crashtest -kills $(KILLS) | grep --line-buffered -v '=== '
 	$(GO) test -count=1 -timeout 3h -v -run TestWhateverHappensToAByte ./store -flips $(FLIPS)
 	$(GO) test -tags crash,powercut -count=1 -v -run PowerCut ./providers/std/fs | grep --line-buffered -v '=== '

@@ -1,0 +1,382 @@
+package edits
+
+// A kind is a resource type with the values that its properties take in the stories.
+type kind struct {
+	name, typ  string
+	properties []property
+	// single limits a template to one of them: two would conflict, or two references to the kind must mean the same object.
+	single bool
+	// retainable kinds may have the policy Retain. An object of such a kind that stays keeps nothing else from being deleted.
+	retainable bool
+}
+
+// A property has its values as YAML. In them, <Role> refers to a resource of that kind, and %n is the resource's own number.
+// A kind refers only to kinds above it, so that no template has a cycle.
+type property struct {
+	name   string
+	traits traits
+	values []string
+}
+
+// traits are what AWS's template reference says of a property. They do not come from the providers, which are under test.
+type traits uint8
+
+const (
+	// required also marks a property that AWS leaves as it is when it is dropped, because a fresh deploy would differ then.
+	required  traits = 1 << iota
+	immutable        // a change may replace the resource
+	unique           // no two objects can have the same value at once
+	naming           // AWS or Reclaim generates a value if there is none
+
+	optional  traits = 0
+	fixedName        = immutable | unique | naming
+)
+
+func (p property) is(t traits) bool { return p.traits&t != 0 }
+
+func has(name string, t traits, values ...string) property { return property{name, t, values} }
+
+func named(name string) property { return has(name, fixedName, "fixed-%n-a", "fixed-%n-b") }
+
+var (
+	tags = has("Tags", optional, "[{Key: team, Value: shop}]", "[{Key: team, Value: Shop}]", `[{Key: team, Value: ""}]`,
+		"[{Key: stage, Value: test}, {Key: team, Value: shop}]")
+	description = has("Description", optional, "first", "First", "second")
+)
+
+// policy returns a document that allows one thing. The rest of the statement is YAML.
+func policy(statement string) string {
+	return `{Version: "2012-10-17", Statement: [{Effect: Allow, ` + statement + `}]}`
+}
+
+// unversioned returns a document to which AWS adds a version.
+func unversioned(statement string) string { return `{Statement: [{Effect: Allow, ` + statement + `}]}` }
+
+var catalog = []*kind{
+	{name: "Queue", typ: "AWS::SQS::Queue", retainable: true, properties: []property{
+		named("QueueName"),
+		has("VisibilityTimeout", optional, "60", `"60"`, "30", "0"),
+		has("DelaySeconds", optional, "5", "0"),
+		tags,
+	}},
+	{name: "Logs", typ: "AWS::Logs::LogGroup", retainable: true, properties: []property{
+		named("LogGroupName"),
+		has("RetentionInDays", required, "7", "30", `"30"`),
+		tags,
+	}},
+	{name: "Role", typ: "AWS::IAM::Role", properties: []property{
+		named("RoleName"),
+		has("Path", immutable, "/", "/app/"),
+		has("AssumeRolePolicyDocument", required,
+			policy(`Action: "sts:AssumeRole", Principal: {Service: [lambda.amazonaws.com, states.amazonaws.com]}`),
+			unversioned(`Action: ["sts:AssumeRole"], Principal: {Service: [states.amazonaws.com, lambda.amazonaws.com, ecs.amazonaws.com]}`)),
+		has("Policies", optional, "[]",
+			"[{PolicyName: own, PolicyDocument: "+policy(`Action: "logs:*", Resource: !GetAtt <Logs>.Arn`)+"}]",
+			"[{PolicyName: other, PolicyDocument: "+policy(`Action: "sqs:*", Resource: !GetAtt <Queue>.Arn`)+"}]"),
+		has("ManagedPolicyArns", optional, `["arn:aws:iam::aws:policy/ReadOnlyAccess"]`, "[]"),
+		tags,
+	}},
+	{name: "Topic", typ: "AWS::SNS::Topic", retainable: true, properties: []property{
+		named("TopicName"),
+		has("DisplayName", optional, "Alerts", "alerts", `""`),
+		tags,
+	}},
+	{name: "Key", typ: "AWS::KMS::Key", retainable: true, properties: []property{
+		description,
+		has("EnableKeyRotation", optional, "true", "false"),
+		tags,
+	}},
+	{name: "Table", typ: "AWS::DynamoDB::Table", retainable: true, properties: []property{
+		named("TableName"),
+		has("BillingMode", required, "PAY_PER_REQUEST"),
+		has("KeySchema", required|immutable,
+			"[{AttributeName: id, KeyType: HASH}]\nAttributeDefinitions: [{AttributeName: id, AttributeType: S}]",
+			"[{AttributeName: key, KeyType: HASH}]\nAttributeDefinitions: [{AttributeName: key, AttributeType: S}]"),
+		has("PointInTimeRecoverySpecification", optional, "{PointInTimeRecoveryEnabled: true}", "{PointInTimeRecoveryEnabled: false}"),
+		has("TableClass", required, "STANDARD", "STANDARD_INFREQUENT_ACCESS"),
+		has("SSESpecification", optional, "{SSEEnabled: false}"),
+		tags,
+	}},
+	{name: "Bucket", typ: "AWS::S3::Bucket", retainable: true, properties: []property{
+		named("BucketName"),
+		has("VersioningConfiguration", required, "{Status: Enabled}", "{Status: Suspended}"),
+		has("LifecycleConfiguration", optional, "{Rules: [{Id: old, Status: Enabled, ExpirationInDays: 30}]}",
+			"{Rules: [{Id: old, Status: Enabled, ExpirationInDays: 7, Prefix: tmp/}]}"),
+		has("CorsConfiguration", optional, `{CorsRules: [{AllowedMethods: [GET], AllowedOrigins: ["*"]}]}`,
+			`{CorsRules: [{AllowedMethods: [GET, PUT], AllowedOrigins: ["*"], MaxAge: 0}]}`),
+		has("OwnershipControls", required, "{Rules: [{ObjectOwnership: ObjectWriter}]}"),
+		has("AccessControl", required, "Private", "LogDeliveryWrite"),
+		tags,
+	}},
+	{name: "BucketPolicy", typ: "AWS::S3::BucketPolicy", single: true, properties: []property{
+		has("Bucket", required|immutable|unique, "!Ref <Bucket>"),
+		has("PolicyDocument", required,
+			policy(`Action: "s3:GetObject", Principal: {Service: cloudfront.amazonaws.com}, Resource: "arn:aws:s3:::*/*"`),
+			unversioned(`Action: ["s3:PutObject"], Principal: {AWS: "123456789012"}, Resource: "arn:aws:s3:::*/*"`)),
+	}},
+	{name: "QueuePolicy", typ: "AWS::SQS::QueuePolicy", single: true, properties: []property{
+		has("Queues", required|immutable|unique, "[!Ref <Queue>]"),
+		has("PolicyDocument", required,
+			policy(`Action: "sqs:SendMessage", Principal: {Service: sns.amazonaws.com}, Resource: "*"`),
+			unversioned(`Action: "sqs:SendMessage", Principal: "*", Resource: "*", Condition: {ArnEquals: {"aws:SourceArn": !Ref <Topic>}}`)),
+	}},
+	{name: "Subscription", typ: "AWS::SNS::Subscription", single: true, properties: []property{
+		has("TopicArn", required|immutable, "!Ref <Topic>"),
+		has("Protocol", required|immutable|unique, "sqs\nEndpoint: !GetAtt <Queue>.Arn",
+			"https\nEndpoint: https://ann:swordfish@shop.example/hook"), // SNS masks the password.
+		has("RawMessageDelivery", optional, "true", "false"),
+		has("FilterPolicy", optional, "{kind: [order]}", "{kind: [order, refund]}"),
+	}},
+	{name: "Access", typ: "AWS::IAM::Policy", properties: []property{
+		has("PolicyName", required|immutable|unique, "access-%n-a", "access-%n-b"),
+		has("Roles", required|immutable, "[!Ref <Role>]"),
+		has("PolicyDocument", required,
+			policy(`Action: "dynamodb:GetItem", Resource: !GetAtt <Table>.Arn`),
+			policy(`Action: ["sqs:SendMessage"], Resource: [!GetAtt <Queue>.Arn]`),
+			policy(`Action: "s3:GetObject", Resource: "*"`)),
+	}},
+	{name: "Secret", typ: "AWS::SecretsManager::Secret", properties: []property{
+		has("Name", naming), // A deleted secret keeps its name for days, so it has no fixed one here.
+		has("SecretString", required, "swordfish", "Swordfish"),
+		description,
+		tags,
+	}},
+	// Its value stays, because a changed one reaches those who use it only with their next update.
+	{name: "Login", typ: "AWS::SecretsManager::Secret", properties: []property{
+		has("Name", naming),
+		has("SecretString", required, "password-%n"),
+	}},
+	{name: "Layer", typ: "AWS::Lambda::LayerVersion", properties: []property{
+		has("LayerName", immutable|naming, "fixed-%n-a", "fixed-%n-b"),
+		has("Content", required|immutable, "{S3Bucket: code, S3Key: one.zip}", "{S3Bucket: code, S3Key: two.zip}"),
+		has("Description", immutable, "first", "second"),
+	}},
+	{name: "Function", typ: "AWS::Lambda::Function", properties: []property{
+		named("FunctionName"),
+		has("Role", required, "!GetAtt <Role>.Arn"),
+		has("Runtime", required, "python3.13"),
+		has("Handler", required, "index.handler"),
+		has("Code", required, "{ZipFile: pass}", `{ZipFile: "print(1)"}`),
+		has("MemorySize", optional, "128", "256"),
+		has("Layers", optional, "[!Ref <Layer>]", "[]"),
+		has("Environment", optional, "{Variables: {MODE: a}}", `{Variables: {MODE: a, EMPTY: ""}}`, "{Variables: {}}",
+			"{Variables: {MODE: b, QUEUE: !Ref <Queue>}}", "{Variables: {TABLE: !Ref <Table>}}",
+			`{Variables: {PASSWORD: !Sub "{{resolve:secretsmanager:${<Login>}}}"}}`),
+		has("ReservedConcurrentExecutions", optional, "5", "0"),
+		has("TracingConfig", optional, "{Mode: Active}", "{Mode: PassThrough}"),
+		description,
+		tags,
+	}},
+	{name: "Source", typ: "AWS::Lambda::EventSourceMapping", single: true, properties: []property{
+		has("FunctionName", required|unique, "!Ref <Function>", "!GetAtt <Function>.Arn"),
+		has("EventSourceArn", required|immutable|unique, "!GetAtt <Queue>.Arn"),
+		has("BatchSize", required, "5", "10"),
+		has("Enabled", optional, "false", "true"),
+	}},
+	{name: "Rule", typ: "AWS::Events::Rule", properties: []property{
+		named("Name"),
+		has("ScheduleExpression", required, "rate(1 day)", "rate(2 days)"),
+		has("State", optional, "ENABLED", "DISABLED"),
+		has("Targets", optional, "[{Id: one, Arn: !GetAtt <Queue>.Arn}]", `[{Id: one, Arn: !GetAtt <Queue>.Arn, Input: '{"a": 1}'}]`,
+			"[{Id: two, Arn: !GetAtt <Function>.Arn}, {Id: one, Arn: !Ref <Topic>}]"),
+		description,
+	}},
+	{name: "Permission", typ: "AWS::Lambda::Permission", properties: []property{
+		has("FunctionName", required|immutable, "!Ref <Function>", "!GetAtt <Function>.Arn"),
+		has("Action", required, "lambda:InvokeFunction"),
+		has("Principal", required|immutable, "events.amazonaws.com", "sns.amazonaws.com"),
+		has("SourceArn", immutable, "!GetAtt <Rule>.Arn", "!Ref <Topic>"),
+	}},
+	{name: "Api", typ: "AWS::ApiGatewayV2::Api", single: true, properties: []property{
+		has("Name", required, "shop", "store"),
+		has("ProtocolType", required|immutable, "HTTP", "WEBSOCKET\nRouteSelectionExpression: $request.body.action"),
+		description,
+	}},
+	{name: "Stage", typ: "AWS::ApiGatewayV2::Stage", retainable: true, properties: []property{
+		has("ApiId", required|immutable, "!Ref <Api>"),
+		has("StageName", required|immutable|unique, "live-%n", "test-%n"),
+		has("StageVariables", optional, "{mode: a}", "{mode: b, other: c}"),
+		description,
+	}},
+	{name: "Integration", typ: "AWS::ApiGatewayV2::Integration", properties: []property{
+		has("ApiId", required|immutable, "!Ref <Api>"),
+		has("IntegrationType", required, "HTTP_PROXY\nIntegrationMethod: GET\nPayloadFormatVersion: \"1.0\""),
+		has("IntegrationUri", required, "https://shop.example/%n/a", "https://shop.example/%n/b"),
+		description,
+	}},
+	{name: "Route", typ: "AWS::ApiGatewayV2::Route", properties: []property{
+		has("ApiId", required|immutable, "!Ref <Api>"),
+		has("RouteKey", required|unique, "GET /a%n", "GET /b%n"),
+		has("Target", optional, `!Sub "integrations/${<Integration>}"`),
+	}},
+	{name: "RestApi", typ: "AWS::ApiGateway::RestApi", properties: []property{
+		has("Name", required, "orders", "invoices"),
+		has("Body", required, `{openapi: "3.0.1", paths: {/a: {}}}`, `{openapi: "3.0.1", paths: {/b: {}}}`),
+		description,
+	}},
+	{name: "Machine", typ: "AWS::StepFunctions::StateMachine", properties: []property{
+		named("StateMachineName"),
+		has("StateMachineType", immutable, "STANDARD", "EXPRESS"),
+		has("RoleArn", required, "!GetAtt <Role>.Arn"),
+		has("DefinitionString", required, `'{"StartAt": "A", "States": {"A": {"Type": "Succeed"}}}'`,
+			`'{"Comment": "${Queue}", "StartAt": "A", "States": {"A": {"Type": "Succeed"}}}'`+"\nDefinitionSubstitutions: {Queue: !Ref <Queue>}"),
+	}},
+	{name: "Vpc", typ: "AWS::EC2::VPC", single: true, properties: []property{
+		has("CidrBlock", required|immutable, "10.0.0.0/16", "10.0.0.0/17"),
+		has("EnableDnsHostnames", required, "true", "false"),
+		tags,
+	}},
+	{name: "Subnet", typ: "AWS::EC2::Subnet", properties: []property{
+		has("VpcId", required|immutable, "!Ref <Vpc>"),
+		has("CidrBlock", required|immutable|unique, "10.0.%n.0/25", "10.0.%n.128/25"),
+		has("AvailabilityZone", required|immutable, "eu-west-1a", "eu-west-1b"),
+		tags,
+	}},
+	{name: "Routes", typ: "AWS::EC2::RouteTable", properties: []property{
+		has("VpcId", required|immutable, "!Ref <Vpc>"),
+		tags,
+	}},
+	{name: "Association", typ: "AWS::EC2::SubnetRouteTableAssociation", single: true, properties: []property{
+		has("SubnetId", required|immutable|unique, "!Ref <Subnet>"),
+		has("RouteTableId", required|immutable, "!Ref <Routes>"),
+	}},
+	{name: "Gateway", typ: "AWS::EC2::InternetGateway", properties: []property{tags}},
+	{name: "Path", typ: "AWS::EC2::Route", properties: []property{
+		has("RouteTableId", required|immutable, "!Ref <Routes>"),
+		has("DestinationCidrBlock", required|immutable|unique, "10.1.%n.0/24", "10.2.%n.0/24"),
+		has("GatewayId", required, "!Ref <Gateway>"),
+	}},
+	{name: "Group", typ: "AWS::EC2::SecurityGroup", properties: []property{
+		named("GroupName"),
+		has("GroupDescription", required|immutable, "web", "Web"),
+		has("VpcId", required|immutable, "!Ref <Vpc>"),
+		has("SecurityGroupIngress", optional, "[{IpProtocol: tcp, FromPort: 443, ToPort: 443, CidrIp: 10.0.0.0/16}]",
+			`[{IpProtocol: tcp, FromPort: "22", ToPort: "22", CidrIp: 10.0.0.0/8}, {IpProtocol: tcp, FromPort: 443, ToPort: 443, CidrIp: 10.0.0.0/16}]`),
+		tags,
+	}},
+	{name: "Ingress", typ: "AWS::EC2::SecurityGroupIngress", properties: []property{
+		has("GroupId", required|immutable, "!Ref <Group>"),
+		has("IpProtocol", required|immutable|unique, "tcp\nFromPort: 80%n\nToPort: 80%n", "udp\nFromPort: 80%n\nToPort: 80%n"),
+		has("SourceSecurityGroupId", required|immutable, "!GetAtt <Group>.GroupId"),
+		description,
+	}},
+	{name: "Server", typ: "AWS::EC2::Instance", properties: []property{
+		has("ImageId", required|immutable, "ami-11111111", "ami-22222222"),
+		has("InstanceType", required, "t3.micro", "t3.small"),
+		has("SubnetId", required|immutable, "!Ref <Subnet>"),
+		has("SecurityGroupIds", required, "[!Ref <Group>]"),
+		has("KeyName", immutable, "ann", "bob"),
+		tags,
+	}},
+	{name: "Launch", typ: "AWS::EC2::LaunchTemplate", properties: []property{
+		named("LaunchTemplateName"),
+		has("LaunchTemplateData", required, "{InstanceType: t3.micro}", "{InstanceType: t3.small}",
+			"{InstanceType: t3.small, SecurityGroupIds: [!Ref <Group>]}"),
+	}},
+	{name: "LaunchConfiguration", typ: "AWS::AutoScaling::LaunchConfiguration", properties: []property{
+		has("ImageId", required|immutable, "ami-11111111", "ami-22222222"),
+		has("InstanceType", required, "t3.micro"),
+		has("SecurityGroups", immutable, "[!Ref <Group>]"),
+	}},
+	{name: "Fleet", typ: "AWS::AutoScaling::AutoScalingGroup", properties: []property{
+		has("LaunchConfigurationName", required, "!Ref <LaunchConfiguration>"),
+		has("AvailabilityZones", required, "[eu-west-1a]", "[eu-west-1b, eu-west-1a]"),
+		has("MinSize", required, `"0"`),
+		has("MaxSize", required, `"1"`, "2"),
+	}},
+	{name: "Targets", typ: "AWS::ElasticLoadBalancingV2::TargetGroup", properties: []property{
+		named("Name"),
+		has("VpcId", required|immutable, "!Ref <Vpc>"),
+		has("Protocol", required, "HTTP"),
+		has("Port", required|immutable, "80", `"80"`, "8080"),
+		has("HealthCheckPath", required, "/", "/health"),
+	}},
+	{name: "Balancer", typ: "AWS::ElasticLoadBalancingV2::LoadBalancer", properties: []property{
+		named("Name"),
+		has("Scheme", immutable, "internal", "internet-facing"),
+		has("Subnets", required, "[subnet-11111111, subnet-22222222]", "[subnet-22222222, subnet-11111111]"),
+	}},
+	{name: "Listener", typ: "AWS::ElasticLoadBalancingV2::Listener", properties: []property{
+		has("LoadBalancerArn", required|immutable, "!Ref <Balancer>"),
+		has("Protocol", required, "HTTP"),
+		has("Port", required|unique, "80%n", "90%n"),
+		has("DefaultActions", required, `[{Type: fixed-response, FixedResponseConfig: {StatusCode: "404"}}]`,
+			"[{Type: forward, TargetGroupArn: !Ref <Targets>}]"),
+	}},
+	{name: "ListenerRule", typ: "AWS::ElasticLoadBalancingV2::ListenerRule", properties: []property{
+		has("ListenerArn", required|immutable, "!Ref <Listener>"),
+		has("Priority", required|unique, "1%n", "2%n"),
+		has("Conditions", required, "[{Field: path-pattern, Values: [/a]}]", "[{Field: path-pattern, Values: [/b]}]"),
+		has("Actions", required, `[{Type: fixed-response, FixedResponseConfig: {StatusCode: "200"}}]`),
+	}},
+	{name: "Task", typ: "AWS::ECS::TaskDefinition", properties: []property{
+		has("Family", immutable|naming, "fixed-%n-a", "fixed-%n-b"),
+		has("ContainerDefinitions", required|immutable, `[{Name: app, Image: "shop:1", Memory: 128}]`, `[{Name: app, Image: "shop:2", Memory: 128}]`,
+			`[{Name: app, Image: "shop:2", Memory: 128, Environment: [{Name: QUEUE, Value: !Ref <Queue>}]}]`),
+		has("NetworkMode", immutable, "bridge", "host"),
+		has("TaskRoleArn", immutable, "!GetAtt <Role>.Arn"),
+	}},
+	{name: "Cluster", typ: "AWS::ECS::Cluster", properties: []property{
+		named("ClusterName"),
+		tags,
+	}},
+	{name: "Service", typ: "AWS::ECS::Service", properties: []property{
+		named("ServiceName"),
+		has("Cluster", required|immutable, "!Ref <Cluster>", "!GetAtt <Cluster>.Arn"),
+		has("TaskDefinition", required, "!Ref <Task>"),
+		has("DesiredCount", required, "1", "2"),
+	}},
+	{name: "Subnets", typ: "AWS::RDS::DBSubnetGroup", properties: []property{
+		has("DBSubnetGroupName", fixedName, "Fixed-%n-A", "fixed-%n-b"), // RDS stores it in small letters.
+		has("DBSubnetGroupDescription", required, "first", "second"),
+		has("SubnetIds", required, "[subnet-11111111, subnet-22222222]", "[subnet-33333333, subnet-11111111]"),
+	}},
+	{name: "Database", typ: "AWS::RDS::DBInstance", properties: []property{
+		has("DBInstanceIdentifier", fixedName, "Fixed-%n-A", "fixed-%n-b"),
+		has("Engine", required, "postgres\nAllocatedStorage: \"20\""),
+		has("DBInstanceClass", required, "db.t3.micro", "db.t3.small"),
+		has("MasterUsername", required|immutable, "ann", "bob"),
+		has("MasterUserPassword", required, "swordfish1", "swordfish2", `!Sub "{{resolve:secretsmanager:${<Login>}}}"`),
+		has("DBSubnetGroupName", immutable, "!Ref <Subnets>"),
+	}},
+	{name: "Zone", typ: "AWS::Route53::HostedZone", single: true, properties: []property{
+		has("Name", required, "shop.example"),
+		has("HostedZoneConfig", optional, "{Comment: first}", "{Comment: second}"),
+	}},
+	{name: "Record", typ: "AWS::Route53::RecordSet", properties: []property{
+		has("HostedZoneId", required|immutable, "!Ref <Zone>"),
+		has("Name", required|immutable|unique, "a%n.shop.example", "B%n.shop.example."),
+		has("Type", required, "CNAME"),
+		has("TTL", required, "60", `"300"`),
+		has("ResourceRecords", required, "[one.example]", "[!GetAtt <Balancer>.DNSName]"),
+	}},
+	{name: "Alarm", typ: "AWS::CloudWatch::Alarm", properties: []property{
+		named("AlarmName"),
+		has("MetricName", required, "Errors\nNamespace: Shop\nStatistic: Sum\nPeriod: 60\nEvaluationPeriods: 1"),
+		has("ComparisonOperator", required, "GreaterThanThreshold"),
+		has("Threshold", required, "1", "1.5", "0"),
+		has("AlarmDescription", optional, "first", `""`),
+		has("ActionsEnabled", optional, "true", "false"),
+		has("AlarmActions", optional, "[!Ref <Topic>]", "[]"),
+		has("Dimensions", optional, "[{Name: Queue, Value: !GetAtt <Queue>.QueueName}]", "[{Name: Subnets, Value: !Ref <Subnets>}]"),
+	}},
+	{name: "Parameter", typ: "AWS::SSM::Parameter", retainable: true, properties: []property{
+		named("Name"),
+		has("Type", required, "String"),
+		has("Value", required,
+			// Each pair looks alike, and is an edit.
+			`'{"a": 1, "b": 2}'`, `'{"b":2,"a":1}'`, `"1"`, `"1.0"`, "shop.example", "shop.example.", `"true"`, `"True"`,
+			"!Ref <Logs>", "!GetAtt <Key>.Arn", "!GetAtt <Role>.RoleId", "!Ref <Secret>", "!GetAtt <Api>.ApiEndpoint", "!Ref <Task>",
+			"!GetAtt <Database>.Endpoint.Address", `!Sub "${<Launch>}@${<Launch>.LatestVersionNumber}"`),
+		description,
+	}},
+}
+
+func kindNamed(name string) *kind {
+	for _, k := range catalog {
+		if k.name == name {
+			return k
+		}
+	}
+	panic("the catalog has no kind " + name)
+}

@@ -1,0 +1,35 @@
+// Package edits deploys one edit of a template after another, and checks that each arrives. It runs the real application, store and
+// providers against the simulated cloud, on a simulated clock. It has only tests. These flags of go test run a part:
+//
+//	-run Random -rapid.seed 7 -rapid.checks 1000   other stories, and more of them; `make explore` does that
+//	-run Random -kinds 'Queue|Alarm'               stories about some kinds of resources
+//	-run Every/Function/Environment                each value of one property
+//
+// # Stories
+//
+// A story is a list of templates, which are deployed in turn. Then the stack is destroyed. From one template to the next, properties
+// are set, changed or dropped, resources are added, referred to, removed or renamed, exports come and go, or an earlier template
+// comes back. The catalog has the types and their values. To cover another type, add it there.
+//
+// A third of the deploys meet a mishap: a kill, a refused or unanswered call, a write that is ignored, reads that lag, an approval that
+// is not given, or a stranger's change. The user then recovers, and either repeats the command or goes on to the next edit.
+//
+// # Checks
+//
+//   - The plan is blocked, or deletes first, only if a new object needs a value that an old one has. It replaces only what an edit
+//     of an immutable property calls for.
+//   - One run with the plan's approvals succeeds. After a mishap, the same approvals do.
+//   - Then the next plan is empty, there is no drift, and retained objects still exist.
+//   - The cloud and the outputs are those of a fresh deploy of the same template, apart from assigned IDs and generated names.
+//   - A run that stops early has deleted nothing, unless all its creates and updates were done.
+//   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
+//   - The destroy leaves only what is retained.
+//
+// A failure prints the simplest story that fails in the same way, with each plan, changing call and result.
+//
+// # What it leaves out
+//
+//   - Properties that AWS keeps when they are dropped, and the order of lists.
+//   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
+//   - Parameters, nested stacks, imports and custom resources, which have their own tests.
+package edits

@@ -1,0 +1,85 @@
+package edits
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"regexp"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
+)
+
+var onlyKinds = flag.String("kinds", ".", "regular expression of the kinds of resources that the random stories are about")
+
+func TestMain(m *testing.M) {
+	flag.Set("rapid.seed", cmp.Or(os.Getenv("RAPID_SEED"), "1"))
+	flag.Set("rapid.nofailfile", "true")
+	flag.Set("rapid.shrinktime", "0") // shrink does that
+	rig.Main(m)
+}
+
+func TestRandomEdits(t *testing.T) {
+	t.Parallel()
+	var failing story
+	var failed *failure
+	defer func() {
+		if failed != nil {
+			t.Log(explain(t, failing, *failed))
+		}
+	}()
+	rapid.Check(t, func(rt *rapid.T) {
+		s := stories(chosenKinds(t)).Draw(rt, "story")
+		if got, log := play(t, s); got != nil && !isPending(got, log) {
+			failing = s
+			failed = got
+			rt.Fatal(got.check)
+		}
+	})
+}
+
+func chosenKinds(t *testing.T) []*kind {
+	pattern := regexp.MustCompile(*onlyKinds)
+	chosen := slices.DeleteFunc(slices.Clone(catalog), func(k *kind) bool { return !pattern.MatchString(k.name) })
+	if len(chosen) == 0 {
+		t.Fatalf("no kind matches %s", pattern)
+	}
+	return chosen
+}
+
+// Each property takes each of its values in turn, is dropped if it may be, and goes back to the first.
+func TestEveryValueOfEveryProperty(t *testing.T) {
+	t.Parallel()
+	tours := map[string]story{}
+	for _, k := range catalog {
+		for _, p := range k.properties {
+			if p.varies() {
+				tours[k.name+"/"+p.name] = tour(k, p)
+			}
+		}
+	}
+	for _, name := range testtool.Sample(t, 8, slices.Sorted(maps.Keys(tours))) {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if failed, log := play(t, tours[name]); failed != nil && !isPending(failed, log) {
+				t.Fatal(explain(t, tours[name], *failed))
+			}
+		})
+	}
+}
+
+// explain shrinks a story that failed, and tells what happens in it.
+func explain(t *testing.T, s story, failed failure) string {
+	s = shrink(t, s, failed)
+	again, log := play(t, s)
+	if again != nil {
+		failed = *again
+	}
+	return fmt.Sprintf("BROKEN: %s\n%s\nThe story:\n%s\nWhat happened:\n%s", failed.check, indent(failed.detail, "  "), s, log)
+}

@@ -1,0 +1,58 @@
+package edits
+
+import (
+	"fmt"
+
+	"pgregory.net/rapid"
+
+	"reclaim/providers/awssim"
+)
+
+// A mishap is what goes wrong in one deploy. The zero value is nothing.
+type mishap struct {
+	kind mishapKind
+	// after is how many occasions for it pass first.
+	after int
+}
+
+type mishapKind string
+
+// The kinds of mishaps, with their occasions.
+const (
+	killed       mishapKind = "the process is killed"               // a commit, a changing call, or its answer
+	denied       mishapKind = "a call is denied"                    // a changing call
+	handlerFails mishapKind = "a handler of Cloud Control fails"    // a changing call
+	requestLost  mishapKind = "a request is lost"                   // a changing call
+	answerLost   mishapKind = "an answer is lost"                   // a changing call
+	ignored      mishapKind = "a write is answered and ignored"     // one of the ignorable calls
+	lagging      mishapKind = "reads lag behind each write"         // the whole run
+	withheld     mishapKind = "a replacement is not approved"       // a replacement in the plan
+	meddled      mishapKind = "a stranger changed a resource first" // a meddling that fits a resource
+)
+
+// faults has the mishaps that the simulated cloud brings about.
+var faults = map[mishapKind]awssim.FaultKind{
+	denied:       awssim.Denied,
+	handlerFails: awssim.HandlerFails,
+	requestLost:  awssim.NotExecutedUnanswered,
+	answerLost:   awssim.ExecutedUnanswered,
+}
+
+func drawMishap(t *rapid.T) mishap {
+	kind := pick(t, []mishapKind{
+		killed, killed, killed, denied, denied, handlerFails, requestLost, answerLost, ignored, lagging, withheld, meddled, meddled,
+	})
+	switch kind {
+	case killed:
+		return mishap{kind, pick(t, upTo(16))}
+	case ignored, lagging:
+		return mishap{kind: kind}
+	default:
+		return mishap{kind, pick(t, []int{0, 0, 0, 1, 1, 2, 3})}
+	}
+}
+
+// harmless reports whether the deploy has to succeed all the same.
+func (m mishap) harmless() bool { return m.kind == "" || m.kind == lagging || m.kind == meddled }
+
+func (m mishap) String() string { return fmt.Sprintf("%s, at occasion %d", m.kind, m.after+1) }

@@ -1,0 +1,256 @@
+package edits
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/providers/aws/registry"
+	"reclaim/providers/awssim"
+)
+
+// An object is one thing in the simulated cloud, as its state has it.
+type object struct {
+	owner    string // the logical ID of the resource that made it
+	recorded bool   // the store has a record of it
+	madeBy   int    // the number of the request that made it, which tells it from every other object
+	id       string
+	fields   map[string]any
+	assigned map[string]any // what the cloud chose, by name
+}
+
+// idMembers names the member with an object's ID, for each list of objects in the cloud's state. Some lists are inside an API.
+var idMembers = map[string]string{
+	"roles": "name", "logGroups": "name", "functions": "name", "rules": "name", "tables": "tableName", "resources": "id",
+	"apis": "apiId", "stages": "stageName", "routes": "routeId", "integrations": "integrationId",
+}
+
+// assignedMembers are those of the types with a struct of their own. For the other types, the registry lists them.
+var assignedMembers = []string{"id", "arn", "roleId", "tableId", "apiId", "routeId", "integrationId"}
+
+// objectsOf lists what a cloud has. The records only say whose an object without tags is.
+func objectsOf(state awssim.State, records []record.Record) []object {
+	state.Requests = nil
+	objects := takeObjects(decode(encode(state)))
+	for i := range objects {
+		o := &objects[i]
+		o.owner = taggedOwner(o.fields)
+		for _, r := range records {
+			if (o.owner == "" || o.owner == r.ID) && o.isAt(r.Physical) {
+				o.owner = r.ID
+				o.recorded = true
+			}
+		}
+		o.owner = cmp.Or(o.owner, "(no record)")
+	}
+	return objects
+}
+
+// takeObjects removes the lists of objects from a state or a parent.
+func takeObjects(parent map[string]any) []object {
+	var objects []object
+	for _, list := range slices.Sorted(maps.Keys(idMembers)) {
+		items, _ := parent[list].([]any)
+		delete(parent, list)
+		for _, item := range items {
+			fields := item.(map[string]any)
+			// No template describes a snapshot, or what the cloud makes itself, such as a VPC's default group.
+			if fields["type"] == "AWS::RDS::DBSnapshot" || fields["madeBy"] == 0.0 {
+				continue
+			}
+			objects = append(objects, takeObjects(fields)...)
+			objects = append(objects, newObject(fields, idMembers[list]))
+		}
+	}
+	return objects
+}
+
+func newObject(fields map[string]any, idMember string) object {
+	o := object{madeBy: int(fields["madeBy"].(float64)), id: fields[idMember].(string), fields: fields, assigned: map[string]any{}}
+	move := func(from map[string]any, names []string) {
+		for _, name := range names {
+			if value, ok := from[name]; ok {
+				o.assigned[name] = value
+				delete(from, name)
+			}
+		}
+	}
+	move(fields, assignedMembers)
+	if model, ok := fields["model"].(map[string]any); ok {
+		if facts, known := registry.Lookup(fields["type"].(string)); known {
+			move(model, facts.ReadOnly)
+		}
+	}
+	return o
+}
+
+// isAt reports whether a physical ID means the object. That of a child or a rule has other parts too.
+func (o object) isAt(physical string) bool {
+	parts := strings.FieldsFunc(physical, func(c rune) bool { return c == '|' || c == '/' })
+	return strings.EqualFold(physical, o.id) || (len(parts) > 1 && parts[len(parts)-1] == o.id)
+}
+
+func (o object) isAmong(objects []object) bool {
+	return slices.ContainsFunc(objects, func(other object) bool { return other.madeBy == o.madeBy })
+}
+
+var ownerTag = regexp.MustCompile(`"reclaim:resource"(?:,"Value")?:"(\w+)"`)
+
+func taggedOwner(fields map[string]any) string {
+	if match := ownerTag.FindStringSubmatch(encode(fields)); match != nil {
+		return match[1]
+	}
+	return ""
+}
+
+// name returns the value of a naming property.
+func (o object) name(property string) string {
+	model, ok := o.fields["model"].(map[string]any)
+	if !ok {
+		return o.id
+	}
+	name, _ := model[property].(string)
+	return name
+}
+
+// A picture has one line for each setting in a cloud, and for each output. Two deploys of one template give the same picture, because
+// it says <Queue1.Arn> in place of an assigned value or a generated name.
+type picture struct{ settings, outputs lines }
+
+// lines are sorted.
+type lines []string
+
+func pictureOf(objects []object, outputs []record.Output, t template) picture {
+	var p picture
+	for _, o := range objects {
+		p.settings = appendSettings(p.settings, o.owner, o.fields)
+	}
+	for _, output := range outputs {
+		p.outputs = append(p.outputs, fmt.Sprintf("output %s = %s, exported as %s", output.Name, output.Value.Reveal(), output.Export))
+	}
+	symbols := symbolsOf(objects, t)
+	for _, part := range []lines{p.settings, p.outputs} {
+		for i := range part {
+			part[i] = symbols.Replace(part[i])
+		}
+		slices.Sort(part)
+	}
+	return p
+}
+
+func (p picture) whole() lines { return slices.Concat(p.settings, p.outputs) }
+
+// statementID matches the ID of a permission in a function's policy.
+var statementID = regexp.MustCompile(`reclaim-[0-9a-f]{32}`)
+
+// shortestSymbol keeps values such as "1" or "true" from being taken for an ID.
+const shortestSymbol = 6
+
+// symbolsOf replaces what differs from one deploy to the next. The ID of an object that is gone has no symbol, so it shows.
+func symbolsOf(objects []object, t template) *strings.Replacer {
+	symbols := map[string]string{}
+	written := strings.ToLower(t.String())
+	add := func(value, symbol string) {
+		if len(value) >= shortestSymbol && !strings.Contains(written, value) {
+			symbols[value] = min(symbol, cmp.Or(symbols[value], symbol))
+		}
+	}
+	for _, o := range objects {
+		for name, value := range o.assigned {
+			text, _ := value.(string)
+			add(text, "<"+o.owner+"."+name+">")
+		}
+		for _, statement := range statementID.FindAllString(encode(o.fields["policy"]), -1) {
+			add(statement, "<a permission of "+o.owner+">")
+		}
+		if version, ok := o.assigned["LatestVersionNumber"]; ok {
+			add(fmt.Sprint(o.id, "@", version), "<"+o.owner+" at its latest version>")
+		}
+		// An object keeps its name when the template drops it, so even a fixed one may stand for a generated one.
+		if property, ok := t.omittedName(o.owner); ok {
+			symbols[o.name(property)] = "<" + o.owner + ".Name>"
+		}
+	}
+	delete(symbols, "")
+	longestFirst := func(a, b string) int { return cmp.Compare(len(b), len(a)) }
+	var pairs []string
+	for _, value := range slices.SortedFunc(maps.Keys(symbols), longestFirst) {
+		pairs = append(pairs, value, symbols[value])
+	}
+	return strings.NewReplacer(pairs...)
+}
+
+// omittedName returns the naming property of a resource that does not set it.
+func (t template) omittedName(id string) (property string, ok bool) {
+	r := t.find(id)
+	if r == nil || r.sets(naming) {
+		return "", false
+	}
+	for _, p := range r.kind.properties {
+		if p.is(naming) {
+			return p.name, true
+		}
+	}
+	return "", false
+}
+
+// history matches the members that tell when and how an object came to be as it is.
+var history = regexp.MustCompile(`^(madeBy|revision|LastModifiedDate|Doing|Until|till|reclaim:.*|change .*|.*(At|Till))$`)
+
+// appendSettings adds a line for each scalar below a path. It ignores the order of lists, and so an item of a list is one line.
+func appendSettings(list lines, path string, value any) lines {
+	switch value := value.(type) {
+	case nil:
+	case map[string]any:
+		for name, member := range value {
+			if !history.MatchString(name) {
+				list = appendSettings(list, path+"."+name, member)
+			}
+		}
+	case []any:
+		for _, item := range value {
+			settings := appendSettings(nil, "", item)
+			slices.Sort(settings)
+			if line := strings.Join(settings, ", "); !strings.Contains(line, `"reclaim:`) {
+				list = append(list, path+" has {"+line+"}")
+			}
+		}
+	default:
+		if !meansUnset(path, value) {
+			list = append(list, fmt.Sprintf("%s = %q", path, fmt.Sprint(value)))
+		}
+	}
+	return list
+}
+
+// meansUnset reports whether a member says no more than that the object was edited.
+func meansUnset(path string, value any) bool {
+	return (value == "" && unsetByEmptyText.MatchString(path)) || strings.HasSuffix(path, ".parts.Version")
+}
+
+// unsetByEmptyText matches the settings for which AWS has no other way to remove them.
+var unsetByEmptyText = regexp.MustCompile(`([dD]escription|\.DisplayName|\.Policy)$`)
+
+// minus returns the lines that the others lack, or have less often.
+func (l lines) minus(other lines) lines {
+	rest := slices.Clone(l)
+	for _, line := range other {
+		if i := slices.Index(rest, line); i >= 0 {
+			rest = slices.Delete(rest, i, i+1)
+		}
+	}
+	return rest
+}
+
+func encode(v any) string { return string(must(json.Marshal(v))) }
+
+func decode(text string) map[string]any {
+	var fields map[string]any
+	check(json.Unmarshal([]byte(text), &fields))
+	return fields
+}

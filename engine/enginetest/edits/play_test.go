@@ -1,0 +1,183 @@
+package edits
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+)
+
+// A player takes a world through a story, and checks each deploy.
+type player struct {
+	*world
+	// tried has the templates since the last one that was deployed whole, that one first. Each resource is as one of them says.
+	tried []template
+	// all has every template so far.
+	all []template
+}
+
+// play returns how a story failed, or nil, and what happened in it.
+func play(t *testing.T, s story) (failed *failure, log string) {
+	synctest.Test(t, func(*testing.T) {
+		pl := &player{world: newWorld()}
+		defer func() {
+			log = pl.log.String()
+			pl.close()
+			time.Sleep(rest) // Every timer runs out.
+			switch cause := recover().(type) {
+			case nil:
+			case failure:
+				failed = &cause
+			default:
+				panic(cause)
+			}
+		}()
+		pl.play(s)
+	})
+	return failed, log
+}
+
+func (pl *player) play(s story) {
+	for i, step := range s {
+		pl.note("step %d", i+1)
+		meddled := pl.meddle(step.mishap)
+		grants := pl.deploy(step.template, step.mishap, nil, meddled)
+		if step.repeated {
+			pl.note("step %d again", i+1)
+			pl.deploy(step.template, mishap{}, grants, nil)
+		}
+	}
+	pl.note("destroy")
+	pl.deploy(nil, mishap{}, nil, nil)
+}
+
+// deploy plans a template, or the destroy, and runs the plan once. It gives the approvals of an earlier command line, or else those
+// that the plan asks for, and returns them.
+func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *meddledObject) deploy.Grants {
+	pl.tried = append(pl.tried, t)
+	pl.all = append(pl.all, t)
+	p := pl.start()
+	defer p.end()
+	change := pl.plan(p, t)
+	pl.notePlan(change)
+	if change.Plan.CountBlocked() > 0 {
+		pl.checkBlocked(change, t)
+		pl.unmeddle(meddled)
+		return nil
+	}
+	pl.checkPlan(change, t)
+	if grants == nil {
+		grants = deploy.GrantsOf(rig.Approved(change).Approvals)
+	}
+	grants.GiveAll(change.Plan, plan.GrantChange) // --yes
+
+	before := pl.objects(p)
+	p.expect(m)
+	result := pl.apply(p, change, app.ApplyRequest{Approvals: withhold(m, change, grants).Approvals(change.Plan)})
+	p.end()
+	time.Sleep(rest)
+
+	switch {
+	case m.kind == ignored && p.struck():
+		// Whatever the run said, the next one has to send it again.
+	case result.Exit == deploy.ExitDone:
+		pl.unmeddle(meddled)
+		pl.checkDeployed(t, before)
+		pl.tried = []template{t}
+	case m.harmless():
+		fail("the plan's approvals did not deploy it", "%s", result.Summary)
+	default:
+		pl.checkDeletesCameLast(change, t, before)
+		pl.recover()
+	}
+	return grants
+}
+
+// withhold returns the grants without those for one replacement, if that is the mishap.
+func withhold(m mishap, change *app.Change, grants deploy.Grants) deploy.Grants {
+	replacements := deploy.Grants{}.Lacking(change.Plan, plan.GrantReplace)
+	if m.kind != withheld || len(replacements) == 0 {
+		return grants
+	}
+	fewer := maps.Clone(grants)
+	fewer[replacements[m.after%len(replacements)].ID] = map[plan.Grant]bool{plan.GrantChange: true}
+	return fewer
+}
+
+// checkDeployed checks all that must hold after a deploy that succeeded.
+func (pl *player) checkDeployed(t template, before []object) {
+	p := pl.start()
+	defer p.end()
+	objects := pl.objects(p)
+	pl.checkRetained(before, objects, t)
+	objects = slices.DeleteFunc(objects, pl.wasLetGo)
+	if t == nil {
+		if len(objects) > 0 {
+			fail("the destroy left something", "%s", strings.Join(pictureOf(objects, nil, nil).settings, "\n"))
+		}
+		return
+	}
+	pl.checkNextPlanIsEmpty(p, t)
+	pl.checkNoDrift(p)
+
+	got := pictureOf(objects, must(p.Outputs(p.ctx, pl.stack)).Run.Outputs, t).whole()
+	want := freshPicture(t).whole()
+	if !slices.Equal(got, want) {
+		fail("the cloud differs from a fresh deploy", "only after the edits:\n%sonly in the fresh deploy:\n%s",
+			indent(strings.Join(got.minus(want), "\n"), "  "), indent(strings.Join(want.minus(got), "\n"), "  "))
+	}
+}
+
+// freshPictures has the picture of each template so far, by its text. Going back and shrinking ask for the same ones again.
+var freshPictures sync.Map
+
+// freshPicture deploys a template to an empty cloud.
+func freshPicture(t template) picture {
+	if known, ok := freshPictures.Load(t.String()); ok {
+		return known.(picture)
+	}
+	w := newWorld()
+	defer w.close()
+	p := w.start()
+	defer p.end()
+	change := w.plan(p, t)
+	w.notePlan(change)
+	if result := w.apply(p, change, rig.Approved(change)); result.Exit != deploy.ExitDone {
+		fail("a fresh deploy failed", "%s", w.log.String())
+	}
+	time.Sleep(rest)
+	fresh := pictureOf(w.objects(p), must(p.Outputs(p.ctx, w.stack)).Run.Outputs, t)
+	freshPictures.Store(t.String(), fresh)
+	return fresh
+}
+
+func (pl *player) checkNextPlanIsEmpty(p *process, t template) {
+	next := pl.plan(p, t)
+	for _, item := range next.Plan.Items {
+		if item.Action != action.Noop {
+			fail("the next plan is not empty", "%s %s: %s\n%s", item.Action, item.ID, item.Detail, encode(item.Fields))
+		}
+	}
+	if next.OnlyOutputs {
+		fail("the next plan is not empty", "it changes outputs: %v", next.Plan.Outputs)
+	}
+}
+
+func (pl *player) checkNoDrift(p *process) {
+	drift, _, err := p.Drift(p.ctx, pl.stack)
+	check(err)
+	for _, item := range drift.Items {
+		if item.Drifted() || item.Unreadable() {
+			fail("a deploy left drift", "%s is %s: %s\n%s", item.ID, item.State, item.Detail, encode(item.Fields))
+		}
+	}
+}

@@ -1,0 +1,116 @@
+package edits
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+)
+
+// versions returns a resource as each of the templates has it.
+func versions(templates []template, id string) []resource {
+	var found []resource
+	for _, t := range templates {
+		if r := t.find(id); r != nil {
+			found = append(found, *r)
+		}
+	}
+	return found
+}
+
+// wasLetGo reports whether an object may stay without a record, because its resource was retained.
+func (pl *player) wasLetGo(o object) bool {
+	return !o.recorded && slices.ContainsFunc(versions(pl.all, o.owner), func(r resource) bool { return r.policies != "" })
+}
+
+// checkRetained checks that a deploy deleted nothing that a policy keeps (S23). A child goes with its parent all the same.
+func (pl *player) checkRetained(before, after []object, t template) {
+	for _, o := range before {
+		known := versions(pl.all, o.owner)
+		if len(known) == 0 || len(known[0].uses(immutable)) > 0 {
+			continue
+		}
+		retained := known[0].policies == retainAlways || (known[0].policies == retainOnDelete && t.find(o.owner) == nil && len(pl.tried) <= 2)
+		if retained && !o.isAmong(after) {
+			fail("a retained object was deleted", "%s of %s", o.id, o.owner)
+		}
+	}
+}
+
+// checkBlocked allows only what CloudFormation refuses too: a new object that needs a value which an old one still has.
+func (pl *player) checkBlocked(change *app.Change, t template) {
+	for _, item := range change.Plan.Items {
+		if item.Action == action.Blocked && pl.mayCollide(t, item.ID) {
+			return
+		}
+	}
+	fail("the plan is blocked", "no blocked resource needs a value that another object has")
+}
+
+// mayCollide reports whether a resource, under any of its logical IDs, may need a new object with a unique value that it had before.
+func (pl *player) mayCollide(t template, id string) bool {
+	now := t.numbered(versions(pl.all, id)[0].number)
+	if now == nil || !pl.mayNeedNewObject(t, now.id) {
+		return false
+	}
+	for _, earlier := range pl.all[:len(pl.all)-1] {
+		was := earlier.numbered(now.number)
+		if was != nil && was.sharesUniqueValue(*now) {
+			return true
+		}
+	}
+	return false
+}
+
+// checkPlan checks that a plan destroys no more than the edit calls for.
+func (pl *player) checkPlan(change *app.Change, t template) {
+	for _, item := range change.Plan.Items {
+		if item.Action == action.Replace && !pl.mayNeedNewObject(t, item.ID) {
+			fail("a replacement has no reason", "%s", item.ID)
+		}
+	}
+	collides := func(item *plan.Item) bool { return pl.mayCollide(t, item.ID) }
+	if change.Plan.Any(deletesFirst) && !change.Plan.Any(collides) {
+		fail("a delete comes first without need", "no resource needs a value that another object has")
+	}
+}
+
+func deletesFirst(item *plan.Item) bool { return item.Order == plan.DeleteFirst }
+
+// checkDeletesCameLast checks a deploy that stopped. If it has deleted anything, the cloud has all that the template asks for.
+func (pl *player) checkDeletesCameLast(change *app.Change, t template, before []object) {
+	if change.Plan.Any(deletesFirst) {
+		return
+	}
+	p := pl.start()
+	defer p.end()
+	after := pl.objects(p)
+	for _, o := range before {
+		if o.isAmong(after) {
+			continue
+		}
+		if missing := freshPicture(t).settings.minus(pictureOf(after, nil, t).settings); len(missing) > 0 {
+			fail("a delete did not come last", "%s of %s is gone, and the cloud still lacks:\n%s", o.id, o.owner, strings.Join(missing, "\n"))
+		}
+		return
+	}
+}
+
+// mayNeedNewObject reports whether a resource is new, or has an immutable property that was edited or refers to such a resource.
+func (pl *player) mayNeedNewObject(t template, id string) bool {
+	now := t.find(id)
+	for _, earlier := range pl.tried {
+		was := earlier.find(id)
+		if was == nil {
+			return true
+		}
+		for _, p := range now.kind.properties {
+			if p.is(immutable) && was.settings[p.name] != now.settings[p.name] {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(now.uses(immutable), func(used string) bool { return pl.mayNeedNewObject(t, used) })
+}

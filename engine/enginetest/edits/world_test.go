@@ -1,0 +1,140 @@
+package edits
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/providers/awssim"
+)
+
+// A world is a simulated cloud, a store, and one stack in them. Each of its commands is a process of its own.
+type world struct {
+	dir   string
+	cloud *awssim.Server
+	stack record.StackID // known from the first plan on
+	log   strings.Builder
+}
+
+// rest is longer than every delay of the cloud.
+const rest = time.Hour
+
+func newWorld() *world {
+	return &world{dir: must(os.MkdirTemp("", "edits-")), cloud: must(awssim.New(awssim.Config{ID: "sim-edits"}))}
+}
+
+func (w *world) close() { check(errors.Join(w.cloud.Close(), os.RemoveAll(w.dir))) }
+
+func (w *world) start() *process { return start(w.dir, w.cloud) }
+
+func (w *world) note(format string, args ...any) { fmt.Fprintf(&w.log, format+"\n", args...) }
+
+// plan plans a template, or the destroy if there is none.
+func (w *world) plan(p *process, t template) *app.Change {
+	if t == nil {
+		return must(p.PlanDestroy(p.ctx, w.stack))
+	}
+	file := filepath.Join(w.dir, "shop.yaml")
+	check(os.WriteFile(file, []byte(t.String()), 0o600))
+	change := must(p.Plan(p.ctx, app.PlanRequest{Target: file}))
+	w.stack = change.Plan.Stack
+	return change
+}
+
+// apply runs a plan, and notes the changing calls and the result.
+func (w *world) apply(p *process, change *app.Change, request app.ApplyRequest) app.Result {
+	calls := len(w.cloud.Log())
+	result, err := p.Apply(p.ctx, change, request, app.Control{})
+	w.noteCalls(calls)
+	if p.ctx.Err() != nil {
+		w.note("  killed")
+		return app.Result{Outcome: deploy.Outcome{Exit: deploy.ExitInterrupted}}
+	}
+	check(err)
+	w.noteResult(result)
+	return result
+}
+
+// recover does what a user does after a run that stopped: take the lock, keep what is certain, and retry a create that left nothing.
+func (w *world) recover() {
+	p := w.start()
+	defer p.end()
+	status := must(p.Status(p.ctx, w.stack))
+	if status.Lock == nil && len(status.Uncertain) == 0 {
+		return
+	}
+	request := deploy.RecoverRequest{Stack: w.stack, Auto: true}
+	if status.Lock != nil {
+		request.TakeLock = status.Lock.Execution
+	}
+	for _, finding := range must(p.Findings(p.ctx, w.stack, true)) {
+		w.note("  finding: %s: %s", finding.ID, finding.Summary)
+		for _, option := range finding.Offered {
+			if finding.Verdict == verdict.Uncertain && option.Choice == action.Retry {
+				request.Decide = append(request.Decide, p.Decision(&finding, option))
+			}
+		}
+	}
+	calls := len(w.cloud.Log())
+	result := must(p.Recover(p.ctx, request, app.Control{}))
+	w.noteCalls(calls)
+	w.noteResult(result)
+	time.Sleep(rest)
+}
+
+func (w *world) objects(p *process) []object {
+	return objectsOf(w.cloud.State(), must(p.Records(p.ctx, w.stack)).Records)
+}
+
+func (w *world) notePlan(change *app.Change) {
+	for _, item := range change.Plan.Items {
+		if item.Action != action.Noop {
+			w.note("  plan: %s %s %s, needs %v: %s", item.Action, item.ID, item.Order, item.Needs, item.Detail)
+		}
+	}
+}
+
+func (w *world) noteCalls(since int) {
+	for _, call := range w.cloud.LogAfter(since) {
+		if call.Changing {
+			w.note("  call: %s %s %v: %s %s", call.Operation, call.Target, cmp.Or(call.Params["PatchDocument"], ""), call.Outcome, call.Fault)
+		}
+	}
+}
+
+func (w *world) noteResult(result app.Result) {
+	for _, item := range result.Items {
+		if item.Reason != "" {
+			w.note("  result: %s %s is %s: %s", item.Action, item.ID, item.Result, item.Reason)
+		}
+	}
+	w.note("  exit %d: %s", result.Exit, result.Summary)
+}
+
+// A failure ends a story. It travels as a panic, since a story is also run to shrink it, when no test may fail.
+type failure struct {
+	check  string // what was wrong, without names; shrinking keeps it
+	detail string
+}
+
+func fail(check, format string, args ...any) { panic(failure{check, fmt.Sprintf(format, args...)}) }
+
+func check(err error) {
+	if err != nil {
+		fail("a command failed", "%v", err)
+	}
+}
+
+func must[T any](v T, err error) T {
+	check(err)
+	return v
+}
