@@ -22,6 +22,9 @@ func create(dir string, keys keyring, identify func(*tx) error) (created bool, e
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return false, err
 	}
+	if err := hideFromGit(dir); err != nil {
+		return false, err
+	}
 	if keys != nil {
 		if err := writeIfMissing(filepath.Join(dir, keyName), keys.encode()); err != nil {
 			return false, err

@@ -25,20 +25,15 @@ func TestGitSeesNothingOfAStoreButTheFilesBesideIt(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "app.yaml"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, which := range []string{"a new store", "a store of an earlier release"} {
-		s, err := Open(dir, Options{Create: true})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, err := s.Backup(t.Context(), "", "before-destroy"); err != nil {
-			t.Fatal(err)
-		}
-		s.Close()
-		if got := git("ls-files", "--others", "--exclude-standard"); got != "app.yaml\n" {
-			t.Errorf("beside %s, git would add:\n%s", which, got)
-		}
-		if err := os.Remove(filepath.Join(dir, ignoreName)); err != nil {
-			t.Fatal(err)
-		}
+	s, err := Open(dir, Options{Create: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	if _, err := s.Backup(t.Context(), "", "before-destroy"); err != nil {
+		t.Fatal(err)
+	}
+	if got := git("ls-files", "--others", "--exclude-standard"); got != "app.yaml\n" {
+		t.Errorf("git would add:\n%s", got)
 	}
 }

@@ -49,9 +49,6 @@ func Open(dir string, o Options) (*Store, error) {
 		s.Close()
 		return nil, err
 	}
-	if s.team == nil && !o.ReadOnly {
-		_ = hideFromGit(dir) // a folder that cannot be written fails the first commit, with a better message
-	}
 	s.announceEmergencies()
 	return s, nil
 }
