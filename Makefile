@@ -19,7 +19,7 @@ dist test-dist: GOFLAGS := $(USER_FLAGS)
 bench lint dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
-.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts answers golden screens crash stacks explore bench \
+.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts hosts answers golden screens crash stacks explore bench \
 	demo commands check
 
 build:
@@ -95,6 +95,11 @@ golden:
 facts:
 	@test -n '$(FOLDER)' || { echo 'usage: make facts FOLDER=schemas'; exit 1; }
 	$(GO) run ./providers/aws/registry/pack providers/aws/registry/facts.zip '$(FOLDER)'
+
+# Writes AWS's host names anew, from the endpoint rules in a Python's botocore. Run it after adding a service.
+hosts: BOTOCORE ?= python3
+hosts:
+	$(BOTOCORE) providers/aws/hosts/rules.py table providers > hosts.tmp && mv hosts.tmp providers/aws/hosts/hosts.txt
 
 # Compares what AWS answered with what was declared, and says where that goes wrong. A line of FILE is one resource as JSON: type, declared, live,
 # the paths that truly differ in "differs", and in "id" what Ref gives.
