@@ -108,7 +108,6 @@ var (
 	IncludeInInclude         = define("template.include-in-include", "an included file cannot include another")
 	TransformWithoutName     = define("template.transform-without-name", "Fn::Transform takes the name of a macro and its parameters")
 	IncludeWithoutLocation   = define("template.include-without-location", "AWS::Include has no Location")
-	IncludedKeyTwice         = define("template.included-key-twice", "the key %1 is in %2 too")
 	BadLocation              = define("template.bad-location", "%1 is not a location that can be included")
 	CannotInclude            = define("template.cannot-include", "%1 cannot be included: %2")
 	NotSupportedYet          = define("template.not-supported-yet", "%1 not supported yet")

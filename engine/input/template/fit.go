@@ -254,6 +254,9 @@ func (e *evaluation) fitJSON(f *resource.Field, r result) value.Value {
 		return e.bad(r.at, words.HintRenameKey, words.MarkAsKey.With(quote(mark))).v
 	}
 	if f.Equal == resource.IAMPolicy {
+		if f.Name == trustPolicy {
+			doc = withUsualEffects(doc)
+		}
 		e.distinctSids(f, r, doc)
 		for _, problem := range policyProblems(doc) {
 			e.fail(r.at, words.HintPolicy, problem)

@@ -31,6 +31,32 @@ func policyProblems(doc value.Value) []words.Fact {
 	return problems
 }
 
+// trustPolicy is the one kind of policy whose Effect IAM was seen to take in any case.
+const trustPolicy = "AssumeRolePolicyDocument"
+
+// withUsualEffects spells each Effect as Allow or Deny, so that nothing else has to know about other cases.
+func withUsualEffects(doc value.Value) value.Value {
+	respell := func(statement value.Value) value.Value {
+		text, _ := plainText(statement.Get("Effect"))
+		if usual := misspelled([]string{"Allow", "Deny"}, text); usual != "" {
+			return value.OfMap(statement.Fields().With("Effect", value.Of(usual)))
+		}
+		return statement
+	}
+	statements := doc.Get("Statement")
+	if doc.Sensitive() || statements.Sensitive() || !statements.IsSet() {
+		return doc
+	}
+	if statements.Kind() != value.List {
+		return value.OfMap(doc.Fields().With("Statement", respell(statements)))
+	}
+	var respelled []value.Value
+	for _, statement := range statements.Items() {
+		respelled = append(respelled, respell(statement))
+	}
+	return value.OfMap(doc.Fields().With("Statement", value.ListOf(respelled...)))
+}
+
 func plainText(v value.Value) (string, bool) {
 	text, ok := v.Str()
 	return text, ok && !v.HasReference()

@@ -16,6 +16,9 @@ func (e *evaluation) properties(r *Resource) value.Map {
 	given := map[string]bool{}
 	for _, n := range r.declared.props.members() {
 		res := e.resolved(e.eval(n))
+		if text, _ := res.v.Str(); text == noValue { // CloudFormation drops such a property, so parameters have it as their default
+			res.v = value.Value{}
+		}
 		given[n.key] = res.v.IsSet()
 		if r.Schema == nil {
 			continue

@@ -38,6 +38,8 @@ func MakesNothing(typ string) bool {
 func (p *parser) resources(t *Template, root *node) {
 	n := root.get("Resources")
 	switch {
+	case n == nil && p.open: // an include may have them
+		return
 	case n == nil:
 		p.fail(root, words.HintResources, words.NoResources.With())
 		return
@@ -57,7 +59,7 @@ func (p *parser) resources(t *Template, root *node) {
 }
 
 func (p *parser) resource(n *node) *declared {
-	if !p.isMap(n, "a resource") {
+	if !p.isMap(n, "a resource") || !p.whole(n) {
 		return nil
 	}
 	p.members(n, attributes, "a resource")

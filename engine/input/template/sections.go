@@ -24,15 +24,15 @@ var sections = map[string]string{
 
 // template reads the sections of a root object.
 func (p *parser) template(root *node) *Template {
+	t := p.declarations(root)
+	if p.binder != nil { // from here on, includes can be read
+		p.known = p.binder.constants(t, &p.problems)
+	}
 	p.transforms(root)
 	p.members(root, sections, "a template")
 	p.formatVersion(root.get("AWSTemplateFormatVersion"))
 	p.text(root, "Description")
-	t := p.declarations(root)
 	p.eachNamed(root.get("Mappings"), "mapping", func(n *node) { p.mapping(n); t.mappings[n.key] = n })
-	if p.binder != nil {
-		p.known = p.binder.constants(t, &p.problems)
-	}
 	p.eachNamed(root.get("Conditions"), "condition", func(n *node) { p.condition(n); t.add(n) })
 	p.resources(t, root)
 	p.eachNamed(root.get("Outputs"), "output", func(n *node) {
@@ -99,7 +99,7 @@ func (p *parser) eachNamed(section *node, what string, visit func(*node)) {
 		switch {
 		case strings.HasPrefix(m.key, "Fn::"):
 			p.failKey(m, words.HintWriteOut, words.FunctionNotHere.With(quote(m.key)))
-		case !isLogicalID(m.key):
+		case !isLogicalID(m.key) && section.key != "Conditions": // CloudFormation takes any name for a condition
 			p.failKey(m, words.HintLogicalID, words.BadName.With(quote(m.key), what))
 		case !seen[m.key]: // the second one was reported when it was read
 			seen[m.key] = true
@@ -148,7 +148,7 @@ func (p *parser) condition(n *node) {
 }
 
 func (p *parser) output(n *node) *outputDecl {
-	if !p.isMap(n, "an output") {
+	if !p.isMap(n, "an output") || !p.whole(n) {
 		return nil
 	}
 	p.members(n, map[string]string{"Value": "", "Description": "", "Condition": "", "Export": ""}, "an output")

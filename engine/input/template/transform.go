@@ -12,8 +12,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// transforms reads the Transform section.
+// transforms reads the Transform section, and the includes that add whole sections.
 func (p *parser) transforms(root *node) {
+	p.transformed(root)
 	for _, m := range root.get("Transform").oneOrMore() {
 		switch {
 		case m.op == opObject && m.tag == "":
@@ -43,6 +44,16 @@ func (p *parser) transformed(n *node) {
 			return
 		}
 	}
+}
+
+// whole reads the include that is the body of a declaration, and reports whether all its members are known then.
+func (p *parser) whole(n *node) bool {
+	p.transformed(n)
+	if n.get("Fn::Transform") == nil {
+		return true
+	}
+	p.open = true
+	return false
 }
 
 // include adds the members of the file that AWS::Include names to n.
@@ -87,7 +98,7 @@ func (p *parser) include(n, call *node) {
 	p.addMembers(n, path, src)
 }
 
-// addMembers reads an included file into n.
+// addMembers reads an included file into n. As in CloudFormation, its members take the place of those with the same key.
 func (p *parser) addMembers(n *node, path string, src []byte) {
 	inner := &parser{path: path}
 	root := inner.read(src)
@@ -99,11 +110,13 @@ func (p *parser) addMembers(n *node, path string, src []byte) {
 		p.from = map[*node]string{}
 	}
 	for _, m := range root.items {
-		if had := n.get(m.key); had != nil {
-			p.failKey(had, words.HintKeepOne, words.IncludedKeyTwice.With(quote(m.key), quote(path)))
+		m.up = n
+		p.from[m] = path
+		if n.up == nil && m.key == "Parameters" {
+			p.fail(m, words.HintOwnParameters, words.IncludedParameters.With())
 			continue
 		}
-		m.up, p.from[m] = n, path
+		n.remove(func(had *node) bool { return had.key == m.key })
 		n.items = append(n.items, m)
 	}
 }

@@ -30,6 +30,10 @@ func graphQLSchema(s *resource.Schema) {
 	keyedBy(s, "ApiId")
 	mutable(s)
 	s.Identity, s.Undeletable = resource.Upsert, true
+	s.RefOf = func(params value.Map) (value.Value, bool) {
+		id, known := params["ApiId"].Str()
+		return value.Of(id + "GraphQLSchema"), known
+	}
 	s.Param("Definition").WriteOnly, s.Param("DefinitionS3Location").WriteOnly = true, true // the service returns it rewritten
 	s.Check = func(params value.Map) []resource.Problem {
 		if wire.Set(params["Definition"]) || wire.Set(params["DefinitionS3Location"]) {
