@@ -187,5 +187,9 @@ func exampleStacks() fs.FS {
 }
 
 func newSim(o cli.SimOptions) (cli.Sim, error) {
-	return sandbox.Start(o.Address, awssim.Config{Region: o.Region, StateFile: o.StateFile, Scale: o.DelayScale})
+	cfg := awssim.Config{Region: o.Region, StateFile: o.StateFile, Scale: o.DelayScale}
+	if o.UsedAccount {
+		cfg.Strangers = awssim.UsualStrangers
+	}
+	return sandbox.Start(o.Address, cfg)
 }

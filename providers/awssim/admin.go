@@ -12,11 +12,12 @@ import (
 
 const adminPrefix = "/_sim/"
 
-// Reset clears state, log, faults and delayed requests. The ID stays.
+// Reset clears state, log, faults and delayed requests. The ID stays, and a used account gets new strangers.
 func (s *Server) Reset() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.state = emptyState(s.state.ID)
+	s.addStrangers()
 	s.log, s.faults, s.settled = nil, nil, 0
 	s.life++
 	s.noteSaveError(s.states.dropLog())

@@ -91,8 +91,17 @@ func (s *Server) addressed(c *call, t *registry.Type, id string) (*Resource, *fa
 		}
 		r = s.resource(c, t.Name, id)
 	}
+	if r == nil {
+		r = find(s.builtIn(c, t.Name), func(r *Resource) bool { return r.ID == id })
+		if r != nil && c.changes {
+			return nil, reject("InvalidRequestException", "%s belongs to AWS, and the simulated cloud lets nobody change it", id)
+		}
+	}
 	if r == nil || !c.finds(r.Birth) {
 		return nil, noResource("Resource of type '%s' with identifier '%s' was not found.", t.Name, id)
+	}
+	if r.Refusal != nil {
+		return nil, r.Refusal
 	}
 	return r, nil
 }
@@ -115,7 +124,7 @@ func (s *Server) getResource(c *call) (any, *failure) {
 	}{t.Name, resourceDescription{r.ID, string(mustJSON(s.shown(c, t, r)))}}, nil
 }
 
-// updateResource patches the result of a read and validates the whole. Write-only values are lost unless the patch repeats them.
+// updateResource patches the result of a read and validates the whole. Most write-only values are lost unless the patch repeats them.
 func (s *Server) updateResource(c *call) (any, *failure) {
 	id, document := c.need("Identifier", identifierShape), c.need("PatchDocument", jsonShape)
 	t, f := s.typeWithHandler(c, "update")
@@ -209,7 +218,7 @@ func (s *Server) listResources(c *call) (any, *failure) {
 					"[%s] not found]", t.Name, parent)
 		}
 	}
-	found := filter(s.resources(c, t.Name), func(r *Resource) bool {
+	found := filter(append(s.resources(c, t.Name), s.builtIn(c, t.Name)...), func(r *Resource) bool {
 		return c.sees(r.Birth) && !slices.ContainsFunc(t.Handlers["list"].Parents, func(p string) bool {
 			v := models.Text(r.Model, p)
 			return v != "" && v != models.Text(within, p) && !strings.HasSuffix(v, ":"+models.Text(within, p)) // by name or ARN

@@ -212,8 +212,8 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 	if path := models.NotUpdatable(t, s.shown(c, t, at), after); path != "" {
 		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", path)
 	}
-	if blank := models.RefusedBlank(t, after); blank != "" {
-		return fail("InvalidRequest", 0, "%s must have a value that is not empty", blank)
+	if reason := models.RefusedUpdate(t, after); reason != "" {
+		return fail("InvalidRequest", 0, "%s", reason)
 	}
 	models.Keep(t, at.Model, after)
 	for _, other := range s.resources(c, r.Type) {
@@ -239,11 +239,17 @@ func (s *Server) runDelete(c *call, r *ResourceRequest) *failure {
 	if setting := protection(at.Model); setting != "" {
 		return fail("InvalidRequest", 0, "%s cannot be deleted while %s is on", at.ID, setting)
 	}
+	handler := handlerOf(r.Type)
+	if handler.keep != nil {
+		if f := handler.keep(s, c, at); f != nil {
+			return f
+		}
+	}
 	if f := s.dropResource(c, at, r.EndsAt); f != nil {
 		return f
 	}
-	if deleted := handlerOf(r.Type).deleted; deleted != nil {
-		deleted(s, c, at)
+	if handler.deleted != nil {
+		handler.deleted(s, c, at)
 	}
 	return nil
 }

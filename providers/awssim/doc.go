@@ -9,6 +9,12 @@
 // It must be at least as strict as AWS: real codes, statuses and paging, no extra data, and a refusal when in doubt.
 // docs/aws.md lists where it guesses.
 //
+// # Types without their own operations
+//
+// Package models has what their handlers do, as data. handlers.go has the rest, which takes a calculation or other objects.
+// Each VPC comes with a main route table, a default group and a default ACL, which are listed but not in the state.
+// [Config.Strangers] turns the empty account into a used one.
+//
 // # Credentials
 //
 // Any signature passes, but one is required, because it gives region and service. An access key of AKIA and 12 digits selects that

@@ -2,6 +2,8 @@ package awssim
 
 import (
 	"encoding/base64"
+	"slices"
+	"strings"
 
 	"reclaim/providers/awssim/models"
 )
@@ -12,6 +14,7 @@ func imageOperations() []operation {
 	name := []string{"repositoryName"}
 	return []operation{
 		{"CreateRepository", name, (*Server).createRepository},
+		{"DeleteRepository", name, on((*Server).repository, (*Server).deleteRepository)},
 		{"GetAuthorizationToken", nil, (*Server).getAuthorizationToken},
 		{"PutImage", name, on((*Server).repository, (*Server).putImage)},
 		{"DescribeImages", name, on((*Server).repository, (*Server).describeImages)},
@@ -26,6 +29,22 @@ func (s *Server) createRepository(c *call) (any, *failure) {
 	exists := reject("RepositoryAlreadyExistsException", "The repository with name '%s' already exists", name)
 	_, f := s.createModel(c, repositoryType, map[string]any{"RepositoryName": name}, exists)
 	return map[string]any{"repository": map[string]any{"repositoryName": name}}, f
+}
+
+func (s *Server) deleteRepository(c *call, r *Resource) (any, *failure) {
+	if f := s.refuseWithImages(c, r); f != nil && !isTrue(c.boolean("force")) {
+		return nil, reject("RepositoryNotEmptyException", "%s", f.Message)
+	}
+	return map[string]any{"repository": map[string]any{"repositoryName": r.ID}}, s.dropResource(c, r, c.now)
+}
+
+// refuseWithImages does not look at EmptyOnDelete, because a delete handler gets only the identifier from Cloud Control.
+func (s *Server) refuseWithImages(_ *call, r *Resource) *failure {
+	if !slices.ContainsFunc(sortedKeys(r.Parts), func(part string) bool { return strings.HasPrefix(part, "image ") }) {
+		return nil
+	}
+	return fail("GeneralServiceException", 0,
+		"The repository with name '%s' cannot be deleted because it still contains images (Service: Ecr, Status Code: 400)", r.ID)
 }
 
 // getAuthorizationToken names a host that cannot exist, so a real docker pushes nowhere.

@@ -8,6 +8,7 @@ import (
 type typeHandler struct {
 	write   func(s *Server, c *call, model map[string]any) *failure // refuses or rewrites the model of a create or an update
 	read    func(s *Server, c *call, r *Resource, shown map[string]any)
+	keep    func(s *Server, c *call, r *Resource) *failure // refuses a delete
 	deleted func(s *Server, c *call, r *Resource)
 }
 
@@ -23,8 +24,12 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).setRouteDestination}
 	case "AWS::EC2::VPCGatewayAttachment":
 		return typeHandler{write: (*Server).setAttachmentType}
+	case "AWS::StepFunctions::StateMachine":
+		return typeHandler{write: (*Server).assembleDefinition}
 	case dbInstanceType, dbClusterType:
-		return typeHandler{deleted: (*Server).takeUnaskedSnapshot}
+		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
+	case repositoryType:
+		return typeHandler{keep: (*Server).refuseWithImages}
 	}
 	return typeHandler{}
 }
@@ -47,11 +52,5 @@ func (s *Server) place(c *call) models.Place {
 		s.state.Revisions[key]++
 		return s.state.Revisions[key]
 	}
-	place := c.place()
-	place.Next = next
-	return place
-}
-
-func (c *call) place() models.Place {
-	return models.Place{Account: c.account, Region: c.region, Now: c.now}
+	return models.Place{Account: c.account, Region: c.region, Now: c.now, Next: next}
 }

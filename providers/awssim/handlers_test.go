@@ -215,3 +215,33 @@ func TestDeletingADatabaseLeavesASnapshotUnlessItIsInACluster(t *testing.T) {
 	})
 	k.want("left", strings.Join(left, ", "), "AWS::RDS::DBClusterSnapshot of shared, AWS::RDS::DBSnapshot of alone")
 }
+
+func TestAStateMachineKeepsOneFilledInDefinition(t *testing.T) {
+	const machine = "AWS::StepFunctions::StateMachine"
+	k := newControl(t, Config{})
+	id := k.made(machine, `{"RoleArn":"arn:aws:iam::210987654321:role/flow","Definition":{"Comment":"${a}, ${n}"},
+		"DefinitionSubstitutions":{"a":"hello","n":2}}`)
+	k.want("read", k.property(machine, id, "DefinitionString"), `{"Comment":"hello, 2"}`)
+	k.want("two forms", k.setCode(machine, id, `{"Definition":{}}`), "InvalidRequest")
+	k.want("one form", k.setCode(machine, id, `{"Definition":{},"DefinitionString":null}`), "")
+	k.want("read again", k.property(machine, id, "DefinitionString"), `{}`)
+}
+
+func TestAGlobalTableForgetsThatEncryptionIsOff(t *testing.T) {
+	const table = "AWS::DynamoDB::GlobalTable"
+	k := newControl(t, Config{})
+	for sent, want := range map[bool]string{false: "", true: `{"SSEEnabled":true}`} {
+		id := k.made(table, `{"Replicas":[{"Region":"eu-west-1"}],"SSESpecification":{"SSEEnabled":%t}}`, sent)
+		k.want("read", k.property(table, id, "SSESpecification"), want)
+	}
+}
+
+func TestAnUpdateKeepsThePasswordThatItDoesNotRepeat(t *testing.T) {
+	k := newControl(t, Config{})
+	stored := func() string { return models.Text(k.cloud.State().Resources[0].Model, "MasterUserPassword") }
+	id := k.made(dbInstanceType, `{"MasterUserPassword":"sesame"}`)
+	k.setCode(dbInstanceType, id, `{"MultiAZ":true}`)
+	k.want("after another change", stored(), "sesame")
+	k.setCode(dbInstanceType, id, `{"ManageMasterUserPassword":true}`)
+	k.want("once RDS manages it", stored(), "")
+}

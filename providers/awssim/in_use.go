@@ -10,23 +10,29 @@ import (
 
 // dropResource deletes an object and its children at a given time, unless another object uses it.
 func (s *Server) dropResource(c *call, r *Resource, at time.Time) *failure {
-	going := s.withChildren(c, r)
-	for _, link := range models.Of(r.Type).HeldBy {
-		for _, user := range s.linked(c, link, r) {
-			if !slices.Contains(going, user) {
-				return fail("InvalidRequest", 0, "resource %s has a dependent object: %s %s", r.ID, user.Type, user.ID)
-			}
-		}
+	if user := s.userOf(c, r); user != nil {
+		return fail("InvalidRequest", 0, "resource %s has a dependent object: %s %s", r.ID, user.Type, user.ID)
 	}
 	if len(objectKeys(r)) > 0 {
 		return fail("GeneralServiceException", 0, "The bucket you tried to delete is not empty")
 	}
-	for _, child := range going[1:] {
+	for _, child := range s.withChildren(c, r) {
 		if child.exists(at) {
 			child.GoneAt = at
 		}
 	}
 	r.GoneAt = at
+	return nil
+}
+
+// userOf returns an object that keeps r from being deleted, or nil if there is none.
+func (s *Server) userOf(c *call, r *Resource) *Resource {
+	going := s.withChildren(c, r)
+	for _, link := range models.Of(r.Type).HeldBy {
+		if user := find(s.linked(c, link, r), func(other *Resource) bool { return !slices.Contains(going, other) }); user != nil {
+			return user
+		}
+	}
 	return nil
 }
 

@@ -19,6 +19,8 @@ type Resource struct {
 	Model   properties `json:"model"`
 	Parts   properties `json:"parts,omitempty"` // service state that is no property
 	GoneAt  time.Time  `json:"goneAt,omitzero"` // from then on it is deleted; kept as long as its name stays taken
+
+	Refusal *failure `json:"refusal,omitempty"` // Cloud Control lists the object, but answers every other call with this
 }
 
 // properties is plain JSON whose numbers keep their spelling, also in the state file.

@@ -29,6 +29,10 @@ type Config struct {
 	Latency   time.Duration            // added to every answer
 	Now       func() time.Time         // the cloud's clock; default time.Now
 	StateFile string                   // optional; loaded at start and saved after each change, with the log in StateFile+".log"
+
+	// Strangers above 0 makes the account a used one, which starts with at least that many objects of other people.
+	// It also lists its default network and AWS's own policies, and its reads have all that AWS's recorded answers have.
+	Strangers int
 }
 
 // Server is the simulated cloud, an http.Handler. Its methods may be called from any goroutine.
@@ -77,6 +81,7 @@ func New(cfg Config) (*Server, error) {
 	s.state, s.log = state, log
 	if s.state.Roles == nil {
 		s.state = emptyState(s.state.ID)
+		s.addStrangers()
 	}
 	switch {
 	case cfg.ID != "":

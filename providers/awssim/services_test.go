@@ -16,6 +16,11 @@ type step struct {
 	says               string
 }
 
+// creating is the step that asks Cloud Control for an object.
+func creating(typeName, model string) step {
+	return step{"cloudcontrolapi", "CreateResource", string(mustJSON(map[string]string{"TypeName": typeName, "DesiredState": model})), 200, ""}
+}
+
 // say writes a request in the service's protocol.
 func say(t *testing.T, url string, s step) (int, string) {
 	t.Helper()
@@ -99,10 +104,10 @@ var stories = map[string][]step{
 	"a batch of records is carried out wholly or not at all": {
 		{"route53", "POST /2013-04-01/hostedzone", "<CreateHostedZoneRequest><Name>example.com</Name>" +
 			"<CallerReference>1</CallerReference></CreateHostedZoneRequest>", 201, "<Name>example.com.</Name>"},
-		{"route53", "POST /2013-04-01/hostedzone/{zone}/rrset/", record, 200, "<Status>PENDING</Status>"},
-		{"route53", "POST /2013-04-01/hostedzone/{zone}/rrset/", record, 400, "InvalidChangeBatch"},
-		{"route53", "GET /2013-04-01/hostedzone/{zone}/rrset?name=a.example.com&type=A", "", 200, "<Value>10.0.0.1</Value>"},
-		{"route53", "DELETE /2013-04-01/hostedzone/{zone}", "", 400, "HostedZoneNotEmpty"},
+		{"route53", "POST /2013-04-01/hostedzone/{first}/rrset/", record, 200, "<Status>PENDING</Status>"},
+		{"route53", "POST /2013-04-01/hostedzone/{first}/rrset/", record, 400, "InvalidChangeBatch"},
+		{"route53", "GET /2013-04-01/hostedzone/{first}/rrset?name=a.example.com&type=A", "", 200, "<Value>10.0.0.1</Value>"},
+		{"route53", "DELETE /2013-04-01/hostedzone/{first}", "", 400, "HostedZoneNotEmpty"},
 	},
 	"a group with a policy is not deleted": {
 		{"iam", "CreateGroup", "GroupName=staff", 200, "group/staff"},
@@ -127,7 +132,7 @@ var stories = map[string][]step{
 	},
 	"a snapshot needs its database and a new name": {
 		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=last", 404, "DBInstanceNotFound"},
-		{"cloudcontrolapi", "CreateResource", `{"TypeName":"AWS::RDS::DBInstance","DesiredState":"{\"DBInstanceIdentifier\":\"db\"}"}`, 200, ""},
+		creating("AWS::RDS::DBInstance", `{"DBInstanceIdentifier":"db"}`),
 		{"cloudcontrolapi", "ListResourceRequests", `{}`, 200, "IN_PROGRESS"},
 		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=last--one", 400, "InvalidParameterValue"},
 		{"rds", "CreateDBSnapshot", "DBInstanceIdentifier=db&DBSnapshotIdentifier=Last", 200, "<Status>creating</Status>"},
@@ -136,6 +141,45 @@ var stories = map[string][]step{
 		{"rds", "DescribeDBSnapshots", "DBSnapshotIdentifier=last", 200, "<Status>available</Status>"},
 		{"rds", "DeleteDBSnapshot", "DBSnapshotIdentifier=last", 200, ""},
 		{"rds", "DescribeDBSnapshots", "DBSnapshotIdentifier=last", 404, "DBSnapshotNotFound"},
+	},
+	"a database's delete wants a word on its final snapshot": {
+		creating("AWS::RDS::DBCluster", `{"DBClusterIdentifier":"db"}`),
+		creating("AWS::RDS::DBInstance", `{"DBInstanceIdentifier":"one","DBClusterIdentifier":"db"}`),
+		{"rds", "DeleteDBCluster", "DBClusterIdentifier=db", 400, "InvalidParameterCombination"},
+		{"rds", "DeleteDBCluster", "DBClusterIdentifier=db&SkipFinalSnapshot=true", 400, "InvalidDBClusterStateFault"},
+		{"rds", "DeleteDBInstance", "DBInstanceIdentifier=one", 200, "deleting"},
+		{"rds", "DeleteDBInstance", "DBInstanceIdentifier=one", 400, "InvalidDBInstanceState"},
+		{"cloudcontrolapi", "ListResourceRequests", `{}`, 200, ""},
+		{"rds", "DeleteDBCluster", "DBClusterIdentifier=db&FinalDBSnapshotIdentifier=last", 200, "deleting"},
+		{"rds", "DescribeDBClusterSnapshots", "DBClusterIdentifier=db", 200, ">last<"},
+	},
+	"a cache without cluster mode is saved by one of its nodes": {
+		creating("AWS::ElastiCache::ReplicationGroup", `{"ReplicationGroupId":"hot","ReplicationGroupDescription":"d"}`),
+		{"elasticache", "CreateSnapshot", "SnapshotName=last&ReplicationGroupId=hot", 400, "InvalidParameterCombination"},
+		{"elasticache", "DescribeReplicationGroups", "ReplicationGroupId=hot", 200, "<ClusterId>hot-001</ClusterId>"},
+		{"elasticache", "CreateSnapshot", "SnapshotName=last&CacheClusterId=hot-002", 404, "CacheClusterNotFound"},
+		{"elasticache", "CreateSnapshot", "SnapshotName=last&CacheClusterId=hot-001", 200, "<SnapshotStatus>creating<"},
+	},
+	"a volume and a warehouse have snapshots": {
+		creating("AWS::EC2::Volume", `{"AvailabilityZone":"eu-west-1a"}`),
+		{"ec2", "CreateSnapshot", "VolumeId={first}", 200, "<status>pending<"},
+		creating("AWS::Redshift::Cluster", `{"ClusterIdentifier":"dw","MasterUsername":"u","NodeType":"n","ClusterType":"t","DBName":"d"}`),
+		{"ec2", "DescribeSnapshots", "", 200, "<status>completed<"},
+		{"redshift", "CreateClusterSnapshot", "SnapshotIdentifier=last&ClusterIdentifier=dw", 200, "<Status>creating<"},
+		{"redshift", "DescribeClusterSnapshots", "SnapshotIdentifier=other", 404, "ClusterSnapshotNotFound"},
+	},
+	"a key waits 7 to 30 days": {
+		creating("AWS::KMS::Key", `{}`),
+		{"kms", "ScheduleKeyDeletion", `{"KeyId":"{first}","PendingWindowInDays":6}`, 400, "ValidationException"},
+		{"kms", "ScheduleKeyDeletion", `{"KeyId":"{first}","PendingWindowInDays":7}`, 200, "PendingDeletion"},
+	},
+	"only force deletes a repository with images": {
+		{"ecr", "CreateRepository", `{"repositoryName":"web"}`, 200, ""},
+		{"ecr", "PutImage", `{"repositoryName":"web","imageTag":"v1"}`, 200, ""},
+		{"cloudcontrolapi", "DeleteResource", `{"TypeName":"AWS::ECR::Repository","Identifier":"web"}`, 200, ""},
+		{"cloudcontrolapi", "ListResourceRequests", `{}`, 200, "still contains images"},
+		{"ecr", "DeleteRepository", `{"repositoryName":"web"}`, 400, "RepositoryNotEmptyException"},
+		{"ecr", "DeleteRepository", `{"repositoryName":"web","force":true}`, 200, ""},
 	},
 	"a secret is found by its name": {
 		{"secretsmanager", "CreateSecret", `{"Name":"db","SecretString":"s"}`, 200, ":secret:db-"},
@@ -165,7 +209,8 @@ func TestServicesHaveTheirHabits(t *testing.T) {
 			s, url := newCloud(t, Config{Now: func() time.Time { return start.Add(time.Duration(ahead.Load())) }})
 			for _, step := range steps {
 				for _, r := range s.State().Resources {
-					step.ask = strings.ReplaceAll(step.ask, "{zone}", r.ID)
+					step.ask = strings.ReplaceAll(step.ask, "{first}", r.ID)
+					step.body = strings.ReplaceAll(step.body, "{first}", r.ID)
 					break
 				}
 				status, body := say(t, url, step)

@@ -21,6 +21,9 @@ func (s *Server) shown(c *call, t *registry.Type, r *Resource) map[string]any {
 	if read := handlerOf(t.Name).read; read != nil {
 		read(s, c, r, out)
 	}
+	if s.cfg.used() {
+		models.AsRecorded(t, out, s.place(c))
+	}
 	return out
 }
 

@@ -180,7 +180,7 @@ func (s *Server) setQueueAttributes(c *call, r *Resource) (any, *failure) {
 	if f := configureQueue(r, attributes); f != nil {
 		return nil, f
 	}
-	models.Renew(typeOf(queueType), r.Model, c.place())
+	models.Renew(typeOf(queueType), r.Model, s.place(c))
 	return nil, nil
 }
 

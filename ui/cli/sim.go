@@ -28,6 +28,7 @@ type SimOptions struct {
 	Address, Region string
 	StateFile       string  // "" keeps the cloud in memory only
 	DelayScale      float64 // factor on how long everything takes
+	UsedAccount     bool    // the account starts full of other people's objects, not empty
 }
 
 const (
@@ -45,7 +46,7 @@ var simCommand = spec{
 
 With COMMAND it runs that command against the simulation and exits with its
 code. Without, it prints the variables to export and serves until interrupted.`,
-	flags:     "listen state delay-scale",
+	flags:     "listen state delay-scale used-account",
 	completes: "FILE",
 	anyArgs:   true,
 	run:       (*session).sim,

@@ -3,6 +3,7 @@ package models
 import (
 	_ "embed"
 	"fmt"
+	"iter"
 	"strconv"
 	"strings"
 	"sync"
@@ -21,6 +22,7 @@ type Habits struct {
 	Kept    []Pair     // property → the form in which the service keeps it
 	Dropped []Pair     // property → a value that the service does not keep
 	Blanks  []Pair     // property → an empty value that reads add, and updates refuse
+	Rivals  [][]string // sets of properties of which an update may have only one
 	HeldBy  []Link     // an object that such a property names cannot be deleted
 	Owns    []Link     // an object that names this one is deleted with it
 	Gather  []Sibling  // lists that show the objects of another type
@@ -43,22 +45,33 @@ type Pair struct{ Name, Value string }
 
 var habits = sync.OnceValue(func() map[string]*Habits {
 	out := map[string]*Habits{}
-	var h *Habits
-	for line := range strings.Lines(habitsText) {
-		line = strings.TrimSpace(line)
-		switch {
-		case line == "" || strings.HasPrefix(line, "#"):
-		case strings.HasPrefix(line, "AWS::"):
-			h = &Habits{Slow: 1}
-			out[line] = h
-		default:
-			if err := h.add(line); err != nil {
-				panic(fmt.Sprintf("models: habits.txt: %s: %v", line, err)) // a test reads it whole
-			}
+	for typeName, line := range linesByType(habitsText) {
+		if out[typeName] == nil {
+			out[typeName] = &Habits{Slow: 1}
+		}
+		if err := out[typeName].add(line); err != nil {
+			panic(fmt.Sprintf("models: habits.txt: %s: %v", line, err)) // a test reads it whole
 		}
 	}
 	return out
 })
+
+// linesByType yields each line of a table with the type that stands above it, without comments and empty lines.
+func linesByType(table string) iter.Seq2[string, string] {
+	return func(yield func(typeName, line string) bool) {
+		var typeName string
+		for line := range strings.Lines(table) {
+			line = strings.TrimSpace(line)
+			switch {
+			case line == "" || strings.HasPrefix(line, "#"):
+			case strings.HasPrefix(line, "AWS::"):
+				typeName = line
+			case !yield(typeName, line):
+				return
+			}
+		}
+	}
+}
 
 // add reads one line of habits.txt.
 func (h *Habits) add(line string) (err error) {
@@ -77,6 +90,8 @@ func (h *Habits) add(line string) (err error) {
 		h.Dropped = append(h.Dropped, Pair{second, value})
 	case first == "blank":
 		h.Blanks = append(h.Blanks, Pair{second, value})
+	case first == "rivals":
+		h.Rivals = append(h.Rivals, strings.Fields(rest))
 	case first == "gathers":
 		typeName, key, _ := strings.Cut(value, " ")
 		h.Gather = append(h.Gather, Sibling{second, typeName, key})

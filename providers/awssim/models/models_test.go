@@ -59,7 +59,7 @@ func TestHabitsNameTypesAndPropertiesThatAreThere(t *testing.T) {
 		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Dropped, h.Blanks) {
 			there(name, p.Name)
 		}
-		for _, path := range slices.Concat(slices.Concat(h.Unique...), h.Renewed, h.Lower, h.Sticky, h.Roles) {
+		for _, path := range slices.Concat(slices.Concat(h.Unique...), slices.Concat(h.Rivals...), h.Renewed, h.Lower, h.Sticky, h.Roles) {
 			there(name, path)
 		}
 		for _, f := range h.Fixed {

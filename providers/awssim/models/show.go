@@ -84,11 +84,22 @@ func Clash(t *registry.Type, a, b map[string]any) bool {
 	})
 }
 
-// RefusedBlank returns the first empty value of a model that its service adds to reads and refuses in updates, "" for none.
-func RefusedBlank(t *registry.Type, model map[string]any) string {
-	for _, blank := range Of(t.Name).Blanks {
+// RefusedUpdate says why a handler refuses a patched model that the schema allows, or "" if it takes it.
+// The cause is usually a value that came from its own read.
+func RefusedUpdate(t *registry.Type, model map[string]any) string {
+	h := Of(t.Name)
+	for _, blank := range h.Blanks {
 		if v := model[blank.Name]; v != nil && encode(v) == encode(literal(nil, blank.Value)) {
-			return blank.Name
+			return blank.Name + " must have a value that is not empty"
+		}
+	}
+	for _, rivals := range h.Rivals {
+		given := slices.DeleteFunc(slices.Clone(rivals), func(path string) bool {
+			v := Get(model, path)
+			return v == nil || v == false
+		})
+		if len(given) > 1 {
+			return strings.Join(given, " and ") + " cannot be given together"
 		}
 	}
 	return ""
@@ -112,7 +123,12 @@ func Keep(t *registry.Type, before, after map[string]any) {
 			after[name] = v
 		}
 	}
-	for _, path := range Of(t.Name).Sticky {
+	// A handler acts on a password, or on the source of a restore, only if the patch has it.
+	unsent := slices.DeleteFunc(slices.Clone(t.WriteOnly), func(path string) bool {
+		isPassword := strings.HasSuffix(path, "Password") && !strings.Contains(path, "/")
+		return !isPassword && !slices.Contains(t.MaybeCreateOnly, path)
+	})
+	for _, path := range slices.Concat(Of(t.Name).Sticky, unsent) {
 		if v := Get(before, path); v != nil && Get(after, path) == nil {
 			put(after, path, v)
 		}
