@@ -99,6 +99,9 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 		f.Mode = resource.MaybeMutable
 	}
 	f.ReadOnly, f.WriteOnly = b.facts[path].readOnly && !b.facts[path].createOnly, b.facts[path].writeOnly
+	if b.hidden(path) && slices.ContainsFunc(f.Fields, requiredAndImmutable) {
+		f.Mode = resource.Immutable // a patch that carried it would have to carry that member, which the service takes for a change
+	}
 	f.Sensitive = f.Sensitive || secret(name, f.Type)
 	switch {
 	case kmsKey.MatchString(name) && f.Type == resource.TString:
@@ -112,6 +115,14 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 	}
 	return f
 }
+
+// hidden reports whether no read shows the property at a path, because it or a parent is write-only.
+func (b *fields) hidden(path string) bool {
+	last := strings.LastIndexByte(path, '/')
+	return b.facts[path].writeOnly || (last > 0 && b.hidden(path[:last]))
+}
+
+func requiredAndImmutable(f resource.Field) bool { return f.Required && f.Mode == resource.Immutable }
 
 // kmsKey is the name of a property that says which KMS key is used.
 var kmsKey = regexp.MustCompile(`(?i)kms.*key|^EncryptionKey$|^TargetKeyId$`)

@@ -2,7 +2,6 @@ package cloudcontrol
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 	"strings"
 
@@ -12,7 +11,7 @@ import (
 )
 
 // patch builds a JSON Patch (RFC 6902). The service applies it to a read and takes the result as the whole object.
-// So the patch must repeat write-only values, and remove invalid ones that the read adds.
+// So the patch must repeat write-only values (repeat.go), and remove those of the read that an update refuses (refused.go).
 type patch struct {
 	p      *provider
 	c      resource.Change
@@ -57,13 +56,15 @@ func (p *provider) build(c resource.Change) *patch {
 			continue
 		}
 		if !slices.Contains(c.Write, f.Name) {
-			b.resendWriteOnly(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
+			b.repeat(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
 		}
 		if len(b.steps) > before {
 			b.params = append(b.params, f.Name)
 		}
-		b.dropEmpty(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
+		b.dropPlaceholders(path, f, c.Desired[f.Name], c.Observed.Params[f.Name])
 	}
+	b.dropExcluded()
+	b.dropRefusedItem()
 	if len(b.steps) == 0 { // omitting the value removes it, but a patch cannot be empty
 		name := p.schema.Key[0]
 		b.steps = append(b.steps, step{"test", pointer("", name), c.Observed.Output[name].Plain()})
@@ -105,7 +106,7 @@ func (b *patch) put(path string, f *resource.Field, was, want, is value.Value) {
 		}
 	case !same(f, want, is):
 		b.expect(path, was, want, is)
-		b.add(path, payload(f, want))
+		b.addPayload(path, f, want)
 	}
 }
 
@@ -143,92 +144,6 @@ func (b *patch) drop(path string, f *resource.Field, was, is value.Value) {
 	default:
 		b.remove(path)
 	}
-}
-
-// resendWriteOnly repeats write-only values that the update would lose, unless writing them has side effects.
-func (b *patch) resendWriteOnly(path string, f *resource.Field, want, is value.Value) {
-	switch {
-	case !wire.Set(want) || fixed(f) || sideEffects[b.p.schema.Type+path]:
-	case f.WriteOnly:
-		b.add(path, payload(f, want))
-	case f.Type == resource.TObject && is.Kind() == value.Object:
-		for i := range f.Fields {
-			m := &f.Fields[i]
-			b.resendWriteOnly(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
-		}
-	case (!f.Shared || !wire.Set(is)) && hasWriteOnly(f, want):
-		b.add(path, payload(f, want))
-	}
-}
-
-// sideEffects names write-only properties whose every write has an effect, such as deploying code or setting a password.
-var sideEffects = map[string]bool{
-	"AWS::Lambda::Function/Code":                       true,
-	"AWS::SecretsManager::Secret/GenerateSecretString": true,
-	"AWS::SecretsManager::Secret/SecretString":         true,
-}
-
-// hasWriteOnly reports whether a value contains write-only parts that an update would lose.
-func hasWriteOnly(f *resource.Field, v value.Value) bool {
-	if f == nil || !wire.Set(v) || fixed(f) {
-		return false
-	}
-	for name, e := range v.Fields() {
-		if hasWriteOnly(cmp.Or(f.Lookup(name), f.Elem), e) {
-			return true
-		}
-	}
-	return f.WriteOnly || slices.ContainsFunc(v.Items(), func(e value.Value) bool { return hasWriteOnly(f.Elem, e) })
-}
-
-// dropEmpty removes the empty objects and lists that reads add and updates refuse.
-func (b *patch) dropEmpty(path string, f *resource.Field, want, is value.Value) {
-	switch {
-	case f.Required || fixed(f) || f.Shared || wire.Set(want) && is.Kind() != value.Object ||
-		slices.ContainsFunc(b.steps, func(s step) bool { return s.Path == path }):
-	case !wire.Set(want) && wire.Set(is) && onlyEmpty(is):
-		b.remove(path)
-	case f.Type == resource.TObject && is.Kind() == value.Object:
-		for i := range f.Fields {
-			m := &f.Fields[i]
-			b.dropEmpty(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
-		}
-	}
-}
-
-// onlyEmpty reports whether a value has only empty objects and lists.
-func onlyEmpty(v value.Value) bool {
-	for _, e := range v.Items() {
-		if !onlyEmpty(e) {
-			return false
-		}
-	}
-	for _, e := range v.Fields() {
-		if !onlyEmpty(e) {
-			return false
-		}
-	}
-	return v.Kind() == value.List || v.Kind() == value.Object
-}
-
-// payload removes the parts that are both create-only and write-only, which no patch may carry.
-func payload(f *resource.Field, v value.Value) any {
-	if f.Type != resource.TObject || v.Kind() != value.Object {
-		return typed(f, v)
-	}
-	out := map[string]any{}
-	for name, e := range v.Fields() {
-		m := f.Lookup(name)
-		if m != nil && (m.ReadOnly || m.WriteOnly && fixed(m)) || !wire.Set(e) {
-			continue
-		}
-		if m == nil {
-			out[name] = e.Plain()
-		} else {
-			out[name] = payload(m, e)
-		}
-	}
-	return out
 }
 
 // merged combines our members of a shared collection with those that others added (S26).

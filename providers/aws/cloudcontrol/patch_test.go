@@ -1,6 +1,9 @@
 package cloudcontrol
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -29,6 +32,41 @@ func TestPatchDocuments(t *testing.T) {
 			`[{"op":"add","path":"/Description","value":"a"}]`},
 		"empty objects of the read go": {"Lambda::EventSourceMapping", "BatchSize", `{}`, `{"BatchSize":5}`, `{"DestinationConfig":{"OnFailure":{}}}`,
 			`[{"op":"add","path":"/BatchSize","value":5},{"op":"remove","path":"/DestinationConfig"}]`},
+		"an unchanged password is not set again": {"RDS::DBInstance", "DBInstanceClass", `{}`,
+			`{"DBInstanceClass":"b","MasterUserPassword":"p","AllowMajorVersionUpgrade":true}`, `{}`,
+			`[{"op":"add","path":"/DBInstanceClass","value":"b"},{"op":"add","path":"/AllowMajorVersionUpgrade","value":true}]`},
+		"an edited password is sent": {"RDS::DBInstance", "MasterUserPassword", `{}`, `{"MasterUserPassword":"p"}`, `{}`,
+			`[{"op":"add","path":"/MasterUserPassword","value":"p"}]`},
+		"the snapshot of a restored database is not repeated": {"RDS::DBInstance", "DBInstanceClass", `{}`,
+			`{"DBInstanceClass":"b","DBSnapshotIdentifier":"s"}`, `{}`, `[{"op":"add","path":"/DBInstanceClass","value":"b"}]`},
+		"create-only parts of a write-only value stay out": {"Pipes::Pipe", "Description", `{}`,
+			`{"Description":"a","SourceParameters":{"FilterCriteria":{},"KinesisStreamParameters":{"StartingPosition":"LATEST","BatchSize":1}}}`, `{}`,
+			`[{"op":"add","path":"/Description","value":"a"},{"op":"add","path":"/SourceParameters","value":{"FilterCriteria":{}}}]`},
+		"new substitutions meet the template's definition": {"StepFunctions::StateMachine", "DefinitionSubstitutions", `{}`,
+			`{"DefinitionString":"${a}","DefinitionSubstitutions":{"a":"new"}}`, `{"DefinitionString":"old"}`,
+			`[{"op":"add","path":"/DefinitionSubstitutions","value":{"a":"new"}},{"op":"add","path":"/DefinitionString","value":"${a}"}]`},
+		"a second form of the definition goes": {"StepFunctions::StateMachine", "Definition", `{}`, `{"Definition":{"StartAt":"A"}}`,
+			`{"DefinitionString":"old"}`, `[{"op":"add","path":"/Definition","value":{"StartAt":"A"}},{"op":"remove","path":"/DefinitionString"}]`},
+		"the default certificate takes no SSL method": {"CloudFront::Distribution", "DistributionConfig", `{}`, `{"DistributionConfig":{"Comment":"a"}}`,
+			`{"DistributionConfig":{"ViewerCertificate":{"CloudFrontDefaultCertificate":true,"SslSupportMethod":"vip"}}}`,
+			`[{"op":"add","path":"/DistributionConfig/Comment","value":"a"},` +
+				`{"op":"remove","path":"/DistributionConfig/ViewerCertificate/SslSupportMethod"}]`},
+		"a certificate that was set outside keeps its SSL method": {"CloudFront::Distribution", "DistributionConfig", `{}`,
+			`{"DistributionConfig":{"Comment":"a"}}`, `{"DistributionConfig":{"ViewerCertificate":{"AcmCertificateArn":"c","SslSupportMethod":"vip"}}}`,
+			`[{"op":"add","path":"/DistributionConfig/Comment","value":"a"}]`},
+		"of two names for one setting, one stays": {"Cognito::UserPool", "UserPoolTier", `{}`, `{"UserPoolTier":"PLUS"}`,
+			`{"AdminCreateUserConfig":{"UnusedAccountValidityDays":3},"Policies":{"PasswordPolicy":{"TemporaryPasswordValidityDays":3}}}`,
+			`[{"op":"add","path":"/UserPoolTier","value":"PLUS"},{"op":"remove","path":"/AdminCreateUserConfig/UnusedAccountValidityDays"}]`},
+		"a standard attribute that breaks the schema goes": {"Cognito::UserPool", "Schema", `{}`, `{"Schema":[{"Name":"team"}]}`,
+			`{"Schema":[{"Name":"email"},{"Name":"phone_number_verified"}]}`, `[{"op":"add","path":"/Schema","value":[{"Name":"email"},{"Name":"team"}]}]`},
+		"an empty text that breaks the pattern goes": {"WAFv2::IPSet", "Addresses", `{}`, `{"Addresses":["10.0.0.0/8"]}`, `{"Description":""}`,
+			`[{"op":"add","path":"/Addresses","value":["10.0.0.0/8"]},{"op":"remove","path":"/Description"}]`},
+		"an empty text that is valid stays": {"AppConfig::Application", "Name", `{}`, `{"Name":"a"}`, `{"Description":""}`,
+			`[{"op":"add","path":"/Name","value":"a"}]`},
+		"an invalid value in a list goes, and an empty action stays": {"WAFv2::WebACL", "Description", `{}`, `{"Description":"abc"}`,
+			`{"Rules":[{"Name":"r","Action":{"Block":{}},"CaptchaConfig":{"ImmunityTimeProperty":{}}}]}`,
+			`[{"op":"add","path":"/Description","value":"abc"},` +
+				`{"op":"add","path":"/Rules","value":[{"Action":{"Block":{}},"CaptchaConfig":{},"Name":"r"}]}]`},
 		"a removal writes the nested default": {"ECR::Repository",
 			"ImageScanningConfiguration", `{"ImageScanningConfiguration":{"ScanOnPush":true}}`, `{}`,
 			`{"ImageScanningConfiguration":{"ScanOnPush":true}}`, `[{"op":"add","path":"/ImageScanningConfiguration/ScanOnPush","value":false}]`},
@@ -51,6 +89,38 @@ func TestPatchDocuments(t *testing.T) {
 				t.Errorf("got  %s, %v\nwant %s", got, err, tt.patch)
 			}
 		})
+	}
+}
+
+func TestAnEditThatNoPatchCanCarryIsImmutable(t *testing.T) {
+	s, _ := Schema("AWS::Pipes::Pipe")
+	for source, want := range map[string]resource.Mode{"KinesisStreamParameters": resource.Immutable, "SqsQueueParameters": ""} {
+		if got := s.Param("SourceParameters").Lookup(source).Mode; got != want {
+			t.Errorf("%s is %q, want %q", source, got, want)
+		}
+	}
+}
+
+// A rule for a missing property would be silently ignored.
+func TestRulesForUpdatesAreOfWhatThereIs(t *testing.T) {
+	paths := slices.Collect(maps.Keys(repeated))
+	for typ, rules := range exclusions {
+		for _, rule := range rules {
+			paths = append(paths, typ+"/"+rule.path)
+			rule.when(func(path string) value.Value {
+				paths = append(paths, typ+"/"+path)
+				return value.Value{}
+			})
+		}
+	}
+	for _, path := range paths {
+		names := strings.Split(path, "/")
+		facts, _ := registry.Lookup(names[0])
+		parent := propertyAt(&facts.Root, names[1:len(names)-1])
+		isMap := parent != nil && len(parent.Fields) == 0
+		if !isMap && propertyAt(&facts.Root, names[1:]) == nil {
+			t.Errorf("there is no %s", path)
+		}
 	}
 }
 

@@ -1,0 +1,103 @@
+package cloudcontrol
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/wire"
+)
+
+// repeated says whether every update carries a property that nobody edited, where the rule of patch.repeats is wrong.
+var repeated = map[string]bool{
+	// Each write has an effect: it deploys code, or sets a password.
+	"AWS::ElastiCache::User/AuthenticationMode":                                false,
+	"AWS::ElastiCache::User/Passwords":                                         false,
+	"AWS::Lambda::Function/Code":                                               false,
+	"AWS::OpenSearchService::Domain/AdvancedSecurityOptions/MasterUserOptions": false,
+	"AWS::SecretsManager::Secret/GenerateSecretString":                         false,
+	"AWS::SecretsManager::Secret/SecretString":                                 false,
+
+	"AWS::GuardDuty::Detector/Features":                 true, // a read has two features that exclude each other
+	"AWS::SSM::Document/Attachments":                    true, // a new version has only those that come with it
+	"AWS::StepFunctions::StateMachine/DefinitionString": true, // a read has the old substitutions filled in
+}
+
+// repeat adds the unedited values that the update would lose, because the read that it starts from lacks them.
+func (b *patch) repeat(path string, f *resource.Field, want, is value.Value) {
+	if !wire.Set(want) || fixed(f) {
+		return
+	}
+	_, listed := repeated[b.p.schema.Type+path]
+	switch {
+	case listed || f.WriteOnly:
+		if b.repeats(path, f) {
+			b.addPayload(path, f, want)
+		}
+	case f.Type == resource.TObject && is.Kind() == value.Object:
+		for i := range f.Fields {
+			m := &f.Fields[i]
+			b.repeat(pointer(path, m.Name), m, want.Get(m.Name), is.Get(m.Name))
+		}
+	case (!f.Shared || !wire.Set(is)) && hasWriteOnly(f, want):
+		b.addPayload(path, f, want)
+	}
+}
+
+// repeats reports whether an unedited write-only property is sent. A handler compares the patched model with a read, so to it every
+// repeated value is a change. RDS would set the password again, and refuse the snapshot that a database was restored from.
+func (b *patch) repeats(path string, f *resource.Field) bool {
+	if always, listed := repeated[b.p.schema.Type+path]; listed {
+		return always
+	}
+	topLevel := path == pointer("", f.Name)
+	password := topLevel && strings.HasSuffix(f.Name, "Password")
+	return f.Required || (!password && f.Mode != resource.MaybeMutable)
+}
+
+// hasWriteOnly reports whether a value contains write-only parts that an update would lose.
+func hasWriteOnly(f *resource.Field, v value.Value) bool {
+	if f == nil || !wire.Set(v) || fixed(f) {
+		return false
+	}
+	for name, e := range v.Fields() {
+		if hasWriteOnly(cmp.Or(f.Lookup(name), f.Elem), e) {
+			return true
+		}
+	}
+	return f.WriteOnly || slices.ContainsFunc(v.Items(), func(e value.Value) bool { return hasWriteOnly(f.Elem, e) })
+}
+
+// addPayload writes the parts of a value that a patch may carry, if there are any.
+func (b *patch) addPayload(path string, f *resource.Field, v value.Value) {
+	if rest := carried(f, v, false); wire.Set(rest) {
+		b.add(path, typed(f, rest))
+	}
+}
+
+// carried returns a value without the parts that no patch may carry: read-only ones, and create-only ones that no read shows, which would
+// count as changed. hidden says that a parent is write-only. An object that had only such parts is left out too.
+func carried(f *resource.Field, v value.Value, hidden bool) value.Value {
+	if f == nil {
+		return v
+	}
+	hidden = hidden || f.WriteOnly
+	if f.ReadOnly || (hidden && fixed(f)) {
+		return value.Value{}
+	}
+	if f.Type != resource.TObject || len(v.Fields()) == 0 {
+		return v
+	}
+	rest := value.Map{}
+	for name, member := range v.Fields() {
+		if member = carried(f.Lookup(name), member, hidden); wire.Set(member) {
+			rest[name] = member
+		}
+	}
+	if len(rest) == 0 {
+		return value.Value{}
+	}
+	return value.OfMap(rest)
+}
