@@ -47,9 +47,10 @@ func Decide(s Subject) plan.Item {
 	if f := it.Finding; f != nil && len(f.Looks) > 0 {
 		it.ReadAt = f.Looks[len(f.Looks)-1].At
 	}
-	it.Facts = facts(&it, s.Look)
+	look := withAssignedIDs(s.recordedSchema(), s.Look)
+	it.Facts = facts(&it, look)
 	if it.Finding == nil {
-		it.Seen = seen(s.Look)
+		it.Seen = seen(look)
 	}
 	return it
 }

@@ -85,7 +85,7 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
 		Snapshot: r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot} // one too many loses nothing
 	//seed:delete-identity
-	if d.Expect.IsZero() && obs != nil {
+	if obs != nil && (d.Expect.IsZero() || obs.Identity.IsZero()) { // earlier releases recorded IDs that are made of a name
 		d.Expect = obs.Identity
 	}
 	switch {

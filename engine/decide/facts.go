@@ -31,6 +31,28 @@ func facts(it *plan.Item, l Look) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// withAssignedIDs lets an assigned ID stand in for a missing identity. One that is made of a name proves no ownership,
+// but it does say which object an approval was for.
+func withAssignedIDs(schema *resource.Schema, l Look) Look {
+	if schema.Identity != resource.Assigned {
+		return l
+	}
+	identify := func(o *resource.Observation) {
+		if o.Identity.IsZero() {
+			o.Identity.UniqueID = schema.Physical(o.Key)
+		}
+	}
+	if l.Obs != nil {
+		l.Obs = new(*l.Obs)
+		identify(l.Obs)
+	}
+	l.Ours = slices.Clone(l.Ours)
+	for i := range l.Ours {
+		identify(&l.Ours[i].Observation)
+	}
+	return l
+}
+
 // appendTexts prefixes each text with its length, so that different lists never give the same bytes.
 func appendTexts(b []byte, texts ...string) []byte {
 	for _, t := range texts {

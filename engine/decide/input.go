@@ -41,12 +41,17 @@ type Shared struct {
 	graph       *template.Graph
 	parents     *state.ParentIndex // of atStart
 	parentReads sync.Map           // by *record.Record; see checkParents
+	memo        *resource.Memo     // nil if searches must be thorough
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.
 func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *Shared {
-	return &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart)}
+	return &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart),
+		memo: &resource.Memo{}}
 }
+
+// SearchThoroughly makes searches read every object that they list. Call it before the first decision.
+func (sh *Shared) SearchThoroughly() { sh.memo = nil }
 
 // inTemplate reports whether the template names a resource.
 func (sh *Shared) inTemplate(id string) bool { return sh.graph != nil && sh.graph.Resource(id) != nil }

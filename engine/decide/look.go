@@ -1,22 +1,25 @@
 package decide
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 )
 
 // Look is the result of reading one resource. It is never merged with the template or the record.
 type Look struct {
-	Obs      *resource.Observation // the object at the key or natural key; nil if absent or not read
-	Ours     []resource.Candidate  // objects with our tags, for an unrecorded resource whose ID the service assigns
-	Existing []string              // unique IDs of all candidates that the search found
-	Others   []resource.Candidate  // candidates with neither our key nor our tags: namesakes or siblings
-	Err      error                 // why the read failed; never NotFound
-	Unplaced bool                  // nothing was read, because the record has no key
-	At       time.Time             // the service's clock
+	Obs      *resource.Observation   // the object at the key or natural key; nil if absent or not read
+	Ours     []resource.Candidate    // objects with our tags, for an unrecorded resource whose ID the service assigns
+	Existing []string                // all that the search listed: by unique ID, or else by physical ID
+	Others   []resource.Candidate    // candidates with neither our key nor our tags: namesakes or siblings
+	Partial  *resource.PartialSearch // set if the search may have missed objects
+	Err      error                   // why the read failed; never NotFound
+	Unplaced bool                    // nothing was read, because the record has no key
+	At       time.Time               // the service's clock
 	Machine  string
 	Source   string
 }
@@ -34,11 +37,12 @@ func At(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope re
 // Search finds objects whose ID the service assigns, by natural key and by our tags. It also lists what already exists (S5).
 func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scope resource.Scope, q resource.Query) Look {
 	a := resource.Reader{Cloud: cloud, Provider: p, Scope: scope}.Find(ctx, q)
-	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err}
+	l := Look{Machine: cloud.Machine(), Source: a.Call, At: a.At, Err: a.Err, Partial: a.Partial}
+	for _, key := range a.Unread {
+		l.Existing = append(l.Existing, p.Schema().Physical(key))
+	}
 	for _, c := range a.Found {
-		if c.Identity.UniqueID != "" {
-			l.Existing = append(l.Existing, c.Identity.UniqueID)
-		}
+		l.Existing = append(l.Existing, cmp.Or(c.Identity.UniqueID, p.Schema().Physical(c.Key)))
 		switch {
 		case c.ByKey:
 			l.Obs = &c.Observation
@@ -49,6 +53,14 @@ func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scop
 		}
 	}
 	return l
+}
+
+// Preflight returns what a create's record keeps of the read before it (S5).
+func (l Look) Preflight() record.Preflight {
+	if l.Partial != nil {
+		return record.Preflight{Existing: l.Existing, Source: l.Source}
+	}
+	return record.Preflight{At: l.At, Absent: l.Obs == nil, Existing: l.Existing, Source: l.Source}
 }
 
 // Object returns the object that was found by its tags or at its key, or nil if there are none or several.

@@ -85,7 +85,8 @@ func (s Subject) unidentifiable(obs *resource.Observation) bool {
 // Unrecorded fields are ignored, since no deploy would restore them.
 func (s Subject) edited(obs *resource.Observation) string {
 	r := s.Record
-	if !r.Identity.IsZero() || r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce {
+	marked := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
+	if marked || r.Identity.Matches(obs.Identity) {
 		return ""
 	}
 	moved := s.differingFrom(r.Params, obs)

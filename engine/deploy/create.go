@@ -104,7 +104,7 @@ func (t *task) newIntent(s *decide.Subject) *record.Intent {
 	//seed:new-nonce
 	in := &record.Intent{
 		Nonce: random(16), Execution: t.lock.Execution, At: now, Params: t.env.Sealer.SealMap(s.Desired),
-		Preflight: record.Preflight{At: s.Look.At, Absent: s.Look.Obs == nil, Existing: s.Look.Existing, Source: s.Look.Source},
+		Preflight: s.Look.Preflight(),
 	}
 	if s.Generated {
 		in.Name = s.Name
@@ -155,6 +155,14 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 			t.attempts++
 		}
 		end, retry := t.recordAnswer(ctx, s, rec, created, err, retries)
+		unsettled := end == proceed && len(created.Key) == 0 && resource.RefusalOf(err) != ""
+		if unsettled {
+			end, retry = t.settleRefusal(ctx, rec, err, retries)
+		}
+		if unsettled && retry {
+			t.attempts--
+			t.renewIntent(rec, s.Desired)
+		}
 		if !retry || !retries.pause(ctx, err) {
 			return end
 		}

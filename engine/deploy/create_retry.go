@@ -24,7 +24,11 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
 	}
 	if t.attempts >= maxAttempts {
-		return ends(event.Uncertain, words.RunTooManyTries.With(t.attempts, s.Finding.Summary))
+		why := words.Facts{words.RunTooManyTries.With(t.attempts, s.Finding.Summary)}
+		if last := rec.Intent.Last(); last.Code != "" {
+			why = append(why, words.CreateEndedWith.With(last.Message))
+		}
+		return ending{event.Uncertain, why.String()}
 	}
 	if s.Finding.Verdict == verdict.Replayable {
 		return t.replay(ctx, s)
@@ -36,6 +40,9 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 	same := s.Finding.Verdict == verdict.NotCreated && !t.provider.Schema().Tokened() &&
 		value.DigestMap(rec.Intent.Params) == value.DigestMap(t.env.Sealer.SealMap(s.Desired))
 	if !same {
+		if s.Finding.Refused {
+			markRefused(rec.Intent)
+		}
 		rec.Former = rec.Intents()
 		if end := t.preflight(ctx, s); end.ended() {
 			return end
@@ -81,6 +88,7 @@ func (t *task) newCandidate(f *recovery.Finding, ours []resource.Candidate) stri
 // renewIntent replaces an intent that is known to have created nothing.
 func (t *task) renewIntent(rec *record.Record, params value.Map) {
 	rec.Former = rec.Intents()
+	rec.Former[len(rec.Former)-1].Preflight.Existing = nil // the next one keeps them
 	next := *rec.Intent
 	next.Nonce, next.Attempts, next.At = random(16), nil, t.now().UTC()
 	t.setToken(&next, params)

@@ -88,6 +88,9 @@ func (r *retrier) pause(ctx context.Context, refusal error) bool {
 	return r.t.env.Clock.Sleep(ctx, crash.Scale(d)) == nil
 }
 
+// countWait charges the budget with time that passed outside of pause.
+func (r *retrier) countWait(d time.Duration) { r.paused += d }
+
 // poll sleeps between two reads that wait for the service, after n earlier pauses. It returns false when the run was stopped.
 func (t *task) poll(ctx context.Context, n int) bool {
 	return t.env.Clock.Sleep(ctx, crash.Scale(t.backoff(n, longestPoll))) == nil

@@ -49,7 +49,7 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 	for _, part := range []string{listed.Physical, ""} {
 		if obs == nil && !keyed {
 			a := from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params, Part: part})
-			failure = cmp.Or(failure, a.Err)
+			failure = cmp.Or(failure, a.Err, a.Partial.Unwrap())
 			obs = only(decide.KeysOf(a.Found)) // a list may lack what Ref gives
 		}
 	}

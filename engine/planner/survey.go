@@ -26,6 +26,7 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 		return nil, words.RebuildRecorded.With(stack.Name)
 	}
 	m.state.Stores, m.ownStoreOnly = []string{from}, true // the lost store's tags count as ours
+	m.decisions.SearchThoroughly()
 	sv := &plan.Survey{Stack: stack}
 	proven := plan.NewKnown() // the objects that outputs may use
 	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (plan.Item, error) {
@@ -69,6 +70,8 @@ func (m *maker) addToSurvey(sv *plan.Survey, proven *plan.Known, s *decide.Subje
 	switch {
 	case s.Look.Err != nil:
 		return words.RebuildUnread.With(s.ID, s.Look.Err)
+	case s.Look.Partial.Unwrap() != nil:
+		return words.RebuildUnread.With(s.ID, s.Look.Partial)
 	case obs != nil && obs.Owner == nil && schema.HasTags():
 		return words.RebuildUnread.With(s.ID, words.OwnerUnreadable.With())
 	case len(s.Look.Ours) > 1:

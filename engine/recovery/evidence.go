@@ -27,6 +27,8 @@ type Evidence struct {
 
 	// Candidates are all objects found. For a taggable type, a nil Owner means that the tags could not be read.
 	Candidates []resource.Candidate
+	Unread     []resource.Key           // objects that a search listed and could not read
+	Partial    bool                     // a search may have missed objects
 	Claims     map[string]record.Record // by physical ID: the live record of another resource that claims it
 	Retired    []record.Record          // earlier generations of this resource
 	Rivals     []record.Record          // other unfinished records of the type, which a candidate may fit as well (S13)
@@ -42,6 +44,15 @@ type Evidence struct {
 // has reports whether a read found an object at key.
 func (e *Evidence) has(key resource.Key) bool {
 	return slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool { return c.Key.Equal(key) })
+}
+
+// searchedAll reports whether the searches saw every object that no other record claims. Otherwise they prove no absence.
+func (e *Evidence) searchedAll() bool {
+	unexplained := func(key resource.Key) bool {
+		_, claimed := e.Claims[e.Schema.Physical(key)]
+		return !claimed && !e.has(key)
+	}
+	return !e.Partial && !slices.ContainsFunc(e.Unread, unexplained)
 }
 
 // running returns the last intent's request if it is still running, or nil.

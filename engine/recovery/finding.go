@@ -105,6 +105,8 @@ type Finding struct {
 	Incomplete string        `json:"incomplete,omitempty"`
 	Facts      string        `json:"facts"` // SHA-256 of the facts used (S17)
 	Looks      []record.Look `json:"looks"`
+	// Refused is set if the service says that the last request failed, and the reads show that it left nothing.
+	Refused bool `json:"-"`
 	// Answer is that of a custom resource's handler; nil while there is none.
 	Answer *resource.CustomAnswer `json:"-"`
 }

@@ -203,13 +203,17 @@ func sameParent(e *Evidence, o record.Record) bool {
 // findClaims finds the live records of other resources that claim what was found.
 func findClaims(v record.View, e *Evidence) error {
 	e.Claims = map[string]record.Record{}
+	keys := slices.Clone(e.Unread)
 	for _, c := range e.Candidates {
-		by, ok, err := v.Claimant(e.Schema.Claim(e.Record.Stack.Scope, c.Key))
+		keys = append(keys, c.Key)
+	}
+	for _, key := range keys {
+		by, ok, err := v.Claimant(e.Schema.Claim(e.Record.Stack.Scope, key))
 		if err != nil {
 			return err
 		}
 		if ok && (by.Stack != e.Record.Stack || by.ID != e.Record.ID) {
-			e.Claims[e.Schema.Physical(c.Key)] = by
+			e.Claims[e.Schema.Physical(key)] = by
 		}
 	}
 	return nil

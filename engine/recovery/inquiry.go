@@ -140,7 +140,7 @@ func (q *inquiry) compare(o *object) {
 // isCandidate accepts the object at the key. For assigned IDs it accepts our nonce, our tags or equal params, but never a name alone.
 func (q *inquiry) isCandidate(o *object) bool {
 	switch {
-	case q.atKey() || q.Entered != "" && o.physical == q.Entered || o.proven():
+	case q.atKey() || q.Entered != "" && o.physical == q.Entered || o.proven() || o.doubted:
 		return true
 	case q.adopting() && (o.Key.Equal(q.Record.Key) || !o.Identity.IsZero() && q.sameIdentity(o)): // it has none of our marks yet
 		return true
@@ -157,7 +157,7 @@ func (q *inquiry) atKey() bool {
 
 // presumable reports whether an object fits row 5, apart from uniqueness and the window.
 func (q *inquiry) presumable(o *object) bool {
-	return !q.schema.Taggable() && o.equal && q.absentBefore() && (q.acknowledged() || q.maybeSent())
+	return !q.schema.Taggable() && o.equal && q.absentBefore() && q.searchedAll() && (q.acknowledged() || q.maybeSent())
 }
 
 // absentBefore reports whether the preflight found nothing. For Assigned types, whatever it found is ruled out separately.
@@ -190,8 +190,10 @@ func (q *inquiry) allRefused() bool {
 	if q.Record.Intent == nil || q.acknowledged() {
 		return false
 	}
-	return !slices.ContainsFunc(q.attempts(), func(a record.Attempt) bool { return a.Outcome != verdict.Rejected })
+	return !slices.ContainsFunc(q.attempts(), notRejected)
 }
+
+func notRejected(a record.Attempt) bool { return a.Outcome != verdict.Rejected }
 
 // sameIdentity reports whether o is the object being adopted. Without an identity, the key decides.
 func (q *inquiry) sameIdentity(o *object) bool {

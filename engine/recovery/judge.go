@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/words"
 )
 
 // row is one line of the verdict table in docs/safety.md. The first row that fits decides.
@@ -69,12 +70,28 @@ func Judge(e Evidence) Finding {
 			break
 		}
 	}
+	f.Refused = q.answer.failed() && q.readSucceeded() && len(q.remaining) == 0 && !slices.ContainsFunc(q.intent.Attempts, notRejected)
+	unexplained := slices.Contains([]verdict.Kind{verdict.Uncertain, verdict.Unknown, verdict.Unreadable, verdict.Unproven}, f.Verdict)
+	if said := q.lastFailure(); said != "" && unexplained {
+		f.explain(append(f.Why, words.CreateEndedWith.With(said))...)
+	}
 	if f.Default == action.Later {
 		f.Offered = append([]Option{later()}, f.Offered...)
 	} else {
 		f.Offered = append(f.Offered, later())
 	}
 	return f
+}
+
+// lastFailure returns the service's answer to the last try, or "" if there was none or it was a success.
+func (q *inquiry) lastFailure() string {
+	if last := q.intent.Last(); last != nil && last.Code != "" {
+		return last.Message
+	}
+	if q.answer.failed() {
+		return q.answer.why()
+	}
+	return ""
 }
 
 // readSucceeded reports whether the cloud was read successfully.

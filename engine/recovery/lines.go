@@ -139,7 +139,7 @@ func (q *inquiry) preflightLine(o *object) Line {
 		return l.with(Against, words.SignThereBefore)
 	case older && !q.atKey(): // the preflight searched by name, and this has another
 		return l.with(Neutral, words.SignNotListed)
-	case q.absentBefore() || len(p.Existing) > 0:
+	case q.absentBefore():
 		return l.with(For, words.SignAbsentBefore)
 	}
 	return l.with(Missing, words.SignNoCheckBefore)

@@ -52,6 +52,8 @@ func (q *inquiry) applyRequestStatus() {
 		outcome = verdict.Rejected
 	case len(q.answer.Key) > 0 && !q.has(q.answer.Key) && !q.endedRecently():
 		outcome = verdict.Rejected // whatever the error says, only a read after the window shows that the named object is not there
+	case len(q.answer.Key) == 0 && q.refusalLeftNothing():
+		outcome = verdict.Rejected
 	}
 	q.intent.Attempts = slices.Clone(q.intent.Attempts)
 	for i := range q.intent.Attempts {
@@ -59,6 +61,25 @@ func (q *inquiry) applyRequestStatus() {
 			a.Outcome, a.Spent = outcome, outcome != verdict.Acknowledged || len(q.answer.Key) > 0 // otherwise a repeat can still return the ID
 		}
 	}
+}
+
+// refusalLeftNothing reports whether the service turned the request down, and a search that would show a leftover found none (S10).
+func (q *inquiry) refusalLeftNothing() bool {
+	refusal := resource.RefusalOf(q.answer.Err)
+	if refusal == "" || (refusal == resource.RefusedMidway && q.endedRecently()) {
+		return false
+	}
+	return q.readSucceeded() && q.searchedAll() && !slices.ContainsFunc(q.Candidates, q.mayBeLeftover)
+}
+
+// mayBeLeftover reports whether a failed create may have made an object. A half-made one need not equal what was sent.
+func (q *inquiry) mayBeLeftover(c resource.Candidate) bool {
+	o := &object{Candidate: c, physical: q.schema.Physical(c.Key)}
+	if nonce := c.Owner[resource.TagNonce]; nonce != "" {
+		return nonce == q.intent.Nonce
+	}
+	_, claimed := q.Claims[o.physical]
+	return !claimed && !q.atPreflight(o)
 }
 
 // endedRecently reports whether the request ended so recently that its object may not be visible.
@@ -70,8 +91,8 @@ func (q *inquiry) endedRecently() bool {
 	return q.serviceNow().Before(ended.Add(crash.Scale(q.schema.Window)))
 }
 
-// matchRequests matches the service's request results with an object. An assigned ID or generated name is proof.
-// A name from the template is not, because somebody else may have used it before or since.
+// matchRequests matches the service's request results with an object. A unique ID or generated name is proof.
+// A name from the template is not, nor is an ID that is made of one, because somebody else may have used it before or since.
 func (q *inquiry) matchRequests(o *object) {
 	for i := range q.Requests {
 		r := &q.Requests[i]
@@ -79,16 +100,18 @@ func (q *inquiry) matchRequests(o *object) {
 			continue
 		}
 		ownerUnknown := !q.schema.Taggable() || o.Owner == nil
+		uniqueID := !q.schema.KeyByParams() && !o.Identity.IsZero()
+		isNew := q.absentBefore() || !q.atKey()
 		switch {
 		case r != q.answer:
-			o.former = o.former || !q.schema.KeyByParams()
+			o.former = o.former || uniqueID
 		//seed:unique-name
-		case !q.schema.KeyByParams() || q.intent.Name != "":
+		case uniqueID || q.intent.Name != "":
 			o.named = q.schema.Identity != resource.Upsert || ownerUnknown
-		case q.absentBefore() && ownerUnknown && r.State == resource.RequestDone:
+		case isNew && ownerUnknown && r.State == resource.RequestDone:
 			o.named = q.schema.Identity != resource.Upsert || o.equal
 		default:
-			o.doubted = q.absentBefore() && r.State == resource.RequestFailed && !o.nonce
+			o.doubted = isNew && r.State == resource.RequestFailed && !o.nonce
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -56,7 +57,7 @@ func (q *inquiry) foreignOwner(o *object) string {
 
 func (q *inquiry) atPreflight(o *object) bool {
 	p := q.intent.Preflight
-	if o.Identity.UniqueID != "" && slices.Contains(p.Existing, o.Identity.UniqueID) {
+	if slices.Contains(p.Existing, cmp.Or(o.Identity.UniqueID, o.physical)) {
 		return true
 	}
 	if p.Identity == nil {

@@ -76,7 +76,16 @@ func (s *searcher) bySearch(ctx context.Context) error {
 		} else if a.Err == nil {
 			a.At = s.e.Now
 		}
-		if err := s.record(a, what+s.criteria(q)); err != nil {
+		what += s.criteria(q)
+		s.e.Unread = append(s.e.Unread, a.Unread...)
+		if len(a.Unread) > 0 {
+			what = words.CheckLeftUnread.With(what, words.Plural(len(a.Unread), "other", "others")).String()
+		}
+		if a.Partial != nil {
+			s.e.Partial = true
+			what = words.CheckPartial.With(what, a.Partial).String()
+		}
+		if err := s.record(a, what); err != nil {
 			return err
 		}
 	}
@@ -128,24 +137,29 @@ func (s *searcher) place() resource.Key {
 func (s *searcher) queries() []resource.Query {
 	r := &s.e.Record
 	first := resource.Query{Stack: r.Stack.String(), Resource: r.ID, Key: s.place()}
-	var nonces []string
 	if r.Intent != nil {
-		first.Nonce, first.Like = r.Intent.Nonce, r.Intent.Params
+		first.Nonce, first.Like, first.Older = r.Intent.Nonce, r.Intent.Params, r.Intent.Preflight.Existing
 	}
+	var earlier []resource.Query
 	for _, f := range r.Former {
-		nonces = append(nonces, f.Nonce)
+		if len(f.Attempts) == 0 || f.MaybeExecuted() { // a note keeps the nonces without their attempts
+			earlier = append(earlier, resource.Query{Nonce: f.Nonce, Older: f.Preflight.Existing})
+		}
 	}
 	for _, t := range s.e.Tombstones {
-		nonces = append(nonces, t.Nonces...)
+		for _, nonce := range t.Nonces {
+			earlier = append(earlier, resource.Query{Nonce: nonce})
+		}
 	}
 	out, place := []resource.Query{first}, first.Key
 	if len(s.e.Place) > 0 { // the first query stays wide, because an object can outlive its parent
 		place = s.e.Place
 	}
-	for _, n := range nonces {
-		asked := slices.ContainsFunc(out, func(q resource.Query) bool { return q.Nonce == n })
-		if n != "" && !asked && s.e.Schema.Taggable() {
-			out = append(out, resource.Query{Nonce: n, Key: place})
+	for _, next := range earlier {
+		asked := slices.ContainsFunc(out, func(q resource.Query) bool { return q.Nonce == next.Nonce })
+		if next.Nonce != "" && !asked && s.e.Schema.Taggable() {
+			next.Key = place
+			out = append(out, next)
 		}
 	}
 	return out

@@ -202,5 +202,6 @@ func searchable(e *Evidence) bool {
 	s := e.Schema
 	unknown := func(part string) bool { return s.Param(part) != nil && e.Place[part] == "" }
 	placed := !s.Unlisted && !slices.ContainsFunc(slices.Concat(s.Key, s.Natural, s.Parent), unknown)
-	return s.Complete(e.Record.Key) || placed && s.Taggable() && !s.KeyByParams() && len(e.Record.Nonces()) > 0
+	byNonce := placed && s.Taggable() && !s.KeyByParams() && len(e.Record.Nonces()) > 0
+	return s.Complete(e.Record.Key) || (byNonce && e.searchedAll())
 }

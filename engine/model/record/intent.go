@@ -29,10 +29,11 @@ type Intent struct {
 }
 
 // Preflight is the result of the read before a create (S5).
+// After a search that may have missed objects, At and Absent are not set: it shows only what was there, not what was not.
 type Preflight struct {
 	At       time.Time          `json:"at,omitzero"`        // the service's time of the read; zero for an empty list
 	Absent   bool               `json:"absent"`             // nothing at the key
-	Existing []string           `json:"existing,omitempty"` // Assigned: unique IDs of candidates that were already there
+	Existing []string           `json:"existing,omitempty"` // Assigned: IDs of the objects that were already there
 	Identity *resource.Identity `json:"identity,omitempty"` // what was at the key
 	Source   string             `json:"source"`             // "GetRole"
 }
@@ -57,13 +58,15 @@ func (a Attempt) MaybeExecuted() bool {
 	return a.Outcome != verdict.Rejected && a.Outcome != verdict.Exists
 }
 
-// Settled returns the intent of a finished create without its key and params, which the record has.
+// Settled returns the intent of a finished create without its key and params, which the record has,
+// and without the IDs of older objects, which may be thousands.
 func (i *Intent) Settled() *Intent {
 	if i == nil {
 		return nil
 	}
 	c := *i
 	c.Key, c.Params = nil, nil
+	c.Preflight.Existing = nil
 	return &c
 }
 

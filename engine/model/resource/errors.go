@@ -42,7 +42,27 @@ type Error struct {
 	Blockers  []string  // for InUse: what is in the way
 	Young     bool      // a new dependency, such as a role, may be the cause, so a retry may help
 	ServedAt  time.Time // the service's Date of the answer, where there was one
+	Refusal   Refusal   // of a create that was accepted and then failed
 	Err       error     // the cause; never match on its text
+}
+
+// Refusal says that the service turned down a create that it had accepted. One create can be several steps, and an earlier one may have
+// left an object. So it counts as not executed only once a search has found nothing (S10).
+type Refusal string
+
+const (
+	// RefusedUpFront is a failed check that comes before the first step. The search need not wait.
+	RefusedUpFront Refusal = "up front"
+	// RefusedMidway may have come at any step. The search counts only after the consistency window.
+	RefusedMidway Refusal = "midway"
+)
+
+// RefusalOf returns the Refusal of err, or "".
+func RefusalOf(err error) Refusal {
+	if e, ok := errors.AsType[*Error](err); ok {
+		return e.Refusal
+	}
+	return ""
 }
 
 func (e *Error) Error() string {

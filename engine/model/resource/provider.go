@@ -82,6 +82,10 @@ type Query struct {
 	Like   value.Map // the create's params; a taggable type takes the name from them to list namesakes
 	// Part asks a Cloud Control type for the objects whose key contains this text.
 	Part string
+	// Older are the physical IDs of objects that existed before the one sought. The search may leave them out.
+	Older []string
+	// Memo allows a quick search, as before a create: it may reuse earlier lists, and leave objects unread that are unlikely to match.
+	Memo *Memo
 }
 
 // Candidate is an object that a search found.
@@ -89,6 +93,7 @@ type Candidate struct {
 	Observation
 	ByNonce, ByTags, ByName bool // how it was found
 	ByKey                   bool // has the natural key
+	Unread                  bool // was only listed, so it has nothing but its key and may or may not match
 }
 
 // Provider manages one type. Errors are *Error.
@@ -138,7 +143,7 @@ type Bodied interface {
 	Body(Create) ([]byte, error)
 }
 
-// Finder is a Provider that can search for objects. It returns all pages or an error.
+// Finder is a Provider that can search for objects. It returns all pages, or some with a *PartialSearch, or another error.
 type Finder interface {
 	Find(ctx context.Context, q Query) ([]Candidate, error)
 }

@@ -24,6 +24,9 @@ type ReadResult struct {
 	Call  string    // that answered, or did not
 	At    time.Time // by the service's clock; zero where it does not say
 	Err   error
+
+	Unread  []Key          // objects that a search listed and did not read
+	Partial *PartialSearch // set if a search may have missed objects
 }
 
 // WrongScope is the error for credentials that lead to another scope.
@@ -90,16 +93,24 @@ func (r Reader) ask(ctx context.Context, call string, look func() ([]Candidate, 
 	if e, ok := errors.AsType[*Error](err); ok {
 		a.Call, a.At = cmp.Or(e.Op, call), e.ServedAt
 	}
-	if err != nil && !Is(err, NotFound) {
+	a.Partial, _ = errors.AsType[*PartialSearch](err)
+	if err != nil && a.Partial == nil && !Is(err, NotFound) {
 		//seed:read-error
 		a.Err = err
 		return a
 	}
-	if a.Found = found; len(found) == 0 {
+	for _, c := range found {
+		if c.Unread {
+			a.Unread = append(a.Unread, c.Key)
+		} else {
+			a.Found = append(a.Found, c)
+		}
+	}
+	if len(a.Found) == 0 {
 		//seed:verify-absence
 		a.Err = r.Verify(ctx)
 		return a
 	}
-	a.Call, a.At = cmp.Or(found[0].Sources["object"], call), found[0].ServedAt
+	a.Call, a.At = cmp.Or(a.Found[0].Sources["object"], call), a.Found[0].ServedAt
 	return a
 }

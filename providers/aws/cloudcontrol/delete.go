@@ -55,7 +55,9 @@ var inUse = regexp.MustCompile(`(?i)DependencyViolation|\bin use\b|has (a )?depe
 
 // confirm checks that this is the object to delete. Without identity or tags, it must match its record (S20).
 func (p *provider) confirm(d resource.Delete, o *resource.Observation) error {
-	if !d.Expect.IsZero() || d.Nonce != "" && p.schema.Taggable() {
+	_, identified := d.Expect.Same(o.Identity)
+	marked := d.Nonce != "" && p.schema.Taggable()
+	if identified || marked {
 		return session.Confirm("DeleteResource", d, o)
 	}
 	if !p.asRecorded(d.Recorded, o) {

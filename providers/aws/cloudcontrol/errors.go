@@ -16,7 +16,7 @@ import (
 // failure is the meaning of an error code, whether it comes at once or ends an accepted request.
 type failure struct {
 	kind resource.Kind
-	// done says whether an accepted request that failed this way changed anything.
+	// done says whether the call at which the handler failed changed anything.
 	done resource.Tri
 	// young means that a new dependency, such as a role, may explain it. The service sees those within a minute.
 	young bool
@@ -66,11 +66,11 @@ func codes() map[string]resource.Kind {
 func (p *provider) failed(operation string, s status) *resource.Error {
 	e := s.event
 	f, known := failures[e.Text("ErrorCode")]
-	if f.kind == resource.NotFound && operation == "CreateResource" { // the missing object is a dependency
-		f.kind = resource.NotReady
-	}
 	if !known {
 		f = failure{kind: resource.Uncertain, done: resource.Perhaps}
+	}
+	if f.kind == resource.Uncertain && clientError.MatchString(e.Text("StatusMessage")) {
+		f.kind, f.done = resource.Rejected, resource.No
 	}
 	var why error = words.NoReason.With()
 	if message := e.Text("StatusMessage"); message != "" {
@@ -86,6 +86,35 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 	}
 	return &resource.Error{Kind: f.kind, Op: operation, Code: e.Text("ErrorCode"), RequestID: e.Text("RequestToken"), ServedAt: s.reply.ServedAt,
 		Executed: f.done, Young: f.young, Err: why}
+}
+
+// clientError matches how a handler quotes a service's 4xx answer. EC2's handlers give a reached quota no code of its own.
+var clientError = regexp.MustCompile(`Status Code: 4\d\d\b`)
+
+// unusableRole matches the refusal of a role that the service cannot assume yet. Services check that before they create anything.
+var unusableRole = regexp.MustCompile(`(?i)(authorized to|unable to|required to|cannot|could not)( be)? assume|` +
+	`role validation failed|invalid (IAM )?instance ?profile`)
+
+// createFailed is the error of an accepted create that did not succeed. A handler makes several calls and undoes none,
+// so its failure alone does not show that nothing was made (S10).
+func (p *provider) createFailed(s status) *resource.Error {
+	e := p.failed("CreateResource", s)
+	if _, stopped := refusal(s.hooks); stopped || e.Kind == resource.AlreadyExists || e.Executed != resource.No {
+		return e
+	}
+	if e.Kind == resource.NotFound { // the missing object is a dependency
+		e.Kind = resource.NotReady
+	}
+	e.Executed = resource.Perhaps
+	taggedLater := p.schema.Taggable() && !p.facts.Tags.OnCreate
+	switch {
+	case taggedLater && !p.schema.KeyByParams(): // no search would find what it left
+	case unusableRole.MatchString(s.event.Text("StatusMessage")):
+		e.Refusal = resource.RefusedUpFront
+	default:
+		e.Refusal = resource.RefusedMidway
+	}
+	return e
 }
 
 // refusal finds a hook that stopped the request before the handler ran. A later hook leaves the object behind.
@@ -117,12 +146,6 @@ func conflictingRequest(err error, code string) string {
 		return m[1]
 	}
 	return ""
-}
-
-// unsupported reports whether a region, or an emulator, does not have the operation at all.
-func unsupported(err error) bool {
-	return slices.Contains([]string{"UnsupportedActionException", "TypeNotFoundException", "UnknownOperationException", "NotImplemented",
-		"InvalidAction"}, session.Typed(err).Code)
 }
 
 // uncertain is the error of a request with an unknown outcome.

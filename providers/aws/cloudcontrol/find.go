@@ -2,125 +2,214 @@ package cloudcontrol
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
+	"reclaim/providers/aws/inventory"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
 const (
-	perPage       = 100 // the service's maximum
-	parallelReads = 8   // concurrent reads of listed objects
+	parallelReads = 8
+	// A quick search reads every object of a list up to this length, so that the plan can name look-alikes.
+	shortList = 5
+	// The same where the tagging API cannot say which objects are the stack's.
+	shortListUnindexed = 50
 )
 
-// Find implements resource.Finder. A list reliably has only identifiers, so it reads each object.
+// Find implements resource.Finder. A list reliably has only identifiers, and an account may have thousands of other people's objects.
+// So it reads only those that may be the one sought, and returns the others as Unread.
 func (p *provider) Find(ctx context.Context, q resource.Query) ([]resource.Candidate, error) {
-	parents, ok := p.parents(q)
-	if !ok {
-		return nil, nil
-	}
-	identifiers, err := p.list(ctx, parents)
+	l, err := p.listFor(ctx, q)
 	if err != nil {
 		return nil, err
 	}
-	if q.Part != "" {
-		identifiers = slices.DeleteFunc(identifiers, func(id string) bool { return !strings.Contains(id, q.Part) })
-	}
-	seen := make([]*resource.Observation, len(identifiers))
+	s := &search{provider: p, query: q}
+	entries := slices.DeleteFunc(slices.Clone(l.entries), s.excluded())
+	s.choose(ctx, len(entries))
+
+	results := make([]*resource.Candidate, len(entries))
 	group, reads := errgroup.WithContext(ctx)
 	group.SetLimit(parallelReads)
-	for i, identifier := range identifiers {
+	for i, e := range entries {
 		group.Go(func() (err error) {
-			seen[i], err = p.get(reads, identifier)
-			return session.SkipGone(err)
+			results[i], err = s.examine(reads, e)
+			return err
 		})
 	}
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
 	var found []resource.Candidate
-	for _, o := range seen {
-		if o == nil {
-			continue
+	for _, c := range results {
+		if c != nil {
+			found = append(found, *c)
 		}
-		c := resource.Candidate{Observation: *o}
-		c.ByNonce, c.ByTags = session.Match(q, o.Owner)
-		c.ByName = p.namesake(q, o)
-		if c.ByNonce || c.ByTags || c.ByName || q.Part != "" || !p.schema.Taggable() && p.schema.Identity == resource.Assigned {
-			found = append(found, c)
-		}
+	}
+	if l.partial != nil {
+		return found, l.partial
 	}
 	return found, nil
 }
 
-// parents returns the model that ListResources needs, or false if the type has no list or the parent is unknown.
-func (p *provider) parents(q resource.Query) (string, bool) {
-	list, ok := p.facts.Handlers["list"]
-	if !ok {
-		return "", false
-	}
-	if len(list.Parents) == 0 {
-		return "", true
-	}
-	model := map[string]any{}
-	for _, name := range list.Parents {
-		text := q.Key[name]
-		if v := q.Like[name]; text == "" && wire.Set(v) {
-			text = v.Reveal()
-		}
-		if text == "" {
-			return "", false
-		}
-		model[name] = text
-	}
-	text, err := json.Marshal(model)
-	return string(text), err == nil
+// search is one call of Find.
+type search struct {
+	*provider
+	query   resource.Query
+	readAll bool
+	tagged  []string // ARNs that the tagging API lists with the tags sought
 }
 
-// list returns the identifiers under the parents. An endpoint that cannot list returns none.
-func (p *provider) list(ctx context.Context, parents string) ([]string, error) {
-	var all []string
-	first := wire.Compact(value.Map{"ResourceModel": value.Of(parents), "MaxResults": value.Of(perPage)})
-	err := session.Pages("ListResources", "NextToken", first, func(in value.Map) (string, error) {
-		if err := p.pace.read(ctx); err != nil {
-			return "", err
+// excluded returns a test for the entries that the query itself rules out.
+func (s *search) excluded() func(entry) bool {
+	older := map[string]bool{}
+	for _, identifier := range s.query.Older {
+		older[identifier] = true
+	}
+	return func(e entry) bool {
+		if older[e.identifier] {
+			return !s.listedWithName(e) // its name may have been freed and used again
 		}
-		answer, _, err := p.call(ctx, "ListResources", in)
-		if err != nil {
-			return "", err
-		}
-		if answer["ResourceDescriptions"].Kind() != value.List {
-			return "", session.Invalid("ListResources", "the answer has no list")
-		}
-		for _, d := range answer["ResourceDescriptions"].Items() {
-			if id := d.Fields().Text("Identifier"); !slices.Contains(all, id) {
-				all = append(all, id)
-			}
-		}
-		return answer.Text("NextToken"), nil
+		return !strings.Contains(e.identifier, s.query.Part)
+	}
+}
+
+// choose decides which of so many listed objects are read.
+func (s *search) choose(ctx context.Context, listed int) {
+	thorough := s.query.Memo == nil
+	private := s.readsSecrets() && s.query.Part == "" && (s.query.Stack != "" || s.query.Nonce != "")
+	s.readAll = !private && (thorough || listed <= shortList)
+	if s.readAll || listed == 0 || !s.schema.Taggable() {
+		return
+	}
+	var indexed bool
+	s.tagged, indexed = s.askTagging(ctx)
+	s.readAll = !indexed && !private && listed <= shortListUnindexed
+}
+
+// readsSecrets reports whether a read of a taggable type fetches a secret. Other people's are never read.
+func (s *search) readsSecrets() bool {
+	returned := func(f resource.Field) bool { return f.Sensitive && !f.WriteOnly }
+	fetches := slices.Contains(s.facts.Handlers["read"].Permissions, "secretsmanager:GetSecretValue")
+	return s.schema.Taggable() && (fetches || slices.ContainsFunc(s.schema.Params, returned))
+}
+
+// askTagging returns the ARNs with the tags sought. It reports false if the tagging API cannot tell.
+func (s *search) askTagging(ctx context.Context) (arns []string, ok bool) {
+	if s.schema.Space != resource.PerRegion { // the API covers one region
+		return nil, false
+	}
+	tag, text := resource.TagStack, s.query.Stack
+	if text == "" {
+		tag, text = resource.TagNonce, s.query.Nonce
+	}
+	type answer struct {
+		listed []resource.Listed
+		ok     bool
+	}
+	a, _ := resource.Recall(s.query.Memo, "tagged "+text, func() (answer, error) {
+		listed, err := inventory.Tagged(ctx, s.session, tag, text)
+		return answer{listed, err == nil}, nil // a failure is kept too, since a deploy needs no right to ask
 	})
-	if unsupported(err) || session.Gone(err) { // a deleted parent has no children
-		return nil, nil
+	for _, l := range a.listed {
+		if s.query.Resource == "" || l.Resource == s.query.Resource {
+			arns = append(arns, l.ARN)
+		}
 	}
-	return all, err
+	return arns, a.ok
 }
 
-// namesake reports whether an object with an assigned ID has the template's name. That is allowed, and the plan mentions it.
-func (p *provider) namesake(q resource.Query, o *resource.Observation) bool {
-	if p.schema.Identity != resource.Assigned || !p.schema.Taggable() {
-		return false
+// examine returns the candidate that an entry stands for, or nil if a read shows that it is none.
+func (s *search) examine(ctx context.Context, e entry) (*resource.Candidate, error) {
+	tagged := s.listedAsTagged(e)
+	namesake := s.listedWithName(e) && !s.readsSecrets()
+	if !s.readAll && !tagged && !namesake {
+		return s.unread(e), nil
 	}
-	kind := p.schema.Type[strings.LastIndexByte(p.schema.Type, ':')+1:] + "Name"
-	for name, v := range q.Like {
-		if strings.HasSuffix(name, "Name") && strings.HasSuffix(kind, name) && wire.Set(v) && v.Reveal() == o.Params.Text(name) {
+	c, err := s.read(ctx, e)
+	if lasting(err) && !tagged { // EC2, for one, lists each VPC's main route table association and refuses to read it
+		return s.unread(e), nil
+	}
+	return c, err
+}
+
+// read reads a listed object. An earlier search's read will do, unless it showed our tags: the engine acts on those.
+func (s *search) read(ctx context.Context, e entry) (*resource.Candidate, error) {
+	fresh := false
+	get := func() (*resource.Observation, error) {
+		fresh = true
+		o, err := s.get(ctx, e.identifier)
+		return o, session.SkipGone(err)
+	}
+	o, err := resource.Recall(s.query.Memo, "read "+s.schema.Type+" "+e.identifier, get)
+	if c := s.match(o); c != nil && c.ByTags && !fresh {
+		o, err = get()
+	}
+	return s.match(o), err
+}
+
+// match returns the candidate for an object, or nil if the query does not ask for it.
+func (s *search) match(o *resource.Observation) *resource.Candidate {
+	if o == nil {
+		return nil
+	}
+	c := &resource.Candidate{Observation: *o}
+	c.ByNonce, c.ByTags = session.Match(s.query, o.Owner)
+	for param, name := range s.names() {
+		c.ByName = c.ByName || o.Params.Text(param) == name
+	}
+	sibling := !s.schema.Taggable() && s.schema.Identity == resource.Assigned // the engine compares each with the create
+	if c.ByNonce || c.ByTags || c.ByName || sibling || s.query.Part != "" {
+		return c
+	}
+	return nil
+}
+
+// unread returns the candidate for an object that was only listed, or nil if its identifier cannot be one of this type.
+func (s *search) unread(e entry) *resource.Candidate {
+	key, err := parseIdentifier(s.schema, e.identifier, e.properties)
+	if err != nil {
+		return nil
+	}
+	return &resource.Candidate{Observation: resource.Observation{Key: key}, Unread: true}
+}
+
+// listedAsTagged reports whether an ARN from the tagging API ends as a part of the entry's identifier does.
+func (s *search) listedAsTagged(e entry) bool {
+	for part := range strings.SplitSeq(e.identifier, "|") {
+		if slices.ContainsFunc(s.tagged, func(arn string) bool { return lastSegment(arn) == lastSegment(part) }) {
 			return true
 		}
 	}
 	return false
+}
+
+// listedWithName reports whether the list shows the template's name, as a property or within the identifier.
+func (s *search) listedWithName(e entry) bool {
+	for param, name := range s.names() {
+		if e.properties.Text(param) == name || slices.Contains(segments(e.identifier), name) {
+			return true
+		}
+	}
+	return false
+}
+
+// names returns, by param, the name that the template gives to a taggable object with an assigned ID.
+// Another object may have it too, and the plan mentions that.
+func (s *search) names() map[string]string {
+	if s.schema.Identity != resource.Assigned || !s.schema.Taggable() {
+		return nil
+	}
+	names := map[string]string{}
+	own := lastSegment(s.schema.Type) + "Name"
+	for param, v := range s.query.Like {
+		if strings.HasSuffix(param, "Name") && strings.HasSuffix(own, param) && wire.Set(v) {
+			names[param] = v.Reveal()
+		}
+	}
+	return names
 }

@@ -52,9 +52,7 @@ func address(s *resource.Schema, o *resource.Observation, identifier string) {
 		}
 	}
 	maps.Copy(o.Output, keyOutputs(s, o.Key, identifier))
-	if s.Identity == resource.Assigned {
-		o.Identity.UniqueID = identifier
-	}
+	o.Identity = identityOf(s, o.Key, o.Params)
 }
 
 // keyOutputs returns the outputs that follow from the identifier: the key's parts and Ref.

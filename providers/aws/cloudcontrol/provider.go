@@ -141,13 +141,13 @@ func (p *provider) mutable(params value.Map) []string {
 func (p *provider) createResult(ctx context.Context, c resource.Create, s status, replayed bool) (resource.Created, error) {
 	key, ok := p.keyOf(s, c.Params)
 	if s.event.Text("OperationStatus") != "SUCCESS" {
-		return p.findLeftover(ctx, c, key, p.failed("CreateResource", s))
+		return p.findLeftover(ctx, c, key, p.createFailed(s))
 	}
 	if !ok {
 		return resource.Created{}, uncertain("CreateResource", s.reply, words.NoIdentifier.With())
 	}
-	created := resource.Created{Key: key, Identity: p.identity(key), Output: keyOutputs(p.schema, key, s.event.Text("Identifier")),
-		ServedAt: s.reply.ServedAt}
+	created := resource.Created{Key: key, Identity: identityOf(p.schema, key, c.Params),
+		Output: keyOutputs(p.schema, key, s.event.Text("Identifier")), ServedAt: s.reply.ServedAt}
 	if old := s.reply.ServedAt.Sub(wire.Time(s.event["EventTime"])) > crash.Scale(p.schema.Window); !replayed || !old {
 		return created, nil
 	}
@@ -158,18 +158,8 @@ func (p *provider) createResult(ctx context.Context, c resource.Create, s status
 	return created, nil
 }
 
-// identity is empty unless the service assigns the identifier, since a name can be reused.
-func (p *provider) identity(key resource.Key) resource.Identity {
-	if p.schema.Identity != resource.Assigned {
-		return resource.Identity{}
-	}
-	identifier, _ := identifierOf(p.schema, key)
-	return resource.Identity{UniqueID: identifier}
-}
-
 // findLeftover checks whether a failed create left an object, and whose it is. If the service named no key, it tries the template's.
 func (p *provider) findLeftover(ctx context.Context, c resource.Create, key resource.Key, failed *resource.Error) (resource.Created, error) {
-	assigned := len(key) > 0 && p.schema.Identity == resource.Assigned
 	if len(key) == 0 {
 		key = c.Key
 	}
@@ -177,7 +167,10 @@ func (p *provider) findLeftover(ctx context.Context, c resource.Create, key reso
 		return resource.Created{}, failed
 	}
 	o, err := p.Read(ctx, key)
-	if session.Gone(err) && !assigned {
+	if session.Gone(err) && p.schema.KeyByParams() { // a second create would meet the first one's name
+		if failed.Refusal != "" {
+			failed.Executed = resource.No
+		}
 		return resource.Created{}, failed
 	}
 	failed.Executed = resource.Perhaps
@@ -186,7 +179,9 @@ func (p *provider) findLeftover(ctx context.Context, c resource.Create, key reso
 	}
 	nonce := o.Owner[resource.TagNonce]
 	ours := nonce != "" && nonce == c.Tags[resource.TagNonce]
-	if !ours && (!assigned || nonce != "" || len(o.Owner.Foreign()) > 0) {
+	unmarked := nonce == "" && len(o.Owner.Foreign()) == 0
+	drawnForUs := unmarked && !o.Identity.IsZero()
+	if !ours && !drawnForUs {
 		return resource.Created{}, failed
 	}
 	failed.Executed = resource.Yes

@@ -15,6 +15,7 @@ type quirk struct {
 	ref      string         // the param or output that Ref gives, where it is not the whole identifier
 	identity resource.Class // what a second create does
 	space    resource.NameSpace
+	counted  bool // the identifier ends in a number that the service never gives again
 
 	nameKey string // the key param that can be generated although it is not called a name
 	given   bool   // the name has to be given
@@ -148,6 +149,7 @@ var quirks = map[string]quirk{
 	}},
 	"AWS::ECS::Cluster":                            {fields: map[string]field{"ClusterSettings": {stays: true}, "CapacityProviders": shared}},
 	"AWS::ECS::Service":                            {ref: "ServiceArn"},
+	"AWS::ECS::TaskDefinition":                     {counted: true},
 	"AWS::ElastiCache::CacheCluster":               {fold: true, longest: 50},
 	"AWS::ElastiCache::ParameterGroup":             {fold: true},
 	"AWS::ElastiCache::ReplicationGroup":           {fold: true, nameKey: "ReplicationGroupId", longest: 40},
@@ -172,8 +174,10 @@ var quirks = map[string]quirk{
 	"AWS::IoT::TopicRule":                          {under: true},
 	"AWS::Kinesis::Stream":                         {fields: map[string]field{"RetentionPeriodHours": {empty: 24}}},
 	"AWS::Lambda::Alias":                           {fields: map[string]field{"Description": {empty: ""}}},
+	"AWS::Lambda::LayerVersion":                    {counted: true},
 	"AWS::Lambda::Permission":                      {ref: "Id"},
 	"AWS::Lambda::Url":                             {fields: map[string]field{"InvokeMode": {empty: "BUFFERED"}}},
+	"AWS::Lambda::Version":                         {counted: true},
 	"AWS::Logs::LogStream":                         {ref: "LogStreamName"},
 	"AWS::Logs::MetricFilter":                      {ref: "FilterName"},
 	"AWS::Logs::SubscriptionFilter":                {ref: "FilterName"},

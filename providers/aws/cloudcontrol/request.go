@@ -125,7 +125,7 @@ func (p *provider) Request(ctx context.Context, name string) (resource.Request, 
 	case s.event.Text("OperationStatus") == "SUCCESS":
 		r.State = resource.RequestDone
 	default:
-		r.State, r.Err = resource.RequestFailed, p.failed("CreateResource", s)
+		r.State, r.Err = resource.RequestFailed, p.createFailed(s)
 		if resource.Is(r.Err, resource.AlreadyExists) {
 			r.Key = nil // a stranger's
 		}

@@ -96,7 +96,7 @@ func TestAFailedCreateSaysWhatItLeftBehind(t *testing.T) {
 		"half made, and nobody says where": {application,
 			awssim.Fault{Kind: awssim.HalfMadeUnnamed, Code: "GeneralServiceException"}, false, resource.Perhaps},
 		"refused by the handler": {application,
-			awssim.Fault{Kind: awssim.HandlerFails, Code: "InvalidRequest"}, false, resource.No},
+			awssim.Fault{Kind: awssim.HandlerFails, Code: "InvalidRequest"}, false, resource.Perhaps},
 		"refused by the handler, under a name that is ours": {parameter,
 			awssim.Fault{Kind: awssim.HandlerFails, Code: "AccessDenied"}, false, resource.No},
 		"given up by the handler for a reason that it hides": {application,

@@ -24,7 +24,7 @@ var tagging = api.Service{ID: "Resource Groups Tagging API", Host: "tagging", Sp
 // New returns the inventory of one stack.
 func New(ctx context.Context, s *session.Session, stack string) resource.Inventory {
 	roles := sync.OnceValues(func() ([]resource.Listed, error) { return listRoles(ctx, s) })
-	tagged := sync.OnceValues(func() ([]resource.Listed, error) { return listTagged(ctx, s, stack) })
+	tagged := sync.OnceValues(func() ([]resource.Listed, error) { return Tagged(ctx, s, resource.TagStack, stack) })
 	return func(typ string) ([]resource.Listed, error) {
 		if typ == iam.RoleType { // the tagging API does not return roles
 			return roles()
@@ -42,11 +42,12 @@ func listRoles(ctx context.Context, s *session.Session) (out []resource.Listed, 
 	return out, err
 }
 
-func listTagged(ctx context.Context, s *session.Session, stack string) (out []resource.Listed, err error) {
+// Tagged lists the objects of the region that have an ownership tag with this text.
+func Tagged(ctx context.Context, s *session.Session, name, text string) (out []resource.Listed, err error) {
 	if !s.SharesEndpoint(tagging.ID) {
 		return nil, errors.New("the tagging API has another endpoint than the other services; set AWS_ENDPOINT_URL_RESOURCE_GROUPS_TAGGING_API")
 	}
-	filter := value.Map{"Key": value.Of(resource.TagStack), "Values": value.Of([]any{stack})}
+	filter := value.Map{"Key": value.Of(name), "Values": value.Of([]any{text})}
 	in := value.Map{"TagFilters": value.ListOf(value.OfMap(filter)), "ResourcesPerPage": value.Of(100)}
 	err = pages(ctx, api.Open(s, tagging), "GetResources", "PaginationToken", in, func(page value.Map) {
 		for _, item := range page["ResourceTagMappingList"].Items() {

@@ -1,0 +1,67 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/recovery"
+	"reclaim/engine/words"
+)
+
+// settleRefusal finds out whether a create that the service accepted and then turned down has left an object (S10).
+// If not, it is a refusal like any other, which fails or is retried. Otherwise the next round judges what is there.
+func (t *task) settleRefusal(ctx context.Context, rec *record.Record, refusal error, retries *retrier) (end ending, retry bool) {
+	// Asked before the wait too, because a role that was too new for the first try is no longer new afterwards.
+	retry = retries.tries == 0 && retries.shouldRetry(refusal)
+	began := t.now()
+	leftNothing, end := t.searchLeftover(ctx, rec, refusal)
+	if !leftNothing {
+		return end, false
+	}
+	retries.countWait(t.now().Sub(began))
+	markRefused(rec.Intent)
+	last := rec.Intent.Last()
+	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
+	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); err != nil {
+		return ending{event.Uncertain, err.Error()}, false
+	}
+	return failed(refusal), retry || retries.shouldRetry(refusal)
+}
+
+// searchLeftover judges the failed create, and again when its object would have become visible.
+func (t *task) searchLeftover(ctx context.Context, rec *record.Record, refusal error) (leftNothing bool, end ending) {
+	g := recovery.Gatherer{Store: t.env.Store, Cloud: t.env.Cloud, Sealer: t.env.Sealer, Now: t.now}
+	for range maxRounds {
+		var evidence recovery.Evidence
+		var err error
+		t.withSlot(func() { evidence, err = g.Gather(ctx, *rec, true) })
+		if err != nil {
+			return false, failed(err)
+		}
+		finding := recovery.Judge(evidence)
+		if finding.Refused || finding.Verdict != verdict.NotVisible {
+			return finding.Refused, proceed
+		}
+		status := words.SearchingLeftover.With(refusal).String()
+		until := later(t.now().Add(minWait()), finding.Until)
+		t.phase("wait", status, until)
+		if t.env.Clock.Sleep(ctx, until.Sub(t.now())) != nil {
+			return false, ends(event.Uncertain, words.RunStoppedWaiting.With(status))
+		}
+	}
+	return false, proceed
+}
+
+// markRefused records that a request made nothing. Under one token, all its attempts are that one request.
+func markRefused(in *record.Intent) {
+	in.Attempts = slices.Clone(in.Attempts)
+	for i := range in.Attempts {
+		if a := &in.Attempts[i]; a.MaybeExecuted() {
+			a.Outcome = verdict.Rejected
+			a.Spent = true
+		}
+	}
+}

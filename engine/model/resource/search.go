@@ -1,0 +1,44 @@
+package resource
+
+import "sync"
+
+// Memo is what the searches of one plan or run have learned of an account, so that each list is fetched once.
+// The zero value is ready to use.
+type Memo struct {
+	answers sync.Map // by question: a func() (T, error) that asks once
+}
+
+// Recall returns the answer to a question, and calls ask only if the memo has none. A failure is not kept.
+// A nil memo keeps nothing.
+func Recall[T any](m *Memo, question string, ask func() (T, error)) (T, error) {
+	if m == nil {
+		return ask()
+	}
+	once, _ := m.answers.LoadOrStore(question, sync.OnceValues(ask))
+	answer, err := once.(func() (T, error))()
+	if err != nil {
+		m.answers.Delete(question)
+	}
+	return answer, err
+}
+
+// PartialSearch is the error of a search that may have missed objects. It comes with those that were found.
+// Such a search proves no absence, but does not stand in the way of a create (S5).
+type PartialSearch struct {
+	Cause error // nil if no call failed: the type has no list, or the list is not fresh
+}
+
+func (e *PartialSearch) Error() string {
+	if e.Cause == nil {
+		return "the search may have missed objects"
+	}
+	return e.Cause.Error()
+}
+
+// Unwrap returns the cause. e may be nil.
+func (e *PartialSearch) Unwrap() error {
+	if e == nil {
+		return nil
+	}
+	return e.Cause
+}
