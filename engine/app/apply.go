@@ -18,6 +18,7 @@ import (
 type ApplyRequest struct {
 	Approvals []deploy.Approval // items that lack a grant are left out
 	Only      []string          // limit the run to these resources and their dependencies
+	Picked    bool              // the user chose the approved items one by one; see deploy.Request
 	Strict    bool              // recover nothing automatically
 	// RollbackOnFailure deletes what the run created if a resource fails. Resources with data must be in AllowDataLoss.
 	RollbackOnFailure bool
@@ -50,7 +51,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	if err := a.beforeFirstChange(ctx, c, part, grants, ctl); err != nil {
 		return Result{}, err
 	}
-	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Parallel: a.Parallel,
+	request := deploy.Request{Plan: c.Plan, Graph: w.graph, Approvals: r.Approvals, Only: r.Only, Picked: r.Picked, Parallel: a.Parallel,
 		Strict: r.Strict, Adopt: c.takeOvers(grants), NextArgs: a.retryArgs(c, r.Only), FullWait: r.FullWait}
 	if r.NoWait {
 		request.NoWait = func(typ string) bool { return a.Types.Wait(typ).Skippable }

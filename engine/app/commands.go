@@ -215,7 +215,8 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 		args = append([]string{"deploy", "--plan", words.Short(p.Fingerprint)}, command.Each("--parameters", secrets)...)
 	}
 	approved := deploy.GrantsOf(approvals)
-	if p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil }) { // --yes would run it
+	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })
+	if yesRunsMore || p.SplitBy(approved.Covers) {
 		args = append(args, "--only", strings.Join(only, ","))
 	}
 	return line(args, risky...)

@@ -134,6 +134,7 @@ func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 		case len(records)+len(bad) == 0:
 			return out, fmt.Errorf("%s has no outputs: it has no resources left. Next: %s", id, a.Line("history", shortName(v, id)))
 		}
+		out.Run.Outputs = record.LastOutputs(runs)
 		out.Since = lists.Filter(runs, func(run record.Execution) bool { return run.Began.After(out.Run.Began) })
 		return out, nil
 	})

@@ -152,8 +152,14 @@ func (a *App) namedByItems(scope resource.Scope, items []plan.Item, source strin
 	}
 	byClaim := sync.OnceValue(func() map[string]string { // most stacks have no orphan to ask about
 		out := map[string]string{}
+		remover := (&plan.Plan{Items: items}).Remover()
 		for _, it := range wanted {
 			out[claim(it.Type, it.Key)] = it.ID
+			for _, ref := range it.DeletesFirst { // these go only together with their successor
+				if old := remover(ref); old != nil && old.Removal {
+					out[claim(old.Type, old.Key)] = it.ID
+				}
+			}
 		}
 		delete(out, "")
 		return out

@@ -79,9 +79,9 @@ func (s Subject) warnOfTwin(it *plan.Item) {
 	it.Explain(twin.With(words.Some(s.Twins, 1)), takeOver(s.ID, s.Twins[0]))
 }
 
-// warnOfRetained names the object that an earlier run retained, which a new generated name would hide.
+// warnOfRetained names the object that an earlier run retained, which a new generated name or assigned ID would hide.
 func (s Subject) warnOfRetained(it *plan.Item) {
-	if !s.Generated {
+	if !s.Generated && s.Provider.Schema().Identity != resource.Assigned {
 		return
 	}
 	for _, t := range slices.Backward(s.shared.atStart.Tombstones()) {

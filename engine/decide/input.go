@@ -88,6 +88,9 @@ type RunState struct {
 	RefusedInPlace []value.Path // fields that the service refused to change in place during this run
 	MayRemake      bool         // the user approved deleting a half-made object and creating it again
 	ShownAsFailed  bool         // the plan showed this very object as failed, and the run has not changed it since
+	DeletesFirst   []record.Ref // what the run is about to delete to make way for the resource
+	ReturnsTo      int          // the replaced generation that the plan goes back to, or 0
+	Replaced       bool         // the record is deleted for a replacement, although its successor does not exist yet
 	TypedID        string       // what the user typed for an unfinished create; it is read too
 }
 

@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -24,7 +25,8 @@ func Observe(ctx context.Context, in Input) (Subject, error) {
 	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate)
 	s.remake = s.mayRemake()
 	s.checkParents(ctx)
-	return s, nil
+	err = s.findEarlier(ctx)
+	return s, err
 }
 
 // observed returns the subject with a new read of its object.
@@ -102,7 +104,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 		s.pinFoundName()
 		s.findObstacles(ctx, p)
 		s.readNextKey(ctx, key)
-		if err := s.findSuccessor(ctx); err != nil {
+		if err := cmp.Or(s.hideLeaving(ctx, &s.next), s.findSuccessor(ctx)); err != nil {
 			return err
 		}
 	case !schema.KeyByParams():
@@ -110,6 +112,10 @@ func (s *Subject) observeObject(ctx context.Context) error {
 	}
 	if rec == nil {
 		s.hideDeleted(&s.Look)
+		s.hideRetained()
+		if err := s.hideLeaving(ctx, &s.Look); err != nil {
+			return err
+		}
 	}
 	if s.Look.Obs != nil && rec == nil {
 		s.claimant, err = record.ClaimantIn(ctx, s.shared.env.Store, schema.Claim(s.Stack.Scope, s.Look.Obs.Key))

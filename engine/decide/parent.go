@@ -36,7 +36,7 @@ func (s *Subject) checkParents(ctx context.Context) {
 		case l.Err != nil:
 			s.parentErr = l.Err
 		case l.Obs != nil && !(elsewhere && s.mayBeOurParent(r, l.Obs)):
-			s.lostParents = append(s.lostParents, s.label(r))
+			s.lostParents = append(s.lostParents, s.Label(r))
 		}
 	}
 }
@@ -62,8 +62,8 @@ func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
 	return l
 }
 
-// label is a record's ID, with its stack if that is another.
-func (s Subject) label(r *record.Record) string {
+// Label is a record's ID, with its stack if that is another.
+func (s Subject) Label(r *record.Record) string {
 	if r.Stack == s.Stack {
 		return r.ID
 	}
@@ -92,23 +92,43 @@ func (s Subject) spareStrangersChild(it *plan.Item) {
 
 // blockIfParent blocks a delete-first replacement while recorded children would vanish with the old object, or stop its delete (S22).
 func (s Subject) blockIfParent(it *plan.Item) {
-	if it.Action != action.Replace || it.Order != plan.DeleteFirst || s.recordedSchema().Local {
+	if it.Action != action.Replace || it.Order != plan.DeleteFirst {
 		return
 	}
-	var ids []string
-	isSubject := func(r *record.Record) bool { return r.Stack == s.Stack && r.Ref() == s.Record.Ref() }
-	for r := range s.shared.atStart.All {
-		child := state.Service(r.Type) == state.Service(s.Record.Type) && slices.ContainsFunc(s.shared.parents.ParentsOf(r), isSubject) || s.stopsDelete(r)
-		if child && (r.Stack != s.Stack || state.Keeps(r.DeletionPolicy) || !s.removedFirst(r)) {
-			ids = append(ids, s.label(r))
+	var staying []string
+	for _, child := range s.Children() {
+		if child.Stack != s.Stack || !s.deletedFirst(child) {
+			staying = append(staying, s.Label(child))
 		}
 	}
-	if len(ids) == 0 {
-		return
+	if len(staying) > 0 {
+		s.BlockAsParent(it, slices.Compact(staying))
 	}
+}
+
+// Children returns the records, of any stack, whose objects would vanish with the subject's object or stop its delete.
+func (s Subject) Children() (children []*record.Record) {
+	if s.Look.Obs == nil || s.recordedSchema().Local {
+		return nil
+	}
+	isSubject := func(r *record.Record) bool { return r.Stack == s.Stack && r.Ref() == s.Record.Ref() }
+	for r := range s.shared.atStart.All {
+		inside := state.Service(r.Type) == state.Service(s.Record.Type) && slices.ContainsFunc(s.shared.parents.ParentsOf(r), isSubject)
+		if inside || s.stopsDelete(r) {
+			children = append(children, r)
+		}
+	}
+	return children
+}
+
+// IsHeldBy reports whether the service refuses to delete the subject's object while one of a type refers to it.
+func (s Subject) IsHeldBy(typ string) bool { return s.recordedSchema().IsHeldBy(typ) }
+
+// BlockAsParent blocks a delete-first replacement for the dependents that stay and cannot exist without the old object.
+func (s Subject) BlockAsParent(it *plan.Item, staying []string) {
 	it.Lose()
 	it.OldFate = ""
-	it.Block(verdict.StillUsed, it.Why[0], words.HasChildren.With(it.Old, strings.Join(slices.Compact(ids), ", ")))
+	it.Block(verdict.StillUsed, it.Why[0], words.HasChildren.With(it.Old, strings.Join(staying, ", ")))
 	if !s.Provider.Schema().DeleteFirst && !s.remake {
 		it.Also(words.OrRename.With())
 	}
@@ -131,14 +151,4 @@ func (s Subject) vouchedFor(parent *record.Record) bool {
 	}
 	now := records.Current(parent.ID) // the run has created, taken over or changed what has the parent's key
 	return now != nil && now.Seq != parent.Seq && now.Claim == parent.Claim
-}
-
-// removedFirst reports whether a child is deleted before the subject's object is replaced. A child with users would have to wait for them.
-func (s Subject) removedFirst(child *record.Record) bool {
-	records := s.shared.records
-	if s.run != nil {
-		return records.Generation(child.Ref()) == nil
-	}
-	usesSubject := slices.Contains(records.Users(s.Record.Ref()), child.Ref())
-	return usesSubject && !s.shared.inTemplate(child.ID) && len(records.Users(child.Ref())) == 0
 }

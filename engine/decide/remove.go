@@ -56,6 +56,8 @@ func (s Subject) remove(it *plan.Item, policy string) {
 		s.wait(it, words.BeingDeleted.With())
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())
+		it.Need(plan.GrantDelete) // for when it appears
+		s.guardDelete(it, true)
 	case obs == nil:
 		it.Act(action.Delete, plan.GrantChange, words.GoneAlready.With())
 	case s.isStranger(obs):
@@ -72,6 +74,9 @@ func (s Subject) remove(it *plan.Item, policy string) {
 
 // replaced reports whether a later generation, which was not given up, took the record's place.
 func (s Subject) replaced() bool {
+	if s.runState().Replaced {
+		return true
+	}
 	return !s.current && (s.Record.Status == record.Retired || s.LastGen > s.Record.Gen)
 }
 

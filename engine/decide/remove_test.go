@@ -52,7 +52,7 @@ func removals() map[string]decision {
 		"S21: an object missing after the delay needs no call": {of: removed(named, gone),
 			action: action.Delete, needs: change, says: words.GoneAlready.With(), check: calls()},
 		"S21: an object missing within the delay is waited for": {of: removed(named, gone, recently),
-			action: action.Wait, needs: change, says: words.CheckedAgainAt.With("15:00:29 UTC")},
+			action: action.Wait, needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}, says: words.CheckedAgainAt.With("15:00:29 UTC")},
 		"S21: a recent delete is waited for": {of: removed(named, status(record.Deleting), gone, recently),
 			action: action.Wait, needs: change},
 		"the wait names the unfinished delete": {of: removed(named, status(record.Deleting), gone, recently),

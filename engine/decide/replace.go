@@ -33,8 +33,12 @@ func (s Subject) planReplace(it *plan.Item, cause []value.Path) {
 	}
 	it.Action, it.Cause, it.Order, it.Gen = action.Replace, cause, plan.CreateFirst, s.LastGen+1
 	it.Needs, it.Calls = []plan.Grant{plan.GrantReplace}, s.createCalls(s.Desired)
-	sameKey := s.nameSuccessor(it)
-	if sameKey || schema.DeleteFirst || s.remake {
+	if s.earlier != nil {
+		s.planReturn(it)
+		return
+	}
+	sameKey, contested := s.nameSuccessor(it)
+	if contested != "" || schema.DeleteFirst || s.remake {
 		it.Order = plan.DeleteFirst
 	}
 	if s.blockIfRetyped(it, sameKey) || s.blockIfKeyTaken(it) {
@@ -47,29 +51,57 @@ func (s Subject) planReplace(it *plan.Item, cause []value.Path) {
 	case len(s.runState().RefusedInPlace) > 0:
 		it.Explain(words.NeedsReplacement.With(plan.JoinPaths(cause)))
 	}
-	it.Old, it.OldFate = r.Physical, words.DeletedAfter.With(r.Physical).String()
-	if state.Keeps(r.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) {
-		s.keepOld(it, sameKey)
-	} else {
-		s.deleteOld(it, sameKey)
-	}
+	s.planOldFate(it, contested)
 }
 
-// nameSuccessor gives the item the new object's name and key, and reports whether the old object has that key.
-func (s Subject) nameSuccessor(it *plan.Item) (sameKey bool) {
+// keyPart is what a replacement contests if the new object has the old one's key.
+const keyPart = "name"
+
+// nameSuccessor gives the item the new object's name and key. It reports whether the old object has that key,
+// and what the two cannot share, if anything: the key, or a param such as a name that must be unique although AWS assigns the ID.
+func (s Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
 	schema, desired := s.Provider.Schema(), s.Desired
 	if s.Generated && s.newName != "" {
 		desired = desired.With(schema.Name.Param, value.Of(s.newName))
 		it.Name, it.Desired = s.newName, s.Sealer.SealMap(desired)
 	}
 	it.Key, it.Physical = nil, ""
-	return s.setKey(it, desired) && s.Record.Claim != "" && schema.Claim(s.Stack.Scope, it.Key) == s.Record.Claim
+	if s.setKey(it, desired) && s.Record.Claim != "" && schema.Claim(s.Stack.Scope, it.Key) == s.Record.Claim {
+		return true, keyPart
+	}
+	if s.Record.Type != schema.Type {
+		return false, ""
+	}
+	return false, schema.Contested(s.Sealer.SealMap(desired), state.SentParams(s.Record))
+}
+
+// planOldFate says what becomes of the replaced object. contested is what the new one needs of it, or "".
+func (s Subject) planOldFate(it *plan.Item, contested string) {
+	it.Old = s.Record.Physical
+	it.OldFate = words.DeletedAfter.With(it.Old).String()
+	if state.Keeps(s.Record.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) {
+		s.keepOld(it, contested)
+	} else {
+		s.deleteOld(it, contested)
+	}
+}
+
+// DeleteFirstFor turns a replacement round, because its old object depends on one that is deleted to make way for successor.
+func (s Subject) DeleteFirstFor(it *plan.Item, successor string) {
+	if it.Order == plan.DeleteFirst {
+		return
+	}
+	creates := len(s.createCalls(s.Desired))
+	it.Order = plan.DeleteFirst
+	it.Calls = slices.Concat(it.Calls[creates:], it.Calls[:creates])
+	it.OldFate = words.DeletedWithParent.With(it.Old, successor).String()
+	it.Need(plan.GrantDeleteFirst)
 }
 
 // keepOld retains the replaced object, or blocks if it is in the way.
-func (s Subject) keepOld(it *plan.Item, sameKey bool) {
+func (s Subject) keepOld(it *plan.Item, contested string) {
 	switch {
-	case sameKey:
+	case contested != "":
 		it.Block(verdict.Unsupported, words.OldOneMustStay.With(plan.JoinPaths(it.Cause)))
 	case it.Order == plan.DeleteFirst:
 		it.Block(verdict.Unsupported, words.KeptAndFirst.With(cmp.Or(plan.JoinPaths(it.Cause), it.Detail)))
@@ -80,7 +112,7 @@ func (s Subject) keepOld(it *plan.Item, sameKey bool) {
 }
 
 // deleteOld adds the calls and approvals that delete the replaced object.
-func (s Subject) deleteOld(it *plan.Item, sameKey bool) {
+func (s Subject) deleteOld(it *plan.Item, contested string) {
 	deletes, err := s.deleteCalls(s.Look.Obs)
 	if it.Order == plan.DeleteFirst {
 		it.Needs, it.Calls = append(it.Needs, plan.GrantDeleteFirst), append(deletes, it.Calls...)
@@ -88,8 +120,10 @@ func (s Subject) deleteOld(it *plan.Item, sameKey bool) {
 	} else {
 		it.Calls = append(it.Calls, deletes...)
 	}
-	if sameKey {
+	if contested == keyPart {
 		it.OldFate = words.DeletedForName.With(it.Old).String()
+	} else if contested != "" {
+		it.OldFate = words.DeletedForPart.With(it.Old, contested).String()
 	}
 	if err != nil {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
@@ -174,7 +208,6 @@ func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Fie
 
 // AsReplacement returns what an update would be if it turned into a replacement.
 func (s Subject) AsReplacement(it plan.Item) plan.Item {
-	s.newName = "" // the run keeps the name, since dependents were planned with it
 	s.planReplace(&it, it.MaybeReplace)
 	return it
 }

@@ -67,6 +67,7 @@ type Observed struct {
 	claimant     *record.Record    // live record of another resource that has the object
 	oldProvider  resource.Provider // of the record's type, if the template has changed the type
 	keptChildren []string          // children that should stay but would be deleted with the record's object
+	earlier      *earlier          // a replaced version that can take the object's place
 	remake       bool              // the object is half made, and the user approved making it again
 	lostParents  []string          // IDs of parents that are no longer ours
 	parentErr    error             // why a parent could not be read

@@ -115,7 +115,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			}
 			return proceed
 		}
-		if resource.Is(err, resource.NeedsReplacement) && len(t.fixed) == 0 {
+		if resource.Is(err, resource.NeedsReplacement) && len(t.fixed) == 0 && !t.replaced {
 			return t.replaceInstead(ctx, rec, c)
 		}
 		if !resource.DefinitelyNotExecuted(err) {

@@ -90,6 +90,10 @@ func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 	}
 	s.Annotate(r)
 	r.Intent = t.newIntent(s)
+	if t.deletedGen > 0 {
+		r.Intent.DeleteFirst = true
+		r.Intent.Replaces = t.deletedGen
+	}
 	if len(r.Intent.Key) > 0 {
 		r.SetKey(schema, r.Intent.Key)
 	} else {

@@ -53,12 +53,10 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 // approved ends the task unless the plan showed the item and its grants were given.
 func (c *customStep) approved(it *plan.Item) ending {
 	replaced := c.allowed != nil // by an Update of this run
-	missing := slices.DeleteFunc(slices.Clone(it.Needs), func(g plan.Grant) bool {
-		if replaced && g == plan.GrantDelete {
-			g = plan.GrantReplace
-		}
-		return slices.Contains(c.grants, g) || g == plan.GrantChange && (c.acted || replaced)
-	})
+	missing := c.lacking(it.Needs)
+	if replaced && slices.Contains(c.grants, plan.GrantReplace) {
+		missing = slices.DeleteFunc(missing, func(g plan.Grant) bool { return g == plan.GrantDelete })
+	}
 	switch {
 	case len(missing) > 0 && replaced:
 		return ends(event.Kept, words.CustomOldStays.With(it.Physical))
@@ -219,25 +217,5 @@ func (c *customStep) deleteSecrets(ctx context.Context, location string) {
 func (c *customStep) warn(facts ...words.Fact) {
 	for _, f := range facts {
 		c.out.emit(event.Warning{ID: c.planned.ID, Text: f.String()})
-	}
-}
-
-// deletesLast reports whether a generation is a custom resource's. Handlers count on a Delete coming after all creates and updates.
-func (d *deployment) deletesLast(ref record.Ref) bool {
-	r := d.records.Generation(ref)
-	return r != nil && r.Custom != nil
-}
-
-// moveUnchanged points the unchanged dependents of a replaced custom resource at its new generation. No plan could foresee that one.
-func (d *deployment) moveUnchanged(ctx context.Context, old, next *record.Record) {
-	for _, user := range d.records.Users(old.Ref()) {
-		if it := d.req.Plan.Item(user.ID, user.Gen); it == nil || it.Action != action.Noop {
-			continue
-		}
-		r := d.records.Generation(user)
-		if i := slices.Index(r.DependsOn, old.Ref()); i >= 0 {
-			r.DependsOn = slices.Replace(slices.Clone(r.DependsOn), i, i+1, next.Ref())
-			_ = d.journal.put(ctx, r, record.StepPersist(r.ID), "") // if this fails, the old generation stays
-		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 )
@@ -32,10 +33,12 @@ func (g Grants) Give(id string, grants ...plan.Grant) {
 	}
 }
 
-// GiveAll adds a grant for every item that needs it.
+// GiveAll adds a grant for every item that can use it.
 func (g Grants) GiveAll(p *plan.Plan, grant plan.Grant) {
-	for _, it := range g.Lacking(p, grant) {
-		g.Give(it.ID, grant)
+	for i := range p.Items {
+		if it := &p.Items[i]; it.CanRun() && it.MayUse(grant) {
+			g.Give(it.ID, grant)
+		}
 	}
 }
 
@@ -65,24 +68,25 @@ func (g Grants) OnlyLetsGo(p *plan.Plan) bool {
 		!p.Any(func(it *plan.Item) bool { return deletes(it) && g.Covers(it) })
 }
 
-// Usable returns the grants that an item needs, or may turn out to need during the run.
-func Usable(it *plan.Item) []plan.Grant {
-	if !it.MayBeReplaced() {
-		return it.Needs
-	}
-	return append(slices.Clone(it.Needs), plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss, plan.GrantPresumed)
-}
-
-// Approvals converts the grants for a Request.
+// Approvals converts the grants for a Request. It passes on those that the plan does not need too, since the run may turn out to.
 func (g Grants) Approvals(p *plan.Plan) []Approval {
 	var out []Approval
 	for i := range p.Items {
-		if it := &p.Items[i]; it.CanRun() {
-			given := slices.DeleteFunc(slices.Clone(Usable(it)), func(need plan.Grant) bool { return !g[it.ID][need] })
-			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: given})
+		if it := &p.Items[i]; it.CanRun() || (it.Action == action.Noop && len(g[it.ID]) > 0) {
+			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: slices.Sorted(maps.Keys(g[it.ID]))})
 		}
 	}
 	return out
+}
+
+// FinishReplacements lets the approval of a replacement cover its last step, the old version's delete, in a later run too.
+func (g Grants) FinishReplacements(p *plan.Plan) {
+	remover := p.Remover()
+	for _, it := range g.Lacking(p, plan.GrantDelete) {
+		if hasSuccessor := remover(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][plan.GrantReplace] {
+			g.Give(it.ID, plan.GrantDelete)
+		}
+	}
 }
 
 // MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.

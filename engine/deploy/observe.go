@@ -25,6 +25,9 @@ func (t *task) observe(ctx context.Context) (decide.Subject, error) {
 		if err != nil {
 			return decide.Subject{}, err
 		}
+		if resolved.Generated && t.newName == "" { // for a replacement that the plan could not foresee
+			t.newName = decide.NewName(t.stack.Name, t.planned.ID, t.provider.Schema().Name.For(resolved.Desired))
+		}
 		request.Goal = &decide.Goal{Resolved: resolved, NewName: t.newName, Adopt: t.adopt}
 	}
 	t.phase("look", "", time.Time{})
@@ -40,6 +43,9 @@ func (t *task) runState() *decide.RunState {
 		RefusedInPlace: t.fixed,
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
+		DeletesFirst:   t.inTheWay,
+		ReturnsTo:      t.planned.ReturnsTo,
+		Replaced:       t.makesWay && t.allowed != nil,
 	}
 	if t.decision != nil {
 		run.TypedID = t.decision.Entered

@@ -2,139 +2,117 @@ package deploy
 
 import (
 	"context"
-	"strconv"
+	"fmt"
+	"slices"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/schedule"
 )
+
+// A run has two phases, as in CloudFormation: it creates and updates, and then it cleans up (S60).
+// So a failure finds all that the stack had before still there. Only what makes way for a successor is deleted earlier; see way.go.
 
 type node struct {
 	schedule.Node
 	work func(context.Context)
 }
 
-// allApplied names the node that ends when only removals are left.
-const allApplied = "all applied"
-
-// order knows which nodes an item has to wait for.
-type order struct {
-	*deployment
-	applied  map[string]string       // ID → node that creates or updates it
-	usable   map[string]string       // ID → node after which a dependent may be created
-	unlinked map[record.Ref][]string // record → nodes after which it depends on nothing
-	removed  map[record.Ref]int      // record → index of the item that removes it
+func (d *deployment) runNodes(ctx context.Context, nodes []node) {
+	work := map[string]func(context.Context){}
+	var order []schedule.Node
+	for _, n := range nodes {
+		order = append(order, n.Node)
+		work[n.Name] = n.work
+	}
+	schedule.Run(ctx, order, d.taskLimit(), func(ctx context.Context, name string) { work[name](ctx) })
 }
 
-func (d *deployment) order() order {
-	o := order{d, map[string]string{}, map[string]string{}, map[record.Ref][]string{}, map[record.Ref]int{}}
-	for i := range d.req.Plan.Items {
-		it, name := &d.req.Plan.Items[i], strconv.Itoa(i)
-		first := name
-		if d.releasesEarly(it) {
-			first = released(name)
-		}
+// itemNodes returns the node of an item, or the two of one that releases its dependents early.
+func (d *deployment) itemNodes(n schedule.Node, it *plan.Item) []node {
+	if d.releasesEarly(it) {
+		return d.split(n, it)
+	}
+	return []node{{n, func(ctx context.Context) { d.runItem(ctx, it, nil) }}}
+}
+
+// changeNodes returns the first phase: the template's resources, each after its dependencies.
+func (d *deployment) changeNodes() (nodes []node) {
+	for i := range d.part.Items {
+		it := &d.part.Items[i]
 		if it.Removal {
-			ref := record.Ref{ID: it.ID, Gen: it.Gen}
-			o.unlinked[ref], o.removed[ref] = []string{first}, i
 			continue
 		}
-		o.applied[it.ID], o.usable[it.ID] = name, first
-		if rec := d.records.Current(it.ID); rec != nil {
-			o.unlinked[rec.Ref()] = []string{name, "old " + name}
-		}
-	}
-	return o
-}
-
-// nodes returns the plan's items, and a node for the old generation of each replacement.
-func (d *deployment) nodes() []node {
-	o, need := d.order(), d.only()
-	out := []node{{schedule.Node{Name: allApplied}, func(context.Context) {}}}
-	for i := range d.req.Plan.Items {
-		it := &d.req.Plan.Items[i]
-		if need != nil && !need[it.ID] {
-			continue
-		}
-		n := schedule.Node{Name: strconv.Itoa(i), After: o.before(it)}
-		if !it.Removal {
-			out[0].After = append(out[0].After, n.Name)
-		}
-		if d.releasesEarly(it) {
-			out = append(out, d.split(n, it)...)
-		} else {
-			out = append(out, node{n, func(ctx context.Context) { d.runItem(ctx, it, nil) }})
-		}
-		if it.Action == action.Replace || it.MayBeReplaced() {
-			old := schedule.Node{Name: "old " + n.Name, After: append(pick(o.applied, d.users[it.ID]), n.Name)}
-			if rec := d.records.Current(it.ID); rec != nil {
-				old.After = append(old.After, o.beforeRemoval(rec.Ref())...)
+		n := schedule.Node{Name: it.ID, After: slices.Clone(it.After)}
+		for _, id := range it.DependsOn {
+			needed := d.remover(record.Ref{ID: id})
+			if it.Action == action.Create && len(it.DeletesFirst) == 0 && needed != nil && d.releasesEarly(needed) {
+				id = released(id)
 			}
-			out = append(out, node{old, func(ctx context.Context) { d.removeReplaced(ctx, it) }})
+			n.After = append(n.After, id)
+		}
+		nodes = append(nodes, d.itemNodes(n, it)...)
+	}
+	return nodes
+}
+
+// cleanupNodes returns the second phase: the removals, and the versions that the first phase has replaced.
+// It follows the recorded dependencies, because the template may have reversed them since (S22).
+func (d *deployment) cleanupNodes() (nodes []node) {
+	name := func(ref record.Ref) string { return fmt.Sprint(ref.ID, " ", ref.Gen) }
+	afterUsers := func(ref record.Ref) schedule.Node {
+		n := schedule.Node{Name: name(ref)}
+		for _, user := range d.records.Users(ref) {
+			before := name(user)
+			if it := d.remover(user); it != nil && it.Removal && d.releasesEarly(it) {
+				before = released(before)
+			}
+			n.After = append(n.After, before)
+		}
+		return n
+	}
+	for i := range d.part.Items {
+		it := &d.part.Items[i]
+		if it.Removal && !d.wentFirst(it.Ref()) {
+			nodes = append(nodes, d.itemNodes(afterUsers(it.Ref()), it)...)
+		} else if old := d.replacedBy(it); old != nil && !d.wentFirst(old.Ref()) {
+			nodes = append(nodes, node{afterUsers(old.Ref()), func(ctx context.Context) { d.removeReplaced(ctx, it, old) }})
 		}
 	}
-	return out
+	return nodes
 }
 
-func (o order) before(it *plan.Item) []string {
-	switch {
-	case it.Removal:
-		return append(pick(o.applied, it.DependsOn), o.beforeRemoval(record.Ref{ID: it.ID, Gen: it.Gen})...)
-	case it.Action == action.Create:
-		return pick(o.usable, it.DependsOn)
-	case it.Order == plan.DeleteFirst:
-		return append(pick(o.applied, it.DependsOn), o.removedUsers(it.ID)...)
+// deletesWaitFor returns a resource whose change keeps the run from cleaning up, or "".
+// That is one that was tried and did not succeed, or a new one that is held back, unless the user has chosen the deletes knowingly.
+func (d *deployment) deletesWaitFor() string {
+	if d.halt.draining() != "" { // nothing more starts anyway
+		return ""
 	}
-	return pick(o.applied, it.DependsOn)
-}
-
-// removedUsers returns the removals of a resource's dependents. It omits those that wait for anything, which could form a cycle.
-func (o order) removedUsers(id string) (names []string) {
-	rec := o.records.Current(id)
-	if rec == nil {
-		return nil
-	}
-	for _, user := range o.records.Users(rec.Ref()) {
-		if i, ok := o.removed[user]; ok && len(o.before(&o.req.Plan.Items[i])) == 0 {
-			names = append(names, strconv.Itoa(i))
+	for i := range d.part.Items {
+		it := &d.part.Items[i]
+		result := d.results[it.ID]
+		if it.Removal || succeeded(result) {
+			continue
+		}
+		tried := it.CanRun() && d.approved(it) && result != event.Skipped
+		if tried || (it.BringsNew() && !d.req.splits()) {
+			return it.ID
 		}
 	}
-	return names
+	return ""
 }
 
-// beforeRemoval follows the recorded dependencies, because the template may have reversed them since (S22).
-func (o order) beforeRemoval(ref record.Ref) (names []string) {
-	for _, user := range o.records.Users(ref) {
-		names = append(names, o.unlinked[user]...)
-	}
-	if o.req.OnFailure != nil || o.deletesLast(ref) { // a rollback cannot undo a delete
-		names = append(names, allApplied)
-	}
-	return names
-}
-
-func pick(nodes map[string]string, ids []string) (names []string) {
-	for _, id := range ids {
-		names = append(names, nodes[id])
-	}
-	return names
-}
-
-// only returns the IDs of --only and their dependencies, or nil for all.
-func (d *deployment) only() map[string]bool {
-	if len(d.req.Only) == 0 {
-		return nil
-	}
-	need, _ := d.req.Plan.WithDependencies(d.req.Only)
-	return need
+func succeeded(r event.Result) bool {
+	return r == event.Done || r == event.Unchanged || r == event.Kept
 }
 
 // users maps each ID to its dependents in the template.
 func users(p *plan.Plan) map[string][]string {
 	out := map[string][]string{}
 	for i := range p.Items {
-		for _, dep := range p.Items[i].DependsOn { // a removal lists its dependents here
+		for _, dep := range p.Items[i].RunsAfter() { // a removal lists its dependents here
 			if dep != p.Items[i].ID && !p.Items[i].Removal {
 				out[dep] = append(out[dep], p.Items[i].ID)
 			}

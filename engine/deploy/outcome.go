@@ -156,8 +156,10 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	}
 	e := s.lock.Begun()
 	e.Ended, e.Result, e.Exit, e.Outputs = s.now().UTC(), o.Summary, o.Exit, s.keptOutputs(o.Outputs)
-	if e.Of != "" {
-		e.StaleOutputs = s.staleOutputs(ctx)
+	if e.Outputs == nil {
+		e.StaleOutputs = s.staleOutputs
+	} else {
+		e.OutputSources = s.outputSources
 	}
 	e.Refused = e.Plan != "" && slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0 && !s.journal.wrote.Load()
 	e.Counts, e.LeftOut = map[string]int{}, int(s.leftOut.Load())

@@ -1,19 +1,22 @@
 package deploy
 
 import (
-	"context"
 	"encoding/json"
 	"slices"
 
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
 
-// outputs resolves the template's outputs. It returns nil without a template, or on an error.
+// outputs returns the stack's outputs after the run, and notes their sources for the run's summary.
+// It returns nil without a template, or on an error.
 func (d *deployment) outputs() []plan.Output {
+	d.staleOutputs = d.endedOutputs()
 	if d.req.Graph == nil {
 		return nil
 	}
@@ -23,7 +26,65 @@ func (d *deployment) outputs() []plan.Output {
 		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
 		return nil
 	}
-	return plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
+	outputs := plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
+	if len(outputs)+len(d.stored.list) > 0 {
+		d.outputSources = map[string][]record.Ref{}
+	}
+	unresolved, _ := d.req.Graph.ResolveOutputs(nil) // each waits for all its sources
+	for _, o := range unresolved {
+		for _, id := range slices.Compact(plan.Awaited(o.Value)) {
+			if r := d.records.Current(id); r != nil {
+				d.outputSources[o.Name] = append(d.outputSources[o.Name], r.Ref())
+			}
+		}
+	}
+	if unfinished := d.firstUnfinished(); unfinished != "" {
+		return d.partialOutputs(outputs, unresolved, unfinished)
+	}
+	return outputs
+}
+
+// firstUnfinished returns a resource that is not yet as the template says, or "".
+func (d *deployment) firstUnfinished() string {
+	for i := range d.req.Plan.Items {
+		if it := &d.req.Plan.Items[i]; !it.Removal && it.Action != action.Noop && !succeeded(d.results[it.ID]) {
+			return it.ID
+		}
+	}
+	return ""
+}
+
+// partialOutputs are the outputs after a deploy that is not complete. They follow the changes that ran; the others stay as they were.
+func (d *deployment) partialOutputs(outputs []plan.Output, unresolved []template.ResolvedOutput, unfinished string) []plan.Output {
+	previous := map[string]plan.Output{}
+	for _, o := range d.stored.list {
+		outdated := func(ref record.Ref) bool { return !d.records.IsCurrent(ref) }
+		if !o.Value.HasUnknown() && !slices.Contains(d.staleOutputs, o.Name) && !slices.ContainsFunc(d.stored.sources[o.Name], outdated) {
+			previous[o.Name] = o
+		}
+	}
+	exported := map[string]bool{}
+	for i, o := range outputs {
+		sources := plan.Awaited(unresolved[i].Value)
+		before, kept := previous[o.Name]
+		delete(previous, o.Name)
+		switch {
+		case slices.ContainsFunc(sources, func(id string) bool { return d.results[id] == event.Done }):
+		case kept && before.Export == o.Export:
+			outputs[i] = before
+			d.outputSources[o.Name] = d.stored.sources[o.Name]
+		case len(sources) == 0: // only parameters make it, and the resources may not have them yet
+			outputs[i].Value = value.Wait(unfinished)
+		}
+		exported[o.Export] = true
+	}
+	for _, o := range d.stored.list {
+		if _, dropped := previous[o.Name]; dropped && (o.Export == "" || !exported[o.Export]) {
+			outputs = append(outputs, o)
+			d.outputSources[o.Name] = d.stored.sources[o.Name]
+		}
+	}
+	return outputs
 }
 
 // outputsAfter resolves the outputs again, without the resources that a rollback deleted.
@@ -35,17 +96,6 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 	}
 	resolved, _ := d.req.Graph.ResolveOutputs(d.known.Facts) // the run has warned of an error
 	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
-}
-
-// staleOutputs names the outputs that no stack may import after this rollback.
-func (s *shared) staleOutputs(ctx context.Context) []string {
-	var runs []record.Execution
-	if err := s.env.Store.Read(ctx, func(v record.View) (err error) { runs, err = v.Executions(s.stack); return err }); err != nil {
-		s.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
-		return nil
-	}
-	stays := func(r record.Record) bool { return s.records.Generation(r.Ref()) != nil }
-	return planner.StaleOutputs(runs, s.lock.Of, slices.DeleteFunc(slices.Clone(s.atStart.Records()), stays))
 }
 
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.

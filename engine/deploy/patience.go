@@ -51,7 +51,11 @@ func (d *deployment) neededReady(it *plan.Item) bool {
 	}
 	return slices.ContainsFunc(d.req.Plan.Items, func(other plan.Item) bool {
 		replaced := other.Action == action.Replace || other.MayBeReplaced()
-		return other.Removal && slices.Contains(other.DependsOn, it.ID) || replaced && slices.Contains(it.DependsOn, other.ID)
+		deletes := other.Action == action.Replace || (other.Action == action.Delete && len(other.Calls) > 0)
+		if it.Action == action.Create && deletes { // it may be the successor, and deletes come last
+			return true
+		}
+		return (other.Removal && slices.Contains(other.DependsOn, it.ID)) || (replaced && slices.Contains(it.DependsOn, other.ID))
 	})
 }
 

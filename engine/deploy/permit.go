@@ -29,19 +29,32 @@ func (t *task) permit(it *plan.Item) ending {
 	if t.planned.Action == action.Wait && !t.withinPlan(it) {
 		return ends(event.Stale, words.RunUnplannedAfterWait.With(it.Detail))
 	}
+	if it.Action == action.Replace && t.replaced {
+		return failed(words.RunReplacedOnce.With(it.Detail))
+	}
 	if it.Action == action.Adopt && t.acted { // the approval was for one object only
 		return ends(event.Stale, words.RunOtherTakenOver.With(it.Detail))
 	}
-	missing := slices.DeleteFunc(slices.Clone(it.Needs), func(g plan.Grant) bool {
-		return slices.Contains(t.grants, g) || g == plan.GrantChange && t.acted // that finishes an approved change
-	})
-	if len(missing) > 0 {
+	if missing := t.lacking(it.Needs); len(missing) > 0 {
 		return notApproved(it, missing)
 	}
 	if t.acted || t.withinPlan(it) {
 		return t.permitFields(it)
 	}
 	return ends(event.Stale, words.RunPlanOutdated.With(listChanges(plan.Moved(t.planned, it))))
+}
+
+// lacking returns the approvals among needs that the task does not have.
+// Whoever approved the planned item has approved the ordinary steps that finish it, such as dropping the record of what is gone.
+func (t *task) lacking(needs []plan.Grant) []plan.Grant {
+	finishes := t.acted || covers(t.grants, t.planned.Needs)
+	return slices.DeleteFunc(slices.Clone(needs), func(g plan.Grant) bool {
+		return slices.Contains(t.grants, g) || (g == plan.GrantChange && finishes)
+	})
+}
+
+func covers(grants, needs []plan.Grant) bool {
+	return !slices.ContainsFunc(needs, func(g plan.Grant) bool { return !slices.Contains(grants, g) })
 }
 
 // maxParams limits a resource's params, in bytes of JSON. A record has up to three copies and must fit into 1 MiB (S8).
@@ -81,6 +94,10 @@ func (t *task) withinPlan(it *plan.Item) bool {
 		return it.Action == action.Create || it.Action == action.Reclaim || it.Action == action.Update || it.Action == action.Delete
 	case it.Action == action.Delete && len(it.Calls) == 0:
 		return p.Action == action.Delete
+	case it.ReturnsTo != p.ReturnsTo:
+		return false
+	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
+		return true
 	case it.Action == action.Replace && p.MayBeReplaced():
 		return it.Facts == p.Facts
 	default:
@@ -96,8 +113,12 @@ func (t *task) permitFields(it *plan.Item) ending {
 	case action.Wait:
 		return t.permitAfterWait(it)
 	}
-	if it.Action == action.Replace && !t.planned.MayBeReplaced() {
+	unforeseeable := t.follows || len(t.fixed) > 0
+	if it.Action == action.Replace && !t.planned.MayBeReplaced() && !unforeseeable {
 		return ends(event.Blocked, words.RunUnplannedReplace.With(it.Detail))
+	}
+	if t.replaced {
+		return proceed
 	}
 	shown, planned := map[string]bool{}, map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
@@ -109,6 +130,9 @@ func (t *task) permitFields(it *plan.Item) ending {
 	for _, f := range it.Fields {
 		if old, compared := planned[f.Path]; compared && f.Verdict == diff.Differs && value.Equal(old, f.Observed) {
 			shown[f.Path.Top()] = true // the object is unchanged; a dependency gave the field a new value
+		}
+		if t.follows && !value.Equal(f.Desired, f.Recorded) {
+			shown[f.Path.Top()] = true
 		}
 	}
 	write, _, _ := decide.Sort(it.Fields)

@@ -160,11 +160,11 @@ func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
 			t.Errorf("%s", problems(o))
 		}
 	})
-	t.Run("named anew as the other type, it is not deleted", func(t *testing.T) {
+	t.Run("named anew as the other type, approving its delete is not enough", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(role, policy)))
-		if o := w.deploy(stack(role, again)); result(o, "Again") != event.Blocked ||
-			result(o, "Policy") != event.Blocked || w.executed("DeleteRolePolicy") != 0 {
+		o := w.run(w.allowing(stack(role, again), "Policy", plan.GrantDelete))
+		if result(o, "Again") != event.Blocked || result(o, "Policy") != event.Skipped || w.executed("DeleteRolePolicy") != 0 {
 			t.Errorf("%s", problems(o))
 		}
 	})

@@ -58,7 +58,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	case end.ended():
 		return end
 	//seed:confirm-delete
-	case !acknowledged || schema.Window == 0:
+	case !acknowledged || schema.Window == 0 || t.makesWay:
 		end = t.confirmGone(ctx, rec, visible)
 	case tomb == nil && !schema.Settles:
 		return t.endAtAcknowledgement(ctx, rec, visible)

@@ -21,27 +21,54 @@ func (t *task) replace(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
+	if t.planned.Action != action.Replace {
+		if err := t.deployment.withdrawOutputsOf(ctx, s.Record.Ref()); err != nil {
+			return ends(event.Blocked, words.RunExportInUse.With(err))
+		}
+	}
+	t.replaced = true
+	t.fixed = nil // the refusal was the old object's
+	if it.ReturnsTo > 0 {
+		return t.returnToEarlier(ctx, s, it)
+	}
 	if it.Order == plan.DeleteFirst {
 		return t.replaceDeleteFirst(ctx, s, it)
 	}
 	if end := t.awaitFreeKey(ctx, s); end.ended() {
 		return end
 	}
-	old := s.Record
 	_, unlock := t.siblings.lock(t.provider.Schema(), s.Desired)
 	defer unlock()
 	next, end := t.nextGeneration(ctx, s, it)
 	if end.ended() {
 		return end
 	}
+	old := s.Record
+	next.Intent.Replaces = old.Gen
+	//seed:retire
+	return t.send(ctx, s, next, append(t.dropVacated(next, old), retire(s, it))...)
+}
+
+// retire returns the change that marks the current version as replaced.
+func retire(s *decide.Subject, it *plan.Item) change {
+	old := s.Record
 	old.Status = record.Retired
 	if !state.Keeps(old.UpdateReplacePolicy) { // either policy can keep the old one
 		old.UpdateReplacePolicy = s.Policies.UpdateReplace
 	}
-	next.Intent.Replaces = old.Gen
-	why := words.RunReplaced.With(it.Gen, it.Cause).String()
-	//seed:retire
-	return t.send(ctx, s, next, append(t.dropVacated(next, old), change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why})...)
+	return change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: words.RunReplaced.With(it.Gen, it.Cause).String()}
+}
+
+// returnToEarlier makes a replaced version current again, in one transaction and without a call (S23).
+// Its record gets the next number, so that the newest version is still the current one.
+func (t *task) returnToEarlier(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
+	earlier := t.records.Generation(record.Ref{ID: it.ID, Gen: it.ReturnsTo})
+	next := earlier.Clone()
+	next.Gen = it.Gen
+	next.Rev = 0
+	next.Restore()
+	why := words.RunReturned.With(it.Gen).String()
+	return t.save(ctx, next, why, change{rec: earlier, drop: true, step: record.StepDropped(it.ID), why: why}, retire(s, it))
 }
 
 // awaitFreeKey waits until a late delete of an old generation can no longer hit the new object's key.
@@ -125,33 +152,48 @@ func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resourc
 	return cmp.Or(t.recordRejection(ctx, rec, c, string(resource.NeedsReplacement)), replan)
 }
 
-// removeReplaced removes the generation that a replacement of this run retired, as its policy says.
-func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item) {
-	next, old := d.records.Current(it.ID), d.journal.retiredHere(it.ID)
-	if old == nil || next == nil {
-		return
+// replacedBy returns the version that an item has replaced and that is still there, or nil.
+// If the same saved plan runs again, an earlier run may have done that. Other old versions are items of their own.
+func (d *deployment) replacedBy(it *plan.Item) *record.Record {
+	if it.Removal {
+		return nil
 	}
-	p, ok := d.env.Cloud.Provider(old.Type)
-	if !ok {
-		return
+	if old := d.journal.retiredHere(it.ID); old != nil || it.Action != action.Replace || !d.approved(it) {
+		return old
 	}
-	if old.Custom != nil {
-		d.moveUnchanged(ctx, old, next)
+	for _, old := range d.records.Replaced(it.ID) {
+		if old.Physical == it.Old && d.remover(old.Ref()) == it {
+			return &old
+		}
 	}
-	item := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: action.Delete, Removal: true, Physical: old.Physical,
+	return nil
+}
+
+// oldVersionTask prepares the removal of the version that an item replaces. The item's approvals cover it.
+func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, error) {
+	removal := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: action.Delete, Removal: true, Physical: old.Physical,
 		DependsOn: append(slices.Clone(d.users[it.ID]), it.ID)}
-	t := &task{shared: d.shared, planned: item, provider: p, gen: old.Gen,
-		allowed: []action.Kind{action.Delete, action.Retain}, auto: !d.req.Strict}
-	for _, a := range d.approvals[it.ID] {
-		t.grants = append(t.grants, a.Grants...)
-	}
-	switch waits := cmp.Or(d.failedDependency(item), d.journal.user(old.ID, old.Gen)); {
+	t, err := d.newTask(removal)
+	t.allowed = []action.Kind{action.Delete, action.Retain}
+	t.grants = d.grants(it)
+	return t, err
+}
+
+// removeReplaced removes the version that an item has replaced, as its policy says.
+func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *record.Record) {
+	t, err := d.oldVersionTask(it, old)
+	next := d.records.Current(it.ID)
+	switch waits := cmp.Or(d.failedDependency(t.planned), d.journal.user(old.ID, old.Gen)); {
+	case err != nil:
+		d.addResult(t.planned, t.end(failed(err)))
 	//seed:dependents-moved
 	case waits != "":
-		d.addResult(item, t.end(ends(event.Skipped, words.RunOldStillUsed.With(waits))))
-	case next.Status != record.Created:
-		d.addResult(item, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
+		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunOldStillUsed.With(waits))))
+	case next == nil || next.Status != record.Created:
+		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
+	case d.unfinished != "":
+		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.unfinished))))
 	default:
-		d.addResult(item, t.reconcile(ctx))
+		d.addResult(t.planned, t.reconcile(ctx))
 	}
 }

@@ -8,12 +8,10 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/words"
-	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
 
@@ -36,7 +34,7 @@ func TestAPlanAsksForTheReplacementsThatFollow(t *testing.T) {
 
 	w.deleteJobsQueue() // it returns with the same ARN
 	it := w.plan(w.graph(renamed)).Item("Source", 0)
-	if it.Approvals(nil) != nil || !slices.Contains(it.ReplacementFlags(), "Source=delete-first") {
+	if it.Approvals(nil) != nil || !slices.Contains(it.ReplacementFlags(), "Source") {
 		t.Errorf("needs %v, and may need %v", it.Needs, it.MayNeed)
 	}
 }
@@ -71,25 +69,12 @@ func TestAnUnprovenEditGoesWithAReplacementThatFollows(t *testing.T) {
 	w.wantNoop(text)
 }
 
-// importJobs deploys another stack that imports the export jobs.
-func (w *world) importJobs() {
-	defer func(name string) { w.stack.Name = name }(w.stack.Name)
-	w.stack.Name = "importer"
-	parsed, err := template.Parse("b.yaml",
-		[]byte(stack("  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}")))
-	must(w.t, err)
-	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := planner.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
-	must(w.t, err)
-	w.exits(0, w.run(approved(w.plan(g), g)))
-}
-
 func TestAnImportedExportCannotMoveToAReusedLogicalID(t *testing.T) {
 	w := newWorld(t)
 	const export = "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}}\n"
 	wantDone(t, w.deploy(stack(jobsQueue, "  Other: {Type: AWS::SQS::Queue, DeletionPolicy: Retain}\n")))
 	w.exits(0, w.deploy(stack(jobsQueue)+export))
-	w.importJobs()
+	wantDone(t, w.run(w.importRequest()))
 	moved := stack(jobsQueue, "  Other: {Type: AWS::SQS::Queue}\n") + strings.Replace(export, "Jobs.", "Other.", 1)
 	_, err := planner.Make(t.Context(), w.planEnv(), w.graph(moved), w.stack, planner.Options{})
 	if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
@@ -117,7 +102,7 @@ func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 	w := newWorld(t)
 	text := stack(jobsQueue) + "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}}\n"
 	wantDone(t, w.deploy(text))
-	w.importJobs()
+	wantDone(t, w.run(w.importRequest()))
 
 	refuses := func(from, to string) {
 		t.Helper()

@@ -234,14 +234,14 @@ func TestADestroyTakesUncertainCreatesAlong(t *testing.T) {
 	}
 }
 
-// S3: a new logical ID with the same physical name blocks both the delete and the create.
+// S3: a new logical ID for an object that has data or is retained blocks both the delete and the create.
 func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
+	retained := strings.NewReplacer("    Type:", "    DeletionPolicy: Retain\n    Type:").Replace
 	for name, c := range map[string]struct{ first, next string }{
-		"a log group": {logs, strings.Replace(logs, "Logs:", "Journal:", 1)},
-		"a role":      {named(role, "worker"), strings.Replace(named(role, "worker"), "Role:", "Worker:", 1)},
-		"a route":     {api + route, api + strings.Replace(route, "Route:", "Orders:", 1)},
-		"a file":      {plainFile, strings.Replace(plainFile, "File:", "Env:", 1)},
-		"a table":     {table, strings.Replace(table, "Table:", "Orders:", 1)},
+		"a log group":     {logs, strings.Replace(logs, "Logs:", "Journal:", 1)},
+		"a retained role": {retained(named(role, "worker")), retained(strings.Replace(named(role, "worker"), "Role:", "Worker:", 1))},
+		"a file":          {plainFile, strings.Replace(plainFile, "File:", "Env:", 1)},
+		"a table":         {table, strings.Replace(table, "Table:", "Orders:", 1)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -249,7 +249,7 @@ func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
 			w.elapse()
 			p := w.plan(w.graph(stack(c.next)))
 			for _, it := range p.Items {
-				if it.ID != "Api" && (it.CanRun() || it.Reason != verdict.ClaimedTwice) {
+				if it.CanRun() || it.Reason != verdict.ClaimedTwice {
 					t.Errorf("%s is %s (%s): %s", it.ID, it.Action, it.Reason, it.Detail)
 				}
 			}

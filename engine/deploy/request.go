@@ -52,9 +52,11 @@ type Approval struct {
 // Request runs a plan.
 type Request struct {
 	Plan      *plan.Plan
-	Graph     *template.Graph   // nil for destroy
-	Approvals []Approval        // items without all the grants they need are not run
-	Only      []string          // limits the run to these IDs and their dependencies
+	Graph     *template.Graph // nil for destroy
+	Approvals []Approval      // items without all the grants they need are not run
+	Only      []string        // limits the run to these IDs and their dependencies
+	// Picked says that the user chose the approved items one by one. Like Only, it splits what a deploy otherwise holds back whole.
+	Picked    bool
 	Parallel  int               // calls at once, reads included; 0: 16
 	Strict    bool              // recover nothing automatically (S19)
 	Adopt     map[string]string // ID → physical ID or "", as the plan was made with
@@ -64,6 +66,9 @@ type Request struct {
 	NoWait   func(typ string) bool
 	FullWait bool
 }
+
+// splits reports whether the user has chosen a part of the plan knowingly.
+func (r *Request) splits() bool { return r.Picked || len(r.Only) > 0 }
 
 // OnFailure rolls a run back if one of its resources fails.
 type OnFailure struct {

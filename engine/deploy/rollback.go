@@ -20,10 +20,7 @@ func (t *task) restoreChange(s *decide.Subject) []change {
 		return nil
 	}
 	old := *s.Undo.Old
-	old.Status = record.Created
-	if old.Pending != nil || old.InFlight != nil {
-		old.Status = record.Updating // as it was when it was replaced
-	}
+	old.Restore()
 	return []change{{rec: &old, step: record.StepPersist(old.ID), why: words.RunCurrentAgain.With(s.Record.Gen).String()}}
 }
 

@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -40,10 +39,9 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	sh.resumeArgs, sh.atStart.Only = r.NextArgs, r.Plan.Only
-	d := &deployment{shared: sh, req: r, results: map[string]event.Result{}, approvals: map[string][]Approval{}, users: users(r.Plan),
-		finished: map[string]chan struct{}{}}
-	for _, a := range r.Approvals {
-		d.approvals[a.ID] = append(d.approvals[a.ID], a)
+	d := newDeployment(sh, r)
+	if err := d.guardExports(ctx); err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	o := d.run(ctx)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
@@ -82,26 +80,57 @@ func checkRequest(env Env, r Request) error {
 type deployment struct {
 	*shared
 	req       Request
-	approvals map[string][]Approval    // by ID
-	users     map[string][]string      // ID → items that depend on it
-	finished  map[string]chan struct{} // by ID, of creates that may release their dependents early
+	part      *plan.Plan                  // what Only selects of the plan
+	remover   func(record.Ref) *plan.Item // of part
+	approvals map[string][]Approval       // by ID
+	held      map[*plan.Item]string       // see plan.HeldBack
+	users     map[string][]string         // ID → items that depend on it
+	finished  map[string]chan struct{}    // by ID, of creates that may release their dependents early
+	early     map[record.Ref]*earlyDelete
+	stored    storedOutputs
+
+	unfinished string // during the clean-up: the resource that deletes wait for, or ""
 
 	mu      sync.Mutex
 	results map[string]event.Result // by ID, without removals: those are tracked by their records
+	moved   map[string]bool         // IDs that got another object or other values, which the plan did not show
 	items   []ItemResult
 }
+
+func newDeployment(sh *shared, r Request) *deployment {
+	d := &deployment{shared: sh, req: r, part: r.Plan, approvals: map[string][]Approval{}, users: users(r.Plan),
+		finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
+	for _, a := range r.Approvals {
+		d.approvals[a.ID] = append(d.approvals[a.ID], a)
+	}
+	if len(r.Only) > 0 {
+		selected, _ := r.Plan.WithDependencies(r.Only)
+		d.part = r.Plan.Filter(func(it *plan.Item) bool { return selected[it.ID] })
+	}
+	d.remover = d.part.Remover()
+	d.held = d.part.HeldBack(d.approved, func(*plan.Item) bool { return r.splits() })
+	return d
+}
+
+// grants returns what the user has allowed for an item.
+func (d *deployment) grants(it *plan.Item) (grants []plan.Grant) {
+	for _, a := range d.approvals[it.ID] {
+		if a.Gen == it.Gen || a.Gen == 0 {
+			grants = append(grants, a.Grants...)
+		}
+	}
+	return grants
+}
+
+// approved reports whether an item has all the grants that its plan asks for.
+func (d *deployment) approved(it *plan.Item) bool { return covers(d.grants(it), it.Needs) }
 
 func (d *deployment) run(ctx context.Context) Outcome {
 	defer d.watchDrain(ctx)()
 	d.emitBegan()
-	nodes := d.nodes()
-	work := map[string]func(context.Context){}
-	var order []schedule.Node
-	for _, n := range nodes {
-		order = append(order, n.Node)
-		work[n.Name] = n.work
-	}
-	schedule.Run(ctx, order, d.taskLimit(), func(ctx context.Context, name string) { work[name](ctx) })
+	d.runNodes(ctx, d.changeNodes())
+	d.unfinished = d.deletesWaitFor()
+	d.runNodes(ctx, d.cleanupNodes())
 	at := map[string]int{}
 	for i := range d.req.Plan.Items {
 		at[d.req.Plan.Items[i].ID] = i
@@ -127,30 +156,66 @@ func (d *deployment) emitBegan() {
 
 // runItem runs one item and keeps its result. release may be nil.
 func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func()) {
-	if it.Action == action.Noop {
+	follows := d.followsMove(it)
+	if it.Action == action.Noop && !follows {
 		d.publishUnchanged(ctx, it)
 		return
 	}
 	d.awaitOutputs(it)
 	t, err := d.newTask(it)
 	t.release = release
-	switch {
-	case err != nil:
+	t.follows = follows
+	if err != nil {
 		d.addResult(it, t.end(failed(err)))
-	case d.failedDependency(it) != "":
-		d.addResult(it, t.end(ends(event.Skipped, words.RunWaitsFor.With(d.failedDependency(it)))))
-	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
-		d.addResult(it, t.end(ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))))
-	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
-		d.addResult(it, t.end(ending{event.Uncertain, it.Detail}))
-	case it.Action == action.Blocked:
-		d.addResult(it, t.end(ending{event.Blocked, it.Detail}))
-	case len(t.grants) == 0:
-		d.leftOut.Add(1)
-		d.addResult(it, t.end(notApproved(it, it.Needs)))
-	default:
-		d.addResult(it, t.reconcile(d.withPatience(ctx, it)))
+		return
 	}
+	if end := d.whyNotStart(t); end.ended() {
+		d.addResult(it, t.end(end))
+		return
+	}
+	result := t.reconcile(d.withPatience(ctx, it))
+	d.noteMove(t, result)
+	d.addResult(it, result)
+}
+
+// whyNotStart ends an item's task before its first read, or lets it proceed.
+func (d *deployment) whyNotStart(t *task) ending {
+	it := t.planned
+	switch {
+	case d.failedDependency(it) != "":
+		return ends(event.Skipped, words.RunWaitsFor.With(d.failedDependency(it)))
+	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
+		return ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))
+	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
+		return ending{event.Uncertain, it.Detail}
+	case it.Action == action.Blocked:
+		return ending{event.Blocked, it.Detail}
+	case len(it.Needs) > 0 && !slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return slices.Contains(t.grants, g) }):
+		d.leftOut.Add(1)
+		return notApproved(it, it.Needs)
+	case it.Removal && d.unfinished != "":
+		return ends(event.Skipped, it.WhyHeld(d.unfinished))
+	case d.held[it] != "":
+		return ends(event.Skipped, it.WhyHeld(d.held[it]))
+	}
+	return proceed
+}
+
+// noteMove remembers a resource whose dependents must follow although the plan showed them unchanged:
+// AWS or a handler has turned its update into a replacement, or it has followed such a resource itself.
+func (d *deployment) noteMove(t *task, r ItemResult) {
+	unforeseen := t.planned.Action == action.Update && r.Gen != t.planned.Gen
+	if unforeseen || (t.follows && t.acted) {
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		d.moved[r.ID] = true
+	}
+}
+
+func (d *deployment) followsMove(it *plan.Item) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return !it.Removal && slices.ContainsFunc(it.DependsOn, func(id string) bool { return d.moved[id] })
 }
 
 // publishUnchanged publishes an unchanged resource's outputs. It reads the object only for secret ones, which are not stored.
@@ -178,8 +243,8 @@ func (d *deployment) publishUnchanged(ctx context.Context, it *plan.Item) {
 func (d *deployment) failedDependency(it *plan.Item) string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	for _, id := range it.DependsOn {
-		if r, ran := d.results[id]; ran && r != event.Done && r != event.Unchanged && r != event.Kept {
+	for _, id := range it.RunsAfter() {
+		if r, ran := d.results[id]; ran && !succeeded(r) {
 			return id
 		}
 	}
@@ -200,12 +265,9 @@ func (d *deployment) addResult(it *plan.Item, r ItemResult) {
 
 // newTask prepares the task of an item.
 func (d *deployment) newTask(it *plan.Item) (*task, error) {
-	t := &task{shared: d.shared, planned: it, auto: !d.req.Strict}
-	for _, a := range d.approvals[it.ID] {
-		if a.Gen == it.Gen || a.Gen == 0 {
-			t.grants = append(t.grants, a.Grants...)
-		}
-	}
+	t := &task{shared: d.shared, deployment: d, planned: it, auto: !d.req.Strict, grants: d.grants(it), inTheWay: it.DeletesFirst}
+	t.deletedGen = d.deletedEarly(it)
+	t.acted = t.deletedGen > 0
 	p, ok := d.env.Cloud.Provider(it.Type)
 	if !ok {
 		return t, words.RunUnknownType.With(it.Type)

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -16,6 +17,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/words"
 )
 
 // shared is the state that all tasks of a run share.
@@ -34,6 +36,10 @@ type shared struct {
 	decisions  *decide.Shared          // nil in a run that changes only the store
 	hosts      map[string]record.Owner // of earlier runs; see loadHosts
 	slots      chan struct{}           // one slot for each of --parallel
+
+	// For the run's summary; see record.Execution.
+	outputSources map[string][]record.Ref
+	staleOutputs  []string
 
 	leftOut  atomic.Int64 // see record.Execution
 	siblings siblings
@@ -70,6 +76,10 @@ func newShared(env Env, lock record.Lock, records *state.Stack, parallel int) *s
 func abort(ctx context.Context, env Env, lock record.Lock, why error) error {
 	e := lock.Begun()
 	e.Ended, e.Result, e.Exit = env.Clock.Now().UTC(), why.Error(), ExitError
+	if f, ok := errors.AsType[words.Fact](why); ok && slices.Contains(plan.Refusals, f.Code) {
+		e.Exit = ExitBlocked
+		e.Refused = true
+	}
 	return errors.Join(why, env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e))
 }
 

@@ -26,14 +26,15 @@ type source struct {
 // task creates, updates or removes one resource.
 type task struct {
 	*shared
-	planned  *plan.Item
-	provider resource.Provider
-	wanted   *source // nil: to be removed
-	gen      int     // of the record to remove; 0: the current one
-	grants   []plan.Grant
-	newName  string
-	adopt    *string
-	undo     string // the run that is being rolled back
+	deployment *deployment // nil in a recovery
+	planned    *plan.Item
+	provider   resource.Provider
+	wanted     *source // nil: to be removed
+	gen        int     // of the record to remove; 0: the current one
+	grants     []plan.Grant
+	newName    string
+	adopt      *string
+	undo       string // the run that is being rolled back
 
 	auto     bool             // may recover automatically (S19)
 	decision *record.Decision // the user's decision; used once
@@ -42,6 +43,12 @@ type task struct {
 	choice   action.Kind      // the latest recovery choice
 	// allowed lists the actions of a task that has no plan item: an old generation's removal, or a recovery.
 	allowed []action.Kind
+
+	inTheWay   []record.Ref // what is still to be deleted before the task's first change
+	makesWay   bool         // it deletes what a successor waits for
+	deletedGen int          // the version that this run has deleted ahead of its replacement, or 0
+	follows    bool         // a dependency was replaced although the plan did not show that
+	replaced   bool         // this run has begun to replace the resource
 
 	afterWait       action.Kind   // the first action after a planned wait
 	editedParams    []string      // params that the template changed, found after a wait
@@ -132,6 +139,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if end := t.permit(&it); end.ended() {
 		return end
 	}
+	if len(t.inTheWay) > 0 && it.CanRun() && it.Action != action.Wait {
+		return t.makeWay(ctx)
+	}
 	if t.afterWait == "" && it.Action != action.Wait && it.Action != action.Noop {
 		t.afterWait = it.Action
 	}
@@ -149,7 +159,7 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if ctx.Err() != nil {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
-	if why := t.halt.draining(); why != "" && round == 0 {
+	if why := t.halt.draining(); why != "" && round == 0 && t.deletedGen == 0 {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 {
@@ -199,8 +209,8 @@ func (t *task) end(e ending) ItemResult {
 	switch {
 	case t.recovers:
 		r.Action = cmp.Or(t.choice, recoverVerb)
-	case t.planned.Action == action.Wait:
-		r.Action = cmp.Or(t.afterWait, action.Wait)
+	case t.planned.Action == action.Wait, t.planned.Action == action.Noop:
+		r.Action = cmp.Or(t.afterWait, t.planned.Action)
 	}
 	if rec := t.record(); rec != nil && rec.Physical != "" {
 		r.Physical, r.Gen = rec.Physical, rec.Gen

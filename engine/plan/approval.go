@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
 )
 
@@ -82,4 +83,17 @@ func (i *Item) ReplacementFlags() []string {
 		return i.Approval(GrantReplace)
 	}
 	return (&Item{ID: i.ID, Needs: i.MayNeed}).Approvals(nil)
+}
+
+// MayUse reports whether an approval can matter for an item. AWS may refuse any update in place, and a wait may end in a delete.
+func (i *Item) MayUse(g Grant) bool {
+	switch {
+	case slices.Contains(i.Needs, g):
+		return true
+	case i.Action == action.Update || i.MayBeReplaced():
+		return g == GrantReplace || g == GrantDeleteFirst || g == GrantDataLoss || g == GrantPresumed
+	case i.Action == action.Wait && i.Removal:
+		return g == GrantDelete || g == GrantDataLoss || g == GrantPresumed
+	}
+	return false
 }

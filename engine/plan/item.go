@@ -23,7 +23,7 @@ func Actions() []action.Kind {
 		action.Delete, action.Update, action.Create, action.Retain, action.Noop}
 }
 
-// Order of a replacement.
+// Order of a replacement. A removal is DeleteFirst if it makes way for another resource.
 type Order string
 
 const (
@@ -66,6 +66,15 @@ type Item struct {
 	DependsOn []string `json:"dependsOn,omitempty"` // IDs in the plan
 	Needs     []Grant  `json:"needs,omitempty"`
 
+	// DeletesFirst lists the versions that are deleted to make way for this item, in that order.
+	DeletesFirst []record.Ref `json:"deletesFirst,omitempty"`
+	// After names the resources besides DependsOn whose changes come first, because they move out of the way.
+	After []string `json:"after,omitempty"`
+	// Group is shared by the changes that run together or not at all; see HeldBack.
+	Group string `json:"group,omitempty"`
+	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
+	ReturnsTo int `json:"returnsTo,omitempty"`
+
 	Finding *recovery.Finding `json:"finding,omitempty"`
 	Facts   string            `json:"facts,omitempty"` // hash of the facts used
 	Seen    map[string]string `json:"seen,omitempty"`  // the facts other than fields, readable; see Moved
@@ -104,6 +113,13 @@ func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	}
 	i.Action, i.Reason, i.Needs, i.Calls = action.Blocked, r, nil, nil
 	i.Explain(why...)
+}
+
+// Need adds an approval that the item needs.
+func (i *Item) Need(g Grant) {
+	if !slices.Contains(i.Needs, g) {
+		i.Needs = append(i.Needs, g)
+	}
 }
 
 // Lose records what the item destroys.

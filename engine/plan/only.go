@@ -2,7 +2,7 @@ package plan
 
 import "strings"
 
-// WithDependencies returns the IDs that --only selects: the named resources, all those of a named nested stack, and what they depend on.
+// WithDependencies returns the IDs that --only selects: the named resources, all those of a named nested stack, and what must change for them.
 // unknown has the names that select nothing.
 func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unknown []string) {
 	selected, find := map[string]bool{}, p.Finder()
@@ -10,8 +10,11 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 	add = func(id string) {
 		if it := find(id, 0); it != nil && !selected[id] {
 			selected[id] = true
-			for _, dep := range it.DependsOn {
+			for _, dep := range it.RunsAfter() {
 				add(dep)
+			}
+			for _, ref := range it.DeletesFirst {
+				add(ref.ID)
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package planner
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -38,7 +39,8 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 			if err != nil {
 				return err
 			}
-			if claimed && !(r.Stack == m.stack && r.ID == it.ID) {
+			freed := r.Stack == m.stack && (r.ID == it.ID || slices.Contains(it.DeletesFirst, r.Ref()))
+			if claimed && !freed {
 				it.BlockClaimedBy(&r, m.stack)
 			}
 		}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
@@ -13,7 +12,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -136,28 +134,24 @@ func outputsSince(runs []record.Execution, execution string) (now []plan.Output,
 	}
 }
 
-// StaleOutputs names the stored outputs that mention what a rollback removed. It compares texts, because a rollback has no template.
-func StaleOutputs(runs []record.Execution, execution string, removed []record.Record) (stale []string) {
-	var names []string
-	for _, r := range removed {
-		names = append(names, state.NamesOf(&r)...)
-	}
-	now, changed := outputsSince(runs, execution)
-	for _, o := range now {
-		if changed(o) && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(o.Value.Reveal(), name) }) {
-			stale = append(stale, o.Name)
-		}
-	}
-	return stale
-}
-
 // recheckExports checks a saved plan again: other stacks may have imported or changed exports since it was made.
 func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	if err := RecheckImports(ctx, env, p); err != nil {
+		return err
+	}
+	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
+}
+
+// RecheckImports refuses a plan if an export that it imports has changed or ended since.
+func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	var imports []resource.Lookup
 	for _, a := range p.Basis.Answers {
 		if a.Kind == resource.LookupExport {
 			imports = append(imports, a.Lookup)
 		}
+	}
+	if len(imports) == 0 {
+		return nil
 	}
 	now, err := answer(ctx, env, p.Stack.Scope, imports)
 	if err != nil {
@@ -168,7 +162,7 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 			return words.ImportStale.With(a.Lookup)
 		}
 	}
-	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
+	return nil
 }
 
 // checkCloudFormationExports refuses names that a CloudFormation stack exports.

@@ -69,12 +69,13 @@ type maker struct {
 	byText     func() map[string][]*record.Record
 
 	mu       sync.Mutex
-	restored map[record.Ref]bool  // replaced generations that are current again; see decide.Observed.RefusedCreate
-	writes   map[string]bool      // see writers
-	holder   map[string]bool      // see holders
-	desired  map[string]value.Map // by ID: the params of resources of these types, since items drop them
-	users    map[string][]string  // see usersByID
-	twins    []string             // IDs whose create may duplicate an existing object
+	restored map[record.Ref]bool            // replaced generations that are current again; see decide.Observed.RefusedCreate
+	subjects map[record.Ref]*decide.Subject // by item, of those that change a recorded resource
+	writes   map[string]bool                // see writers
+	holder   map[string]bool                // see holders
+	desired  map[string]value.Map           // by ID: the params of resources of these types, since items drop them
+	users    map[string][]string            // see usersByID
+	twins    []string                       // IDs whose create may duplicate an existing object
 	err      error
 }
 
@@ -132,12 +133,14 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if m.err != nil {
 		return nil, m.err
 	}
+	m.makeWay(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err
 	}
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
 	blockDependents(items)
+	m.groupChanges(items)
 	return items, nil
 }
 
@@ -163,6 +166,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteSearches(p)
 	m.noteLost(p)
+	noteGroups(p)
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}

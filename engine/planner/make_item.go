@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
@@ -94,6 +95,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.foreseeReplacement(&it, *s)
 	noteNotKept(&it, s.Provider.Schema())
 	m.hideSecrets(it.Fields)
+	m.keepSubject(&it, s)
 	m.publish(&it, *s)
 	if it.Action == action.Create && len(s.Twins) > 0 {
 		m.mu.Lock()
@@ -101,6 +103,22 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 		m.mu.Unlock()
 	}
 	return it, nil
+}
+
+// keepSubject keeps what a deploy's item was decided on, for the checks that compare items.
+func (m *maker) keepSubject(it *plan.Item, s *decide.Subject) {
+	if m.graph == nil || s.Record == nil || it.Action == action.Noop {
+		return
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.subjects == nil {
+		m.subjects = map[record.Ref]*decide.Subject{}
+	}
+	m.subjects[it.Ref()] = s
+	if it.ReturnsTo > 0 {
+		m.restored[record.Ref{ID: it.ID, Gen: it.ReturnsTo}] = true
+	}
 }
 
 // writers returns the dependencies that may still write local files, directly or through their own dependencies.

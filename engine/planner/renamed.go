@@ -17,7 +17,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// blockRenamed blocks the removal of an object that the template now has under another logical ID (S3).
+// blockRenamed blocks the removal of an object that the template now has under another logical ID, unless it makes way (S3).
 // The new ID gets the same advice, because another name would give it an empty resource.
 func (m *maker) blockRenamed(items []plan.Item) {
 	wanted := sync.OnceValue(func() map[string][]*plan.Item { return m.wantedByClaim(items) })
@@ -28,18 +28,26 @@ func (m *maker) blockRenamed(items []plan.Item) {
 			continue
 		}
 		same := wanted()[p.Schema().Claim(m.stack.Scope, it.Key)]
-		j := slices.IndexFunc(same, func(o *plan.Item) bool { return o.ID != it.ID })
+		j := slices.IndexFunc(same, func(o *plan.Item) bool { return o.ID != it.ID && !slices.Contains(o.DeletesFirst, it.Ref()) })
 		if j < 0 {
 			continue
 		}
-		to := same[j].ID
-		keep := words.KeepRenamed.With(m.env.Flags.Line("state", "forget", m.stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen)),
-			plan.ApprovalLine(plan.GrantAdopt, to, it.Physical))
-		it.Block(verdict.ClaimedTwice, words.Renamed.With(it.Physical, to, it.ID), words.RemoveRenamed.With(to), keep)
-		if same[j].Why.Has(words.InStack) {
-			same[j].Explain(words.RenamedFrom.With(it.Physical, it.ID), keep)
-		}
+		m.blockRename(it, same[j])
 	}
+}
+
+func (m *maker) blockRename(from, to *plan.Item) {
+	keep := m.keepRenamed(from, to)
+	from.Block(verdict.ClaimedTwice, words.Renamed.With(from.Physical, to.ID, from.ID), words.RemoveRenamed.With(to.ID), keep)
+	if to.Action == action.Blocked && (to.Reason == verdict.ClaimedTwice || to.Reason == verdict.StillUsed) {
+		to.Explain(words.RenamedFrom.With(from.Physical, from.ID), keep)
+	}
+}
+
+// keepRenamed says how to move an object to its new logical ID.
+func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
+	forget := m.env.Flags.Line("state", "forget", m.stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))
+	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.GrantAdopt, to.ID, from.Physical))
 }
 
 // wantedByClaim indexes the template's items whose key is known.

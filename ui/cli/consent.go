@@ -49,8 +49,10 @@ func (c *consent) grants(p *plan.Plan) (deploy.Grants, error) {
 		}
 		g.Give(id, grant)
 	}
-	return g, cmp.Or(err, give(plan.GrantDataLoss, c.losses), give(plan.GrantPresumed, c.probablyYours),
+	err = cmp.Or(err, give(plan.GrantDataLoss, c.losses), give(plan.GrantPresumed, c.probablyYours),
 		give(plan.GrantDelete, c.deletes), c.giveReplacements(p, g), c.giveReclaims(p, g))
+	g.FinishReplacements(p)
+	return g, err
 }
 
 func (c *consent) giveReplacements(p *plan.Plan, g deploy.Grants) error {
@@ -116,8 +118,13 @@ func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
 	}
 	used := deploy.Grants{}
 	for i := range p.Items {
-		if it := &p.Items[i]; given[it.ID] != nil {
-			used.Give(it.ID, deploy.Usable(it)...)
+		it := &p.Items[i]
+		for grant := range given[it.ID] {
+			// --allow-replace also finishes a replacement, and is how delete-first is given.
+			viaReplace := (it.MayUse(plan.GrantDelete) && given[it.ID][plan.GrantDelete]) || it.MayUse(plan.GrantDeleteFirst)
+			if it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace) {
+				used.Give(it.ID, grant)
+			}
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(given)) {

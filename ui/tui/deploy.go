@@ -165,6 +165,6 @@ func (s *planScreen) deploy(change *app.Change, approvals []deploy.Approval) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
 	}
 	r.start(func(ctx context.Context, ctl app.Control) (app.Result, error) {
-		return s.app.Apply(ctx, change, app.ApplyRequest{Approvals: approvals}, ctl)
+		return s.app.Apply(ctx, change, app.ApplyRequest{Approvals: approvals, Picked: true}, ctl)
 	})
 }

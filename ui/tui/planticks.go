@@ -93,6 +93,7 @@ func (s *planScreen) tickAll() {
 func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
 		s.ticked[it], s.mayReplace[it] = on, on && s.mayReplace[it]
+		s.chosen[it] = on
 	}
 	waited := s.waitsFor
 	s.ticksChanged()

@@ -30,6 +30,7 @@ type review struct {
 	outside int                       // settings made by others
 
 	ticked     map[*plan.Item]bool
+	chosen     map[*plan.Item]bool   // ticked by hand, which splits an item from what is held back
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
 	waitsFor   map[*plan.Item]string // ticked, but needs this resource, which is left out
@@ -84,7 +85,7 @@ func readReview(ctx context.Context, a *app.App, c *app.Change) (*review, error)
 // newReview does the costly wording, off the UI's goroutine.
 func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.Record) *review {
 	r := &review{change: c, plan: p, outside: p.CountOutside(), rowOf: map[*plan.Item]*planRow{}, users: map[string][]string{},
-		ticked: map[*plan.Item]bool{}, mayReplace: map[*plan.Item]bool{}, was: map[*plan.Item]string{}}
+		ticked: map[*plan.Item]bool{}, chosen: map[*plan.Item]bool{}, mayReplace: map[*plan.Item]bool{}, was: map[*plan.Item]string{}}
 	r.records = map[string]*record.Record{}
 	for i := range records {
 		if records[i].Current() {
@@ -136,16 +137,23 @@ func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 // The list, the question, the command and the run all take what is sent from here.
 func (r *review) sortOut() {
 	r.ready, r.waitsFor = nil, map[*plan.Item]string{}
+	wanted := func(it *plan.Item) bool { return r.ticked[it] && r.stale[it.ID] == nil }
+	held := r.plan.HeldBack(wanted, func(it *plan.Item) bool { return r.chosen[it] })
 	missing := map[string]bool{}
 	for i := range r.plan.Items {
 		it := &r.plan.Items[i]
-		needs := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] })
-		switch wanted := r.ticked[it] && r.stale[it.ID] == nil; {
-		case wanted && needs < 0:
+		waitsFor := held[it]
+		makesWay := it.Removal && it.Order == plan.DeleteFirst // it does not wait for its dependents
+		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] }); j >= 0 && !makesWay {
+			waitsFor = it.DependsOn[j]
+		}
+		switch {
+		case wanted(it) && waitsFor == "":
 			r.ready = append(r.ready, it)
-		case wanted:
-			r.waitsFor[it], missing[it.ID] = it.DependsOn[needs], true
-		case needs >= 0 || it.Action != action.Noop:
+		case wanted(it):
+			r.waitsFor[it] = waitsFor
+			missing[it.ID] = true
+		case waitsFor != "" || it.Action != action.Noop:
 			missing[it.ID] = true
 		}
 	}

@@ -162,6 +162,14 @@ func (r *Record) Uncompared() bool {
 // Current reports whether the record is neither replaced nor rolled back.
 func (r *Record) Current() bool { return r.Status != Retired && !r.RolledBack }
 
+// Restore makes a replaced record current again, in the state in which it was replaced.
+func (r *Record) Restore() {
+	r.Status = Created
+	if r.Pending != nil || r.InFlight != nil {
+		r.Status = Updating
+	}
+}
+
 // Made returns the intent that created the object. It is nil if the object was adopted or found by its tags.
 func (r *Record) Made() *Intent {
 	if r.Origin == ByAdopt || r.Intent == nil {

@@ -18,13 +18,11 @@ var lambda = api.Service{ID: "Lambda", Host: "lambda", Speaks: api.RESTJSON, Cod
 func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, native.Table(mapping)) }
 
 func mappingSchema(s *resource.Schema) {
-	s.Doc, s.Parent = "Invokes a function with the records of a queue, stream or topic. A replacement deletes it first.", []string{"FunctionName"}
+	s.Doc, s.Parent = "Invokes a function with the records of a queue, stream or topic.", []string{"FunctionName"}
 	defaults(s, map[string]any{"Enabled": true, "BisectBatchOnFunctionError": false, "MaximumBatchingWindowInSeconds": 0,
 		"MaximumRecordAgeInSeconds": -1, "MaximumRetryAttempts": -1, "ParallelizationFactor": 1,
 		"TumblingWindowInSeconds": 0, "KmsKeyArn": ""})
 	s.Param("Topics").Mode, s.Param("Queues").Mode = resource.Immutable, resource.Immutable // no update takes them
-	// A source and a function have at most one mapping.
-	s.DeleteFirst = true
 }
 
 func mapping(c *api.Client) native.Type {

@@ -1,0 +1,80 @@
+package decide
+
+import (
+	"context"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// earlier is a replaced version that fits the template again, as after a failed deploy whose edit is undone (S23).
+type earlier struct {
+	Subject
+	item plan.Item // what it needs once it is current
+}
+
+// findEarlier reads the replaced versions of an object that must be replaced, and keeps the newest one that can take its place.
+func (s *Subject) findEarlier(ctx context.Context) error {
+	replaceable := s.Wanted && s.Record != nil && s.Look.Obs != nil && s.Finding == nil && !s.IsCustom()
+	if len(s.retired) == 0 || !replaceable || !s.mustReplace() {
+		return nil
+	}
+	for i := range s.retired {
+		if !s.mayReturnTo(&s.retired[i]) {
+			continue
+		}
+		back, err := s.withCurrent(&s.retired[i]).observed(ctx)
+		if err != nil {
+			return err
+		}
+		it := Decide(back)
+		inPlace := it.Action == action.Noop || (it.Action == action.Update && !it.MayBeReplaced())
+		if inPlace && back.edited(back.Look.Obs) == "" {
+			s.earlier = &earlier{Subject: back, item: it}
+			return nil
+		}
+	}
+	return nil
+}
+
+// mayReturnTo reports whether a replaced version is surely ours, whole, and neither retained nor being deleted.
+// A run returns only where its plan has shown that.
+func (s Subject) mayReturnTo(old *record.Record) bool {
+	if s.run != nil && s.run.ReturnsTo != old.Gen {
+		return false
+	}
+	leaving := old.Status != record.Retired || old.ToDelete || state.Keeps(old.UpdateReplacePolicy)
+	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
+	return old.Type == s.Provider.Schema().Type && !leaving && !doubtful
+}
+
+// withCurrent returns the subject as it would be if a replaced version were current again.
+func (s Subject) withCurrent(old *record.Record) Subject {
+	s.Record = old.Clone()
+	s.Record.Restore()
+	s.retired = nil
+	s.prefetched = nil
+	if name := PinnedName(old, s.Provider.Schema()); s.Generated && name != "" {
+		s.rename(name)
+	}
+	return s
+}
+
+// planReturn makes a replacement use the earlier version instead of creating one.
+func (s Subject) planReturn(it *plan.Item) {
+	back := s.earlier
+	it.ReturnsTo = back.Record.Gen
+	it.Name = back.Name
+	it.Key = back.Record.Key
+	it.Physical = back.Record.Physical
+	it.Calls = back.item.Calls
+	it.Explain(words.ReturnsToOld.With(it.Physical))
+	s.planOldFate(it, "")
+	if it.CanRun() && back.item.Loss != "" { // its update loses something too
+		it.Need(plan.GrantDataLoss)
+		it.Lose(append(it.Lost, back.item.Lost...)...)
+	}
+}

@@ -1,0 +1,55 @@
+package decide
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
+)
+
+// hideLeaving takes the object out of a read if this stack deletes it before the subject is created.
+func (s *Subject) hideLeaving(ctx context.Context, l *Look) error {
+	if l.Obs == nil || !s.Wanted || s.adopt != nil || s.shared.graph == nil {
+		return nil
+	}
+	r, err := record.ClaimantIn(ctx, s.shared.env.Store, s.Provider.Schema().Claim(s.Stack.Scope, l.Obs.Key))
+	if r != nil && r.Stack == s.Stack && !r.Identity.Differs(l.Obs.Identity) && s.makesWay(r) {
+		l.Obs = nil
+	}
+	return err
+}
+
+// makesWay reports whether a record's object can be deleted to free its key. One with data never is: it may only be renamed (S3).
+func (s Subject) makesWay(r *record.Record) bool {
+	if s.run != nil {
+		return s.deletedFirst(r)
+	}
+	schema := s.Provider.Schema()
+	policy := r.DeletionPolicy
+	if s.shared.inTemplate(r.ID) {
+		policy = r.UpdateReplacePolicy
+	}
+	unwanted := !s.shared.inTemplate(r.ID) || !s.shared.records.IsCurrent(r.Ref())
+	mustStay := schema.DataBearing || schema.Local || schema.Undeletable || state.Keeps(policy)
+	return unwanted && !mustStay && !r.Uncertain()
+}
+
+// deletedFirst reports whether a record of this stack is gone by the time the subject changes.
+// A plan assumes so, and blocks the item later if it finds no such order.
+func (s Subject) deletedFirst(r *record.Record) bool {
+	return s.run == nil || slices.Contains(s.run.DeletesFirst, r.Ref()) || s.shared.records.Generation(r.Ref()) == nil
+}
+
+// hideRetained takes retained objects out of a search by tags. They are no longer managed, although they keep their tags.
+func (s *Subject) hideRetained() {
+	if s.adopt != nil {
+		return
+	}
+	s.Look.Ours = slices.DeleteFunc(s.Look.Ours, func(c resource.Candidate) bool {
+		return slices.ContainsFunc(s.shared.records.Tombstones(), func(t record.Tombstone) bool {
+			return t.ID == s.ID && t.Why == record.WhyRetained && t.Key.Equal(c.Key)
+		})
+	})
+}

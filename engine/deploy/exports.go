@@ -1,0 +1,184 @@
+package deploy
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// Two stacks have two locks, so nothing keeps one from deleting what the other begins to import. Instead, each run first stores what it
+// intends and then reads what the others have stored (S62). An importer's lock names its imports, and an exporter withdraws its exports.
+// Whichever comes second sees the first, and gives up before it has changed anything.
+
+// storedOutputs are the stack's outputs from before the run.
+type storedOutputs struct {
+	list    []plan.Output
+	sources map[string][]record.Ref // by name
+
+	mu        sync.Mutex
+	withdrawn []string
+}
+
+// guardExports runs before the first change. It refuses a run whose imports have gone, or that would end an export which is in use.
+func (d *deployment) guardExports(ctx context.Context) error {
+	if err := d.readOutputs(ctx); err != nil {
+		return fmt.Errorf("read the outputs of %s: %w", d.stack, err)
+	}
+	if err := planner.RecheckImports(record.LatestOfAll(ctx), d.env.forPlan(), d.req.Plan); err != nil {
+		return err
+	}
+	doomed := d.doomed()
+	if len(doomed) == 0 && d.req.Graph == nil {
+		return nil
+	}
+	return d.withdraw(ctx, func(o plan.Output) bool { return d.mayEnd(o, doomed) })
+}
+
+func (d *deployment) readOutputs(ctx context.Context) error {
+	return d.env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(d.stack)
+		d.stored.list = record.LastOutputs(runs)
+		if len(d.stored.list) == 0 {
+			return err
+		}
+		d.stored.sources = plan.LastWithOutputs(runs).OutputSources
+		if d.stored.sources == nil {
+			d.stored.sources = guessSources(d.stored.list, d.atStart)
+		}
+		return err
+	})
+}
+
+// guessSources finds the resources that outputs mention. It serves for an import or an older version, which stored no sources.
+func guessSources(outputs []plan.Output, records *state.Stack) map[string][]record.Ref {
+	sources := map[string][]record.Ref{}
+	for _, r := range records.Records() {
+		given := state.NamedIn(value.OfMap(r.Params)) // a subnet's attributes repeat its VPC's ID
+		names := slices.DeleteFunc(state.NamesOf(&r), func(name string) bool { return name != r.Physical && given(name) })
+		for _, o := range outputs {
+			text, _ := o.Value.Str()
+			if slices.ContainsFunc(names, func(name string) bool { return mentions(text, name) }) {
+				sources[o.Name] = append(sources[o.Name], r.Ref())
+			}
+		}
+	}
+	return sources
+}
+
+// mentions reports whether a text has a name as a whole, so that the ARN of jobs-2 does not pass for that of jobs.
+func mentions(text, name string) bool {
+	before, after, found := strings.Cut(text, name)
+	const separators = " ,/:|"
+	begins := before == "" || strings.ContainsAny(before[len(before)-1:], separators)
+	ends := after == "" || strings.ContainsAny(after[:1], separators)
+	return found && begins && ends
+}
+
+// doomed returns the versions that the run is going to delete or let go.
+func (d *deployment) doomed() map[record.Ref]bool {
+	doomed := map[record.Ref]bool{}
+	for i := range d.part.Items {
+		switch it := &d.part.Items[i]; {
+		case !it.CanRun() || !d.approved(it) || d.held[it] != "":
+		case it.Removal:
+			doomed[it.Ref()] = true
+		case it.Action == action.Replace:
+			if old := d.records.Current(it.ID); old != nil && old.Gen != it.Gen {
+				doomed[old.Ref()] = true
+			}
+		}
+	}
+	return doomed
+}
+
+// mayEnd reports whether the run takes away what a stored output says.
+func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
+	p := d.req.Plan
+	losesSource := slices.ContainsFunc(d.stored.sources[o.Name], func(ref record.Ref) bool { return doomed[ref] })
+	if p.Verb != plan.VerbDeploy {
+		wholeStack := p.Verb == plan.VerbDestroy && len(d.req.Only) == 0
+		return losesSource || wholeStack
+	}
+	i := slices.IndexFunc(p.Outputs, func(planned plan.Output) bool {
+		return planned.Export == o.Export && (o.Export != "" || planned.Name == o.Name)
+	})
+	switch {
+	case i < 0:
+		return losesSource || o.Export != ""
+	case value.Equal(p.Outputs[i].Value, o.Value): // such as a name that the new version has too
+		return false
+	}
+	comparable := !p.Outputs[i].Value.HasUnknown() && !o.Value.HasUnknown()
+	return losesSource || (o.Export != "" && comparable)
+}
+
+// withdraw ends outputs until the run says what became of them. It fails if another stack imports one.
+func (d *deployment) withdraw(ctx context.Context, ends func(plan.Output) bool) error {
+	ending := slices.DeleteFunc(slices.Clone(d.stored.list), func(o plan.Output) bool { return !ends(o) })
+	if len(ending) == 0 {
+		return nil
+	}
+	if err := d.checkNotImported(ctx, ending); err != nil { // as a rule this finds the importers, and their export stays undisturbed
+		return err
+	}
+	d.stored.mu.Lock()
+	defer d.stored.mu.Unlock()
+	for _, o := range ending {
+		d.stored.withdrawn = append(d.stored.withdrawn, o.Name)
+	}
+	run := d.lock.Begun()
+	run.StaleOutputs = d.stored.withdrawn
+	if err := d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) }); err != nil {
+		return fmt.Errorf("withdraw the outputs of %s: %w", d.stack, err)
+	}
+	return d.checkNotImported(record.LatestOfAll(ctx), ending)
+}
+
+func (d *deployment) checkNotImported(ctx context.Context, outputs []plan.Output) error {
+	if !slices.ContainsFunc(outputs, func(o plan.Output) bool { return o.Export != "" }) {
+		return nil
+	}
+	return d.env.Store.Read(ctx, func(v record.View) error {
+		importers, err := record.Importers(v, d.stack.Scope)
+		for _, o := range outputs {
+			for _, importer := range importers[o.Export] {
+				if importer != d.stack {
+					return words.StackImported.With(o.Export, importer.Name)
+				}
+			}
+		}
+		return err
+	})
+}
+
+// withdrawOutputsOf ends the outputs of a version whose replacement the plan could not foresee.
+func (d *deployment) withdrawOutputsOf(ctx context.Context, ref record.Ref) error {
+	return d.withdraw(ctx, func(o plan.Output) bool { return slices.Contains(d.stored.sources[o.Name], ref) })
+}
+
+// endedOutputs names the stored outputs whose resources the run has removed, or may have.
+func (d *deployment) endedOutputs() (names []string) {
+	ended := func(ref record.Ref) bool {
+		r := d.records.Generation(ref)
+		if r == nil {
+			return d.atStart.Generation(ref) != nil
+		}
+		return r.Status == record.Deleting && !r.DeleteRefused
+	}
+	for _, o := range d.stored.list {
+		if slices.ContainsFunc(d.stored.sources[o.Name], ended) {
+			names = append(names, o.Name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,86 @@
+package deploy
+
+import (
+	"context"
+	"sync"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// earlyDelete is a delete that makes way. Several successors may need it, and the first one sends it.
+type earlyDelete struct {
+	once  sync.Once
+	tried bool
+}
+
+func earlyDeletes(p *plan.Plan) map[record.Ref]*earlyDelete {
+	out := map[record.Ref]*earlyDelete{}
+	for i := range p.Items {
+		for _, ref := range p.Items[i].DeletesFirst {
+			out[ref] = &earlyDelete{}
+		}
+	}
+	return out
+}
+
+// makeWay deletes what is in the task's way. It runs once the task is known to be approved and not stale, so no delete is in vain.
+func (t *task) makeWay(ctx context.Context) ending {
+	d := t.deployment
+	if !d.approved(t.planned) {
+		return notApproved(t.planned, t.lacking(t.planned.Needs))
+	}
+	for _, ref := range t.inTheWay {
+		early := d.early[ref]
+		early.once.Do(func() { early.tried = d.deleteEarly(ctx, ref) })
+		if d.records.Generation(ref) != nil {
+			return ends(event.Skipped, words.RunWayNotFree.With(ref.ID))
+		}
+	}
+	t.inTheWay = nil
+	t.acted = true
+	return proceed
+}
+
+// deleteEarly removes one version before the clean-up, and reports whether it has tried. The plan has ordered its dependents:
+// those that are left keep their place in the stack, and do not prevent the delete.
+func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
+	it, old := d.remover(ref), d.records.Generation(ref)
+	if it == nil || old == nil {
+		return false
+	}
+	stillCurrent := !it.Removal && d.records.IsCurrent(ref)
+	if stillCurrent && (it.Order != plan.DeleteFirst || old.Rev != it.Rev) {
+		return false
+	}
+	t, err := d.newTask(it)
+	if !it.Removal {
+		t, err = d.oldVersionTask(it, old)
+	}
+	if err != nil {
+		d.addResult(t.planned, t.end(failed(err)))
+		return true
+	}
+	t.makesWay = true
+	d.addResult(t.planned, t.reconcile(ctx))
+	return true
+}
+
+// wentFirst reports whether the first phase has handled a version's delete. Call it only after that phase.
+func (d *deployment) wentFirst(ref record.Ref) bool {
+	return d.early[ref] != nil && d.early[ref].tried
+}
+
+// deletedEarly returns the version of a replacement that this run has already deleted to make way for another resource, or 0.
+func (d *deployment) deletedEarly(it *plan.Item) (gen int) {
+	if it.Removal || it.Order != plan.DeleteFirst {
+		return 0
+	}
+	old := d.atStart.Current(it.ID)
+	if old == nil || d.records.Current(it.ID) != nil {
+		return 0
+	}
+	return old.Gen
+}

@@ -1,0 +1,230 @@
+package deploy_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// entry writes one resource of a template on one line.
+func entry(id, typ, properties string, more ...string) string {
+	return fmt.Sprintf("  %s: {%s}\n", id, strings.Join(append(more, "Type: AWS::"+typ, "Properties: {"+properties+"}"), ", "))
+}
+
+func setting(id, value string, more ...string) string {
+	return entry(id, "SSM::Parameter", "Type: String, Value: "+value, more...)
+}
+
+func namedQueue(id, name string) string { return entry(id, "SQS::Queue", "QueueName: "+name) }
+
+func subnet(id, cidr string) string {
+	return entry(id, "EC2::Subnet", "VpcId: !Ref Vpc, CidrBlock: "+cidr)
+}
+
+func targetGroup(port string, more ...string) string {
+	return entry("Targets", "ElasticLoadBalancingV2::TargetGroup", "Name: web, Protocol: HTTP, VpcId: vpc-1, Port: "+port, more...)
+}
+
+func listenerOf(balancer string) string {
+	return entry("Listener", "ElasticLoadBalancingV2::Listener",
+		"LoadBalancerArn: "+balancer+", Port: 80, Protocol: HTTP, DefaultActions: [{Type: forward, TargetGroupArn: !Ref Targets}]")
+}
+
+var network = entry("Vpc", "EC2::VPC", "CidrBlock: 10.0.0.0/16")
+
+// live counts the objects of a type that Cloud Control manages.
+func (w *world) live(typ string) (n int) {
+	for _, r := range w.sim.State().Resources {
+		if r.Type == "AWS::"+typ && r.GoneAt.IsZero() {
+			n++
+		}
+	}
+	return n
+}
+
+// withholding is the request for text without any approval for some resources.
+func (w *world) withholding(text string, ids ...string) deploy.Request {
+	r := w.request(text)
+	r.Approvals = slices.DeleteFunc(r.Approvals, func(a deploy.Approval) bool { return slices.Contains(ids, a.ID) })
+	return r
+}
+
+// wantRecorded checks which resources the stack has, with a repeat for each further version.
+func (w *world) wantRecorded(want ...string) {
+	w.t.Helper()
+	var got []string
+	for _, r := range w.state().Records() {
+		got = append(got, r.ID)
+	}
+	if !slices.Equal(got, want) {
+		w.t.Errorf("the stack has %v, want %v", got, want)
+	}
+}
+
+// wantRefused checks that a plan blocks a resource for a reason, and that its deploy changes nothing.
+func (w *world) wantRefused(text, id string, why words.Code) {
+	w.t.Helper()
+	r, before := w.request(text), len(w.sim.Log())
+	if it := r.Plan.Item(id, 0); it.Action != action.Blocked || !it.Why.Has(why) {
+		w.t.Errorf("%s is planned as %s: %s", id, it.Action, it.Detail)
+	}
+	w.exits(deploy.ExitBlocked, w.run(r))
+	if calls := w.changing(before); len(calls) > 0 {
+		w.t.Errorf("sent %v", calls)
+	}
+}
+
+// S60
+func TestAFailedDeployHasDeletedNothing(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(namedQueue("Jobs", "a"), setting("Old", "x"))))
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
+	next := stack(namedQueue("Jobs", "b"), setting("First", "x"), entry("Last", "Logs::LogGroup", "", "DependsOn: First"))
+	w.exits(deploy.ExitError, w.deployWith(next, deploy.Request{Parallel: 4}))
+	if deletes := w.executed("DeleteQueue") + w.executed("DeleteParameter"); deletes > 0 {
+		t.Errorf("%d deletes ran", deletes)
+	}
+	wantDone(t, w.deploy(next))
+	w.wantRecorded("First", "Jobs", "Last")
+}
+
+// S60
+func TestDeletesWaitForWhatIsHeldBackUnlessChosen(t *testing.T) {
+	before, after := stack(namedQueue("Jobs", "a"), setting("Old", "x")), stack(namedQueue("Jobs", "b"))
+	for name, c := range map[string]struct {
+		choose func(*deploy.Request)
+		want   event.Result
+	}{
+		"unchosen": {func(*deploy.Request) {}, event.Skipped},
+		"--only":   {func(r *deploy.Request) { r.Only = []string{"Old"} }, event.Done},
+		"a tick":   {func(r *deploy.Request) { r.Picked = true }, event.Done},
+	} {
+		w := newWorld(t)
+		wantDone(t, w.deploy(before))
+		r := w.withholding(after, "Jobs")
+		c.choose(&r)
+		if got := result(w.run(r), "Old"); got != c.want {
+			t.Errorf("%s: the delete is %s", name, got)
+		}
+	}
+}
+
+// S60
+func TestADeleteThatFreesWhatItsSuccessorNeedsComesFirst(t *testing.T) {
+	source := func(id string) string {
+		return entry(id, "Lambda::EventSourceMapping", "FunctionName: !Ref Fn, EventSourceArn: !GetAtt Jobs.Arn")
+	}
+	path := func(id string) string {
+		return entry(id, "EC2::Route", "RouteTableId: !Ref Table, DestinationCidrBlock: 0.0.0.0/0, GatewayId: igw-1")
+	}
+	table := network + entry("Table", "EC2::RouteTable", "VpcId: !Ref Vpc")
+	for name, c := range map[string]struct{ rest, old, successor string }{
+		"a name":           {"", strings.Replace(rule, "Rule:\n", "Old:\n", 1), strings.Replace(rule, "Rule:\n", "New:\n", 1)},
+		"an API's route":   {api, strings.Replace(route, "Route:\n", "Old:\n", 1), strings.Replace(route, "Route:\n", "New:\n", 1)},
+		"a network route":  {table, path("Old"), path("New")},
+		"an address range": {network, subnet("Old", "10.0.0.0/24"), subnet("New", "10.0.0.0/23")},
+		"an event source":  {role + fn + jobsQueue, source("Old"), source("New")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			wantDone(t, w.deploy(stack(c.rest, c.old)))
+			text := stack(c.rest, c.successor)
+			before := len(w.sim.Log())
+			for _, id := range []string{"Old", "New"} { // neither runs without the other
+				w.exits(deploy.ExitBlocked, w.run(w.withholding(text, id)))
+			}
+			r := w.request(text)
+			if old := r.Plan.Item("Old", 0); old.Order != plan.DeleteFirst || len(w.changing(before)) > 0 {
+				t.Errorf("planned %+v, sent %v", old, w.changing(before))
+			}
+			wantDone(t, w.run(r))
+			w.wantNoop(text)
+		})
+	}
+}
+
+// S3
+func TestAnObjectThatCouldBeKeptIsNotDeletedByAGeneralApproval(t *testing.T) {
+	for _, c := range []struct{ rest, id, text string }{{"", "Rule", rule}, {api, "Route", route}} {
+		w := newWorld(t)
+		wantDone(t, w.deploy(stack(c.rest, c.text)))
+		r := w.allowing(stack(c.rest, strings.Replace(c.text, c.id+":\n", "New:\n", 1)), c.id, plan.GrantDelete)
+		w.exits(deploy.ExitBlocked, w.run(r))
+		if w.executed("Delete"+c.id) > 0 || !r.Plan.Item("New", 0).Why.Has(words.KeepRenamed) {
+			t.Errorf("%d deletes; %s", w.executed("Delete"+c.id), r.Plan.Item("New", 0).Detail)
+		}
+	}
+}
+
+// S3, S60
+func TestDataThatOnlyChangedItsLogicalIDIsNeverDeletedFirst(t *testing.T) {
+	for _, c := range [][2]string{{"SQS::Queue", "QueueName: jobs"}, {"SecretsManager::Secret", "Name: key"}} {
+		w := newWorld(t)
+		wantDone(t, w.deploy(stack(entry("Old", c[0], c[1]))))
+		w.wantRefused(stack(entry("New", c[0], c[1])), "Old", words.Renamed)
+	}
+}
+
+// S22
+func TestAUniqueNameNeedsDeleteFirstAlsoWhereAWSAssignsTheID(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(targetGroup("80"))))
+	r := w.request(stack(targetGroup("8080")))
+	if it := r.Plan.Item("Targets", 0); it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) {
+		t.Fatalf("planned %s, needs %v", it.Order, it.Needs)
+	}
+	wantDone(t, w.run(r))
+	w.wantNoop(stack(targetGroup("8080")))
+	w.wantRefused(stack(targetGroup("81", "UpdateReplacePolicy: Retain")), "Targets", words.OldOneMustStay)
+}
+
+// S60
+func TestADependentThatStaysBlocksADeleteFirst(t *testing.T) {
+	w := newWorld(t)
+	rest := entry("Balancer", "ElasticLoadBalancingV2::LoadBalancer", "Subnets: [subnet-1, subnet-2]") + listenerOf("!Ref Balancer")
+	wantDone(t, w.deploy(stack(targetGroup("80"), rest)))
+	w.wantRefused(stack(targetGroup("8080"), rest), "Targets", words.OrRename)
+	renamed := strings.ReplaceAll(stack(targetGroup("8080"), rest), "Targets", "Others")
+	w.wantRefused(renamed, "Others", words.StaysInTheWay)
+}
+
+// S60
+func TestASuccessorWaitsForWhatAnotherResourceGivesUp(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(network, subnet("A", "10.0.0.0/24"), subnet("B", "10.0.1.0/24"))))
+	w.wantRefused(stack(network, subnet("A", "10.0.1.0/24"), subnet("B", "10.0.0.0/24")), "B", words.WayInCircle)
+	shifted := stack(network, subnet("A", "10.0.1.0/24"), subnet("B", "10.0.2.0/24"))
+	wantDone(t, w.deploy(shifted))
+	w.wantNoop(shifted)
+}
+
+// S61
+func TestAChangeIsHeldBackWhole(t *testing.T) {
+	app := func(table, trace string) string {
+		return stack(namedQueue(table, table), namedQueue("Trace", trace), setting("Access", "!Ref "+table),
+			setting("Worker", fmt.Sprintf(`!Sub "${%s} ${Trace}"`, table)), setting("Other", trace))
+	}
+	for name, c := range map[string]struct {
+		only []string
+		want event.Result
+	}{"whole": {nil, event.Skipped}, "split": {[]string{"Access", "Other"}, event.Done}} {
+		w := newWorld(t)
+		wantDone(t, w.deploy(app("Old", "one")))
+		r := w.withholding(app("New", "two"), "Trace", "Old")
+		if note := words.ChangeTogether.With("Access, Worker").String(); !slices.Contains(r.Plan.Notes, note) {
+			t.Errorf("notes: %v", r.Plan.Notes)
+		}
+		r.Only = c.only
+		if o := w.run(r); result(o, "Access") != c.want || result(o, "Other") != event.Done {
+			t.Errorf("%s: %s", name, problems(o))
+		}
+	}
+}

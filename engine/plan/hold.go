@@ -1,0 +1,152 @@
+package plan
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/words"
+)
+
+// Ref names the version that the item is about. For a replacement that is the new one.
+func (i *Item) Ref() record.Ref { return record.Ref{ID: i.ID, Gen: i.Gen} }
+
+// RunsAfter returns the resources whose changes must succeed before the item starts.
+func (i *Item) RunsAfter() []string {
+	if len(i.After) == 0 {
+		return i.DependsOn
+	}
+	return slices.Concat(i.DependsOn, i.After)
+}
+
+// BringsNew reports whether the item puts another object into the stack, or would if it were not blocked.
+func (i *Item) BringsNew() bool {
+	switch {
+	case i.Removal:
+		return false
+	case i.Action == action.Blocked:
+		exists := i.Status == record.Created || i.Status == record.Updating
+		return !exists || i.Order != ""
+	}
+	return i.Action != action.Update && i.Action != action.Noop
+}
+
+// Remover returns a function that finds the item which removes a version: its own removal, or else its replacement.
+func (p *Plan) Remover() func(record.Ref) *Item {
+	removals := map[record.Ref]*Item{}
+	wanted := map[string]*Item{}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Removal {
+			removals[it.Ref()] = it
+		} else {
+			wanted[it.ID] = it
+		}
+	}
+	return func(ref record.Ref) *Item {
+		if it := removals[ref]; it != nil {
+			return it
+		}
+		return wanted[ref.ID]
+	}
+}
+
+// HeldBack returns the items of a deploy that are approved and still must not run, each with the resource that it waits for.
+//
+// A change is held back whole: with an item go its dependents and the rest of its group, and deletes wait for what is new.
+// chosen reports whether the user has picked an item knowingly, which splits it from its group and lets a delete go ahead.
+func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
+	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
+	var stopped []*Item
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Action != action.Noop && !runs(it) {
+			stopped = append(stopped, it)
+		}
+	}
+	if len(stopped) == 0 || p.Verb != VerbDeploy {
+		return nil
+	}
+	held := map[*Item]string{}
+	waiters, groups := p.waiters(chosen)
+	for i := 0; i < len(stopped); i++ {
+		cause := stopped[i]
+		for _, it := range slices.Concat(waiters[cause], groups[cause.Group]) {
+			if runs(it) && held[it] == "" {
+				held[it] = cause.ID
+				stopped = append(stopped, it)
+			}
+		}
+		delete(groups, cause.Group)
+	}
+	if i := slices.IndexFunc(stopped, (*Item).BringsNew); i >= 0 {
+		starts := func(it *Item) bool { return runs(it) && held[it] == "" }
+		for _, it := range p.lastDeletes(starts) {
+			if runs(it) && !chosen(it) {
+				held[it] = stopped[i].ID
+			}
+		}
+	}
+	return held
+}
+
+// waiters returns who cannot run without an item, and the members of each group that were not chosen.
+func (p *Plan) waiters(chosen func(*Item) bool) (waiters map[*Item][]*Item, groups map[string][]*Item) {
+	waiters = map[*Item][]*Item{}
+	groups = map[string][]*Item{}
+	remover := p.Remover()
+	for i := range p.Items {
+		it := &p.Items[i]
+		if it.Removal {
+			continue
+		}
+		for _, id := range it.RunsAfter() {
+			needed := remover(record.Ref{ID: id})
+			waiters[needed] = append(waiters[needed], it)
+		}
+		for _, ref := range it.DeletesFirst {
+			waiters[remover(ref)] = append(waiters[remover(ref)], it)
+		}
+		if it.Group != "" && !chosen(it) {
+			groups[it.Group] = append(groups[it.Group], it)
+		}
+	}
+	return waiters, groups
+}
+
+// lastDeletes returns the removals that come at the end: all but those that make way for an item that starts.
+func (p *Plan) lastDeletes(starts func(*Item) bool) (last []*Item) {
+	early := map[record.Ref]bool{}
+	for i := range p.Items {
+		if it := &p.Items[i]; starts(it) {
+			for _, ref := range it.DeletesFirst {
+				early[ref] = true
+			}
+		}
+	}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Removal && !early[it.Ref()] {
+			last = append(last, it)
+		}
+	}
+	return last
+}
+
+// SplitBy reports whether running exactly the approved items takes a deliberate choice, because a deploy would hold some of them back.
+func (p *Plan) SplitBy(approved func(*Item) bool) bool {
+	newHeld := p.Any(func(it *Item) bool { return it.BringsNew() && !approved(it) })
+	replaces := p.Any(func(it *Item) bool { return it.Action == action.Replace && approved(it) })
+	return (newHeld && replaces) || len(p.HeldBack(approved, NoneChosen)) > 0
+}
+
+// NoneChosen is HeldBack's chosen where the user has picked nothing by hand.
+func NoneChosen(*Item) bool { return false }
+
+// WhyHeld explains why an item waits for the resource that HeldBack names.
+func (i *Item) WhyHeld(by string) words.Fact {
+	switch {
+	case i.Removal:
+		return words.RunDeletesComeLast.With(by)
+	case i.Group != "" && !slices.Contains(i.RunsAfter(), by):
+		return words.RunHeldWith.With(by)
+	}
+	return words.RunWaitsFor.With(by)
+}

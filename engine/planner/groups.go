@@ -1,0 +1,88 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// groupChanges finds the changes that must run together or not at all (S61).
+//
+// They are those that leave the same object. If a function moves to another table and its policy does too, either one alone
+// leaves the function with a table that it may not read.
+func (m *maker) groupChanges(items []plan.Item) {
+	leavers := map[record.Ref][]*plan.Item{}
+	leaves := map[*plan.Item][]record.Ref{}
+	for i := range items {
+		it := &items[i]
+		for _, ref := range m.leftBy(it) {
+			leavers[ref] = append(leavers[ref], it)
+			leaves[it] = append(leaves[it], ref)
+		}
+	}
+	var join func(it *plan.Item, group string)
+	join = func(it *plan.Item, group string) {
+		for _, ref := range leaves[it] {
+			members := leavers[ref]
+			delete(leavers, ref)
+			if len(members) < 2 {
+				continue
+			}
+			for _, member := range members {
+				member.Group = group
+				join(member, group)
+			}
+		}
+	}
+	for i := range items {
+		join(&items[i], items[i].ID)
+	}
+}
+
+// leftBy returns the objects that a change stops using, or deletes before the others have moved.
+func (m *maker) leftBy(it *plan.Item) []record.Ref {
+	if it.Removal {
+		return nil
+	}
+	left := slices.Clone(it.DeletesFirst)
+	s := m.subjects[it.Ref()]
+	onlyRecords := it.Action == action.Update && !slices.ContainsFunc(it.Fields, diff.Field.Changes)
+	if s == nil || onlyRecords || it.Action == action.Create {
+		return left
+	}
+	if it.Order == plan.DeleteFirst {
+		left = append(left, s.Record.Ref())
+	}
+	for _, used := range s.Record.DependsOn {
+		gone := m.state.Generation(used) == nil || (m.inTemplate(used.ID) && m.items[used.ID].Action == action.Create)
+		if !gone && !slices.Contains(s.Refs, used) && !slices.Contains(left, used) {
+			left = append(left, used)
+		}
+	}
+	return left
+}
+
+// noteGroups names the groups of which one member may be left out while another could run.
+func noteGroups(p *plan.Plan) {
+	members := lists.Where(p.Items, func(it *plan.Item) bool { return it.Group != "" })
+	if len(members) == 0 {
+		return
+	}
+	ordinary := func(it *plan.Item) bool { return it.CanRun() && it.Approvals(nil) == nil }
+	heldAnyway := p.HeldBack(ordinary, func(*plan.Item) bool { return true })
+	for _, group := range lists.GroupBy(members, func(it *plan.Item) string { return it.Group }) {
+		waiting := lists.Filter(group, func(it *plan.Item) bool { return heldAnyway[it] != "" })
+		partWaits := len(waiting) > 0 && len(waiting) < len(group)
+		if partWaits || len(lists.Filter(group, ordinary)) < len(group) {
+			p.Note(words.ChangeTogether.With(words.Some(lists.Map(group, func(it *plan.Item) string { return it.ID }), maxNamed)))
+		}
+	}
+}
+
+// maxNamed is how many members of a group a note names.
+const maxNamed = 10

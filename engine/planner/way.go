@@ -1,0 +1,291 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// ways finds the exceptions to "deletes come last": the deletes that free what another item needs (S60).
+type ways struct {
+	*maker
+	remover func(record.Ref) *plan.Item
+	holders map[string][]*record.Record // by type: the objects that this plan deletes or changes
+	byClaim map[string]*record.Record   // of those, the ones that a removal deletes
+	waiters map[string][]string         // by ID: the items that run after it
+}
+
+// makeWay orders the deletes that must come first, and blocks the items for which no order works.
+func (m *maker) makeWay(items []plan.Item) {
+	if len(m.subjects) == 0 {
+		return
+	}
+	w := &ways{maker: m, remover: (&plan.Plan{Items: items}).Remover(), holders: map[string][]*record.Record{},
+		byClaim: map[string]*record.Record{}, waiters: map[string][]string{}}
+	for i := range items {
+		w.index(&items[i])
+	}
+	for i := range items {
+		if it := &items[i]; !it.Removal && it.CanRun() {
+			(&way{ways: w, successor: it, seen: map[record.Ref]bool{}}).clear()
+		}
+	}
+}
+
+func (w *ways) index(it *plan.Item) {
+	if !it.Removal {
+		for _, id := range it.DependsOn {
+			w.waiters[id] = append(w.waiters[id], it.ID)
+		}
+	}
+	s := w.subjects[it.Ref()]
+	if s == nil || s.Record.Refused() || it.FreesKey() || it.Action == action.Create {
+		return
+	}
+	w.holders[s.Record.Type] = append(w.holders[s.Record.Type], s.Record)
+	if it.Removal && s.Record.Claim != "" {
+		w.byClaim[s.Record.Claim] = s.Record
+	}
+}
+
+// sealedParams returns what an item asks for, as a record would have it.
+func (w *ways) sealedParams(it *plan.Item) value.Map {
+	if s := w.subjects[it.Ref()]; s != nil {
+		return w.env.Sealer.SealMap(s.Desired)
+	}
+	return it.Desired
+}
+
+// way collects what must happen before one item can run. Nothing changes in the plan until all of it is known to work.
+type way struct {
+	*ways
+	successor  *plan.Item
+	downstream map[string]bool // see waitsForSuccessor
+
+	seen    map[record.Ref]bool
+	first   []record.Ref // dependents before what they depend on
+	after   []string
+	staying []string // dependents that prevent a delete
+}
+
+// clear fits the plan to the successor's needs, or blocks the successor.
+func (w *way) clear() {
+	it := w.successor
+	if s := w.subjects[it.Ref()]; s != nil && it.Order == plan.DeleteFirst && !s.IsCustom() {
+		w.seen[s.Record.Ref()] = true
+		w.addDependents(s)
+		if len(w.staying) > 0 {
+			s.BlockAsParent(it, w.staying)
+			return
+		}
+	}
+	for _, c := range w.contests() {
+		if !w.settle(c) {
+			return
+		}
+	}
+	w.apply()
+}
+
+// contest is something that the successor needs and another object has.
+type contest struct {
+	holder  *record.Record
+	what    string // for messages
+	sameKey bool   // the holder is the very object that the successor names
+}
+
+// contests lists what the successor needs from other objects.
+func (w *way) contests() (out []contest) {
+	it := w.successor
+	if it.Action != action.Create && it.Action != action.Replace && it.Action != action.Update {
+		return nil
+	}
+	schema := w.graph.Resource(it.ID).Schema
+	if len(it.Key) > 0 && it.Action != action.Update {
+		if r := w.byClaim[schema.Claim(w.stack.Scope, it.Key)]; r != nil {
+			out = append(out, contest{holder: r, what: "name", sameKey: true})
+		}
+	}
+	if len(w.holders[it.Type]) == 0 || len(schema.Exclusive)+len(schema.Natural) == 0 {
+		return out
+	}
+	params := w.sealedParams(it)
+	for _, r := range w.holders[it.Type] {
+		param := schema.Contested(params, state.SentParams(r))
+		by := w.remover(r.Ref())
+		if param == "" || by == it {
+			continue
+		}
+		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // the template has it twice, which the service refuses
+		if !keepsIt {
+			out = append(out, contest{holder: r, what: param, sameKey: by.Removal && slices.Contains(schema.Natural, param)})
+		}
+	}
+	return out
+}
+
+// settle lets the holder give up what the successor needs. It reports false if it has blocked the successor instead.
+func (w *way) settle(c contest) bool {
+	it, by := w.successor, w.remover(c.holder.Ref())
+	deletes := by.Action == action.Delete || (by.Action == action.Replace && by.Order == plan.CreateFirst)
+	switch {
+	case by.Removal && by.ID != it.ID && slices.Contains(by.Needs, plan.GrantDataLoss):
+		it.Block(verdict.ClaimedTwice)
+		w.blockRename(by, it)
+		return false
+	case by.Action == action.Blocked, w.retains(by), by.Removal && !deletes:
+		it.Block(verdict.ClaimedTwice, words.CannotMakeWay.With(c.what, by.ID))
+		return false
+	case !by.Removal && w.waitsForSuccessor(by.ID):
+		it.Block(verdict.ClaimedTwice, words.WayInCircle.With(c.what, by.ID))
+		return false
+	}
+	if !by.Removal {
+		w.after = append(w.after, by.ID)
+	}
+	if !deletes {
+		it.Also(words.AfterRelease.With(c.what, by.ID))
+		return true
+	}
+	w.addDelete(c.holder.Ref())
+	if len(w.staying) > 0 {
+		it.Block(verdict.StillUsed, words.StaysInTheWay.With(c.what, by.ID, strings.Join(w.staying, ", ")))
+		return false
+	}
+	it.Also(words.AfterDeletes.With(c.what, by.ID))
+	if c.sameKey && by.ID != it.ID { // the object could be kept, so approving deletes in general is not enough (S3)
+		it.Need(plan.GrantDeleteFirst)
+		it.Also(w.keepRenamed(by, it))
+	}
+	return true
+}
+
+// retains reports whether a removal or replacement leaves the old object where it is.
+func (w *way) retains(it *plan.Item) bool {
+	if it.Action != action.Replace {
+		return it.Action == action.Retain
+	}
+	return state.Keeps(it.PolicyReplace) || state.Keeps(w.subjects[it.Ref()].Record.UpdateReplacePolicy)
+}
+
+// addDelete adds a version's delete, after those of its dependents.
+func (w *way) addDelete(ref record.Ref) {
+	if w.seen[ref] {
+		return
+	}
+	w.seen[ref] = true
+	w.addDependents(w.subjects[w.remover(ref).Ref()])
+	w.first = append(w.first, ref)
+}
+
+// addDependents handles all that depends on an object which is deleted first.
+func (w *way) addDependents(s *decide.Subject) {
+	isChild := map[record.Ref]bool{}
+	users := w.state.Users(s.Record.Ref())
+	dependents := slices.Clone(users)
+	for _, child := range s.Children() {
+		if child.Stack != w.stack {
+			w.stays(s.Label(child))
+			continue
+		}
+		isChild[child.Ref()] = true
+		dependents = append(dependents, child.Ref())
+	}
+	for _, ref := range dependents {
+		prevents := isChild[ref] || s.IsHeldBy(w.state.Generation(ref).Type)
+		movesAway := slices.Contains(users, ref) && !w.waitsForSuccessor(ref.ID)
+		switch it := w.remover(ref); {
+		case w.seen[ref]:
+		case w.deletedBefore(it, prevents, movesAway):
+			w.addDelete(ref)
+		case it.Action == action.Update && movesAway && !isChild[ref]:
+			w.after = append(w.after, it.ID)
+		case prevents:
+			w.stays(ref.ID)
+		}
+	}
+}
+
+// deletedBefore reports whether a dependent's object is deleted before the one that it depends on.
+// Data is kept until the end where that is possible, and always if the resource may only have a new logical ID.
+func (w *way) deletedBefore(it *plan.Item, prevents, movesAway bool) bool {
+	hasData := slices.Contains(it.Needs, plan.GrantDataLoss)
+	switch {
+	case w.retains(it), hasData && !prevents:
+		return false
+	case it.Action == action.Delete:
+		return !hasData || !w.createsAnother(it.Type)
+	case it.Action == action.Replace:
+		comesBack := w.waitsForSuccessor(it.ID) && it.ReturnsTo == 0 && !w.subjects[it.Ref()].IsCustom()
+		return movesAway || comesBack
+	}
+	return false
+}
+
+func (w *way) createsAnother(typ string) bool {
+	for _, it := range w.items {
+		if it.Type == typ && it.Action == action.Create {
+			return true
+		}
+	}
+	return false
+}
+
+func (w *way) stays(label string) {
+	if !slices.Contains(w.staying, label) {
+		w.staying = append(w.staying, label)
+	}
+}
+
+// waitsForSuccessor reports whether a resource is the successor or runs after it. The successor never waits for these, so no cycle forms.
+func (w *way) waitsForSuccessor(id string) bool {
+	if w.downstream == nil {
+		w.downstream = map[string]bool{}
+		w.markDownstream(w.successor.ID)
+	}
+	return w.downstream[id]
+}
+
+func (w *way) markDownstream(id string) {
+	if w.downstream[id] {
+		return
+	}
+	w.downstream[id] = true
+	for _, waiter := range w.waiters[id] {
+		w.markDownstream(waiter)
+	}
+}
+
+// apply writes the order into the items.
+func (w *way) apply() {
+	successor := w.successor
+	successor.DeletesFirst = w.first
+	for _, ref := range w.first {
+		switch it := w.remover(ref); {
+		case it.Removal && it.Order == "":
+			it.Order = plan.DeleteFirst
+			it.Also(words.MakesWay.With(successor.ID))
+		case it.Removal:
+		case w.waitsForSuccessor(it.ID):
+			w.subjects[it.Ref()].DeleteFirstFor(it, successor.ID)
+			w.after = append(w.after, it.DependsOn...) // so that a failure there leaves no gap here
+		default:
+			w.after = append(w.after, it.ID)
+		}
+	}
+	for _, id := range w.after {
+		needless := w.items[id].Action == action.Noop || slices.Contains(successor.RunsAfter(), id)
+		if !needless && !w.waitsForSuccessor(id) {
+			successor.After = append(successor.After, id)
+			w.waiters[id] = append(w.waiters[id], successor.ID)
+		}
+	}
+}
