@@ -181,7 +181,10 @@ func (s *search) unread(e entry) *resource.Candidate {
 // listedAsTagged reports whether an ARN from the tagging API ends as a part of the entry's identifier does.
 func (s *search) listedAsTagged(e entry) bool {
 	for part := range strings.SplitSeq(e.identifier, "|") {
-		if slices.ContainsFunc(s.tagged, func(arn string) bool { return lastSegment(arn) == lastSegment(part) }) {
+		// An ARN is compared whole, since its end may be a mere revision, as in task-definition/web:1.
+		whole := strings.HasPrefix(part, "arn:")
+		names := func(arn string) bool { return arn == part || (!whole && lastSegment(arn) == lastSegment(part)) }
+		if slices.ContainsFunc(s.tagged, names) {
 			return true
 		}
 	}
