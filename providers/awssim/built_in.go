@@ -35,6 +35,12 @@ var partsOfVpc = map[string]func(c *call, vpc *Resource) *Resource{
 		id := stableID(c, "rtb", vpc.ID)
 		return &Resource{ID: id, Model: properties{"RouteTableId": id, "VpcId": vpc.ID}}
 	},
+	// The main route table is associated with no subnet, and the read handler fails on that. Seen on AWS by evatt-labs/kraai.
+	"AWS::EC2::SubnetRouteTableAssociation": func(c *call, vpc *Resource) *Resource {
+		id := stableID(c, "rtbassoc", vpc.ID)
+		refusal := reject("InvalidRequestException", "The RouteTableAssociation does not belong to a subnet")
+		return &Resource{ID: id, Model: properties{"Id": id}, Refusal: refusal}
+	},
 	"AWS::EC2::SecurityGroup": func(_ *call, vpc *Resource) *Resource {
 		id := models.Text(vpc.Model, "DefaultSecurityGroup")
 		return &Resource{ID: id, Model: properties{"Id": id, "GroupId": id, "VpcId": vpc.ID,

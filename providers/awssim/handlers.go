@@ -24,6 +24,8 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).setRouteDestination}
 	case "AWS::EC2::VPCGatewayAttachment":
 		return typeHandler{write: (*Server).setAttachmentType}
+	case "AWS::ElasticLoadBalancingV2::Listener", "AWS::ElasticLoadBalancingV2::ListenerRule":
+		return typeHandler{write: (*Server).refuseTwoDestinations}
 	case "AWS::StepFunctions::StateMachine":
 		return typeHandler{write: (*Server).assembleDefinition}
 	case dbInstanceType, dbClusterType:

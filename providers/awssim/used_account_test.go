@@ -41,6 +41,7 @@ func TestAVpcComesWithObjectsThatAreOnlyListed(t *testing.T) {
 	k := newControl(t, Config{})
 	k.want("an empty account", k.readCodes(association), "")
 	id := k.made(vpc, `{"CidrBlock":"10.0.0.0/16"}`)
+	k.want("the main association", k.readCodes(association), "InvalidRequestException")
 	k.want("the main table", k.readCodes("AWS::EC2::RouteTable"), "ok")
 	group := k.property(vpc, id, "DefaultSecurityGroup")
 	k.want("the default group", k.property(securityGroup, group, "GroupName"), "default")
@@ -79,4 +80,9 @@ func TestAnUpdateIsRefusedForWhatItsOwnReadAdded(t *testing.T) {
 	id = k.made(route, `{"RouteTableId":"rtb-1","DestinationCidrBlock":"0.0.0.0/0","GatewayId":"igw-1"}`)
 	k.want("with two targets", k.setCode(route, id, `{"GatewayId":"igw-2"}`), "InvalidRequest")
 	k.want("with one", k.setCode(route, id, `{"GatewayId":"igw-2","VpcEndpointId":null}`), "")
+
+	id = k.made(listener, `{"LoadBalancerArn":"lb","DefaultActions":[{"Type":"forward","TargetGroupArn":"blue"}]}`)
+	moved := k.end(k.update(listener, &id, `[{"op":"add","path":"/DefaultActions/0/TargetGroupArn","value":"green"}]`))
+	k.want("with the old group in ForwardConfig", string(moved.ErrorCode), "InvalidRequest")
+	k.want("without it", k.setCode(listener, id, `{"DefaultActions":[{"Type":"forward","TargetGroupArn":"green"}]}`), "")
 }
