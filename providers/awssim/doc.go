@@ -32,6 +32,7 @@
 //   - Logs keeps events as counts and times. Class DELIVERY has a fixed retention.
 //   - API Gateway allows 600 APIs, each with 10 authorizers and 10 stages. A deployment freezes routes and integrations.
 //   - A function is Pending for 2 s, an update takes 1 s, and a new role 5 s. Archives are only hashed, and Invoke returns null.
+//     In a used account, an event source is refused for 5 s after the role got a policy.
 //     A function outlives its role. Runtimes are those of 2026. Versions and aliases come only from Cloud Control.
 //   - EventBridge checks patterns, schedules and roles.
 //   - A table's changes take 3 to 6 s, where AWS may take hours. Items have no conditions, filters, queries or batches.

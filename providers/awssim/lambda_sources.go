@@ -67,6 +67,9 @@ func (s *Server) createMapping(c *call, fn *Function) (any, *failure) {
 	if source == "" && c.params["SelfManagedEventSource"] == nil {
 		return nil, badFunction("Unrecognized event source.")
 	}
+	if s.cfg.used() && s.grantedLately(c, fn.Role) {
+		return nil, badFunction("The function execution role does not have permissions to call ReceiveMessage on SQS")
+	}
 	for _, r := range s.resources(c, mappingType) {
 		if source != "" && r.Model["EventSourceArn"] == any(source) && r.Model["FunctionName"] == any(fn.arn()+c.qualified()) {
 			return nil, conflict("An event source mapping with event source arn (\" %s \") and function (\" %s \") already exists. "+

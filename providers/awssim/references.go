@@ -42,6 +42,21 @@ func (s *Server) rolePropagated(c *call, arn string) bool {
 		})
 }
 
+// grantedLately reports whether a role got a policy so recently that other services do not see it yet.
+func (s *Server) grantedLately(c *call, roleARN string) bool {
+	since := c.now.Add(-s.scaled(roleAssumable))
+	for _, r := range slices.Backward(s.log) {
+		if !r.At.After(since) {
+			break
+		}
+		grants := r.Operation == "PutRolePolicy" || r.Operation == "AttachRolePolicy"
+		if grants && r.Executed && r.Account == c.account && strings.HasSuffix(roleARN, "/"+r.Target) {
+			return true
+		}
+	}
+	return false
+}
+
 // protection names the setting that keeps an object from being deleted, "" for none.
 func protection(model map[string]any) string {
 	for _, name := range []string{"DeletionProtection", "DeletionProtectionEnabled", "DisableApiTermination", "TerminationProtectionEnabled"} {

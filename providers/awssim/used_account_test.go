@@ -5,8 +5,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/cloudcontrol"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
+	"github.com/aws/aws-sdk-go-v2/service/lambda"
+	lambdatypes "github.com/aws/aws-sdk-go-v2/service/lambda/types"
 )
 
 // listed returns the identifiers of a type, from all pages.
@@ -85,4 +91,32 @@ func TestAnUpdateIsRefusedForWhatItsOwnReadAdded(t *testing.T) {
 	moved := k.end(k.update(listener, &id, `[{"op":"add","path":"/DefaultActions/0/TargetGroupArn","value":"green"}]`))
 	k.want("with the old group in ForwardConfig", string(moved.ErrorCode), "InvalidRequest")
 	k.want("without it", k.setCode(listener, id, `{"DefaultActions":[{"Type":"forward","TargetGroupArn":"green"}]}`), "")
+}
+
+func TestLambdaSeesANewRightOnlyAfterSomeSeconds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, k := inMemory(t, Config{Strangers: 1})
+		role, err := k.role(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(roleAssumable)
+		fn, err := k.fns.CreateFunction(k.ctx, &lambda.CreateFunctionInput{FunctionName: aws.String("reader"), Runtime: "nodejs22.x",
+			Handler: aws.String("index.handler"), Role: aws.String("arn:aws:iam::" + account + ":role/" + role),
+			Code: &lambdatypes.FunctionCode{ZipFile: archiveOne}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		grant := &iam.PutRolePolicyInput{RoleName: &role, PolicyName: aws.String("read"), PolicyDocument: aws.String(allowJSON)}
+		if _, err := k.iam.PutRolePolicy(k.ctx, grant); err != nil {
+			t.Fatal(err)
+		}
+		mapping := &lambda.CreateEventSourceMappingInput{FunctionName: fn.FunctionName, EventSourceArn: aws.String("arn:aws:sqs:::jobs")}
+		for _, want := range []string{"InvalidParameterValueException", ""} {
+			if _, err := k.fns.CreateEventSourceMapping(k.ctx, mapping); refusalOf(err).Code != want {
+				t.Errorf("got %v, want %q", err, want)
+			}
+			time.Sleep(roleAssumable)
+		}
+	})
 }
