@@ -60,20 +60,28 @@ func (r *retrier) recent(change time.Time) bool {
 	return r.t.now().Before(change.Add(crash.Scale(r.t.provider.Schema().Window)))
 }
 
-// freshDependency reports whether the last change to a dependency, by any execution, may still be spreading (S14).
+// freshDependency reports whether the last change to a direct or indirect dependency, by any execution, may still be spreading (S14).
+// An event source needs the new rights of its function's role, although the function has not changed.
 func (r *retrier) freshDependency() bool {
-	t, depends := r.t, r.rec.DependsOn
+	t := r.t
+	todo := slices.Clone(r.rec.DependsOn)
 	if t.wanted != nil { // the template may depend on more than the record does
-		depends = slices.Concat(depends, t.refs(t.wanted.dependsOn))
+		todo = append(todo, t.refs(t.wanted.dependsOn)...)
 	}
-	return slices.ContainsFunc(depends, func(d record.Ref) bool {
-		parent := t.records.Generation(d)
-		if parent == nil {
-			return false
+	seen := map[record.Ref]bool{}
+	for ; len(todo) > 0; todo = todo[1:] {
+		dependency := t.records.Generation(todo[0])
+		if dependency == nil || seen[todo[0]] {
+			continue
 		}
-		p, ok := t.env.Cloud.Provider(parent.Type)
-		return ok && t.now().Before(parent.TouchedAt.Add(crash.Scale(spread*p.Schema().Window)))
-	})
+		seen[todo[0]] = true
+		p, ok := t.env.Cloud.Provider(dependency.Type)
+		if ok && t.now().Before(dependency.TouchedAt.Add(crash.Scale(spread*p.Schema().Window))) {
+			return true
+		}
+		todo = append(todo, dependency.DependsOn...)
+	}
+	return false
 }
 
 // pause shows the refusal and sleeps until the next try. It returns false when the run was stopped.
