@@ -15,11 +15,17 @@ import (
 )
 
 // keepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
-func (a *App) keepParameters(ctx context.Context, id record.StackID, t *target) (last value.Map, err error) {
-	if declared := t.template.Parameters(); slices.ContainsFunc(declared, t.params.MayKeep) {
-		last, err = read(ctx, a, func(v record.View) (value.Map, error) { return plan.LastParameters(v, id) })
-		t.params.Keep(declared, last)
+func (a *App) keepParameters(ctx context.Context, id record.StackID, t *target) (value.Map, error) {
+	declared := t.template.Parameters()
+	if !slices.ContainsFunc(declared, t.params.MayKeep) {
+		return nil, nil
 	}
+	basis, err := read(ctx, a, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, id) })
+	if err != nil {
+		return nil, err
+	}
+	last, err := a.decrypted(ctx, id, basis.Parameters, basis)
+	t.params.Keep(declared, last)
 	return last, err
 }
 

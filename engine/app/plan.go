@@ -116,7 +116,7 @@ func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 // ReplanTakingOver is Replan for a deploy, with more resources to take over: logical ID → physical ID.
 func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]string) (*Change, error) {
 	p, set := c.Plan, c.Plan.SetParameters()
-	t, err := a.targetOfPlan(p, set)
+	t, err := a.targetOfPlan(ctx, p, set)
 	if err == nil && p.Basis.CDK.Rerun {
 		err = a.rerunApp(ctx, t)
 	}
@@ -171,8 +171,9 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 		if p, err := plan.Load(v, status.fingerprint); p != nil || err != nil {
 			return p, err
 		}
-		set, err := plan.LastParameters(v, id)
-		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Basis: record.Basis{Parameters: set},
+		basis, err := plan.LastBasis(v, id)
+		set := basis.Parameters
+		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Basis: basis,
 			Template: plan.TemplateRef{Path: status.Template, Parameters: set, Kept: set.Keys()}}, err
 	})
 	if err != nil {

@@ -60,7 +60,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if p.Verb != plan.VerbDeploy {
 		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", words.Short(p.Fingerprint), p.Verb, a.Line(a.verbArgs(p)...))
 	}
-	t, err := a.targetOfPlan(p, p.Template.Parameters)
+	t, err := a.targetOfPlan(ctx, p, p.Template.Parameters)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +87,11 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	return &Change{Plan: p, workspace: w, params: t.params.Values, takeOver: r.TakeOver}, err
 }
 
-func (a *App) targetOfPlan(p *plan.Plan, inherited value.Map) (*target, error) {
+func (a *App) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Map) (*target, error) {
+	inherited, err := a.decrypted(ctx, p.Stack, inherited, p.Basis)
+	if err != nil {
+		return nil, err
+	}
 	t := &target{file: p.Template.Path, name: p.Stack.Name, region: p.Stack.Scope.Region, planned: p.SetParameters(),
 		params: params.Set{Values: map[string]string{}, Inherited: params.Readable(inherited)}}
 	listed, err := a.listed(t.name)
@@ -127,6 +131,7 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace, t *target) error {
 	for _, name := range now.Keys() {
 		switch planned := p.Template.Parameters[name]; {
 		case value.Equal(now[name], planned):
+		case value.Equal(w.graph.Parameters[name], planned): // an earlier release took only NoEcho parameters for secrets
 		case now[name].HasSensitive():
 			a.forgetParameter(t, name)
 			return Blocked("parameter %s (NoEcho) differs from the plan's. Plans do not store secrets: give it again with --parameters %s",

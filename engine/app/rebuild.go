@@ -45,6 +45,7 @@ func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*
 	for name := range t.params.Values {
 		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.graph.Parameters[name])
 	}
+	survey.Basis.Encrypted = planner.Encrypted(w.graph, survey.Basis.Parameters, w.sealer)
 	takeOver := map[string]string{}
 	for _, u := range survey.Untagged {
 		if u.Physical != "" {

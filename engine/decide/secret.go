@@ -38,7 +38,7 @@ func (s Subject) givesName(it *plan.Item, f *resource.Field) bool {
 	case action.Update: // a key grows with its members, such as a policy's users (S43)
 		members := strings.Fields(s.Record.Key[f.Name])
 		return slices.ContainsFunc(name.Items(), func(v value.Value) bool {
-			return v.Sensitive() && v.IsScalar() && !slices.Contains(members, v.Reveal())
+			return v.HasSecret() && v.IsScalar() && !slices.Contains(members, v.Reveal())
 		})
 	}
 	return it.Action == action.Replace

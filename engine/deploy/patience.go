@@ -99,6 +99,9 @@ func (t *task) finishRunning(ctx context.Context) ending {
 		return failed(err)
 	}
 	if rec.Running = ""; r.State == resource.RequestFailed {
+		if value.OfMap(state.SentParams(rec)).HasSecret() { // the service may quote one (S32)
+			r.Err = resource.Unquoted(r.Err)
+		}
 		rec.Incomplete = r.Err.Error()
 	}
 	if err := t.journal.put(ctx, rec, record.StepPersist(rec.ID), rec.Incomplete); err != nil {

@@ -46,6 +46,17 @@ func LastParameters(v record.View, stack record.StackID) (value.Map, error) {
 	return p.SetParameters(), nil
 }
 
+// LastBasis returns the basis of the run whose parameters a stack has, with its LastParameters.
+func LastBasis(v record.View, stack record.StackID) (record.Basis, error) {
+	runs, err := v.Executions(stack)
+	last := record.LastWithParameters(runs)
+	if err != nil || last == nil {
+		return record.Basis{}, err
+	}
+	set, err := LastParameters(v, stack)
+	return record.Basis{Parameters: set, Encrypted: last.Basis.Encrypted}, err
+}
+
 // Assignments lists parameters as NAME=VALUE, without the values of secrets.
 func Assignments(params value.Map, names []string) string {
 	var out []string

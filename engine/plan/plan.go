@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -131,11 +130,16 @@ func (p *Plan) Note(f words.Fact) { p.Notes = append(p.Notes, f.String()) }
 // Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
 // them.
 func (p *Plan) Secrets(entries []string) []string {
-	if !slices.ContainsFunc(slices.Collect(maps.Values(p.Template.Parameters)), value.Value.HasSensitive) {
+	lacks := func(name string) bool {
+		return p.Template.Parameters[name].HasSensitive() && p.Basis.Encrypted[name] == nil
+	}
+	if !slices.ContainsFunc(p.Template.Parameters.Keys(), lacks) {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(entries), func(w string) bool {
-		return !command.IsSecret(w) && !strings.HasPrefix(w, "file://")
+	return slices.DeleteFunc(slices.Clone(entries), func(entry string) bool {
+		name, _, _ := strings.Cut(entry, "=")
+		needed := strings.HasPrefix(entry, "file://") || (command.IsSecret(entry) && p.Basis.Encrypted[name] == nil)
+		return !needed
 	})
 }
 

@@ -30,7 +30,11 @@ func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
 		return differ, err
 	}
 	last, err := LastParameters(v, p.Stack)
-	same := func(x, y value.Value) bool { return x.HasSensitive() && y.HasSensitive() || value.Equal(x, y) }
+	// A changed secret shows in the resource that uses it. An earlier release stored some of them in the clear.
+	same := func(was, is value.Value) bool {
+		secret := is.HasSensitive() && (was.HasSensitive() || p.Basis.Encrypted != nil)
+		return secret || value.Equal(was, is)
+	}
 	return !maps.EqualFunc(last, p.SetParameters(), same), err
 }
 

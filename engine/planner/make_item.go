@@ -95,6 +95,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.foreseeReplacement(&it, *s)
 	noteNotKept(&it, s.Provider.Schema())
 	m.hideSecrets(it.Fields)
+	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
 	m.keepSubject(&it, s)
 	m.publish(&it, *s)
 	if it.Action == action.Create && len(s.Twins) > 0 {

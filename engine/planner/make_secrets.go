@@ -3,8 +3,12 @@ package planner
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/state"
 )
 
@@ -26,6 +30,30 @@ func (m *maker) hide(fields []diff.Field, secret string) {
 	for i := range fields {
 		f := &fields[i]
 		if slices.ContainsFunc(state.Scalars(f.Observed), func(text string) bool { return strings.Contains(text, secret) }) {
+			f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
+		}
+	}
+}
+
+// hideBorrowed hides the members that others have added to an object, if a resource that adds to it has a secret: a topic's read shows
+// the endpoints of its subscriptions. Neither drift nor a plan knows every secret's value, so they cannot tell which member has it (S32).
+func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields []diff.Field) {
+	if r == nil {
+		return
+	}
+	lendsSecret := sync.OnceValue(func() bool {
+		return slices.ContainsFunc(state.NamesOf(r), func(name string) bool {
+			return slices.ContainsFunc(m.byText()[strings.ToLower(name)], func(by *record.Record) bool {
+				related := by.Type != r.Type && state.Service(by.Type) == state.Service(r.Type)
+				return related && value.OfMap(state.SentParams(by)).HasSecret()
+			})
+		})
+	})
+	for i := range fields {
+		f := &fields[i]
+		param := schema.Param(f.Path.Top())
+		borrowed := f.By == diff.ByCloud && param != nil && param.Shared && param.Name != schema.TagParam
+		if borrowed && f.Observed.IsSet() && lendsSecret() {
 			f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
 		}
 	}

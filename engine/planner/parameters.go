@@ -3,6 +3,7 @@ package planner
 import (
 	"slices"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -26,10 +27,25 @@ func (m *maker) noteParameters(p *plan.Plan, previous value.Map) {
 			reset = append(reset, name)
 		}
 	}
+	p.Basis.Encrypted = Encrypted(m.graph, p.Basis.Parameters, m.env.Sealer)
 	if len(p.Template.Kept) > 0 {
 		p.Note(words.ParametersKept.With(plan.Assignments(now, p.Template.Kept)))
 	}
 	if len(reset) > 0 {
 		p.Note(words.ParametersLeft.With(plan.Assignments(previous, reset)))
 	}
+}
+
+// Encrypted returns record.Basis.Encrypted for the parameters that are set.
+func Encrypted(g *template.Graph, set value.Map, sealer value.Sealer) map[string][]byte {
+	encrypted := map[string][]byte{}
+	for _, name := range g.ImpliedSecrets {
+		if set[name].Sensitive() && sealer.HasKey() {
+			encrypted[name] = sealer.Encrypt(g.Parameters[name].Reveal())
+		}
+	}
+	if len(encrypted) == 0 {
+		return nil
+	}
+	return encrypted
 }

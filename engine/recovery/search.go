@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
@@ -193,6 +194,9 @@ func (s *searcher) byRequest(ctx context.Context) error {
 		}
 		//seed:request-status
 		status, err := s.Request(ctx, name)
+		if value.OfMap(in.Params).HasSecret() { // the service may quote one, and only its hash is left to find it by (S32)
+			status.Err = resource.Unquoted(status.Err)
+		}
 		look := record.Look{Call: "request status", At: status.ServedAt, Result: cmp.Or(string(status.State), "not known")}
 		if err != nil {
 			look.Result = string(resource.KindOf(err))

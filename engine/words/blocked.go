@@ -48,7 +48,7 @@ var (
 	UseOldAgain       = define("blocked.use-old-again",
 		"Choose another name, or use it again: run %1, which leaves %2 unmanaged, then deploy with %3")
 	SecretName = defineRow("blocked.secret-name", "secret in its name",
-		"Its %1 comes from a NoEcho value, which its ID would show in outputs, logs and the store. Remove NoEcho, or use another name.")
+		"Its %1 comes from a NoEcho value or a secret, which its ID would show in outputs, logs and the store. Remove NoEcho, or use another name.")
 	WaitsForBlocked     = defineRow("blocked.waits-for-blocked", "waits for %1", "It waits for %1, which is blocked.")
 	WaitsForReplacement = defineRow("blocked.waits-for-replacement", "waits for %1",
 		"%1 must be replaced first. Plan again after this deploy.")

@@ -8,7 +8,7 @@ var (
 	SecureNotHere = define("template.ssm-secure-not-here", "{{resolve:ssm-secure:…}} is not allowed in %1 of %2")
 	SecretAsName  = define("template.secret-as-name", "%1 identifies the resource and is stored, so it cannot be a secret")
 	NoEchoAsName  = define("template.no-echo-as-name",
-		"%1 is identified by its %2, so the NoEcho value there cannot stay secret. Reclaim deploys such a resource only if it exists already. "+
+		"%1 is identified by its %2, so the secret or NoEcho value there cannot stay secret. Reclaim deploys such a resource only if it exists already. "+
 			"Remove NoEcho, or use another name")
 	SecretInLookup = define("template.secret-in-lookup", "%1 cannot take a NoEcho value, because the name that it asks for is stored")
 	OutputSecret   = define("lookup.output-secret",

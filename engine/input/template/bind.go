@@ -96,6 +96,7 @@ func (b *binder) bind(t *Template) *Graph {
 	b.graph(g)
 	b.addOutputs(g)
 	b.flatten(g)
+	b.implySecrets(g)
 	return g
 }
 

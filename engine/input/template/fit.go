@@ -57,10 +57,7 @@ func (e *evaluation) fitKnown(f *resource.Field, r result) value.Value {
 	default:
 		v = e.fitJSON(f, r)
 	}
-	if r.v.Sensitive() {
-		v = v.AsSensitive()
-	}
-	return v
+	return v.MadeOf(r.v)
 }
 
 // wrong reports a value that does not fit, and returns a placeholder.

@@ -52,11 +52,13 @@ type Graph struct {
 	Base, Stack  string // Base is absolute
 	StackID      string // AWS::StackId
 	Scope        resource.Scope
-	Parameters   value.Map   // every parameter's value; NoEcho ones are sensitive
-	Missing      []string    // the parameters without a value; see Binding.MayLackParameters
-	Resources    []*Resource // dependencies first, otherwise in file order
-	Outputs      []OutputDef // sorted by place in the file
-	Notices      []Notice
+	Parameters   value.Map // every parameter's value; NoEcho ones are sensitive
+	// ImpliedSecrets names the parameters without NoEcho that only sensitive properties use. They are sensitive in Parameters too.
+	ImpliedSecrets []string
+	Missing        []string    // the parameters without a value; see Binding.MayLackParameters
+	Resources      []*Resource // dependencies first, otherwise in file order
+	Outputs        []OutputDef // sorted by place in the file
+	Notices        []Notice
 	// Lookups are still unanswered, so the graph cannot be deployed yet. Answers are those that were used.
 	Lookups []resource.Lookup
 	Answers []resource.Answered

@@ -76,10 +76,14 @@ func (r result) secret() result {
 type mix struct {
 	waits              []string
 	unknown, sensitive bool
+	secrets            []value.Value
 }
 
 func (m *mix) add(v value.Value) {
-	m.sensitive = m.sensitive || v.Sensitive()
+	if v.Sensitive() {
+		m.sensitive = true
+		m.secrets = append(m.secrets, v)
+	}
 	if v.Kind() == value.Unknown {
 		m.unknown, m.waits = true, append(m.waits, v.Waits()...)
 	}
@@ -93,5 +97,5 @@ func (m *mix) apply(v value.Value) value.Value {
 	if m.sensitive {
 		v = v.AsSensitive()
 	}
-	return v
+	return v.MadeOf(m.secrets...)
 }

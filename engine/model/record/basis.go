@@ -13,6 +13,8 @@ type Basis struct {
 	Answers []resource.Answered `json:"answers,omitempty"` // sealed
 	// Parameters are those that were set rather than left to their defaults, sealed. Nil where an older version wrote it, or the template has none.
 	Parameters value.Map `json:"parameters,omitzero"`
+	// Encrypted has the values of those Parameters that are secret without NoEcho, since they keep their values like all others.
+	Encrypted map[string][]byte `json:"encrypted,omitempty"`
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
 	CDK      CDK    `json:"cdk,omitzero"`

@@ -18,5 +18,5 @@ func (s *Schema) identifies(f *Field) bool {
 
 // Exposes reports whether the object's identifier would show a secret in a param's value (S32).
 func (s *Schema) Exposes(f *Field, v value.Value) bool {
-	return !f.Sensitive && v.HasSensitive() && s.identifies(f) // a Sensitive param is marked whatever the template gives
+	return !f.Sensitive && v.HasSecret() && s.identifies(f) // a Sensitive param is marked whatever the template gives
 }

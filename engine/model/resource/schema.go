@@ -192,7 +192,7 @@ func (s *Schema) Gives(attr string) bool {
 
 // Conceal marks Derived values as sensitive if their source is sensitive in any of the known params. A read alone cannot know that.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
-	if !slices.ContainsFunc(known, func(m value.Map) bool { return hasSecret(value.OfMap(m)) }) {
+	if !slices.ContainsFunc(known, func(m value.Map) bool { return value.OfMap(m).HasSecret() }) {
 		return read
 	}
 	for _, o := range s.Outputs { // an output may repeat the param of its name
@@ -201,7 +201,7 @@ func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 			for step := range strings.SplitSeq(o.Name, ".") {
 				sent = sent.Get(step)
 			}
-			if v := read[o.Name]; v.Kind() == value.String && hasSecret(sent) && !slices.Contains(s.Key, o.Name) {
+			if v := read[o.Name]; v.Kind() == value.String && sent.HasSecret() && !slices.Contains(s.Key, o.Name) {
 				read = read.With(o.Name, v.AsSensitive())
 			}
 		}
@@ -217,8 +217,6 @@ func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 	}
 	return read
 }
-
-func hasSecret(v value.Value) bool { return v.HasSensitive() || v.HasReference() }
 
 // CreateCall names the call that makes an object.
 func (s *Schema) CreateCall() string { return cmp.Or(s.Create, "create") }

@@ -31,6 +31,9 @@ func (v Value) HasReference() bool {
 	})
 }
 
+// HasSecret reports whether anything in v is sensitive or refers to a secret.
+func (v Value) HasSecret() bool { return v.HasSensitive() || v.HasReference() }
+
 // WithSecrets returns v with each reference replaced by its secret. Every text that has one is sensitive.
 func (v Value) WithSecrets(secrets map[string]string) Value {
 	if !v.HasReference() {
@@ -40,7 +43,12 @@ func (v Value) WithSecrets(secrets map[string]string) Value {
 		if !e.HasReference() {
 			return e
 		}
-		return Of(reference.ReplaceAllStringFunc(e.Reveal(), func(ref string) string { return secrets[ref] })).AsSensitive()
+		sources := []Value{e}
+		text := reference.ReplaceAllStringFunc(e.Reveal(), func(ref string) string {
+			sources = append(sources, Of(secrets[ref]).AsSensitive())
+			return secrets[ref]
+		})
+		return Of(text).MadeOf(sources...)
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 )
 
@@ -55,21 +54,4 @@ func (v Value) show(b *bytes.Buffer) {
 		j, _ := marshalPlain(v)
 		b.Write(j)
 	}
-}
-
-// Mask replaces each of v's secrets in a text from outside.
-func (v Value) Mask(text, mask string) string {
-	var secrets []string
-	v.Walk("", func(_ Path, e Value) bool {
-		if e.sensitive && e.Reveal() != "" {
-			secrets = append(secrets, e.Reveal())
-		}
-		return true
-	})
-	// Longest first: masking a part of a longer secret would leave the rest of it readable.
-	slices.SortFunc(secrets, func(a, b string) int { return len(b) - len(a) })
-	for _, secret := range secrets {
-		text = strings.ReplaceAll(text, secret, mask)
-	}
-	return text
 }

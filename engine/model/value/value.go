@@ -45,8 +45,9 @@ type Value struct {
 // hidden is the content of a sensitive value. It is behind two pointers because fmt ignores Formatter for unexported fields and %p, and
 // follows one pointer.
 type hidden struct {
-	text string
-	data any
+	text  string
+	data  any
+	parts []string // the secrets that a text was made of
 }
 
 func (v Value) content() (text string, data any) {
@@ -152,7 +153,7 @@ func (v Value) AsSensitive() Value {
 		v.sensitive = true
 		return v
 	}
-	h := &hidden{text, data}
+	h := &hidden{text, data, v.parts()}
 	return Value{kind: v.kind, sensitive: true, data: &h}
 }
 

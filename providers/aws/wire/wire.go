@@ -162,12 +162,11 @@ func Conceal(err error, params value.Map) error {
 	if !ok || e.Err == nil || resource.Interrupted(err) {
 		return err
 	}
-	secrets := []value.Value{value.OfMap(params)}
-	secrets[0].Walk("", func(_ value.Path, v value.Value) bool {
-		secrets = append(secrets, Like(v, value.Of(quoting.Replace(v.Reveal()))))
-		return true
-	})
-	text := value.Of(secrets).Mask(e.Err.Error(), "(sensitive)")
+	var secrets []string
+	for _, secret := range value.OfMap(params).RevealSecrets() {
+		secrets = append(secrets, secret, quoting.Replace(secret))
+	}
+	text := value.Of(secrets).AsSensitive().Mask(e.Err.Error(), "(sensitive)")
 	if text == e.Err.Error() {
 		return err
 	}

@@ -1,0 +1,44 @@
+package value
+
+import (
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/hmac"
+	"crypto/sha256"
+	"slices"
+)
+
+// Encrypt returns a text in a form that only Decrypt of the same key can read; nil without a key.
+// Equal texts give equal bytes, so that equal plans keep their fingerprint. That tells no more than their hashes do.
+func (s Sealer) Encrypt(text string) []byte {
+	if !s.HasKey() {
+		return nil
+	}
+	aead := s.aead()
+	nonce := slices.Clip(s.derive("iv " + text)[:aead.NonceSize()])
+	return aead.Seal(nonce, nonce, []byte(text), nil)
+}
+
+// Decrypt reverses Encrypt. ok is false if the bytes are damaged, or were encrypted under another key.
+func (s Sealer) Decrypt(encrypted []byte) (text string, ok bool) {
+	aead := s.aead()
+	size := aead.NonceSize()
+	if !s.HasKey() || len(encrypted) < size {
+		return "", false
+	}
+	plain, err := aead.Open(nil, encrypted[:size], encrypted[size:], nil)
+	return string(plain), err == nil
+}
+
+func (s Sealer) aead() cipher.AEAD {
+	block, _ := aes.NewCipher(s.derive("key")) // neither fails with a key of 32 bytes
+	aead, _ := cipher.NewGCM(block)
+	return aead
+}
+
+// derive returns 32 secret bytes for one purpose. No value's canonical form begins with a zero byte, so no stored hash equals them.
+func (s Sealer) derive(purpose string) []byte {
+	mac := hmac.New(sha256.New, s.key)
+	mac.Write([]byte("\x00encryption " + purpose))
+	return mac.Sum(nil)
+}

@@ -1,0 +1,62 @@
+package value
+
+import (
+	"slices"
+	"strings"
+)
+
+// MadeOf returns v as a value that was computed from others. It is sensitive if one of them is, and Mask then also finds their
+// secrets: a service may quote only the password in a connection string.
+func (v Value) MadeOf(sources ...Value) Value {
+	if !slices.ContainsFunc(sources, Value.Sensitive) {
+		return v
+	}
+	v = v.AsSensitive()
+	if v.kind != String {
+		return v
+	}
+	made := &hidden{text: v.Reveal()}
+	for _, source := range sources {
+		switch parts := source.parts(); {
+		case len(parts) > 0:
+			made.parts = append(made.parts, parts...)
+		case source.sensitive && source.IsScalar():
+			made.parts = append(made.parts, source.Reveal())
+		}
+	}
+	slices.Sort(made.parts)
+	made.parts = slices.Compact(made.parts)
+	v.data = &made
+	return v
+}
+
+func (v Value) parts() []string {
+	if h, ok := v.data.(**hidden); ok {
+		return (*h).parts
+	}
+	return nil
+}
+
+// RevealSecrets returns the sensitive texts in v, and the secrets that they were made of.
+func (v Value) RevealSecrets() []string {
+	var secrets []string
+	v.Walk("", func(_ Path, e Value) bool {
+		if e.sensitive {
+			secrets = append(secrets, e.Reveal())
+			secrets = append(secrets, e.parts()...)
+		}
+		return true
+	})
+	return slices.DeleteFunc(secrets, func(secret string) bool { return secret == "" })
+}
+
+// Mask replaces each of v's secrets in a text from outside.
+func (v Value) Mask(text, mask string) string {
+	secrets := v.RevealSecrets()
+	// Longest first: masking a part of a longer secret would leave the rest of it readable.
+	slices.SortFunc(secrets, func(a, b string) int { return len(b) - len(a) })
+	for _, secret := range secrets {
+		text = strings.ReplaceAll(text, secret, mask)
+	}
+	return text
+}
