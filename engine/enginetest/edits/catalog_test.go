@@ -167,6 +167,18 @@ var catalog = []*kind{
 		description,
 		tags,
 	}},
+	// It stays as it is, because CloudFormation refuses another ServiceToken.
+	{name: "Handler", typ: "AWS::Lambda::Function", single: true, properties: []property{
+		has("Role", required, "!GetAtt <Role>.Arn"),
+		has("Code", required, "{ZipFile: pass}\nRuntime: python3.13\nHandler: index.handler"),
+		has("FunctionName", required|unique, "handler-%n"),
+	}},
+	{name: "Custom", typ: "Custom::Thing", properties: []property{
+		has("ServiceToken", required|immutable, "!GetAtt <Handler>.Arn"),
+		has("Name", required|immutable, "a", "b"),
+		has("Content", required, "first", "First", `""`, "!Ref <Queue>"),
+		has("Size", optional, "1", `"1"`, "[1, 2]"),
+	}},
 	{name: "Source", typ: "AWS::Lambda::EventSourceMapping", single: true, properties: []property{
 		has("FunctionName", required|unique, "!Ref <Function>", "!GetAtt <Function>.Arn"),
 		has("EventSourceArn", required|immutable|unique, "!GetAtt <Queue>.Arn"),
@@ -367,7 +379,8 @@ var catalog = []*kind{
 			// Each pair looks alike, and is an edit.
 			`'{"a": 1, "b": 2}'`, `'{"b":2,"a":1}'`, `"1"`, `"1.0"`, "shop.example", "shop.example.", `"true"`, `"True"`,
 			"!Ref <Logs>", "!GetAtt <Key>.Arn", "!GetAtt <Role>.RoleId", "!Ref <Secret>", "!GetAtt <Api>.ApiEndpoint", "!Ref <Task>",
-			"!GetAtt <Database>.Endpoint.Address", `!Sub "${<Launch>}@${<Launch>.LatestVersionNumber}"`),
+			"!GetAtt <Database>.Endpoint.Address", "!Ref <Custom>", `!Sub "content ${<Custom>.Content}"`,
+			`!Sub "${<Launch>}@${<Launch>.LatestVersionNumber}"`),
 		description,
 	}},
 }

@@ -21,7 +21,7 @@
 //   - One run with the plan's approvals succeeds. After a mishap, the same approvals do.
 //   - Then the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs are those of a fresh deploy of the same template, apart from assigned IDs and generated names.
-//   - A run that stops early has deleted nothing, unless all its creates and updates were done.
+//   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
 //   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
 //   - The destroy leaves only what is retained.
 //
@@ -31,5 +31,5 @@
 //
 //   - Properties that AWS keeps when they are dropped, and the order of lists.
 //   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
-//   - Parameters, nested stacks, imports and custom resources, which have their own tests.
+//   - Parameters and nested stacks, which have their own tests.
 package edits

@@ -59,8 +59,7 @@ func takeObjects(parent map[string]any) []object {
 		delete(parent, list)
 		for _, item := range items {
 			fields := item.(map[string]any)
-			// No template describes a snapshot, or what the cloud makes itself, such as a VPC's default group.
-			if fields["type"] == "AWS::RDS::DBSnapshot" || fields["madeBy"] == 0.0 {
+			if isByProduct(fields) {
 				continue
 			}
 			objects = append(objects, takeObjects(fields)...)
@@ -68,6 +67,13 @@ func takeObjects(parent map[string]any) []object {
 		}
 	}
 	return objects
+}
+
+// isByProduct reports whether no template describes an object: a snapshot, the bucket for the answers of custom resources, or what the
+// cloud makes itself, such as a VPC's default group.
+func isByProduct(fields map[string]any) bool {
+	id, _ := fields["id"].(string)
+	return fields["type"] == "AWS::RDS::DBSnapshot" || strings.HasPrefix(id, "reclaim-answers-") || fields["madeBy"] == 0.0
 }
 
 func newObject(fields map[string]any, idMember string) object {
@@ -200,7 +206,7 @@ func (t template) omittedName(id string) (property string, ok bool) {
 }
 
 // history matches the members that tell when and how an object came to be as it is.
-var history = regexp.MustCompile(`^(madeBy|revision|LastModifiedDate|Doing|Until|till|reclaim:.*|change .*|.*(At|Till))$`)
+var history = regexp.MustCompile(`^(madeBy|revision|invoked|LastModifiedDate|Doing|Until|till|reclaim:.*|change .*|.*(At|Till))$`)
 
 // appendSettings adds a line for each scalar below a path. It ignores the order of lists, and so an item of a list is one line.
 func appendSettings(list lines, path string, value any) lines {

@@ -76,7 +76,7 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 	}
 	pl.checkPlan(change, t)
 	if grants == nil {
-		grants = deploy.GrantsOf(rig.Approved(change).Approvals)
+		grants = grantsFor(change)
 	}
 	grants.GiveAll(change.Plan, plan.GrantChange) // --yes
 
@@ -96,8 +96,19 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 	case m.harmless():
 		fail("the plan's approvals did not deploy it", "%s", result.Summary)
 	default:
-		pl.checkDeletesCameLast(change, t, before)
+		pl.checkStopped(change, t, before)
 		pl.recover()
+	}
+	return grants
+}
+
+// grantsFor returns what a plan asks for. Only a custom resource gets more, since no plan knows whether its handler will replace it.
+func grantsFor(change *app.Change) deploy.Grants {
+	grants := deploy.GrantsOf(rig.Approved(change).Approvals)
+	for _, item := range change.Plan.Items {
+		if item.Type == kindNamed("Custom").typ && item.Action == action.Update {
+			grants.Give(item.ID, plan.GrantReplace)
+		}
 	}
 	return grants
 }

@@ -1,6 +1,7 @@
 package edits
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -79,11 +80,8 @@ func (pl *player) checkPlan(change *app.Change, t template) {
 
 func deletesFirst(item *plan.Item) bool { return item.Order == plan.DeleteFirst }
 
-// checkDeletesCameLast checks a deploy that stopped. If it has deleted anything, the cloud has all that the template asks for.
-func (pl *player) checkDeletesCameLast(change *app.Change, t template, before []object) {
-	if change.Plan.Any(deletesFirst) {
-		return
-	}
+// checkStopped checks what a deploy has deleted before it stopped.
+func (pl *player) checkStopped(change *app.Change, t template, before []object) {
 	p := pl.start()
 	defer p.end()
 	after := pl.objects(p)
@@ -91,10 +89,33 @@ func (pl *player) checkDeletesCameLast(change *app.Change, t template, before []
 		if o.isAmong(after) {
 			continue
 		}
-		if missing := freshPicture(t).settings.minus(pictureOf(after, nil, t).settings); len(missing) > 0 {
-			fail("a delete did not come last", "%s of %s is gone, and the cloud still lacks:\n%s", o.id, o.owner, strings.Join(missing, "\n"))
+		if !change.Plan.Any(deletesFirst) {
+			checkDeleteCameLast(o, after, t)
 		}
+		if !slices.ContainsFunc(after, func(other object) bool { return other.id == o.id }) {
+			pl.checkNotExported(p, o)
+		}
+	}
+}
+
+// checkDeleteCameLast checks that the cloud has all that the template asks for, since an object was deleted.
+func checkDeleteCameLast(deleted object, after []object, t template) {
+	if missing := freshPicture(t).settings.minus(pictureOf(after, nil, t).settings); len(missing) > 0 {
+		fail("a delete did not come last", "%s of %s is gone, and the cloud still lacks:\n%s",
+			deleted.id, deleted.owner, strings.Join(missing, "\n"))
+	}
+}
+
+// checkNotExported checks that no other stack can import an object that is deleted.
+func (pl *player) checkNotExported(p *process, deleted object) {
+	known := versions(pl.all, deleted.owner)
+	if !slices.ContainsFunc(known, func(r resource) bool { return r.exported }) {
 		return
+	}
+	const importer = "Resources: {User: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue export-%d}}}"
+	change, err := pl.planText(p, "importer", fmt.Sprintf(importer, known[0].number))
+	if err == nil && change.Plan.Item("User", 0).Desired["Value"].Reveal() == deleted.id {
+		fail("an export outlives its resource", "%s of %s", deleted.id, deleted.owner)
 	}
 }
 

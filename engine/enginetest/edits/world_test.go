@@ -19,17 +19,24 @@ import (
 
 // A world is a simulated cloud, a store, and one stack in them. Each of its commands is a process of its own.
 type world struct {
-	dir   string
-	cloud *awssim.Server
-	stack record.StackID // known from the first plan on
-	log   strings.Builder
+	dir     string
+	cloud   *awssim.Server
+	handler *handler
+	stack   record.StackID // known from the first plan on
+	log     strings.Builder
 }
 
 // rest is longer than every delay of the cloud.
 const rest = time.Hour
 
 func newWorld() *world {
-	return &world{dir: must(os.MkdirTemp("", "edits-")), cloud: must(awssim.New(awssim.Config{ID: "sim-edits"}))}
+	w := &world{
+		dir:     must(os.MkdirTemp("", "edits-")),
+		cloud:   must(awssim.New(awssim.Config{ID: "sim-edits"})),
+		handler: &handler{things: map[string]object{}},
+	}
+	w.cloud.HandleCustomResources(w.handler.handle)
+	return w
 }
 
 func (w *world) close() { check(errors.Join(w.cloud.Close(), os.RemoveAll(w.dir))) }
@@ -43,11 +50,15 @@ func (w *world) plan(p *process, t template) *app.Change {
 	if t == nil {
 		return must(p.PlanDestroy(p.ctx, w.stack))
 	}
-	file := filepath.Join(w.dir, "shop.yaml")
-	check(os.WriteFile(file, []byte(t.String()), 0o600))
-	change := must(p.Plan(p.ctx, app.PlanRequest{Target: file}))
+	change := must(w.planText(p, "shop", t.String()))
 	w.stack = change.Plan.Stack
 	return change
+}
+
+func (w *world) planText(p *process, stack, text string) (*app.Change, error) {
+	file := filepath.Join(w.dir, stack+".yaml")
+	check(os.WriteFile(file, []byte(text), 0o600))
+	return p.Plan(p.ctx, app.PlanRequest{Target: file})
 }
 
 // apply runs a plan, and notes the changing calls and the result.
@@ -92,7 +103,7 @@ func (w *world) recover() {
 }
 
 func (w *world) objects(p *process) []object {
-	return objectsOf(w.cloud.State(), must(p.Records(p.ctx, w.stack)).Records)
+	return append(objectsOf(w.cloud.State(), must(p.Records(p.ctx, w.stack)).Records), w.handler.objects()...)
 }
 
 func (w *world) notePlan(change *app.Change) {
