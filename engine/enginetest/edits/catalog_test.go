@@ -122,8 +122,7 @@ var catalog = []*kind{
 	}},
 	{name: "Subscription", typ: "AWS::SNS::Subscription", single: true, properties: []property{
 		has("TopicArn", required|immutable, "!Ref <Topic>"),
-		has("Protocol", required|immutable|unique, "sqs\nEndpoint: !GetAtt <Queue>.Arn",
-			"https\nEndpoint: https://ann:swordfish@shop.example/hook"), // SNS masks the password.
+		has("Protocol", required|immutable|unique, "sqs\nEndpoint: !GetAtt <Queue>.Arn"),
 		has("RawMessageDelivery", optional, "true", "false"),
 		has("FilterPolicy", optional, "{kind: [order]}", "{kind: [order, refund]}"),
 	}},

@@ -3,6 +3,7 @@
 //
 //	-run Random -rapid.seed 7 -rapid.checks 1000   other stories, and more of them; `make explore` does that
 //	-run Random -kinds 'Queue|Alarm'               stories about some kinds of resources
+//	-run Random -mishaps 'killed|lost'             stories with some kinds of mishaps
 //	-run Every/Function/Environment                each value of one property
 //
 // # Stories
@@ -22,6 +23,7 @@
 //   - Then the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs are those of a fresh deploy of the same template, apart from assigned IDs and generated names.
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
+//   - While a resource is held back, no other moves away from an object that both were to leave.
 //   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
 //   - The destroy leaves only what is retained.
 //

@@ -14,9 +14,13 @@ import (
 
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
 )
 
-var onlyKinds = flag.String("kinds", ".", "regular expression of the kinds of resources that the random stories are about")
+var (
+	onlyKinds   = flag.String("kinds", ".", "regular expression of the kinds of resources in the random stories")
+	onlyMishaps = flag.String("mishaps", ".", "regular expression of the mishaps in the random stories")
+)
 
 func TestMain(m *testing.M) {
 	flag.Set("rapid.seed", cmp.Or(os.Getenv("RAPID_SEED"), "1"))
@@ -27,6 +31,7 @@ func TestMain(m *testing.M) {
 
 func TestRandomEdits(t *testing.T) {
 	t.Parallel()
+	stories := rapid.Custom(chosenSubject(t).drawStory)
 	var failing story
 	var failed *failure
 	defer func() {
@@ -35,7 +40,7 @@ func TestRandomEdits(t *testing.T) {
 		}
 	}()
 	rapid.Check(t, func(rt *rapid.T) {
-		s := stories(chosenKinds(t)).Draw(rt, "story")
+		s := stories.Draw(rt, "story")
 		if got, log := play(t, s); got != nil && !isPending(got, log) {
 			failing = s
 			failed = got
@@ -44,13 +49,17 @@ func TestRandomEdits(t *testing.T) {
 	})
 }
 
-func chosenKinds(t *testing.T) []*kind {
-	pattern := regexp.MustCompile(*onlyKinds)
-	chosen := slices.DeleteFunc(slices.Clone(catalog), func(k *kind) bool { return !pattern.MatchString(k.name) })
-	if len(chosen) == 0 {
-		t.Fatalf("no kind matches %s", pattern)
+// chosenSubject returns the subject that the flags name.
+func chosenSubject(t *testing.T) subject {
+	kinds, mishaps := regexp.MustCompile(*onlyKinds), regexp.MustCompile(*onlyMishaps)
+	about := subject{
+		kinds:   lists.Filter(catalog, func(k *kind) bool { return kinds.MatchString(k.name) }),
+		mishaps: lists.Filter(usualMishaps, func(m mishapKind) bool { return mishaps.MatchString(string(m)) }),
 	}
-	return chosen
+	if len(about.kinds) == 0 || len(about.mishaps) == 0 {
+		t.Fatal("-kinds or -mishaps matches nothing")
+	}
+	return about
 }
 
 // Each property takes each of its values in turn, is dropped if it may be, and goes back to the first.

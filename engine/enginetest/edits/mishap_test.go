@@ -38,10 +38,13 @@ var faults = map[mishapKind]awssim.FaultKind{
 	answerLost:   awssim.ExecutedUnanswered,
 }
 
-func drawMishap(t *rapid.T) mishap {
-	kind := pick(t, []mishapKind{
-		killed, killed, killed, denied, denied, handlerFails, requestLost, answerLost, ignored, lagging, withheld, meddled, meddled,
-	})
+// usualMishaps has each kind as often as it is worth trying.
+var usualMishaps = []mishapKind{
+	killed, killed, killed, denied, denied, handlerFails, requestLost, answerLost, ignored, lagging, withheld, meddled, meddled,
+}
+
+func drawMishap(t *rapid.T, kinds []mishapKind) mishap {
+	kind := pick(t, kinds)
 	switch kind {
 	case killed:
 		return mishap{kind, pick(t, upTo(16))}

@@ -78,11 +78,14 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 	if grants == nil {
 		grants = grantsFor(change)
 	}
-	grants.GiveAll(change.Plan, plan.GrantChange) // --yes
+	// The command line does this with --yes and --allow-replace.
+	grants.GiveAll(change.Plan, plan.GrantChange)
+	grants.FinishReplacements(change.Plan)
+	given, held := withhold(m, change, grants)
 
 	before := pl.objects(p)
 	p.expect(m)
-	result := pl.apply(p, change, app.ApplyRequest{Approvals: withhold(m, change, grants).Approvals(change.Plan)})
+	result := pl.apply(p, change, app.ApplyRequest{Approvals: given.Approvals(change.Plan)})
 	p.end()
 	time.Sleep(rest)
 
@@ -97,6 +100,7 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 		fail("the plan's approvals did not deploy it", "%s", result.Summary)
 	default:
 		pl.checkStopped(change, t, before)
+		pl.checkHeldWhole(held, t, result)
 		pl.recover()
 	}
 	return grants
@@ -113,15 +117,16 @@ func grantsFor(change *app.Change) deploy.Grants {
 	return grants
 }
 
-// withhold returns the grants without those for one replacement, if that is the mishap.
-func withhold(m mishap, change *app.Change, grants deploy.Grants) deploy.Grants {
+// withhold returns the grants without those for one replacement, if that is the mishap, and the resource that is held back so.
+func withhold(m mishap, change *app.Change, grants deploy.Grants) (given deploy.Grants, held string) {
 	replacements := deploy.Grants{}.Lacking(change.Plan, plan.GrantReplace)
 	if m.kind != withheld || len(replacements) == 0 {
-		return grants
+		return grants, ""
 	}
-	fewer := maps.Clone(grants)
-	fewer[replacements[m.after%len(replacements)].ID] = map[plan.Grant]bool{plan.GrantChange: true}
-	return fewer
+	held = replacements[m.after%len(replacements)].ID
+	given = maps.Clone(grants)
+	given[held] = map[plan.Grant]bool{plan.GrantChange: true}
+	return given, held
 }
 
 // checkDeployed checks all that must hold after a deploy that succeeded.

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 )
 
@@ -116,6 +117,24 @@ func (pl *player) checkNotExported(p *process, deleted object) {
 	change, err := pl.planText(p, "importer", fmt.Sprintf(importer, known[0].number))
 	if err == nil && change.Plan.Item("User", 0).Desired["Value"].Reveal() == deleted.id {
 		fail("an export outlives its resource", "%s of %s", deleted.id, deleted.owner)
+	}
+}
+
+// checkHeldWhole checks that nothing has moved away from a resource that the one which is held back was to leave too.
+func (pl *player) checkHeldWhole(held string, t template, result app.Result) {
+	if held == "" || len(pl.tried) != 2 {
+		return
+	}
+	leaves := func(id, used string) bool {
+		was, now := pl.tried[0].find(id), t.find(id)
+		return was != nil && now != nil && slices.Contains(was.uses(0), used) && !slices.Contains(now.uses(0), used)
+	}
+	for _, used := range pl.tried[0] {
+		for _, item := range result.Items {
+			if item.Result == event.Done && leaves(held, used.id) && leaves(item.ID, used.id) {
+				fail("a change was split", "%s has left %s, and %s has not", item.ID, used.id, held)
+			}
+		}
 	}
 }
 

@@ -50,13 +50,14 @@ type author struct {
 	numbers  int // how many are given out
 }
 
-// stories draws stories about some kinds, and about those that they refer to.
-func stories(kinds []*kind) *rapid.Generator[story] {
-	return rapid.Custom(func(t *rapid.T) story { return drawStory(t, kinds) })
+// A subject is what stories are about.
+type subject struct {
+	kinds   []*kind // and those that they refer to
+	mishaps []mishapKind
 }
 
-func drawStory(t *rapid.T, kinds []*kind) story {
-	a := &author{t: t, kinds: kinds}
+func (about subject) drawStory(t *rapid.T) story {
+	a := &author{t: t, kinds: about.kinds}
 	for range rapid.IntRange(1, 3).Draw(t, "resources") {
 		a.addAny()
 	}
@@ -69,7 +70,7 @@ func drawStory(t *rapid.T, kinds []*kind) story {
 		}
 		next := step{template: a.template}
 		if a.oneIn(3) {
-			next.mishap = drawMishap(t)
+			next.mishap = drawMishap(t, about.mishaps)
 			next.repeated = a.oneIn(2)
 		}
 		s = append(s, next)
