@@ -47,8 +47,8 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 		if end := t.preflight(ctx, s); end.ended() {
 			return end
 		}
-		if c := t.newCandidate(s.Finding, s.Look.Ours); c != "" {
-			return ends(event.Uncertain, words.RunAppeared.With(c, t.line("recover", t.stack.String())))
+		if end := t.refuseNewCandidates(ctx, s); end.ended() {
+			return end
 		}
 		former := rec.Intent
 		rec.Intent = t.newIntent(s)
@@ -74,15 +74,24 @@ func (t *task) replay(ctx context.Context, s *decide.Subject) ending {
 	return proceed
 }
 
-// newCandidate returns an object with our tags that the finding missed. The earlier request may have created it.
-func (t *task) newCandidate(f *recovery.Finding, ours []resource.Candidate) string {
-	for _, c := range ours {
+// refuseNewCandidates stops a retry at an object with our tags that the finding missed, since an earlier request may have created it.
+// Replaced and retained versions have those tags too, but other requests made them.
+func (t *task) refuseNewCandidates(ctx context.Context, s *decide.Subject) ending {
+	for _, c := range s.Look.Ours {
 		physical := t.provider.Schema().Physical(c.Key)
-		if !slices.ContainsFunc(f.Candidates, func(judged recovery.Candidate) bool { return judged.Physical == physical }) {
-			return physical
+		if slices.ContainsFunc(s.Finding.Candidates, func(judged recovery.Candidate) bool { return judged.Physical == physical }) {
+			continue
+		}
+		explained, err := s.Explained(ctx, &c.Observation)
+		if err != nil {
+			return failed(err)
+		}
+		madeByThisCreate := slices.Contains(s.Record.Nonces(), c.Observation.Owner[resource.TagNonce])
+		if madeByThisCreate || !explained {
+			return ends(event.Uncertain, words.RunAppeared.With(physical, t.line("recover", t.stack.String())))
 		}
 	}
-	return ""
+	return proceed
 }
 
 // renewIntent replaces an intent that is known to have created nothing.

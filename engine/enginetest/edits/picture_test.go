@@ -101,8 +101,9 @@ func (o object) isAt(physical string) bool {
 	return strings.EqualFold(physical, o.id) || (len(parts) > 1 && parts[len(parts)-1] == o.id)
 }
 
+// isAmong reports whether an object is in a list, or else one that has taken its name.
 func (o object) isAmong(objects []object) bool {
-	return slices.ContainsFunc(objects, func(other object) bool { return other.madeBy == o.madeBy })
+	return slices.ContainsFunc(objects, func(other object) bool { return other.id == o.id })
 }
 
 var ownerTag = regexp.MustCompile(`"reclaim:resource"(?:,"Value")?:"(\w+)"`)

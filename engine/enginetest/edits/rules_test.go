@@ -93,9 +93,7 @@ func (pl *player) checkStopped(change *app.Change, t template, before []object) 
 		if !change.Plan.Any(deletesFirst) {
 			checkDeleteCameLast(o, after, t)
 		}
-		if !slices.ContainsFunc(after, func(other object) bool { return other.id == o.id }) {
-			pl.checkNotExported(p, o)
-		}
+		pl.checkNotExported(p, o)
 	}
 }
 
