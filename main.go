@@ -94,7 +94,7 @@ func environment() app.Env {
 		NewStoreAdmin: func(o app.StoreOptions) app.StoreAdmin { return storeAdmin(o) },
 		Discover:      store.Discover,
 		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Slow: providers.Slow, Wait: providers.Wait,
-			Refused: providers.Refused, Actions: providers.Actions},
+			Refused: providers.Refused, Actions: providers.Actions, Permissions: providers.Permissions},
 		OpenCloud: openCloud,
 		MachineID: store.MachineID,
 		Owner:     store.Owner,

@@ -23,6 +23,7 @@ var rules = map[string][]string{
 
 	"engine/model/value":         nil,
 	"engine/model/action":        nil,
+	"engine/model/access":        nil,
 	"engine/model/verdict":       {"engine/model/resource"},
 	"engine/words":               nil,
 	"engine/support/command":     nil,
@@ -66,7 +67,7 @@ var rules = map[string][]string{
 	"engine/app": {"engine/..."}, // gets stores and providers from main
 
 	"providers": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/support/crash", "engine/input/asset", "engine/input/assembly",
-		"engine/input/macro", "providers/..."},
+		"engine/input/macro", "engine/model/access", "providers/..."},
 	"providers/aws/...": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/words", "engine/support/crash", "engine/support/command",
 		"engine/support/trace", "engine/input/asset", "engine/input/assembly", "providers/aws/..."},
 	"providers/std/...":      {"engine/model/resource", "engine/model/value", "engine/support/crash"},
@@ -77,8 +78,8 @@ var rules = map[string][]string{
 	"store":           {"engine/words", "engine/model/record", "engine/model/resource", "engine/model/value", "engine/support/crash"},
 	"store/bucket":    nil,
 	"store/teamlog":   {"engine/model/record", "engine/model/resource", "store/bucket"},
-	"store/s3bucket":  {"store/bucket", "providers/aws/session"},
-	"store/locate":    {"engine/model/record", "store/..."},
+	"store/s3bucket":  {"engine/model/access", "store/bucket", "providers/aws/session"},
+	"store/locate":    {"engine/model/access", "engine/model/record", "store/..."},
 	"store/s3test":    {"engine/enginetest/testtool"},
 	"store/storetest": {"engine/model/record", "engine/model/resource", "engine/model/value"},
 
@@ -116,7 +117,7 @@ var others = map[string][]string{
 	"go.etcd.io/bbolt/...":   {"store/..."},
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
-	"go.yaml.in/yaml/v3/...": {"engine/input/cfn", "engine/input/template", "engine/input/project"},
+	"go.yaml.in/yaml/v3/...": {"engine/input/cfn", "engine/input/template", "engine/input/project", "engine/enginetest/stacks"},
 	"charm.land/bubbles/...": {"ui/tui/..."},
 }
 

@@ -26,6 +26,8 @@ var moreActions = map[string]map[string][]string{
 	"AWS::CodeBuild::Project":            passRole,
 	"AWS::Config::ConfigurationRecorder": passRole,
 	"AWS::DLM::LifecyclePolicy":          passRole,
+	"AWS::Events::Rule":                  {"list": {"events:ListEventBuses"}, "update": {"events:DisableRule", "events:EnableRule"}},
+	"AWS::IAM::Role":                     {"read": {"iam:ListInstanceProfilesForRole"}},
 	"AWS::IAM::Policy":                   {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy", "iam:GetRole", "iam:ListRoleTags"}},
 	"AWS::IAM::RolePolicy":               {"read": {"iam:GetRole", "iam:ListRoleTags"}},
 	"AWS::Lambda::Function":              {"delete": {"ec2:DescribeNetworkInterfaces", "lambda:ListFunctions"}},
@@ -33,13 +35,16 @@ var moreActions = map[string]map[string][]string{
 	"AWS::SNS::Subscription":             {"read": {"sns:ListSubscriptionsByTopic", "sns:ListSubscriptions"}},
 	"AWS::Route53::RecordSet":            recordActions,
 	"AWS::Route53::RecordSetGroup":       recordActions,
+	"AWS::S3::Bucket":                    {"read": {"s3:ListBucketVersions"}},
+	"AWS::SQS::Queue":                    {"read": {"sqs:GetQueueUrl"}},
 	"AWS::SNS::TopicPolicy":              oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
 	"AWS::SQS::QueuePolicy":              oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),
 }
 
 var passRole = map[string][]string{"create": {"iam:PassRole"}, "update": {"iam:PassRole"}}
 
-var recordActions = oneWrite("route53:ChangeResourceRecordSets", "route53:ListResourceRecordSets", "route53:ListHostedZonesByName")
+var recordActions = oneWrite("route53:ChangeResourceRecordSets", "route53:ListResourceRecordSets", "route53:ListHostedZonesByName",
+	"route53:GetChange")
 
 // oneWrite are the actions of a type that one operation creates, updates and deletes.
 func oneWrite(write string, reads ...string) map[string][]string {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"reclaim/engine/model/access"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 )
@@ -13,6 +14,8 @@ import (
 type StoreAdmin interface {
 	// Template returns a CloudFormation template with the bucket and who may use it.
 	Template(location string) ([]byte, error)
+	// Permissions returns what IAM must allow for plans or deploys that use the store.
+	Permissions(location string, planOnly bool) ([]access.Statement, error)
 	Init(ctx context.Context, location string) (created bool, err error)
 	Upgrade(ctx context.Context, location string) (upgraded bool, err error)
 	Move(ctx context.Context, from, to string) (record.Transfer, error)

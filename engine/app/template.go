@@ -38,11 +38,7 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 	if err != nil {
 		return "", nil, err
 	}
-	if err = a.loadTemplate(t); err == nil {
-		in := a.offlineBinding(t)
-		in.MayLackParameters = true
-		g, err = t.template.Bind(in)
-	}
+	g, err = a.bindOffline(t)
 	problems, _ := errors.AsType[template.Problems](err)
 	for _, typ := range a.Types.outdated(err) {
 		if slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Type == typ && p.Code == words.UnsupportedType }) {
@@ -50,6 +46,16 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 		}
 	}
 	return t.file, g, t.relabel(err)
+}
+
+// bindOffline loads a template and binds it as far as that works without an account and without values for its parameters.
+func (a *App) bindOffline(t *target) (*template.Graph, error) {
+	if err := a.loadTemplate(t); err != nil {
+		return nil, err
+	}
+	in := a.offlineBinding(t)
+	in.MayLackParameters = true
+	return t.template.Bind(in)
 }
 
 // openTemplate loads a template and binds it to its stack. It finds the template's problems before it creates a store.

@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/access"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 )
@@ -26,6 +27,8 @@ type Types struct {
 	Refused func(typ string) string
 	// Actions returns the IAM actions for "create", "read", "update", "delete" and "list".
 	Actions func(typ string) map[string][]string
+	// Permissions returns what IAM must allow for some stacks.
+	Permissions func(access.Usage) []access.Statement
 }
 
 // Schemas returns the schemas of the named types.

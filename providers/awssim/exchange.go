@@ -146,7 +146,7 @@ func (s *Server) refuseKey(key string, c *call, o operation) *failure {
 		return common(c.service, "expired")
 	case strings.HasPrefix(key, "EXPIRED"):
 		return common(c.service, "expired")
-	case strings.HasPrefix(key, "DENIED") && o.name != "GetCallerIdentity":
+	case strings.HasPrefix(key, "DENIED") && o.name != "GetCallerIdentity", !s.permits(c, o):
 		return denied(c, o)
 	}
 	return nil

@@ -46,7 +46,10 @@ type Server struct {
 	state    State
 	log      []Request
 	faults   []*armed
-	sessions map[string]session   // by access key
+	sessions map[string]session // by access key
+
+	restriction *restriction // nil: callers may do everything
+
 	underWay map[string]time.Time // until when a change holds up others of the same parent
 	settled  int                  // number of leading requests that have started
 	life     int                  // counts resets, which cancel pending requests

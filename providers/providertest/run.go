@@ -48,6 +48,7 @@ func Run(t *testing.T, cases ...Case) {
 	t.Run("every param of the schema is in a sample", func(t *testing.T) { accountForParams(t, cases) })
 	for _, c := range cases {
 		t.Run(c.Name, func(t *testing.T) {
+			setUp := len(c.log())
 			for _, cl := range claims {
 				t.Run(cl.name, func(t *testing.T) {
 					if why, ok := c.Disagrees[cl.name]; ok {
@@ -57,6 +58,7 @@ func Run(t *testing.T, cases ...Case) {
 					cl.check(t, &c)
 				})
 			}
+			c.checkActions(t, c.log()[setUp:])
 			for name := range c.Disagrees {
 				if !slices.ContainsFunc(claims, func(cl claim) bool { return cl.name == name }) {
 					t.Errorf("Disagrees names no claim: %q", name)

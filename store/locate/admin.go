@@ -3,8 +3,10 @@ package locate
 import (
 	"cmp"
 	"context"
+	"strings"
 	"time"
 
+	"reclaim/engine/model/access"
 	"reclaim/engine/model/record"
 	"reclaim/store"
 	"reclaim/store/s3bucket"
@@ -23,6 +25,18 @@ func (Admin) Template(location string) ([]byte, error) {
 		return nil, err
 	}
 	return at.Template()
+}
+
+// Permissions returns what IAM must allow for a store. Only one in AWS's own S3 needs anything.
+func (Admin) Permissions(location string, planOnly bool) ([]access.Statement, error) {
+	if !strings.HasPrefix(location, "s3:") {
+		return nil, nil
+	}
+	at, err := s3bucket.Parse(location)
+	if err != nil || at.Endpoint != "" {
+		return nil, err
+	}
+	return at.Permissions(planOnly), nil
 }
 
 // Init calls store.Init.

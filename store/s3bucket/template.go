@@ -1,11 +1,38 @@
 package s3bucket
 
-import "encoding/json"
+import (
+	"encoding/json"
+
+	"reclaim/engine/model/access"
+)
 
 type object = map[string]any
 
 // overwritten are the folders whose old object versions are of no use.
 var overwritten = []string{"snapshots", "alive"}
+
+// What plans and deploys write. Both read everything.
+var (
+	plannerWrites  = []string{"log/*", "snapshots/*"}
+	deployerWrites = []string{"log/*", "snapshots/*", "claims/*", "alive/*"}
+)
+
+// Permissions returns the same as the template's Planner or Deployer policy, as statements for another policy.
+func (l Location) Permissions(planOnly bool) []access.Statement {
+	keys := deployerWrites
+	if planOnly {
+		keys = plannerWrites
+	}
+	var written []string
+	for _, key := range keys {
+		written = append(written, l.arn("*", key))
+	}
+	return []access.Statement{
+		access.Allow("StoreList", []string{"s3:ListBucket"}, "arn:*:s3:::"+l.Bucket),
+		access.Allow("StoreRead", []string{"s3:GetObject"}, l.arn("*", "*")),
+		access.Allow("StoreWrite", []string{"s3:PutObject"}, written...),
+	}
+}
 
 func (l Location) arn(partition, key string) string {
 	return "arn:" + partition + ":s3:::" + l.Bucket + "/" + l.key(key)
@@ -31,10 +58,10 @@ func (l Location) Template() ([]byte, error) {
 		"Bucket": l.bucketResource(),
 		"BucketPolicy": object{"Type": "AWS::S3::BucketPolicy",
 			"Properties": object{"Bucket": object{"Ref": "Bucket"}, "PolicyDocument": bucketPolicy(l.subARN)}},
-		"Reader":   l.access("Read stacks and history", []string{"store.json", "log/*", "snapshots/*", "alive/*"}, nil),
-		"Planner":  l.access("Make plans", everything, []string{"log/*", "snapshots/*"}),
-		"Deployer": l.access("Deploy, recover and destroy", everything, []string{"log/*", "snapshots/*", "claims/*", "alive/*"}),
-		"Admin":    l.access("Run the store commands", everything, everything),
+		"Reader":   l.managedPolicy("Read stacks and history", []string{"store.json", "log/*", "snapshots/*", "alive/*"}, nil),
+		"Planner":  l.managedPolicy("Make plans", everything, plannerWrites),
+		"Deployer": l.managedPolicy("Deploy, recover and destroy", everything, deployerWrites),
+		"Admin":    l.managedPolicy("Run the store commands", everything, everything),
 	}
 	outputs := object{}
 	for _, user := range []string{"Reader", "Planner", "Deployer", "Admin"} {
@@ -60,7 +87,7 @@ func (l Location) bucketResource() object {
 	}}
 }
 
-func (l Location) access(purpose string, read, write []string) object {
+func (l Location) managedPolicy(purpose string, read, write []string) object {
 	statements := []object{
 		{"Effect": "Allow", "Action": "s3:ListBucket", "Resource": object{"Fn::GetAtt": []string{"Bucket", "Arn"}}},
 		l.allow("s3:GetObject", read),

@@ -32,6 +32,7 @@ type options struct {
 	all, detailedExit, markdown, changes, follow, check, waits bool
 	out, format, theme                                         string
 
+	planOnly         bool
 	gen              int
 	note, printOnly  bool
 	from, why, until string
@@ -114,6 +115,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.changes, "changes", false, "only what changes, and what that depends on")
 	f.BoolVar(&o.follow, "follow", false, "print the events of the current run until it ends")
 	f.BoolVar(&o.waits, "waits", false, "show what a deploy waits for, and how long")
+	f.BoolVar(&o.planOnly, "plan-only", false, "allow only plans and drift checks")
 	f.StringVar(&o.theme, "theme", "auto", "colours of the UI: auto, dark, light, none or a theme's `NAME`")
 
 	// import

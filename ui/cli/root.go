@@ -62,7 +62,8 @@ func (s *session) root() *cobra.Command {
 	group("Every day:", validateCommand, planCommand, showCommand, deployCommand, statusCommand, outputCommand, driftCommand,
 		historyCommand, destroyCommand)
 	group("When a run went wrong:", recoverCommand, rollbackCommand, lockCommand, orphansCommand)
-	group("More:", importCommand, graphCommand, stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)
+	group("More:", importCommand, graphCommand, policyCommand,
+		stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")
 	return root

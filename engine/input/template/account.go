@@ -1,0 +1,55 @@
+package template
+
+import (
+	"slices"
+	"strings"
+)
+
+// AccountUse says what a template needs of an account, besides its resources.
+type AccountUse struct {
+	Parameters, Secrets bool // of Parameter Store and Secrets Manager
+	LocalCode           bool // that is not among Graph.Assets yet, because the region is unknown
+}
+
+// AccountUse goes by the template's text, so it needs no value to be known, and counts both branches of a condition.
+func (g *Graph) AccountUse() AccountUse {
+	var uses AccountUse
+	consider := func(text string) {
+		uses.Parameters = uses.Parameters || strings.Contains(text, "{{resolve:ssm")
+		uses.Secrets = uses.Secrets || strings.Contains(text, "{{resolve:secretsmanager:")
+	}
+	seen := map[*node]bool{} // a variable of Fn::Sub is a part as often as it is used
+	var visit func(*node)
+	visit = func(n *node) {
+		if n == nil || seen[n] {
+			return
+		}
+		seen[n] = true
+		consider(n.text)
+		for _, item := range n.items {
+			visit(item)
+		}
+	}
+	stacks := map[*bound]bool{g.bound: true}
+	for _, r := range g.Resources {
+		stacks[r.bound] = true
+		uses.LocalCode = uses.LocalCode || r.awaitsUpload()
+	}
+	for b := range stacks {
+		visit(b.root)
+		uses.Parameters = uses.Parameters || slices.ContainsFunc(b.parameters, func(p *parameter) bool { return p.fromSSM() })
+		for _, given := range b.params {
+			consider(given.Reveal())
+		}
+	}
+	return uses
+}
+
+func (r *Resource) awaitsUpload() bool {
+	for _, c := range codeProperties[r.Type] {
+		if slices.ContainsFunc(r.declared.props.find(c.path), func(n *node) bool { return n.op == opUnread }) {
+			return true
+		}
+	}
+	return false
+}

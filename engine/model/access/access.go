@@ -1,0 +1,104 @@
+// Package access describes what a user must be allowed in order to plan or deploy.
+//
+// The application collects the [Usage] of some stacks. Providers and stores turn it into the [Statement]s of an IAM [Policy].
+package access
+
+import (
+	"encoding/json"
+	"slices"
+)
+
+// Usage is what some stacks use of an account.
+type Usage struct {
+	PlanOnly bool // nothing is changed
+	Types    []string
+	// What the templates read from the account.
+	Parameters, Secrets bool
+	Objects             []string // as s3://BUCKET/KEY
+	Macros              bool
+	LocalCode           bool // it goes to Reclaim's own bucket
+	Uploads             []Upload
+}
+
+// Upload is where a CDK app's asset goes. A * stands for an account or region that the app leaves open.
+type Upload struct {
+	Store string // a bucket, or for an image a repository
+	Image bool
+	Role  string // to assume for it, or ""
+}
+
+// Policy is an IAM policy.
+type Policy struct {
+	Version   string
+	Statement []Statement
+}
+
+// Statement allows some actions on some resources.
+type Statement struct {
+	Sid      string
+	Effect   string
+	Action   []string
+	Resource []string
+}
+
+// Allow returns a statement with its lists sorted and without repeats.
+func Allow(sid string, actions []string, resources ...string) Statement {
+	return Statement{Sid: sid, Effect: "Allow", Action: set(actions), Resource: set(resources)}
+}
+
+func set(texts []string) []string { return slices.Compact(slices.Sorted(slices.Values(texts))) }
+
+// NewPolicy returns the policy of the statements that allow anything.
+func NewPolicy(statements []Statement) Policy {
+	p := Policy{Version: "2012-10-17", Statement: []Statement{}}
+	for _, s := range statements {
+		if len(s.Action) > 0 && len(s.Resource) > 0 {
+			p.Statement = append(p.Statement, s)
+		}
+	}
+	return p
+}
+
+// MaxSize is how many characters IAM takes in one managed policy.
+const MaxSize = 6144
+
+// Size counts characters as IAM does, which is without white space.
+func (p Policy) Size() int {
+	text, _ := json.Marshal(p) // it has only texts
+	return len(text)
+}
+
+// Split returns policies of at most MaxSize that together allow the same.
+func (p Policy) Split() []Policy {
+	parts := []Policy{NewPolicy(nil)}
+	for todo := slices.Clone(p.Statement); len(todo) > 0; {
+		last := &parts[len(parts)-1]
+		next := todo[0]
+		fitting := last.fittingActions(next)
+		if fitting == 0 && len(last.Statement) == 0 {
+			fitting = len(next.Action) // its resources alone are too long, which IAM will say
+		}
+		if fitting > 0 {
+			last.Statement = append(last.Statement, Allow(next.Sid, next.Action[:fitting], next.Resource...))
+		}
+		if fitting == len(next.Action) {
+			todo = todo[1:]
+			continue
+		}
+		todo[0].Action = next.Action[fitting:]
+		parts = append(parts, NewPolicy(nil))
+	}
+	return parts
+}
+
+// fittingActions returns how many of a statement's actions the policy has room for.
+func (p Policy) fittingActions(s Statement) int {
+	all := s.Action
+	for n := range all {
+		s.Action = all[:n+1]
+		if NewPolicy(append(slices.Clone(p.Statement), s)).Size() > MaxSize {
+			return n
+		}
+	}
+	return len(all)
+}

@@ -1,0 +1,35 @@
+package access
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+)
+
+func TestALongPolicyIsSplitWithoutLosingAnAction(t *testing.T) {
+	var many []string
+	for i := range 600 {
+		many = append(many, fmt.Sprintf("ec2:DescribeThing%03d", i))
+	}
+	whole := NewPolicy([]Statement{Allow("Few", []string{"s3:GetObject"}, "bucket"), Allow("None", nil, "*"), Allow("Many", many, "*"),
+		Allow("Last", []string{"sts:AssumeRole"}, "role")})
+	pairs := func(policies ...Policy) (all []string) {
+		for _, p := range policies {
+			for _, s := range p.Statement {
+				for _, action := range s.Action {
+					all = append(all, action+" on "+s.Resource[0])
+				}
+			}
+		}
+		return all
+	}
+	parts := whole.Split()
+	if len(parts) != 3 || len(whole.Statement) != 3 || !slices.Equal(pairs(parts...), pairs(whole)) {
+		t.Errorf("%d parts of %d statements allow %q", len(parts), len(whole.Statement), pairs(parts...))
+	}
+	for i, p := range parts {
+		if p.Size() > MaxSize {
+			t.Errorf("part %d has %d characters", i+1, p.Size())
+		}
+	}
+}

@@ -1,0 +1,154 @@
+package awssim
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/providers/aws/registry"
+)
+
+// Restrict gives callers only what an identity policy allows; "" lifts that. Strangers and assumed roles stay free.
+//
+// It checks each operation's own action, and for Cloud Control also the actions that the registry lists for the handler. It knows the resource only
+// for S3, STS and CloudFormation's stacks; any other call needs "*". It does not check what AWS demands on the side, such as iam:PassRole.
+func (s *Server) Restrict(policy string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.restriction = &restriction{policy: policy, granted: map[[2]string]bool{}}
+	if policy == "" {
+		s.restriction = nil
+	}
+}
+
+// Lacking returns what calls were denied since Restrict, as "ACTION on RESOURCE". A caller may have gone on without it.
+func (s *Server) Lacking() (lacking []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.restriction == nil {
+		return nil
+	}
+	for need, granted := range s.restriction.granted {
+		if !granted {
+			lacking = append(lacking, need[0]+" on "+need[1])
+		}
+	}
+	slices.Sort(lacking)
+	return lacking
+}
+
+type restriction struct {
+	policy  string
+	granted map[[2]string]bool // by action and resource; evaluating is slow
+}
+
+// permits reports whether the policy of Restrict, if any, allows a call.
+func (s *Server) permits(c *call, o operation) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r := s.restriction
+	if r == nil || c.session != nil || o.name == "GetCallerIdentity" {
+		return true
+	}
+	allowed, resource := true, resourceOf(c)
+	for _, action := range actionsOf(c, o.name) {
+		need := [2]string{action, resource}
+		if _, known := r.granted[need]; !known {
+			grants, denies := grantsOf(r.policy, action, resource)
+			r.granted[need] = grants && !denies
+		}
+		allowed = allowed && r.granted[need]
+	}
+	return allowed
+}
+
+func resourceOf(c *call) string {
+	switch c.service {
+	case "s3":
+		return "arn:aws:s3:::" + strings.TrimSuffix(c.str("Bucket")+"/"+c.str("Key"), "/")
+	case "sts":
+		return c.str("RoleArn")
+	case "cloudformation":
+		if name := c.str("StackName"); !strings.HasPrefix(name, "arn:") {
+			return "arn:aws:cloudformation:" + c.region + ":" + c.account + ":stack/" + name + "/id"
+		}
+		return c.str("StackName")
+	}
+	return "*"
+}
+
+// The names below are those of AWS's Service Authorization Reference.
+
+// actionPrefixes are the services that IAM knows by another name than their signatures do.
+var actionPrefixes = map[string]string{"cloudcontrolapi": "cloudformation", "tagging": "tag", "monitoring": "cloudwatch"}
+
+// actionNames are the operations whose action has another name.
+var actionNames = map[string]string{
+	"lambda:Invoke":        "InvokeFunction",
+	"budgets:CreateBudget": "ModifyBudget", "budgets:UpdateBudget": "ModifyBudget", "budgets:DeleteBudget": "ModifyBudget",
+	"budgets:DescribeBudget": "ViewBudget", "budgets:DescribeBudgets": "ViewBudget",
+
+	"s3:HeadBucket": "ListBucket", "s3:ListObjects": "ListBucket", "s3:ListObjectsV2": "ListBucket",
+	"s3:ListObjectVersions": "ListBucketVersions", "s3:ListBuckets": "ListAllMyBuckets",
+	"s3:HeadObject": "GetObject", "s3:DeleteObjects": "DeleteObjectVersion", "s3:DeleteBucketPolicy": "DeleteBucketPolicy",
+	"s3:DeleteBucketWebsite": "DeleteBucketWebsite", "s3:DeleteBucket": "DeleteBucket", "s3:DeleteObject": "DeleteObject",
+}
+
+// bucketSettings are the settings of a bucket whose actions have another name after Get and Put.
+var bucketSettings = map[string]string{
+	"BucketEncryption": "EncryptionConfiguration", "PublicAccessBlock": "BucketPublicAccessBlock", "BucketCors": "BucketCORS",
+	"BucketLifecycle": "LifecycleConfiguration", "BucketLifecycleConfiguration": "LifecycleConfiguration",
+	"BucketNotificationConfiguration": "BucketNotification", "BucketReplication": "ReplicationConfiguration",
+	"BucketAccelerateConfiguration": "AccelerateConfiguration", "ObjectLockConfiguration": "BucketObjectLockConfiguration",
+	"BucketAnalyticsConfiguration": "AnalyticsConfiguration", "BucketInventoryConfiguration": "InventoryConfiguration",
+	"BucketMetricsConfiguration": "MetricsConfiguration", "BucketIntelligentTieringConfiguration": "IntelligentTieringConfiguration",
+}
+
+// httpVerbs are API Gateway's actions, by the start of an operation's name.
+var httpVerbs = map[string]string{
+	"Get": "GET", "Create": "POST", "Tag": "POST", "Update": "PATCH", "Import": "PUT", "Reimport": "PUT", "Delete": "DELETE", "Untag": "DELETE",
+}
+
+// handlerNames are the handlers that Cloud Control runs with the caller's rights.
+var handlerNames = map[string]string{
+	"CreateResource": "create", "GetResource": "read", "UpdateResource": "update", "DeleteResource": "delete", "ListResources": "list",
+}
+
+// actionsOf returns a call's own action, and those of the handler that Cloud Control runs for it.
+func actionsOf(c *call, operation string) []string {
+	actions := []string{actionOf(c.service, operation)}
+	if typ, ok := registry.Lookup(c.str("TypeName")); ok && c.service == "cloudcontrolapi" {
+		actions = append(actions, typ.Handlers[handlerNames[operation]].Permissions...)
+	}
+	return actions
+}
+
+// Action returns the IAM action that the request needs.
+func (r Request) Action() string { return actionOf(r.Service, r.Operation) }
+
+func actionOf(service, operation string) string {
+	name := operation
+	switch renamed := actionNames[service+":"+operation]; {
+	case renamed != "":
+		name = renamed
+	case service == "s3":
+		name = bucketAction(operation)
+	case service == "apigateway":
+		for start, verb := range httpVerbs {
+			if strings.HasPrefix(operation, start) {
+				name = verb
+			}
+		}
+	}
+	return cmp.Or(actionPrefixes[service], service) + ":" + name
+}
+
+// bucketAction follows S3's habits: a setting is deleted by the action that puts it, and listed by the one that gets it.
+func bucketAction(operation string) string {
+	for verb, action := range map[string]string{"Get": "Get", "List": "Get", "Put": "Put", "Delete": "Put"} {
+		if setting, ok := strings.CutPrefix(operation, verb); ok {
+			return action + cmp.Or(bucketSettings[setting], bucketSettings[strings.TrimSuffix(setting, "s")], setting)
+		}
+	}
+	return operation
+}

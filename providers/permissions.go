@@ -1,0 +1,115 @@
+package providers
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/access"
+	"reclaim/engine/model/resource"
+)
+
+// everyStack are the reads that any stack in AWS may cause: a look for a CloudFormation stack of its name and for its tags, the schema of a
+// newer type, exports, and zones. None of them shows the content of a resource.
+var everyStack = []string{
+	"cloudformation:DescribeStacks", "cloudformation:DescribeType", "cloudformation:ListExports", "ec2:DescribeAvailabilityZones",
+	"tag:GetResources",
+}
+
+// ownBucket matches the bucket for local code and large templates, in any account and region.
+var ownBucket = asset.Bucket(resource.Scope{Account: "*", Region: "*"})
+
+// Permissions returns what IAM must allow for a usage. The actions of types apply to any resource, since most names are made up in the deploy.
+func Permissions(u access.Usage) []access.Statement {
+	if !slices.ContainsFunc(u.Types, inAWS) {
+		return nil
+	}
+	return slices.Concat(forTypes(u), forTemplates(u), forAssets(u))
+}
+
+// forTypes has one statement for each service.
+func forTypes(u access.Usage) (statements []access.Statement) {
+	all := slices.Clone(everyStack)
+	for _, typ := range u.Types {
+		for call, actions := range Actions(typ) {
+			if call == "read" || call == "list" || !u.PlanOnly {
+				all = append(all, actions...)
+			}
+		}
+	}
+	byService := map[string][]string{}
+	for _, action := range all {
+		service, _, _ := strings.Cut(action, ":")
+		sid := strings.ToLower(strings.ReplaceAll(service, "-", "")) // a Sid has only letters and digits
+		byService[sid] = append(byService[sid], action)
+	}
+	for _, sid := range slices.Sorted(maps.Keys(byService)) {
+		statements = append(statements, access.Allow(sid, byService[sid], "*"))
+	}
+	return statements
+}
+
+func forTemplates(u access.Usage) []access.Statement {
+	var values, objects []string
+	if u.Parameters {
+		values = append(values, "ssm:GetParameter", "ssm:GetParameters")
+	}
+	if u.Secrets {
+		values = append(values, "secretsmanager:GetSecretValue")
+	}
+	for _, url := range u.Objects {
+		path, _, _ := strings.Cut(strings.TrimPrefix(url, "s3://"), "?versionId=")
+		objects = append(objects, s3ARN(path))
+	}
+	statements := []access.Statement{
+		access.Allow("TemplateValues", values, "*"),
+		access.Allow("TemplateFiles", []string{"s3:GetObject", "s3:GetObjectVersion"}, objects...),
+	}
+	if !u.Macros {
+		return statements
+	}
+	expand := []string{"cloudformation:CreateChangeSet", "cloudformation:DeleteStack", "cloudformation:DescribeChangeSet", "cloudformation:GetTemplate"}
+	stage := []string{"s3:CreateBucket", "s3:DeleteObject", "s3:GetObject", "s3:ListBucket", "s3:PutObject"}
+	return append(statements,
+		access.Allow("Macros", expand, "arn:*:cloudformation:*:*:stack/reclaim-expand-*", "arn:*:cloudformation:*:aws:transform/*"),
+		access.Allow("LargeTemplates", stage, s3ARN(ownBucket)))
+}
+
+// forAssets allows both ways to upload, because a role that cannot be assumed leaves it to the caller's own rights.
+func forAssets(u access.Usage) []access.Statement {
+	var buckets, repositories, roles, own []string
+	if u.LocalCode {
+		own = []string{s3ARN(ownBucket)}
+	}
+	for _, upload := range u.Uploads {
+		if upload.Image {
+			repositories = append(repositories, "arn:*:ecr:*:*:repository/"+upload.Store)
+		} else {
+			buckets = append(buckets, s3ARN(upload.Store), s3ARN(upload.Store+"/*"))
+		}
+		if upload.Role != "" {
+			roles = append(roles, upload.Role)
+		}
+	}
+	findFile, findImage := []string{"s3:ListBucket"}, []string{"ecr:DescribeImages"}
+	if u.PlanOnly { // the roles may write, so a plan does without them
+		return []access.Statement{access.Allow("Code", findFile, slices.Concat(own, buckets)...), access.Allow("Images", findImage, repositories...)}
+	}
+	// Lambda reads the code with the caller's rights, and docker pushes in several calls.
+	putFile := append(findFile, "s3:GetEncryptionConfiguration", "s3:GetObject", "s3:PutObject")
+	putImage := append(findImage, "ecr:BatchCheckLayerAvailability", "ecr:BatchGetImage", "ecr:CompleteLayerUpload", "ecr:GetDownloadUrlForLayer",
+		"ecr:InitiateLayerUpload", "ecr:PutImage", "ecr:UploadLayerPart")
+	statements := []access.Statement{
+		access.Allow("CodeBucket", []string{"s3:CreateBucket"}, own...),
+		access.Allow("Code", putFile, slices.Concat(own, buckets)...),
+		access.Allow("Images", putImage, repositories...),
+		access.Allow("PublishingRoles", []string{"sts:AssumeRole"}, roles...),
+	}
+	if len(repositories) > 0 {
+		statements = append(statements, access.Allow("ImageLogin", []string{"ecr:GetAuthorizationToken"}, "*"))
+	}
+	return statements
+}
+
+func s3ARN(path string) string { return "arn:*:s3:::" + path }
