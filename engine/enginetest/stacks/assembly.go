@@ -59,8 +59,8 @@ func (l *cdkLife) live(ctx context.Context) error {
 	if err != nil || len(l.stacks) == 0 {
 		return err
 	}
-	err = l.steps(ctx, step{"bootstrap", l.bootstrap}, step{"plan", l.plan}, l.deploy(inUpload, inCreate),
-		step{"update of one asset", l.updateAsset}, step{"destroy", l.destroy})
+	err = l.steps(ctx, step{"bootstrap", l.bootstrap}, l.restrict(l.args("policy")), step{"plan", l.plan},
+		l.deploy(inUpload, inCreate), step{"update of one asset", l.updateAsset}, step{"destroy", l.destroy})
 	for _, at := range []moment{inInvoke, inAnswer} { // each needs a custom resource that does not exist yet
 		if err == nil && l.kill && l.trap.count(invokes) > 0 {
 			err = l.steps(ctx, l.deploy(at), step{"destroy", l.destroy})

@@ -6,13 +6,16 @@ import (
 	"net"
 	"net/netip"
 	"net/url"
+	"os"
 	"path/filepath"
+	"strings"
 	"sync"
+	"time"
 
 	"reclaim/providers/awssim"
 )
 
-// cloud is a local stand-in for AWS.
+// cloud is AWS, or a local stand-in for it.
 type cloud interface {
 	// open returns an account for one test alone.
 	open(dir string, n int) (*place, error)
@@ -22,29 +25,55 @@ type cloud interface {
 
 const region = "eu-west-1"
 
-// place is an account of its own.
+// place is where one stack lives: an account of its own, or its name in a real one.
 type place struct {
 	url     string // of the cloud
 	via     string // of the proxy that the program calls
 	key     string // access key
 	account string
-	sim     *awssim.Server // nil on ministack
+	sim     *awssim.Server // nil on other clouds
+
+	// Only in a real account, which has neither url nor key:
+	scope string // that the user agreed to
+	stack string // the name to use
 }
 
-// env is the program's whole AWS configuration. The caller's own could lead to a real account.
-func (p *place) env() []string {
+func (p *place) isReal() bool { return p.scope != "" }
+
+// env is the program's environment. For a local cloud it has nothing of the caller's, which could lead to a real account.
+func (p *place) env(home string) []string {
+	if p.isReal() {
+		_, region, _ := strings.Cut(p.scope, "/")
+		return append(os.Environ(), "AWS_REGION="+region)
+	}
 	return []string{"AWS_ENDPOINT_URL=" + p.via, "AWS_ACCESS_KEY_ID=" + p.key, "AWS_SECRET_ACCESS_KEY=secret", "AWS_REGION=" + region,
-		"AWS_EC2_METADATA_DISABLED=true"}
+		"AWS_EC2_METADATA_DISABLED=true", "PATH=" + os.Getenv("PATH"), "HOME=" + home, fmt.Sprint("RECLAIM_TIME_SCALE=", scale)}
 }
 
-func openCloud(ctx context.Context, name, dir string) (cloud, error) {
-	switch name {
+// How long a command may take.
+const (
+	localPatience = 3 * time.Minute
+	realPatience  = time.Hour
+)
+
+func (p *place) patience() time.Duration {
+	if p.isReal() {
+		return realPatience
+	}
+	return localPatience
+}
+
+func (o options) openCloud(ctx context.Context, dir string) (cloud, error) {
+	if o.account != nil {
+		return o.account, nil
+	}
+	switch o.cloud {
 	case "sim":
 		return &sim{servers: map[*place]*awssim.Server{}}, nil
 	case "ministack":
 		return startMinistack(ctx, dir)
 	}
-	return nil, fmt.Errorf("-cloud %s: want sim or ministack", name)
+	return nil, fmt.Errorf("-cloud %s: want sim, ministack or aws", o.cloud)
 }
 
 // onThisMachine refuses all but loopback URLs, because these tests kill deploys and destroy stacks.

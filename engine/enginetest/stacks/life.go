@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,7 +40,9 @@ func (l *life) live(ctx context.Context) error {
 		return err
 	}
 	for _, p := range t.Parameters() { // the program reports any other problem
-		if name, _ := p.Default.Str(); strings.HasPrefix(p.Type, "AWS::SSM::Parameter::Value") && name != "" && !strings.HasPrefix(name, "/aws/") {
+		name, _ := p.Default.Str()
+		expectsParameter := strings.HasPrefix(p.Type, "AWS::SSM::Parameter::Value") && name != "" && !strings.HasPrefix(name, "/aws/")
+		if expectsParameter && !l.at.isReal() {
 			if err := l.at.ssm(ctx, "PutParameter", map[string]any{"Name": name, "Type": "String", "Value": stored(p), "Overwrite": true}); err != nil {
 				return err
 			}
@@ -49,15 +52,22 @@ func (l *life) live(ctx context.Context) error {
 			l.given = append(l.given, "--parameters", p.Name+"="+v)
 		}
 	}
-	srv, err := network.Start(l.at.url, func(c *network.Call) { l.cut.carry(c) })
-	if err != nil {
-		return err
-	}
-	defer srv.Close()
-	l.at.via = srv.URL
 	l.cut = &cut{}
-	return l.steps(ctx, step{"plan", l.plan}, step{"killed deploy", l.killedDeploy}, step{"recover", l.recover}, step{"deploy to the end", l.deploy},
-		step{"plan without changes", l.unchanged}, step{"destroy", l.destroy})
+	if l.at.isReal() {
+		l.given = append(l.given, "--stack", l.at.stack)
+	} else {
+		srv, err := network.Start(l.at.url, func(c *network.Call) { l.cut.carry(c) })
+		if err != nil {
+			return err
+		}
+		defer srv.Close()
+		l.at.via = srv.URL
+	}
+	defer l.unrestrict()
+	return l.steps(ctx, l.restrict(l.with("policy", "--plan-only")), step{"plan", l.plan}, l.restrict(l.with("policy")),
+		step{"killed deploy", l.killedDeploy}, step{"recover", l.recover}, step{"deploy to the end", l.deploy},
+		step{"plan without changes", l.unchanged}, step{"update", l.update}, step{"plan after the update", l.unchanged},
+		step{"destroy", l.destroy})
 }
 
 type step struct {
@@ -68,7 +78,8 @@ type step struct {
 func (l *life) steps(ctx context.Context, steps ...step) error {
 	for _, s := range steps {
 		l.step = s.name
-		if err := s.do(ctx); err != nil {
+		err := s.do(ctx)
+		if err := cmp.Or(l.checkPolicy(), err); err != nil {
 			return err
 		}
 	}
@@ -83,6 +94,9 @@ func (l *life) plan(ctx context.Context) error {
 	}
 	if a.Exit != 0 {
 		return a
+	}
+	if err := l.checkScope(a.Stack); err != nil {
+		return err
 	}
 	l.stack = a.Stack
 	calls, types := 0, map[string]bool{}
@@ -105,6 +119,11 @@ func (l *life) killedDeploy(ctx context.Context) error {
 	}
 	if l.kill {
 		l.cut.arm(r.cmd.Process)
+	}
+	if l.at.isReal() {
+		following, stop := context.WithCancel(ctx)
+		defer stop()
+		go l.cut.follow(following, filepath.Join(l.dir, traceName))
 	}
 	a, err := r.wait()
 	l.killed = l.cut.disarm()

@@ -19,6 +19,7 @@ import (
 type options struct {
 	program  string
 	cloud    string
+	account  *account // set for the real cloud, once the user has agreed
 	seed     uint64
 	parallel int
 	kill     bool
@@ -29,11 +30,13 @@ type result struct {
 	file      string
 	types     int // deployed cloud resources
 	resources int
+	updated   int
 	killed    string   // where the deploy was: "CreateRole, executed and not answered"; "" where it ended before
 	asked     []string // uncertain creates that needed a user's decision
 	step      string   // that broke, "" for none
 	why       string
 	notes     []string
+	left      []string // in the cloud at the end
 	shared    []string // objects that belong to no stack
 	took      time.Duration
 	dir       string // where its store, its cloud and its log are
@@ -41,7 +44,7 @@ type result struct {
 
 // live tests every template, then checks the cloud for leftovers.
 func (o options) live(ctx context.Context, dir string, files []string) ([]*result, error) {
-	cloud, err := openCloud(ctx, o.cloud, dir)
+	cloud, err := o.openCloud(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -61,8 +64,9 @@ func (o options) live(ctx context.Context, dir string, files []string) ([]*resul
 		return nil, fmt.Errorf("ask %s what is left: %w", o.cloud, err)
 	}
 	for i, r := range results {
-		if rest := slices.DeleteFunc(left[places[i]], r.mayStay); r.step == "" && len(rest) > 0 {
-			r.step, r.why = "left in the cloud", strings.Join(rest, ", ")
+		r.left = append(r.left, slices.DeleteFunc(left[places[i]], r.mayStay)...)
+		if r.step == "" && len(r.left) > 0 {
+			r.step, r.why = "left in the cloud", strings.Join(r.left, ", ")
 		}
 		if r.step == "" {
 			if err := os.RemoveAll(r.dir); err != nil {
@@ -108,6 +112,9 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 	if err := live(ctx); err != nil {
 		fmt.Fprintf(log, "\n%s: %v\n", l.step, err)
 		r.step, r.why = l.step, err.Error()
+	}
+	if at.isReal() {
+		l.tidyUp(ctx, r.step != "")
 	}
 	r.allowHandlerLogs(at.sim)
 	return r, at

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -15,11 +14,11 @@ import (
 	"time"
 )
 
-// patience is a command's timeout. scale shortens windows, deadlines and simulated delays.
-const (
-	patience = 3 * time.Minute
-	scale    = 0.05
-)
+// scale shortens windows, deadlines and simulated delays on a local cloud.
+const scale = 0.05
+
+// storeDir is the folder of a life that has its store.
+const storeDir = "store"
 
 var errKilled = errors.New("killed")
 
@@ -33,6 +32,8 @@ type answer struct {
 			ID, Type, Action, Result, Reason, Detail, Physical string
 			Calls, Needs                                       []string
 		}
+		Records  []struct{ ID, Type, Physical, Status string }
+		Policy   json.RawMessage
 		Stacks   []answer                    // of an assembly
 		Lock     *struct{ Execution string } `json:"hold"`
 		Findings []struct {
@@ -84,20 +85,20 @@ type command struct {
 func (l *life) start(ctx context.Context, args ...string) (*command, error) {
 	c := &command{life: l, cmd: exec.CommandContext(ctx, l.program, append(args, "--json")...)}
 	c.cmd.Dir = l.dir
-	c.cmd.Env = append(l.at.env(), "PATH="+os.Getenv("PATH"), "HOME="+l.dir,
-		"RECLAIM_STORE="+filepath.Join(l.dir, "store"), fmt.Sprint("RECLAIM_TIME_SCALE=", scale))
+	c.cmd.Env = append(l.at.env(l.dir), "RECLAIM_STORE="+filepath.Join(l.dir, storeDir), "RECLAIM_TRACE="+filepath.Join(l.dir, traceName))
 	c.cmd.Stdout, c.cmd.Stderr = &c.out, &c.notes
 	return c, c.cmd.Start()
 }
 
 func (c *command) wait() (*answer, error) {
+	patience := c.life.at.patience()
 	late := time.AfterFunc(patience, func() { c.cmd.Process.Signal(syscall.SIGQUIT) }) // it may have ended
 	err := c.cmd.Wait()
 	fmt.Fprintf(c.life.log, "\n$ reclaim %s\n%s%s", strings.Join(c.cmd.Args[1:], " "), c.notes.String(), c.out.String())
 	if !late.Stop() {
 		return nil, fmt.Errorf("%s did not end within %s", c.cmd.Args[1], patience)
 	}
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Sys().(syscall.WaitStatus).Signaled() {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL {
 		return nil, errKilled
 	}
 	a := &answer{}

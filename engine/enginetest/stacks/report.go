@@ -21,7 +21,7 @@ func report(w io.Writer, results []*result) (broken int) {
 		if isAssembly(r.file) { // most are called cdk.out
 			name = filepath.Join(filepath.Base(filepath.Dir(r.file)), name)
 		}
-		head := fmt.Sprintf("%-40s %2d types %3d resources %6s", name, r.types, r.resources, r.took.Round(100*time.Millisecond))
+		head := fmt.Sprintf("%-40s %2d types %3d resources %3d updated %6s", name, r.types, r.resources, r.updated, r.took.Round(100*time.Millisecond))
 		if r.step == "" {
 			lived++
 			fmt.Fprintf(w, "lived   %s  %s\n", head, cmp.Or(r.killed, "not killed"))
@@ -29,6 +29,7 @@ func report(w io.Writer, results []*result) (broken int) {
 			broken++
 			fmt.Fprintf(w, "BROKEN  %s  %s: %s\n%8sread %s\n", head, r.step, r.why, "",
 				filepath.Join(r.dir, "log"))
+			explain(w, r)
 			class := r.step + ": " + alike(r.why)
 			classes[class] = append(classes[class], name)
 		}
@@ -54,6 +55,18 @@ func report(w io.Writer, results []*result) (broken int) {
 		fmt.Fprintf(w, "%4d  %s\n      %s\n", len(classes[class]), class, strings.Join(classes[class][:min(3, len(classes[class]))], ", "))
 	}
 	return broken
+}
+
+// explain prints where a broken life's trace is, how it ends, and what the life left behind.
+func explain(w io.Writer, r *result) {
+	trace := filepath.Join(r.dir, traceName)
+	fmt.Fprintf(w, "%8sits calls are in %s\n", "", trace)
+	for _, c := range lastRefusals(trace) {
+		fmt.Fprintf(w, "%10s%s\n", "", c)
+	}
+	for _, object := range r.left {
+		fmt.Fprintf(w, "%8sleft: %s\n", "", object)
+	}
 }
 
 var (

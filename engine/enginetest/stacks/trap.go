@@ -92,7 +92,7 @@ func (t *trap) handle(r *awssim.CustomRequest) {
 	armed := t.at == inAnswer
 	t.mu.Unlock()
 	polled := func(c awssim.Request) bool { return !c.Changing && strings.Contains(c.Target, r.RequestID) }
-	for end := time.Now().Add(patience); armed && !slices.ContainsFunc(t.sim.Log(), polled) && time.Now().Before(end); {
+	for end := time.Now().Add(localPatience); armed && !slices.ContainsFunc(t.sim.Log(), polled) && time.Now().Before(end); {
 		time.Sleep(10 * time.Millisecond)
 	}
 	t.kill(inAnswer)
