@@ -42,7 +42,7 @@ var rules = map[string][]string{
 	"engine/input/params":        {"engine/model/value", "engine/input/template", "engine/support/command", "engine/words"},
 	"engine/input/project":       {"engine/model/value", "engine/model/resource", "engine/input/template", "engine/input/assembly", "engine/words"},
 	"engine/watch":               {"engine/model/record", "engine/model/event", "engine/plan", "engine/model/action"},
-	"engine/diff":                {"engine/model/value", "engine/model/resource", "engine/words"},
+	"engine/diff":                {"engine/support/lists", "engine/model/record", "engine/model/value", "engine/model/resource", "engine/words"},
 	"engine/input/cfn":           {"engine/words"},
 	"engine/recovery": {"engine/support/schedule", "engine/words", "engine/model/value", "engine/model/resource", "engine/model/record",
 		"engine/diff", "engine/support/crash", "engine/support/trace"},
@@ -60,7 +60,7 @@ var rules = map[string][]string{
 		"engine/model/...", "engine/support/...", "engine/words",
 	},
 	"engine/deploy": {
-		"engine/planner", "engine/decide", "engine/state", "engine/support/trace",
+		"engine/planner", "engine/decide", "engine/state", "engine/support/lists", "engine/support/trace",
 		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
 		"engine/plan", "engine/model/event", "engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/words"
 )
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
@@ -31,4 +33,16 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 		next = append(next, a.Line(status.PlanArgs...))
 	}
 	return d, next, err
+}
+
+// AcceptDrift records what a drift check found set outside the template, so that later checks no longer report those values.
+func (a *App) AcceptDrift(ctx context.Context, d *plan.Drift, ctl Control) (Result, error) {
+	w, err := a.connect(ctx, d.Stack)
+	if err != nil {
+		return Result{}, err
+	}
+	if !w.sealer.HasKey() {
+		return Result{}, words.AcceptNeedsKey.With()
+	}
+	return execute(ctx, a, w, ctl, deploy.Accept, d)
 }

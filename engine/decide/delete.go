@@ -107,8 +107,8 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
 	moved := s.differingFrom(params, obs)
 	for _, f := range s.recordedSchema().Params {
-		// A loose field may be the same although the service fills parts in and hides others.
-		same := f.Loose && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() &&
+		// A field may be the same although the service respells it, fills parts in and hides others.
+		same := (f.Loose || !f.Shared) && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() &&
 			!slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })
 		if same || params[f.Name].HasReference() ||
 			(f.Type == resource.TJSON || f.Loose) && diff.Equal(&f, params[f.Name], obs.Params[f.Name], s.Sealer) {

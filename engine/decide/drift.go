@@ -19,6 +19,7 @@ func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provid
 	s.Now = sh.env.Now()
 	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
 	it.ReadAt = s.Look.At
+	it.Rev = r.Rev
 	s.judgeDrift(it)
 }
 
@@ -45,8 +46,10 @@ func (s Subject) judgeDrift(it *plan.DriftItem) {
 // compareWithRecord compares field by field with the params of the last acknowledged write.
 func (s Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation) {
 	r := s.Record
-	res := diff.Compare(diff.Input{Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Filled: r.Filled,
-		Observed: obs, Sealer: s.Sealer})
+	res := diff.Compare(diff.Input{
+		Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Observed: obs, Sealer: s.Sealer,
+		Deployed: hasAllParams(r), Echo: r.Echo, Filled: r.Filled, Accepted: r.Accepted, Recent: s.inWindow(),
+	})
 	for _, f := range res.Fields {
 		if f.Verdict == diff.Match {
 			it.Matches++

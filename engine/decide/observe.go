@@ -196,17 +196,12 @@ func keyToRead(s Subject) (resource.Key, error) {
 	return key, nil
 }
 
-// narrowed limits the read of a recorded object. Only a plan shows what was set outside, so a deploy and a removal skip unset params.
+// narrowed limits the read of a recorded object to what the decision needs.
 func (s *Subject) narrowed(ctx context.Context) context.Context {
-	r, schema, desired, wanted := s.Record, s.recordedSchema(), s.Desired, s.Wanted
-	if r == nil || wanted && !s.sendsNext() {
+	if s.Record == nil {
 		return ctx
 	}
-	return resource.Needing(ctx, resource.Need{Obstacles: !wanted, Param: func(name string) bool {
-		f := schema.Param(name)
-		baseline := wanted && r.Status != record.Created && f != nil && f.Loose // the record keeps what the service filled in (S29)
-		return baseline || desired[name].IsSet() || r.Params[name].IsSet() || r.Pending[name].IsSet() || slices.Contains(schema.Detaches, name)
-	}})
+	return resource.Needing(ctx, resource.Need{Obstacles: !s.Wanted, Param: s.Asks()})
 }
 
 // skipImportedHashes leaves out what asDeployed dropped, until its sources change.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
@@ -27,7 +28,22 @@ func (s Subject) recordOnly(it *plan.Item) string {
 	case s.Look.Obs != nil && s.outputsDiffer():
 		return "outputs"
 	}
-	return cmp.Or(s.newlyOwnedMembers(it.Fields), s.newlyDeclared())
+	// An edit that the object already shows needs no call, but the next edit is measured against it.
+	return strings.Join(diff.Edited(s.Provider.Schema(), s.Deployed(it.Fields), r.Params, s.Sealer), ", ")
+}
+
+// Deployed returns the params to record once the fields are written. What cannot be read, or cannot be removed, keeps its recorded value.
+func (s Subject) Deployed(fields []diff.Field) value.Map {
+	out := s.Sealer.SealMap(s.Desired)
+	for _, f := range fields {
+		top := f.Path.Top()
+		dropped := f.By == diff.ByConfig && f.Path == value.Path(top) && !f.Desired.IsSet()
+		stays := dropped && f.Verdict == diff.Unverified && f.Observed.IsSet()
+		if stays || f.Verdict == diff.Blocked {
+			out = out.With(top, s.Record.Params[top])
+		}
+	}
+	return out
 }
 
 func policyChange(name, from, to string) string {
@@ -42,48 +58,4 @@ func (s Subject) outputsDiffer() bool {
 	return !maps.EqualFunc(s.Record.Output, s.Sealer.SealMap(s.Look.Obs.Output), func(recorded, read value.Value) bool {
 		return value.Equal(recorded, read) || !s.Sealer.HasKey() && recorded.HasHash() && read.HasHash()
 	})
-}
-
-// newlyOwnedMembers names a readable collection in which the template now lists members that already exist.
-// The resource owns them from now on (S26).
-func (s Subject) newlyOwnedMembers(fields []diff.Field) string {
-	for _, f := range s.Provider.Schema().Params {
-		if !f.Shared || slices.ContainsFunc(fields, func(d diff.Field) bool { return d.Path.Top() == f.Name && d.Verdict == diff.Blocked }) {
-			continue
-		}
-		name := func(member value.Value) value.Value {
-			if f.ItemKey != "" {
-				return member.Get(f.ItemKey)
-			}
-			return member
-		}
-		want, have := s.Sealer.Seal(s.Desired[f.Name]), s.Record.Params[f.Name]
-		for _, member := range want.Items() {
-			if !slices.ContainsFunc(have.Items(), func(h value.Value) bool { return name(h).Equal(name(member)) }) {
-				return f.Name
-			}
-		}
-		for key := range want.Fields() {
-			if _, ok := have.Fields()[key]; !ok {
-				return f.Name
-			}
-		}
-	}
-	return ""
-}
-
-// newlyDeclared names a value that was set outside and that the template sets now. It needs no call, but drift goes by the record.
-func (s Subject) newlyDeclared() string {
-	r := s.Record
-	if s.Look.Obs == nil || value.Equal(value.OfMap(r.Params), value.OfMap(s.Sealer.SealMap(s.Desired))) {
-		return ""
-	}
-	after := plan.Outside(s.compare(s.Look.Obs).Fields)
-	s.Desired = r.Params
-	for _, before := range plan.Outside(s.compare(s.Look.Obs).Fields) {
-		if !slices.ContainsFunc(after, func(f diff.Field) bool { return f.Path == before.Path }) {
-			return string(before.Path)
-		}
-	}
-	return ""
 }

@@ -134,34 +134,17 @@ func (s Subject) deleteOld(it *plan.Item, contested string) {
 
 // replacementCauses lists the fields that cannot be changed in place.
 func (s Subject) replacementCauses(fields []diff.Field, obs *resource.Observation) []value.Path {
-	_, cause, _ := Sort(fields)
-	cause = append(cause, s.runState().RefusedInPlace...)
+	changes := ClassifyChanges(fields)
+	cause := changes.Replace
+	for _, refused := range s.runState().RefusedInPlace {
+		if slices.Contains(changes.Write, refused.Top()) { // if the service refuses a value that we merely repeated, that is our fault
+			cause = append(cause, refused)
+		}
+	}
 	if replaces := s.Provider.Schema().Replaces; replaces != nil {
 		cause = append(cause, replaces(obs.Params, s.Desired)...)
 	}
 	return cause
-}
-
-// unprovenEdits lists the template's changes to immutable fields that neither an update nor a replacement would apply (S28).
-func (s Subject) unprovenEdits(fields []diff.Field, write []string) (out []value.Path) {
-	r := s.Record
-	if r == nil || len(r.Params) == 0 || r.Incomplete != "" || r.Status != record.Created && r.Made() == nil {
-		return nil // the record does not say what the last template set
-	}
-	for _, f := range fields {
-		if f.Immutable && f.Verdict == diff.Unknown {
-			return nil // it may prove a replacement, so the run decides
-		}
-		top := f.Path.Top()
-		if !f.Immutable || slices.Contains(write, top) || slices.Contains(s.Provider.Schema().Key, top) {
-			continue
-		}
-		ignored := f.Verdict == diff.Differs || f.Verdict == diff.Removed || f.Code == words.FieldChangedImmutable
-		if ignored && !value.Equal(f.Desired, f.Recorded) && !value.Equal(s.Sealer.Seal(s.Desired[top]), r.Params[top]) {
-			out = append(out, f.Path)
-		}
-	}
-	return out
 }
 
 // blockIfRetyped blocks a new type with the old key. Types that share a key such as TableName share their objects; "Name" says nothing.

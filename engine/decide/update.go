@@ -14,17 +14,6 @@ import (
 	"reclaim/engine/words"
 )
 
-func (s Subject) compare(obs *resource.Observation) diff.Result {
-	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true}
-	if r := s.Record; r != nil {
-		in.Recorded, in.Sending, in.Filled = r.Params, r.Pending, r.Filled
-	}
-	if in.Observed == nil {
-		in.Observed = &resource.Observation{}
-	}
-	return diff.Compare(in)
-}
-
 // planSync compares the template with obs and chooses update, replace or noop. A reclaim or adopt keeps its action and gains the calls.
 func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	if s.Record != nil && s.Record.Type != it.Type { // it cannot be compared with params of another type
@@ -38,15 +27,12 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.InvalidRead, words.ImpossibleValue.With())
 		return
 	}
-	write, _, maybe := Sort(res.Fields)
+	changes := ClassifyChanges(res.Fields)
+	write := changes.Write
 	cause := s.replacementCauses(res.Fields, obs)
-	it.MaybeReplace = append(maybe, maybeReplacing(s.Provider.Schema(), res.Fields)...)
+	it.MaybeReplace = append(changes.MayReplace, maybeReplacing(s.Provider.Schema(), res.Fields)...)
 	if len(cause) > 0 || s.remake {
 		s.planReplace(it, cause)
-		return
-	}
-	if edits := s.unprovenEdits(res.Fields, write); len(edits) > 0 {
-		it.Block(verdict.Unsupported, words.ChangeUnproven.With(plan.JoinPaths(edits)))
 		return
 	}
 	calls, withheld, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
@@ -60,6 +46,9 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	}
 	it.Calls = append(it.Calls, callNames(calls)...)
 	s.chooseAction(it, calls)
+	if len(res.Late) > 0 && it.Action == action.Update { // a call that is built from a late read would write it back
+		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
+	}
 	s.guardUpdate(it, obs, write)
 }
 
@@ -88,7 +77,7 @@ func (s Subject) chooseAction(it *plan.Item, calls []resource.Call) {
 		it.Act(action.Update, plan.GrantChange, words.AsTemplateSays.With())
 	case s.Record.Running != "":
 		it.Act(action.Update, plan.GrantChange, words.AwaitsEarlier.With())
-	case s.Record.Status != record.Created:
+	case s.Record.Status != record.Created || s.Record.Pending != nil:
 		it.Act(action.Update, plan.GrantChange, words.FinishesOnly.With())
 	case recordOnly != "":
 		it.Act(action.Update, plan.GrantChange, words.NotedOnly.With(recordOnly))
@@ -116,10 +105,4 @@ func (s Subject) changedByOthers() []value.Path {
 	}
 	before := s.differingFrom(r.Params, obs) // an interrupted update may be partly applied
 	return slices.DeleteFunc(moved, func(p value.Path) bool { return !slices.Contains(before, p) })
-}
-
-// differingFrom lists the fields of obs that differ from params.
-func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
-	_, because := diff.EqualParams(s.Provider.Schema(), params, obs.Params, obs.Gaps, s.Sealer)
-	return because
 }

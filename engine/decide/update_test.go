@@ -25,12 +25,12 @@ func existing() map[string]decision {
 			check: calls("PutNote", "Update (size and label)")},
 		"S31: a removed field is updated": {of: recorded(named, undesired("Size")),
 			action: action.Update, needs: change, says: words.ChangesSettings.With("1 setting"), check: calls("Update (size and label)")},
-		"S28: an unreturned immutable field does not replace": {of: recorded(named, desired("Shape", "square"),
+		"S28: an edit of an unreturned immutable field replaces": {of: recorded(named, desired("Shape", "square"),
 			there(unread("Shape", resource.GapNotReturned))),
-			action: action.Blocked, reason: verdict.Unsupported, says: words.ChangeUnproven.With("Shape"), check: noReplacement},
-		"S28: an absent immutable field does not replace": {of: recorded(named, desired("Shape", "square"),
+			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+		"S28: an edit of an absent immutable field replaces": {of: recorded(named, desired("Shape", "square"),
 			there(func(o *resource.Observation) { o.Params = o.Params.Without("Shape") })),
-			action: action.Blocked, reason: verdict.Unsupported, says: words.ChangeUnproven.With("Shape"), check: noReplacement},
+			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
 		"S28: an absent immutable field that the template kept is no change": {of: recorded(named,
 			there(func(o *resource.Observation) { o.Params = o.Params.Without("Shape") })), action: action.Noop, needs: nothing},
 		"S28: a denied immutable field does not replace": {of: recorded(named, desired("Shape", "square"),
@@ -51,9 +51,9 @@ func existing() map[string]decision {
 		"S29: a write-only field is not drift": {of: recorded(named, desired("Seed", "a"), rec(func(r *record.Record) {
 			r.Params = r.Params.With("Seed", value.Of("a"))
 		})), action: action.Noop, needs: nothing},
-		"S29: a changed immutable write-only field does not replace": {of: recorded(named, desired("Seed", "b"), rec(func(r *record.Record) {
+		"S28: an edit of an immutable write-only field replaces": {of: recorded(named, desired("Seed", "b"), rec(func(r *record.Record) {
 			r.Params = r.Params.With("Seed", value.Of("a"))
-		})), action: action.Blocked, reason: verdict.Unsupported, says: words.ChangeUnproven.With("Seed"), check: noReplacement},
+		})), action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
 		"S29: an unreturned field is updated if the template changed it": {of: recorded(named, desired("Size", 4),
 			there(unread("Size", resource.GapNotReturned))),
 			action: action.Update, needs: change, says: words.ChangesSettings.With("1 setting"), check: calls("Update (size and label)")},

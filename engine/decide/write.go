@@ -9,31 +9,28 @@ import (
 	"reclaim/engine/state"
 )
 
-// Sort divides the fields of a comparison: top-level params to write, fields that force a replacement (S28), and
-// immutable fields that may turn out to.
-func Sort(fields []diff.Field) (write []string, cause, maybe []value.Path) {
+// Changes are the fields of a comparison that call for something.
+type Changes struct {
+	Write      []string     // the top-level params to write
+	Replace    []value.Path // fields that force a replacement (S28)
+	MayReplace []value.Path // immutable fields whose value is not known yet
+}
+
+// ClassifyChanges says what each changed field calls for.
+func ClassifyChanges(fields []diff.Field) (c Changes) {
 	for _, f := range fields {
-		top := f.Path.Top()
-		switch f.Verdict {
-		case diff.Differs:
-			switch {
-			case f.Immutable && f.Observed.IsSet():
-				cause = append(cause, f.Path)
-			case !f.Immutable:
-				write = append(write, top)
-			}
-		case diff.Changed, diff.Removed:
-			if !f.Immutable {
-				write = append(write, top)
-			}
-		case diff.Unknown:
-			if f.Immutable {
-				maybe = append(maybe, f.Path)
-			}
+		switch {
+		case f.Replaces():
+			c.Replace = append(c.Replace, f.Path)
+		case f.Verdict == diff.Unknown && f.Immutable:
+			c.MayReplace = append(c.MayReplace, f.Path)
+		case f.Verdict != diff.Unknown && f.Changes() && !f.Immutable:
+			c.Write = append(c.Write, f.Path.Top())
 		}
 	}
-	slices.Sort(write)
-	return slices.Compact(write), cause, maybe
+	slices.Sort(c.Write)
+	c.Write = slices.Compact(c.Write)
+	return c
 }
 
 // SyncCalls returns the calls of a change, except those that carry a blocked param (S30). withheld lists the params that this leaves

@@ -90,7 +90,8 @@ func (t *task) attach(rec *record.Record, obs *resource.Observation) {
 		schema = p.Schema() // the template may name another type by now
 	}
 	rec.SetKey(schema, obs.Key)
-	rec.Identity, rec.Filled = obs.Identity, nil
+	rec.Identity = obs.Identity
+	rec.ForgetReads()
 	known := []value.Map{rec.Params, rec.Pending}
 	if rec.Intent != nil {
 		known = append(known, rec.Intent.Params)

@@ -109,7 +109,9 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			return end
 		}
 		if err == nil {
-			rec.InFlight, t.oldDependencies, t.intact = nil, nil, false
+			rec.InFlight = nil
+			t.beforeUpdate = nil
+			t.intact = false
 			for _, d := range rec.DependsOn {
 				t.used.Store(d, t.now())
 			}
@@ -132,8 +134,10 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 // recordRejection commits that a call was not executed, and will not be sent again.
 func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resource.Call, why string) ending {
 	rec.InFlight, rec.DeleteRefused = nil, t.intact
-	if t.oldDependencies != nil {
-		rec.DependsOn, t.oldDependencies = *t.oldDependencies, nil
+	if t.beforeUpdate != nil { // a refused write has deployed nothing
+		rec.DependsOn = t.beforeUpdate.DependsOn
+		rec.Pending = t.beforeUpdate.Pending
+		t.beforeUpdate = nil
 	}
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), why); err != nil {
 		return t.commitFailed(err)

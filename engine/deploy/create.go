@@ -189,6 +189,7 @@ func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Re
 	if err != nil {
 		return resource.Created{}, err
 	}
+	t.createdWith = params
 	c := recovery.CreateOf(rec.Intent, t.tags(rec.Intent.Nonce), params)
 	//seed:token
 	c.Accepted = t.onAccepted(ctx, rec)

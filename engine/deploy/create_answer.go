@@ -74,6 +74,7 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	rec.AckedAt, rec.TouchedAt, rec.Nonce = now, now, rec.Intent.Nonce
 	rec.Intent.Last().Outcome = verdict.Acknowledged
 	rec.Params = rec.Intent.Params.Without(created.Unsent...)
+	rec.Resolved = t.secretHashes(s.Desired, t.createdWith, rec.Params.Keys(), nil)
 	rec.Status, rec.Pending = record.Acknowledged, rec.Intent.Params
 	rec.Incomplete, rec.Running = created.Incomplete, created.Running
 	//seed:acknowledge
@@ -93,7 +94,7 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 		return ends(event.Done, words.NotAwaited.With())
 	case complete:
 		t.publish(s.Desired, created.Output)
-		t.recordFilled(ctx, rec, nil)
+		t.recordFirstEcho(ctx, rec, s.Desired)
 		return done("")
 	case applied: // only a read for the other outputs is left
 		t.publish(s.Desired, created.Output)
@@ -132,18 +133,20 @@ func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Reco
 	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		return end
 	}
-	rec.Params, rec.Pending = rec.Pending, nil
+	rec.Params = rec.Pending
+	rec.Pending = nil
+	rec.Resolved = t.secretHashes(s.Desired, params, created.Unsent, rec.Resolved)
 	s.Annotate(rec)
 	rec.Status, rec.Intent = record.Created, rec.Intent.Settled()
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
 	t.publish(s.Desired, created.Output)
-	t.recordFilled(ctx, rec, created.Unsent)
+	t.recordFirstEcho(ctx, rec, s.Desired)
 	return done("")
 }
 
-// verifyUpsert polls after an upsert until a read shows our nonce or, without tags, our params (S9). Otherwise recovery judges it.
+// verifyUpsert polls after an upsert until a read shows our nonce or, without tags, an object where there was none (S9). Otherwise recovery judges it.
 func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 	schema := t.provider.Schema()
 	for n := 0; ; n++ {
@@ -152,8 +155,11 @@ func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 			return proceed
 		}
 		if l.Obs != nil && !schema.Untagged(l.Obs) {
-			if !t.showsOurWrite(schema, rec, l.Obs) {
+			if !showsOurWrite(schema, rec, l.Obs) {
 				return proceed
+			}
+			if t.leavesDoubt(schema, rec, l.Obs) {
+				rec.Origin = record.Presumed
 			}
 			rec.Identity, rec.Status = l.Obs.Identity, record.Updating
 			t.reuseRead(l.Obs)
@@ -170,12 +176,21 @@ func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 	}
 }
 
-func (t *task) showsOurWrite(schema *resource.Schema, rec *record.Record, obs *resource.Observation) bool {
+func showsOurWrite(schema *resource.Schema, rec *record.Record, obs *resource.Observation) bool {
 	if schema.Taggable() {
 		return obs.Owner[resource.TagNonce] == rec.Intent.Nonce
 	}
-	equal, _ := diff.EqualParams(schema, rec.Intent.Params, obs.Params, obs.Gaps, t.env.Sealer)
-	return equal && rec.Intent.Preflight.Absent
+	return rec.Intent.Preflight.Absent
+}
+
+// leavesDoubt reports whether a new object has neither a tag nor an ID, and differs from what we sent.
+// The service may have rewritten it, or somebody else may have written it after us.
+func (t *task) leavesDoubt(schema *resource.Schema, rec *record.Record, obs *resource.Observation) bool {
+	if schema.Taggable() || rec.Identity.Matches(obs.Identity) {
+		return false
+	}
+	equal, _ := diff.EqualParams(schema, rec.Params, obs.Params, obs.Gaps, t.env.Sealer)
+	return !equal
 }
 
 // hasAllOutputs reports whether a create returned every output.

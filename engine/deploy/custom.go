@@ -213,9 +213,3 @@ func (c *customStep) deleteSecrets(ctx context.Context, location string) {
 		c.warn(words.CustomNotCleaned.With(err))
 	}
 }
-
-func (c *customStep) warn(facts ...words.Fact) {
-	for _, f := range facts {
-		c.out.emit(event.Warning{ID: c.planned.ID, Text: f.String()})
-	}
-}

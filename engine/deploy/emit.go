@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 )
 
 // emitter numbers events and hands them to the sink in order.
@@ -53,4 +54,10 @@ func (t *task) emitVerdict(f *recovery.Finding, c action.Kind, by string) {
 		t.choice = c
 	}
 	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: f.Verdict, Choice: c, By: by})
+}
+
+func (t *task) warn(facts ...words.Fact) {
+	for _, f := range facts {
+		t.out.emit(event.Warning{ID: t.planned.ID, Text: f.String()})
+	}
 }

@@ -135,8 +135,7 @@ func (t *task) permitFields(it *plan.Item) ending {
 			shown[f.Path.Top()] = true
 		}
 	}
-	write, _, _ := decide.Sort(it.Fields)
-	for _, w := range write {
+	for _, w := range decide.ClassifyChanges(it.Fields).Write {
 		if !shown[w] {
 			return ends(event.Stale, words.RunFieldChanged.With(w))
 		}

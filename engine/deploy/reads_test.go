@@ -91,7 +91,7 @@ func TestEveryCreateRecordsWhatTheServiceFilledIn(t *testing.T) {
 		"  Bucket: {Type: AWS::S3::Bucket, Properties: {VersioningConfiguration: {Status: Enabled}}}\n")
 	wantDone(t, w.deploy(text))
 	for id, r := range w.records() {
-		if len(r.Filled) == 0 {
+		if r.Echo == nil {
 			t.Errorf("%s has no baseline", id)
 		}
 	}

@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/words"
@@ -47,26 +46,11 @@ func TestAPermissionsConditionIsNeverIgnored(t *testing.T) {
 		`{FunctionName: !Ref Fn, Action: "lambda:InvokeFunction", Principal: s3.amazonaws.com`+condition+"}}\n")
 	wantDone(t, w.deploy(narrow))
 	wantDone(t, w.deploy(strings.Replace(narrow, condition, "", 1)))
-	if it := w.plan(w.graph(narrow)).Item("Call", 0); it.Gen != 2 || it.Action != action.Blocked {
-		t.Errorf("version %d: %s: %s", it.Gen, it.Action, it.Detail)
+	wantDone(t, w.deploy(narrow))
+	if gen := w.records()["Call"].Gen; gen != 3 {
+		t.Errorf("version %d, want a new one for the dropped and for the added condition", gen)
 	}
-	renamed := strings.Replace(narrow, "Call:", "Call2:", 1)
-	wantDone(t, w.deploy(renamed))
-	w.wantNoop(renamed)
-}
-
-// S28
-func TestAnUnprovenEditGoesWithAReplacementThatFollows(t *testing.T) {
-	w := newWorld(t)
-	text := stack(role, fn, jobsQueue, "  Call: {Type: AWS::Lambda::Permission, Properties: "+
-		`{FunctionName: !Ref Fn, Action: "lambda:InvokeFunction", Principal: sqs.amazonaws.com, SourceArn: !GetAtt Jobs.Arn}}`+"\n")
-	wantDone(t, w.deploy(text))
-	text = strings.Replace(text, "Jobs.Arn", `Jobs.Arn, SourceAccount: "123456789012"`, 1)
-	w.deleteJobsQueue() // it returns with the same ARN, which proves nothing
-	w.exits(deploy.ExitBlocked, w.deploy(text))
-	text = strings.Replace(text, "QueueName: jobs", "QueueName: tasks", 1)
-	wantDone(t, w.deploy(text))
-	w.wantNoop(text)
+	w.wantNoop(narrow)
 }
 
 func TestAnImportedExportCannotMoveToAReusedLogicalID(t *testing.T) {

@@ -392,7 +392,9 @@ func TestStateIsNoObservation(t *testing.T) {
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	w.tamper(func(r *record.Record) { r.Params = r.Params.With("RetentionInDays", value.Of(99)) })
-	w.wantNoop(stack(logs))
+	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); len(it.Calls) > 0 {
+		t.Errorf("the read has the template's value, but the plan sends %v", it.Calls)
+	}
 	w.tamper(func(r *record.Record) { r.Params = r.Params.With("RetentionInDays", value.Of(14)) })
 	w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 7})
 	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); it.Action != action.Update {

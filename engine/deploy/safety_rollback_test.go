@@ -149,7 +149,7 @@ func TestRollingAReplacementBackMakesTheOldGenerationCurrentFirst(t *testing.T) 
 	h := w.hook()
 	h.changing = func(_, call string) error { // before it is marked as deleting
 		if call == "create" {
-			w.sim.AddFault(awssim.Fault{Operation: "GetApi", Kind: awssim.Denied})
+			w.sim.AddFault(awssim.Fault{Operation: "GetApi", Kind: awssim.Denied, Times: -1})
 		}
 		return nil
 	}

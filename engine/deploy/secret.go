@@ -3,7 +3,10 @@ package deploy
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -40,3 +43,42 @@ func hideSecretName(err error, params value.Map) error {
 	}
 	return words.RunSecretUnread.With(resource.Unquoted(err), at.Top())
 }
+
+// rotatedSecrets returns the params whose references stand for other secrets than those that were last sent. An update sends them too,
+// as CloudFormation does. It skips params that may need a replacement.
+func (t *task) rotatedSecrets(s *decide.Subject, resolved value.Map) (params []string) {
+	schema := t.provider.Schema()
+	for _, name := range s.Desired.Keys() {
+		f := schema.Param(name)
+		if f == nil || f.Mode != resource.Mutable || !s.Desired[name].HasReference() || !t.env.Sealer.HasKey() {
+			continue
+		}
+		sent, known := s.Record.Resolved[name]
+		rotated := known && sent != t.secretHash(resolved[name])
+		if !known { // only a read can tell, so a write-only password is never sent on a guess
+			in := diff.Input{Schema: schema, Desired: value.Map{name: resolved[name]}, Observed: s.Look.Obs, Sealer: t.env.Sealer}
+			rotated = slices.ContainsFunc(diff.Compare(in).Fields, func(f diff.Field) bool { return f.Verdict == diff.Differs })
+		}
+		if rotated {
+			params = append(params, name)
+		}
+	}
+	return params
+}
+
+// secretHashes returns Record.Resolved after a write of some params. old is what the record had before it.
+func (t *task) secretHashes(desired, resolved value.Map, written []string, old map[string]string) map[string]string {
+	hashes := map[string]string{}
+	for name, v := range desired {
+		switch {
+		case !v.HasReference() || !t.env.Sealer.HasKey():
+		case slices.Contains(written, name):
+			hashes[name] = t.secretHash(resolved[name])
+		case old[name] != "":
+			hashes[name] = old[name]
+		}
+	}
+	return hashes
+}
+
+func (t *task) secretHash(v value.Value) string { return t.env.Sealer.Seal(v.AsSensitive()).Reveal() }

@@ -50,16 +50,17 @@ type task struct {
 	follows    bool         // a dependency was replaced although the plan did not show that
 	replaced   bool         // this run has begun to replace the resource
 
-	afterWait       action.Kind   // the first action after a planned wait
-	editedParams    []string      // params that the template changed, found after a wait
-	acted           bool          // this run has changed the resource or its record
-	oldDependencies *[]record.Ref // dependencies to restore if no call of the update is executed
-	fixed           []value.Path  // fields that the service refused to change in place
-	keyReused       bool          // the read after the delete found another object at the key
-	expiring        bool          // the delete was refused as resource.Expiring
-	intact          bool          // no call of this or an earlier delete can have run
-	attempts        int
-	polls           int // reads that did not show the new object yet
+	afterWait    action.Kind    // the first action after a planned wait
+	editedParams []string       // params that the template changed, found after a wait
+	acted        bool           // this run has changed the resource or its record
+	beforeUpdate *record.Record // what to go back to if no call of the update is executed
+	createdWith  value.Map      // the params of the last create, with their secrets
+	fixed        []value.Path   // fields that the service refused to change in place
+	keyReused    bool           // the read after the delete found another object at the key
+	expiring     bool           // the delete was refused as resource.Expiring
+	intact       bool           // no call of this or an earlier delete can have run
+	attempts     int
+	polls        int // reads that did not show the new object yet
 
 	release  func()             // lets dependents start; nil where they wait for the task's end
 	lastRead *decide.Prefetched // a read that the next round need not repeat

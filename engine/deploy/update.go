@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
@@ -14,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -22,85 +22,114 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
-	rec, obs := s.Record, s.Look.Obs
-	write, _, _ := decide.Sort(it.Fields)
-	change := s.Change(obs, write)
-	if len(write) > 0 {
-		var err error
-		if change.Desired, err = t.withSecrets(ctx, change.Desired); err != nil {
-			return failed(err)
-		}
-	}
-	calls, withheld, err := decide.SyncCalls(t.provider, change, it.Fields)
+	rec := s.Record
+	u, err := t.prepareUpdate(ctx, s, it)
 	if err != nil {
 		return failed(err)
 	}
-	if len(calls) > 0 && value.OfMap(s.Desired).HasHash() {
+	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() {
 		return ends(event.Done, words.RunFinishNeedsSecrets.With())
 	}
 	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
 		return end
 	}
-	if len(calls) > 0 { // an earlier unfinished update may have been applied too (S31)
-		rec.Pending = state.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired))
-		t.oldDependencies = new(rec.DependsOn)
-		rec.DependsOn = union(rec.DependsOn, s.Refs) // until the update ends, it may use both
+	if len(u.calls) > 0 {
+		t.beforeUpdate = rec.Clone()
+		rec.Pending = state.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired)) // an earlier unfinished update may have been applied too (S31)
+		rec.DependsOn = union(rec.DependsOn, s.Refs)                                  // until the update ends, it may use both
 	}
-	if end := t.runCalls(ctx, rec, calls); end != proceed {
+	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
 		return end
 	}
+	if len(u.calls) > 0 {
+		rec.TouchedAt = t.now().UTC() // the visibility delay counts from the answer (S12)
+	}
 	t.dropMembers(rec, s.Desired)
-	return t.finishUpdate(ctx, s, it, write, withheld, len(calls) > 0)
+	return t.finishUpdate(ctx, s, u)
 }
 
-// finishUpdate waits until the object is ready and records it. withheld are the params that could not be written (S30).
-func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, it *plan.Item, write, withheld []string, sent bool) ending {
+// preparedUpdate is an update before its first call.
+type preparedUpdate struct {
+	diff.Write
+	calls    []resource.Call
+	written  []string  // the top-level params that the calls change
+	withheld []string  // those that they cannot change, because a call would carry a blocked one (S30)
+	resolved value.Map // the template's params with their secrets
+}
+
+func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.Item) (u preparedUpdate, err error) {
+	obs := s.Look.Obs
+	u.Write = diff.Write{Input: s.Comparison(obs), Fields: it.Fields, Asked: s.Asks()}
+	u.written = decide.ClassifyChanges(it.Fields).Write
+	u.resolved = s.Desired
+	if len(u.written) > 0 {
+		u.resolved, err = t.withSecrets(ctx, s.Desired)
+		if err != nil {
+			return u, err
+		}
+		u.written = union(u.written, t.rotatedSecrets(s, u.resolved))
+	}
+	change := s.Change(obs, u.written)
+	change.Desired = u.resolved
+	u.calls, u.withheld, err = decide.SyncCalls(t.provider, change, it.Fields)
+
+	isWithheld := func(param string) bool { return slices.Contains(u.withheld, param) }
+	u.written = slices.DeleteFunc(slices.Clone(u.written), isWithheld)
+	u.Fields = slices.DeleteFunc(slices.Clone(u.Fields), func(f diff.Field) bool { return f.Changes() && isWithheld(f.Path.Top()) })
+	return u, err
+}
+
+// finishUpdate waits until the object is ready, and records what was deployed and what the service shows of it.
+func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUpdate) ending {
 	rec, obs := s.Record, s.Look.Obs
-	output, read, end := t.awaitResult(ctx, s, sent)
+	output, end := t.awaitResult(ctx, s, &u)
 	if end.ended() {
 		return end
 	}
-	note := words.NotAwaited.With().String()
-	if read != nil || !impatient(ctx, obs) {
-		note = t.ignoredRemovals(ctx, s, it)
+	note := t.warnOfUnmoved(u.Write)
+	if u.After == nil && impatient(ctx, obs) {
+		note = words.NotAwaited.With().String()
 	}
+	isNew := u.Own == diff.OwnsAll
+	t.recordWrite(s, u)
 	rec.Output = t.env.Sealer.SealMap(output)
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create returns it
 	}
-	params := t.recorded(s, it, withheld)
-	unread := read == nil && creating(rec)
-	rec.Filled = t.newBaseline(rec, params, write, read)
-	rec.Params, rec.Pending, rec.InFlight = params, nil, nil
 	s.Annotate(rec)
 	if rec.Incomplete != "" { // the update added any missing ownership tags
-		rec.Incomplete, rec.Nonce = "", cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
+		rec.Nonce = cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
+		rec.Incomplete = ""
 	}
-	rec.Status, rec.Intent, rec.DeleteRefused = record.Created, rec.Intent.Settled(), false
+	rec.Status = record.Created
+	rec.Intent = rec.Intent.Settled()
+	rec.InFlight = nil
+	rec.DeleteRefused = false
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
+	t.warnOfRespelled(rec, s.Desired, u.After, func(param string) bool { return isNew || slices.Contains(u.written, param) })
 	t.publish(s.Desired, output)
-	if unread {
-		t.recordFilled(ctx, rec, write)
-	}
 	return done(note)
 }
 
-// recorded returns the params to record. Fields that could not be written or removed keep their recorded values.
-func (t *task) recorded(s *decide.Subject, it *plan.Item, withheld []string) value.Map {
-	out := t.env.Sealer.SealMap(s.Desired)
-	for _, name := range withheld {
-		out = out.With(name, s.Record.Params[name])
+// recordWrite puts what an update has deployed into its record. A param that was not written, or not applied, keeps its value.
+func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
+	rec := s.Record
+	notApplied := lists.Map(u.Unmoved(diff.Lost), value.Path.Top)
+	params := s.Deployed(u.Fields)
+	for _, name := range slices.Concat(u.withheld, notApplied) {
+		params = params.With(name, u.Recorded[name])
 	}
-	for _, f := range it.Fields {
-		top := f.Path.Top()
-		stays := f.Verdict == diff.Unverified && f.By == diff.ByConfig && f.Path == value.Path(top) && !f.Desired.IsSet() && f.Observed.IsSet()
-		if f.Verdict == diff.Blocked || stays {
-			out = out.With(top, s.Record.Params[top])
-		}
+	rec.Echo = u.Echo(params)
+	rec.Params = params
+	rec.Resolved = t.secretHashes(s.Desired, u.resolved, u.written, rec.Resolved)
+	if len(notApplied) == 0 { // otherwise the write may still arrive, and what it adds is ours
+		rec.Pending = nil
 	}
-	return out
+	if rec.Echo == nil || len(rec.Echo.Lacks) == 0 || u.After == nil {
+		rec.Filled = nil // the echo has taken its place, or the service may have filled in other values
+	}
 }
 
 // union returns a copy of list with the items of more that it lacks.
@@ -112,32 +141,4 @@ func union[T comparable](list, more []T) []T {
 		}
 	}
 	return list
-}
-
-// ignoredRemovals reads the object after an update that removed properties, and says which of them AWS kept: some handlers report
-// success and change nothing. It returns "" where all went.
-func (t *task) ignoredRemovals(ctx context.Context, s *decide.Subject, it *plan.Item) string {
-	schema := t.provider.Schema()
-	removed := slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool {
-		return f.Verdict != diff.Removed || !f.Observed.IsSet() || !schema.Param(f.Path.Top()).Loose
-	})
-	if len(removed) == 0 {
-		return ""
-	}
-	obs := t.read(ctx, s.Record.Key).Obs
-	var kept []string
-	in := diff.Input{Schema: schema, Desired: s.Desired, Recorded: s.Record.Params, Observed: obs, Sealer: t.env.Sealer, Stored: true}
-	for _, after := range diff.Compare(in).Fields {
-		if slices.ContainsFunc(removed, func(before diff.Field) bool {
-			return before.Path == after.Path && value.Equal(before.Observed, after.Observed)
-		}) {
-			kept = append(kept, string(after.Path))
-		}
-	}
-	if len(kept) == 0 {
-		return ""
-	}
-	note := words.RemovalIgnored.With(strings.Join(kept, ", ")).String()
-	t.out.emit(event.Warning{ID: it.ID, Text: note})
-	return note
 }

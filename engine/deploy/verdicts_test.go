@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -45,8 +46,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 		reason  string
 		action  action.Kind // expected for the resource
 	}{
-		"match: a list of one is its item": {change: swap(`Action: "dynamodb:GetItem"`,
-			`Action: ["dynamodb:GetItem"]`, "      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
+		"match: it stands beside an edit": {change: swap("      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
 			item: "Role", path: "Policies", verdict: diff.Match, action: action.Update},
 		"differs: somebody changed it": {do: func(w *world) {
 			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 30})
@@ -146,6 +146,7 @@ func TestEachReasonForUnverifiedIsMetInARealRead(t *testing.T) {
 		}, do: func(w *world) {
 			w.stranger("DeleteRole", them)
 			w.sim.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Denied, Times: -1})
+			w.tamper(func(r *record.Record) { r.Echo = nil }) // an echo would prove the change
 		}, item: "Guarded", path: "AssumeRolePolicyDocument", reason: words.FieldPrincipalID.With().String()},
 	} {
 		t.Run(why, func(t *testing.T) {

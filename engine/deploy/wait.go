@@ -1,11 +1,13 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -30,7 +32,8 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 		until = later(until, windowEnd(r, t.provider.Schema()))
 	}
 	t.phase("wait", it.Detail, until)
-	if t.acted && s.Finding == nil { // a new object mostly shows long before its window ends
+	readIsLate := len(it.Fields) > 0
+	if (t.acted || readIsLate) && s.Finding == nil { // a change mostly shows long before its window ends
 		until = earlier(until, t.now().Add(crash.Scale(firstPause<<t.polls)))
 		t.polls++
 	}
@@ -61,20 +64,31 @@ func (t *task) awaitRequest(ctx context.Context, name string) ending {
 	}
 }
 
-// awaitResult waits until the object is ready. It returns the outputs, and the read after the last call if there was one.
-func (t *task) awaitResult(ctx context.Context, s *decide.Subject, changed bool) (value.Map, *resource.Observation, ending) {
-	schema, rec := t.provider.Schema(), s.Record
-	switch {
-	case !changed && (!schema.Settles || s.Look.Obs.Ready):
-		return s.Look.Obs.Output, s.Look.Obs, proceed
-	case !schema.Settles && !outputsMove(schema), impatient(ctx, s.Look.Obs):
-		return s.Look.Obs.Output, nil, proceed
+// awaitResult waits until the object is ready, and returns its outputs. It sets u.After if a read shows the object after the last call.
+func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUpdate) (value.Map, ending) {
+	schema, rec, latest := t.provider.Schema(), s.Record, s.Look.Obs
+	if len(u.calls) == 0 && (latest.Ready || !schema.Settles) {
+		u.After = latest
+		return latest.Output, proceed
 	}
-	obs, end := t.awaitReady(ctx, rec)
-	if end.ended() {
-		return nil, nil, end
+	if impatient(ctx, latest) {
+		return latest.Output, proceed
 	}
-	return schema.Conceal(obs.Output, s.Desired, rec.Params), obs, proceed
+	keepsEcho := diff.KeepsEcho(schema, t.env.Sealer)
+	if keepsEcho && !schema.Settles {
+		t.readAfterWrite(ctx, rec, &u.Write)
+	}
+	if schema.Settles || (u.After == nil && outputsMove(schema)) {
+		var end ending
+		latest, end = t.awaitReady(ctx, rec)
+		if end.ended() {
+			return nil, end
+		}
+		if keepsEcho {
+			t.readAfterWrite(ctx, rec, &u.Write)
+		}
+	}
+	return schema.Conceal(cmp.Or(u.After, latest).Output, s.Desired, rec.Params), proceed
 }
 
 // outputsMove reports whether an update can change an output of the type.

@@ -55,7 +55,9 @@ func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
 		if exit == 0 {
 			w.sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotStabilized", Delay: time.Minute})
 			text = strings.Replace(text, "false", "true", 1)
-			if w.exits(0, w.deployWith(text, noWait)); w.plan(w.graph(text)).Items[0].Action != action.Update {
+			w.exits(0, w.deployWith(text, noWait))
+			w.elapse()
+			if w.plan(w.graph(text)).Items[0].Action != action.Update {
 				t.Error("the next plan hides the failed update")
 			}
 		}

@@ -10,40 +10,102 @@ import (
 	"reclaim/engine/words"
 )
 
-// Compare compares what the template sets with an unmerged read. A nil Observed is a read that returned nothing.
+// Compare compares what the template sets with the record and an unmerged read. A nil Observed is a read that returned nothing.
 func Compare(in Input) Result {
-	obs := in.Observed
-	if obs == nil {
-		obs = &resource.Observation{}
-	}
-	read := maskReferences(in.Schema.Conceal(obs.Params, in.Desired, in.Recorded, in.Sending), in.Desired, in.Recorded, in.Sending)
-	w := &walker{compare: comparer{sealer: in.Sealer, sub: true, principals: obs.Principals}, gaps: obs.Gaps, atCreate: in.Filled,
-		stored: in.Stored, fields: make([]Field, 0, len(in.Schema.Params))}
+	w := newWalker(in)
 	for i := range in.Schema.Params {
-		f := param(in.Schema, i)
-		w.visit(place{path: value.Path("").Child(f.Name), f: f, immutable: f.Mode == resource.Immutable || f.Mode == resource.KeyParam,
-			want: in.Desired[f.Name], last: in.Recorded[f.Name], sent: in.Sending[f.Name], read: read[f.Name]})
+		w.visitParam(w.top(param(in.Schema, i)))
 	}
 	for _, name := range in.Desired.Keys() {
 		if in.Schema.Param(name) == nil {
 			w.emit(place{path: value.Path("").Child(name), f: free, want: in.Desired[name]}, Unverified, words.FieldUnknown.With())
 		}
 	}
-	w.matchDerived(in.Schema)
+	w.judgeByDerived()
 	slices.SortStableFunc(w.fields, func(a, b Field) int { return cmp.Compare(order(a), order(b)) })
-	return Result{Fields: w.fields, Invalid: slices.ContainsFunc(w.fields, func(f Field) bool { return f.Verdict == Invalid })}
+	invalid := slices.ContainsFunc(w.fields, func(f Field) bool { return f.Verdict == Invalid })
+	return Result{Fields: w.fields, Invalid: invalid, Late: w.late}
 }
 
-// matchDerived marks an unreadable field as matching if a value derived from it matches, such as a function's code and its hash.
-func (w *walker) matchDerived(s *resource.Schema) {
-	for name, from := range s.Derived {
-		if !slices.ContainsFunc(w.fields, func(f Field) bool { return f.Path == value.Path(name) && f.Verdict == Match }) {
+// walker collects the fields of one comparison.
+type walker struct {
+	in      Input
+	read    value.Map // the observed params, with secrets masked
+	gaps    map[value.Path]resource.Gap
+	compare comparer
+	echo    echoes
+	fields  []Field
+	late    []string
+}
+
+func newWalker(in Input) *walker {
+	obs := cmp.Or(in.Observed, &resource.Observation{})
+	concealed := in.Schema.Conceal(obs.Params, in.Desired, in.Recorded, in.Sending)
+	return &walker{
+		in:      in,
+		read:    maskReferences(concealed, in.Desired, in.Recorded, in.Sending),
+		gaps:    obs.Gaps,
+		compare: comparer{sealer: in.Sealer, sub: true, principals: obs.Principals},
+		echo:    newEchoes(in),
+		fields:  make([]Field, 0, len(in.Schema.Params)),
+	}
+}
+
+// top returns the place of a param.
+func (w *walker) top(f *resource.Field) place {
+	p := place{
+		path: value.Path("").Child(f.Name), f: f, immutable: f.Mode == resource.Immutable || f.Mode == resource.KeyParam,
+		want: w.in.Desired[f.Name], last: w.in.Recorded[f.Name], sent: w.in.Sending[f.Name], read: w.read[f.Name],
+	}
+	schema := w.in.Schema
+	p.name = f.Mode == resource.KeyParam || (schema.Name != nil && schema.Name.Param == f.Name)
+	if echo, ok := w.echo.of(f); ok {
+		p.echoed = true
+		p.then = w.echo.align(f, echo, p.read)
+	}
+	if w.in.Own == OwnsAll || (w.in.Own == OwnsImmutable && p.immutable) {
+		p.echoed = true
+		p.then = p.read
+	}
+	return p
+}
+
+// visitParam compares one param, unless its read is from before our last write.
+func (w *walker) visitParam(p place) {
+	before := ""
+	if w.in.Recent && w.echo.Echo != nil {
+		before = w.echo.Before[p.f.Name]
+	}
+	if before == "" || before != w.echo.hashes.short(canonical(p.read)) {
+		w.visit(p)
+		return
+	}
+	w.late = append(w.late, p.f.Name)
+	p.read = value.Value{}
+	w.unread(p, words.FieldLate.With())
+}
+
+// judgeByDerived judges an unreadable field by a value that is derived from it, such as a function's code by its hash.
+func (w *walker) judgeByDerived() {
+	for name, sources := range w.in.Schema.Derived {
+		i := slices.IndexFunc(w.fields, func(f Field) bool { return f.Path == value.Path(name) })
+		if i < 0 {
 			continue
 		}
-		for i := range w.fields {
-			if f := &w.fields[i]; f.Verdict == Unverified && f.By == ByConfig && slices.Contains(from, f.Path.Top()) {
+		derived := &w.fields[i]
+		moved := derived.Outside && w.top(w.in.Schema.Param(name)).drifted()
+		for j := range w.fields {
+			f := &w.fields[j]
+			switch {
+			case f.Verdict != Unverified || f.By != ByConfig || f.ManagedBy != "" || !slices.Contains(sources, f.Path.Top()):
+			case derived.Verdict == Match:
 				f.Verdict = Match
 				f.explain(words.FieldProven.With(name))
+			case moved && !f.Immutable:
+				f.Verdict = Differs
+				f.explain(words.FieldDisproven.With(name))
+				derived.Outside = false // the next deploy undoes it
+				derived.Keep = false
 			}
 		}
 	}
@@ -57,49 +119,6 @@ func order(f Field) int {
 	return 0
 }
 
-// place is one position in all the values that are compared.
-type place struct {
-	path      value.Path
-	f         *resource.Field
-	immutable bool
-	sensitive bool // an outer field is sensitive, or a neighbour that could be this one
-	shared    bool // a member of a shared collection
-	item      bool // a collection member, which differs if it is missing even while parts are unknown
-	writeOnly bool // inherited from an outer field
-	loose     bool // inherited from an outer field
-	listed    bool // a list's item, or inside one
-	entry     bool // a map's entry that we never set
-
-	want, last, sent, read value.Value // Input's Desired, Recorded, Sending and Observed
-}
-
-func (p place) hidden() bool {
-	return p.sensitive || p.f.Sensitive || p.want.HasSensitive() || p.last.HasSensitive() || p.sent.HasSensitive()
-}
-
-// ours reports whether we recorded it, or an unfinished write was sending it.
-func (p place) ours() bool { return !p.last.IsNil() || !p.sent.IsNil() }
-
-// at returns the place of a member, described by f.
-func (p place) at(path value.Path, f *resource.Field, d, r, s, o value.Value) place {
-	return place{path: path, f: f, immutable: f.Mode == resource.Immutable || p.immutable && f.Mode == "", sensitive: p.sensitive || p.f.Sensitive,
-		writeOnly: p.writeOnly || p.f.WriteOnly, loose: p.loose || p.f.Loose, listed: p.listed || p.f.Type == resource.TList,
-		want: d, last: r, sent: s, read: o}
-}
-
-// child returns the place of an object's member.
-func (p place) child(name string) place {
-	return p.at(p.path.Child(name), member(p.f, name), p.want.Get(name), p.last.Get(name), p.sent.Get(name), p.read.Get(name))
-}
-
-type walker struct {
-	compare  comparer
-	gaps     map[value.Path]resource.Gap
-	atCreate Filled
-	stored   bool
-	fields   []Field
-}
-
 // emit adds one Field, sealed. Where one side is sensitive, all are.
 func (w *walker) emit(p place, v Verdict, reason words.Fact) {
 	d, o, r := p.want, p.read, p.last
@@ -111,44 +130,66 @@ func (w *walker) emit(p place, v Verdict, reason words.Fact) {
 	} else if secretInside(p.f) {
 		d, o, r = markParts(p.f, d), markParts(p.f, o), markParts(p.f, r)
 	}
-	if w.stored && p.entry {
+	if w.in.Stored && p.entry {
 		o = o.AsSensitive()
-	} else if w.stored && !o.IsScalar() && !strings.HasSuffix(p.path.Top(), "Tags") {
+	} else if w.in.Stored && !o.IsScalar() && !strings.HasSuffix(p.path.Top(), "Tags") {
 		o, _ = hideOthers(p.f, o, []value.Value{p.want, p.last, p.sent})
 	}
 	seal := w.compare.sealer.Seal
 	w.fields = append(w.fields, Field{Path: p.path, Verdict: v, Desired: seal(d), Observed: seal(o), Recorded: seal(r),
 		Reason: reason.String(), Code: reason.Code, By: ByConfig, Immutable: p.immutable})
+	if f := w.last(); v != Unknown && (v == Match || f.Changes()) {
+		f.Edited = w.edited(p)
+		f.Immutable = f.Immutable || (f.Changes() && w.editsImmutable(p))
+	}
 }
+
+// last returns the field that was emitted last.
+func (w *walker) last() *Field { return &w.fields[len(w.fields)-1] }
 
 // emitCloud adds a Field that the template did not set.
 func (w *walker) emitCloud(p place, reason words.Fact, folded bool) {
 	w.emit(p, Unverified, reason)
-	last := &w.fields[len(w.fields)-1]
-	last.By, last.Folded = ByCloud, folded
+	w.last().By = ByCloud
+	w.last().Folded = folded
 }
 
 // emitMember adds a member of a collection that the template does not name. Services add their own to Loose ones, but not to tags.
 func (w *walker) emitMember(p place, reason words.Fact) {
 	w.emitCloud(p, reason, false)
-	w.fields[len(w.fields)-1].Outside = !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
-	w.markAddedLater(p)
+	onlyPeopleAdd := !p.loose || strings.HasSuffix(p.path.Top(), "Tags")
+	switch {
+	case p.echoed:
+		w.last().Folded = true
+		w.markChanged(p)
+	case onlyPeopleAdd && p.member:
+		w.setOutside(p, []value.Value{p.read})
+	case onlyPeopleAdd:
+		w.setOutside(p, nil)
+	default:
+		w.markAddedLater(p)
+	}
 	w.markKept(p)
 }
 
-// markKept marks the last field to be kept if others set it. A map's entries count unless the service is known to have added them.
+// markKept marks the last field to be kept if others set it. A map's entries count unless the service is known to have added them:
+// it may derive those from ours, or refuse them.
 func (w *walker) markKept(p place) {
-	last := &w.fields[len(w.fields)-1]
-	entries := p.entry || p.f.Type == resource.TMap && !isEmpty(p.read)
-	last.Keep = !p.shared && !p.immutable && !p.f.ReadOnly &&
-		(last.Outside || entries && !w.atCreate.has(w.compare.sealer, entryText(p.path, p.read)))
+	if p.shared || p.immutable || p.f.ReadOnly || p.read.IsNil() {
+		return
+	}
+	f := w.last()
+	entries := p.entry || (p.f.Type == resource.TMap && !isEmpty(p.read))
+	f.Keep = f.Outside || f.Accepted || (entries && !p.echoed && !w.filledEntry(p))
 }
 
 func (w *walker) visit(p place) {
 	if p.f.ReadOnly { // no call sends it, so the template's value is irrelevant
 		p.want, p.last, p.sent = value.Value{}, value.Value{}, value.Value{}
 	}
+	p.echoed = p.echoed && !w.echo.lacks(p.path)
 	switch {
+	case w.managed(p):
 	case p.want.IsNil():
 		if _, gap := gapFor(w.gaps, p.path); gap || !p.f.Shared && !sharedWithOthers(p) || p.read.IsNil() || !w.descend(p) {
 			w.notSet(p)
@@ -168,7 +209,7 @@ func (w *walker) leaf(p place) {
 	} else if secretInside(p.f) {
 		p.read = markParts(p.f, p.read)
 	}
-	if p.want.HasUnknown() && !(p.item && p.read.IsNil()) {
+	if p.want.HasUnknown() && !(p.required && p.read.IsNil()) {
 		w.emit(p, Unknown, waits(p.want))
 		return
 	}
@@ -180,19 +221,74 @@ func (w *walker) leaf(p place) {
 		w.emit(p, Invalid, why)
 		return
 	}
+	p.echoed = p.echoed && !w.echo.lacks(p.path)
+	p = w.withoutManaged(p)
+	// Our own schemas know what a read returns. If it lacks a value right after the create, it is late or the value was lost.
+	missingAtFirst := w.in.Own == OwnsAll && p.read.IsNil() && !p.f.Loose
+	switch {
+	case w.edited(p):
+		w.editedLeaf(p)
+	case p.echoed && w.in.Deployed && !missingAtFirst:
+		w.echoedLeaf(p)
+	default:
+		w.assumedLeaf(p)
+	}
+}
+
+// assumedLeaf compares the template with the read by meaning, because there is no echo.
+func (w *walker) assumedLeaf(p place) {
+	switch res, why := w.forgiving(p); {
+	case res == yes && w.in.Deployed && w.onlyGuessed(p):
+		w.emit(p, Unverified, words.FieldAssumed.With())
+	case res == yes:
+		w.matches(p)
+	case res == unsure:
+		w.unread(p, why.With())
+	default:
+		w.differs(p)
+	}
+}
+
+// forgiving compares the template with the read by meaning.
+func (w *walker) forgiving(p place) (answer, words.Code) {
 	c := w.compare
 	c.written = w.written(p)
-	switch a, why := c.same(p.f, p.want, p.read); {
-	case a == yes && p.want.HasReference():
+	return c.same(p.f, p.want, p.read)
+}
+
+// onlyGuessed reports whether a match rests on a guess about texts, and not on an equivalence that is known for the property.
+// Earlier versions recorded such edits without sending them.
+func (w *walker) onlyGuessed(p place) bool {
+	if p.immutable {
+		return false
+	}
+	c := w.compare
+	c.written = true
+	c.literal = true
+	res, _ := c.same(p.f, p.want, p.read)
+	return res == no
+}
+
+func (w *walker) matches(p place) {
+	if p.want.HasReference() {
 		w.emit(p, Unverified, words.FieldReference.With())
-	case a == yes:
-		w.emit(p, Match, words.Fact{})
-	case a == unsure:
-		w.unread(p, why.With())
-	case p.read.IsNil():
-		w.emit(p, Differs, words.FieldMissing.With())
-	default:
-		w.emit(p, Differs, w.compare.unresolved(p.f, p.read).With())
+		return
+	}
+	w.emit(p, Match, words.Fact{})
+}
+
+// differs adds a field whose read is not what the template asks for.
+func (w *walker) differs(p place) {
+	why := w.compare.unresolved(p.f, p.read)
+	if p.read.IsNil() {
+		why = words.FieldMissing
+	}
+	if w.echo.Echo != nil && slices.Contains(w.echo.NotApplied, p.path.Top()) {
+		why = words.FieldNotApplied
+	}
+	w.emit(p, Differs, why.With())
+	if w.provesLoss(p) {
+		w.last().IfUnchanged = Lost
 	}
 }
 

@@ -92,21 +92,21 @@ func (w *walker) keyed(p place) bool {
 	if len(p.want.Items()) == 0 && !p.f.Shared && len(p.read.Items()) == 0 {
 		return false
 	}
-	before, el := len(w.fields), elem(p.f)
+	before := len(w.fields)
 	rec, sent, obs := byID(p.f, p.last), byID(p.f, p.sent), byID(p.f, p.read)
 	wanted := map[string]bool{}
 	for i, d := range p.want.Items() {
 		id, ok := itemID(p.f, d)
 		if !ok {
-			w.leaf(p.at(p.path.At(i), el, d, value.Value{}, value.Value{}, value.Value{}))
+			w.leaf(p.item(p.path.At(i), d, value.Value{}, value.Value{}, value.Value{}))
 			continue
 		}
 		wanted[id] = true
-		w.item(p.at(p.path.Item(p.f.ItemKey, id), el, d, rec.first(id), sent.first(id), obs.take(id)), p.f.ItemKey)
+		w.item(p.item(p.path.Item(p.f.ItemKey, id), d, rec.first(id), sent.first(id), obs.take(id)), p.f.ItemKey)
 	}
 	for _, id := range names(rec, sent, obs) {
 		for o := obs.take(id); !o.IsNil() || !wanted[id]; o = obs.take(id) {
-			w.extra(p, p.at(p.path.Item(p.f.ItemKey, id), el, value.Value{}, rec.first(id), sent.first(id), o))
+			w.extra(p, p.item(p.path.Item(p.f.ItemKey, id), value.Value{}, rec.first(id), sent.first(id), o))
 			wanted[id] = true
 		}
 	}
@@ -120,7 +120,7 @@ func (w *walker) item(p place, key string) {
 		return
 	}
 	if p.read.IsNil() || p.want.Kind() != value.Object || p.read.Kind() != value.Object || len(p.f.Fields) == 0 {
-		p.item = true
+		p.required = true
 		w.leaf(p)
 		return
 	}
@@ -141,6 +141,8 @@ func (w *walker) extra(list, p place) {
 	switch {
 	case p.ours() || p.shared || p.read.IsNil():
 		w.notSet(p)
+	case p.echoed && p.then.IsSet(): // the service added it to what we sent
+		w.emitCloud(p, words.FieldFilled.With(), true)
 	default:
 		w.emit(p, Differs, words.FieldExtra.With())
 	}
@@ -158,17 +160,18 @@ func (w *walker) members(p place) bool {
 		return slices.IndexFunc(l, func(e value.Value) bool { a, _ := compare.same(el, v, e); return a == yes })
 	}
 	for i, d := range p.want.Items() {
-		c := p.at(memberPath(p.path, i, d, hidden), el, d, value.Value{}, value.Value{}, value.Value{})
-		c.item, c.sensitive = true, c.sensitive || hidden
-		if j := find(p.last.Items(), d); j >= 0 {
-			c.last = p.last.Items()[j]
-		}
+		c := p.item(memberPath(p.path, i, d, hidden), d, value.Value{}, value.Value{}, value.Value{})
+		c.required = true
+		c.sensitive = c.sensitive || hidden
+		c.last = w.sameMember(el, d, p.last)
+		c.sent = w.sameMember(el, d, p.sent)
 		if d.Kind() == value.Unknown {
 			w.emit(c, Unknown, waits(d))
 			continue
 		}
 		if j := find(rest, d); j >= 0 {
 			c.read = rest[j]
+			c.then = p.thenOf(c.read)
 			rest = slices.Delete(slices.Clone(rest), j, j+1)
 		}
 		w.leaf(c)
@@ -177,7 +180,7 @@ func (w *walker) members(p place) bool {
 		if find(p.want.Items(), o) >= 0 {
 			continue // a repeat of what the template wants
 		}
-		c := p.at(memberPath(p.path, i, o, hidden), el, value.Value{}, value.Value{}, value.Value{}, o)
+		c := p.item(memberPath(p.path, i, o, hidden), value.Value{}, value.Value{}, value.Value{}, o)
 		c.shared, c.sensitive = true, c.sensitive || hidden
 		if j := find(p.last.Items(), o); j >= 0 {
 			c.last = p.last.Items()[j]
@@ -189,6 +192,19 @@ func (w *walker) members(p place) bool {
 	}
 	w.matchWhole(p, before)
 	return true
+}
+
+// sameMember returns the member of a recorded set that is exactly the template's, or else one that means the same.
+func (w *walker) sameMember(f *resource.Field, want, set value.Value) (found value.Value) {
+	for _, m := range set.Items() {
+		if w.compare.identical(f, want, m) != no {
+			return m
+		}
+		if res, _ := w.compare.same(f, want, m); res == yes {
+			found = m
+		}
+	}
+	return found
 }
 
 func memberPath(list value.Path, i int, v value.Value, hidden bool) value.Path {
@@ -213,11 +229,11 @@ func (w *walker) indexed(p place) bool {
 	}
 	hidden := p.hidden()
 	for i, d := range p.want.Items() {
-		c := p.at(p.path.At(i), el, d, at(p.last, i), at(p.sent, i), p.read.Items()[i])
+		c := p.item(p.path.At(i), d, at(p.last, i), at(p.sent, i), p.read.Items()[i])
 		c.sensitive = c.sensitive || hidden // items may have moved
 		before := len(w.fields)
 		w.visit(c)
-		if len(p.want.Items()) > 1 && slices.ContainsFunc(w.fields[before:], Field.Changes) { // it may be another item now
+		if len(p.want.Items()) > 1 && slices.ContainsFunc(w.fields[before:], mayBeMisplaced) { // it may be another item now
 			for j := before; j < len(w.fields); j++ {
 				w.fields[j].Keep = false
 			}
@@ -225,6 +241,9 @@ func (w *walker) indexed(p place) bool {
 	}
 	return true
 }
+
+// mayBeMisplaced reports whether a field of an item suggests that the read has another item at this position.
+func mayBeMisplaced(f Field) bool { return f.Changes() || f.StoredDifferently() }
 
 // index is a keyed list by identity; items of one identity keep their order.
 type index map[string][]value.Value

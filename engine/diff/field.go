@@ -1,11 +1,16 @@
-// Package diff compares a template's values with a read, field by field.
+// Package diff compares a template's values with a record and a read, field by field.
 //
-// [Compare] takes three sets of params: desired (the template), recorded (the last acknowledged write) and observed (the read). It never
-// merges them, and has no side effects. Each [Field] gets a [Verdict]; a value that cannot be compared is unverified, never guessed.
-// [EqualParams] tells recovery whether an object is what a create sent.
+// [Compare] asks two questions, and keeps them apart. An edit is a template that differs from what was deployed; that comparison is strict
+// (edit.go). Drift is a read that differs from the echo, which is what the service showed after our write (echo.go). Where there is no
+// echo, as in a recovery or an import, the template is compared with the read by meaning, which forgives a service's spelling (same.go).
+//
+// The four values are never merged, and nothing here has side effects. Each [Field] gets a [Verdict]; a value that cannot be compared is
+// unverified, never guessed. [Write] judges a write by the read after it, and [EqualParams] tells recovery whether an object is what a
+// create sent.
 package diff
 
 import (
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -19,7 +24,7 @@ const (
 	Differs    Verdict = "differs"
 	Unknown    Verdict = "unknown"    // desired waits for something that does not exist yet
 	Unverified Verdict = "unverified" // not returned; Reason says why
-	Changed    Verdict = "changed"    // unverified, and desired differs from recorded: a mutable update (S29)
+	Changed    Verdict = "changed"    // cannot be read, and the template has edited it
 	Removed    Verdict = "removed"    // we set it, and the template no longer does (S31)
 	Blocked    Verdict = "blocked"    // denied, or the service says that it cannot give it (S30)
 	Invalid    Verdict = "invalid"    // the read returned an impossible value
@@ -43,14 +48,24 @@ type Field struct {
 	Reason   string      `json:"reason,omitempty"` // why it is unverified, blocked, invalid; what it waits for
 	Code     words.Code  `json:"code,omitempty"`   // of Reason
 	By       Setter      `json:"by"`
-	// Immutable is set if the field cannot be changed in place. With Differs that forces a replacement (S28); with Unknown it may.
+	// Immutable is set if the field cannot be changed in place. See Replaces.
 	Immutable bool `json:"immutable,omitempty"`
 	// Folded is set for values that the cloud filled in, which are shown only on request.
 	Folded bool `json:"folded,omitempty"`
 	// Outside is set if neither the template nor the service set the value, so somebody else did.
 	Outside bool `json:"outside,omitempty"`
-	// ListGrew is set if the field is Outside only because of new list items. Resources that use the object add those too.
-	ListGrew bool `json:"-"`
+	// Edited is set if the template has another value than the last deploy sent, or may have sent.
+	Edited bool `json:"edited,omitempty"`
+	// ManagedBy names what moves the value, if a deploy leaves it alone for that reason.
+	ManagedBy string `json:"managedBy,omitempty"`
+	// Added has the new items if the field is Outside only because lists grew. Other resources of the stack may declare them.
+	Added []value.Value `json:"-"`
+	// Marks stand for the value that was set outside, or for each of Added. A record that has them all has accepted it.
+	Marks []string `json:"-"`
+	// Accepted is set in place of Outside if the user has accepted the value.
+	Accepted bool `json:"-"`
+	// IfUnchanged says what it means if the read after a write of this field shows the same as before.
+	IfUnchanged Unchanged `json:"-"`
 	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.
 	Keep bool `json:"-"`
 }
@@ -58,6 +73,17 @@ type Field struct {
 // Changes reports whether a deploy writes the field, or may once its value is known.
 func (f Field) Changes() bool {
 	return f.Verdict == Differs || f.Verdict == Changed || f.Verdict == Removed || f.Verdict == Unknown
+}
+
+// StoredDifferently reports whether the service shows what it made of our value, and no known equivalence explains that.
+func (f Field) StoredDifferently() bool { return f.Code == words.FieldStoredDifferently }
+
+// Replaces reports whether the field is evidence for a replacement (S28): an edit, or a value that is there and differs.
+func (f Field) Replaces() bool {
+	if !f.Immutable || f.Verdict == Unknown || !f.Changes() {
+		return false
+	}
+	return f.Edited || (f.Verdict == Differs && f.Observed.IsSet())
 }
 
 func (f *Field) explain(why words.Fact) { f.Code, f.Reason = why.Code, why.String() }
@@ -71,15 +97,37 @@ type Input struct {
 	Desired  value.Map // resolved; sensitive values still readable, or sealed
 	Recorded value.Map // sealed; nil when nothing was acknowledged
 	Sending  value.Map // sealed; what an unfinished write was sending
-	Filled   Filled    // nil where the read after the create was not kept
 	Observed *resource.Observation
 	Sealer   value.Sealer // compares sensitive values; without a key they are unverified
+
+	// Deployed says that Recorded is all that the last deploy asked for. Only then is a difference from it an edit.
+	Deployed bool
+	Echo     *record.Echo // nil where there is none
+	Filled   Filled       // what an earlier version kept in place of an echo
+	Accepted []string     // the Marks of values that were set outside and accepted
+	// Own says which values of the read can only be what our create made of its params. The read is their echo.
+	Own Ownership
+	// Recent says that the last write is younger than the type's visibility delay, so that the read may be from before it.
+	Recent bool
+	// Managed are left alone while the template does not edit them.
+	Managed []resource.Managed
 	// Stored says that the result goes into a store, so the variables that others set are sealed too.
 	Stored bool
 }
+
+// Ownership says how much of a new object's read nobody else can have changed.
+type Ownership int
+
+const (
+	OwnsNothing   Ownership = iota
+	OwnsImmutable           // an earlier run's create was acknowledged
+	OwnsAll                 // this run has just created it
+)
 
 // Result of a comparison.
 type Result struct {
 	Fields  []Field // the template's fields in schema order, then those that the cloud filled in
 	Invalid bool    // some field is Invalid: the whole resource is left as it is
+	// Late names the params whose read may be from before our last write. No call may be built from such a read.
+	Late []string
 }

@@ -29,10 +29,9 @@ func TestOnlyChangesAfterTheCreateAreSetOutside(t *testing.T) {
 		return s
 	}
 	first := value.Of(map[string]any{"Mode": "a", "Zones": []any{"x", "y"}, "Password": "one"}).Fields()
-	filled := diff.FilledIn(schema, nil,
-		&resource.Observation{Params: first, Gaps: map[value.Path]resource.Gap{"Denied": {Kind: resource.GapDenied}}}, keyed(1))
-	if len(filled) != 5 {
-		t.Errorf("%d hashes, want the key, Mode, Denied and two zones", len(filled))
+	var filled diff.Filled
+	for _, text := range []string{"", "Mode=a", "Denied", "Zones=x", "Zones=y"} { // as the last release with such hashes wrote them
+		filled = append(filled, keyed(1).Sum([]byte(text))[:12])
 	}
 	for name, c := range map[string]struct {
 		param   string
@@ -56,25 +55,5 @@ func TestOnlyChangesAfterTheCreateAreSetOutside(t *testing.T) {
 		if got := slices.ContainsFunc(res.Fields, func(f diff.Field) bool { return f.Outside }); got != c.outside {
 			t.Errorf("%s: set outside is %v", name, got)
 		}
-	}
-}
-
-// S26, S29
-func TestAWriteDoesNotRepeatTheEntriesOfTheService(t *testing.T) {
-	schema := &resource.Schema{Params: []resource.Field{{Name: "Details", Type: resource.TMap, Loose: true}}}
-	sealer, err := value.NewSealer(bytes.Repeat([]byte{1}, 32))
-	if err != nil {
-		t.Fatal(err)
-	}
-	details := func(entries map[string]string) value.Map { return value.Map{"Details": value.Of(entries)} }
-	first := details(map[string]string{"Metadata": "old", "Dropped": "on", "Derived": "from old", "a.b": "on", "Edited": "off"})
-	filled := diff.FilledIn(schema, details(map[string]string{"Metadata": "old", "Dropped": "on"}), &resource.Observation{Params: first}, sealer)
-	read := details(map[string]string{"Metadata": "old", "Dropped": "on", "Derived": "from old", "a.b": "on", "c.d": "on", "Edited": "on"})
-	want := details(map[string]string{"Metadata": "new"})
-	res := diff.Compare(diff.Input{Schema: schema, Desired: want, Recorded: details(map[string]string{"Metadata": "old"}), Sealer: sealer,
-		Filled: filled.Except(sealer, []string{"Details"}), Observed: &resource.Observation{Params: read}, Stored: true})
-	sent := diff.WithKept(want, read, res.Fields)["Details"].Fields().Keys()
-	if !slices.Equal(sent, []string{"Dropped", "Edited", "Metadata", "c.d"}) {
-		t.Errorf("sends %v", sent)
 	}
 }

@@ -70,7 +70,7 @@ func formatField(f Field) string {
 	}
 	switch {
 	case f.Code == noReason:
-	case f.Reason == f.Code.With().String(), f.Code == words.FieldChanged, f.Code == words.FieldChangedImmutable:
+	case f.Reason == f.Code.With().String(), f.Code == words.FieldChanged:
 		s += " (" + strings.TrimPrefix(string(f.Code), "field.") + ")"
 	default: // its arguments matter
 		s += " (" + f.Reason + ")"

@@ -33,35 +33,34 @@ func (w *walker) gap(p place, g resource.Gap) {
 	}
 }
 
-// unread handles a field that cannot be compared. It is unverified, unless the template changed it since the last write (S29).
+// unread handles a field that cannot be compared. It is unverified, unless the template changed it since the last write.
 func (w *walker) unread(p place, why words.Fact) {
 	switch {
 	case p.want.HasUnknown():
 		w.emit(p, Unknown, waits(p.want))
-	case p.want.IsNil() && p.f.Stays:
+	case p.want.IsNil() && (p.stays() || !p.ours()):
+		w.emit(p, Unverified, why)
+	case p.immutable && !w.editsImmutable(p):
 		w.emit(p, Unverified, why)
 	case p.want.IsNil():
 		w.emit(p, Removed, words.FieldOnce.With())
-	case why.Code == words.FieldNoKey || !w.changedSinceWrite(p):
-		w.emit(p, Unverified, why)
-	case p.immutable:
-		w.emit(p, Unverified, words.FieldChangedImmutable.With(why))
-	default:
+	case why.Code != words.FieldNoKey && w.changedSinceWrite(p):
 		w.emit(p, Changed, words.FieldChanged.With(why))
+	default:
+		w.emit(p, Unverified, why)
 	}
 }
 
 // changedSinceWrite reports whether the desired value certainly differs from the recorded or pending one.
 func (w *walker) changedSinceWrite(p place) bool {
+	if w.in.Deployed {
+		return w.edited(p)
+	}
 	if !p.ours() {
 		return true
 	}
-	strict := comparer{sealer: w.compare.sealer}
 	for _, written := range []value.Value{p.last, p.sent} {
-		if written.IsNil() {
-			continue
-		}
-		if a, _ := strict.same(p.f, p.want, written); a == no {
+		if !written.IsNil() && w.compare.identical(p.f, p.want, written) == no {
 			return true
 		}
 	}

@@ -13,8 +13,8 @@ import (
 // Loose fields are compared by meaning. These are always equal: 5 and "5", true and "true", an object and its JSON text, a value and a
 // list of it, empty and absent, an ARN and its final name.
 //
-// Services also sort lists, fold case, and answer 8.0.45 for 8.0. That is no difference while the template is unchanged
-// (comparer.written). Once it changes, the comparison is exact, so that the change is sent.
+// Services also sort lists, fold case, and answer 8.0.45 for 8.0. That is no difference in a value that we sent (comparer.written).
+// None of this excuses an edit.
 
 func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, words.Code) {
 	switch {
@@ -75,20 +75,48 @@ func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, 
 func exactly(x, y value.Value) (answer, words.Code) { return answerOf(value.Equal(x, y)), "" }
 
 func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, words.Code) {
-	x, y := strings.TrimSpace(a.Reveal()), strings.TrimSpace(b.Reveal())
-	switch {
-	case x == y, f.Type != resource.TString && value.EqualNumber(x, y), f.Equal == resource.FoldCase && strings.EqualFold(x, y),
-		f.Equal == resource.SSHKey && slices.Equal(firstTwo(x), firstTwo(y)), f.Adds != "" && slices.Equal(without(x, f.Adds), without(y, f.Adds)),
-		sameName(x, y), sameName(y, x):
-		return yes, ""
-	case len(y) > 2 && strings.Trim(y, "*") == "":
-		return unsure, words.FieldHidden
-	case strings.HasPrefix(x, "{") || strings.HasPrefix(x, "["):
-		if p, q := document(a), document(b); p.Kind() != value.String && q.Kind() != value.String {
-			return c.sameLoose(f, p, q)
-		}
+	x, y := a.Reveal(), b.Reveal()
+	if !c.literal {
+		x = strings.TrimSpace(x)
+		y = strings.TrimSpace(y)
 	}
-	return answerOf(c.written && respelled(x, y)), ""
+	switch {
+	case x == y, knownSpelling(f, x, y):
+		return yes, ""
+	case !c.literal && (sameName(x, y) || sameName(y, x)):
+		return yes, ""
+	case masks(y, x):
+		return unsure, words.FieldHidden
+	case !strings.HasPrefix(x, "{") && !strings.HasPrefix(x, "["):
+		return answerOf(c.written && respelled(x, y)), ""
+	}
+	p, q := document(a), document(b)
+	switch {
+	case p.Kind() == value.String || q.Kind() == value.String:
+		return no, ""
+	case c.literal && !p.Get("Statement").IsSet():
+		return c.sameJSON(p, q)
+	}
+	return c.sameLoose(f, p, q)
+}
+
+// knownSpelling reports whether two texts are the same by what the schema says of their property.
+func knownSpelling(f *resource.Field, x, y string) bool {
+	switch {
+	case f.Type != resource.TString && value.EqualNumber(x, y):
+		return true
+	case f.Equal == resource.FoldCase && strings.EqualFold(x, y):
+		return true
+	case f.Equal == resource.SSHKey && slices.Equal(firstTwo(x), firstTwo(y)):
+		return true
+	}
+	return f.Adds != "" && slices.Equal(without(x, f.Adds), without(y, f.Adds))
+}
+
+// masks reports whether a read is a text with asterisks in place of all or part of it, as SNS hides the password in an address.
+func masks(read, text string) bool {
+	before, after, found := strings.Cut(read, "***")
+	return found && strings.HasPrefix(text, before) && strings.HasSuffix(text, strings.TrimLeft(after, "*"))
 }
 
 // firstTwo are the kind and the text of a public key.
@@ -176,7 +204,7 @@ func (w *walker) looseList(p place) bool {
 	if p.f.Shared {
 		return w.members(p)
 	}
-	if p.f.Set || anyOrder && w.changedSinceWrite(place{f: p.f, want: p.want, last: p.read}) && w.equal(p) {
+	if p.f.Set || (anyOrder && w.onlyReordered(p)) {
 		return false
 	}
 	return w.indexed(p)
@@ -185,10 +213,9 @@ func (w *walker) looseList(p place) bool {
 // written reports whether the template has exactly the value that was last written.
 func (w *walker) written(p place) bool { return p.f.Loose && p.ours() && !w.changedSinceWrite(p) }
 
-// equal compares one place as a whole.
-func (w *walker) equal(p place) bool {
-	c := w.compare
-	c.written = w.written(p)
-	a, _ := c.same(p.f, p.want, p.read)
-	return a == yes
+// onlyReordered reports whether a list means the same as its read, although their items do not line up.
+func (w *walker) onlyReordered(p place) bool {
+	inOrder, _ := comparer{sealer: w.compare.sealer}.same(p.f, p.want, p.read)
+	anyOrder, _ := w.forgiving(p)
+	return inOrder == no && anyOrder == yes
 }

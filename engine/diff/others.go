@@ -12,26 +12,26 @@ import (
 func WithKept(desired, read value.Map, fields []Field) value.Map {
 	for i := range fields {
 		if f := &fields[i]; f.Keep {
-			desired = graft("", f.Path, value.OfMap(desired), value.OfMap(read)).Fields()
+			desired = graft("", f.Path, value.OfMap(desired), value.OfMap(read), masked).Fields()
 		}
 	}
 	return desired
 }
 
-// graft copies the value at path from read into want. Both lie at here.
-func graft(here, path value.Path, want, read value.Value) value.Value {
+// graft copies the value at path from read into want, with each of its scalars rewritten. Both lie at here.
+func graft(here, path value.Path, want, read value.Value, rewrite func(value.Value) value.Value) value.Value {
 	if here == path {
-		return read.Rewrite(masked)
+		return read.Rewrite(rewrite)
 	}
 	for name, r := range read.Fields() {
 		if next := here.Child(name); path.Within(next) {
-			return value.OfMap(want.Fields().With(name, graft(next, path, want.Get(name), r)))
+			return value.OfMap(want.Fields().With(name, graft(next, path, want.Get(name), r, rewrite)))
 		}
 	}
 	for i, item := range want.Items() {
 		if next, r := counterpart(here, path, i, item, read.Items()); r.IsSet() {
 			items := slices.Clone(want.Items())
-			items[i] = graft(next, path, item, r)
+			items[i] = graft(next, path, item, r, rewrite)
 			return value.ListOf(items...)
 		}
 	}

@@ -32,10 +32,16 @@ func (c comparer) samePolicy(a, b value.Value) (answer, words.Code) {
 			all, why = and(all, why)(c.sameSet(a.Get(k).AsList(), b.Get(k).AsList(), c.sameStatement))
 			continue
 		}
+		if k == "Version" && a.Get(k).IsNil() && b.Get(k).Reveal() == firstPolicyVersion {
+			continue
+		}
 		all, why = and(all, why)(c.sameJSON(a.Get(k), b.Get(k)))
 	}
 	return all, why
 }
+
+// firstPolicyVersion is the language of a policy that names none. S3 and SQS write it into such a policy.
+const firstPolicyVersion = "2008-10-17"
 
 func (c comparer) sameStatement(a, b value.Value) (answer, words.Code) {
 	if !both(a, b, value.Object) {
@@ -60,6 +66,9 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, words.Code
 	case "Resource", "NotResource":
 		return c.sameScalars(a, b, c.sameResource)
 	case "Principal", "NotPrincipal":
+		if showsCanonicalUsers(a, b) {
+			return unsure, words.FieldCanonicalUser
+		}
 		return c.sameMembers(a, b, func(kind string, x, y value.Value) (answer, words.Code) {
 			if kind == "AWS" {
 				return c.sameScalars(x, y, c.samePrincipal)
@@ -74,6 +83,14 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, words.Code
 		})
 	}
 	return c.sameJSON(a, b)
+}
+
+// showsCanonicalUsers reports whether a read has as many more AWS principals as we sent canonical users. S3 returns an origin access
+// identity, or an account, as an ARN that cannot be derived from its canonical ID.
+func showsCanonicalUsers(sent, read value.Value) bool {
+	count := func(v value.Value, kind string) int { return len(v.Get(kind).AsList()) }
+	canonical := count(sent, "CanonicalUser")
+	return canonical > 0 && count(read, "CanonicalUser") == 0 && count(read, "AWS") == count(sent, "AWS")+canonical
 }
 
 // sameAction ignores case, as IAM does.

@@ -19,12 +19,12 @@ const (
 	yes
 )
 
-// comparer compares two values under a Field. sub ignores members that only b has. written means that the template is unchanged, so a
-// Loose field may come back in the service's spelling.
+// comparer compares two values under a Field.
 type comparer struct {
 	sealer     value.Sealer
-	sub        bool
-	written    bool
+	sub        bool                 // members that only the read has do not count
+	written    bool                 // we sent the value, so a Loose field may come back in the service's spelling
+	literal    bool                 // make no guess about texts: an ARN is not its name, and blanks count
 	principals *resource.Principals // nil: unique IDs in policies are not known
 }
 
@@ -36,25 +36,35 @@ func Equal(f *resource.Field, desired, observed value.Value, s value.Sealer) boo
 	return a == yes
 }
 
-// EqualParams reports whether observed is what a create with these params makes. because lists the fields that are not proven equal, and
-// unsent values that are not defaults. Fields that the type never returns do not count.
+// EqualParams reports whether observed is what a create with these params makes. because is what Unequal returns.
 func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[value.Path]resource.Gap,
 	s value.Sealer) (equal bool, because []value.Path) {
-	res := Compare(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s,
-		Observed: &resource.Observation{Params: observed, Gaps: gaps}})
-	for _, f := range res.Fields {
-		if p := schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
-			continue // it shows the progress of a change, not who owns the object
-		}
-		// A service may have added a member itself, so FieldAdded is no evidence.
-		if f.Verdict != Match && !f.Folded && f.Code != words.FieldAdded && !neverReturned(schema, gaps, f) {
-			because = append(because, f.Path)
-		}
-	}
+	because = Unequal(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s, Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	return len(because) == 0, because
 }
 
-func neverReturned(schema *resource.Schema, gaps map[value.Path]resource.Gap, f Field) bool {
+// Unequal lists what speaks against a read being of the object that we wrote: the fields that are neither proven equal nor as the echo
+// has them, and unsent values that are not defaults. Fields that the service never returns do not count.
+func Unequal(in Input) (paths []value.Path) {
+	for _, f := range Compare(in).Fields {
+		if p := in.Schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
+			continue // it shows the progress of a change, not who owns the object
+		}
+		explained := f.Verdict == Match || f.Folded || f.ManagedBy != "" || neverReturned(in.Observed.Gaps, f)
+		if !explained && !slices.Contains(noEvidence, f.Code) {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths
+}
+
+// noEvidence are the differences that a service may have made by itself.
+var noEvidence = []words.Code{
+	words.FieldAdded, words.FieldLater, words.FieldVanished, words.FieldLate,
+	words.FieldStoredDifferently, words.FieldAssumed, words.FieldHidden, words.FieldCanonicalUser,
+}
+
+func neverReturned(gaps map[value.Path]resource.Gap, f Field) bool {
 	if f.Verdict != Unverified || f.By != ByConfig {
 		return false
 	}
@@ -108,8 +118,8 @@ func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, words.
 	if a.IsNil() {
 		set = b
 	}
-	if set.IsNil() || f.Default.IsNil() {
-		return no, ""
+	if f.Default.IsNil() {
+		return answerOf(f.Loose && b.IsNil() && isOff(a)), "" // handlers leave out what is switched off
 	}
 	return c.same(f, f.Default, set)
 }
@@ -219,6 +229,19 @@ func isEmpty(v value.Value) bool {
 		return true
 	}
 	return false
+}
+
+// isOff reports whether a value has nothing but false and empty parts.
+func isOff(v value.Value) bool {
+	if v.Kind() != value.Object {
+		return isEmpty(v) || (v.IsScalar() && v.Reveal() == "false")
+	}
+	for _, m := range v.Fields() {
+		if !isOff(m) {
+			return false
+		}
+	}
+	return true
 }
 
 // document parses a JSON text and returns other values unchanged.

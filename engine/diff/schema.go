@@ -64,3 +64,6 @@ func inheritEmpty(parent, f *resource.Field) *resource.Field {
 	c.Equal = resource.EmptyIsNil
 	return &c
 }
+
+// isDocument reports whether a field is free JSON, or a part of such.
+func isDocument(f *resource.Field) bool { return f.Type == resource.TJSON || f.Type == "" }

@@ -2,6 +2,7 @@ package diff
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -10,7 +11,11 @@ import (
 
 // notSet handles a field that the template does not set: removed if we set it before, otherwise filled in.
 func (w *walker) notSet(p place) {
-	if !w.compare.empty(p.f, p.last) || !w.compare.empty(p.f, p.sent) {
+	p.echoed = p.echoed && !w.echo.lacks(p.path)
+	if w.managed(p) {
+		return
+	}
+	if w.hasValue(p, p.last) || w.hasValue(p, p.sent) {
 		if !w.gapped(p) {
 			w.removed(p)
 		}
@@ -20,15 +25,23 @@ func (w *walker) notSet(p place) {
 		w.emitCloud(p, reasonOf(g), true)
 		return
 	}
-	if p.read.IsNil() {
-		return
+	switch {
+	case !p.read.IsNil():
+		w.filled(p)
+	case p.drifted() && !p.member:
+		w.emitCloud(p, words.FieldVanished.With(), true)
+		w.markChanged(p)
 	}
-	w.filled(p)
+}
+
+// hasValue reports whether a place has a value in v. An entry of a map has one even if its text is empty.
+func (w *walker) hasValue(p place, v value.Value) bool {
+	return !w.compare.empty(p.f, v) || (p.inMap && v.Kind() == value.String)
 }
 
 // removed handles a value that we set and the template no longer does (S31).
 func (w *walker) removed(p place) {
-	if w.compare.empty(p.f, p.read) {
+	if !w.hasValue(p, p.read) {
 		return
 	}
 	if why := invalid(p.f, p.read); !why.IsZero() {
@@ -39,15 +52,24 @@ func (w *walker) removed(p place) {
 	if p.f.Default.IsSet() {
 		isDefault, _ = comparer{sealer: w.compare.sealer}.same(p.f, p.f.Default, p.read)
 	}
+	mustGo := isDefault == no || p.f.Unfilled
+	isTag := strings.HasSuffix(p.path.Top(), "Tags") && (p.member || p.inMap)
 	switch {
 	case isDefault == yes:
+		p.then = p.read // it is what we sent
 		w.filled(p)
-	case p.f.Stays:
+	case p.stays():
 		w.emit(p, Unverified, words.FieldStays.With())
-	case p.immutable && (isDefault == no || p.f.Unfilled): // a new object would not have this value (S28)
+	case p.immutable && (mustGo || w.editsImmutable(p)): // a new object would not have this value (S28)
 		w.emit(p, Differs, words.FieldRemoved.With())
+	case p.immutable:
+		w.emit(p, Unverified, words.FieldStays.With())
 	default:
 		w.emit(p, Removed, words.FieldRemoved.With())
+		w.last().IfUnchanged = Kept
+		if mustGo || isTag || (!p.loose && (p.member || p.inMap)) {
+			w.last().IfUnchanged = Lost
+		}
 	}
 }
 
@@ -65,10 +87,19 @@ func (w *walker) filled(p place) {
 	if why.IsZero() && w.added(p.f, p.read) {
 		why = words.FieldAdded.With()
 	}
-	if !why.IsZero() {
+	switch {
+	case p.drifted() && !why.IsZero():
+		w.emitCloud(p, why, true)
+		w.markChanged(p)
+	case p.echoed:
+		w.emitCloud(p, words.FieldFilled.With(), true)
+		w.markChanged(p)
+	case !why.IsZero():
+		var c change
+		c.add(p.f, value.Value{}, p.read)
 		w.emitCloud(p, why, false)
-		w.fields[len(w.fields)-1].Outside = true
-	} else {
+		w.setOutside(p, c.onlyAdded())
+	default:
 		w.emitCloud(p, words.FieldFilled.With(), true)
 		w.markAddedLater(p)
 	}

@@ -23,6 +23,7 @@ type DriftItem struct {
 	ID       string        `json:"id"`
 	Type     string        `json:"type"`
 	Gen      int           `json:"gen"`
+	Rev      uint64        `json:"-"` // of the record that was compared
 	Status   record.Status `json:"status"`
 	Physical string        `json:"physical,omitempty"`
 	State    verdict.Kind  `json:"state"`
@@ -96,4 +97,9 @@ func (p *Plan) CountOutside() int {
 		n += len(Outside(p.Items[i].Fields))
 	}
 	return n
+}
+
+// SetOutside returns the items that have values set outside the template.
+func (d *Drift) SetOutside() []DriftItem {
+	return slices.DeleteFunc(slices.Clone(d.Items), func(it DriftItem) bool { return len(Outside(it.Fields)) == 0 })
 }

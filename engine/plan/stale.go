@@ -81,7 +81,7 @@ func movedFields(planned, now []diff.Field) []string {
 			out = append(out, words.SecretMoved.With(f.Path).String())
 			continue
 		}
-		out = append(out, words.Moved.With(f.Path, observedWords(old), observedWords(f.Observed)).String())
+		out = append(out, words.Moved.With(f.Path, ValueWords(old), ValueWords(f.Observed)).String())
 	}
 	return out
 }
@@ -96,7 +96,8 @@ func sameJSON(a, b value.Value) bool {
 // maxMoved is how much of one value a message quotes, in bytes.
 const maxMoved = 120
 
-func observedWords(v value.Value) string {
+// ValueWords quotes a value in a message.
+func ValueWords(v value.Value) string {
 	if v.IsNil() {
 		return "not there"
 	}

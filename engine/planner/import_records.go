@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -69,6 +70,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	rec.SetKey(r.Schema, obs.Key)
 	rec.Identity = obs.Identity
 	rec.Params, rec.Output = im.env.Sealer.SealMap(params), im.env.Sealer.SealMap(output)
+	rec.Echo = diff.FirstEcho(diff.Input{Schema: r.Schema, Desired: params, Recorded: rec.Params, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
 	return rec, im.checkOwner(ctx, &rec, obs)
 }
 

@@ -24,15 +24,46 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		case schema.Local && value.OfMap(r.Params).HasSensitive(): // a secret file has a default mode of its own
 			f.Outside = false
 		default:
-			member, addable := memberOf(f, schema.Param(f.Path.Top()))
-			adds := func(by *record.Record) bool {
-				return f.ListGrew && state.RefersTo(by, r) || addable && state.AddsMember(by, r, member)
-			}
-			f.Outside = !slices.ContainsFunc(state.NamesOf(r), func(name string) bool {
-				return slices.ContainsFunc(m.byText()[strings.ToLower(name)], adds)
-			})
+			f.Outside = !m.declared(r, f, schema.Param(f.Path.Top()))
 		}
 	}
+}
+
+// declared reports whether other records declare all that was added to a record's object, as an ingress resource declares a rule of its
+// security group. Using the object is not enough: that would hide a port that somebody opened.
+func (m *maker) declared(holder *record.Record, f *diff.Field, param *resource.Field) bool {
+	var neighbours []*record.Record
+	for _, name := range state.NamesOf(holder) {
+		neighbours = append(neighbours, m.byText()[strings.ToLower(name)]...)
+	}
+	anyAdds := func(member value.Value) bool {
+		return slices.ContainsFunc(neighbours, func(by *record.Record) bool {
+			return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member)
+		})
+	}
+	if member, addable := memberOf(f, param); addable && anyAdds(member) {
+		return true
+	}
+	return len(f.Added) > 0 && !slices.ContainsFunc(f.Added, func(item value.Value) bool { return !anyAdds(item) })
+}
+
+// declaresItem reports whether a record's params are the fields of an item of the holder's list. The service may have filled in more.
+func declaresItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
+	if state.Service(by.Type) != state.Service(holder.Type) || !state.RefersTo(by, holder) {
+		return false
+	}
+	params, common := state.SentParams(by), 0
+	for _, f := range list.Nested() {
+		declared := params[f.Name]
+		if !declared.IsSet() || declared.HasHash() {
+			continue
+		}
+		if !diff.Equal(&f, declared, item.Get(f.Name), value.Sealer{}) {
+			return false
+		}
+		common++
+	}
+	return common > 1
 }
 
 // memberOf returns what another record would have to name to have added the field, and whether any can have.
@@ -54,7 +85,7 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 	for i := range it.Fields {
 		f := &it.Fields[i]
 		rewritten := !f.Keep && !f.Immutable && !schema.Local && f.Code != words.FieldNotOurs && strings.Contains(string(f.Path), "[")
-		if f.Outside && (it.Action == action.Replace || it.Action == action.Update && rewritten) {
+		if (f.Outside || f.Accepted) && (it.Action == action.Replace || it.Action == action.Update && rewritten) {
 			gone, f.Outside, f.Folded = append(gone, f.Path), false, true
 		}
 	}

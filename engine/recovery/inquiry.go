@@ -157,7 +157,9 @@ func (q *inquiry) atKey() bool {
 
 // presumable reports whether an object fits row 5, apart from uniqueness and the window.
 func (q *inquiry) presumable(o *object) bool {
-	return !q.schema.Taggable() && o.equal && q.absentBefore() && q.searchedAll() && (q.acknowledged() || q.maybeSent())
+	// An acknowledged write is at its key, however the service has spelled it (S9).
+	fits := o.equal || (q.atKey() && q.acknowledged())
+	return !q.schema.Taggable() && fits && q.absentBefore() && q.searchedAll() && (q.acknowledged() || q.maybeSent())
 }
 
 // absentBefore reports whether the preflight found nothing. For Assigned types, whatever it found is ruled out separately.

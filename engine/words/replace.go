@@ -2,9 +2,6 @@ package words
 
 // Replacements that cannot be planned, and the ways back from one.
 var (
-	ChangeUnproven = defineRow("replace.unproven", "cannot change %1",
-		"The template changed %1. That needs a new resource, but no read proves that this one differs. "+
-			"Undo the change, or replace it: give it another logical ID, and another name if it has one.")
 	BackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
 		"%1 was replaced and is not deleted yet. To use it again, run %2, then deploy the earlier template. "+
 			"That leaves %3 unmanaged: delete it by hand afterwards.")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Decode is json.Unmarshal for a record, about five times faster on this version's own encoding. Other text, and every error, goes to
@@ -105,6 +106,16 @@ func (s *scanner) record(r *Record) {
 	}
 	if s.has("filled") {
 		r.Filled = list(s, s.str)
+	}
+	if s.has("echo") {
+		r.Echo = new(Echo)
+		s.echo(r.Echo)
+	}
+	if s.has("accepted") {
+		r.Accepted = list(s, s.str)
+	}
+	if s.has("resolved") {
+		r.Resolved = members(s, s.str)
 	}
 	if s.has("intent") {
 		r.Intent = new(Intent)
@@ -207,6 +218,24 @@ func (s *scanner) attempt() (a Attempt) {
 	a.Spent = s.has("spent") && s.boolean()
 	s.want("}")
 	return a
+}
+
+func (s *scanner) echo(e *Echo) {
+	s.want("{")
+	s.strings(member{"key", &e.Key}, member{"schema", &e.Schema})
+	if s.has("shown") {
+		e.Shown = members(s, s.value)
+	}
+	if s.has("lacks") {
+		e.Lacks = list(s, func() value.Path { return value.Path(s.str()) })
+	}
+	if s.has("before") {
+		e.Before = members(s, s.str)
+	}
+	if s.has("notApplied") {
+		e.NotApplied = list(s, s.str)
+	}
+	s.want("}")
 }
 
 func (s *scanner) inFlight(f *InFlight) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // Append appends exactly what json.Marshal writes, in about half the time. Every commit of a run waits for it.
@@ -33,10 +34,13 @@ func (p *printer) record(r *Record) {
 	p.optionalValues("output", r.Output)
 	p.optionalValues("params", r.Params)
 	p.optionalValues("pending", r.Pending)
-	if len(r.Filled) > 0 {
-		p.name("filled")
-		each(p, r.Filled, p.str)
+	p.optionalTexts("filled", r.Filled)
+	if r.Echo != nil {
+		p.name("echo")
+		p.echo(r.Echo)
 	}
+	p.optionalTexts("accepted", r.Accepted)
+	p.key("resolved", r.Resolved)
 	if r.Intent != nil {
 		p.name("intent")
 		p.intent(r.Intent)
@@ -166,6 +170,26 @@ func (p *printer) attempt(a Attempt) {
 	p.optional("message", a.Message)
 	p.optional("request", a.Request)
 	p.flag("spent", a.Spent)
+	p.end()
+}
+
+func (p *printer) optionalTexts(name string, texts []string) {
+	if len(texts) > 0 {
+		p.name(name)
+		each(p, texts, p.str)
+	}
+}
+
+func (p *printer) echo(e *Echo) {
+	p.text("key", e.Key)
+	p.text("schema", e.Schema)
+	p.optionalValues("shown", e.Shown)
+	if len(e.Lacks) > 0 {
+		p.name("lacks")
+		each(p, e.Lacks, func(path value.Path) { p.str(string(path)) })
+	}
+	p.key("before", e.Before)
+	p.optionalTexts("notApplied", e.NotApplied)
 	p.end()
 }
 

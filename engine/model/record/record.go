@@ -104,8 +104,14 @@ type Record struct {
 	Params value.Map `json:"params,omitempty"`
 	// Pending are params an unfinished write is sending, sealed.
 	Pending value.Map `json:"pending,omitempty"`
-	// Filled are keyed hashes of what the service filled in at the create (diff.Filled).
+	// Filled is what earlier versions kept in place of an echo (diff.Filled).
 	Filled []string `json:"filled,omitempty"`
+	// Echo is what a read showed after the last write; nil where none did.
+	Echo *Echo `json:"echo,omitempty"`
+	// Accepted are keyed hashes of the values that were set outside the template and that the user has accepted.
+	Accepted []string `json:"accepted,omitempty"`
+	// Resolved has a keyed hash of each param with secret references, as it was last sent. It is never changed in place.
+	Resolved map[string]string `json:"resolved,omitempty"`
 
 	Intent *Intent `json:"intent,omitempty"` // of the create; kept after it was acknowledged
 	// Former are intents that were given up for a new one and stay searchable (S15).

@@ -110,6 +110,7 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 		f.Elem.Lookup("Value") != nil:
 		f.Shared = true // reads return all of them
 	}
+	f.Stays = f.Mode != "" && source.MatchString(path)
 	if q, ok := b.q.fields[path]; ok {
 		q.apply(&f)
 	}
@@ -123,6 +124,10 @@ func (b *fields) hidden(path string) bool {
 }
 
 func requiredAndImmutable(f resource.Field) bool { return f.Required && f.Mode == resource.Immutable }
+
+// source is the name of a create-only property that says what a new object is filled from. Without it, the object stays as it is.
+var source = regexp.MustCompile(`^(\w*Snapshot(Identifier|Id|Name|Arns?)|SnapshotClusterIdentifier|SourceRegion|BackupId|ImportSource\w*` +
+	`|Restore(To)?(Time|Type)|UseLatestRestorableTime|SourceDBClusterIdentifier|SourceDbi\w+|SourceDBInstanceAutomatedBackupsArn)$`)
 
 // kmsKey is the name of a property that says which KMS key is used.
 var kmsKey = regexp.MustCompile(`(?i)kms.*key|^EncryptionKey$|^TargetKeyId$`)

@@ -1,0 +1,93 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+func (s Subject) compare(obs *resource.Observation) diff.Result {
+	return diff.Compare(s.Comparison(obs))
+}
+
+// Comparison returns all that is known of the subject's values, with a read that may be nil.
+func (s Subject) Comparison(obs *resource.Observation) diff.Input {
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true}
+	r := s.Record
+	if r == nil {
+		return in
+	}
+	in.Recorded = r.Params
+	in.Sending = r.Pending
+	if obs == nil || (s.Finding == nil && s.isStranger(obs)) { // nothing of ours was written to it
+		return in
+	}
+	in.Echo = r.Echo
+	in.Filled = r.Filled
+	in.Accepted = r.Accepted
+	in.Recent = s.inWindow()
+	switch {
+	case r.Incomplete != "": // its params are what was found of a half-made object
+	case r.Origin != record.ByAdopt && r.Intent != nil && r.Intent.Params != nil:
+		s.addUnfinishedCreate(&in)
+	default:
+		in.Deployed = hasAllParams(r)
+	}
+	return in
+}
+
+// hasAllParams reports whether a record has all that the last template set. One that was made from tags or from a note has only a part.
+func hasAllParams(r *record.Record) bool {
+	finished := r.Status == record.Created || r.Made() != nil
+	return r.Echo != nil || (finished && len(r.Params) > 0)
+}
+
+// addUnfinishedCreate says what a create has deployed: all that its one call could carry.
+func (s Subject) addUnfinishedCreate(in *diff.Input) {
+	intent := s.Record.Intent
+	if nonce := in.Observed.Owner[resource.TagNonce]; nonce != "" && nonce != intent.Nonce {
+		return // another request made the object
+	}
+	if !intent.Confirmed() {
+		in.Recorded = intent.Params
+		if unsent := in.Schema.Unsent; unsent != nil {
+			in.Recorded = intent.Params.Without(unsent(intent.Params)...)
+		}
+	}
+	in.Deployed = true
+	in.Recent = false // there is no earlier value that a late read could show
+	in.Own = diff.OwnsImmutable
+	if intent.Confirmed() && intent.Maker() == s.runState().Execution {
+		in.Own = diff.OwnsAll
+	}
+}
+
+// differingFrom lists the fields of obs that differ from params. The recorded params are compared by their echo (S20).
+func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: obs, Sealer: s.Sealer}
+	if r := s.Record; r != nil && r.Echo != nil && value.Equal(value.OfMap(params), value.OfMap(r.Params)) {
+		in.Echo = r.Echo
+		in.Accepted = r.Accepted
+		in.Deployed = true
+		in.Recent = s.inWindow()
+	}
+	return diff.Unequal(in)
+}
+
+// Asks returns which params a read of the recorded object asks for. Only a plan shows what was set outside, so a run and a removal spare
+// the calls for unset params. A first echo needs the Loose ones too, because their schemas do not say what the service fills in.
+func (s Subject) Asks() func(param string) bool {
+	r, schema := s.Record, s.recordedSchema()
+	if r == nil || (s.Wanted && !s.sendsNext()) {
+		return func(string) bool { return true }
+	}
+	set := slices.Concat(s.Desired.Keys(), r.Params.Keys(), r.Pending.Keys(), schema.Detaches)
+	needsEcho := s.Wanted && r.Echo == nil && r.Status != record.Created
+	return func(name string) bool {
+		f := schema.Param(name)
+		return slices.Contains(set, name) || (needsEcho && f != nil && f.Loose)
+	}
+}

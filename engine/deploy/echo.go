@@ -1,0 +1,114 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// keptPolls bounds the wait for a dropped value to leave the read. It may be the service's default, and then it never does.
+const keptPolls = 2
+
+// readAfterWrite reads an object after its last call. While the read shows what was there before, it may be late, so it reads again
+// within the type's visibility delay (S29). w.After stays nil if no read shows the ready object.
+func (t *task) readAfterWrite(ctx context.Context, rec *record.Record, w *diff.Write) {
+	until := windowEnd(rec, w.Schema)
+	ctx = resource.Needing(ctx, resource.Need{Param: w.Asked})
+	for n := 0; ; n++ {
+		w.After = t.readyObject(ctx, rec).Obs
+		awaited := w.Unmoved(diff.Lost)
+		if n < keptPolls {
+			awaited = append(awaited, w.Unmoved(diff.Kept)...)
+		}
+		if len(awaited) == 0 || !t.now().Before(until) {
+			return
+		}
+		t.phase("confirm", words.AwaitsEcho.With(plan.JoinPaths(awaited)).String(), until)
+		if !t.poll(ctx, n) {
+			w.After = nil // it may only be late
+			return
+		}
+	}
+}
+
+// readyObject reads a record's key. The result has an object only if that is the record's, and ready.
+func (t *task) readyObject(ctx context.Context, rec *record.Record) decide.Look {
+	l := t.read(ctx, rec.Key)
+	if l.Obs == nil {
+		return l
+	}
+	nonce := l.Obs.Owner[resource.TagNonce]
+	another := rec.Identity.Differs(l.Obs.Identity) || (nonce != "" && rec.Nonce != "" && nonce != rec.Nonce)
+	if another || (t.provider.Schema().Settles && !l.Obs.Ready) {
+		l.Obs = nil
+	}
+	return l
+}
+
+// firstEchoPolls bounds the wait for a new object to show. Without an echo, drift only judges less.
+const firstEchoPolls = 5
+
+// recordFirstEcho reads a new object whose create needed no read, and records what the service made of its params (S29).
+func (t *task) recordFirstEcho(ctx context.Context, rec *record.Record, desired value.Map) {
+	schema := t.provider.Schema()
+	if !diff.KeepsEcho(schema, t.env.Sealer) {
+		return
+	}
+	t.releaseDependents()
+	// Our own schemas say what the service fills in and how it spells, so only Loose params are worth a wait or a further call.
+	isLoose := func(f resource.Field) bool { return f.Loose }
+	worthWaiting := slices.ContainsFunc(schema.Params, isLoose)
+	ctx = resource.Needing(ctx, resource.Need{Param: func(name string) bool {
+		f := schema.Param(name)
+		return rec.Params[name].IsSet() || (f != nil && f.Loose)
+	}})
+	visible := func(l decide.Look) bool { return l.Obs != nil && !schema.Untagged(l.Obs) }
+	l := t.readyObject(ctx, rec)
+	for n := 0; worthWaiting && !visible(l) && l.Err == nil && n < firstEchoPolls && t.poll(ctx, n); n++ {
+		l = t.readyObject(ctx, rec)
+	}
+	if !visible(l) {
+		return
+	}
+	in := diff.Input{Schema: schema, Desired: desired, Recorded: rec.Params, Observed: l.Obs, Sealer: t.env.Sealer, Deployed: true, Own: diff.OwnsAll}
+	rec.Echo = diff.FirstEcho(in)
+	t.warnOfRespelled(rec, desired, l.Obs, func(string) bool { return true })
+	t.save(uncancelled(ctx, rec.ID), rec, words.BaselineRecorded.With().String()) // a failed write halts the run
+}
+
+// warnOfRespelled says once, with both values, which of the written params the service stored in a way that we cannot explain.
+func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *resource.Observation, written func(param string) bool) {
+	if rec.Echo == nil || read == nil {
+		return
+	}
+	in := diff.Input{
+		Schema: t.provider.Schema(), Desired: desired, Recorded: rec.Params, Observed: read, Sealer: t.env.Sealer,
+		Deployed: true, Echo: rec.Echo, Stored: true,
+	}
+	for _, f := range diff.Compare(in).Fields {
+		if f.StoredDifferently() && written(f.Path.Top()) {
+			t.warn(words.StoredDifferently.With(f.Path, plan.ValueWords(f.Desired), plan.ValueWords(f.Observed)))
+		}
+	}
+}
+
+// warnOfUnmoved says which values the service left as they were, although it acknowledged the write. It returns the last warning, or "".
+func (t *task) warnOfUnmoved(w diff.Write) (note string) {
+	for _, fact := range []words.Fact{
+		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
+		words.NotApplied.With(plan.JoinPaths(w.Unmoved(diff.Lost))),
+	} {
+		if fact.Args[0] != "" {
+			t.warn(fact)
+			note = fact.String()
+		}
+	}
+	return note
+}

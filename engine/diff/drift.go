@@ -1,0 +1,174 @@
+package diff
+
+import (
+	"regexp"
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// drifted reports whether a place has an echo, and the read differs from it.
+func (p place) drifted() bool { return p.echoed && !sameRead(p.then, p.read) }
+
+func sameRead(then, read value.Value) bool {
+	return value.Equal(then, read) || (then.IsNil() && read.IsNil())
+}
+
+// thenOf returns the echo of an item of the list that was read. For an item that the read lacks, it returns one that is gone since.
+func (p place) thenOf(read value.Value) value.Value {
+	i := len(p.read.Items())
+	if read.IsSet() {
+		i = slices.IndexFunc(p.read.Items(), func(item value.Value) bool { return value.Equal(item, read) })
+	}
+	if i < 0 || i >= len(p.then.Items()) {
+		return value.Value{}
+	}
+	return p.then.Items()[i]
+}
+
+// echoedLeaf handles a value that the template sets and has not edited. Only a change since the echo is drift.
+func (w *walker) echoedLeaf(p place) {
+	if !p.drifted() {
+		w.unmovedLeaf(p)
+		return
+	}
+	// The read may have moved within what the template means, as from 8.0.45 to 8.0.46 for 8.0. A service that returned our
+	// exact value has no spelling of its own.
+	c := w.compare
+	c.written = p.immutable || c.identical(p.f, p.want, p.then) != yes
+	c.literal = !p.immutable
+	res, why := c.same(p.f, p.want, p.read)
+	switch {
+	case res == yes:
+		w.matches(p)
+		if gainedMember(p.f, p.then, p.read) {
+			w.emitCloud(p, words.FieldLater.With(), false)
+			w.setOutside(p, nil)
+		}
+	case res == unsure && p.immutable: // a replacement destroys too much to rest on a guess
+		w.emit(p, Unverified, why.With())
+	default:
+		w.differs(p)
+	}
+}
+
+// unmovedLeaf handles a value that is as the service showed it after our write. It is equal only where we can explain its spelling.
+func (w *walker) unmovedLeaf(p place) {
+	switch res, why := w.forgiving(p); res {
+	case yes:
+		w.matches(p)
+	case unsure:
+		w.emit(p, Unverified, why.With())
+	default:
+		w.emit(p, Unverified, words.FieldStoredDifferently.With())
+	}
+}
+
+// gainedMember reports whether an object in a read has a value where its echo had none.
+func gainedMember(f *resource.Field, then, read value.Value) bool {
+	if isDocument(f) { // documents are compared whole
+		return false
+	}
+	for name, m := range read.Fields() {
+		if was := then.Get(name); (was.IsNil() && !isEmpty(m)) || gainedMember(member(f, name), was, m) {
+			return true
+		}
+	}
+	for i, item := range read.Items() {
+		if i < len(then.Items()) && gainedMember(elem(f), then.Items()[i], item) {
+			return true
+		}
+	}
+	return false
+}
+
+// change sums up how a value that the template does not set differs from its echo.
+type change struct {
+	added []value.Value // new items of lists
+	other bool          // anything else
+}
+
+func (c *change) any() bool { return c.other || len(c.added) > 0 }
+
+// onlyAdded returns the new items if they are all of the change.
+func (c *change) onlyAdded() []value.Value {
+	if c.other {
+		return nil
+	}
+	return c.added
+}
+
+// add notes the differences of one value. It skips lists that only shrank: a resource of the stack may remove what the service put there,
+// as an egress rule does with a group's default rule.
+func (c *change) add(f *resource.Field, then, read value.Value) {
+	switch {
+	case f.ReadOnly, sameRead(then, read), isEmpty(then) && isEmpty(read):
+	case fits(value.List, then, read):
+		for i, item := range read.Items() {
+			if i < len(then.Items()) && then.Items()[i].IsSet() {
+				c.add(elem(f), then.Items()[i], item)
+			} else {
+				c.added = append(c.added, item)
+			}
+		}
+	case fits(value.Object, then, read):
+		for _, name := range keys(then.Fields(), read.Fields()) {
+			if len(f.Fields) == 0 || f.Lookup(name) != nil { // services add members that are newer than the schema
+				c.add(member(f, name), then.Get(name), read.Get(name))
+			}
+		}
+	default:
+		c.other = true
+	}
+}
+
+// markChanged marks the last field as set outside if it differs from its echo.
+func (w *walker) markChanged(p place) {
+	var c change
+	if p.member && p.then.IsNil() && p.read.IsSet() {
+		c.added = []value.Value{p.read}
+	} else {
+		c.add(p.f, p.then, p.read)
+	}
+	if c.any() {
+		w.setOutside(p, c.onlyAdded())
+	}
+}
+
+// setOutside marks the last field as set by somebody else, unless the user has accepted that very value.
+// added are the list items that are all of the change, or nil.
+func (w *walker) setOutside(p place, added []value.Value) {
+	f := w.last()
+	f.Folded = false
+	if f.Code == words.FieldFilled {
+		f.explain(words.FieldLater.With())
+	}
+	values := added
+	if values == nil {
+		values = []value.Value{p.read}
+	}
+	for _, v := range values {
+		mark := w.echo.hashes.short(withoutSubscripts(p.path) + "=" + canonical(v))
+		f.Marks = append(f.Marks, mark)
+		if slices.Contains(w.in.Accepted, mark) {
+			continue
+		}
+		f.Outside = true
+		if added != nil {
+			f.Added = append(f.Added, v)
+		}
+	}
+	if !f.Outside {
+		f.Accepted = true
+		f.Folded = true
+		f.explain(words.FieldAccepted.With())
+	}
+}
+
+// subscript matches [3] and [Key="a"] in a path.
+var subscript = regexp.MustCompile(`\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]`)
+
+// withoutSubscripts returns a path as hashes have it. They leave out the places in lists, because services reorder those.
+func withoutSubscripts(path value.Path) string { return subscript.ReplaceAllString(string(path), "") }

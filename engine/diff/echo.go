@@ -1,0 +1,153 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// echoes reads the echo of one record.
+type echoes struct {
+	*record.Echo // nil if there is none, or if it was made under another key
+	deployed     value.Map
+	hashes       *hasher
+	sameSchema   bool
+}
+
+func newEchoes(in Input) echoes {
+	e := echoes{deployed: in.Recorded, hashes: &hasher{sealer: in.Sealer}}
+	if in.Echo != nil && in.Sealer.HasKey() && in.Echo.Key == e.hashes.short(keyCheck) {
+		e.Echo = in.Echo
+		e.sameSchema = in.Echo.Schema == schemaHash(in.Schema)
+	}
+	return e
+}
+
+// of returns the echo of a param as it is stored, and whether there is one.
+func (e echoes) of(f *resource.Field) (value.Value, bool) {
+	if e.Echo == nil || slices.Contains(e.Lacks, value.Path("").Child(f.Name)) {
+		return value.Value{}, false
+	}
+	if shown, ok := e.Shown[f.Name]; ok {
+		return shown, true
+	}
+	if sent := e.deployed[f.Name]; !sent.IsNil() {
+		return sent, true
+	}
+	// Our own schemas say what the service fills in, so the read after a create spares the calls for their unset params.
+	return value.Value{}, f.Loose && e.sameSchema
+}
+
+// lacks reports whether the echo says nothing about a place within a param that it has.
+func (e echoes) lacks(path value.Path) bool {
+	return e.Echo != nil && slices.ContainsFunc(e.Lacks, path.Within)
+}
+
+// align returns an echo in the terms of a read, so that the two are equal exactly where nothing has changed.
+//
+// A hash becomes the read's text if it is that text's. A list gets the read's order, with Absent for an item that is new, and then
+// the items that are gone. Members that drift ignores are taken from the read.
+func (e echoes) align(f *resource.Field, echo, read value.Value) value.Value {
+	switch {
+	case f.ReadOnly:
+		return read
+	case echo.IsNil() && (read.IsNil() || !e.sameSchema): // it may be newer than the echo
+		return read
+	case echo.IsNil():
+		return value.Value{}
+	case echo.Kind() == value.Hash && read.IsScalar() && echo.Reveal() == e.hashes.scalar(read):
+		return read
+	case both(echo, read, value.Object):
+		return e.alignMembers(f, echo, read)
+	case both(echo, read, value.List):
+		return e.alignItems(f, echo.Items(), read.Items())
+	}
+	return echo
+}
+
+func (e echoes) alignMembers(f *resource.Field, echo, read value.Value) value.Value {
+	out := value.Map{}
+	for _, name := range keys(echo.Fields(), read.Fields()) {
+		v := read.Get(name)
+		if newerThanSchema := f.Type == resource.TObject && f.Lookup(name) == nil; !newerThanSchema {
+			v = e.align(member(f, name), echo.Get(name), v)
+		}
+		if v.IsSet() {
+			out[name] = v
+		}
+	}
+	return value.OfMap(out)
+}
+
+func (e echoes) alignItems(f *resource.Field, echo, read []value.Value) value.Value {
+	item := elem(f)
+	out := make([]value.Value, len(read))
+	left := slices.Clone(echo)
+	take := func(i int, fits func(echo value.Value) bool) {
+		if j := slices.IndexFunc(left, fits); j >= 0 && !out[i].IsSet() {
+			out[i] = e.align(item, left[j], read[i])
+			left = slices.Delete(left, j, j+1)
+		}
+	}
+	// The registry does not say reliably where order matters, and services return Loose lists in any order.
+	orderMatters := f.Type == resource.TList && !f.Loose && !f.Set && !f.Shared && f.ItemKey == ""
+	for i, r := range read {
+		take(i, func(echo value.Value) bool { return orderMatters || value.Equal(e.align(item, echo, r), r) })
+	}
+	for i, r := range read {
+		take(i, func(echo value.Value) bool { return isSameItem(f, e.align(item, echo, r), r) })
+	}
+	return value.ListOf(append(out, left...)...)
+}
+
+// isSameItem reports whether an item of a read is a changed one of the echo, and not a new one.
+// In a list that others add to, only a key can say so.
+func isSameItem(list *resource.Field, then, read value.Value) bool {
+	if list.ItemKey != "" {
+		return value.Equal(then.Get(list.ItemKey), read.Get(list.ItemKey))
+	}
+	for name, v := range read.Fields() {
+		identifies := !list.Shared || name == "Key"
+		if identifies && v.Kind() == value.String && value.Equal(then.Get(name), v) {
+			return true
+		}
+	}
+	return false
+}
+
+// seal returns a read as an echo keeps it. A text that we did not send may be somebody's secret, so only its hash stays (S32).
+func (e echoes) seal(f *resource.Field, read, deployed value.Value) value.Value {
+	ours := map[string]bool{}
+	deployed.Rewrite(func(v value.Value) value.Value {
+		if text, plain := v.Str(); plain {
+			ours[text] = true
+		}
+		return v
+	})
+	mayBeSecret := deployed.HasSensitive() || deployed.HasReference() || secretInside(f)
+	return e.sealParts(read, func(v value.Value) bool {
+		harmless := v.Kind() != value.String || v.Reveal() == ""
+		return !v.Sensitive() && !secretInside(f) && (ours[v.Reveal()] || (harmless && !mayBeSecret))
+	})
+}
+
+func (e echoes) sealParts(v value.Value, readable func(scalar value.Value) bool) value.Value {
+	switch {
+	case v.Kind() == value.List:
+		return value.ListOf(lists.Map(v.Items(), func(item value.Value) value.Value { return e.sealParts(item, readable) })...)
+	case v.Kind() == value.Object:
+		members := make(value.Map, len(v.Fields()))
+		for name, m := range v.Fields() {
+			members[name] = e.sealParts(m, readable)
+		}
+		return value.OfMap(members)
+	case v.IsNil():
+		return value.Of(nil)
+	case v.IsScalar() && !readable(v):
+		return value.HashOf(e.hashes.scalar(v))
+	}
+	return v
+}

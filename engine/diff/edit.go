@@ -1,0 +1,154 @@
+package diff
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Edited returns the top-level params in which a template differs from what was deployed, compared strictly.
+func Edited(schema *resource.Schema, desired, deployed value.Map, s value.Sealer) []string {
+	c := comparer{sealer: s}
+	return slices.DeleteFunc(keys(desired, deployed), func(name string) bool {
+		return c.identical(cmp.Or(schema.Param(name), free), desired[name], deployed[name]) != no
+	})
+}
+
+// identical compares two values of a template. Only the order of members, the order of a list that is known to be a set, and 80 against
+// "80" as a property's value do not count. It never looks inside a text, and an empty text is a value.
+func (c comparer) identical(f *resource.Field, a, b value.Value) answer {
+	switch {
+	case f.ReadOnly: // no call sends it
+		return yes
+	case a.IsNil() || b.IsNil():
+		return answerOf(a.IsNil() && b.IsNil())
+	case a.Kind() == value.Unknown || b.Kind() == value.Unknown:
+		return no
+	case a.Kind() == value.Hash || b.Kind() == value.Hash:
+		return c.identicalHash(a, b)
+	case both(a, b, value.List):
+		return c.identicalItems(f, a.Items(), b.Items())
+	case both(a, b, value.Object):
+		return c.identicalMembers(f, a.Fields(), b.Fields())
+	case !a.IsScalar() || !b.IsScalar():
+		return no
+	case isDocument(f): // in a document, the kind of a value is part of its meaning
+		return answerOf(value.Equal(a, b))
+	}
+	numeric := a.Kind() == value.Number || b.Kind() == value.Number
+	return answerOf(a.Reveal() == b.Reveal() || (numeric && f.Type != resource.TString && value.EqualNumber(a.Reveal(), b.Reveal())))
+}
+
+// identicalHash is unsure where the hash was made under another key, or under none.
+func (c comparer) identicalHash(a, b value.Value) answer {
+	res, why := c.sameHash(free, a, b)
+	if why == words.FieldHashOnly { // both are from templates, so no service has respelled either
+		return no
+	}
+	return res
+}
+
+func (c comparer) identicalItems(f *resource.Field, a, b []value.Value) answer {
+	item := elem(f)
+	if isDocument(f) {
+		item = free
+	}
+	eq := func(x, y value.Value) (answer, words.Code) { return c.identical(item, x, y), noReason }
+	res, _ := sameInOrder(a, b, eq)
+	if isSet := f.Set || f.Shared || f.ItemKey != ""; res == no && isSet {
+		res, _ = pair(a, b, eq)
+	}
+	return res
+}
+
+func (c comparer) identicalMembers(f *resource.Field, a, b value.Map) answer {
+	res := yes
+	for name, v := range a {
+		res = min(res, c.identical(member(f, name), v, b[name]))
+	}
+	for name, v := range b {
+		if !a[name].IsSet() {
+			res = min(res, c.identical(member(f, name), value.Value{}, v))
+		}
+	}
+	return res
+}
+
+// edited reports whether the template has certainly changed a place since the last deploy.
+// What an unfinished write was changing counts too, also if the template has gone back: nobody knows whether it was applied.
+func (w *walker) edited(p place) bool {
+	if !w.in.Deployed {
+		return false
+	}
+	differsFromLast := w.compare.identical(p.f, p.want, p.last) == no
+	if w.in.Sending == nil {
+		return differsFromLast
+	}
+	differsFromSent := w.compare.identical(p.f, p.want, p.sent) == no
+	if p.immutable { // no update writes it
+		return differsFromLast && (differsFromSent || p.sent.IsNil())
+	}
+	return differsFromLast || differsFromSent
+}
+
+// editedLeaf handles an edit of a value that can be read. It is sent unless the read already shows it.
+func (w *walker) editedLeaf(p place) {
+	if !w.shows(p) {
+		w.differs(p)
+		return
+	}
+	w.emit(p, Match, words.Fact{})
+	goesBack := w.in.Sending != nil && w.compare.identical(p.f, p.want, p.sent) == no
+	if goesBack && w.in.Recent { // the unfinished write may not show yet
+		w.late = append(w.late, p.path.Top())
+	}
+}
+
+// shows reports whether the read has exactly the template's value.
+func (w *walker) shows(p place) bool {
+	c := comparer{sealer: w.compare.sealer, principals: w.compare.principals, literal: true}
+	switch {
+	case p.want.HasReference(): // the read has the secret, which says nothing about the reference
+		return false
+	case c.identical(p.f, p.want, p.read) == yes:
+		return true
+	case p.immutable && namesSame(p.want, p.read):
+		return true
+	case p.immutable, p.f.Equal == resource.AtLeast: // another spelling is not worth a replacement
+		res, _ := c.same(p.f, p.want, p.read)
+		return res == yes
+	}
+	return false
+}
+
+// namesSame reports whether one value is the ARN of what the other names.
+func namesSame(a, b value.Value) bool {
+	x, y := a.Reveal(), b.Reveal()
+	return (strings.HasPrefix(y, "arn:") && sameName(x, y)) || (strings.HasPrefix(x, "arn:") && sameName(y, x))
+}
+
+// editsImmutable reports whether an edit gives an immutable value, or such a member of an object, another meaning.
+// A value that equals the known default is as good as none, and a dropped one that stays changes nothing.
+func (w *walker) editsImmutable(p place) bool {
+	if !p.immutable {
+		return slices.ContainsFunc(p.f.Fields, func(m resource.Field) bool {
+			c := p.child(m.Name)
+			return (c.want.IsSet() || c.last.IsSet()) && w.editsImmutable(c)
+		})
+	}
+	if !w.edited(p) || p.want.HasUnknown() {
+		return false
+	}
+	if p.want.IsNil() && p.stays() {
+		return false
+	}
+	if p.want.IsNil() || p.last.IsNil() {
+		res, _ := comparer{sealer: w.compare.sealer, literal: true}.sameUnset(p.f, p.want, p.last)
+		return res == no
+	}
+	return !namesSame(p.want, p.last)
+}

@@ -1,0 +1,66 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// managed handles a place that something else moves and that the template has not edited. It reports whether it did.
+// A write of its neighbours repeats the present value.
+func (w *walker) managed(p place) bool {
+	i := slices.IndexFunc(w.in.Managed, func(m resource.Managed) bool { return p.path.Within(m.Path) })
+	if i < 0 || !w.in.Deployed || w.edited(p) {
+		return false
+	}
+	why := words.FieldManaged.With(w.in.Managed[i].By)
+	switch {
+	case p.want.IsNil() && p.read.IsNil():
+		return true
+	case p.want.IsNil():
+		w.emitCloud(p, why, true)
+	default:
+		w.emit(p, Unverified, why)
+	}
+	f := w.last()
+	f.ManagedBy = w.in.Managed[i].By
+	f.Keep = p.read.IsSet() && !p.immutable && !p.shared && !p.want.HasReference()
+	return true
+}
+
+// withoutManaged handles the managed parts of a value that is compared whole. It returns the place as if they had not moved.
+func (w *walker) withoutManaged(p place) place {
+	for _, m := range w.in.Managed {
+		if m.Path == p.path || !m.Path.Within(p.path) {
+			continue
+		}
+		part, ok := p.descendTo(m.Path)
+		if ok && part.want.IsSet() && w.managed(part) {
+			p.read = graft(p.path, m.Path, p.read, p.want, func(v value.Value) value.Value { return v })
+			p.then = graft(p.path, m.Path, p.then, p.want, func(v value.Value) value.Value { return v })
+		}
+	}
+	return p
+}
+
+// descendTo returns the place of a path within p, as far as the template has it.
+func (p place) descendTo(path value.Path) (place, bool) {
+	if p.path == path {
+		return p, true
+	}
+	for name := range p.want.Fields() {
+		if path.Within(p.path.Child(name)) {
+			return p.child(name).descendTo(path)
+		}
+	}
+	for i, item := range p.want.Items() {
+		if next, read := counterpart(p.path, path, i, item, p.read.Items()); read.IsSet() {
+			_, last := counterpart(p.path, path, i, item, p.last.Items())
+			_, sent := counterpart(p.path, path, i, item, p.sent.Items())
+			return p.item(next, item, last, sent, read).descendTo(path)
+		}
+	}
+	return p, false
+}

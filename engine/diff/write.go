@@ -1,0 +1,225 @@
+package diff
+
+import (
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// Unchanged says what it means if a field reads the same after a write as before.
+type Unchanged int
+
+const (
+	// Harmless: the new value is equivalent to that read, or the service does not show it.
+	Harmless Unchanged = iota
+	// Kept: the template dropped the value. It may be the service's default, or the service may keep it.
+	Kept
+	// Lost: the read is late, or the service ignored the write.
+	Lost
+)
+
+// provesLoss reports whether a write of a differing value must change its read.
+func (w *walker) provesLoss(p place) bool {
+	if p.want.HasReference() || p.last.HasReference() { // the read is masked
+		return false
+	}
+	c := w.compare
+	c.written = true
+	if res, _ := c.same(p.f, p.want, p.read); res != no {
+		return false
+	}
+	if !w.edited(p) {
+		return p.echoed // without an echo, this read may be what the service makes of our value
+	}
+	if p.last.IsNil() || p.drifted() {
+		return true
+	}
+	shownAsSent, _ := c.same(p.f, p.last, p.read)
+	return shownAsSent == yes // otherwise the service rewrites it in a way that we do not know
+}
+
+// Write is a finished create or update.
+type Write struct {
+	Input // the comparison that led to it; Observed is the read before it
+	// Fields are the result of that comparison.
+	Fields []Field
+	// After is a read of the ready object after the last call. It is nil if there is none.
+	After *resource.Observation
+	// Asked reports whether the two reads asked for a param. If it is nil, they asked for all.
+	Asked func(param string) bool
+}
+
+// Unmoved returns the written fields that the read after the write shows as before, if that has a meaning of this kind.
+func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
+	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
+	if len(written) == 0 || w.After == nil {
+		return nil
+	}
+	again := w.Input
+	again.Observed = w.After
+	again.Recent = false
+	for _, after := range Compare(again).Fields {
+		same := func(before Field) bool { return before.Path == after.Path && sameRead(before.Observed, after.Observed) }
+		if after.Changes() && slices.ContainsFunc(written, same) {
+			paths = append(paths, after.Path)
+		}
+	}
+	return paths
+}
+
+// Echo returns the record's echo after the write. deployed are the params that the record will have.
+// It is nil if the type or the store cannot have one.
+func (w Write) Echo(deployed value.Map) *record.Echo {
+	if !KeepsEcho(w.Schema, w.Sealer) {
+		return nil
+	}
+	r := renewal{Write: w, before: newWalker(w.Input), lost: w.Unmoved(Lost), kept: w.Unmoved(Kept)}
+	r.after = newWalker(Input{Schema: w.Schema, Desired: w.Desired, Recorded: deployed, Observed: w.After, Sealer: w.Sealer})
+	hashes := r.before.echo.hashes
+	echo := &record.Echo{Key: hashes.short(keyCheck), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}
+	for i := range w.Schema.Params {
+		r.addParam(echo, param(w.Schema, i))
+	}
+	echo.Lacks = append(echo.Lacks, r.kept...)
+	return echo
+}
+
+// KeepsEcho reports whether records of a type get an echo. A local file is read back exactly, and without a key nothing can be hashed.
+func KeepsEcho(schema *resource.Schema, s value.Sealer) bool { return s.HasKey() && !schema.Local }
+
+// FirstEcho returns the echo of an object that was not written: one that our create has just made, or one whose values are assumed.
+func FirstEcho(in Input) *record.Echo {
+	return Write{Input: in, Fields: withoutWrites(Compare(in).Fields), After: in.Observed}.Echo(in.Recorded)
+}
+
+// withoutWrites turns the differences of a comparison into what they are if nothing is sent: unexplained.
+func withoutWrites(fields []Field) []Field {
+	for i := range fields {
+		if f := &fields[i]; f.Changes() {
+			f.Verdict = Unverified
+			f.IfUnchanged = Harmless
+			f.explain(words.FieldAssumed.With())
+		}
+	}
+	return fields
+}
+
+// renewal works out an echo after a write.
+type renewal struct {
+	Write
+	before, after *walker
+	lost, kept    []value.Path // see Unmoved
+}
+
+func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
+	before, after := r.before.top(f), r.after.top(f)
+	within := func(path value.Path) bool { return path.Within(before.path) }
+	lost := slices.ContainsFunc(r.lost, within)
+	if lost {
+		echo.NotApplied = append(echo.NotApplied, f.Name)
+	}
+	// Without a read after it, a write that had to show is known to have changed the param.
+	mustShow := r.anyField(f, func(field Field) bool { return field.IfUnchanged == Lost })
+	if moved := canonical(before.read) != canonical(after.read); (r.After == nil && mustShow) || (r.After != nil && moved && r.wrote(f)) {
+		echo.Before[f.Name] = r.before.echo.hashes.short(canonical(before.read))
+	}
+	shown, known := r.shown(before, after, lost)
+	deployed := after.last
+	switch {
+	case !known && (f.Loose || !deployed.IsNil()):
+		echo.Lacks = append(echo.Lacks, before.path)
+	case !known:
+	case deployed.HasSensitive() || !sameRead(shown, deployed):
+		echo.Shown[f.Name] = r.before.echo.seal(f, shown, deployed)
+	}
+}
+
+// shown returns the new echo of a param, and whether it has one.
+func (r renewal) shown(before, after place, lost bool) (_ value.Value, known bool) {
+	f := before.f
+	old, hadEcho := r.before.echo.of(f)
+	_, unreadAfter := gapInside(unreadable(r.after.gaps), after.path)
+	_, unreadBefore := gapInside(unreadable(r.before.gaps), before.path)
+	spared := r.Asked != nil && !r.Asked(f.Name) && before.read.IsNil() && after.read.IsNil()
+	switch {
+	case lost:
+		return old, hadEcho
+	case r.After == nil || unreadAfter || unreadBefore || spared:
+		return old, hadEcho && !r.wrote(f) && r.before.compare.identical(f, before.last, after.last) == yes
+	case !r.wrote(f) && r.anyField(f, func(field Field) bool { return field.Code == words.FieldAssumed }):
+		return value.Value{}, false
+	case before.echoed:
+		return r.merge(before, after.read), true
+	}
+	setOutside := r.anyField(f, func(field Field) bool { return field.Outside || field.Accepted || field.Keep })
+	return after.read, !setOutside
+}
+
+// unreadable returns the gaps that a later read may not have.
+func unreadable(gaps map[value.Path]resource.Gap) map[value.Path]resource.Gap {
+	gaps = maps.Clone(gaps)
+	maps.DeleteFunc(gaps, func(_ value.Path, g resource.Gap) bool {
+		return g.Kind != resource.GapDenied && g.Kind != resource.GapUndecodable
+	})
+	return gaps
+}
+
+func (r renewal) anyField(param *resource.Field, fits func(Field) bool) bool {
+	return slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Path.Top() == param.Name && fits(f) })
+}
+
+func (r renewal) wrote(param *resource.Field) bool { return r.anyField(param, Field.Changes) }
+
+// merge returns the read after a write without what others had changed before it. Otherwise an edit of a role would take somebody's
+// attached policy into the echo, and hide it from drift. p is the place before the write.
+func (r renewal) merge(p place, after value.Value) value.Value {
+	switch {
+	case !p.drifted() || r.before.echo.lacks(p.path):
+		return after
+	case after.Kind() == value.Object && fits(value.Object, p.then, p.read) && !isDocument(p.f):
+		members := value.Map{}
+		for _, name := range keys(p.then.Fields(), after.Fields()) {
+			if v := r.merge(p.child(name), after.Get(name)); v.IsSet() {
+				members[name] = v
+			}
+		}
+		return value.OfMap(members)
+	case after.Kind() == value.List && fits(value.List, p.then, p.read) && (p.f.Shared || p.want.IsNil()):
+		return r.mergeItems(p, after.Items())
+	case !p.want.IsNil() && r.wrotePath(p.path), r.isWanted(p.f, p.want, after), !p.last.IsNil() && p.want.IsNil():
+		return after
+	}
+	return p.then
+}
+
+func (r renewal) mergeItems(p place, after []value.Value) value.Value {
+	var items []value.Value
+	for _, item := range after {
+		wanted := slices.ContainsFunc(p.want.Items(), func(want value.Value) bool { return r.isWanted(elem(p.f), want, item) })
+		wasThere := slices.ContainsFunc(p.read.Items(), func(read value.Value) bool { return value.Equal(read, item) })
+		if wasThere && !wanted {
+			item = p.thenOf(item)
+		}
+		if item.IsSet() {
+			items = append(items, item)
+		}
+	}
+	return value.ListOf(items...)
+}
+
+// isWanted reports whether a read means what the template says.
+func (r renewal) isWanted(f *resource.Field, want, read value.Value) bool {
+	c := r.after.compare
+	c.written = true
+	c.literal = true
+	res, _ := c.same(f, want, read)
+	return !want.IsNil() && res == yes
+}
+
+func (r renewal) wrotePath(path value.Path) bool {
+	return slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Changes() && (f.Path.Within(path) || path.Within(f.Path)) })
+}
