@@ -125,6 +125,7 @@ func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 // withdraw ends outputs until the run says what became of them. It fails if another stack imports one.
 func (d *deployment) withdraw(ctx context.Context, ends func(plan.Output) bool) error {
 	ending := slices.DeleteFunc(slices.Clone(d.stored.list), func(o plan.Output) bool { return !ends(o) })
+	//seed:withdraw
 	if len(ending) == 0 {
 		return nil
 	}

@@ -73,6 +73,7 @@ func (g Grants) Approvals(p *plan.Plan) []Approval {
 	var out []Approval
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() || (it.Action == action.Noop && len(g[it.ID]) > 0) {
+			//seed:pass-approvals
 			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: slices.Sorted(maps.Keys(g[it.ID]))})
 		}
 	}
@@ -84,6 +85,7 @@ func (g Grants) FinishReplacements(p *plan.Plan) {
 	remover := p.Remover()
 	for _, it := range g.Lacking(p, plan.GrantDelete) {
 		if hasSuccessor := remover(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][plan.GrantReplace] {
+			//seed:finish-replacement
 			g.Give(it.ID, plan.GrantDelete)
 		}
 	}

@@ -87,6 +87,7 @@ func (d *deployment) cleanupNodes() (nodes []node) {
 // deletesWaitFor returns a resource whose change keeps the run from cleaning up, or "".
 // That is one that was tried and did not succeed, or a new one that is held back, unless the user has chosen the deletes knowingly.
 func (d *deployment) deletesWaitFor() string {
+	//seed:deletes-wait
 	if d.halt.draining() != "" { // nothing more starts anyway
 		return ""
 	}

@@ -40,6 +40,7 @@ func (m *maker) groupChanges(items []plan.Item) {
 		}
 	}
 	for i := range items {
+		//seed:group
 		join(&items[i], items[i].ID)
 	}
 }

@@ -5,6 +5,7 @@ type mutant struct {
 	name, marker string
 	mutation     mutation
 	// where is a pattern of the scenarios that show the bug soonest. If it begins with "Test", it names the test of engine/deploy that must fail.
+	// If it begins with "-", it has the flags with which the random stories of package edits must fail.
 	where string
 }
 
@@ -65,6 +66,11 @@ var mutants = []mutant{
 	{"S44: a create does not wait until the deleted object is gone", "await-deleted", never, "TestADeployRightAfterADestroy"},
 	{"S45: an early read counts as a late one", "read-time", skip, "TestAnEarlyRead"},
 	{"S46: another machine's clock is trusted", "foreign-clock", never, "TestAnInterruptedTakeover"},
+	{"S60: deletes go ahead while a replacement is held back", "deletes-wait", always, "-kinds Layer|Task -mishaps approved"},
+	{"S61: half of a move runs", "group", skip, "-kinds Task|Permission -mishaps approved"},
+	{"S62: an export is not withdrawn before its resource is deleted", "withdraw", always, "-kinds Logs|Key|Alarm -mishaps killed"},
+	{"S63: the approval of a replacement does not finish it in a later run", "finish-replacement", skip, "-kinds Vpc|Logs -mishaps denied"},
+	{"S63: an approval that the plan did not list is dropped", "pass-approvals", after("out[len(out)-1].Grants = it.Needs"), "-kinds Custom"},
 	{"strike c: what was there before the create may be ours", "preflight", never, "^two/parent and child are made"},
 	{"row 2: a name counts as our nonce", "nonce-match", after("o.nonce = o.nonce || c.ByName || q.atKey()"), "^Named/create"},
 	{"row 2: a copy is ours while the original is not visible", "awaited", when("candidate"), "^Key/create"},

@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	which = flag.String("mutants", "^(S5|S6|S21: an|S4[0-2])", "regular expression of the seeded bugs to look for")
+	which = flag.String("mutants", "^(S[56]:|S21: an|S4[0-2])", "regular expression of the seeded bugs to look for")
 	table = flag.String("table", "", "file for the table of seeded bugs and the number of schedules after which each was found")
 )
 
@@ -38,6 +38,9 @@ func TestMutants(t *testing.T) {
 	if slices.ContainsFunc(chosen, mutant.byTest) {
 		build = append(build, "../../deploy")
 	}
+	if slices.ContainsFunc(chosen, mutant.byEdits) {
+		build = append(build, "../edits")
+	}
 	if out, err := testtool.Go(build...); err != nil {
 		t.Fatalf("build with the seeded bugs: %v\n%s", err, out)
 	}
@@ -47,8 +50,11 @@ func TestMutants(t *testing.T) {
 			t.Run(m.name, func(t *testing.T) {
 				t.Parallel()
 				search := m.hunt
-				if m.byTest() {
+				switch {
+				case m.byTest():
 					search = m.runTest
+				case m.byEdits():
+					search = m.deployEdits
 				}
 				schedules, how := search(t, bin)
 				t.Logf("found after %s schedules: %s", schedules, how)
@@ -62,10 +68,12 @@ func TestMutants(t *testing.T) {
 }
 
 const tableHead = "# Seeded bugs\n\n`make explore` writes this page. " +
-	"\"Schedules\" counts the runs until a check failed; 0 means the setup failed one.\n\n" +
+	"\"Schedules\" counts the runs, or the stories of edits, until a check failed; 0 means the setup failed one.\n\n" +
 	"| seeded bug | in | schedules | first failure |\n|---|---|---|---|\n"
 
 func (m mutant) byTest() bool { return strings.HasPrefix(m.where, "Test") }
+
+func (m mutant) byEdits() bool { return strings.HasPrefix(m.where, "-") }
 
 // runWithBug runs the test binary of the package in dir with one bug on.
 func runWithBug(bin, dir, bug string, args ...string) (string, error) {
@@ -87,6 +95,29 @@ func (m mutant) runTest(t *testing.T, bin string) (schedules, how string) {
 		t.Fatalf("%s does not find it:\n%s", m.where, out)
 	}
 	return "–", failed[1]
+}
+
+// maxStories is how many stories of edits a bug gets to show itself.
+const maxStories = "2000"
+
+// brokenStory matches how many stories passed, the seed of the one that did not, and the check that it failed.
+var brokenStory = regexp.MustCompile(`(?s)failed after (\d+) tests.*?-rapid.seed=(\d+).*BROKEN: ([^\n]*)`)
+
+// deployEdits requires a story of package edits to fail with the bug, and to pass without it.
+func (m mutant) deployEdits(t *testing.T, bin string) (stories, how string) {
+	const dir = "engine/enginetest/edits"
+	args := append([]string{"-test.run", "^TestRandomEdits$"}, strings.Fields(m.where)...)
+	out, _ := runWithBug(bin, dir, m.name, append(args, "-rapid.checks", maxStories)...)
+	match := brokenStory.FindStringSubmatch(out)
+	if match == nil {
+		t.Fatalf("not found with %s:\n%s", m.where, out)
+	}
+	if out, err := runWithBug(bin, dir, "", append(args, "-rapid.checks", "1", "-rapid.seed", match[2])...); err != nil {
+		t.Fatalf("the story fails without the bug:\n%s", out)
+	}
+	passed, err := strconv.Atoi(match[1])
+	must(t, err)
+	return strconv.Itoa(passed + 1), "edits: " + match[3]
 }
 
 // hunt runs the explorer with the bug until a check fails.
