@@ -23,8 +23,8 @@ var handovers = map[string][]resource.Handover{
 		scaled("cassandra:table:WriteCapacityUnits", "TableName", "BillingMode.ProvisionedThroughput.WriteCapacityUnits"),
 	},
 	"AWS::DynamoDB::Table": {
-		scaled("dynamodb:table:ReadCapacityUnits", "TableName", "ProvisionedThroughput.ReadCapacityUnits"),
-		scaled("dynamodb:table:WriteCapacityUnits", "TableName", "ProvisionedThroughput.WriteCapacityUnits"),
+		scaled("dynamodb:table:ReadCapacityUnits", "TableName", "ProvisionedThroughput.ReadCapacityUnits", warmThroughput),
+		scaled("dynamodb:table:WriteCapacityUnits", "TableName", "ProvisionedThroughput.WriteCapacityUnits", warmThroughput),
 		scaledIndex("ReadCapacityUnits"),
 		scaledIndex("WriteCapacityUnits"),
 	},
@@ -46,9 +46,10 @@ var handovers = map[string][]resource.Handover{
 	"AWS::MSK::Cluster": {
 		scaled("kafka:broker-storage:VolumeSize", "Arn", "BrokerNodeGroupInfo.StorageInfo.EBSStorageInfo.VolumeSize"),
 	},
-	"AWS::MemoryDB::Cluster": {minorUpgrades(offByDefault)},
-	"AWS::RDS::DBCluster":    {minorUpgrades(onByDefault)},
-	"AWS::RDS::DBInstance":   {minorUpgrades(onByDefault), storageGrowth},
+	"AWS::MemoryDB::Cluster":   {minorUpgrades(offByDefault)},
+	"AWS::RDS::DBCluster":      {minorUpgrades(onByDefault)},
+	"AWS::RDS::DBInstance":     {rdsClusterMember, minorUpgrades(onByDefault), storageGrowth},
+	"AWS::Neptune::DBInstance": {clusterMember("Port")},
 	"AWS::SageMaker::InferenceComponent": {
 		scaled("sagemaker:inference-component:DesiredCopyCount", "InferenceComponentName", "RuntimeConfig.CopyCount"),
 	},
@@ -76,6 +77,19 @@ func minorUpgrades(byDefault bool) resource.Handover {
 var storageGrowth = resource.Handover{To: "storage growth", Paths: func(own, _ value.Map) []value.Path {
 	return pathsIf(own["MaxAllocatedStorage"].IsSet(), "AllocatedStorage")
 }}
+
+// clusterMember hands over the settings that an instance takes from its cluster.
+func clusterMember(inherited ...value.Path) resource.Handover {
+	return resource.Handover{To: "its cluster", Paths: func(own, _ value.Map) []value.Path {
+		return pathsIf(own["DBClusterIdentifier"].IsSet(), inherited...)
+	}}
+}
+
+// rdsClusterMember has the members of CreateDBInstance of which the reference says that the cluster manages them.
+var rdsClusterMember = clusterMember("AllocatedStorage", "BackupRetentionPeriod", "CharacterSetName", "CopyTagsToSnapshot", "Domain",
+	"DomainIAMRoleName", "EnableCloudwatchLogsExports", "EnableIAMDatabaseAuthentication", "EngineLifecycleSupport", "EngineVersion", "Iops",
+	"KmsKeyId", "MasterUsername", "MaxAllocatedStorage", "MultiAZ", "Port", "PreferredBackupWindow", "StorageEncrypted", "StorageType",
+	"VPCSecurityGroups")
 
 // serviceController hands over what UpdateService refuses to change under a controller other than ECS's own.
 var serviceController = resource.Handover{To: "its deployment controller", Paths: func(own, _ value.Map) []value.Path {

@@ -10,6 +10,9 @@ import (
 
 const autoScaling = "auto scaling"
 
+// warmThroughput is what a table or index is ready to serve. DynamoDB raises it with the capacity.
+const warmThroughput = "WarmThroughput"
+
 // byTarget is a handover through a scalable target of one dimension. RegisterScalableTarget lists the dimensions, and the form of
 // ResourceId for each.
 func byTarget(dimension string, paths func(own value.Map, resourceID string) []value.Path) resource.Handover {
@@ -22,10 +25,10 @@ func byTarget(dimension string, paths func(own value.Map, resourceID string) []v
 		}}
 }
 
-// scaled hands over a path to a target whose ResourceId ends in the object's name. That is the param or output called name.
-func scaled(dimension, name string, path value.Path) resource.Handover {
+// scaled hands over paths to a target whose ResourceId ends in the object's name. That is the param or output called name.
+func scaled(dimension, name string, paths ...value.Path) resource.Handover {
 	return byTarget(dimension, func(own value.Map, resourceID string) []value.Path {
-		return pathsIf(names(resourceID, own.Text(name)), path)
+		return pathsIf(names(resourceID, own.Text(name)), paths...)
 	})
 }
 
@@ -33,7 +36,8 @@ func scaled(dimension, name string, path value.Path) resource.Handover {
 func scaledIndex(units string) resource.Handover {
 	return byTarget("dynamodb:index:"+units, func(own value.Map, resourceID string) []value.Path {
 		index, ours := strings.CutPrefix(resourceID, "table/"+own.Text("TableName")+"/index/")
-		return pathsIf(ours, value.Path("GlobalSecondaryIndexes").Item("IndexName", index).Child("ProvisionedThroughput").Child(units))
+		at := value.Path("GlobalSecondaryIndexes").Item("IndexName", index)
+		return pathsIf(ours, at.Child("ProvisionedThroughput").Child(units), at.Child(warmThroughput))
 	})
 }
 
