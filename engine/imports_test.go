@@ -95,6 +95,7 @@ var rules = map[string][]string{
 	"engine/enginetest/network":       nil,
 	"engine/enginetest/stacks":        {"..."},
 	"engine/enginetest/rig":           {"..."},
+	"engine/enginetest/moves":         nil,
 	"engine/enginetest/releases":      nil,
 	"engine/enginetest/usedaccount":   nil,
 	"engine/enginetest/explore/...":   {"..."},

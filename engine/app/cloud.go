@@ -52,6 +52,7 @@ type workspace struct {
 	stack   record.StackID
 	graph   *template.Graph // nil without a template
 	earlier plan.Earlier
+	ignores project.Ignores
 	backup  string // path of the first copy that backUp made
 }
 
@@ -70,7 +71,7 @@ func (a *App) newWorkspace(ctx context.Context, id record.StackID) (*workspace, 
 
 func (a *App) planEnv(w *workspace) decide.Env {
 	return decide.Env{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now, Parallel: a.Parallel, Flags: a.flags(),
-		Earlier: w.earlier}
+		Earlier: w.earlier, Ignored: w.ignores.For}
 }
 
 func (a *App) gatherer(w *workspace) *recovery.Gatherer {
@@ -117,6 +118,9 @@ func verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, error) {
 	w, err := a.newWorkspace(ctx, id)
 	if err != nil {
+		return nil, err
+	}
+	if w.ignores, err = a.ignores(id.Name); err != nil {
 		return nil, err
 	}
 	if id.Scope.IsLocal() {
@@ -169,6 +173,9 @@ func (a *App) openNamed(ctx context.Context, name, region string, types []string
 	}
 	exists := func(local bool) bool {
 		return slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && id.Scope.IsLocal() == local })
+	}
+	if w.ignores, err = a.ignores(name); err != nil {
+		return nil, err
 	}
 	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
 	// A template that creates nothing is one for AWS too, unless it empties a local stack.

@@ -71,6 +71,11 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plann
 	if outdated != nil {
 		o.Notes = []string{outdated.String()}
 	}
+	unmatched, err := w.ignores.Check(w.graph)
+	if err != nil {
+		return nil, err
+	}
+	o.Notes = append(o.Notes, unmatched...)
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, "This plan changes only "+ShortList(o.Selected)+", and what must change first.")
 	}

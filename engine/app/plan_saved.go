@@ -77,7 +77,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if was := p.Basis.CDK.Stack; was != "" && was != t.cdkBasis().Stack {
 		return nil, Blocked("%w", words.AssemblyMoved.With(t.file, was))
 	}
-	if err := cmp.Or(a.checkPlanFits(p, w, t), a.CheckUnlocked(ctx, w.stack)); err != nil {
+	if err := cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return nil, err
 	}
 	changed, err := planner.Overtaken(ctx, a.planEnv(w), p)

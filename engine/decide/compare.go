@@ -15,7 +15,7 @@ func (s Subject) compare(obs *resource.Observation) diff.Result {
 
 // Comparison returns all that is known of the subject's values, with a read that may be nil.
 func (s Subject) Comparison(obs *resource.Observation) diff.Input {
-	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true}
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true, Managed: s.managed}
 	r := s.Record
 	if r == nil {
 		return in
@@ -67,7 +67,7 @@ func (s Subject) addUnfinishedCreate(in *diff.Input) {
 
 // differingFrom lists the fields of obs that differ from params. The recorded params are compared by their echo (S20).
 func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
-	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: obs, Sealer: s.Sealer}
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: obs, Sealer: s.Sealer, Managed: s.managed}
 	if r := s.Record; r != nil && r.Echo != nil && value.Equal(value.OfMap(params), value.OfMap(r.Params)) {
 		in.Echo = r.Echo
 		in.Accepted = r.Accepted

@@ -37,6 +37,8 @@ func Decide(s Subject) plan.Item {
 	s.blockSecretName(&it)
 	s.blockIfParent(&it)
 	s.spareStrangersChild(&it)
+	s.noteMayFollow(&it)
+	s.noteKept(&it)
 	if s.RefusedCreate != nil && it.Action != action.Blocked {
 		if s.Record == nil {
 			it.Also(words.EarlierCreateRefused.With())
@@ -59,7 +61,7 @@ func Decide(s Subject) plan.Item {
 func (s Subject) newItem() plan.Item {
 	it := plan.Item{
 		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
-		Desired: s.Sealer.SealMap(s.Desired), ReadAt: s.Look.At,
+		Desired: s.Sealer.SealMap(s.Desired), Managed: s.managed, ReadAt: s.Look.At,
 		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace,
 	}
 	if r := s.Record; r != nil {

@@ -18,6 +18,7 @@ func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provid
 	s.Desired = r.Params
 	s.Now = sh.env.Now()
 	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
+	s.managed = s.findManaged()
 	it.ReadAt = s.Look.At
 	it.Rev = r.Rev
 	s.judgeDrift(it)
@@ -48,7 +49,7 @@ func (s Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation
 	r := s.Record
 	res := diff.Compare(diff.Input{
 		Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Observed: obs, Sealer: s.Sealer,
-		Deployed: hasAllParams(r), Echo: r.Echo, Filled: r.Filled, Accepted: r.Accepted, Recent: s.inWindow(),
+		Deployed: hasAllParams(r), Echo: r.Echo, Filled: r.Filled, Accepted: r.Accepted, Recent: s.inWindow(), Managed: s.managed,
 	})
 	for _, f := range res.Fields {
 		if f.Verdict == diff.Match {

@@ -22,7 +22,7 @@ func facts(it *plan.Item, l Look) string {
 	}
 	b := appendTexts(make([]byte, 0, 1024), strconv.FormatBool(l.Err != nil), strconv.FormatBool(l.Obs != nil))
 	if l.Obs != nil {
-		b = appendObject(b, l.Obs, it.Fields)
+		b = appendObject(b, l.Obs, it)
 	}
 	for _, c := range l.Ours {
 		b = appendTexts(b, c.Identity.UniqueID)
@@ -62,7 +62,8 @@ func appendTexts(b []byte, texts ...string) []byte {
 }
 
 // appendObject appends an object's identity, owner and template-set fields, in a fixed order.
-func appendObject(b []byte, o *resource.Observation, fields []diff.Field) []byte {
+// It leaves out what something else moves, or a service that scales would make every plan stale.
+func appendObject(b []byte, o *resource.Observation, it *plan.Item) []byte {
 	identity := ""
 	if !o.Identity.IsZero() {
 		identity = identityWords(o.Identity)
@@ -71,9 +72,9 @@ func appendObject(b []byte, o *resource.Observation, fields []diff.Field) []byte
 	for _, name := range slices.Sorted(maps.Keys(o.Owner)) {
 		b = appendTexts(b, name, o.Owner[name])
 	}
-	seen := make([]string, 0, len(fields))
-	for i := range fields {
-		if f := &fields[i]; f.By == diff.ByConfig {
+	seen := make([]string, 0, len(it.Fields))
+	for i := range it.Fields {
+		if f := &it.Fields[i]; f.By == diff.ByConfig && !it.Manages(f.Path) {
 			digest := value.Digest(f.Observed)
 			seen = append(seen, string(f.Path)+"="+string(digest[:]))
 		}

@@ -30,6 +30,7 @@ type Env struct {
 	// Flags are added to commands in messages.
 	Flags   command.Flags
 	Earlier plan.Earlier
+	Ignored Ignored // may be nil
 }
 
 // Shared is what all decisions of one plan or one run have in common.
@@ -85,13 +86,14 @@ type Rollback struct {
 // RunState is the whole difference between a plan and its deploy.
 type RunState struct {
 	Execution      string
-	RefusedInPlace []value.Path // fields that the service refused to change in place during this run
-	MayRemake      bool         // the user approved deleting a half-made object and creating it again
-	ShownAsFailed  bool         // the plan showed this very object as failed, and the run has not changed it since
-	DeletesFirst   []record.Ref // what the run is about to delete to make way for the resource
-	ReturnsTo      int          // the replaced generation that the plan goes back to, or 0
-	Replaced       bool         // the record is deleted for a replacement, although its successor does not exist yet
-	TypedID        string       // what the user typed for an unfinished create; it is read too
+	RefusedInPlace []value.Path       // fields that the service refused to change in place during this run
+	MayRemake      bool               // the user approved deleting a half-made object and creating it again
+	ShownAsFailed  bool               // the plan showed this very object as failed, and the run has not changed it since
+	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
+	ReturnsTo      int                // the replaced generation that the plan goes back to, or 0
+	Replaced       bool               // the record is deleted for a replacement, although its successor does not exist yet
+	Managed        []resource.Managed // as the plan has found them
+	TypedID        string             // what the user typed for an unfinished create; it is read too
 }
 
 // Prefetched is a read that was made before Observe needs it.
@@ -114,6 +116,9 @@ func (sh *Shared) NewInput(r Request) Input {
 		s.Record = sh.records.Generation(record.Ref{ID: r.ID, Gen: r.Gen})
 	}
 	s.current = s.Record != nil && sh.records.IsCurrent(s.Record.Ref())
+	if s.Record != nil {
+		s.construct = s.Record.Construct
+	}
 	if r.Goal != nil {
 		s.want(r.Goal)
 	}
@@ -131,12 +136,14 @@ func (s *Subject) want(g *Goal) {
 	s.Resolved = g.Resolved
 	s.newName = g.NewName
 	s.adopt = g.Adopt
+	s.planned = g.Planned
 	if sh.graph != nil {
 		r := sh.graph.Resource(s.ID)
 		s.DependsOn = r.DependsOn
 		s.Policies = Policies{r.DeletionPolicy, r.UpdateReplacePolicy}
 		s.inPlace = r.KeptInPlace()
 		s.template = sh.graph.Path
+		s.construct = r.Construct()
 	} else if s.Record != nil {
 		s.DependsOn = lists.Map(s.Record.DependsOn, func(d record.Ref) string { return d.ID })
 		s.Policies = Policies{s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy}

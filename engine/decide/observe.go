@@ -24,6 +24,10 @@ func Observe(ctx context.Context, in Input) (Subject, error) {
 	}
 	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate)
 	s.remake = s.mayRemake()
+	if s.Wanted {
+		s.managed = s.findManaged()
+		s.correctForNewObject()
+	}
 	s.checkParents(ctx)
 	err = s.findEarlier(ctx)
 	return s, err

@@ -18,8 +18,8 @@ func PlannedOutput(it *plan.Item, s Subject) value.Map {
 		return s.customOutput()
 	case it.Action == action.Create || it.Action == action.Replace:
 		return nil
-	case it.Action == action.Update && slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }):
-		return nil // it may be replaced once that field is known
+	case AwaitsImmutable(it):
+		return nil
 	case len(s.Look.Ours) == 1 && (it.Action == action.Adopt || s.OwnTags(s.Look.Ours[0].Owner)):
 		out = s.Look.Ours[0].Output // so that this plan searches for its children
 	case s.Look.Obs != nil:
@@ -32,17 +32,43 @@ func PlannedOutput(it *plan.Item, s Subject) value.Map {
 		out = plan.Readable(s.Record.Output)
 	}
 	for _, o := range s.Provider.Schema().Outputs {
-		if slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return Moves(o, f) }) {
+		if Moves(it, s.Provider.Schema(), o) {
 			out = out.Without(o.Name)
 		}
 	}
 	return out
 }
 
-// Moves reports whether a changed or unknown field may change an output.
-func Moves(o resource.Output, f diff.Field) bool { return f.Changes() && overlaps(f.Path, o.Follows) }
+// AwaitsImmutable reports whether an update may turn into a replacement once an immutable field is known.
+func AwaitsImmutable(it *plan.Item) bool {
+	awaited := func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }
+	return it.Action == action.Update && slices.ContainsFunc(it.Fields, awaited)
+}
+
+// Moves reports whether what an item writes in place may change an output.
+func Moves(it *plan.Item, schema *resource.Schema, o resource.Output) bool {
+	moves := func(f diff.Field) bool { return f.Changes() && !f.Immutable && schema.Moves(o, f.Path) }
+	return slices.ContainsFunc(it.Fields, moves)
+}
+
+// idleOutputs names the outputs that have moved without an update, and that the template does not use.
+// A database's latest restorable time would otherwise be a change in every plan.
+func (s Subject) idleOutputs() []string {
+	var moved []string
+	for _, o := range s.Provider.Schema().Outputs {
+		movesAlone := o.Unstable || len(o.FilledBy) > 0
+		if movesAlone && !value.Equal(s.Record.Output[o.Name], s.Look.Obs.Output[o.Name]) {
+			moved = append(moved, o.Name)
+		}
+	}
+	if len(moved) == 0 || s.shared.graph == nil {
+		return moved
+	}
+	used := s.shared.graph.UsedAttributes(s.ID)
+	return slices.DeleteFunc(moved, func(name string) bool { return slices.Contains(used, name) })
+}
 
 // overlaps reports whether a path contains one of the others, or lies within it.
 func overlaps(path value.Path, others []value.Path) bool {
-	return slices.ContainsFunc(others, func(p value.Path) bool { return path.Within(p) || p.Within(path) })
+	return slices.ContainsFunc(others, path.Overlaps)
 }

@@ -25,6 +25,8 @@ func (s Subject) recordOnly(it *plan.Item) string {
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
 		return words.ItsDependencies.With().String()
+	case s.ignoredByNewConstruct():
+		return words.ItsConstruct.With().String()
 	case s.Look.Obs != nil && s.outputsDiffer():
 		return "outputs"
 	}
@@ -55,7 +57,8 @@ func policyChange(name, from, to string) string {
 
 // outputsDiffer compares the recorded outputs with those read. Without the hash key, sensitive ones cannot be compared (S32).
 func (s Subject) outputsDiffer() bool {
-	return !maps.EqualFunc(s.Record.Output, s.Sealer.SealMap(s.Look.Obs.Output), func(recorded, read value.Value) bool {
+	skip := s.idleOutputs()
+	return !maps.EqualFunc(s.Record.Output.Without(skip...), s.Sealer.SealMap(s.Look.Obs.Output.Without(skip...)), func(recorded, read value.Value) bool {
 		return value.Equal(recorded, read) || !s.Sealer.HasKey() && recorded.HasHash() && read.HasHash()
 	})
 }

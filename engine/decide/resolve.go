@@ -15,6 +15,8 @@ type Resolved struct {
 	Desired   value.Map // with explicit unknowns and the generated name filled in
 	Generated bool      // the template sets no name, so a replacement may get a new one
 	Name      string    // the generated name, if any
+
+	corrected value.Map // the template's values of the params that KeepDeployed has changed in Desired
 }
 
 // Resolve evaluates a resource's params and expands computed ones. name is its generated name, or "" to make a new one. writers are the

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 )
@@ -38,10 +39,12 @@ type Subject struct {
 	run        *RunState     // nil while planning
 	probing    bool          // see AsNew
 	prefetched *Prefetched
+	planned    func(id string) *plan.Item // see Goal
 
 	newName    string   // see Goal
 	adopt      *string  // see Goal
 	inPlace    bool     // the template asks for an upgrade in place (template.Resource.KeptInPlace)
+	construct  string   // its path in a CDK app, or ""
 	template   string   // its path; "" in a recovery
 	absentDeps []string // dependencies without a record that do not exist (S38)
 
@@ -63,14 +66,15 @@ type Observed struct {
 	Gone          *record.Record // its object is gone, and another has its name or tags
 	Elsewhere     *record.Record // its local file is in another checkout
 
-	next         Look              // the read at the template's key, if the record has another key (S5)
-	claimant     *record.Record    // live record of another resource that has the object
-	oldProvider  resource.Provider // of the record's type, if the template has changed the type
-	keptChildren []string          // children that should stay but would be deleted with the record's object
-	earlier      *earlier          // a replaced version that can take the object's place
-	remake       bool              // the object is half made, and the user approved making it again
-	lostParents  []string          // IDs of parents that are no longer ours
-	parentErr    error             // why a parent could not be read
+	next         Look               // the read at the template's key, if the record has another key (S5)
+	claimant     *record.Record     // live record of another resource that has the object
+	oldProvider  resource.Provider  // of the record's type, if the template has changed the type
+	keptChildren []string           // children that should stay but would be deleted with the record's object
+	earlier      *earlier           // a replaced version that can take the object's place
+	remake       bool               // the object is half made, and the user approved making it again
+	lostParents  []string           // IDs of parents that are no longer ours
+	managed      []resource.Managed // paths that something else moves
+	parentErr    error              // why a parent could not be read
 }
 
 // Policies are a resource's DeletionPolicy and UpdateReplacePolicy.
@@ -85,6 +89,7 @@ func (s Subject) runState() *RunState { return cmp.Or(s.run, &RunState{}) }
 // Annotate copies into a record what a destroy needs without a template: dependencies and policies (S6).
 func (s Subject) Annotate(r *record.Record) {
 	r.DependsOn = s.Refs
+	r.Construct = s.construct
 	r.DeletionPolicy = s.Policies.Deletion
 	r.UpdateReplacePolicy = s.Policies.UpdateReplace
 	r.ToDelete = false // it is wanted again

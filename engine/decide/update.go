@@ -31,11 +31,14 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	write := changes.Write
 	cause := s.replacementCauses(res.Fields, obs)
 	it.MaybeReplace = append(changes.MayReplace, maybeReplacing(s.Provider.Schema(), res.Fields)...)
+	if it.Action == "" { // an object that is only being reclaimed or taken over is not replaced in this run
+		cause = append(cause, s.foreseenCauses(res.Fields)...)
+	}
 	if len(cause) > 0 || s.remake {
 		s.planReplace(it, cause)
 		return
 	}
-	calls, withheld, err := SyncCalls(s.Provider, s.Change(obs, write), res.Fields)
+	calls, withheld, err := s.previewCalls(s.Change(obs, write), res.Fields)
 	if err != nil {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
 		return
@@ -44,7 +47,7 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.Denied, words.PartUnreadable.With(strings.Join(withheld, ", ")))
 		return
 	}
-	it.Calls = append(it.Calls, callNames(calls)...)
+	it.Calls = append(it.Calls, calls...)
 	s.chooseAction(it, calls)
 	if len(res.Late) > 0 && it.Action == action.Update { // a call that is built from a late read would write it back
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
@@ -52,7 +55,7 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	s.guardUpdate(it, obs, write)
 }
 
-func (s Subject) chooseAction(it *plan.Item, calls []resource.Call) {
+func (s Subject) chooseAction(it *plan.Item, calls []string) {
 	n, unknown := count(it.Fields, diff.Differs)+count(it.Fields, diff.Changed)+count(it.Fields, diff.Removed), count(it.Fields, diff.Unknown)
 	var changes words.Facts
 	if n > 0 || unknown == 0 {

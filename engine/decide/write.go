@@ -73,10 +73,14 @@ func (s Subject) createCalls(desired value.Map) []string {
 	}
 	key, _ := schema.KeyOf(desired, s.Look.Machine)
 	for _, param := range schema.Unsent(desired) {
+		if desired[param].HasUnknown() {
+			out = append(out, callLater(param))
+			continue
+		}
 		empty := &resource.Observation{Key: key, Params: value.Map{}}
 		calls, err := s.Provider.Sync(resource.Change{Key: key, Desired: desired, Observed: empty, Write: []string{param}})
-		if err != nil || len(desired[param].Waits()) > 0 {
-			out = append(out, "later "+param)
+		if err != nil {
+			out = append(out, callLater(param))
 			continue
 		}
 		out = append(out, callNames(calls)...)

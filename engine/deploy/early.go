@@ -12,6 +12,9 @@ import (
 
 // releasesEarly reports whether an item may let its dependents start while only its reads are left (S45).
 func (d *deployment) releasesEarly(it *plan.Item) bool {
+	if d.takesPartInFill(it) {
+		return false
+	}
 	p, ok := d.env.Cloud.Provider(it.Type)
 	return ok && !p.Schema().Local && d.taskLimit() > 1 && (it.Action == action.Create || it.Action == action.Delete)
 }

@@ -17,7 +17,7 @@ func TestAReplacedParentShowsInThePlanOfItsGrandchildren(t *testing.T) {
 `
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(fmt.Sprintf(network, "10.0.0.0/16")))
-	if it := w.plan(w.graph(fmt.Sprintf(network, "10.1.0.0/16"))).Item("Entry", 0); it.Action != action.Update || len(it.MaybeReplace) == 0 {
-		t.Errorf("%s (%s); want a possible replacement", it.Action, it.Detail)
+	if it := w.plan(w.graph(fmt.Sprintf(network, "10.1.0.0/16"))).Item("Entry", 0); it.Action != action.Replace {
+		t.Errorf("%s (%s); want a replacement", it.Action, it.Detail)
 	}
 }

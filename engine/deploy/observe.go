@@ -41,6 +41,7 @@ func (t *task) runState() *decide.RunState {
 	run := &decide.RunState{
 		Execution:      t.lock.Execution,
 		RefusedInPlace: t.fixed,
+		Managed:        t.planned.Managed,
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
 		DeletesFirst:   t.inTheWay,

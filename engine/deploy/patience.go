@@ -44,8 +44,14 @@ func (d *deployment) neededReady(it *plan.Item) bool {
 	schema := d.req.Graph.Resource(it.ID).Schema
 	for _, f := range it.Fields {
 		// Of a value that no read returns, only the end of the request shows that it was applied.
-		if !schema.Settles && (f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown) ||
-			slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return decide.Moves(o, f) }) {
+		if !schema.Settles && (f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown) {
+			return true
+		}
+	}
+	used, _ := d.outputsUse(it.ID)
+	for _, o := range schema.Outputs {
+		matters := !o.Unstable || slices.Contains(used, o.Name) // an unused state or version is not kept up to date
+		if matters && decide.Moves(it, schema, o) {
 			return true
 		}
 	}

@@ -98,18 +98,26 @@ func (t *task) withinPlan(it *plan.Item) bool {
 		return false
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		return true
-	case it.Action == action.Replace && p.MayBeReplaced():
-		return it.Facts == p.Facts
+	case it.Action == action.Replace && p.MayBeReplaced(), t.sparesReplacement(it):
+		return plan.SameFacts(p, it)
 	default:
-		return it.Action == p.Action && it.Facts == p.Facts
+		return it.Action == p.Action && plan.SameFacts(p, it)
 	}
+}
+
+// sparesReplacement reports whether an update will do for an approved replacement. The plan foresees one for a reference to a new
+// resource, whose value may turn out to be the deployed one.
+func (t *task) sparesReplacement(it *plan.Item) bool {
+	return it.Action == action.Update && t.planned.Action == action.Replace && !t.acted
 }
 
 // permitFields refuses to write fields that the plan did not show, except on an object that this run created.
 func (t *task) permitFields(it *plan.Item) ending {
 	switch t.planned.Action {
 	case action.Create, action.Replace:
-		return proceed
+		if !t.sparesReplacement(it) {
+			return proceed
+		}
 	case action.Wait:
 		return t.permitAfterWait(it)
 	}

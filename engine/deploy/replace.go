@@ -195,5 +195,6 @@ func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *rec
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.unfinished))))
 	default:
 		d.addResult(t.planned, t.reconcile(ctx))
+		d.rereadFilled(ctx, t)
 	}
 }

@@ -31,10 +31,12 @@ type Env struct {
 	Alive func(record.Owner) resource.Tri
 	// Flags are added to suggested commands.
 	Flags command.Flags
+	// Ignored serves the runs that have no plan, and may be nil.
+	Ignored decide.Ignored
 }
 
 func (e Env) forPlan() decide.Env {
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags, Ignored: e.Ignored}
 }
 
 // newLock returns the lock that a new run asks for.

@@ -85,6 +85,7 @@ type deployment struct {
 	approvals map[string][]Approval       // by ID
 	held      map[*plan.Item]string       // see plan.HeldBack
 	users     map[string][]string         // ID → items that depend on it
+	fillable  map[string]*fillable        // by ID
 	finished  map[string]chan struct{}    // by ID, of creates that may release their dependents early
 	early     map[record.Ref]*earlyDelete
 	stored    storedOutputs
@@ -99,7 +100,7 @@ type deployment struct {
 
 func newDeployment(sh *shared, r Request) *deployment {
 	d := &deployment{shared: sh, req: r, part: r.Plan, approvals: map[string][]Approval{}, users: users(r.Plan),
-		finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
+		fillable: fillables(r.Graph), finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
 	for _, a := range r.Approvals {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}
@@ -174,6 +175,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 		return
 	}
 	result := t.reconcile(d.withPatience(ctx, it))
+	d.rereadFilled(ctx, t)
 	d.noteMove(t, result)
 	d.addResult(it, result)
 }
@@ -297,6 +299,10 @@ func (d *deployment) source(it *plan.Item) *source {
 				name = it.Name
 			}
 			p, _ := d.env.Cloud.Provider(r.Type)
-			return decide.Resolve(ctx, p, r, d.known.Facts, d.stack.Name, name, nil)
+			resolved, err := decide.Resolve(ctx, p, r, d.known.Facts, d.stack.Name, name, nil)
+			if err != nil {
+				return resolved, err
+			}
+			return d.decisions.KeepDeployed(r, resolved, d.known.Facts), nil
 		}}
 }

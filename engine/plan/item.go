@@ -63,6 +63,11 @@ type Item struct {
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
 	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
 
+	// MayFollow names the attributes that an update waits for, if it has no edit of its own. The run skips it if they stay.
+	MayFollow []string `json:"mayFollow,omitempty"`
+	// Managed are the paths that something else moves. The run leaves them alone unless the template edits them.
+	Managed []resource.Managed `json:"managed,omitempty"`
+
 	DependsOn []string `json:"dependsOn,omitempty"` // IDs in the plan
 	Needs     []Grant  `json:"needs,omitempty"`
 

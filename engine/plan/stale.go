@@ -43,7 +43,7 @@ func Moved(planned, now *Item) []string {
 		}
 	}
 	if len(planned.Fields) > 0 && len(now.Fields) > 0 {
-		out = append(out, movedFields(planned.Fields, now.Fields)...)
+		out = append(out, movedFields(planned, now.Fields)...)
 	}
 	return out
 }
@@ -64,10 +64,10 @@ func candidates(f *recovery.Finding) string {
 }
 
 // movedFields compares what was observed of the fields that the template sets.
-func movedFields(planned, now []diff.Field) []string {
+func movedFields(planned *Item, now []diff.Field) []string {
 	before := map[value.Path]value.Value{}
-	for _, f := range planned {
-		if f.By == diff.ByConfig {
+	for _, f := range planned.Fields {
+		if f.By == diff.ByConfig && !planned.Manages(f.Path) {
 			before[f.Path] = f.Observed
 		}
 	}

@@ -147,7 +147,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 // assemble adds the template's inputs, outputs and notes to the items.
 func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, error) {
 	env, g, o := m.env, m.graph, m.opts
-	outputs, err := g.ResolveOutputs(m.known.Facts)
+	outputs, err := g.ResolveOutputs(m.factsFor(nil))
 	if err != nil {
 		return nil, err
 	}

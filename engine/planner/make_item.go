@@ -56,10 +56,12 @@ func (m *maker) observe(ctx context.Context, r *template.Resource) (*decide.Subj
 		return nil, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
 	}
 	rec := m.state.Current(r.ID)
-	res, err := decide.Resolve(ctx, p, r, m.known.Facts, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
+	facts := m.factsFor(r)
+	res, err := decide.Resolve(ctx, p, r, facts, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
 	if err != nil {
 		return nil, err
 	}
+	res = m.decisions.KeepDeployed(r, res, facts)
 	s, err := decide.Observe(ctx, m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: m.goal(r, res), Prefetched: m.prefetched[r.ID]}))
 	if err != nil {
 		return nil, err

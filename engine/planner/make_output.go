@@ -29,7 +29,11 @@ func (m *maker) publish(it *plan.Item, s decide.Subject) {
 		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))
 	}
 	if m.referenced[it.ID] {
-		m.known.Set(it.ID, s.Provider.Schema(), desired, decide.PlannedOutput(it, s))
+		params := desired
+		if s.Generated && decide.AwaitsImmutable(it) { // a replacement would get a new name
+			params = params.Without(s.Provider.Schema().Name.Param)
+		}
+		m.known.Set(it.ID, s.Provider.Schema(), params, decide.PlannedOutput(it, s))
 	}
 	if m.holder[it.Type] {
 		m.mu.Lock()

@@ -4,4 +4,10 @@ package words
 var (
 	ManagedByOthers = define("managed.others", "others (ignore in reclaim.yaml)")
 	ManagedThrough  = define("managed.through", "%1 (%2)")
+	ItsConstruct    = define("managed.its-construct", "its construct path, which reclaim.yaml names")
+	MayFollow       = defineRow("managed.may-follow", "may follow %1", "It is updated only if the deploy changes %1.")
+	KeptAsDeployed  = define("managed.kept-as-deployed",
+		"Its %1 stays as deployed. A reference gives another name for the same object now, which is no reason for a new one.")
+	ReadAgain    = define("managed.read-again", "attributes read again")
+	NotReadAgain = define("managed.not-read-again", "%1 has changed its attributes, and they could not be read again: %2")
 )

@@ -84,6 +84,7 @@ func (pg Page) fields(fields []diff.Field, changes []describe.Change) (out []det
 	equal := 0
 	for i := range fields {
 		switch f := &fields[i]; {
+		case f.ManagedBy != "" && !pg.All: // these have a section of their own
 		case f.Verdict == diff.Unverified && (pg.All || !f.Folded && !f.Outside):
 			out = append(out, pg.uncompared(describe.ChangeOf(f), faint)...)
 		case f.Verdict == diff.Match && pg.All:

@@ -19,11 +19,13 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 	w.notes(d.Notes)
 	var counts []string
 	var outside []outsider
+	var managed []managedValue
 	for _, state := range plan.DriftStates() {
 		items := lists.Where(d.Items, func(it *plan.DriftItem) bool { return it.State == state })
 		for _, it := range items {
 			w.drifted(it)
 			outside = addOutsider(outside, it.ID, it.Type, it.Fields)
+			managed = addManaged(managed, it.ID, describe.Managed(it.Fields))
 		}
 		count := fmt.Sprint(len(items), " ", state)
 		if state == verdict.DriftNone && len(items) == len(d.Items) {
@@ -32,6 +34,7 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 		counts = append(counts, when(len(items) > 0, count))
 	}
 	w.outside(outside)
+	w.managed(managed)
 	w.section(plain, cmp.Or(words.Join(", ", counts...), "Nothing is recorded")+".")
 	w.next(next)
 	return w.String()

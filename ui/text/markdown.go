@@ -46,6 +46,10 @@ func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
 			m.linef("- %s %s", code(o.id), code(setting))
 		}
 	})
+	managed := managedOf(p)
+	list(m, heading("LEFT ALONE", len(managed)), managed, func(v managedValue) {
+		m.linef("- %s %s: %s", code(v.id), code(string(v.field.Path)), code(describe.ManagedBy(v.field)))
+	})
 	list(m, heading("UNVERIFIED", len(unverified)), unverified, func(it *plan.Item) {
 		for _, c := range describe.Unverified(it.Fields) {
 			m.linef("- %s %s: %s", code(it.ID), code(string(c.Field.Path)), code(c.Why))

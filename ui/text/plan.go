@@ -34,6 +34,7 @@ func (pg Page) Plan(p *plan.Plan, next []string) string {
 		w.class(groups)
 	}
 	w.outside(outsideOf(p))
+	w.managed(managedOf(p))
 	w.outputs(p.Outputs)
 	w.section(plain, pg.total(p))
 	if len(next) > 0 && p.ProposesNames() { // a deploy shows its own plan without next

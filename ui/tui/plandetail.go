@@ -71,6 +71,7 @@ func (s *planScreen) groupDetail(g *describe.Group) widget.Detail {
 	}
 	d := widget.Detail{Title: itemTitle(it), Lead: s.lead(it), Facts: changeTable(it)}
 	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
+	d.Facts.Section("LEFT ALONE", leftAlone(it))
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Facts = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
 	} else if hidden := describe.Unverified(it.Fields); len(hidden) > 0 {
@@ -148,6 +149,14 @@ func settings(fields []diff.Field, wanted func(diff.Field) bool, reveal bool) (o
 	return out
 }
 
+// leftAlone lists the settings that something else has moved.
+func leftAlone(it *plan.Item) (out widget.Text) {
+	for _, f := range describe.LeftAlone(it) {
+		out.Pair(dim(describe.Label(f.Path)), 22, plain(describe.ManagedBy(f)))
+	}
+	return out
+}
+
 // openItem shows everything about one resource.
 func (s *planScreen) openItem(it *plan.Item) {
 	p := s.openPage(func(p *page) widget.Detail {
@@ -179,6 +188,7 @@ func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
 	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))
 	out.Section("UNVERIFIED", reasons(describe.Unverified(it.Fields)))
 	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers, true))
+	out.Section("LEFT ALONE", leftAlone(it))
 	if equal := settings(it.Fields, matches, true); all {
 		out.Section("AS THE TEMPLATE SAYS", pick(it.Action == action.Noop, valueText(s.recordOf(it).Params), equal))
 		out.Section("GIVEN BY AWS", valueText(s.recordOf(it).Output))

@@ -73,3 +73,18 @@ func (r *Resource) Construct() string {
 	}
 	return ""
 }
+
+// Fillers returns the resources that fill in an attribute of another one (see resource.Output).
+func (g *Graph) Fillers(id, attr string) []string {
+	output := g.byID[id].Schema.Output(attr)
+	if output == nil || len(output.FilledBy) == 0 {
+		return nil
+	}
+	var ids []string
+	for _, r := range g.Resources {
+		if slices.Contains(output.FilledBy, r.Type) && slices.Contains(r.DependsOn, id) {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids
+}

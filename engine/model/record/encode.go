@@ -69,6 +69,7 @@ func (p *printer) record(r *Record) {
 	p.flag("deleteRefused", r.DeleteRefused)
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
+	p.optional("construct", r.Construct)
 	if r.Custom != nil {
 		p.name("custom")
 		text, err := json.Marshal(r.Custom)

@@ -1,11 +1,20 @@
 package resource
 
-import "reclaim/engine/model/value"
+import (
+	"slices"
+
+	"reclaim/engine/model/value"
+)
 
 // Managed is a part of a resource that something else moves. A deploy leaves it alone until the template edits it.
 type Managed struct {
 	Path value.Path `json:"path"`
 	By   string     `json:"by"` // what moves it, in words that follow "managed by"
+}
+
+// Manages reports whether something else moves a path, or a part of it.
+func Manages(managed []Managed, path value.Path) bool {
+	return slices.ContainsFunc(managed, func(m Managed) bool { return m.Path.Overlaps(path) })
 }
 
 // Handover is one way in which a stack lets the service move params of a type, as a scalable target moves a service's count of tasks.

@@ -68,7 +68,9 @@ func FieldChanges(fields []diff.Field) []Change {
 
 // Unverified lists the template's settings that no read could confirm.
 func Unverified(fields []diff.Field) []Change {
-	return pick(fields, func(f *diff.Field) bool { return f.Verdict == diff.Unverified && !f.Folded && !f.Outside })
+	return pick(fields, func(f *diff.Field) bool {
+		return f.Verdict == diff.Unverified && !f.Folded && !f.Outside && f.ManagedBy == ""
+	})
 }
 
 // BlockedFields lists the settings that may not be read, or that came back with an impossible value.

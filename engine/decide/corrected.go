@@ -1,0 +1,153 @@
+package decide
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// KeepDeployed undoes differences that only a corrected Ref or GetAtt makes, where they could force a replacement.
+//
+// An earlier release may have given another part of an object's key for Ref, or the template's spelling of a name. If that explains
+// a deployed value, nobody has edited it, and it stays for as long as its object does. Everywhere else the corrected value is sent.
+func (sh *Shared) KeepDeployed(r *template.Resource, resolved Resolved, facts template.Facts) Resolved {
+	rec := sh.records.Current(r.ID)
+	if rec == nil || rec.Type != r.Type || len(rec.DependsOn) == 0 || resource.IsCustom(r.Type) {
+		return resolved
+	}
+	deployed := rec.Params
+	if len(deployed) == 0 {
+		deployed = state.SentParams(rec)
+	}
+	if value.Equal(value.OfMap(sh.env.Sealer.SealMap(resolved.Desired)), value.OfMap(deployed)) {
+		return resolved
+	}
+	params := &resource.Field{Type: resource.TObject, Fields: r.Schema.Params}
+	kept := value.OfMap(resolved.Desired)
+	for _, answers := range sh.formerAnswers(r, rec, facts) {
+		former := r.Sketch(func(id, attr string) (value.Value, bool) {
+			if v, ok := answers[template.Use{ID: id, Attr: attr}]; ok {
+				return v, true
+			}
+			return facts(id, attr)
+		})
+		kept = sh.keepExplained(params, kept, value.OfMap(former), value.OfMap(deployed))
+	}
+	for _, name := range resolved.Desired.Keys() {
+		if v := kept.Get(name); !v.HasUnknown() && !value.Equal(v, resolved.Desired[name]) {
+			resolved.corrected = resolved.corrected.With(name, resolved.Desired[name])
+			resolved.Desired = resolved.Desired.With(name, v)
+		}
+	}
+	return resolved
+}
+
+// keepExplained returns want, with former in each part that cannot be updated for sure and was deployed as former.
+func (sh *Shared) keepExplained(f *resource.Field, want, former, deployed value.Value) value.Value {
+	switch {
+	case f == nil || !former.IsSet():
+		return want
+	case f.Mode == resource.Immutable || f.Mode == resource.KeyParam || f.Mode == resource.MaybeMutable:
+		if value.Equal(sh.env.Sealer.Seal(former), deployed) {
+			return former
+		}
+		return want
+	case want.Sensitive():
+		return want
+	case want.Kind() == value.Object:
+		members := value.Map{}
+		for name, v := range want.Fields() {
+			members[name] = sh.keepExplained(f.Lookup(name), v, former.Get(name), deployed.Get(name))
+		}
+		return value.OfMap(members)
+	case want.Kind() == value.List && len(want.Items()) == len(former.Items()) && len(want.Items()) == len(deployed.Items()):
+		items := make([]value.Value, len(want.Items()))
+		for i, v := range want.Items() {
+			items[i] = sh.keepExplained(f.Elem, v, former.Items()[i], deployed.Items()[i])
+		}
+		return value.ListOf(items...)
+	default:
+		return want
+	}
+}
+
+// maxCombinations bounds the search of formerAnswers. Most references have no other answer at all.
+const maxCombinations = 256
+
+// formerAnswers returns the ways in which an earlier release may have answered a resource's references. Each has only the answers that
+// differ from today's. A reference to an object that has been replaced since is an edit, and has no other answer.
+func (sh *Shared) formerAnswers(r *template.Resource, rec *record.Record, facts template.Facts) []map[template.Use]value.Value {
+	combinations := []map[template.Use]value.Value{{}}
+	for _, use := range r.Uses() {
+		target := sh.records.Current(use.ID)
+		now, known := facts(use.ID, use.Attr)
+		if !known || target == nil || !slices.Contains(rec.DependsOn, target.Ref()) {
+			continue
+		}
+		before := combinations
+		for _, spelling := range otherSpellings(target, sh.graph.Resource(use.ID).Schema, use.Attr, now) {
+			for _, answers := range before[:min(len(before), maxCombinations)] {
+				answers = maps.Clone(answers)
+				answers[use] = spelling
+				combinations = append(combinations, answers)
+			}
+		}
+	}
+	return combinations[1:]
+}
+
+// otherSpellings returns what a reference may have given for a recorded object, if it still gives what the record says.
+// An attribute may have come from the template. Ref may have been any part of the key, or all of it.
+func otherSpellings(target *record.Record, schema *resource.Schema, attr string, now value.Value) []value.Value {
+	params := plan.Readable(target.Params)
+	recorded := plan.NewKnown()
+	recorded.Set(target.ID, schema, params, plan.Readable(target.Output))
+	if was, ok := recorded.Facts(target.ID, attr); ok && !value.Equal(was, now) {
+		return nil // the value has moved
+	}
+	candidates := []value.Value{params[attr]}
+	if attr == "" {
+		candidates = []value.Value{params[schema.Ref], value.Of(target.Physical)}
+		for _, part := range schema.Key {
+			candidates = append(candidates, params[part], value.Of(target.Key[part]))
+		}
+	}
+	var spellings []value.Value
+	for _, v := range candidates {
+		usable := v.IsSet() && !v.HasHash() && !v.Equal(value.Of(""))
+		if usable && !value.Equal(v, now) && !slices.ContainsFunc(spellings, v.Equal) {
+			spellings = append(spellings, v)
+		}
+	}
+	return spellings
+}
+
+// correctForNewObject gives up what KeepDeployed kept, if a new object is made anyway.
+func (s *Subject) correctForNewObject() {
+	if len(s.corrected) == 0 || s.Finding != nil {
+		return
+	}
+	if s.Look.Obs != nil && !s.mustReplace() {
+		return
+	}
+	for name, v := range s.corrected {
+		s.Desired = s.Desired.With(name, v)
+	}
+	s.corrected = nil
+}
+
+// noteKept says which params stay as deployed.
+func (s Subject) noteKept(it *plan.Item) {
+	if len(s.corrected) > 0 && it.Action != action.Blocked {
+		it.Also(words.KeptAsDeployed.With(strings.Join(s.corrected.Keys(), ", ")))
+	}
+}

@@ -1,0 +1,124 @@
+package decide
+
+import (
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Ignored returns the paths of a resource that the user has told every deploy to leave alone. construct is its path in a CDK app, or "".
+type Ignored func(id, construct string, schema *resource.Schema) []resource.Managed
+
+// findManaged returns the paths that something else moves. A deploy takes them from its plan, so that it does what was approved.
+func (s Subject) findManaged() []resource.Managed {
+	if s.run != nil && s.shared.graph != nil {
+		return s.run.Managed
+	}
+	return slices.Concat(s.handedOver(), s.ignored(s.construct))
+}
+
+func (s Subject) ignored(construct string) []resource.Managed {
+	if s.shared.env.Ignored == nil {
+		return nil
+	}
+	return s.shared.env.Ignored(s.ID, construct, s.Provider.Schema())
+}
+
+// ignoredByNewConstruct reports whether the record needs the template's construct path. Drift and recovery have no template, and
+// would otherwise ignore other paths than the plan.
+func (s Subject) ignoredByNewConstruct() bool {
+	return s.construct != s.Record.Construct && !slices.Equal(s.ignored(s.construct), s.ignored(s.Record.Construct))
+}
+
+// handedOver returns the paths that the stack itself hands over to the service.
+func (s Subject) handedOver() []resource.Managed {
+	var managed []resource.Managed
+	add := func(paths []value.Path, by string) {
+		for _, path := range paths {
+			managed = append(managed, resource.Managed{Path: path, By: by})
+		}
+	}
+	for _, h := range s.Provider.Schema().Handovers {
+		own := value.Map{}
+		maps.Copy(own, s.Desired)
+		maps.Copy(own, s.presentOutput())
+		if h.Through == "" {
+			add(h.Paths(own, nil), h.To)
+			continue
+		}
+		for _, other := range s.othersOfType(h.Through) {
+			add(h.Paths(own, other.params), words.ManagedThrough.With(h.To, other.id).String())
+		}
+	}
+	return managed
+}
+
+// presentOutput returns the outputs of the subject's object, or nil if it has none.
+func (s Subject) presentOutput() value.Map {
+	switch {
+	case s.Look.Obs != nil:
+		return s.Look.Obs.Output
+	case s.Record != nil:
+		return plan.Readable(s.Record.Output)
+	default:
+		return nil
+	}
+}
+
+// neighbour is another resource of the stack.
+type neighbour struct {
+	id     string
+	params value.Map
+}
+
+// othersOfType returns the resources of a type that may be about the subject's object. They come from the template if there is one,
+// because a take-over has no records yet, and a resource that the template drops hands nothing over any more.
+func (s Subject) othersOfType(typ string) []neighbour {
+	var others []neighbour
+	if s.shared.graph == nil {
+		for _, r := range s.shared.records.Find(func(r *record.Record) bool { return r.Type == typ && r.Current() }) {
+			if s.mayBeAbout(lists.Map(r.DependsOn, func(ref record.Ref) string { return ref.ID })) {
+				others = append(others, neighbour{r.ID, state.SentParams(&r)})
+			}
+		}
+		return others
+	}
+	for _, r := range s.shared.graph.Resources {
+		if r.Type == typ && s.mayBeAbout(r.DependsOn) {
+			others = append(others, neighbour{r.ID, r.Sketch(s.presentFacts)})
+		}
+	}
+	return others
+}
+
+// mayBeAbout reports whether a resource with these dependencies can mean the subject's object. One that refers to another resource of
+// its type means that one, even if both have the same name, as services in two clusters may.
+func (s Subject) mayBeAbout(dependencies []string) bool {
+	isRival := func(id string) bool {
+		r := s.shared.records.Current(id)
+		return r != nil && r.Type == s.Provider.Schema().Type
+	}
+	return slices.Contains(dependencies, s.ID) || !slices.ContainsFunc(dependencies, isRival)
+}
+
+// presentFacts is a template.Facts for resources that are planned after the subject. It answers with what exists now. For the rest it
+// gives a placeholder, since an unknown value would hide the subject's name in a text such as service/CLUSTER/NAME.
+func (s Subject) presentFacts(id, attr string) (value.Value, bool) {
+	known := plan.NewKnown()
+	if id == s.ID {
+		known.Set(id, s.Provider.Schema(), s.Desired, s.presentOutput())
+	} else if r := s.shared.records.Current(id); r != nil {
+		known.Set(id, s.shared.graph.Resource(id).Schema, plan.Readable(r.Params), plan.Readable(r.Output))
+	}
+	if v, ok := known.Facts(id, attr); ok {
+		return v, true
+	}
+	return value.Of("?"), true
+}

@@ -1,0 +1,138 @@
+package decide
+
+import (
+	"maps"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// certainEdit reports whether a field that holds an unknown value is edited, whatever that value turns out to be:
+// it refers to a new object, or its known parts are edited. Only a plan has such fields.
+func (s Subject) certainEdit(f diff.Field) bool {
+	if f.Verdict != diff.Unknown || s.Record == nil || s.planned == nil {
+		return false
+	}
+	if s.Provider.Schema().Derived[f.Path.Top()] != nil {
+		return false // it waits for files that a dependency may not even touch
+	}
+	return slices.ContainsFunc(plan.Awaited(f.Desired), s.getsNewObject) || !mayEqual(f.Desired, f.Recorded)
+}
+
+// getsNewObject reports whether a dependency will stand for another object than the one that the subject was deployed with.
+// An object that returns under its name mostly has the same attributes, so it does not count.
+func (s Subject) getsNewObject(id string) bool {
+	planned := s.planned(id)
+	if planned == nil || (planned.Action != action.Create && planned.Action != action.Replace) {
+		return false
+	}
+	old := s.deployedWith(id)
+	schema := s.shared.graph.Resource(id).Schema
+	switch {
+	case old == nil || old.Type != planned.Type:
+		return true
+	case schema.KeyByParams():
+		return old.Physical != planned.Physical
+	default:
+		return len(schema.Natural) == 0 || planned.Action == action.Replace
+	}
+}
+
+// deployedWith returns the generation of a dependency that the subject's record refers to, or nil.
+func (s Subject) deployedWith(id string) *record.Record {
+	at := slices.IndexFunc(s.Record.DependsOn, func(ref record.Ref) bool { return ref.ID == id })
+	if at < 0 {
+		return nil
+	}
+	return s.shared.records.Generation(s.Record.DependsOn[at])
+}
+
+// mayEqual reports whether want can still equal the deployed value once its unknown parts are known. In doubt it can: a list may be
+// a set, a document may be written as text, and an older record may lack the value.
+func mayEqual(want, deployed value.Value) bool {
+	switch {
+	case want.Kind() == value.Object && deployed.Kind() == value.Object:
+		return maps.EqualFunc(want.Fields(), deployed.Fields(), mayEqual)
+	case want.Kind() == value.List && deployed.Kind() == value.List:
+		isNew := func(item value.Value) bool {
+			return !slices.ContainsFunc(deployed.Items(), func(old value.Value) bool { return mayEqual(item, old) })
+		}
+		return len(want.Items()) == len(deployed.Items()) && !slices.ContainsFunc(want.Items(), isNew)
+	case want.IsScalar() && deployed.IsScalar():
+		return want.Reveal() == deployed.Reveal() || value.Equal(want, deployed)
+	default:
+		return true
+	}
+}
+
+// foreseenCauses lists the immutable fields that are certain to be edited, although their values are not known yet.
+func (s Subject) foreseenCauses(fields []diff.Field) []value.Path {
+	var causes []value.Path
+	for _, f := range fields {
+		if f.Immutable && s.certainEdit(f) {
+			causes = append(causes, f.Path)
+		}
+	}
+	return causes
+}
+
+// previewCalls names the calls of an update. No request is built from an unknown value: in place of its calls, such a param is named
+// as one to write later. withheld is that of SyncCalls.
+func (s Subject) previewCalls(c resource.Change, fields []diff.Field) (names, withheld []string, err error) {
+	if !value.OfMap(c.Desired).HasUnknown() {
+		calls, withheld, err := SyncCalls(s.Provider, c, fields)
+		return callNames(calls), withheld, err
+	}
+	known := c
+	known.Write = slices.DeleteFunc(slices.Clone(c.Write), func(param string) bool { return c.Desired[param].HasUnknown() })
+	for param, v := range c.Desired {
+		if v.HasUnknown() {
+			known.Desired = known.Desired.With(param, c.Observed.Params[param])
+		}
+	}
+	calls, withheld, err := SyncCalls(s.Provider, known, fields)
+	if err != nil { // the edits may make sense only together with the unknown values, so the run judges them
+		known.Write = nil
+	}
+	names = callNames(calls)
+	for _, param := range c.Write {
+		if !slices.Contains(known.Write, param) {
+			names = append(names, callLater(param))
+		}
+	}
+	return names, withheld, nil
+}
+
+// callLater stands in Item.Calls for the calls that write a param, while its value is not known.
+func callLater(param string) string { return "later " + param }
+
+// noteMayFollow marks an update that has no edit of its own. It only waits for attributes that may move, and the run skips it if they stay.
+func (s Subject) noteMayFollow(it *plan.Item) {
+	if it.Action != action.Update || s.planned == nil {
+		return
+	}
+	var awaited []string
+	for _, f := range it.Fields {
+		if !f.Changes() {
+			continue
+		}
+		if f.Verdict != diff.Unknown || s.certainEdit(f) {
+			return
+		}
+		awaited = append(awaited, f.Desired.Waits()...)
+	}
+	if len(awaited) == 0 {
+		return
+	}
+	slices.Sort(awaited)
+	it.MayFollow = slices.Compact(awaited)
+	others := it.Why.Without(words.KnownLater, words.CustomIfChanged)
+	it.Explain(words.MayFollow.With(words.Some(it.MayFollow, 3)))
+	it.Also(others...)
+}

@@ -1,0 +1,140 @@
+package moves
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/providers/awssim"
+)
+
+const launchTemplate = `
+  Template:
+    Type: AWS::EC2::LaunchTemplate
+    Properties:
+      LaunchTemplateData: {ImageId: ami-11111111111111111, InstanceType: %s}`
+
+const versions = launchTemplate + `
+  Group:
+    Type: AWS::AutoScaling::AutoScalingGroup
+    Properties:
+      MinSize: "1"
+      MaxSize: "2"
+      AvailabilityZones: [eu-west-1a]
+      LaunchTemplate: {LaunchTemplateId: !Ref Template, Version: !GetAtt Template.LatestVersionNumber}
+  Default: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !GetAtt Template.DefaultVersionNumber}}
+  ID: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Template}}
+Outputs:
+  Latest: {Value: !GetAtt Template.LatestVersionNumber}`
+
+// S27
+func TestDependentsFollowAMovedAttributeInTheSameRun(t *testing.T) {
+	withStack(t, func(s *stack) {
+		s.deploy(fmt.Sprintf(versions, "t3.micro"))
+		change := s.plan(fmt.Sprintf(versions, "t3.small"))
+		s.wantAction(change, "ID", action.Noop)
+		for id, want := range map[string]string{"Group": "Template.LatestVersionNumber", "Default": "Template.DefaultVersionNumber"} {
+			if it := s.wantAction(change, id, action.Update); !slices.Equal(it.MayFollow, []string{want}) {
+				s.Errorf("%s may follow %q, want %s", id, it.MayFollow, want)
+			}
+		}
+		result := s.apply(change)
+		s.wantResult(result, "Default", event.Unchanged)
+		template := s.object("AWS::EC2::LaunchTemplate").ID
+		s.wantProperty("AWS::AutoScaling::AutoScalingGroup", "LaunchTemplate", "map[LaunchTemplateId:"+template+" Version:2]")
+		if got := result.Outputs[0].Value.Reveal(); got != "2" {
+			s.Errorf("the output is %s", got)
+		}
+	})
+}
+
+func TestAnAttributeThatMovesByItselfIsAChangeOnlyIfItIsUsed(t *testing.T) {
+	withStack(t, func(s *stack) {
+		template := fmt.Sprintf(launchTemplate, "t3.micro")
+		s.deploy(template)
+		s.move("AWS::EC2::LaunchTemplate", "LaunchTemplateData", map[string]any{"InstanceType": "t3.large"}) // which no read returns
+		s.wantProperty("AWS::EC2::LaunchTemplate", "LatestVersionNumber", "2")
+		s.wantAction(s.plan(template), "Template", action.Noop)
+
+		result := s.deploy(template + "\nOutputs: {Latest: {Value: !GetAtt Template.LatestVersionNumber}}")
+		if got := result.Outputs[0].Value.Reveal(); got != "2" {
+			s.Errorf("the output is %s", got)
+		}
+	})
+}
+
+const (
+	network = `
+  Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}`
+	block = `
+  Block: {Type: AWS::EC2::VPCCidrBlock, Properties: {VpcId: !Ref Vpc, AmazonProvidedIpv6CidrBlock: true}}`
+	subnet = `
+  Between: {Type: AWS::SQS::Queue, DependsOn: Block}
+  Subnet:
+    Type: AWS::EC2::Subnet
+    DependsOn: Between
+    Properties:
+      VpcId: !Ref Vpc
+      CidrBlock: 10.0.0.0/24
+      Ipv6CidrBlock: !Select [0, !Cidr [!Select [0, !GetAtt Vpc.Ipv6CidrBlocks], 4, 64]]`
+	blocksOutput = `
+Outputs:
+  Blocks: {Value: !Join [",", !GetAtt Vpc.Ipv6CidrBlocks]}`
+)
+
+// S45
+func TestAnAttributeIsReadAgainAfterTheResourceThatFillsItIn(t *testing.T) {
+	t.Run("first deploy", func(t *testing.T) {
+		withStack(t, func(s *stack) { s.deploy(network + block + subnet) })
+	})
+	t.Run("later", func(t *testing.T) {
+		withStack(t, func(s *stack) {
+			s.deploy(network)
+			s.deploy(network + block + subnet)
+		})
+	})
+}
+
+func TestAFilledAttributeThatCannotBeReadAgainIsNotUsed(t *testing.T) {
+	withStack(t, func(s *stack) {
+		const list = `
+  List: {Type: AWS::SSM::Parameter, DependsOn: Block, Properties: {Type: String, Value: !Join [",", !GetAtt Vpc.Ipv6CidrBlocks]}}`
+		const second = `
+  Second: {Type: AWS::EC2::VPCCidrBlock, Properties: {VpcId: !Ref Vpc, AmazonProvidedIpv6CidrBlock: true}}`
+		s.deploy(network + second + blocksOutput)
+		change := s.plan(network + second + block + list)
+		s.cloud.AddFault(awssim.Fault{Operation: "GetResource", Target: s.object("AWS::EC2::VPC").ID, Kind: awssim.Denied, Times: -1})
+		result := s.run(change)
+		s.wantResult(result, "Block", event.Done)
+		s.wantResult(result, "List", event.Failed)
+	})
+}
+
+func TestAnOutputFollowsTheRemovalOfAFiller(t *testing.T) {
+	withStack(t, func(s *stack) {
+		const second = `
+  Second: {Type: AWS::EC2::VPCCidrBlock, Properties: {VpcId: !Ref Vpc, AmazonProvidedIpv6CidrBlock: true}}`
+		two := s.deploy(network + block + second + blocksOutput).Outputs[0].Value.Reveal()
+		one := s.deploy(network + block + blocksOutput).Outputs[0].Value.Reveal()
+		if len(one) == 0 || len(one) >= len(two) {
+			s.Errorf("the output was %q with two blocks, and is %q with one", two, one)
+		}
+	})
+}
+
+func TestARefThatGaveTheWholeKeyReplacesNothing(t *testing.T) {
+	const template = `
+  Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop}}
+  Path: {Type: AWS::ApiGateway::Resource, Properties: {RestApiId: !Ref Api, ParentId: !GetAtt Api.RootResourceId, PathPart: orders}}
+  Task:
+    Type: AWS::ECS::TaskDefinition
+    Properties:
+      ContainerDefinitions: [{Name: web, Image: web, Command: [{"Fn::Base64": !Sub "%s"}]}]`
+	withStack(t, func(s *stack) {
+		s.deploy(fmt.Sprintf(template, "serve ${Api} ${Api}|${Path}"))
+		s.wantAction(s.plan(fmt.Sprintf(template, "serve ${Api} ${Path}")), "Task", action.Noop)
+		s.wantAction(s.plan(fmt.Sprintf(template, "work ${Api} ${Path}")), "Task", action.Replace)
+	})
+}

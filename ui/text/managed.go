@@ -1,0 +1,38 @@
+package text
+
+import (
+	"reclaim/engine/diff"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+)
+
+// managedValue is a setting of a resource that something else has moved.
+type managedValue struct {
+	id    string
+	field *diff.Field
+}
+
+func addManaged(list []managedValue, id string, fields []*diff.Field) []managedValue {
+	for _, f := range fields {
+		list = append(list, managedValue{id, f})
+	}
+	return list
+}
+
+func managedOf(p *plan.Plan) (list []managedValue) {
+	for i := range p.Items {
+		list = addManaged(list, p.Items[i].ID, describe.LeftAlone(&p.Items[i]))
+	}
+	return list
+}
+
+func (w *page) managed(list []managedValue) {
+	if len(list) == 0 {
+		return
+	}
+	w.section(plain, words.Count(len(list), "value")+" left alone")
+	folded(w, list, foldAbove, "   and %d more; --all lists them", func(m *managedValue) {
+		w.para(3, plain, m.id+"  "+string(m.field.Path)+"  "+describe.ManagedBy(m.field))
+	})
+}
