@@ -149,3 +149,17 @@ func TestTeamRefreshDuringARunSeesOtherStacks(t *testing.T) {
 	ui := lock(t, team.machine(t), "a")
 	wantStacks(t, ui.Store, stacksOf(t, deployed(t, team.machine(t), "b")))
 }
+
+func TestTeamRunCanReadTheLatestOfOtherStacks(t *testing.T) { // S62
+	t.Parallel()
+	team := newShared(t)
+	run := lock(t, team.machine(t), "a")
+	deployed(t, team.machine(t), "b")
+	must(t, run.Store.Read(record.LatestOfAll(ctx), func(v record.View) error {
+		stacks, err := v.Stacks()
+		if len(stacks) != 2 {
+			t.Errorf("it sees %v", stacks)
+		}
+		return err
+	}))
+}

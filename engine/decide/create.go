@@ -103,7 +103,7 @@ func (s Subject) decideUncertain(it *plan.Item) {
 		return
 	}
 	if old := s.replacedAtKey(); old != nil {
-		it.Block(verdict.ClaimedTwice, s.rollbackAdvice(old))
+		it.Block(verdict.ClaimedTwice, s.RollbackAdvice(old))
 		return
 	}
 	switch f.Verdict {
@@ -152,7 +152,7 @@ func (s Subject) blockIfKeyTaken(it *plan.Item) bool {
 		it.Block(verdict.ReadFailed, words.NewNameUnchecked.With(s.next.Err))
 	case s.next.Obs != nil:
 		if old := s.replacedAtNewKey(); old != nil {
-			it.Block(verdict.ClaimedTwice, s.rollbackAdvice(old))
+			it.Block(verdict.ClaimedTwice, s.RollbackAdvice(old))
 			return true
 		}
 		physical := s.Provider.Schema().Physical(s.next.Obs.Key)

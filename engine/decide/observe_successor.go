@@ -23,6 +23,7 @@ func (s *Subject) readNextKey(ctx context.Context, key resource.Key) {
 		gone && schema.Taggable() && !schema.KeyByParams() {
 		s.next = s.search(ctx)
 	}
+	s.readRetained(ctx)
 	s.hideDeleted(&s.next)
 }
 

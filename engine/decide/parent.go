@@ -101,7 +101,13 @@ func (s Subject) blockIfParent(it *plan.Item) {
 			staying = append(staying, s.Label(child))
 		}
 	}
+	for _, ref := range s.shared.records.Users(s.Record.Ref()) {
+		if user := s.shared.records.Generation(ref); user != nil && s.IsHeldBy(user.Type) && !s.deletedFirst(user) {
+			staying = append(staying, user.ID)
+		}
+	}
 	if len(staying) > 0 {
+		slices.Sort(staying)
 		s.BlockAsParent(it, slices.Compact(staying))
 	}
 }

@@ -73,8 +73,8 @@ func (s Subject) replacedAtNewKey() *record.Record {
 	return &s.retired[i]
 }
 
-// rollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
-func (s Subject) rollbackAdvice(old *record.Record) words.Fact {
+// RollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
+func (s Subject) RollbackAdvice(old *record.Record) words.Fact {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)
 	}

@@ -63,7 +63,7 @@ func (s Subject) decideRollback(it *plan.Item) {
 		it.Block(verdict.NotRolledBack, words.NewerOneExists.With())
 		return
 	}
-	if in := r.Made(); in.Replaces > 0 && !s.canRestore(it) {
+	if in := r.Made(); (in.Replaces > 0 || in.DeleteFirst) && !s.canRestore(it) {
 		return
 	}
 	if obs := s.Look.Obs; s.Finding == nil && obs != nil && !s.Record.Identity.Differs(obs.Identity) && s.blockIfUnmarked(it, obs) {

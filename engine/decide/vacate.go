@@ -43,13 +43,40 @@ func (s Subject) deletedFirst(r *record.Record) bool {
 }
 
 // hideRetained takes retained objects out of a search by tags. They are no longer managed, although they keep their tags.
+// One that has a name which the template needs stays in sight, since no second one can be created.
 func (s *Subject) hideRetained() {
 	if s.adopt != nil {
 		return
 	}
 	s.Look.Ours = slices.DeleteFunc(s.Look.Ours, func(c resource.Candidate) bool {
-		return slices.ContainsFunc(s.shared.records.Tombstones(), func(t record.Tombstone) bool {
-			return t.ID == s.ID && t.Why == record.WhyRetained && t.Key.Equal(c.Key)
-		})
+		return slices.ContainsFunc(s.retainedKeys(), c.Key.Equal) && s.Provider.Schema().Contested(s.Desired, c.Params) == ""
 	})
+}
+
+// readRetained finds a retained version that has a name which the next one needs, although AWS assigns the ID.
+func (s *Subject) readRetained(ctx context.Context) {
+	schema := s.Provider.Schema()
+	if len(schema.Exclusive) == 0 || s.Look.Obs == nil {
+		return
+	}
+	keys := s.retainedKeys()
+	if len(keys) == 0 || !s.mustReplace() {
+		return
+	}
+	for _, key := range keys {
+		l := At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, key)
+		if l.Obs != nil && schema.Contested(s.Desired, l.Obs.Params) != "" {
+			s.next = l
+		}
+	}
+}
+
+// retainedKeys returns the keys of this resource's objects that a policy has retained.
+func (s Subject) retainedKeys() (keys []resource.Key) {
+	for _, t := range s.shared.records.Tombstones() {
+		if t.ID == s.ID && t.Type == s.Provider.Schema().Type && t.Why == record.WhyRetained && len(t.Key) > 0 {
+			keys = append(keys, t.Key)
+		}
+	}
+	return keys
 }

@@ -165,3 +165,18 @@ func TestNoDeployReturnsToAVersionThatIsRetainedOrBeingDeleted(t *testing.T) {
 		}
 	}
 }
+
+// S23
+func TestARetainedVersionWithAUniqueNameIsNoStranger(t *testing.T) {
+	text := func(name string) string {
+		group := entry("Group", "EC2::SecurityGroup", "GroupDescription: web, VpcId: !Ref Vpc, GroupName: "+name, "UpdateReplacePolicy: Retain")
+		return stack(network, group, setting("Use", "!Ref Group"))
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(text("blue")))
+	w.sim.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(text("green")))
+	w.wantRefused(text("blue"), "Group", words.OldOneInTheWay)
+	w.exits(0, w.deploy(text("green")))
+	w.wantRefused(text("blue"), "Group", words.UseOldAgain)
+}

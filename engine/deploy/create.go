@@ -90,10 +90,8 @@ func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 	}
 	s.Annotate(r)
 	r.Intent = t.newIntent(s)
-	if t.deletedGen > 0 {
-		r.Intent.DeleteFirst = true
-		r.Intent.Replaces = t.deletedGen
-	}
+	r.Intent.Replaces = t.deletedGen
+	r.Intent.DeleteFirst = t.deletedGen > 0 || len(t.planned.DeletesFirst) > 0 // so no rollback takes away the only one
 	if len(r.Intent.Key) > 0 {
 		r.SetKey(schema, r.Intent.Key)
 	} else {

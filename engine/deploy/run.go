@@ -197,10 +197,16 @@ func (d *deployment) whyNotStart(t *task) ending {
 		return notApproved(it, it.Needs)
 	case it.Removal && d.unfinished != "":
 		return ends(event.Skipped, it.WhyHeld(d.unfinished))
-	case d.held[it] != "":
+	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // it may have needed fewer approvals than its plan asked for
 		return ends(event.Skipped, it.WhyHeld(d.held[it]))
 	}
 	return proceed
+}
+
+func (d *deployment) hasSucceeded(id string) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return succeeded(d.results[id])
 }
 
 // noteMove remembers a resource whose dependents must follow although the plan showed them unchanged:

@@ -125,12 +125,17 @@ func TestADeleteThatFreesWhatItsSuccessorNeedsComesFirst(t *testing.T) {
 	path := func(id string) string {
 		return entry(id, "EC2::Route", "RouteTableId: !Ref Table, DestinationCidrBlock: 0.0.0.0/0, GatewayId: igw-1")
 	}
+	dns := func(id, typ, target string) string {
+		return entry(id, "Route53::RecordSet", "HostedZoneId: !Ref Zone, Name: www.example.com, TTL: 60, Type: "+typ+", ResourceRecords: ["+target+"]")
+	}
+	zone := entry("Zone", "Route53::HostedZone", "Name: example.com")
 	table := network + entry("Table", "EC2::RouteTable", "VpcId: !Ref Vpc")
 	for name, c := range map[string]struct{ rest, old, successor string }{
 		"a name":           {"", strings.Replace(rule, "Rule:\n", "Old:\n", 1), strings.Replace(rule, "Rule:\n", "New:\n", 1)},
 		"an API's route":   {api, strings.Replace(route, "Route:\n", "Old:\n", 1), strings.Replace(route, "Route:\n", "New:\n", 1)},
 		"a network route":  {table, path("Old"), path("New")},
 		"an address range": {network, subnet("Old", "10.0.0.0/24"), subnet("New", "10.0.0.0/23")},
+		"a DNS name":       {zone, dns("Old", "A", "192.0.2.1"), dns("New", "CNAME", "example.org")},
 		"an event source":  {role + fn + jobsQueue, source("Old"), source("New")},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -145,8 +150,12 @@ func TestADeleteThatFreesWhatItsSuccessorNeedsComesFirst(t *testing.T) {
 			if old := r.Plan.Item("Old", 0); old.Order != plan.DeleteFirst || len(w.changing(before)) > 0 {
 				t.Errorf("planned %+v, sent %v", old, w.changing(before))
 			}
-			wantDone(t, w.run(r))
+			o := w.run(r)
+			wantDone(t, o)
 			w.wantNoop(text)
+			if it := w.planRollback(o.Execution).Item("New", 0); it.Action != action.Blocked {
+				t.Errorf("a rollback would %s the successor, although the old one is gone", it.Action)
+			}
 		})
 	}
 }
@@ -184,6 +193,39 @@ func TestAUniqueNameNeedsDeleteFirstAlsoWhereAWSAssignsTheID(t *testing.T) {
 	wantDone(t, w.run(r))
 	w.wantNoop(stack(targetGroup("8080")))
 	w.wantRefused(stack(targetGroup("81", "UpdateReplacePolicy: Retain")), "Targets", words.OldOneMustStay)
+}
+
+// S60
+func TestDeleteFirstExtendsToRemovedAndReplacedDependents(t *testing.T) {
+	balancer := func(scheme string) string {
+		return entry("Balancer", "ElasticLoadBalancingV2::LoadBalancer", "Name: web, Subnets: [subnet-1, subnet-2], Scheme: "+scheme)
+	}
+	shop := entry("Shop", "ElasticLoadBalancingV2::ListenerRule", "ListenerArn: !Ref Listener, Priority: 1, "+
+		"Conditions: [{Field: path-pattern, Values: [/shop]}], Actions: [{Type: forward, TargetGroupArn: !Ref Targets}]")
+	rest := targetGroup("80") + listenerOf("!Ref Balancer") + setting("Address", "!Ref Balancer")
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(balancer("internal"), rest, shop)))
+	text := stack(balancer("internet-facing"), rest)
+
+	before := len(w.sim.Log())
+	for _, id := range []string{"Shop", "Listener", "Address"} {
+		w.exits(deploy.ExitBlocked, w.run(w.withholding(text, id)))
+	}
+	if calls := w.changing(before); len(calls) > 0 {
+		t.Fatalf("without all approvals it sent %v", calls)
+	}
+	r := w.request(text)
+	listener := r.Plan.Item("Listener", 0)
+	if !slices.Contains(listener.Needs, plan.GrantDeleteFirst) || r.Plan.Item("Shop", 0).Order != plan.DeleteFirst {
+		t.Errorf("the listener needs %v; the rule: %s", listener.Needs, r.Plan.Item("Shop", 0).Detail)
+	}
+	o := w.run(r)
+	wantDone(t, o)
+	w.wantNoop(text)
+	w.wantRecorded("Address", "Balancer", "Listener", "Targets")
+	if it := w.planRollback(o.Execution).Item("Listener", 0); it.Action != action.Blocked {
+		t.Errorf("a rollback would %s the only listener", it.Action)
+	}
 }
 
 // S60

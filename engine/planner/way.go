@@ -121,7 +121,7 @@ func (w *way) contests() (out []contest) {
 	for _, r := range w.holders[it.Type] {
 		param := schema.Contested(params, state.SentParams(r))
 		by := w.remover(r.Ref())
-		if param == "" || by == it {
+		if param == "" || by == it || (len(out) > 0 && out[0].holder == r) {
 			continue
 		}
 		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // the template has it twice, which the service refuses
@@ -140,6 +140,9 @@ func (w *way) settle(c contest) bool {
 	case by.Removal && by.ID != it.ID && slices.Contains(by.Needs, plan.GrantDataLoss):
 		it.Block(verdict.ClaimedTwice)
 		w.blockRename(by, it)
+		return false
+	case by.ID == it.ID && !deletes && w.subjects[it.Ref()] != nil:
+		it.Block(verdict.ClaimedTwice, w.subjects[it.Ref()].RollbackAdvice(c.holder))
 		return false
 	case by.Action == action.Blocked, w.retains(by), by.Removal && !deletes:
 		it.Block(verdict.ClaimedTwice, words.CannotMakeWay.With(c.what, by.ID))

@@ -106,6 +106,23 @@ func (s *session) dropSpentApprovals(ctx context.Context, p *plan.Plan) {
 	}
 }
 
+// dropSpentSelection takes what an earlier run has removed out of --only, and reports whether that leaves nothing to do.
+func (s *session) dropSpentSelection(ctx context.Context, p *plan.Plan) (allSpent bool) {
+	if len(s.opt.Only) == 0 {
+		return false
+	}
+	_, unknown := p.WithDependencies(s.opt.Only)
+	removed := sync.OnceValue(func() map[string]bool { return s.app.RemovedIDs(ctx, p.Stack) })
+	s.opt.Only = lists.Filter(s.opt.Only, func(id string) bool {
+		spent := slices.Contains(unknown, id) && removed()[id]
+		if spent {
+			s.note("--only %s: it is removed already", id)
+		}
+		return !spent
+	})
+	return len(s.opt.Only) == 0
+}
+
 var grantEffects = map[plan.Grant]string{
 	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
 }

@@ -30,8 +30,5 @@ func (s *session) rollback(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if len(c.Plan.Items) == 0 {
-		s.opt.Only = nil // a repeated rollback still names resources that are gone by now
-	}
 	return s.apply(ctx, c, false)
 }

@@ -21,6 +21,13 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 	if err := c.CheckStoreCurrent(ctx); err != nil {
 		return err
 	}
+	if s.dropSpentSelection(ctx, c.Plan) {
+		none := c.Plan.Filter(func(*plan.Item) bool { return false })
+		none.Outputs = nil
+		s.rep.stack = none.Stack.String()
+		s.reportResult(&app.Result{Outcome: deploy.NoChanges(none)})
+		return s.checkScope(none.Stack.Scope)
+	}
 	part, err := c.Plan.Select(s.opt.Only)
 	if err != nil {
 		return err

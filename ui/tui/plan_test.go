@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"fmt"
 	"os"
 	"testing"
 	"time"
@@ -167,5 +168,21 @@ func TestConsentToAPossibleReplacementCanBeTakenBack(t *testing.T) {
 		w.deploy("shop.yaml", "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: old}}")
 		w.write("shop.yaml", api("Api", origin), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Ref Api}}")
 		w.open("shop.yaml").on("Logs").press("2").enters("old").on("Logs").press("1 D Y").sent("CreateApi")
+	})
+}
+
+// S61
+func TestOnlyATickByHandSplitsAChange(t *testing.T) {
+	shop := func(group, trace string) []string {
+		setting := "%s: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Sub '%s'}}"
+		return []string{logs(group, 7), "Trace: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: " + trace + "}}",
+			fmt.Sprintf(setting, "Access", "${"+group+"}"), fmt.Sprintf(setting, "Worker", "${"+group+"} ${Trace}")}
+	}
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", shop("OldLogs", "one")...)
+		w.write("shop.yaml", shop("NewLogs", "two")...)
+		u := w.open("shop.yaml").sees("waits for Worker", "--only NewLogs --yes")
+		u.on("Access").press("space").on("Access").press("space").seesNo("waits for Worker")
+		u.press("D Y").sent("CreateLogGroup", retention, "PutParameter")
 	})
 }

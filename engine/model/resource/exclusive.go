@@ -1,7 +1,6 @@
 package resource
 
 import (
-	"net/netip"
 	"slices"
 	"strings"
 
@@ -14,11 +13,11 @@ type Exclusive struct {
 	Param string
 	// Within names the params that limit the rule, as a subnet's addresses are exclusive only within its VPC. They may be unset.
 	Within []string `json:",omitempty"`
-	// Range is set if Param is an address range, which excludes every range that overlaps it.
-	Range bool `json:",omitempty"`
+	// Clash reports whether two objects exclude each other. Where it is nil, they do if their Param is equal.
+	Clash func(a, b value.Map) bool `json:"-"`
 }
 
-// Contested returns the param for which two objects cannot exist side by side, or "". An unknown value contests nothing.
+// Contested returns the param for which two objects cannot exist side by side, or "". An unknown value equals no other.
 func (s *Schema) Contested(a, b value.Map) (param string) {
 	for _, e := range s.exclusives() {
 		if s.contests(e, a, b) {
@@ -47,16 +46,10 @@ func (s *Schema) contests(e Exclusive, a, b value.Map) bool {
 	if a[e.Param].IsNil() || slices.ContainsFunc(e.Within, differs) {
 		return false
 	}
-	if e.Range {
-		return overlap(a.Text(e.Param), b.Text(e.Param))
+	if e.Clash != nil {
+		return e.Clash(a, b)
 	}
 	return !differs(e.Param)
-}
-
-func overlap(a, b string) bool {
-	x, errX := netip.ParsePrefix(a)
-	y, errY := netip.ParsePrefix(b)
-	return errX == nil && errY == nil && x.Overlaps(y)
 }
 
 // IsHeldBy reports whether the service refuses to delete an object while one of another type refers to it.

@@ -8,7 +8,7 @@ import (
 
 func TestWhatTwoObjectsCannotShare(t *testing.T) {
 	s := &Schema{Natural: []string{"Api", "Route"},
-		Exclusive: []Exclusive{{Param: "Name", Within: []string{"Vpc"}}, {Param: "Cidr", Within: []string{"Vpc"}, Range: true}}}
+		Exclusive: []Exclusive{{Param: "Name", Within: []string{"Vpc"}}}}
 	type params = map[string]any
 	for name, c := range map[string]struct {
 		a, b params
@@ -18,8 +18,6 @@ func TestWhatTwoObjectsCannotShare(t *testing.T) {
 		"no names":              {params{"Vpc": "1"}, params{"Vpc": "1"}, ""},
 		"one name in two VPCs":  {params{"Name": "web", "Vpc": "1"}, params{"Name": "web", "Vpc": "2"}, ""},
 		"a VPC that is unknown": {params{"Name": "web", "Vpc": value.Wait("V")}, params{"Name": "web", "Vpc": value.Wait("V")}, ""},
-		"overlapping ranges":    {params{"Cidr": "10.0.0.0/23"}, params{"Cidr": "10.0.1.0/24"}, "Cidr"},
-		"neighbouring ranges":   {params{"Cidr": "10.0.0.0/24"}, params{"Cidr": "10.0.1.0/24"}, ""},
 		"one natural key":       {params{"Api": "a", "Route": "GET /"}, params{"Api": "a", "Route": "GET /"}, "Route"},
 	} {
 		if got := s.Contested(value.Of(c.a).Fields(), value.Of(c.b).Fields()); got != c.want {

@@ -1,10 +1,12 @@
 package cloudcontrol
 
 import (
+	"net/netip"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/registry"
 )
 
@@ -12,8 +14,26 @@ func unique(param string, within ...string) resource.Exclusive {
 	return resource.Exclusive{Param: param, Within: within}
 }
 
+// addressRange excludes every range that overlaps.
 func addressRange(param string, within ...string) resource.Exclusive {
-	return resource.Exclusive{Param: param, Within: within, Range: true}
+	return resource.Exclusive{Param: param, Within: within, Clash: func(a, b value.Map) bool {
+		x, errX := netip.ParsePrefix(a.Text(param))
+		y, errY := netip.ParsePrefix(b.Text(param))
+		return errX == nil && errY == nil && x.Overlaps(y)
+	}}
+}
+
+// onlyOne excludes every other object that sets the param, whatever its value.
+func onlyOne(param string, within ...string) resource.Exclusive {
+	return resource.Exclusive{Param: param, Within: within, Clash: func(_, b value.Map) bool { return !b[param].IsNil() }}
+}
+
+// uniqueNameIn is for a name that is a member of the param.
+func uniqueNameIn(param string) resource.Exclusive {
+	return resource.Exclusive{Param: param, Clash: func(a, b value.Map) bool {
+		name := a[param].Fields().Text("Name")
+		return name != "" && name == b[param].Fields().Text("Name")
+	}}
 }
 
 // exclusives lists what a service gives to only one object at a time, although the object's identifier is something else.
@@ -29,18 +49,26 @@ var exclusives = map[string][]resource.Exclusive{
 	"AWS::ApplicationAutoScaling::ScalableTarget": {
 		unique("ResourceId", "ScalableDimension", "ServiceNamespace"),
 	},
-	"AWS::Batch::JobQueue":                  {unique("JobQueueName")},
-	"AWS::CloudFront::Function":             {unique("Name")},
-	"AWS::EC2::EIPAssociation":              {unique("AllocationId")},
-	"AWS::EC2::LaunchTemplate":              {unique("LaunchTemplateName")},
-	"AWS::EC2::NatGateway":                  {unique("AllocationId")},
-	"AWS::EC2::NetworkAclEntry":             {unique("RuleNumber", "NetworkAclId", "Egress")},
-	"AWS::EC2::SecurityGroup":               {unique("GroupName", "VpcId")},
-	"AWS::EC2::SubnetNetworkAclAssociation": {unique("SubnetId")},
-	"AWS::EC2::SubnetRouteTableAssociation": {unique("SubnetId")},
-	"AWS::EC2::VolumeAttachment":            {unique("Device", "InstanceId"), unique("VolumeId")},
-	"AWS::EC2::VPCCidrBlock":                {addressRange("CidrBlock", "VpcId")},
-	"AWS::EC2::Subnet":                      {addressRange("CidrBlock", "VpcId"), addressRange("Ipv6CidrBlock", "VpcId")},
+	"AWS::Batch::JobQueue":                     {unique("JobQueueName")},
+	"AWS::CloudFront::Function":                {unique("Name")},
+	"AWS::CloudFront::CachePolicy":             {uniqueNameIn("CachePolicyConfig")},
+	"AWS::CloudFront::OriginAccessControl":     {uniqueNameIn("OriginAccessControlConfig")},
+	"AWS::CloudFront::OriginRequestPolicy":     {uniqueNameIn("OriginRequestPolicyConfig")},
+	"AWS::CloudFront::ResponseHeadersPolicy":   {uniqueNameIn("ResponseHeadersPolicyConfig")},
+	"AWS::Cognito::IdentityPoolRoleAttachment": {unique("IdentityPoolId")},
+	"AWS::EC2::NetworkInterfaceAttachment":     {unique("NetworkInterfaceId"), unique("DeviceIndex", "InstanceId")},
+	"AWS::EC2::VPCDHCPOptionsAssociation":      {unique("VpcId")},
+	"AWS::EC2::VPCGatewayAttachment":           {onlyOne("InternetGatewayId", "VpcId"), onlyOne("VpnGatewayId", "VpcId"), unique("InternetGatewayId")},
+	"AWS::EC2::EIPAssociation":                 {unique("AllocationId")},
+	"AWS::EC2::LaunchTemplate":                 {unique("LaunchTemplateName")},
+	"AWS::EC2::NatGateway":                     {unique("AllocationId")},
+	"AWS::EC2::NetworkAclEntry":                {unique("RuleNumber", "NetworkAclId", "Egress")},
+	"AWS::EC2::SecurityGroup":                  {unique("GroupName", "VpcId")},
+	"AWS::EC2::SubnetNetworkAclAssociation":    {unique("SubnetId")},
+	"AWS::EC2::SubnetRouteTableAssociation":    {unique("SubnetId")},
+	"AWS::EC2::VolumeAttachment":               {unique("Device", "InstanceId"), unique("VolumeId")},
+	"AWS::EC2::VPCCidrBlock":                   {addressRange("CidrBlock", "VpcId")},
+	"AWS::EC2::Subnet":                         {addressRange("CidrBlock", "VpcId"), addressRange("Ipv6CidrBlock", "VpcId")},
 	"AWS::EC2::Route": {
 		unique("DestinationCidrBlock", "RouteTableId"),
 		unique("DestinationIpv6CidrBlock", "RouteTableId"),
@@ -67,16 +95,19 @@ var exclusives = map[string][]resource.Exclusive{
 		unique("EventSourceArn", "FunctionName", "Topics", "Queues"),
 		unique("SelfManagedEventSource", "FunctionName", "Topics"),
 	},
-	"AWS::Lambda::Url":                 {unique("TargetFunctionArn", "Qualifier")},
-	"AWS::SecretsManager::Secret":      {unique("Name")},
-	"AWS::ServiceDiscovery::Service":   {unique("Name", "NamespaceId")},
-	"AWS::StepFunctions::Activity":     {unique("Name")},
-	"AWS::StepFunctions::StateMachine": {unique("StateMachineName")},
-	"AWS::WAFv2::IPSet":                {unique("Name", "Scope")},
-	"AWS::WAFv2::RegexPatternSet":      {unique("Name", "Scope")},
-	"AWS::WAFv2::RuleGroup":            {unique("Name", "Scope")},
-	"AWS::WAFv2::WebACL":               {unique("Name", "Scope")},
-	"AWS::WAFv2::WebACLAssociation":    {unique("ResourceArn")},
+	"AWS::Lambda::Url":                            {unique("TargetFunctionArn", "Qualifier")},
+	"AWS::SecretsManager::ResourcePolicy":         {unique("SecretId")},
+	"AWS::SecretsManager::RotationSchedule":       {unique("SecretId")},
+	"AWS::SecretsManager::SecretTargetAttachment": {unique("SecretId")},
+	"AWS::SecretsManager::Secret":                 {unique("Name")},
+	"AWS::ServiceDiscovery::Service":              {unique("Name", "NamespaceId")},
+	"AWS::StepFunctions::Activity":                {unique("Name")},
+	"AWS::StepFunctions::StateMachine":            {unique("StateMachineName")},
+	"AWS::WAFv2::IPSet":                           {unique("Name", "Scope")},
+	"AWS::WAFv2::RegexPatternSet":                 {unique("Name", "Scope")},
+	"AWS::WAFv2::RuleGroup":                       {unique("Name", "Scope")},
+	"AWS::WAFv2::WebACL":                          {unique("Name", "Scope")},
+	"AWS::WAFv2::WebACLAssociation":               {unique("ResourceArn")},
 }
 
 // exclusivesOf falls back on the names that the registry lists as further identifiers.

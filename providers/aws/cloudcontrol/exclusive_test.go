@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/model/value"
 	"reclaim/providers/aws/registry"
 )
 
@@ -32,6 +33,27 @@ func TestHoldersAreRealTypes(t *testing.T) {
 			if _, ok := registry.Lookup(name); !ok && !isService {
 				t.Errorf("%s: the registry lacks %s", typ, name)
 			}
+		}
+	}
+}
+
+func TestWhatClashesWithoutBeingEqual(t *testing.T) {
+	type params = map[string]any
+	for _, c := range []struct {
+		typ  string
+		a, b params
+		want string
+	}{
+		{"EC2::Subnet", params{"CidrBlock": "10.0.0.0/23"}, params{"CidrBlock": "10.0.1.0/24"}, "CidrBlock"},
+		{"EC2::Subnet", params{"CidrBlock": "10.0.0.0/24"}, params{"CidrBlock": "10.0.1.0/24"}, ""},
+		{"EC2::VPCGatewayAttachment", params{"InternetGatewayId": value.Wait("New")}, params{"InternetGatewayId": "igw-1"}, "InternetGatewayId"},
+		{"EC2::VPCGatewayAttachment", params{"VpnGatewayId": "vgw-1"}, params{"InternetGatewayId": "igw-1"}, ""},
+		{"CloudFront::CachePolicy", params{"CachePolicyConfig": params{"Name": "a", "MinTTL": 1}},
+			params{"CachePolicyConfig": params{"Name": "a"}}, "CachePolicyConfig"},
+	} {
+		s, _ := Described("AWS::" + c.typ)
+		if got := s.Contested(value.Of(c.a).Fields(), value.Of(c.b).Fields()); got != c.want {
+			t.Errorf("%s: %v and %v contest %q, want %q", c.typ, c.a, c.b, got, c.want)
 		}
 	}
 }

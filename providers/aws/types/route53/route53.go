@@ -55,6 +55,9 @@ func schemaOf(name string) *resource.Schema {
 	s.Derived = map[string][]string{"Zone": {"HostedZoneId", "HostedZoneName"}, "Records": {"Name", "Type", "SetIdentifier"}}
 	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it"}
 	s.Doc, s.Ref = "A DNS record of a hosted zone.", "Name"
+	if name == single {
+		s.Exclusive = []resource.Exclusive{{Param: "Name", Within: []string{"Zone", "Name"}, Clash: oneIsCNAME}}
+	}
 	if name == group {
 		s.Derived["Records"] = []string{"RecordSets"}
 		s.Doc, s.Ref = "DNS records of one hosted zone that change together.", "Records"
@@ -71,6 +74,11 @@ func schemaOf(name string) *resource.Schema {
 		resource.Field{Name: "Zone", Type: resource.TString, Mode: resource.KeyParam, Doc: "ID or name of the hosted zone."},
 		resource.Field{Name: "Records", Type: resource.TString, Mode: resource.MemberParam, Doc: "Name, type and set ID of each record."})
 	return &s
+}
+
+// oneIsCNAME reports whether two records cannot share a name: a CNAME tolerates no other type beside it.
+func oneIsCNAME(a, b value.Map) bool {
+	return (a.Text("Type") == "CNAME") != (b.Text("Type") == "CNAME")
 }
 
 // fixed lists the params whose change replaces a record. Type is not one: a CNAME can only replace an address within one batch.
