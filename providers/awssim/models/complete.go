@@ -174,8 +174,13 @@ func put(model map[string]any, path string, value any) {
 	model[parts[len(parts)-1]] = value
 }
 
-// literal parses text as the property's type.
+// literal parses text as the property's type, and as an object where the property may be either.
 func literal(p *registry.Property, value string) any {
+	if p != nil && p.Kind&registry.Object != 0 {
+		if object, err := Decode(value); err == nil {
+			return object
+		}
+	}
 	if p != nil && p.Kind&registry.String != 0 {
 		return strings.TrimPrefix(value, `""`)
 	}
@@ -187,13 +192,7 @@ func literal(p *registry.Property, value string) any {
 
 // Value parses text as the type of a top-level property.
 func Value(t *registry.Type, property, text string) any {
-	p := t.Root.Fields[property]
-	if p != nil && p.Kind&registry.Object != 0 {
-		if object, err := Decode(text); err == nil {
-			return object
-		}
-	}
-	return literal(p, text)
+	return literal(t.Root.Fields[property], text)
 }
 
 var placeholders = regexp.MustCompile(`(/?)\{([/#]?)([A-Za-z][A-Za-z0-9]*)\}`)

@@ -102,6 +102,14 @@ func TestAReadHidesWhatIsWriteOnly(t *testing.T) {
 	}
 }
 
+func TestADefaultThatMayBeTextOrAnObjectIsAnObject(t *testing.T) {
+	m := map[string]any{}
+	Complete(typeOf(t, "AWS::EC2::VPCEndpoint"), m, somewhere)
+	if Get(m, "PolicyDocument/Statement") == nil {
+		t.Errorf("the policy is %#v", m["PolicyDocument"])
+	}
+}
+
 func TestOnlyOneJSONObjectIsAModel(t *testing.T) {
 	for _, text := range []string{"null", "{}}", "{} {}", "[]", ""} {
 		if _, err := Decode(text); err == nil {

@@ -61,10 +61,10 @@ func (a addition) apply(property *registry.Property, object map[string]any, key 
 	switch a.how {
 	case "?":
 		if text, complete := fillIn(a.value, object, p); old == nil && complete {
-			return typed(property, text)
+			return literal(property, text)
 		}
 	case ":":
-		return typed(property, a.value)
+		return literal(property, a.value)
 	case "text":
 		if old != nil {
 			return text(old)
@@ -87,14 +87,6 @@ func (a addition) apply(property *registry.Property, object map[string]any, key 
 		panic(fmt.Sprintf("models: recorded.txt: %s: %q is no kind of addition", a.path, a.how)) // a test applies every line
 	}
 	return nil
-}
-
-// typed parses text as the property's type, and as an object where the property may be either.
-func typed(p *registry.Property, text string) any {
-	if object, err := Decode(text); err == nil {
-		return object
-	}
-	return literal(p, text)
 }
 
 var references = regexp.MustCompile(`\{(region|account|[A-Z]\w*)\}`)
