@@ -245,3 +245,17 @@ func TestAnUpdateKeepsThePasswordThatItDoesNotRepeat(t *testing.T) {
 	k.setCode(dbInstanceType, id, `{"ManageMasterUserPassword":true}`)
 	k.want("once RDS manages it", stored(), "")
 }
+
+func TestABucketPolicyNamesAnOriginIdentityByItsARN(t *testing.T) {
+	const identityType = "AWS::CloudFront::CloudFrontOriginAccessIdentity"
+	k := newControl(t, Config{})
+	id := k.made(identityType, `{"CloudFrontOriginAccessIdentityConfig":{"Comment":"site"}}`)
+	k.made(bucketType, `{"BucketName":"site"}`)
+	const policy = `{"Statement":[{"Effect":"Allow","Principal":%s}],"Version":"2012-10-17"}`
+	sent := fmt.Sprintf(policy, `{"CanonicalUser":"`+k.property(identityType, id, "S3CanonicalUserId")+`"}`)
+	if err := k.cloud.Do(Action{Op: "PutBucketPolicy", Params: map[string]any{"Bucket": "site", "Body": sent}}); err != nil {
+		t.Fatal(err)
+	}
+	stored, _ := k.cloud.State().Resources[1].part("policy")
+	k.want("policy", stored, fmt.Sprintf(policy, `{"AWS":"arn:aws:iam::cloudfront:user/CloudFront Origin Access Identity `+id+`"}`))
+}

@@ -180,7 +180,7 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 			return nil, fail("AccessDenied", http.StatusForbidden,
 				"Access Denied because public policies are prevented by the BlockPublicPolicy setting in S3 Block Public Access.")
 		}
-		r.Parts[partKey(c, word)] = body
+		r.Parts[partKey(c, word)] = s.storedPolicy(c, body)
 		return reply{status: http.StatusNoContent}, nil
 	}
 	if word == "acl" {

@@ -181,6 +181,15 @@ var stories = map[string][]step{
 		{"ecr", "DeleteRepository", `{"repositoryName":"web"}`, 400, "RepositoryNotEmptyException"},
 		{"ecr", "DeleteRepository", `{"repositoryName":"web","force":true}`, 200, ""},
 	},
+	"a policy gets the oldest version": {
+		{"sqs", "CreateQueue", `{"QueueName":"q","Attributes":{"Policy":"{\"Statement\":[]}"}}`, 200, ""},
+		{"sqs", "GetQueueAttributes", `{"QueueUrl":"{first}","AttributeNames":["Policy"]}`, 200, "2008-10-17"},
+	},
+	"an endpoint's password is never shown": {
+		{"sns", "CreateTopic", "Name=t", 200, ""},
+		{"sns", "Subscribe", "TopicArn={first}&Protocol=https&Endpoint=" + percentEncode("https://me:sesame@example.com/in"), 200, ""},
+		{"sns", "ListSubscriptions", "", 200, "https://me:****@example.com/in"},
+	},
 	"a secret is found by its name": {
 		{"secretsmanager", "CreateSecret", `{"Name":"db","SecretString":"s"}`, 200, ":secret:db-"},
 		{"secretsmanager", "GetSecretValue", `{"SecretId":"db"}`, 200, `"SecretString":"s"`},

@@ -283,6 +283,13 @@ func (s *Server) unsubscribe(c *call) (any, *failure) {
 	return nil, s.dropResource(c, r, c.now)
 }
 
+var endpointPassword = pattern(`^(https?://[^:/@]+):[^/@]+@`)
+
+// shownEndpoint hides the password in a URL, as SNS does in every answer.
+func shownEndpoint(subscription *Resource) string {
+	return endpointPassword().ReplaceAllString(models.Text(subscription.Model, "Endpoint"), "$1:****@")
+}
+
 func (s *Server) getSubscriptionAttributes(c *call, r *Resource) (any, *failure) {
 	all := map[string]any{"SubscriptionArn": r.ID, "Owner": c.account, "PendingConfirmation": pending(r),
 		"ConfirmationWasAuthenticated": !pending(r), "RawMessageDelivery": "false"}
@@ -291,6 +298,7 @@ func (s *Server) getSubscriptionAttributes(c *call, r *Resource) (any, *failure)
 			all[name] = v
 		}
 	}
+	all["Endpoint"] = shownEndpoint(r)
 	if all["FilterPolicy"] != nil && all["FilterPolicyScope"] == nil {
 		all["FilterPolicyScope"] = "MessageAttributes"
 	}
@@ -314,7 +322,7 @@ func (s *Server) listSubscriptions(c *call) (any, *failure) {
 		if pending(r) {
 			arn = "PendingConfirmation"
 		}
-		found = append(found, tree{"SubscriptionArn": arn, "Owner": c.account, "Protocol": r.Model["Protocol"], "Endpoint": r.Model["Endpoint"],
+		found = append(found, tree{"SubscriptionArn": arn, "Owner": c.account, "Protocol": r.Model["Protocol"], "Endpoint": shownEndpoint(r),
 			"TopicArn": r.Model["TopicArn"]})
 	}
 	return tree{"Subscriptions": found}, nil

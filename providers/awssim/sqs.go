@@ -161,7 +161,7 @@ func (s *Server) getQueueAttributes(c *call, r *Resource) (any, *failure) {
 		}
 	}
 	if policy := orText(r.Parts["Policy"], ""); policy != "" {
-		all["Policy"] = policy
+		all["Policy"] = s.storedPolicy(c, policy)
 	}
 	wanted, shown := texts(c.params["AttributeNames"]), map[string]any{}
 	for name, v := range all {

@@ -33,7 +33,10 @@ var (
 			{"EnableKeyRotation: true", "EnableKeyRotation: false"},
 			{"Signs the sessions", "Signs the cookies"},
 		}},
-		{file: "parcel-events.json", edits: []edit{{`"BatchSize": 10`, `"BatchSize": 5`}}},
+		{file: "parcel-events.json", edits: []edit{ // the new event source needs a right that the role gets in the same run
+			{`"sqs:ReceiveMessage"`, `"sqs:Receive*"`},
+			{`"EventSourceArn": {"Fn::GetAtt": ["ScansE40D9B62"`, `"EventSourceArn": {"Fn::GetAtt": ["DeadLetters5C0B7A21"`},
+		}},
 		{file: "sensor-pipeline.yaml", edits: []edit{{"Prefix: readings/", "Prefix: raw/"}}},
 		{file: "static-site.json", edits: []edit{{`"http2and3"`, `"http2"`}}},
 		{file: "watch.yaml", parameters: []string{"Team=shop"}, edits: []edit{{"Period: 60", "Period: 120"}}},
