@@ -61,6 +61,7 @@ const keyPart = "name"
 // and what the two cannot share, if anything: the key, or a param such as a name that must be unique although AWS assigns the ID.
 func (s Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
 	schema, desired := s.Provider.Schema(), s.Desired
+	//seed:new-name
 	if s.Generated && s.newName != "" {
 		desired = desired.With(schema.Name.Param, value.Of(s.newName))
 		it.Name, it.Desired = s.newName, s.Sealer.SealMap(desired)
@@ -72,6 +73,7 @@ func (s Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
 	if s.Record.Type != schema.Type {
 		return false, ""
 	}
+	//seed:contested
 	return false, schema.Contested(s.Sealer.SealMap(desired), state.SentParams(s.Record))
 }
 

@@ -62,6 +62,7 @@ func (w *walker) unmovedLeaf(p place) {
 	case unsure:
 		w.emit(p, Unverified, why.With())
 	default:
+		//seed:respelled
 		w.emit(p, Unverified, words.FieldStoredDifferently.With())
 	}
 }

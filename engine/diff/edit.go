@@ -97,6 +97,7 @@ func (w *walker) edited(p place) bool {
 
 // editedLeaf handles an edit of a value that can be read. It is sent unless the read already shows it.
 func (w *walker) editedLeaf(p place) {
+	//seed:strict-edit
 	if !w.shows(p) {
 		w.differs(p)
 		return
@@ -140,6 +141,7 @@ func (w *walker) editsImmutable(p place) bool {
 			return (c.want.IsSet() || c.last.IsSet()) && w.editsImmutable(c)
 		})
 	}
+	//seed:immutable-edit
 	if !w.edited(p) || p.want.HasUnknown() {
 		return false
 	}

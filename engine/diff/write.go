@@ -56,6 +56,7 @@ type Write struct {
 // Unmoved returns the written fields that the read after the write shows as before, if that has a meaning of this kind.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
+	//seed:unmoved
 	if len(written) == 0 || w.After == nil {
 		return nil
 	}
@@ -193,6 +194,7 @@ func (r renewal) merge(p place, after value.Value) value.Value {
 	case !p.want.IsNil() && r.wrotePath(p.path), r.isWanted(p.f, p.want, after), !p.last.IsNil() && p.want.IsNil():
 		return after
 	}
+	//seed:keep-echo
 	return p.then
 }
 

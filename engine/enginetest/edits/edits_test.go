@@ -41,7 +41,7 @@ func TestRandomEdits(t *testing.T) {
 	}()
 	rapid.Check(t, func(rt *rapid.T) {
 		s := stories.Draw(rt, "story")
-		if got, log := play(t, s); got != nil && !isPending(got, log) {
+		if got, _ := play(t, s); got != nil {
 			failing = s
 			failed = got
 			rt.Fatal(got.check)
@@ -76,7 +76,7 @@ func TestEveryValueOfEveryProperty(t *testing.T) {
 	for _, name := range testtool.Sample(t, 8, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if failed, log := play(t, tours[name]); failed != nil && !isPending(failed, log) {
+			if failed, _ := play(t, tours[name]); failed != nil {
 				t.Fatal(explain(t, tours[name], *failed))
 			}
 		})

@@ -78,21 +78,36 @@ func isByProduct(fields map[string]any) bool {
 
 func newObject(fields map[string]any, idMember string) object {
 	o := object{madeBy: int(fields["madeBy"].(float64)), id: fields[idMember].(string), fields: fields, assigned: map[string]any{}}
-	move := func(from map[string]any, names []string) {
-		for _, name := range names {
-			if value, ok := from[name]; ok {
-				o.assigned[name] = value
-				delete(from, name)
+	move := func(from map[string]any, paths []string) {
+		for _, path := range paths {
+			if value := cut(from, path); value != nil {
+				o.assigned[path] = value
 			}
 		}
 	}
 	move(fields, assignedMembers)
 	if model, ok := fields["model"].(map[string]any); ok {
 		if facts, known := registry.Lookup(fields["type"].(string)); known {
-			move(model, facts.ReadOnly)
+			move(model, innermostFirst(facts.ReadOnly))
 		}
 	}
 	return o
+}
+
+func innermostFirst(paths []string) []string {
+	return slices.SortedFunc(slices.Values(paths), func(a, b string) int { return cmp.Compare(len(b), len(a)) })
+}
+
+// cut removes the value at a path such as Endpoint/Address, and returns it.
+func cut(fields map[string]any, path string) any {
+	name, below, nested := strings.Cut(path, "/")
+	value := fields[name]
+	if nested {
+		members, _ := value.(map[string]any)
+		return cut(members, below)
+	}
+	delete(fields, name)
+	return value
 }
 
 // isAt reports whether a physical ID means the object. That of a child or a rule has other parts too.
@@ -207,7 +222,7 @@ func (t template) omittedName(id string) (property string, ok bool) {
 }
 
 // history matches the members that tell when and how an object came to be as it is.
-var history = regexp.MustCompile(`^(madeBy|revision|invoked|LastModifiedDate|Doing|Until|till|reclaim:.*|change .*|.*(At|Till))$`)
+var history = regexp.MustCompile(`^(madeBy|revision|invoked|LastModifiedDate|Doing|Until|till|reclaim:.*|change .*|granting acl|.*(At|Till))$`)
 
 // appendSettings adds a line for each scalar below a path. It ignores the order of lists, and so an item of a list is one line.
 func appendSettings(list lines, path string, value any) lines {
@@ -241,7 +256,7 @@ func meansUnset(path string, value any) bool {
 }
 
 // unsetByEmptyText matches the settings for which AWS has no other way to remove them.
-var unsetByEmptyText = regexp.MustCompile(`([dD]escription|\.DisplayName|\.Policy)$`)
+var unsetByEmptyText = regexp.MustCompile(`([dD]escription|\.DisplayName|\.Policy|\.part acl)$`)
 
 // minus returns the lines that the others lack, or have less often.
 func (l lines) minus(other lines) lines {

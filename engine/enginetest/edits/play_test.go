@@ -91,7 +91,7 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 
 	switch {
 	case m.kind == ignored && p.struck():
-		// Whatever the run said, the next one has to send it again.
+		return nil // Whatever the run said, the next one has to send it again. That may need another approval.
 	case result.Exit == deploy.ExitDone:
 		pl.unmeddle(meddled)
 		pl.checkDeployed(t, before)
@@ -111,7 +111,7 @@ func grantsFor(change *app.Change) deploy.Grants {
 	grants := deploy.GrantsOf(rig.Approved(change).Approvals)
 	for _, item := range change.Plan.Items {
 		if item.Type == kindNamed("Custom").typ && item.Action == action.Update {
-			grants.Give(item.ID, plan.GrantReplace)
+			grants.Give(item.ID, plan.GrantReplace, plan.GrantDataLoss)
 		}
 	}
 	return grants

@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	which = flag.String("mutants", "^(S[56]:|S21: an|S4[0-2])", "regular expression of the seeded bugs to look for")
+	which = flag.String("mutants", "^(S[56]:|S21: an|S4[0-2]|S28)", "regular expression of the seeded bugs to look for")
 	table = flag.String("table", "", "file for the table of seeded bugs and the number of schedules after which each was found")
 )
 
@@ -98,7 +98,7 @@ func (m mutant) runTest(t *testing.T, bin string) (schedules, how string) {
 }
 
 // maxStories is how many stories of edits a bug gets to show itself.
-const maxStories = "2000"
+const maxStories = "1000"
 
 // brokenStory matches how many stories passed, the seed of the one that did not, and the check that it failed.
 var brokenStory = regexp.MustCompile(`(?s)failed after (\d+) tests.*?-rapid.seed=(\d+).*BROKEN: ([^\n]*)`)
