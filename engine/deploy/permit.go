@@ -99,9 +99,9 @@ func (t *task) withinPlan(it *plan.Item) bool {
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		return true
 	case it.Action == action.Replace && p.MayBeReplaced(), t.sparesReplacement(it):
-		return plan.SameFacts(p, it)
+		return plan.SameFacts(p, it, t.env.Sealer)
 	default:
-		return it.Action == p.Action && plan.SameFacts(p, it)
+		return it.Action == p.Action && plan.SameFacts(p, it, t.env.Sealer)
 	}
 }
 

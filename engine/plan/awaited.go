@@ -15,7 +15,7 @@ func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed
 //
 // A param is compared at other paths once its unknown parts are known: Policies[0] becomes Policies[PolicyName=jobs]. So there only the
 // paths that both decisions have must agree.
-func SameFacts(planned, now *Item) bool {
+func SameFacts(planned, now *Item, sealer value.Sealer) bool {
 	if planned.Facts == now.Facts {
 		return true
 	}
@@ -28,7 +28,25 @@ func SameFacts(planned, now *Item) bool {
 	if len(awaited) == 0 || planned.Finding != nil || now.Finding != nil {
 		return false
 	}
-	return len(Moved(planned, now)) == 0 && slices.Equal(comparedPaths(planned, awaited), comparedPaths(now, awaited))
+	moved := Moved(hiddenAs(now, planned, sealer), now)
+	return len(moved) == 0 && slices.Equal(comparedPaths(planned, awaited), comparedPaths(now, awaited))
+}
+
+// hiddenAs returns the planned item with those of its reads sealed that are secret now. An unknown value may turn out to be a secret
+// reference, which hides all that was read of its param.
+func hiddenAs(now, planned *Item, sealer value.Sealer) *Item {
+	secret := map[value.Path]bool{}
+	for _, f := range now.Fields {
+		secret[f.Path] = f.Observed.Sensitive()
+	}
+	hidden := *planned
+	hidden.Fields = slices.Clone(planned.Fields)
+	for i, f := range hidden.Fields {
+		if secret[f.Path] && !f.Observed.HasSensitive() {
+			hidden.Fields[i].Observed = sealer.Seal(f.Observed.AsSensitive())
+		}
+	}
+	return &hidden
 }
 
 // comparedPaths returns the sorted paths that an item's facts cover, outside some params.
