@@ -90,6 +90,10 @@ func newObject(fields map[string]any, idMember string) object {
 		if facts, known := registry.Lookup(fields["type"].(string)); known {
 			move(model, innermostFirst(facts.ReadOnly))
 		}
+		// The simulated cloud keeps a service's cluster as it was given. Its name and its ARN mean the same.
+		if cluster, ok := model["Cluster"].(string); ok {
+			model["Cluster"] = cluster[strings.LastIndex(cluster, "/")+1:]
+		}
 	}
 	return o
 }
