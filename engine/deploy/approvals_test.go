@@ -180,3 +180,18 @@ func TestARetainedVersionWithAUniqueNameIsNoStranger(t *testing.T) {
 	w.exits(0, w.deploy(text("green")))
 	w.wantRefused(text("blue"), "Group", words.UseOldAgain)
 }
+
+// S63
+func TestAPlanAsksForTheReplacementThatAMovingAttributeMayCause(t *testing.T) {
+	text := func(size string) string {
+		return stack(entry("Launch", "EC2::LaunchTemplate", "LaunchTemplateData: {ImageId: ami-0a1b2c3d, InstanceType: "+size+"}"),
+			entry("Host", "EC2::Instance", "LaunchTemplate: {LaunchTemplateId: !Ref Launch, Version: !GetAtt Launch.LatestVersionNumber}"))
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(text("t3.micro")))
+	wantDone(t, w.deploy(text("t3.small")))
+	w.wantNoop(text("t3.small"))
+	if host := w.records()["Host"]; host.Gen != 2 || w.live("EC2::Instance") != 1 {
+		t.Errorf("version %d, %d instances", host.Gen, w.live("EC2::Instance"))
+	}
+}

@@ -1,15 +1,33 @@
 package planner
 
 import (
+	"slices"
+
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
 
 // foreseeReplacement finds the approvals that an update would need if it turned into a replacement.
+//
+// It asks for them if an immutable field takes a value that another update may move, such as a launch template's version.
+// Otherwise the run would stop half way (S63). The run uses them only if the value does move.
 func (m *maker) foreseeReplacement(it *plan.Item, s decide.Subject) {
 	if it.Action != action.Update || len(it.MaybeReplace) == 0 || s.IsCustom() {
 		return
 	}
-	it.MayNeed = s.AsReplacement(*it).Needs
+	replacement := s.AsReplacement(*it)
+	it.MayNeed = replacement.Needs
+	updated := func(id string) bool { return m.items[id] != nil && m.items[id].Action == action.Update }
+	mayMove := func(f diff.Field) bool { return f.Immutable && slices.ContainsFunc(plan.Awaited(f.Desired), updated) }
+	if !replacement.CanRun() || !slices.ContainsFunc(it.Fields, mayMove) {
+		return
+	}
+	for _, g := range replacement.Needs {
+		it.Need(g)
+	}
+	if len(replacement.Lost) > 0 {
+		it.Lose(slices.Concat(it.Lost, replacement.Lost)...)
+	}
 }
