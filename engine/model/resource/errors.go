@@ -65,6 +65,9 @@ func RefusalOf(err error) Refusal {
 	return ""
 }
 
+// TraceHint follows an answer that Reclaim did not expect.
+const TraceHint = "to record AWS's answers, add --trace FILE"
+
 func (e *Error) Error() string {
 	var b strings.Builder
 	if e.Op != "" {
@@ -83,6 +86,9 @@ func (e *Error) Error() string {
 	}
 	if len(e.Blockers) > 0 {
 		b.WriteString("; in the way: " + strings.Join(e.Blockers, ", "))
+	}
+	if e.Kind == ReadInvalid {
+		b.WriteString("; " + TraceHint)
 	}
 	return b.String()
 }

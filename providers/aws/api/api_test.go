@@ -4,6 +4,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -112,5 +113,12 @@ func TestACallThatGoesOutOnceIsNotRepeated(t *testing.T) {
 	_, _, err := client.Call(t.Context(), api.Request{Operation: "PutBook", Members: book, Once: true})
 	if !resource.Is(err, resource.Uncertain) || resource.DefinitelyNotExecuted(err) || len(*all) != 1 {
 		t.Errorf("%v after %d requests, want uncertain after one", err, len(*all))
+	}
+}
+
+func TestAnAnswerThatCannotBeReadSaysHowToGetATrace(t *testing.T) {
+	client, _ := serve(t, api.RESTJSON, 200, `[]`)
+	if _, _, err := client.Call(t.Context(), api.Request{Operation: "GetBook"}); err == nil || !strings.Contains(err.Error(), "--trace") {
+		t.Errorf("got %v", err)
 	}
 }

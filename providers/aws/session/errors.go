@@ -63,7 +63,8 @@ func Invalid(operation, why string) error { return NotSent(resource.ReadInvalid,
 
 // Unacknowledged is the error of a successful change whose response does not name the result.
 func Unacknowledged(operation string, r Reply, why string) error {
-	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID, Executed: resource.Perhaps, Err: errors.New(why)}
+	return &resource.Error{Kind: resource.Uncertain, Op: operation, RequestID: r.RequestID, Executed: resource.Perhaps,
+		Err: errors.New(why + "; " + resource.TraceHint)}
 }
 
 // classify derives an error's kind from its code and from what happened on the wire. The caller locks w.
