@@ -19,7 +19,7 @@ dist test-dist: GOFLAGS := $(USER_FLAGS)
 bench lint dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
-.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts hosts answers golden screens crash stacks explore bench \
+.PHONY: install dist test-dist publish-as build test test-full emulators race lint facts hosts answers golden screens crash stacks fuzz explore bench \
 	demo commands check
 
 build:
@@ -116,12 +116,23 @@ crash:
 	$(GO) test -tags crash -vet=off -count=1 -run 'Kills|Points' ./store ./providers/aws/session
 	$(GO) test -tags crash -vet=off -count=1 -timeout 15m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
 
-# Puts each template or CDK assembly of FOLDER through its whole life on a cloud of this machine: deployed, killed in the middle, recovered, deployed to the
-# end, destroyed. CLOUD is sim or ministack; SEED kills where an earlier run did.
-stacks: FOLDER ?= testdata/stacks/native testdata/stacks/typical testdata/stacks/cdk testdata/stacks/sam
+# Puts each template or CDK assembly of FOLDER through its whole life: deployed, killed in the middle, recovered, deployed to the end, updated,
+# destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION; SEED kills where an earlier run did.
+# On AWS it takes only stacks that have no price by the hour and no name of their own.
+CHEAP := $(addprefix testdata/stacks/,native/uploads.yaml typical/invoice-run.yaml typical/parcel-events.json typical/weather-api.json typical/web-api.yaml)
 stacks: CLOUD ?= sim
+stacks: FOLDER ?= $(if $(filter aws,$(CLOUD)),$(CHEAP),$(addprefix testdata/stacks/,native typical cdk sam))
 stacks:
-	$(GO) run ./engine/enginetest/stacks -cloud $(CLOUD) $(if $(SEED),-seed $(SEED)) $(FOLDER)
+	$(GO) run ./engine/enginetest/stacks -cloud $(CLOUD) $(if $(SCOPE),-scope '$(SCOPE)') $(if $(SEED),-seed $(SEED)) $(FOLDER)
+
+# Runs each fuzz target for FUZZTIME, with FUZZERS processes. A failing input is saved in its package's testdata/fuzz, where it stays a test.
+fuzz: FUZZTIME ?= 10m
+fuzz:
+	@grep -roE --include '*_test.go' '^func Fuzz[A-Za-z]+' . | while IFS=': ' read -r file _ target; do \
+		echo "$$target"; \
+		$(GO) test -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 2s $(if $(FUZZERS),-parallel $(FUZZERS)) \
+			"$$(dirname "$$file")" </dev/null || exit 1; \
+	done
 
 # The long searches; see engine/enginetest/explore/doc.go. EXPLORE limits the one with two faults; 0 runs it to the end.
 EXPLORE   ?= 10m

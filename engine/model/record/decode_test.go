@@ -16,13 +16,13 @@ import (
 )
 
 // filled returns a Record with no zero field at any depth.
-func filled(t *testing.T) Record {
+func filled(t testing.TB) Record {
 	var r Record
 	fill(t, reflect.ValueOf(&r).Elem(), "Record")
 	return r
 }
 
-func fill(t *testing.T, v reflect.Value, at string) {
+func fill(t testing.TB, v reflect.Value, at string) {
 	switch v.Interface().(type) {
 	case time.Time:
 		v.Set(reflect.ValueOf(time.Date(2031, 2, 3, 4, 5, 6, 789, time.UTC)))
