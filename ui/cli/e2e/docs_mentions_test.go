@@ -73,7 +73,9 @@ func checkMention(code string) error {
 // runElsewhere has the build commands that .ci does not spell out.
 var runElsewhere = regexp.MustCompile(`^(` +
 	`make publish-as \S+|go install( \S+@latest)?|` + // TestGoInstallWorksAfterPublishAs
-	`make (dist|test-dist|explore)` + // too slow for CI
+	`make hosts|` + // TestEveryServiceHasTheHostsOfMinistacksBotocore
+	`make stacks CLOUD=aws \S+|` + // TestTheWayToARealAccountOnThisMachine
+	`make (dist|test-dist|explore|fuzz)` + // too slow for CI
 	`)$`)
 
 // checkRunsInCI accepts `make check`, its parts, and the commands of .ci/commands.
