@@ -9,6 +9,7 @@ import (
 	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/registry"
+	"reclaim/providers/aws/snapshot"
 )
 
 // ownActions are the IAM actions that Cloud Control needs in addition to those of the service.
@@ -73,6 +74,9 @@ func Actions(typ string) map[string][]string {
 	}
 	add(tableActions(typ))
 	add(moreActions[typ])
+	if actions := snapshot.Actions(typ); len(actions) > 0 {
+		add(map[string][]string{"delete": actions})
+	}
 	for call := range out {
 		slices.Sort(out[call])
 		out[call] = slices.Compact(out[call])

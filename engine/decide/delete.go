@@ -83,7 +83,7 @@ func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *reso
 func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
-		Snapshot: r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot} // one too many loses nothing
+		Snapshot: s.takesSnapshot()}
 	//seed:delete-identity
 	if obs != nil && (d.Expect.IsZero() || obs.Identity.IsZero()) { // earlier releases recorded IDs that are made of a name
 		d.Expect = obs.Identity
@@ -103,10 +103,24 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 	return d
 }
 
+// takesSnapshot reports whether either policy asks for a snapshot, since an extra one is harmless. Without a DeletionPolicy the type
+// decides, but a half-made object has nothing to save and would refuse.
+func (s Subject) takesSnapshot() bool {
+	r := s.Record
+	if r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot {
+		return true
+	}
+	byDefault := s.recordedSchema().SnapshotByDefault
+	return r.DeletionPolicy == "" && r.Incomplete == "" && byDefault != nil && byDefault(r.Params)
+}
+
 // asRead respells equivalent params as the read had them, because the provider compares literally. Secrets compare by reference.
 func (s Subject) asRead(params value.Map, obs *resource.Observation) value.Map {
 	moved := s.differingFrom(params, obs)
 	for _, f := range s.recordedSchema().Params {
+		if f.WriteOnly { // no read has it, and it may say how to delete
+			continue
+		}
 		// A field may be the same although the service respells it, fills parts in and hides others.
 		same := (f.Loose || !f.Shared) && params[f.Name].IsSet() && obs.Params[f.Name].IsSet() &&
 			!slices.ContainsFunc(moved, func(p value.Path) bool { return p.Top() == f.Name })

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"crypto/rand"
 	"encoding/hex"
+	"regexp"
+	"slices"
 	"strings"
 
 	"reclaim/engine/model/record"
@@ -23,12 +25,16 @@ func NewName(stack, id string, rule *resource.NameRule) string {
 
 // NameParts returns what comes before and after the digits of a generated name.
 func NameParts(stack, id string, rule *resource.NameRule) (head, end string) {
+	head = stack + "-" + id[strings.LastIndex(id, "/")+1:] // without the nested stacks around it
 	if rule.NoDot {
-		stack = strings.ReplaceAll(stack, ".", "-")
+		head = plainName(head, rule.Reserved)
 	}
-	head = rule.Fixed + stack + "-" + id[strings.LastIndex(id, "/")+1:] // without the nested stacks around it
+	head = rule.Fixed + head
 	if room := rule.Max - len("-") - NameDigits - len(rule.End); rule.Max > 0 && len(head) > room {
 		head = head[:room]
+	}
+	if rule.NoDot {
+		head = strings.TrimSuffix(head, "-")
 	}
 	if rule.Lower {
 		head = strings.ToLower(head)
@@ -37,6 +43,19 @@ func NameParts(stack, id string, rule *resource.NameRule) (head, end string) {
 		return strings.ReplaceAll(head, "-", "_") + "_", strings.ReplaceAll(rule.End, "-", "_")
 	}
 	return head + "-", rule.End
+}
+
+var notAlphanumeric = regexp.MustCompile(`[^A-Za-z0-9]+`)
+
+// plainName rewrites a name for a rule that is Plain: "2024_app" becomes "r-2024-app".
+func plainName(name string, reserved []string) string {
+	name = notAlphanumeric.ReplaceAllString(name, "-")
+	lower := strings.ToLower(name)
+	isReserved := slices.ContainsFunc(reserved, func(start string) bool { return strings.HasPrefix(lower, start) })
+	if isReserved || lower[0] < 'a' {
+		return "r-" + strings.TrimPrefix(name, "-")
+	}
+	return name
 }
 
 // PinnedName returns the generated name that a record already has.

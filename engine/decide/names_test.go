@@ -13,19 +13,33 @@ import (
 
 var tail = regexp.MustCompile(`^(.*)-[0-9a-f]{8}$`)
 
+var plain = regexp.MustCompile(`^[A-Za-z](-?[A-Za-z0-9])*$`)
+
+func TestAPlainNameAvoidsWhatServicesRefuse(t *testing.T) {
+	rule := &resource.NameRule{Max: 20, NoDot: true, Reserved: []string{"aws"}}
+	for stack, want := range map[string]string{"my_app.v2": "my-app-v2-A-", "2024": "r-2024-A-", "AWS-demo": "r-AWS-demo-", "ten-long-x": "ten-long-x-"} {
+		if head, _ := NameParts(stack, "A", rule); head != want {
+			t.Errorf("names of the stack %s begin with %s, want %s", stack, head, want)
+		}
+	}
+}
+
 func TestGeneratedNamesFitTheirType(t *testing.T) {
 	letters := rapid.StringMatching(`[A-Za-z0-9][A-Za-z0-9._-]{0,127}`)
 	rapid.Check(t, func(t *rapid.T) {
 		name, id := letters.Draw(t, "stack"), rapid.StringMatching(`[A-Za-z0-9]{1,255}`).Draw(t, "id")
 		rule := &resource.NameRule{Max: rapid.IntRange(16, 512).Draw(t, "max"), Lower: rapid.Bool().Draw(t, "lower"),
-			NoDot: rapid.Bool().Draw(t, "no dot"), Fixed: rapid.SampledFrom([]string{"", "/reclaim/"}).Draw(t, "fixed")}
+			NoDot: rapid.Bool().Draw(t, "plain"), Fixed: rapid.SampledFrom([]string{"", "/reclaim/"}).Draw(t, "fixed")}
 		got := NewName(name, id, rule)
 		m := tail.FindStringSubmatch(got)
 		if len(got) > rule.Max || m == nil {
 			t.Fatalf("%q does not fit %d bytes, or does not end in 8 hex digits", got, rule.Max)
 		}
-		if rule.NoDot {
-			name = strings.ReplaceAll(name, ".", "-")
+		if rule.NoDot && !plain.MatchString(strings.TrimPrefix(got, rule.Fixed)) && rule.Max > len(rule.Fixed)+10 {
+			t.Fatalf("%q is not plain", got)
+		}
+		if rule.NoDot && !plain.MatchString(name+"-"+id) {
+			return // it had to be rewritten
 		}
 		want := rule.Fixed + name + "-" + id
 		if rule.Lower {

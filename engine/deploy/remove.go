@@ -105,6 +105,10 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (acknowledged 
 		return false, ends(event.Blocked, words.RunSameObject.With())
 	}
 	d := s.DeleteOf(obs, t.consented())
+	d.Left = func(note string) {
+		t.leftBehind = append(t.leftBehind, note)
+		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), note) // the journal halts the run
+	}
 	if end := t.guardData(s); end.ended() {
 		return false, end
 	}

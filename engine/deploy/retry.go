@@ -30,6 +30,7 @@ type retrier struct {
 	rec     *record.Record
 	changed time.Time // the object's last change before this call; zero for a create
 	shown   *resource.Error
+	since   time.Time // of the first refusal that refusedFor was asked about
 	tries   int
 	paused  time.Duration
 }
@@ -37,7 +38,13 @@ type retrier struct {
 // shouldRetry reports whether waiting may cure a refusal.
 func (r *retrier) shouldRetry(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
-	if !ok || r.paused >= retryBudget || r.t.halt.draining() != "" {
+	if !ok || r.t.halt.draining() != "" {
+		return false
+	}
+	if schema := r.t.provider.Schema(); e.Kind == resource.InUse && schema.FreedLate {
+		return r.refusedFor() < crash.Scale(schema.Deadlines.Delete)
+	}
+	if r.paused >= retryBudget {
 		return false
 	}
 	//seed:retry
@@ -53,6 +60,14 @@ func (r *retrier) shouldRetry(err error) bool {
 		return r.recent(r.changed) || used && r.recent(at.(time.Time))
 	}
 	return e.Young && r.freshDependency()
+}
+
+// refusedFor returns how long the call has been refused. The tries count too, since a handler may take minutes to give up.
+func (r *retrier) refusedFor() time.Duration {
+	if r.since.IsZero() {
+		r.since = r.t.now()
+	}
+	return r.t.now().Sub(r.since)
 }
 
 // recent reports whether the object's window after a change is still open.

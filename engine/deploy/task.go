@@ -3,6 +3,7 @@ package deploy
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
@@ -59,6 +60,7 @@ type task struct {
 	keyReused    bool           // the read after the delete found another object at the key
 	expiring     bool           // the delete was refused as resource.Expiring
 	intact       bool           // no call of this or an earlier delete can have run
+	leftBehind   []string       // what a delete left in the account, for the result
 	attempts     int
 	polls        int // reads that did not show the new object yet
 
@@ -204,6 +206,9 @@ func (t *task) publish(desired, output value.Map) {
 func (t *task) end(e ending) ItemResult {
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
 		e = failed(words.RunCutShort.With(e.reason))
+	}
+	for _, note := range t.leftBehind {
+		e.reason = strings.TrimPrefix(e.reason+"; "+note, "; ")
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: e.reason}

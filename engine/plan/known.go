@@ -54,7 +54,7 @@ func (k *Known) Facts(id, attr string) (value.Value, bool) {
 		return value.Value{}, false
 	}
 	if attr == "" && e.schema.RefOf != nil {
-		return e.schema.RefOf(e.params)
+		return e.schema.RefOf(e.params, e.output)
 	}
 	if attr == "" {
 		attr = e.schema.Ref

@@ -67,6 +67,15 @@ type Delete struct {
 	Recorded value.Map // identifies an object without an identity, and says which members are ours
 	Consent  bool      // data may be destroyed (S25)
 	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
+	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
+	Left func(note string) `json:"-"`
+}
+
+// Leave reports something that the delete leaves in the account.
+func (d Delete) Leave(note string) {
+	if d.Left != nil {
+		d.Left(note)
+	}
 }
 
 // Query asks a Finder for candidates. Nonce, tags and name each widen the search; Key narrows it to a parent.

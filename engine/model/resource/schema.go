@@ -31,13 +31,15 @@ const (
 // NameRule says how to generate a name for a resource that sets none.
 type NameRule struct {
 	Param string
-	Max   int               // longest name, in bytes
-	Lower bool              // lower case only
-	NoDot bool              // names cannot contain ".", although a stack's name can
-	Under bool              `json:",omitempty"` // names use "_" instead of "-"
-	Fixed string            // a required prefix
-	End   string            `json:",omitempty"` // what every name ends in
-	Ends  map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
+	Max   int  // longest name, in bytes
+	Lower bool // lower case only
+	// NoDot asks for plain names: only letters, digits and single hyphens, beginning with a letter. A stack's name may be freer.
+	NoDot    bool
+	Reserved []string          `json:",omitempty"` // what a plain name must not begin with, in lower case
+	Under    bool              `json:",omitempty"` // names use "_" instead of "-"
+	Fixed    string            // a required prefix
+	End      string            `json:",omitempty"` // what every name ends in
+	Ends     map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
 }
 
 // For returns the rule for an object with these params.
@@ -107,6 +109,10 @@ type Schema struct {
 	Data        string // what that is: "log events"
 	Address     string `json:",omitempty"` // what a replacement cannot get back: "its URL"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
+	// SnapshotByDefault reports whether an object without a DeletionPolicy gets a snapshot. It may be nil.
+	SnapshotByDefault func(params value.Map) bool `json:"-"`
+	// FreedLate is set if the service keeps an object in use long after its users are deleted. Its delete is retried until its deadline.
+	FreedLate bool `json:",omitempty"`
 
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`
@@ -116,8 +122,8 @@ type Schema struct {
 	Detaches []string `json:",omitempty"`
 	// Obstacles is set if a read can name more that would make the delete fail (Need).
 	Obstacles bool `json:",omitempty"`
-	// RefOf computes Ref from params where no single one gives it; nil otherwise.
-	RefOf func(params value.Map) (v value.Value, known bool) `json:"-"`
+	// RefOf computes Ref where no single param or output gives it; nil otherwise. output may be nil.
+	RefOf func(params, output value.Map) (v value.Value, known bool) `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
 	// Handovers are the ways in which a stack lets the service move params.

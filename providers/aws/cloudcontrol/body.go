@@ -14,7 +14,7 @@ import (
 // Body implements resource.Bodied. Keys are sorted at every depth, so the same create always has the same bytes.
 func (p *provider) Body(c resource.Create) ([]byte, error) {
 	state := map[string]any{}
-	for name, v := range c.Params {
+	for name, v := range p.withTexts(c.Params) {
 		if wire.Set(v) {
 			state[name] = typed(p.schema.Param(name), v)
 		}
@@ -23,6 +23,19 @@ func (p *provider) Body(c resource.Create) ([]byte, error) {
 		state[p.schema.TagParam] = p.tags(c.Params[p.schema.TagParam], c.Tags)
 	}
 	return encode(state)
+}
+
+// withTexts converts numbers and booleans where the type takes only texts, as CloudFormation does with every value.
+func (p *provider) withTexts(params value.Map) value.Map {
+	name := quirks[p.schema.Type].texts
+	members := params[name].Fields()
+	for key, v := range members {
+		if v.Kind() == value.Number || v.Kind() == value.Bool {
+			members = members.With(key, wire.Like(v, value.Of(v.Reveal())))
+			params = params.With(name, value.OfMap(members))
+		}
+	}
+	return params
 }
 
 func encode(v any) ([]byte, error) {

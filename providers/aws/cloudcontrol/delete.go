@@ -9,8 +9,21 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/snapshot"
 	"reclaim/providers/aws/wire"
 )
+
+// Unmake implements resource.Provider. It refuses a protected object (S42), and finishes a requested snapshot before the delete.
+func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]resource.Call, error) {
+	if observed == nil {
+		return nil, nil
+	}
+	if setting := protection(observed.Params); setting != "" {
+		return nil, words.DeleteProtected.With(setting)
+	}
+	calls, err := snapshot.Calls(p.session, p.schema, d, observed)
+	return append(calls, p.stageCalls(d)...), err
+}
 
 // Delete implements resource.Provider.
 func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
@@ -25,7 +38,19 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err := p.confirm(d, o); err != nil {
 		return err
 	}
-	identifier, err := identifierOf(p.schema, d.Key)
+	if sent, err := p.deleteDirectly(ctx, d, o); sent {
+		return err
+	}
+	if err := p.deleteByHandler(ctx, d.Key); err != nil {
+		return err
+	}
+	snapshot.ReportUnasked(resource.Taken(ctx), p.session, p.schema, d, o)
+	return nil
+}
+
+// deleteByHandler sends a delete to Cloud Control, and waits for its end.
+func (p *provider) deleteByHandler(ctx context.Context, key resource.Key) error {
+	identifier, err := identifierOf(p.schema, key)
 	if err != nil {
 		return err
 	}
@@ -41,17 +66,29 @@ func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
 	if !ok || e.Code == "" || e.Kind == resource.NotFound {
 		return err
 	}
-	if _, read := p.Read(resource.Taken(ctx), d.Key); session.Gone(read) { // some handlers report an object that is gone under another code
+	if _, read := p.Read(resource.Taken(ctx), key); session.Gone(read) { // some handlers report an object that is gone under another code
 		return read
 	}
 	if inUse.MatchString(e.Err.Error()) {
 		e.Kind, e.Executed = resource.Busy, resource.No
+		if p.schema.FreedLate {
+			e.Kind = resource.InUse
+		}
 	}
 	return err
 }
 
 // inUse matches the errors of a delete that works once another delete has finished.
-var inUse = regexp.MustCompile(`(?i)DependencyViolation|\bin use\b|has (a )?dependen`)
+var inUse = regexp.MustCompile(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|` +
+	`has some mapped public address|operation running on the cluster`)
+
+// freedLate lists the types that AWS itself keeps in use for many minutes after their last user is deleted: through the network interfaces
+// of functions, tasks and load balancers, their public addresses, or a certificate's deployment.
+var freedLate = []string{
+	"AWS::CertificateManager::Certificate", "AWS::EC2::EIP", "AWS::EC2::InternetGateway", "AWS::EC2::NetworkInterface",
+	"AWS::EC2::SecurityGroup", "AWS::EC2::Subnet", "AWS::EC2::SubnetCidrBlock", "AWS::EC2::TransitGateway", "AWS::EC2::VPC",
+	"AWS::EC2::VPCCidrBlock", "AWS::EC2::VPCGatewayAttachment",
+}
 
 // confirm checks that this is the object to delete. Without identity or tags, it must match its record (S20).
 func (p *provider) confirm(d resource.Delete, o *resource.Observation) error {

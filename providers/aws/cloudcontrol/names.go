@@ -10,6 +10,9 @@ import (
 // usualNameLength is a name length that nearly every service accepts. Shorter limits come from quirks or the registry.
 const usualNameLength = 63
 
+// reservedStarts are refused at the start of a name by some services, such as Systems Manager. No schema's pattern says so reliably.
+var reservedStarts = []string{"amazon", "amzn", "aws", "ssm"}
+
 // nameRule says how to generate a missing name, so that a create with a lost response can be looked up.
 // It is nil if the service assigns the identifier or the template must give the name.
 func nameRule(s *resource.Schema, q quirk) *resource.NameRule {
@@ -38,6 +41,7 @@ func nameRule(s *resource.Schema, q quirk) *resource.NameRule {
 	}
 	for _, rule := range []resource.NameRule{{}, {Lower: true}, {Under: true}, {Under: true, Lower: true}} {
 		rule.Param, rule.Max, rule.NoDot = param.Name, longest, true
+		rule.Reserved = reservedStarts
 		rule.Lower, rule.Under = rule.Lower || q.fold || q.lower, rule.Under || q.under
 		if whole.Matches(sample(rule)) {
 			return &rule

@@ -27,6 +27,7 @@ type step struct {
 
 // build patches leaf by leaf, because a parent may contain immutable parts.
 func (p *provider) build(c resource.Change) *patch {
+	c.Desired = p.withTexts(c.Desired)
 	b := &patch{p: p, c: c}
 	for i := range p.schema.Params {
 		f := &p.schema.Params[i]

@@ -59,6 +59,8 @@ func TestPatchDocuments(t *testing.T) {
 			`[{"op":"add","path":"/UserPoolTier","value":"PLUS"},{"op":"remove","path":"/AdminCreateUserConfig/UnusedAccountValidityDays"}]`},
 		"a standard attribute that breaks the schema goes": {"Cognito::UserPool", "Schema", `{}`, `{"Schema":[{"Name":"team"}]}`,
 			`{"Schema":[{"Name":"email"},{"Name":"phone_number_verified"}]}`, `[{"op":"add","path":"/Schema","value":[{"Name":"email"},{"Name":"team"}]}]`},
+		"a rule's parameters are texts": {"Config::ConfigRule", "InputParameters", `{}`, `{"InputParameters":{"days":90,"strict":true}}`, `{}`,
+			`[{"op":"add","path":"/InputParameters","value":{"days":"90","strict":"true"}}]`},
 		"an empty text that breaks the pattern goes": {"WAFv2::IPSet", "Addresses", `{}`, `{"Addresses":["10.0.0.0/8"]}`, `{"Description":""}`,
 			`[{"op":"add","path":"/Addresses","value":["10.0.0.0/8"]},{"op":"remove","path":"/Description"}]`},
 		"an empty text that is valid stays": {"AppConfig::Application", "Name", `{}`, `{"Name":"a"}`, `{"Description":""}`,

@@ -12,10 +12,13 @@ import (
 
 // quirk corrects or completes the registry's schema of a type.
 type quirk struct {
-	ref      string         // the param or output that Ref gives, where it is not the whole identifier
-	identity resource.Class // what a second create does
+	ref      string                                             // the param or output that Ref gives, where it is not the whole identifier
+	refOf    func(params, output value.Map) (value.Value, bool) // where it is neither
+	identity resource.Class                                     // what a second create does
 	space    resource.NameSpace
 	counted  bool // the identifier ends in a number that the service never gives again
+	// undeletable is set where the delete handler cannot work with the identifier alone, and the object goes with its parent.
+	undeletable bool
 
 	nameKey string // the key param that can be generated although it is not called a name
 	given   bool   // the name has to be given
@@ -25,6 +28,7 @@ type quirk struct {
 	fold    bool   // the service compares names without case
 
 	check      func(value.Map) []resource.Problem
+	texts      string           // an object param whose members must be sent as texts, although the schema allows any JSON
 	attributes []string         // extra attributes for GetAtt
 	fields     map[string]field // by path, without "*"
 }
@@ -84,15 +88,14 @@ func spaceOf(name string, q quirk) resource.NameSpace {
 }
 
 var quirks = map[string]quirk{
-	"AWS::ApiGateway::ApiKey":               {fields: map[string]field{"Value": {secret: true}}},
-	"AWS::ApiGateway::Authorizer":           {ref: "AuthorizerId"},
-	"AWS::ApiGateway::Deployment":           {ref: "DeploymentId"},
-	"AWS::ApiGateway::DocumentationPart":    {ref: "DocumentationPartId"},
-	"AWS::ApiGateway::DocumentationVersion": {ref: "DocumentationVersion"},
-	"AWS::ApiGateway::DomainName":           {given: true},
-	"AWS::ApiGateway::Model":                {ref: "Name"},
-	"AWS::ApiGateway::RequestValidator":     {ref: "RequestValidatorId"},
-	"AWS::ApiGateway::Resource":             {ref: "ResourceId"},
+	"AWS::ApiGateway::ApiKey":            {fields: map[string]field{"Value": {secret: true}}},
+	"AWS::ApiGateway::Authorizer":        {ref: "AuthorizerId"},
+	"AWS::ApiGateway::Deployment":        {ref: "DeploymentId"},
+	"AWS::ApiGateway::DocumentationPart": {ref: "DocumentationPartId"},
+	"AWS::ApiGateway::DomainName":        {given: true},
+	"AWS::ApiGateway::Model":             {ref: "Name"},
+	"AWS::ApiGateway::RequestValidator":  {ref: "RequestValidatorId"},
+	"AWS::ApiGateway::Resource":          {ref: "ResourceId"},
 	"AWS::ApiGateway::RestApi": {fields: map[string]field{"ApiKeySourceType": {empty: "HEADER"},
 		"DisableExecuteApiEndpoint": {empty: false}}},
 	"AWS::ApiGateway::Stage":                     {ref: "StageName"},
@@ -111,13 +114,16 @@ var quirks = map[string]quirk{
 	"AWS::AppConfig::HostedConfigurationVersion": {ref: "VersionNumber"},
 	"AWS::AppSync::GraphQLApi":                   {ref: "Arn"},
 	"AWS::ApplicationAutoScaling::ScalingPolicy": {ref: "Arn"},
+	"AWS::Athena::PreparedStatement":             {ref: "StatementName"},
 	"AWS::AutoScaling::AutoScalingGroup":         {fields: map[string]field{"TargetGroupARNs": shared, "LoadBalancerNames": shared}},
 	"AWS::AutoScaling::LifecycleHook":            {ref: "LifecycleHookName"},
 	"AWS::AutoScaling::ScheduledAction":          {ref: "ScheduledActionName"},
+	"AWS::Backup::BackupSelection":               {ref: "SelectionId"},
 	"AWS::Batch::JobDefinition":                  {identity: resource.Upsert, ref: "JobDefinitionArn"}, // a second one is a revision
 	"AWS::Cassandra::Keyspace":                   {under: true, longest: 48},
 	"AWS::Cassandra::Table":                      {under: true, longest: 48},
 	"AWS::CodeDeploy::DeploymentGroup":           {ref: "DeploymentGroupName"},
+	"AWS::CodePipeline::Webhook":                 {ref: "Name"},
 	"AWS::Cognito::UserPool": {fields: map[string]field{"DeletionProtection": {empty: "INACTIVE"},
 		"MfaConfiguration": {empty: "OFF"}, "Schema": shared}},
 	"AWS::Cognito::UserPoolClient":           {ref: "ClientId"},
@@ -126,6 +132,8 @@ var quirks = map[string]quirk{
 	"AWS::Cognito::UserPoolIdentityProvider": {ref: "ProviderName"},
 	"AWS::Cognito::UserPoolResourceServer":   {ref: "Identifier"},
 	"AWS::Cognito::UserPoolUser":             {ref: "Username"},
+	"AWS::Config::AggregationAuthorization":  {ref: "AggregationAuthorizationArn"},
+	"AWS::Config::ConfigRule":                {texts: "InputParameters"},
 	"AWS::EC2::EIP":                          {ref: "PublicIp"},
 	"AWS::EC2::Instance": {fields: map[string]field{
 		"MetadataOptions":     {stays: true},
@@ -134,12 +142,13 @@ var quirks = map[string]quirk{
 		"NetworkInterfaces":   shared,
 	}},
 	"AWS::EC2::KeyPair":       {fields: map[string]field{"PublicKeyMaterial": {equal: resource.SSHKey}}},
-	"AWS::EC2::SecurityGroup": {fields: map[string]field{"SecurityGroupIngress": shared, "SecurityGroupEgress": shared}},
+	"AWS::EC2::SecurityGroup": {refOf: groupRef, fields: map[string]field{"SecurityGroupIngress": shared, "SecurityGroupEgress": shared}},
 	"AWS::EC2::Subnet": {fields: map[string]field{
 		"AssignIpv6AddressOnCreation": {empty: false},
 		"EnableDns64":                 {empty: false},
 		"MapPublicIpOnLaunch":         {empty: false},
 	}},
+	"AWS::EC2::TransitGatewayRouteTablePropagation": {refOf: propagationRef},
 	"AWS::EC2::VPC":              {fields: map[string]field{"EnableDnsHostnames": {empty: false}, "EnableDnsSupport": {empty: true}}},
 	"AWS::EC2::VPCCidrBlock":     {ref: "Id"},
 	"AWS::ECR::PublicRepository": {lower: true},
@@ -165,6 +174,8 @@ var quirks = map[string]quirk{
 	"AWS::Glue::Database":                          {lower: true},
 	"AWS::GuardDuty::Filter":                       {ref: "Name"},
 	"AWS::GuardDuty::IPSet":                        {ref: "Id"},
+	"AWS::GuardDuty::Master":                       {ref: "MasterId"},
+	"AWS::GuardDuty::Member":                       {ref: "MemberId"},
 	"AWS::GuardDuty::PublishingDestination":        {ref: "Id"},
 	"AWS::GuardDuty::ThreatIntelSet":               {ref: "Id"},
 	"AWS::IAM::Group":                              {fields: map[string]field{"Policies": shared, "ManagedPolicyArns": shared}},
@@ -200,6 +211,7 @@ var quirks = map[string]quirk{
 		"AssociatedRoles":         shared,
 	}},
 	"AWS::RDS::DBParameterGroup":                 {fold: true},
+	"AWS::RDS::DBProxyTargetGroup":               {undeletable: true},
 	"AWS::RDS::DBShardGroup":                     {fold: true, nameKey: "DBShardGroupIdentifier"},
 	"AWS::RDS::DBSubnetGroup":                    {fold: true},
 	"AWS::RDS::GlobalCluster":                    {fold: true, nameKey: "GlobalClusterIdentifier"},
@@ -212,16 +224,20 @@ var quirks = map[string]quirk{
 	"AWS::S3::Bucket":                            {space: resource.Global, lower: true},
 	"AWS::S3::MultiRegionAccessPoint":            {space: resource.PerAccount},
 	"AWS::S3Express::DirectoryBucket":            {given: true},
+	"AWS::S3Tables::Namespace":                   {ref: "Namespace"},
+	"AWS::S3Tables::Table":                       {ref: "TableName"},
 	"AWS::SNS::Subscription":                     {fields: map[string]field{"FilterPolicyScope": {empty: "MessageAttributes"}}},
 	"AWS::SNS::Topic":                            {fields: map[string]field{"Subscription": shared}},
 	"AWS::SSM::MaintenanceWindowTarget":          {ref: "WindowTargetId"},
 	"AWS::SSM::MaintenanceWindowTask":            {ref: "WindowTaskId"},
 	"AWS::SSM::Parameter":                        {identity: resource.Named, attributes: []string{"Type", "Value"}}, // its put does not overwrite
+	"AWS::SageMaker::Device":                     {ref: "DeviceFleetName"},
 	"AWS::Scheduler::Schedule":                   {check: defaultGroup},
 	"AWS::StepFunctions::StateMachine": {fields: map[string]field{
 		"LoggingConfiguration/Level":   {empty: "OFF"},
 		"TracingConfiguration/Enabled": {empty: false},
 	}},
+	"AWS::Transfer::User": {ref: "UserName"},
 }
 
 // defaultGroup refuses a schedule that could be created but never found again.

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/registry"
+	"reclaim/providers/aws/snapshot"
 )
 
 // Values that the registry does not give.
@@ -71,7 +72,10 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.HeldBy = heldBy[t.Name]
 	s.Data, s.Address = dataOf(t.Name), addresses[t.Name]
 	s.DataBearing = s.Data != ""
-	_, s.Snapshots = snapshots[t.Name]
+	s.RefOf = q.refOf
+	s.Undeletable = q.undeletable
+	s.FreedLate = slices.Contains(freedLate, t.Name)
+	snapshot.Describe(s)
 	return s
 }
 

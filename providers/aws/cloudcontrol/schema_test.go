@@ -98,6 +98,9 @@ func TestNamesAreMadeAsTheServiceTakesThem(t *testing.T) {
 		"AWS::SecurityHub::SecurityControl": nil,
 	} {
 		s, _ := Schema(typ)
+		if want != nil {
+			want.Reserved = reservedStarts
+		}
 		if d := cmp.Diff(want, s.Name); d != "" {
 			t.Errorf("%s (-want +got):\n%s", typ, d)
 		}
@@ -106,7 +109,8 @@ func TestNamesAreMadeAsTheServiceTakesThem(t *testing.T) {
 
 func TestReferencesGiveWhatCloudFormationGives(t *testing.T) {
 	for typ, want := range map[string]string{"AWS::EC2::VPC": "VpcId", "AWS::ApiGateway::Stage": "StageName", "AWS::ApiGateway::Method": wholeKey,
-		"AWS::AppSync::GraphQLApi": "Arn", "AWS::S3::Bucket": "BucketName"} {
+		"AWS::AppSync::GraphQLApi": "Arn", "AWS::S3::Bucket": "BucketName", "AWS::S3Tables::Table": "TableName",
+		"AWS::Backup::BackupSelection": "SelectionId", "AWS::ApiGateway::DocumentationVersion": wholeKey} {
 		if s, _ := Schema(typ); s.Ref != want {
 			t.Errorf("Ref of %s gives %s, want %s", typ, s.Ref, want)
 		}
@@ -118,6 +122,19 @@ func TestReferencesGiveWhatCloudFormationGives(t *testing.T) {
 			if !s.HasOutput(a) {
 				t.Errorf("GetAtt of %s does not know %s", typ, a)
 			}
+		}
+	}
+}
+
+func TestTheRefOfASecurityGroupWithoutAVPCIsItsName(t *testing.T) {
+	s, _ := Schema("AWS::EC2::SecurityGroup")
+	output := value.Map{"Id": value.Of("sg-1"), "GroupName": value.Of("web")}
+	for want, params := range map[string]value.Map{"web": {}, "sg-1": {"VpcId": value.Of("vpc-1")}} {
+		if got, known := s.RefOf(params, output); !known || got.Reveal() != want {
+			t.Errorf("with %v, Ref gives %v, want %s", params, got, want)
+		}
+		if _, known := s.RefOf(params, nil); known {
+			t.Errorf("with %v, Ref is known before the create", params)
 		}
 	}
 }

@@ -42,11 +42,11 @@ func TestMotoHasTheSnapshotBeforeADelete(t *testing.T) {
 }
 
 func TestWithoutASnapshotThatConfigWantsNothingIsDeleted(t *testing.T) {
-	_, p := open(t, "AWS::EC2::Volume", nil)
+	_, p := open(t, "AWS::EFS::FileSystem", nil)
 	if p.Schema().Snapshots {
 		t.Error("the schema says that snapshots can be taken")
 	}
-	calls, err := p.Unmake(resource.Delete{Key: resource.Key{"VolumeId": "vol-1"}, Snapshot: true, Consent: true}, &resource.Observation{})
+	calls, err := p.Unmake(resource.Delete{Key: resource.Key{"FileSystemId": "fs-1"}, Snapshot: true, Consent: true}, &resource.Observation{})
 	if err == nil || len(calls) > 0 {
 		t.Errorf("unmake: %d calls, %v; want a refusal", len(calls), err)
 	}

@@ -142,7 +142,11 @@ func subject(it *plan.Item) string {
 
 func snapshot(it *plan.Item) string {
 	deletes := it.Action == action.Replace && !state.Keeps(it.PolicyReplace) || slices.Contains(it.Needs, plan.GrantDelete)
-	if deletes && (it.PolicyReplace == record.PolicySnapshot || it.PolicyDelete == record.PolicySnapshot) { // either policy asks for one
+	asked := it.PolicyReplace == record.PolicySnapshot || it.PolicyDelete == record.PolicySnapshot
+	byDefault := slices.ContainsFunc(it.Calls, func(call string) bool {
+		return strings.HasPrefix(call, "Create") && strings.HasSuffix(call, "Snapshot")
+	})
+	if deletes && (asked || byDefault) {
 		return "Takes a snapshot first."
 	}
 	return ""

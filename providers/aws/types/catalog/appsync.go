@@ -30,7 +30,7 @@ func graphQLSchema(s *resource.Schema) {
 	keyedBy(s, "ApiId")
 	mutable(s)
 	s.Identity, s.Undeletable = resource.Upsert, true
-	s.RefOf = func(params value.Map) (value.Value, bool) {
+	s.RefOf = func(params, _ value.Map) (value.Value, bool) {
 		id, known := params["ApiId"].Str()
 		return value.Of(id + "GraphQLSchema"), known
 	}

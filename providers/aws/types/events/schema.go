@@ -73,7 +73,7 @@ func ruleParams() []resource.Field {
 }
 
 // ruleRef is what CloudFormation's Ref gives.
-func ruleRef(params value.Map) (value.Value, bool) {
+func ruleRef(params, _ value.Map) (value.Value, bool) {
 	bus, name := params["EventBusName"], params["Name"]
 	if bus.HasUnknown() || name.Kind() != value.String {
 		return value.Value{}, false

@@ -15,8 +15,14 @@ const (
 )
 
 func rolePolicySchema() *resource.Schema {
-	return inlineSchema("One inline policy of one role, which may be outside this stack. "+inlineNote,
+	s := inlineSchema("One inline policy of one role, which may be outside this stack. "+inlineNote,
 		entityName("RoleName", "Name of the role.", roleNameMax).Key().Required())
+	s.RefOf = func(params, _ value.Map) (value.Value, bool) {
+		policy, policyKnown := params["PolicyName"].Str()
+		role, roleKnown := params["RoleName"].Str()
+		return value.Of(policy + "|" + role), policyKnown && roleKnown
+	}
+	return s
 }
 
 // inlineNote explains how these types relate to AWS::IAM::Role.

@@ -1,0 +1,118 @@
+package cloudcontrol
+
+import (
+	"context"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/snapshot"
+	"reclaim/providers/aws/wire"
+)
+
+// Cloud Control gives a delete handler only the identifier. Where the template says how to delete, the service's own API is called.
+
+// directDelete is a service's own delete.
+type directDelete struct {
+	service   api.Service
+	operation string
+	idMember  string
+	// options returns the other members, or nil if the handler does the same.
+	options func(d resource.Delete, observed value.Map) value.Map
+}
+
+var (
+	ecr = api.Service{ID: "ECR", Host: "api.ecr", Signing: "ecr", Speaks: api.JSON("1.1", "AmazonEC2ContainerRegistry_V20150921"),
+		Codes: map[string]resource.Kind{"RepositoryNotFoundException": resource.NotFound}}
+	kms = api.Service{ID: "KMS", Host: "kms", Speaks: api.JSON("1.1", "TrentService"),
+		Codes: map[string]resource.Kind{"NotFoundException": resource.NotFound}}
+)
+
+var directDeletes = map[string]directDelete{
+	"AWS::ECR::Repository": {ecr, "DeleteRepository", "repositoryName", withImages},
+	"AWS::KMS::Key":        {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
+	"AWS::KMS::ReplicaKey": {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
+	"AWS::RDS::DBCluster":  {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
+	"AWS::RDS::DBInstance": {snapshot.RDS, "DeleteDBInstance", "DBInstanceIdentifier", databaseOptions},
+}
+
+// autoDeleteImages is the CDK's older form of EmptyOnDelete. As in the CDK's handler, removing the tag protects the images.
+const autoDeleteImages = "aws-cdk:auto-delete-images"
+
+func withImages(d resource.Delete, observed value.Map) value.Map {
+	tagged := func(params value.Map) bool { return wire.Tags(params["Tags"])[autoDeleteImages] == "true" }
+	if d.Recorded["EmptyOnDelete"].IsTrue() || (tagged(d.Recorded) && tagged(observed)) {
+		return value.Map{"force": value.Of(true)}
+	}
+	return nil
+}
+
+func waitingDays(d resource.Delete, _ value.Map) value.Map {
+	days := wire.Parsed(d.Recorded["PendingWindowInDays"])
+	if days.Kind() != value.Number {
+		return nil
+	}
+	return value.Map{"PendingWindowInDays": days}
+}
+
+// databaseOptions avoids the billed snapshot that the handler would take whatever the policy says. Ours, if one is wanted, is complete by now.
+// A member of a global cluster is left to the handler, which detaches it first.
+func databaseOptions(d resource.Delete, observed value.Map) value.Map {
+	if !wire.Empty(observed["GlobalClusterIdentifier"]) || !wire.Empty(d.Recorded["GlobalClusterIdentifier"]) {
+		return nil
+	}
+	options := value.Map{"SkipFinalSnapshot": value.Of(true)}
+	if d.Recorded["DeleteAutomatedBackups"].Reveal() == "false" {
+		options["DeleteAutomatedBackups"] = value.Of(false)
+	}
+	return options
+}
+
+// deleteDirectly deletes an object through its service's API. It reports false if that is left to the handler.
+func (p *provider) deleteDirectly(ctx context.Context, d resource.Delete, o *resource.Observation) (sent bool, err error) {
+	direct, ok := directDeletes[p.schema.Type]
+	if !ok {
+		return false, nil
+	}
+	options := direct.options(d, o.Params)
+	if options == nil {
+		return false, nil
+	}
+	members := options.With(direct.idMember, value.Of(p.schema.Physical(d.Key)))
+	_, reply, err := api.Open(p.session, direct.service).Call(ctx, api.Request{Operation: direct.operation, Members: members, Once: true})
+	if session.Gone(err) { // an emulator may keep the objects of Cloud Control apart
+		return false, nil
+	}
+	if err != nil {
+		return true, err
+	}
+	if err := p.awaitGone(resource.Taken(ctx), d.Key); err != nil {
+		return true, uncertain(direct.operation, reply, err)
+	}
+	return true, nil
+}
+
+// awaitGone polls until a read finds nothing, as a handler does, because what the object used is not free before.
+func (p *provider) awaitGone(ctx context.Context, key resource.Key) error {
+	ctx, cancel := context.WithTimeout(ctx, crash.Scale(p.schema.Deadlines.Delete))
+	defer cancel()
+	began := time.Now()
+	for n := 0; ; n++ {
+		_, err := p.Read(ctx, key)
+		if session.Gone(err) {
+			return nil
+		}
+		if resource.Is(err, resource.Expired) || resource.Is(err, resource.AccessDenied) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return words.RunDeleteSlow.With()
+		case <-time.After(pause(n, time.Since(began), time.Time{})):
+		}
+	}
+}
