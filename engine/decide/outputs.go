@@ -12,6 +12,9 @@ import (
 
 // PlannedOutput is the output that stays valid while the item is carried out; nil where a new object is made.
 func PlannedOutput(it *plan.Item, s Subject) value.Map {
+	if it.ReturnsTo > 0 { // that object exists, so its dependents can be planned with its values
+		return PlannedOutput(&s.earlier.item, s.earlier.Subject)
+	}
 	var out value.Map
 	switch {
 	case s.IsCustom():
