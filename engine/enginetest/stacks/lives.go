@@ -30,7 +30,7 @@ type result struct {
 	file      string
 	types     int // deployed cloud resources
 	resources int
-	updated   int
+	updated   int      // resources that the update changed
 	killed    string   // where the deploy was: "CreateRole, executed and not answered"; "" where it ended before
 	asked     []string // uncertain creates that needed a user's decision
 	step      string   // that broke, "" for none
