@@ -16,8 +16,8 @@ import (
 func TestDependentsSeeOnlyKnownValues(t *testing.T) {
 	k := plan.NewKnown()
 	k.Set("Named", named, value.Map{"Name": value.Of("orders"), "Note": value.Wait("Api.Arn"), "Label": value.Of("x").AsSensitive()}, nil)
-	k.Set("Made", assigned, value.Map{"Name": value.Of("orders")},
-		value.Map{"Id": value.Of("U1"), "Arn": value.HashOf("aa"), "Name": value.Of("ORDERS")})
+	k.Set("Made", assigned, value.Map{"Name": value.Of("orders"), "Label": value.Of("x").AsSensitive()},
+		value.Map{"Id": value.Of("U1"), "Arn": value.HashOf("aa"), "Name": value.Of("ORDERS"), "Label": value.Of("****").AsSensitive()})
 	for why, c := range map[string]struct {
 		id, attr string
 		want     value.Value
@@ -29,7 +29,8 @@ func TestDependentsSeeOnlyKnownValues(t *testing.T) {
 		"an unresolved property is unknown":      {"Named", "Note", value.Value{}, false},
 		"a secret stays sensitive":               {"Named", "Label", value.Of("x").AsSensitive(), true},
 		"a stored secret output is a hash":       {"Made", "Arn", value.HashOf("aa"), true},
-		"the template wins over the read":        {"Made", "Name", value.Of("orders"), true},
+		"the read wins over the template":        {"Made", "Name", value.Of("ORDERS"), true},
+		"a secret comes from the template":       {"Made", "Label", value.Of("x").AsSensitive(), true},
 		"an unset property is unknown":           {"Made", "Size", value.Value{}, false},
 		"an undeclared resource is unknown":      {"Nobody", "", value.Value{}, false},
 	} {

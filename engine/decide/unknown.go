@@ -133,6 +133,10 @@ func (s Subject) noteMayFollow(it *plan.Item) {
 	slices.Sort(awaited)
 	it.MayFollow = slices.Compact(awaited)
 	others := it.Why.Without(words.KnownLater, words.CustomIfChanged)
-	it.Explain(words.MayFollow.With(words.Some(it.MayFollow, 3)))
+	why := words.MayFollow
+	if AwaitsImmutable(it) {
+		why = words.MayFollowAnew
+	}
+	it.Explain(why.With(words.Some(it.MayFollow, 3)))
 	it.Also(others...)
 }

@@ -30,6 +30,24 @@ func (k *Known) Set(id string, s *resource.Schema, params, output value.Map) {
 	k.m[id] = known{s, params, output}
 }
 
+// SetOutput replaces the outputs of a resource that has been set.
+func (k *Known) SetOutput(id string, output value.Map) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	e := k.m[id]
+	e.output = output
+	k.m[id] = e
+}
+
+// ForgetOutputs makes some outputs of a resource that has been set unknown again.
+func (k *Known) ForgetOutputs(id string, names []string) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	e := k.m[id]
+	e.output = e.output.Without(names...)
+	k.m[id] = e
+}
+
 // Forget makes a resource unknown again.
 func (k *Known) Forget(id string) {
 	k.mu.Lock()
@@ -45,7 +63,7 @@ func (k *Known) Has(id string) bool {
 	return ok
 }
 
-// Facts is a template.Facts.
+// Facts is a template.Facts. It gives what AWS reported before what the template said.
 func (k *Known) Facts(id, attr string) (value.Value, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -61,6 +79,10 @@ func (k *Known) Facts(id, attr string) (value.Value, bool) {
 	}
 	if resource.IsCustom(e.schema.Type) { // its attributes are exactly what the handler answered
 		return e.output[attr], e.output != nil
+	}
+	// AWS may have respelled a param, as RDS writes names in lower case. A sensitive one stays the template's, since a read may mask it.
+	if v, ok := e.output[attr]; ok && !e.params[attr].HasSensitive() {
+		return v, true
 	}
 	if e.schema.Param(attr) != nil {
 		if v, ok := e.params[attr]; ok && !v.HasUnknown() {

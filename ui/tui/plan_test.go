@@ -114,14 +114,42 @@ func TestNewOutputsAloneCanBeDeployed(t *testing.T) {
 	})
 }
 
+// versionedLogs has a log group whose name may follow an update of the launch template.
+func versionedLogs(size string) []string {
+	return []string{
+		"Template: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateData: {InstanceType: " + size + "}}}",
+		`Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Sub "v${Template.LatestVersionNumber}"}}`,
+	}
+}
+
+func TestAPlanShowsWhatMayFollowAndWhatIsLeftAlone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		const kept = "Kept: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: kept, RetentionInDays: 7, Tags: [{Key: size, Value: %s}]}}"
+		w.must(os.WriteFile("reclaim.yaml", []byte("ignore: {Kept: RetentionInDays}"), 0o600))
+		w.deploy("shop.yaml", append(versionedLogs("t3.micro"), fmt.Sprintf(kept, "micro"))...)
+		w.must(w.cloud.Do(awssim.Action{Op: "PutRetentionPolicy", Params: map[string]any{"logGroupName": "kept", "retentionInDays": 90}}))
+		w.write("shop.yaml", append(versionedLogs("t3.small"), fmt.Sprintf(kept, "small"))...)
+		w.open("shop.yaml").on("Logs").sees("only if the deploy changes").on("Kept").press("enter").sees("LEFT ALONE", "managed by others")
+	})
+}
+
+// logsOfALostRole deploys a log group that is named after a role's ID, and deletes the role. It returns the group's name.
+// The role will return under its name, so the plan cannot tell whether the group must be replaced.
+func (w *world) logsOfALostRole() string {
+	w.deploy("shop.yaml", role("Pay", ""), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !GetAtt PayRole.RoleId}}")
+	lost := w.cloud.State().Roles[0]
+	w.must(w.cloud.Do(awssim.Action{Op: "DeleteRole", Params: map[string]any{"RoleName": lost.Name}}))
+	time.Sleep(time.Hour)
+	return lost.ID
+}
+
 // S25: a replacement that only the run discovers needs the typed name too.
 func TestAPossibleReplacementNeedsItsOwnConsent(t *testing.T) {
 	for consent, deletes := range map[bool][]string{false: nil, true: {"CreateLogGroup", "DeleteLogGroup"}} {
 		inWorld(t, func(w *world) {
-			w.deploy("shop.yaml", "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: old}}")
-			w.write("shop.yaml", api("Api", origin), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Ref Api}}")
-			u := w.open("shop.yaml").on("Logs").press("2").enters("old")
-			u.press(when(!consent, "U B") + " D Y").sent(append(deletes, "CreateApi")...)
+			old := w.logsOfALostRole()
+			u := w.open("shop.yaml").on("Logs").press("2").enters(old)
+			u.press(when(!consent, "U B") + " D Y").sent(append(deletes, "CreateRole")...)
 		})
 	}
 }
@@ -165,9 +193,8 @@ func TestAPlanShowsWhyASettingCannotBeRead(t *testing.T) {
 
 func TestConsentToAPossibleReplacementCanBeTakenBack(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: old}}")
-		w.write("shop.yaml", api("Api", origin), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Ref Api}}")
-		w.open("shop.yaml").on("Logs").press("2").enters("old").on("Logs").press("1 D Y").sent("CreateApi")
+		old := w.logsOfALostRole()
+		w.open("shop.yaml").on("Logs").press("2").enters(old).on("Logs").press("1 D Y").sent("CreateRole")
 	})
 }
 

@@ -124,6 +124,41 @@ func TestAnOutputFollowsTheRemovalOfAFiller(t *testing.T) {
 	})
 }
 
+const capitals = `
+  Subnets:
+    Type: AWS::RDS::DBSubnetGroup
+    Properties: {DBSubnetGroupName: OrdersNet, DBSubnetGroupDescription: orders, SubnetIds: [subnet-11111111, subnet-22222222]}
+  Name: {Type: AWS::SNS::Topic, DependsOn: Subnets, Properties: {DisplayName: %[1]s}}
+  Task:
+    Type: AWS::ECS::TaskDefinition
+    DependsOn: Subnets
+    Properties:
+      Family: %[1]s
+      ContainerDefinitions: [{Name: web, Image: %[2]s}]`
+
+func TestRefGivesWhatAWSReported(t *testing.T) {
+	withStack(t, func(s *stack) {
+		s.deploy(fmt.Sprintf(capitals, "!Ref Subnets", "web"))
+		s.wantProperty("AWS::ECS::TaskDefinition", "Family", "ordersnet")
+	})
+}
+
+// The first template sends what an earlier release sent for the second.
+func TestACorrectedRefIsUpdatedButReplacesNothing(t *testing.T) {
+	withStack(t, func(s *stack) {
+		s.deploy(fmt.Sprintf(capitals, "OrdersNet", "web"))
+		change := s.plan(fmt.Sprintf(capitals, "!Ref Subnets", "web"))
+		s.wantAction(change, "Name", action.Update)
+		s.wantAction(change, "Task", action.Noop)
+		s.apply(change)
+		s.wantProperty("AWS::SNS::Topic", "DisplayName", "ordersnet")
+		s.wantProperty("AWS::ECS::TaskDefinition", "Family", "OrdersNet")
+
+		s.deploy(fmt.Sprintf(capitals, "!Ref Subnets", "newer"))
+		s.wantProperty("AWS::ECS::TaskDefinition", "Family", "ordersnet")
+	})
+}
+
 func TestARefThatGaveTheWholeKeyReplacesNothing(t *testing.T) {
 	const template = `
   Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop}}
