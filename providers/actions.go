@@ -27,6 +27,8 @@ var moreActions = map[string]map[string][]string{
 	"AWS::CodeBuild::Project":            passRole,
 	"AWS::Config::ConfigurationRecorder": passRole,
 	"AWS::DLM::LifecyclePolicy":          passRole,
+	"AWS::DocDB::DBCluster":              {"create": {"rds:ModifyDBCluster", "rds:RestoreDBClusterFromSnapshot", "rds:RestoreDBClusterToPointInTime"}},
+	"AWS::IAM::UserToGroupAddition":      members("iam:AddUserToGroup", "iam:RemoveUserFromGroup", "iam:GetGroup"),
 	"AWS::Events::Rule":                  {"list": {"events:ListEventBuses"}, "update": {"events:DisableRule", "events:EnableRule"}},
 	"AWS::IAM::Role":                     {"read": {"iam:ListInstanceProfilesForRole"}},
 	"AWS::IAM::Policy":                   {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy", "iam:GetRole", "iam:ListRoleTags"}},
@@ -40,6 +42,25 @@ var moreActions = map[string]map[string][]string{
 	"AWS::SQS::Queue":                    {"read": {"sqs:GetQueueUrl"}},
 	"AWS::SNS::TopicPolicy":              oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
 	"AWS::SQS::QueuePolicy":              oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),
+
+	"AWS::ElasticLoadBalancingV2::ListenerCertificate": members("elasticloadbalancing:AddListenerCertificates",
+		"elasticloadbalancing:RemoveListenerCertificates", "elasticloadbalancing:DescribeListenerCertificates"),
+	"AWS::ServiceDiscovery::HttpNamespace":       {"read": {"servicediscovery:GetOperation"}},
+	"AWS::ServiceDiscovery::PrivateDnsNamespace": namespaceWithZone,
+	"AWS::ServiceDiscovery::PublicDnsNamespace":  namespaceWithZone,
+}
+
+// namespaceWithZone has what Cloud Map does with the caller's rights.
+var namespaceWithZone = map[string][]string{
+	"create": {"ec2:DescribeRegions", "ec2:DescribeVpcs", "route53:CreateHostedZone", "route53:GetHostedZone", "route53:ListHostedZonesByName"},
+	"read":   {"servicediscovery:GetOperation"},
+	"update": {"route53:ChangeResourceRecordSets"},
+	"delete": {"route53:DeleteHostedZone"},
+}
+
+// members are the actions of a type that adds to a list of another object.
+func members(add, remove, list string) map[string][]string {
+	return map[string][]string{"create": {add}, "update": {add, remove}, "delete": {remove}, "read": {list}}
 }
 
 var passRole = map[string][]string{"create": {"iam:PassRole"}, "update": {"iam:PassRole"}}
@@ -88,6 +109,8 @@ func Actions(typ string) map[string][]string {
 var iamNames = map[string]string{
 	"budgets:CreateBudget": "budgets:ModifyBudget", "budgets:UpdateBudget": "budgets:ModifyBudget",
 	"budgets:DeleteBudget": "budgets:ModifyBudget", "budgets:DescribeBudget": "budgets:ViewBudget",
+	"monitoring:PutAnomalyDetector": "cloudwatch:PutAnomalyDetector", "monitoring:DeleteAnomalyDetector": "cloudwatch:DeleteAnomalyDetector",
+	"monitoring:DescribeAnomalyDetectors": "cloudwatch:DescribeAnomalyDetectors",
 }
 
 // tableActions returns the IAM actions of a table's operations, by "create", "read", "update", "delete" and "list".

@@ -15,7 +15,7 @@ import (
 )
 
 // ownProperties are those that Reclaim adds on purpose. docs/templates.md describes them.
-var ownProperties = map[string][]string{"AWS::Config::ConfigurationRecorder": {"Recording", "Tags"}}
+var ownProperties = map[string][]string{"AWS::Config::ConfigurationRecorder": {"Recording", "Tags"}, "AWS::Glue::Connection": {"Name"}}
 
 func TestEveryPropertyOfATypeIsHandledOrRefusedWithAReason(t *testing.T) {
 	for _, s := range providertest.Native(t) {

@@ -18,7 +18,7 @@ func widened(s *resource.Schema, atLeast time.Duration) *resource.Schema {
 	return &c
 }
 
-// raise widens a cloud type's consistency window (S12). The wrapper keeps resource.Finder and resource.Expander.
+// raise widens a cloud type's consistency window (S12). The wrapper keeps the provider's optional abilities.
 func raise(p resource.Provider, atLeast time.Duration) resource.Provider {
 	return withSchema(p, widened(p.Schema(), atLeast))
 }
@@ -30,7 +30,10 @@ func withSchema(p resource.Provider, s *resource.Schema) resource.Provider {
 	w := raised{p, s}
 	f, finds := p.(resource.Finder)
 	e, expands := p.(resource.Expander)
+	r, requests := p.(resource.Requester)
 	switch {
+	case finds && expands && requests:
+		return raisedAll{raisedBoth{w, f, e}, r}
 	case finds && expands:
 		return raisedBoth{w, f, e}
 	case finds:
@@ -68,4 +71,9 @@ type raisedBoth struct {
 	raised
 	resource.Finder
 	resource.Expander
+}
+
+type raisedAll struct {
+	raisedBoth
+	resource.Requester
 }

@@ -69,6 +69,7 @@ func outcomeOf(err error) verdict.Kind {
 func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.Record, created resource.Created) ending {
 	schema := t.provider.Schema()
 	now := t.now().UTC()
+	created.Output = schema.KeepOnce(created.Output, t.env.Sealer)
 	rec.SetKey(schema, created.Key)
 	rec.Identity, rec.Output = created.Identity, t.env.Sealer.SealMap(created.Output)
 	rec.AckedAt, rec.TouchedAt, rec.Nonce = now, now, rec.Intent.Nonce

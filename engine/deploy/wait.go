@@ -88,7 +88,8 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 			t.readAfterWrite(ctx, rec, &u.Write)
 		}
 	}
-	return schema.Conceal(cmp.Or(u.After, latest).Output, s.Desired, rec.Params), proceed
+	output := schema.Recall(cmp.Or(u.After, latest).Output, rec.Output, t.env.Sealer)
+	return schema.Conceal(output, s.Desired, rec.Params), proceed
 }
 
 // outputsMove reports whether an update can change an output of the type.

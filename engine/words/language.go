@@ -13,6 +13,5 @@ var (
 	SecretInLookup = define("template.secret-in-lookup", "%1 cannot take a NoEcho value, because the name that it asks for is stored")
 	OutputSecret   = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
-	ImportStale       = define("export.import-stale", "the plan is stale: the %1 has changed or is gone. Make a new plan")
-	ScheduleElsewhere = define("schedule-group", "Cloud Control cannot read a schedule outside the default group")
+	ImportStale = define("export.import-stale", "the plan is stale: the %1 has changed or is gone. Make a new plan")
 )

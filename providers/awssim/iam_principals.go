@@ -11,7 +11,11 @@ import (
 // principal is a user or a group.
 type principal struct{ kind, typeName, param, prefix string }
 
-var principals = []principal{{"User", "AWS::IAM::User", "UserName", "AIDA"}, {"Group", "AWS::IAM::Group", "GroupName", "AGPA"}}
+var (
+	userPrincipal  = principal{"User", "AWS::IAM::User", "UserName", "AIDA"}
+	groupPrincipal = principal{"Group", "AWS::IAM::Group", "GroupName", "AGPA"}
+	principals     = []principal{userPrincipal, groupPrincipal}
+)
 
 // principalOperations are those of users and groups, with their inline policies.
 func principalOperations() []operation {
@@ -67,7 +71,7 @@ func (s *Server) getPrincipal(c *call, p principal) (any, *failure) {
 	}
 	out := showPrincipal(r, p)
 	if p.kind == "Group" {
-		out["Users"] = []any{}
+		out["Users"] = s.membersOf(c, r)
 	}
 	return out, nil
 }

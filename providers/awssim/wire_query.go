@@ -16,8 +16,8 @@ import (
 // queryWire is the AWS Query protocol: a form in, XML out.
 type queryWire struct{ service, namespace, version string }
 
-// maxDepth bounds the nesting of a form's member names; the served operations need four.
-const maxDepth = 8
+// maxDepth bounds the nesting of a form's member names; a dimension of an anomaly detector's query needs ten.
+const maxDepth = 12
 
 func (q queryWire) decode(r *http.Request, body []byte) (operation, map[string]any, *failure) {
 	form, err := url.ParseQuery(string(body))

@@ -9,6 +9,7 @@ from botocore.model import ServiceModel
 
 SCALARS = {"string": str, "boolean": bool, "integer": int, "long": int}
 LOADER = Loader()
+MODEL_NAMES = {"elasticloadbalancing": "elbv2", "monitoring": "cloudwatch"}  # where the name in signatures differs
 
 
 @cache
@@ -29,6 +30,11 @@ def check_members(shape, value, at, typed):
                 yield from check_members(shape.members[names[key]], item, f"{at}.{key}", typed)
             else:
                 yield f"{at}: {key} is unknown"
+    elif shape.type_name == "list" and isinstance(value, dict) and not typed:  # a form whose items have a name of their own
+        for name, items in value.items():
+            if name != shape.member.serialization.get("name"):
+                yield f"{at}: {name} is unknown"
+            yield from check_members(shape, items, at, typed)
     elif shape.type_name == "list" and isinstance(value, list):
         for item in value:
             yield from check_members(shape.member, item, at, typed)
@@ -58,6 +64,7 @@ def check_xml(shape, element, at):
 
 @cache
 def load(service):
+    service = MODEL_NAMES.get(service, service)
     return ServiceModel(LOADER.load_service_model(service, "service-2"), service)
 
 

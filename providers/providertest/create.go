@@ -29,11 +29,17 @@ func createReadsBack(t *testing.T, c *Case) {
 		t.Errorf("read says identity %v, create said %v", got.Identity, o.made.Identity)
 	}
 	for name, v := range o.made.Output {
-		if !value.Equal(v, got.Output[name]) {
+		if !value.Equal(v, got.Output[name]) && !c.Provider.Schema().Output(name).Once {
 			t.Errorf("read says output %s %v, create said %v", name, got.Output[name], v)
 		}
 	}
 	for _, out := range c.Provider.Schema().Outputs {
+		if out.Once {
+			if !o.made.Output[out.Name].Sensitive() {
+				t.Errorf("the create does not return %s as a secret", out.Name)
+			}
+			continue
+		}
 		if _, missing := c.Missing[out.Name]; got.Output[out.Name].IsSet() == missing {
 			t.Errorf("output %s is %v, and this variant lacks it: %v", out.Name, got.Output[out.Name], missing)
 		}

@@ -208,9 +208,9 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 	out := make(value.Map, len(parts))
 	given := make(map[string]bool, len(parts))
 	for _, part := range parts {
-		member := f.Elem
+		member := cmp.Or(f.Lookup(part.key), f.Elem)
 		if f.Type == resource.TObject && len(f.Fields) > 0 {
-			if member = f.Lookup(part.key); member == nil {
+			if f.Lookup(part.key) == nil {
 				given[e.unknownMember(f, r, part)] = true
 				continue
 			}

@@ -31,7 +31,7 @@ type Field struct {
 	ItemKey string  // items are told apart by this field (Tags: Key)
 	Shared  bool    // a collection others may add members to (S26)
 	Elem    *Field  // item of a list, value of a map
-	Fields  []Field // of TObject
+	Fields  []Field // of TObject; of TMap, the names whose values are not like Elem
 }
 
 // Lookup returns the nested field, nil when there is none.

@@ -16,6 +16,8 @@ type Output struct {
 	Unstable bool `json:",omitempty"`
 	// FilledBy names the types that change the output of an object that they refer to, as an address block adds itself to its network.
 	FilledBy []string `json:",omitempty"`
+	// Once is set for a secret that only the create returns: see KeepOnce and Recall.
+	Once bool `json:",omitempty"`
 }
 
 // Stable reports whether nothing but a replacement changes the output.

@@ -116,6 +116,15 @@ func Entries(m value.Map) value.Value {
 	return value.OfMap(out)
 }
 
+// Named is a list as the query protocol writes it where the service gives its items a name other than "member".
+func Named(item string, list value.Value) value.Value {
+	out := value.Map{}
+	for i, e := range list.Items() {
+		out[item+"."+strconv.Itoa(i+1)] = e
+	}
+	return value.OfMap(out)
+}
+
 var errNoObject = errors.New("the answer is not an object")
 
 func (p Protocol) decode(text []byte) (value.Map, error) {

@@ -133,12 +133,3 @@ func TestTheValueOfAnAPIKeyIsSecret(t *testing.T) {
 		t.Errorf("read %+v, %v", o, err)
 	}
 }
-
-func TestAScheduleThatCannotBeReadIsRefused(t *testing.T) {
-	s, _ := Schema("AWS::Scheduler::Schedule")
-	for group, want := range map[string]int{"default": 0, "nightly": 1} {
-		if got := s.Check(value.Map{"GroupName": value.Of(group)}); len(got) != want {
-			t.Errorf("group %s: %v", group, got)
-		}
-	}
-}

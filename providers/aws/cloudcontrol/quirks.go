@@ -6,8 +6,6 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/words"
-	"reclaim/providers/aws/wire"
 )
 
 // quirk corrects or completes the registry's schema of a type.
@@ -27,7 +25,6 @@ type quirk struct {
 	under   bool   // names have "_" and no "-"
 	fold    bool   // the service compares names without case
 
-	check      func(value.Map) []resource.Problem
 	texts      string           // an object param whose members must be sent as texts, although the schema allows any JSON
 	attributes []string         // extra attributes for GetAtt
 	fields     map[string]field // by path, without "*"
@@ -232,18 +229,9 @@ var quirks = map[string]quirk{
 	"AWS::SSM::MaintenanceWindowTask":            {ref: "WindowTaskId"},
 	"AWS::SSM::Parameter":                        {identity: resource.Named, attributes: []string{"Type", "Value"}}, // its put does not overwrite
 	"AWS::SageMaker::Device":                     {ref: "DeviceFleetName"},
-	"AWS::Scheduler::Schedule":                   {check: defaultGroup},
 	"AWS::StepFunctions::StateMachine": {fields: map[string]field{
 		"LoggingConfiguration/Level":   {empty: "OFF"},
 		"TracingConfiguration/Enabled": {empty: false},
 	}},
 	"AWS::Transfer::User": {ref: "UserName"},
-}
-
-// defaultGroup refuses a schedule that could be created but never found again.
-func defaultGroup(params value.Map) []resource.Problem {
-	if !wire.Set(params["GroupName"]) || params.Text("GroupName") == "default" {
-		return nil
-	}
-	return []resource.Problem{{Param: "GroupName", Text: words.ScheduleElsewhere.With().String(), Hint: "Remove GroupName"}}
 }

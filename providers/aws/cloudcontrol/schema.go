@@ -50,7 +50,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		Type: t.Name, Doc: "Managed through AWS Cloud Control. Its properties are described at " + page(t.Name),
 		Space: spaceOf(t.Name, q), Create: "CreateResource", Delete: "DeleteResource",
 		Key: keyNames(t), FoldKey: q.fold, Params: b.params(), Outputs: outputs(t, q.attributes),
-		Window: 30 * time.Second, TokenLife: tokenLife, DeleteFirst: t.DeleteFirst, Check: q.check, MemberOf: memberOf[t.Name],
+		Window: 30 * time.Second, TokenLife: tokenLife, DeleteFirst: t.DeleteFirst, MemberOf: memberOf[t.Name],
 		Deadlines: resource.Deadlines{Call: 2 * time.Minute, Settle: minutes(t, "create", "update"), Delete: minutes(t, "delete")},
 	}
 	s.Identity = cmp.Or(q.identity, identity(t, s))

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/snapshot"
 	"reclaim/providers/aws/wire"
 )
 
@@ -95,13 +96,19 @@ func changed(operation string) error {
 	return session.NotSent(resource.IdentityMismatch, operation, "the resource differs from its record; nothing was deleted")
 }
 
-// Unmake implements resource.Provider: it removes our members from shared lists. Those of others stay (S26).
+// Unmake implements resource.Provider: it takes a final snapshot, or removes our members from shared lists. Those of others stay (S26).
 func (p *Provider) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
 	if o == nil {
 		return nil, nil
 	}
-	if err := p.checkProtection(o); err != nil || len(p.Schema().Detaches) == 0 {
+	if err := p.checkProtection(o); err != nil {
 		return nil, err
+	}
+	if p.Schema().Snapshots {
+		return snapshot.Calls(p.Client.Session, p.Schema(), d, o)
+	}
+	if len(p.Schema().Detaches) == 0 {
+		return nil, nil
 	}
 	read := slices.DeleteFunc(slices.Clone(p.Schema().Detaches), func(name string) bool { return !o.Params[name].IsSet() })
 	return p.Sync(resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: read})

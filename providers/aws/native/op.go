@@ -38,6 +38,8 @@ type Op struct {
 	Needs string
 	// Check finds failures inside a successful response.
 	Check func(sent, answer value.Map, reply session.Reply) error
+	// Then finishes an operation that the service only began, and returns the response that stands for it.
+	Then func(ctx context.Context, answer value.Map) (value.Map, error)
 	// Optional marks a read that emulators may lack. Their server errors are not retried.
 	Optional bool
 }
@@ -110,6 +112,8 @@ func (t *Type) call(ctx context.Context, op Op, params value.Map, once bool) (va
 		err = session.Invalid(op.Name, "the response has no "+op.Needs)
 	case op.Check != nil:
 		err = op.Check(params, answer, reply)
+	case op.Then != nil:
+		answer, err = op.Then(ctx, answer)
 	}
 	return answer, reply, err
 }
@@ -129,6 +133,13 @@ func (t *Type) send(ctx context.Context, op Op, params value.Map, once bool) (va
 	}
 	answer, reply, err := t.Client.Call(ctx, r)
 	return answer, reply, wire.Conceal(err, params)
+}
+
+// sendOnce sends a request without retries (S10, S20).
+func sendOnce(ctx context.Context, c *api.Client, r api.Request) (session.Reply, error) {
+	r.Once = true
+	_, reply, err := c.Call(ctx, r)
+	return reply, err
 }
 
 // pages visits each page of a read until visit is done.

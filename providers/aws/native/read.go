@@ -67,6 +67,10 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 		if t.Keyless || o.Key[name] == "" && name != t.id() {
 			o.Key[name] = parent[name]
 		}
+		if o.Key[name] == "" && slices.Contains(t.Schema.AnyOf, name) {
+			delete(o.Key, name)
+			continue
+		}
 		got[name] = t.decode(name, t.Schema.Param(name), value.Of(o.Key[name]))
 	}
 	if o.Key[t.id()] == "" || t.lacksRequired(got) {

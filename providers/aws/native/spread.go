@@ -56,12 +56,6 @@ func (p *spread) get(ctx context.Context, at Place) (doc value.Value, reply sess
 	return doc, reply, err
 }
 
-func (p *spread) sendOnce(ctx context.Context, r api.Request) (session.Reply, error) {
-	r.Once = true
-	_, reply, err := p.client.Call(ctx, r)
-	return reply, err
-}
-
 // places are the objects that a key names.
 func (p *spread) places(key resource.Key) []Place {
 	var out []Place
@@ -164,7 +158,7 @@ func (p *spread) leave(ctx context.Context, c resource.Change, at Place) error {
 	if foreign && !wire.SameDocument(c.Observed.Params[document], doc) {
 		return Rejected(p.Drop(at).Operation, "somebody changed the policy on "+at.Name+". Remove it there by hand, then deploy again")
 	}
-	_, err = p.sendOnce(ctx, p.Drop(at))
+	_, err = sendOnce(ctx, p.client, p.Drop(at))
 	return err
 }
 
@@ -178,7 +172,7 @@ func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.R
 	if err != nil {
 		return session.Reply{}, Rejected(op, document+" is not a JSON document")
 	}
-	reply, err := p.sendOnce(ctx, p.Put(at, text))
+	reply, err := sendOnce(ctx, p.client, p.Put(at, text))
 	if session.Gone(err) {
 		session.Typed(err).Kind = resource.NotReady
 	}
@@ -218,6 +212,6 @@ func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error 
 	if !wire.SameDocument(d.Recorded[document], doc) {
 		return changed(p.schema.Delete)
 	}
-	_, err = p.sendOnce(ctx, p.Drop(at))
+	_, err = sendOnce(ctx, p.client, p.Drop(at))
 	return err
 }

@@ -45,7 +45,11 @@ func run(t *testing.T, b *providertest.Backend, typ string, without, disagrees l
 	p := native.Open(b.Session, typ)
 	for i := range cases {
 		c := &cases[i]
-		c.Name, c.Provider, c.Backend, c.CreateOp, c.DeleteOp = cmp.Or(c.Name, b.Name), p, b, p.Schema().Create, p.Schema().Delete
+		c.Name = cmp.Or(c.Name, b.Name)
+		c.Provider = p
+		c.Backend = b
+		c.CreateOp = cmp.Or(c.CreateOp, p.Schema().Create)
+		c.DeleteOp = p.Schema().Delete
 		c.Lacks, c.Disagrees = both(c.Lacks, without[b.Name]), both(c.Disagrees, both(disagrees[""], disagrees[b.Name]))
 	}
 	providertest.Run(t, cases...)

@@ -21,11 +21,8 @@ func glueTableSchema(s *resource.Schema) {
 	s.Name = &resource.NameRule{Param: "Name", Max: 128, Lower: true, Under: true, NoDot: true}
 	format := s.Param("OpenTableFormatInput") // an instruction for the create, which Glue does not store
 	format.Mode, format.WriteOnly = resource.Immutable, true
-	for _, path := range []string{"Parameters", "StorageDescriptor.Parameters", "StorageDescriptor.SerdeInfo.Parameters",
-		"StorageDescriptor.SkewedInfo.SkewedColumnValueLocationMaps"} {
-		f := field(s, "TableInput."+path) // templates write true and 1; the service takes only text
-		f.Type, f.Elem = resource.TMap, &resource.Field{Type: resource.TString, Loose: true}
-	}
+	textMaps(s, "TableInput.Parameters", "TableInput.StorageDescriptor.Parameters", "TableInput.StorageDescriptor.SerdeInfo.Parameters",
+		"TableInput.StorageDescriptor.SkewedInfo.SkewedColumnValueLocationMaps")
 }
 
 func glueTable(*api.Client) native.Type {

@@ -86,3 +86,33 @@ func refuse(s *resource.Schema, why string, names ...string) {
 		s.Outputs = slices.DeleteFunc(s.Outputs, func(o resource.Output) bool { return strings.HasPrefix(o.Name+".", name+".") })
 	}
 }
+
+// textMaps marks properties that the service takes as a map of texts. The registry leaves them open, and templates write true and 1.
+func textMaps(s *resource.Schema, paths ...string) {
+	for _, path := range paths {
+		f := field(s, path)
+		f.Type = resource.TMap
+		f.Elem = &resource.Field{Type: resource.TString, Loose: true}
+	}
+}
+
+// writeOnly marks properties that no read returns.
+func writeOnly(s *resource.Schema, paths ...string) {
+	for _, path := range paths {
+		field(s, path).WriteOnly = true
+	}
+}
+
+// staying marks params that keep their value when the template drops them.
+func staying(s *resource.Schema, names ...string) {
+	for _, name := range names {
+		s.Param(name).Stays = true
+	}
+}
+
+// inPlace marks params as changeable in place; see mutable.
+func inPlace(s *resource.Schema, names ...string) {
+	for _, name := range names {
+		s.Param(name).Mode = resource.Mutable
+	}
+}

@@ -1,4 +1,4 @@
-// Package iam provides AWS::IAM::Role, AWS::IAM::Policy, AWS::IAM::RolePolicy and Reclaim::IAM::RolePolicyAttachment.
+// Package iam provides roles, inline policies, policy attachments, access keys and the members of groups.
 //
 // Roles are shared. Policies and tags that are not recorded as ours are reported and never removed (S26).
 package iam
@@ -31,6 +31,8 @@ func init() {
 	native.Define(AttachmentType, Service, attachmentSchema, native.Table(attachment))
 	native.Define(RolePolicyType, Service, rolePolicySchema, native.Table(rolePolicy))
 	native.Define(PolicyType, Service, policySchema, policy.Open)
+	native.Define(AccessKeyType, Service, accessKeySchema, native.Table(accessKey))
+	native.Define(GroupMembersType, Service, groupMembersSchema, groupMembers.Open)
 }
 
 func list(name, items string) native.Op { return native.Op{Name: name, Items: items, Token: "Marker"} }
