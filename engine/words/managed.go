@@ -6,7 +6,7 @@ var (
 	ManagedThrough  = define("managed.through", "%1 (%2)")
 	ItsConstruct    = define("managed.its-construct", "its construct path, which reclaim.yaml names")
 	MayFollow       = defineRow("managed.may-follow", "may follow %1", "It is updated only if the deploy changes %1.")
-	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced, to follow %1", "It changes only if the deploy changes %1.")
+	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced", "It changes only if the deploy changes %1.")
 	KeptAsDeployed  = define("managed.kept-as-deployed",
 		"Its %1 stays as deployed. A reference gives another name for the same object now, which is no reason for a new one.")
 	ReadAgain    = define("managed.read-again", "attributes read again")
