@@ -101,6 +101,9 @@ func (p *spread) Read(ctx context.Context, key resource.Key) (*resource.Observat
 	if !o.Params[document].IsSet() {
 		return nil, MissingAt(o.ServedAt, "read "+p.schema.Type, "none of its targets has it")
 	}
+	if p.schema.HasOutput("Id") {
+		o.Output["Id"] = value.Of(p.places(key)[0].Name)
+	}
 	return o, nil
 }
 

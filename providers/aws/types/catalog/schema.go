@@ -33,6 +33,10 @@ func policyOn(over string, serial resource.Serial, operation, doc string) func(*
 		s.Identity, s.Param(over).Mode, s.Param(over).Set = resource.Upsert, resource.MemberParam, true
 		documents(s, "PolicyDocument")
 		s.Param("PolicyDocument").Equal = resource.IAMPolicy
+		// CloudFormation makes up a text for Ref and Id. The first target serves as well.
+		delete(s.Unsupported, "Id")
+		s.Ref = "Id"
+		s.Outputs = []resource.Output{{Name: "Id", Doc: "The first of its targets."}}
 	}
 }
 

@@ -1,0 +1,16 @@
+package catalog_test
+
+import (
+	"testing"
+
+	"reclaim/providers/aws/native"
+)
+
+func TestTheRefOfAPolicyOnSeveralTargetsIsATextAndNotTheirList(t *testing.T) {
+	for _, typ := range []string{"AWS::SQS::QueuePolicy", "AWS::SNS::TopicPolicy"} {
+		s := native.Types[typ].Schema()
+		if s.Ref != "Id" || !s.HasOutput("Id") || s.Unsupported["Id"] != "" {
+			t.Errorf("%s: Ref gives %s, and the outputs are %v", typ, s.Ref, s.Outputs)
+		}
+	}
+}
