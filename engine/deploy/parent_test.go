@@ -138,7 +138,7 @@ func TestAMemberIsNotLostBetweenAListAndItsOwnResource(t *testing.T) {
 	const topic = "  Queue: {Type: AWS::SQS::Queue}\n  Owner:\n    Type: AWS::SNS::Topic\n    Properties:\n      TopicName: news\n"
 	for name, c := range map[string]struct{ owner, list, member string }{
 		"rule": {group, "      SecurityGroupIngress: [{" + https + "}]\n",
-			"  Member: {Type: AWS::EC2::SecurityGroupIngress, Properties: {GroupId: !Ref Owner, " + https + "}}\n"},
+			"  Member: {Type: AWS::EC2::SecurityGroupIngress, Properties: {GroupId: !GetAtt Owner.GroupId, " + https + "}}\n"},
 		"subscription": {topic, "      Subscription: [{" + queue + "}]\n",
 			"  Member: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref Owner, " + queue + "}}\n"},
 		"attachment": {role, "      ManagedPolicyArns: ['" + readOnly + "']\n", strings.Replace(attachment, "Attachment:", "Member:", 1)},
