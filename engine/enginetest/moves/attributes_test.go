@@ -29,7 +29,7 @@ const versions = launchTemplate + `
 Outputs:
   Latest: {Value: !GetAtt Template.LatestVersionNumber}`
 
-// S27
+// S65
 func TestDependentsFollowAMovedAttributeInTheSameRun(t *testing.T) {
 	withStack(t, func(s *stack) {
 		s.deploy(fmt.Sprintf(versions, "t3.micro"))

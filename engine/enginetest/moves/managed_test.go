@@ -76,6 +76,7 @@ func eachManager(t *testing.T, test func(s *stack, more, by string)) {
 	}
 }
 
+// S66
 func TestAManagedValueIsShownAndIsNeitherChangeNorDrift(t *testing.T) {
 	eachManager(t, func(s *stack, more, by string) {
 		s.wantSettled()

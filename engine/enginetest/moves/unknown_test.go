@@ -37,6 +37,7 @@ const worker = role + `
 const jobs = `
   Jobs: {Type: AWS::SQS::Queue}`
 
+// S64
 func TestAnEditBesideAnUnknownValueIsShownAndDeployed(t *testing.T) {
 	withStack(t, func(s *stack) {
 		s.deploy(fmt.Sprintf(worker, "LEVEL: info"))
@@ -92,6 +93,7 @@ const firewall = `
     Type: AWS::Logs::LogGroup
     Properties: {LogGroupName: !Sub "/rules/${Https.Id}"}`
 
+// S64
 func TestAReferenceToANewObjectIsPlannedAsAReplacement(t *testing.T) {
 	for name, edited := range map[string]string{
 		"new":      fmt.Sprintf(firewall, "WebFirewall", "one"),
