@@ -29,6 +29,7 @@ func scheduleSchema(s *resource.Schema) {
 	s.Key = []string{"GroupName", "Name"}
 	s.AnyOf = []string{"Name", "GroupName"}
 	s.Ref = "Name"
+	s.Outputs = append(s.Outputs, resource.Output{Name: "Name", Doc: "Its name."}) // as in those records
 	s.Param("GroupName").Mode = resource.KeyParam
 	s.Check = checkScheduleDates
 	defaults(s, map[string]any{"GroupName": defaultGroup, "State": "ENABLED", "ScheduleExpressionTimezone": "UTC"})
