@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -59,13 +60,25 @@ func (c *customStep) approved(it *plan.Item) ending {
 	}
 	switch {
 	case len(missing) > 0 && replaced:
-		return ends(event.Kept, words.CustomOldStays.With(it.Physical))
+		return ends(event.Kept, words.CustomOldStays.With(it.Physical, flagsForOldID(it, missing)))
 	case len(missing) > 0:
 		return notApproved(it, missing)
 	case !c.acted && !replaced && it.Rev != c.planned.Rev:
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	return checkSize(it)
+}
+
+// flagsForOldID returns the flags that a replaced ID's Delete lacks. The approval of a replacement covers it, also in a later run (S63).
+func flagsForOldID(it *plan.Item, missing []plan.Grant) string {
+	var flags []string
+	for _, g := range missing {
+		if g == plan.GrantDelete {
+			g = plan.GrantReplace
+		}
+		flags = append(flags, it.Approval(g)...)
+	}
+	return command.Shell(flags...)
 }
 
 // successor names another native resource for the same log group or security group, as after a rename. A Delete would undo its work.

@@ -23,6 +23,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/words"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
@@ -177,6 +178,29 @@ func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 	w.wantNoop(sized("a"))
+}
+
+// S63
+func TestTheRunNamesTheFlagsThatDeleteAnOldPhysicalID(t *testing.T) {
+	for flags, given := range map[string][]plan.Grant{
+		"--allow-replace Thing --allow-data-loss Thing": nil,
+		"--allow-data-loss Thing":                       {plan.GrantReplace},
+		"--allow-replace Thing":                         {plan.GrantDataLoss},
+	} {
+		w := newCustomWorld(t)
+		w.handle(func(r *awssim.CustomRequest) {
+			r.Answer(map[string]any{"PhysicalResourceId": r.ResourceProperties["Size"]})
+		})
+		w.exits(0, w.deploy(customStack("Size: a")))
+		r := w.request(customStack("Size: b"))
+		r.Approvals = append(r.Approvals, deploy.Approval{ID: "Thing", Grants: given})
+		o := w.run(r)
+		w.got("Create", "Update")
+		want := words.CustomOldStays.With("a", flags).String()
+		if !slices.ContainsFunc(o.Items, func(it deploy.ItemResult) bool { return it.Reason == want }) {
+			t.Errorf("no result says %q: %+v", want, o.Items)
+		}
+	}
 }
 
 func TestCustomFailures(t *testing.T) {

@@ -34,7 +34,7 @@ var (
 	CustomLogHidden   = define("custom-log-hidden", "The log is not shown because it may contain secrets. Read it in log group %1.")
 	CustomLogFailed   = define("custom-log-failed", "cannot read the handler's log: %1")
 	CustomNotCleaned  = define("custom-not-cleaned", "cannot delete a file that is no longer needed: %1")
-	CustomOldStays    = define("custom-old-stays", "The handler replaced %1. It gets no Delete until you approve one; the next plan shows it.")
+	CustomOldStays    = define("custom-old-stays", "The handler replaced %1. It gets no Delete until you run the command again with %2 added.")
 	CustomStillUsed   = define("custom-still-used", "%1 now manages the same thing, so only the record goes.")
 	CustomPlanAgain   = define("custom-plan-again", "The resource changed since the plan. Run the same command again.")
 	CustomGivenUp     = define("custom-given-up", "The %1 was given up without an answer.")
