@@ -90,6 +90,7 @@ type RunState struct {
 	MayRemake      bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed  bool               // the plan showed this very object as failed, and the run has not changed it since
 	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
+	FoundGone      []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
 	ReturnsTo      int                // the replaced generation that the plan goes back to, or 0
 	Replaced       bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed        []resource.Managed // as the plan has found them

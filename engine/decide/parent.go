@@ -97,12 +97,12 @@ func (s Subject) blockIfParent(it *plan.Item) {
 	}
 	var staying []string
 	for _, child := range s.Children() {
-		if child.Stack != s.Stack || !s.deletedFirst(child) {
+		if child.Stack != s.Stack || s.outlives(child) {
 			staying = append(staying, s.Label(child))
 		}
 	}
 	for _, ref := range s.shared.records.Users(s.Record.Ref()) {
-		if user := s.shared.records.Generation(ref); user != nil && s.IsHeldBy(user.Type) && !s.deletedFirst(user) {
+		if user := s.shared.records.Generation(ref); user != nil && s.IsHeldBy(user.Type) && s.outlives(user) {
 			staying = append(staying, user.ID)
 		}
 	}
@@ -110,6 +110,11 @@ func (s Subject) blockIfParent(it *plan.Item) {
 		slices.Sort(staying)
 		s.BlockAsParent(it, slices.Compact(staying))
 	}
+}
+
+// outlives reports whether the object of a dependent in this stack is still there when the subject's is deleted first.
+func (s Subject) outlives(dependent *record.Record) bool {
+	return !s.deletedFirst(dependent) && !slices.Contains(s.runState().FoundGone, dependent.Ref())
 }
 
 // Children returns the records, of any stack, whose objects would vanish with the subject's object or stop its delete.

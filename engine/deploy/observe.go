@@ -48,6 +48,9 @@ func (t *task) runState() *decide.RunState {
 		ReturnsTo:      t.planned.ReturnsTo,
 		Replaced:       t.makesWay && t.allowed != nil,
 	}
+	if t.deployment != nil {
+		run.FoundGone = t.deployment.foundGone
+	}
 	if t.decision != nil {
 		run.TypedID = t.decision.Entered
 	}

@@ -88,6 +88,7 @@ type deployment struct {
 	fillable  map[string]*fillable        // by ID
 	finished  map[string]chan struct{}    // by ID, of creates that may release their dependents early
 	early     map[record.Ref]*earlyDelete
+	foundGone []record.Ref // see goneInPlan
 	stored    storedOutputs
 
 	unfinished string // during the clean-up: the resource that deletes wait for, or ""
@@ -101,6 +102,7 @@ type deployment struct {
 func newDeployment(sh *shared, r Request) *deployment {
 	d := &deployment{shared: sh, req: r, part: r.Plan, approvals: map[string][]Approval{}, users: users(r.Plan),
 		fillable: fillables(r.Graph), finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
+	d.foundGone = goneInPlan(r.Plan, sh.atStart)
 	for _, a := range r.Approvals {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}

@@ -4,9 +4,11 @@ import (
 	"context"
 	"sync"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -24,6 +26,21 @@ func earlyDeletes(p *plan.Plan) map[record.Ref]*earlyDelete {
 		}
 	}
 	return out
+}
+
+// goneInPlan returns the records that the plan creates again, as after a kill between a delete that made way and its record's drop.
+func goneInPlan(p *plan.Plan, records *state.Stack) []record.Ref {
+	var gone []record.Ref
+	for i := range p.Items {
+		it := &p.Items[i]
+		if it.Action != action.Create {
+			continue
+		}
+		if r := records.Current(it.ID); r != nil && it.FoundGone(r) {
+			gone = append(gone, r.Ref())
+		}
+	}
+	return gone
 }
 
 // makeWay deletes what is in the task's way. It runs once the task is known to be approved and not stale, so no delete is in vain.
@@ -54,6 +71,9 @@ func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
 	stillCurrent := !it.Removal && d.records.IsCurrent(ref)
 	if stillCurrent && (it.Order != plan.DeleteFirst || old.Rev != it.Rev) {
 		return false
+	}
+	if stillCurrent {
+		d.records.RuleOutReturn(ref)
 	}
 	t, err := d.newTask(it)
 	if !it.Removal {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -267,6 +268,58 @@ func TestAChangeIsHeldBackWhole(t *testing.T) {
 		r.Only = c.only
 		if o := w.run(r); result(o, "Access") != c.want || result(o, "Other") != event.Done {
 			t.Errorf("%s: %s", name, problems(o))
+		}
+	}
+}
+
+// withOlderListener returns a world whose listener has a replaced version left, and an edit that deletes the current one to make way.
+func withOlderListener(t *testing.T, deleteBegun bool) (w *world, edited string) {
+	app := func(used, scheme string, more ...string) string {
+		const balancer = "ElasticLoadBalancingV2::LoadBalancer"
+		return stack(targetGroup("80"), listenerOf("!Ref "+used), strings.Join(more, ""),
+			entry("First", balancer, "Name: first, Subnets: [subnet-1, subnet-2]"),
+			entry("Second", balancer, "Name: second, Subnets: [subnet-1, subnet-2], Scheme: "+scheme))
+	}
+	w = newWorld(t)
+	wantDone(t, w.deploy(app("First", "internal")))
+	last := entry("Last", "Logs::LogGroup", "", "DependsOn: Listener")
+	denied := "CreateLogGroup"
+	if deleteBegun {
+		denied = "DeleteResource"
+	}
+	w.sim.AddFault(awssim.Fault{Operation: denied, Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(app("Second", "internal", last)))
+	w.wantRecorded("First", "Last", "Listener", "Listener", "Second", "Targets")
+	return w, app("Second", "internet-facing", last)
+}
+
+// S23, S60
+func TestAnOlderVersionDoesNotTakeThePlaceOfOneThatMadeWay(t *testing.T) {
+	for _, deleteBegun := range []bool{false, true} {
+		w, text := withOlderListener(t, deleteBegun)
+		wantDone(t, w.deploy(text))
+		w.wantNoop(text)
+		if n := w.live("ElasticLoadBalancingV2::Listener"); n != 1 {
+			t.Errorf("there are %d listeners", n)
+		}
+	}
+}
+
+// S23, S60
+func TestOneDeployFinishesAfterAKillWhileMakingWay(t *testing.T) {
+	for _, deleteBegun := range testtool.Sample(t, 2, []bool{false, true}) {
+		for acts, successorRecorded := 1, false; !successorRecorded; acts++ {
+			w, text := withOlderListener(t, deleteBegun)
+			w.dieAfter(text, acts)
+			successorRecorded = w.records()["Listener"].Gen == 3
+			w.recoverFromKill()
+			if o := w.deploy(text); o.Exit != deploy.ExitDone {
+				t.Fatalf("delete begun: %t, killed after %d acts: %s", deleteBegun, acts, problems(o))
+			}
+			w.wantNoop(text)
+			if n := w.live("ElasticLoadBalancingV2::Listener"); n != 1 {
+				t.Errorf("delete begun: %t, killed after %d acts: there are %d listeners", deleteBegun, acts, n)
+			}
 		}
 	}
 }

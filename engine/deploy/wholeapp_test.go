@@ -81,23 +81,28 @@ var moves = map[string]struct {
 func (w *world) settle(text string) deploy.Outcome {
 	var o deploy.Outcome
 	for range 12 {
-		w.elapse()
-		r := deploy.RecoverRequest{Auto: true}
-		if w.state().Lock != nil {
-			r.TakeLock = w.lockedBy()
-		}
-		for _, f := range w.findings() {
-			if f.Row == "14" { // here an unanswered call was never executed
-				r.Decide = append(r.Decide, decision(f, action.Retry, ""))
-			}
-		}
-		w.recover(r)
-		w.elapse()
+		w.recoverFromKill()
 		if o = w.to(w.env(), text); o.Exit == 0 {
 			return o
 		}
 	}
 	return o
+}
+
+// recoverFromKill waits, takes the lock of a dead process and settles what that left uncertain.
+func (w *world) recoverFromKill() {
+	w.elapse()
+	r := deploy.RecoverRequest{Auto: true}
+	if w.state().Lock != nil {
+		r.TakeLock = w.lockedBy()
+	}
+	for _, f := range w.findings() {
+		if f.Row == "14" { // here an unanswered call was never executed
+			r.Decide = append(r.Decide, decision(f, action.Retry, ""))
+		}
+	}
+	w.recover(r)
+	w.elapse()
 }
 
 // to deploys text, or destroys where it is "".

@@ -199,3 +199,8 @@ func JoinPaths(ps []value.Path) string {
 	}
 	return strings.Join(out, ", ")
 }
+
+// FoundGone reports whether the item creates a resource again because the object of its record r is gone.
+func (i *Item) FoundGone(r *record.Record) bool {
+	return i.Action == action.Create && !r.Uncertain()
+}

@@ -206,7 +206,7 @@ func (w *way) addDependents(s *decide.Subject) {
 		prevents := isChild[ref] || s.IsHeldBy(w.state.Generation(ref).Type)
 		movesAway := slices.Contains(users, ref) && !w.waitsForSuccessor(ref.ID)
 		switch it := w.remover(ref); {
-		case w.seen[ref]:
+		case w.seen[ref], it.FoundGone(w.state.Generation(ref)):
 		case w.deletedBefore(it, prevents, movesAway):
 			w.addDelete(ref)
 		case it.Action == action.Update && movesAway && !isChild[ref]:

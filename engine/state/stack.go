@@ -34,6 +34,7 @@ type Stack struct {
 	list       []record.Record                // what Records returns; nil after a change
 	lastGen    map[string]int                 // by ID
 	dependents map[string]map[record.Ref]bool // ID → records that depend on any of its generations
+	passedOver map[record.Ref]bool            // see RuleOutReturn
 	tombstones []record.Tombstone
 }
 
@@ -51,6 +52,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 	s.byID = make(map[string][]*record.Record, len(records))
 	s.lastGen = make(map[string]int, len(records))
 	s.dependents = map[string]map[record.Ref]bool{}
+	s.passedOver = map[record.Ref]bool{}
 	s.tombstones = slices.Clone(notes)
 	for i := range records {
 		s.link(&records[i])
@@ -136,12 +138,29 @@ func (s *Stack) IsCurrent(ref record.Ref) bool {
 }
 
 func (s *Stack) current(id string) *record.Record {
-	generations := s.byID[id]
-	if len(generations) == 0 {
-		return nil
+	var newest *record.Record
+	for _, r := range s.byID[id] {
+		if s.passedOver[r.Ref()] {
+			continue
+		}
+		if r.Current() {
+			return r
+		}
+		newest = cmp.Or(newest, r)
 	}
-	i := slices.IndexFunc(generations, (*record.Record).Current)
-	return generations[max(i, 0)]
+	return newest
+}
+
+// RuleOutReturn keeps the other generations of a resource from becoming current when this one is dropped ahead of its successor.
+// It is not stored: if the successor never comes, the next run has only those to start from (S23).
+func (s *Stack) RuleOutReturn(leaving record.Ref) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, r := range s.byID[leaving.ID] {
+		if r.Gen != leaving.Gen {
+			s.passedOver[r.Ref()] = true
+		}
+	}
 }
 
 // Generation returns one generation of a resource, or nil.
