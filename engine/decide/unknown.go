@@ -40,7 +40,8 @@ func (s Subject) getsNewObject(id string) bool {
 	case schema.KeyByParams():
 		return old.Physical != planned.Physical
 	default:
-		return len(schema.Natural) == 0 || planned.Action == action.Replace
+		replaced := planned.Action == action.Replace || !s.shared.records.IsCurrent(old.Ref()) // a create may finish a replacement
+		return len(schema.Natural) == 0 || replaced
 	}
 }
 

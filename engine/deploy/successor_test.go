@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 )
 
 // ours returns this store's tags, for objects that a restored backup does not know.
@@ -134,4 +135,16 @@ func TestSwappedNamesAreNoStrangers(t *testing.T) {
 	if it.Action != action.Blocked || it.Reason != verdict.ClaimedTwice || !it.Why.Has(words.InStack) || it.Why[0].Args[1] != "Other" {
 		t.Errorf("planned %s, %s: %s", it.Action, it.Reason, it.Detail)
 	}
+}
+
+// S63
+func TestThePlanAfterARefusedSuccessorStillReplacesItsDependents(t *testing.T) {
+	source := entry("Source", "Lambda::EventSourceMapping", "FunctionName: !Ref Fn, EventSourceArn: !GetAtt Jobs.Arn")
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(role, fn, namedQueue("Jobs", "a"), source)))
+	text := stack(role, fn, namedQueue("Jobs", "b"), source)
+	w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(text))
+	wantDone(t, w.deploy(text))
+	w.wantNoop(text)
 }
