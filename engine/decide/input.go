@@ -116,7 +116,7 @@ func (sh *Shared) NewInput(r Request) Input {
 	} else {
 		s.Record = sh.records.Generation(record.Ref{ID: r.ID, Gen: r.Gen})
 	}
-	s.current = s.Record != nil && sh.records.IsCurrent(s.Record.Ref())
+	s.current = s.Record != nil && sh.staysCurrent(s.Record.Ref())
 	if s.Record != nil {
 		s.construct = s.Record.Construct
 	}
@@ -128,6 +128,13 @@ func (sh *Shared) NewInput(r Request) Input {
 		s.Undo.UsedBy = r.Rollback.UsedBy
 	}
 	return Input{s}
+}
+
+// staysCurrent reports whether a generation is current, and was no replaced one when the run began.
+// A replaced one keeps the policy that its plan has shown, although the run may drop the newer record first (S23).
+func (sh *Shared) staysCurrent(ref record.Ref) bool {
+	wasReplaced := sh.atStart.Generation(ref) != nil && !sh.atStart.IsCurrent(ref)
+	return sh.records.IsCurrent(ref) && !wasReplaced
 }
 
 // want fills in the goal. A recovery has no template, so it keeps the dependencies and policies of the record.

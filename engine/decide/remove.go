@@ -77,7 +77,17 @@ func (s Subject) replaced() bool {
 	if s.runState().Replaced {
 		return true
 	}
-	return !s.current && (s.Record.Status == record.Retired || s.LastGen > s.Record.Gen)
+	if s.current || s.successorGivenUp() {
+		return false
+	}
+	return s.Record.Status == record.Retired || s.LastGen > s.Record.Gen
+}
+
+// successorGivenUp reports whether the resource is removed after every create of the record's successor was refused.
+// The record's object is then still the resource, and DeletionPolicy applies to it (S23).
+func (s Subject) successorGivenUp() bool {
+	next := s.shared.atStart.Current(s.ID)
+	return next != nil && next.Refused() && next.Intent.Replaces == s.Record.Gen && !s.shared.inTemplate(s.ID)
 }
 
 // unidentifiable reports whether nothing identifies the object. An interrupted adoption, for example, has no nonce and no params (S20).

@@ -48,7 +48,7 @@ type Subject struct {
 	template   string   // its path; "" in a recovery
 	absentDeps []string // dependencies without a record that do not exist (S38)
 
-	current bool            // Record is the current generation of its ID
+	current bool            // Record is the current generation of its ID; see Shared.staysCurrent
 	retired []record.Record // generations that were replaced and are not removed yet
 }
 

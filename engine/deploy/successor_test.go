@@ -148,3 +148,35 @@ func TestThePlanAfterARefusedSuccessorStillReplacesItsDependents(t *testing.T) {
 	wantDone(t, w.deploy(text))
 	w.wantNoop(text)
 }
+
+// S23
+func TestADestroyTreatsAReplacedVersionAsItsPlanSays(t *testing.T) {
+	app := func(name string) string {
+		return stack(entry("Jobs", "SQS::Queue", "QueueName: "+name, "DeletionPolicy: Retain"), setting("Address", "!Ref Jobs"))
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(app("a")))
+	w.sim.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(app("b")))
+	w.exits(deploy.ExitDone, w.destroy())
+	w.wantRecorded()
+	if n := w.executed("DeleteQueue"); n != 1 {
+		t.Errorf("%d queues were deleted, want only the replaced one", n)
+	}
+}
+
+// S23
+func TestAVersionWhoseSuccessorWasRefusedKeepsItsDeletionPolicy(t *testing.T) {
+	app := func(name string) string {
+		return stack(entry("Jobs", "SQS::Queue", "QueueName: "+name, "DeletionPolicy: Retain"))
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(app("a")))
+	w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(app("b")))
+	w.exits(deploy.ExitDone, w.destroy())
+	w.wantRecorded()
+	if w.executed("DeleteQueue") > 0 {
+		t.Error("the only queue was deleted")
+	}
+}
