@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -14,10 +15,14 @@ var driftCommand = spec{
 	aliases: []string{"refresh"},
 	short:   "Find changes made outside Reclaim",
 	long: `Compares each resource with what was last deployed. It needs no template and
-changes nothing. Fields that AWS does not return count as unverified, not drift.
+changes nothing in AWS. Fields that AWS does not return count as unverified, not
+drift.
+
+--accept records the values that somebody set outside the template. They are
+reported again only when they change. What the template sets stays drift.
 
 Exits 3 if resources are uncertain, and 4 if one could not be read.` + inferredHelp,
-	flags:    "detailed-exitcode all parallel",
+	flags:    "detailed-exitcode all accept parallel",
 	flagHelp: flagHelp{"detailed-exitcode": "exit 2 if there is drift"},
 	run:      onInferredStack((*session).drift),
 }
@@ -32,6 +37,9 @@ func (s *session) drift(ctx context.Context, id record.StackID) error {
 	if err != nil {
 		return err
 	}
+	if s.opt.accept && len(d.SetOutside()) > 0 {
+		return s.acceptDrift(ctx, d)
+	}
 	for _, it := range d.Items {
 		if message := string(it.State) + ": " + it.Detail; it.State == verdict.DriftUnfinished {
 			s.rep.shown(deploy.ExitUncertain, it.ID, message)
@@ -44,4 +52,20 @@ func (s *session) drift(ctx context.Context, id record.StackID) error {
 	}
 	s.rep.result, s.rep.text = driftJSON{d, orEmpty(next)}, s.page().Drift(d, next)
 	return nil
+}
+
+// acceptedJSON is the drift that was found, and the run that accepted its values from outside the template.
+type acceptedJSON struct {
+	*plan.Drift
+	Accepted deploy.Outcome `json:"accepted"`
+}
+
+// acceptDrift shows what it accepts first, so that a log has the values.
+func (s *session) acceptDrift(ctx context.Context, d *plan.Drift) error {
+	s.rep.text = s.page().Accepting(d)
+	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.AcceptDrift(ctx, d, ctl) })
+	if r.Execution != "" {
+		s.rep.result = acceptedJSON{d, r.Outcome}
+	}
+	return err
 }

@@ -29,8 +29,8 @@ type options struct {
 	exclusively, resume, dryRun, keepStack             bool
 	onFailure, takeLock, throwaway, events             string
 
-	all, detailedExit, markdown, changes, follow, check, waits bool
-	out, format, theme                                         string
+	all, accept, detailedExit, markdown, changes, follow, check, waits bool
+	out, format, theme                                                 string
 
 	planOnly         bool
 	gen              int
@@ -109,6 +109,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.all, "all", false, "show everything, also what is folded")
 	f.StringVar(&o.out, "out", "", "")
 	f.StringVar(&o.out, "dir", "", "write all pages into `FOLDER`")
+	f.BoolVar(&o.accept, "accept", false, "stop reporting the values that are now set outside the template")
 	f.BoolVar(&o.detailedExit, "detailed-exitcode", false, "exit 2 if there are changes")
 	f.BoolVar(&o.markdown, "markdown", false, "print a summary for a pull request")
 	f.StringVar(&o.format, "format", "mermaid", "`FORMAT`: mermaid or dot")

@@ -92,12 +92,19 @@ func setting(f diff.Field) string {
 }
 
 func (w *page) outside(list []outsider) {
+	if w.listOutside(list) {
+		w.para(3, faint, "No deploy undoes this. Set it in the template, undo it by hand, or keep it with drift --accept. drift --all shows every value.")
+	}
+}
+
+// listOutside lists the values, and reports whether there are any.
+func (w *page) listOutside(list []outsider) bool {
 	n := 0
 	for _, o := range list {
 		n += len(o.settings)
 	}
 	if n == 0 {
-		return
+		return false
 	}
 	w.section(warn, OutsideCount(n))
 	folded(w, list, foldAbove, "   and %d more; --all lists them", func(o *outsider) {
@@ -106,5 +113,16 @@ func (w *page) outside(list []outsider) {
 			w.para(5, plain, setting)
 		}
 	})
-	w.para(3, faint, "No deploy undoes this. Set it in the template, or undo it by hand. drift --all shows every value.")
+	return true
+}
+
+// Accepting lists the values that drift --accept is about to record.
+func (pg Page) Accepting(d *plan.Drift) string {
+	w := pg.open()
+	var outside []outsider
+	for _, it := range d.SetOutside() {
+		outside = addOutsider(outside, it.ID, it.Type, it.Fields)
+	}
+	w.listOutside(outside)
+	return w.String()
 }
