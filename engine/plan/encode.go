@@ -56,7 +56,7 @@ func Decode(b []byte) (*Plan, error) {
 	if err := json.Unmarshal(b, &head); err != nil || head.Fingerprint == "" {
 		return nil, words.NotAPlan.With()
 	}
-	if head.Schema != FormatVersion {
+	if head.Schema < oldestFormat || head.Schema > FormatVersion {
 		return nil, words.PlanVersion.With(head.Schema, FormatVersion)
 	}
 	var p Plan

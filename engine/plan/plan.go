@@ -48,8 +48,12 @@ type Plan struct {
 	Locked bool `json:"-"`
 }
 
-// FormatVersion is Plan.Schema of this program.
-const FormatVersion = 2
+// FormatVersion is Plan.Schema of this program. Version 3 only adds members, such as the order of deletes, which a release that
+// reads oldestFormat would pass over.
+const FormatVersion = 3
+
+// oldestFormat is the first version that was released.
+const oldestFormat = 2
 
 // TemplateRef names the template a plan was made from.
 type TemplateRef struct {
