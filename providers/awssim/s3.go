@@ -184,7 +184,7 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		return reply{status: http.StatusNoContent}, nil
 	}
 	if word == "acl" {
-		return putACL(c, r)
+		return s.putACL(c, r)
 	}
 	if word == "ownershipControls" && strings.Contains(body, "BucketOwnerEnforced") && r.Parts[grantingACL] == true {
 		return nil, reject("InvalidBucketAclWithObjectOwnership", "Bucket cannot have ACLs set with ObjectOwnership's BucketOwnerEnforced setting")
@@ -205,8 +205,12 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 // grantingACL is the part that says whether a bucket's canned ACL grants others access.
 const grantingACL = "granting acl"
 
-func putACL(c *call, r *Resource) (any, *failure) {
-	if owner, _ := r.part("ownershipControls"); strings.Contains(owner, "BucketOwnerEnforced") {
+// putACL sets a bucket's ACL. Since April 2023 a new bucket has ACLs switched off. Only the used account refuses for that default,
+// so that templates from before then can still be tried in the plain one.
+func (s *Server) putACL(c *call, r *Resource) (any, *failure) {
+	owner, _ := r.part("ownershipControls")
+	_, chosen := r.Parts["part ownershipControls"]
+	if strings.Contains(owner, "BucketOwnerEnforced") && (chosen || s.cfg.used()) {
 		return nil, reject("AccessControlListNotSupported", "The bucket does not allow ACLs")
 	}
 	r.Parts["part acl"] = c.str("Body")

@@ -45,7 +45,9 @@ func bucketSchema(s *resource.Schema) {
 		"VersioningConfiguration":        map[string]any{"Status": "Suspended"},
 		"AccelerateConfiguration":        map[string]any{"AccelerationStatus": "Suspended"},
 		"OwnershipControls":              map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}}})
-	s.Check = checkBucketName
+	s.Check = func(params value.Map) []resource.Problem {
+		return append(checkBucketName(params), checkBucketACL(params)...)
+	}
 	s.Param("ObjectLockEnabled").Stays = true
 	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it is sent as a header
 	for _, path := range []string{"LifecycleConfiguration.Rules.ExpiredObjectDeleteMarker", "ReplicationConfiguration.Rules.Prefix"} {

@@ -170,3 +170,15 @@ func addList(t *native.Type, root, query string) {
 			return steps
 		}})
 }
+
+// checkBucketACL warns of what most templates from before April 2023 do. It only warns, because an older bucket may still have ACLs.
+func checkBucketACL(params value.Map) []resource.Problem {
+	_, grants := grantingACLs[params["AccessControl"].Reveal()]
+	if !grants || params["OwnershipControls"].IsSet() {
+		return nil
+	}
+	return []resource.Problem{{
+		Param: "AccessControl", Text: "a new bucket has ACLs switched off, so AWS refuses this one", Warning: true, Unsure: true,
+		Hint: "Add OwnershipControls with ObjectOwnership: ObjectWriter, or grant the access in a bucket policy",
+	}}
+}

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -84,5 +85,16 @@ func TestABucketNameInUseElsewhereIsCalledTaken(t *testing.T) {
 	b.Sim.AddFault(awssim.Fault{Operation: "ListBuckets", Kind: awssim.Denied})
 	if _, err := p.Read(t.Context(), resource.Key{"BucketName": "theirs"}); !resource.Is(err, resource.AccessDenied) {
 		t.Errorf("without the account's list: %v, want S3's own denial", err)
+	}
+}
+
+func TestAnACLWithoutOwnershipControlsGetsAWarning(t *testing.T) {
+	schema, _ := providers.Lookup("AWS::S3::Bucket")
+	granting := value.Map{"AccessControl": value.Of("LogDeliveryWrite")}
+	if problems := schema.Check(granting); len(problems) != 1 || !problems[0].Warning {
+		t.Errorf("%+v", problems)
+	}
+	if problems := schema.Check(granting.With("OwnershipControls", value.OfMap(nil))); len(problems) > 0 {
+		t.Errorf("with ownership controls: %+v", problems)
 	}
 }
