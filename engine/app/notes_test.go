@@ -28,6 +28,9 @@ var keyedByService = map[string]string{
 		"  R: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !Ref Fn, Action: 'lambda:InvokeFunction', Principal: s3.amazonaws.com}}",
 	"AWS::Lambda::EventSourceMapping": function + "  Q: {Type: AWS::SQS::Queue}\n" +
 		"  R: {Type: AWS::Lambda::EventSourceMapping, Properties: {FunctionName: !Ref Fn, EventSourceArn: !GetAtt Q.Arn}}",
+	"AWS::ServiceDiscovery::HttpNamespace":       "Resources:\n  R: {Type: AWS::ServiceDiscovery::HttpNamespace, Properties: {Name: shop}}",
+	"AWS::ServiceDiscovery::PublicDnsNamespace":  "Resources:\n  R: {Type: AWS::ServiceDiscovery::PublicDnsNamespace, Properties: {Name: shop.example}}",
+	"AWS::ServiceDiscovery::PrivateDnsNamespace": "Resources:\n  R: {Type: AWS::ServiceDiscovery::PrivateDnsNamespace, Properties: {Name: shop.local, Vpc: vpc-1}}",
 	"AWS::DLM::LifecyclePolicy": "Resources:\n  R: {Type: AWS::DLM::LifecyclePolicy, Properties: {Description: d, State: ENABLED, " +
 		"ExecutionRoleArn: 'arn:aws:iam::123456789012:role/dlm', PolicyDetails: {ResourceTypes: [VOLUME]}}}",
 }

@@ -92,6 +92,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	}
 	isNew := u.Own == diff.OwnsAll
 	t.recordWrite(s, u)
+	t.warnOfRespelled(rec, s.Desired, u.After, func(param string) bool { return isNew || slices.Contains(u.written, param) })
 	rec.Output = t.env.Sealer.SealMap(output)
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create returns it
@@ -108,7 +109,6 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
-	t.warnOfRespelled(rec, s.Desired, u.After, func(param string) bool { return isNew || slices.Contains(u.written, param) })
 	t.publish(s.Desired, output)
 	return done(note)
 }

@@ -6,7 +6,7 @@ var (
 	DeleteSuperseded = define("delete.superseded", "another resource has its name now")
 	DeleteIgnored    = define("delete.ignored", "AWS accepted its delete, but it is still there; it is listed as an orphan")
 	DeleteLags       = define("delete.lags", "AWS still shows the one that was just deleted")
-	BaselineRecorded = define("deploy.baseline", "recorded the values that AWS filled in")
+	BaselineRecorded = define("deploy.baseline", "recorded how AWS shows it")
 )
 
 // Why a resource was not started, or not finished.

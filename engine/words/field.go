@@ -23,7 +23,7 @@ var (
 	FieldUnknown           = define("field.unknown", "the type has no such property")
 	FieldProven            = define("field.proven", "confirmed by %1")
 	FieldStoredDifferently = define("field.stored-differently", "AWS stored it differently")
-	FieldAssumed           = define("field.assumed", "AWS shows a similar value, and no deploy has seen what it makes of ours")
+	FieldAssumed           = define("field.assumed", "AWS shows a similar value, and no deploy has seen what it makes of the template's")
 	FieldLate              = define("field.late", "AWS still shows the value from before the last deploy")
 	FieldNotApplied        = define("field.not-applied", "the last deploy sent it, and AWS did not apply it")
 	FieldDisproven         = define("field.disproven", "%1 has changed since the last deploy")

@@ -126,6 +126,10 @@ func (x *run) end() {
 
 // checkParams checks that the object matches the template.
 func (x *run) checkParams(r *res, o *object) {
+	// No read can tell a stranger's change right after our write from the service's spelling. The run must have said so (S29).
+	if x.respelled[r.id] {
+		return
+	}
 	for name, want := range r.params {
 		if have := o.last().params[name]; want[0] != '!' && have != want {
 			x.broken("the stack file says %s = %s for %s, and it is %q", name, want, r.id, have)

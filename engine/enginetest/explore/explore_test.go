@@ -146,7 +146,7 @@ func (x *run) place(at string) [32]byte {
 	for _, nonce := range slices.Sorted(maps.Keys(x.owed)) {
 		fmt.Fprintln(&b, "owed", nonce, x.owed[nonce].dead)
 	}
-	fmt.Fprintln(&b, len(x.late), x.adopt, x.risked, x.gaveUp, x.unwanted, x.tried, x.skipRecovery, x.back)
+	fmt.Fprintln(&b, len(x.late), x.adopt, x.risked, x.gaveUp, x.respelled, x.unwanted, x.tried, x.skipRecovery, x.back)
 	return sha256.Sum256([]byte(x.normalize(b.String())))
 }
 

@@ -16,12 +16,14 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/state"
+	"reclaim/engine/words"
 	"reclaim/store"
 )
 
@@ -53,6 +55,7 @@ type run struct {
 
 	adopt        map[string]string // the user's --take-over flags
 	risked       map[string]bool   // IDs for which the operator took the risk of a duplicate
+	respelled    map[string]bool   // IDs of which a run said that the service stored a value differently
 	gaveUp       map[string]bool   // IDs that the operator abandoned
 	unwanted     map[string]bool   // IDs that the user will abandon
 	tried        map[string]int    // number of decisions, by ID and row
@@ -90,7 +93,8 @@ func (w *world) open(c choices) (*run, error) {
 	}
 	x := &run{choices: c, clock: &clock{now: w.now}, dir: dir, epoch: w.epoch, sent: map[string]sent{},
 		adopt: map[string]string{}, risked: map[string]bool{}, gaveUp: map[string]bool{}, unwanted: map[string]bool{},
-		tried: map[string]int{}, owed: map[string]*process{}, rolled: w.first}
+		respelled: map[string]bool{},
+		tried:     map[string]int{}, owed: map[string]*process{}, rolled: w.first}
 	x.cloud = w.cloud.clone(x.clock)
 	for name, f := range w.files {
 		if err := f.write(filepath.Join(dir, name)); err != nil {
@@ -239,6 +243,10 @@ func (x *run) onEvent(p *process, e event.Envelope) {
 		}
 		if n := x.countWithNonce(p, ev.ID, ev.Gen); ev.Row == "2" && n > 1 {
 			x.broken("row 3: %s is judged ours, and %d objects carry its nonce", ev.ID, n)
+		}
+	case event.Warning:
+		if testtool.Says(ev.Text, words.StoredDifferently.With()) {
+			x.respelled[ev.ID] = true
 		}
 	case event.Settled:
 		x.note("  %s: %s %d %s: %s %s", p.name, ev.ID, ev.Gen, ev.Action, ev.Result, ev.Reason)

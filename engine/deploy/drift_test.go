@@ -42,7 +42,7 @@ func TestDriftTellsFilledInFromSetOutside(t *testing.T) {
 }
 
 // S29
-func TestAListThatOurOtherResourcesMayGrowIsNotSetOutside(t *testing.T) {
+func TestARuleThatAnotherResourceDeclaresIsNotSetOutside(t *testing.T) {
 	const group = "  Group:\n    Type: AWS::EC2::SecurityGroup\n    Properties: {GroupDescription: web}\n"
 	const rule = "  Rule:\n    Type: AWS::EC2::SecurityGroupIngress\n" +
 		"    Properties: {GroupId: !GetAtt Group.GroupId, IpProtocol: tcp, FromPort: 80, ToPort: 80, CidrIp: 10.0.0.0/8}\n"
