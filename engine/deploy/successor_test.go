@@ -180,3 +180,17 @@ func TestAVersionWhoseSuccessorWasRefusedKeepsItsDeletionPolicy(t *testing.T) {
 		t.Error("the only queue was deleted")
 	}
 }
+
+// S63
+func TestThePlanForeseesThatAnAttributeMovesUnderTheSameName(t *testing.T) {
+	app := func(path string) string {
+		return stack(
+			entry("Role", "IAM::Role", "RoleName: worker, Path: "+path+", AssumeRolePolicyDocument: "+
+				"{Statement: [{Effect: Allow, Action: 'sts:AssumeRole', Principal: {Service: ecs-tasks.amazonaws.com}}]}"),
+			entry("Task", "ECS::TaskDefinition", "TaskRoleArn: !GetAtt Role.Arn, ContainerDefinitions: [{Name: app, Image: shop, Memory: 128}]"))
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(app("/")))
+	wantDone(t, w.deploy(app("/app/")))
+	w.wantNoop(app("/app/"))
+}

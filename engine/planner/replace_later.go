@@ -11,7 +11,8 @@ import (
 
 // foreseeReplacement finds the approvals that an update would need if it turned into a replacement.
 //
-// It asks for them if an immutable field takes a value that another update may move, such as a launch template's version.
+// It asks for them if an immutable field takes a value that another change may move: an update does a launch template's version,
+// and a replacement under the same name does the ARN of a role with a new path.
 // Otherwise the run would stop half way (S63). The run uses them only if the value does move.
 func (m *maker) foreseeReplacement(it *plan.Item, s decide.Subject) {
 	if it.Action != action.Update || len(it.MaybeReplace) == 0 || s.IsCustom() {
@@ -19,8 +20,11 @@ func (m *maker) foreseeReplacement(it *plan.Item, s decide.Subject) {
 	}
 	replacement := s.AsReplacement(*it)
 	it.MayNeed = replacement.Needs
-	updated := func(id string) bool { return m.items[id] != nil && m.items[id].Action == action.Update }
-	mayMove := func(f diff.Field) bool { return f.Immutable && slices.ContainsFunc(plan.Awaited(f.Desired), updated) }
+	changes := func(id string) bool {
+		dependency := m.items[id]
+		return dependency != nil && (dependency.Action == action.Update || dependency.Action == action.Replace)
+	}
+	mayMove := func(f diff.Field) bool { return f.Immutable && slices.ContainsFunc(plan.Awaited(f.Desired), changes) }
 	if !replacement.CanRun() || !slices.ContainsFunc(it.Fields, mayMove) {
 		return
 	}
