@@ -60,7 +60,9 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		return s.checkArgs(c)
 	}
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		if s.cmd, s.app.ReadOnly = c, !sp.writes; sp.run == nil {
+		s.cmd = c
+		s.app.ReadOnly = !sp.writes && !s.opt.accept // drift only reads, unless it accepts
+		if sp.run == nil {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
 		}
 		if err := checkOverwrite("--events", s.opt.events, asset.IsEventFile); err != nil {
