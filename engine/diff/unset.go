@@ -91,6 +91,8 @@ func (w *walker) filled(p place) {
 	case p.drifted() && !why.IsZero():
 		w.emitCloud(p, why, true)
 		w.markChanged(p)
+	case p.echoed && p.then.IsNil() && w.readsDefault(p): // a service may show a default only once another property is set
+		w.emitCloud(p, words.FieldFilled.With(), true)
 	case p.echoed:
 		w.emitCloud(p, words.FieldFilled.With(), true)
 		w.markChanged(p)
@@ -104,6 +106,15 @@ func (w *walker) filled(p place) {
 		w.markAddedLater(p)
 	}
 	w.markKept(p)
+}
+
+// readsDefault reports whether the read is the field's known default.
+func (w *walker) readsDefault(p place) bool {
+	if !p.f.Default.IsSet() {
+		return false
+	}
+	same, _ := comparer{sealer: w.compare.sealer}.same(p.f, p.f.Default, p.read)
+	return same == yes
 }
 
 // whyNotFilled says why the service cannot have filled in v by itself, or is zero. The reason never contains the value.
