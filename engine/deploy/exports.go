@@ -41,7 +41,35 @@ func (d *deployment) guardExports(ctx context.Context) error {
 	if len(doomed) == 0 && d.req.Graph == nil {
 		return nil
 	}
-	return d.withdraw(ctx, func(o plan.Output) bool { return d.mayEnd(o, doomed) })
+	interrupted, err := d.interruptedExports(ctx, doomed)
+	if err != nil {
+		return fmt.Errorf("read who imports from %s: %w", d.stack, err)
+	}
+	return d.withdraw(ctx, func(o plan.Output) bool { return d.mayEnd(o, doomed) || slices.Contains(interrupted, o.Export) })
+}
+
+// interruptedExports names the exports that nobody imports and whose resource is deleted first. Even if the successor brings the same
+// value, they name nothing for a while. One that is imported stays, or its resource could never be repaired.
+func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.Ref]bool) ([]string, error) {
+	goesFirst := func(ref record.Ref) bool {
+		deletesFirst := func(it plan.Item) bool { return it.ID == ref.ID && it.Order == plan.DeleteFirst }
+		return doomed[ref] && slices.ContainsFunc(d.part.Items, deletesFirst)
+	}
+	var exports []string
+	for _, o := range d.stored.list {
+		if o.Export != "" && slices.ContainsFunc(d.stored.sources[o.Name], goesFirst) {
+			exports = append(exports, o.Export)
+		}
+	}
+	if len(exports) == 0 {
+		return nil, nil
+	}
+	err := d.env.Store.Read(ctx, func(v record.View) error {
+		importers, err := record.Importers(v, d.stack.Scope)
+		exports = slices.DeleteFunc(exports, func(export string) bool { return len(importers[export]) > 0 })
+		return err
+	})
+	return exports, err
 }
 
 func (d *deployment) readOutputs(ctx context.Context) error {

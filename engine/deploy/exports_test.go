@@ -89,6 +89,30 @@ func TestNobodyBeginsToImportWhatIsBeingDeleted(t *testing.T) {
 }
 
 // S62
+func TestAnExportIsWithdrawnWhileItsResourceMakesWayForOneOfTheSameName(t *testing.T) {
+	const role = "RoleName: jobs, AssumeRolePolicyDocument: " +
+		"{Statement: [{Effect: Allow, Action: 'sts:AssumeRole', Principal: {Service: lambda.amazonaws.com}}]}"
+	text := func(id string) string {
+		return stack(entry(id, "IAM::Role", role)) + "Outputs: {Name: {Value: !Ref " + id + ", Export: {Name: jobs}}}\n"
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(text("Old")))
+	importer := w.importRequest()
+	var refusal error
+	env := w.env()
+	env.Sink = event.SinkFunc(func(e event.Envelope) {
+		if _, began := e.Event.(event.Began); began {
+			_, refusal = deploy.Run(t.Context(), w.env(), importer)
+		}
+	})
+	o, err := deploy.Run(t.Context(), env, w.request(text("New")))
+	must(t, err)
+	wantDone(t, o)
+	wantCode(t, refusal, words.ImportStale)
+	wantDone(t, w.run(w.importRequest()))
+}
+
+// S62
 func TestNoRunEndsAnExportThatWasImportedAfterItsPlan(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(jobsQueue)+jobsExport))
