@@ -19,7 +19,8 @@
 //
 //   - The plan is blocked, or deletes first, only if a new object needs a value that an old one has. It replaces only what an edit
 //     of an immutable property calls for.
-//   - One run with the plan's approvals succeeds. After a mishap, the same approvals do.
+//   - One run with the plan's approvals succeeds. After a mishap, the same approvals do, unless the recovery has retried
+//     a create that the template has since changed or dropped.
 //   - Then the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs are those of a fresh deploy of the same template, apart from assigned IDs and generated names.
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 )
 
@@ -101,9 +102,31 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 	default:
 		pl.checkStopped(change, t, before)
 		pl.checkHeldWhole(held, t, result)
-		pl.recover()
+		if pl.madeOutdated(pl.recover(), change, t) {
+			return nil // Recovery has no template. What it made for an earlier one needs a new plan, with its own approvals (S63).
+		}
 	}
 	return grants
+}
+
+// madeOutdated reports whether a recovery has retried a create from before a plan, whose template has changed or dropped that resource.
+func (pl *player) madeOutdated(recovered app.Result, change *app.Change, t template) bool {
+	for _, item := range recovered.Items {
+		retried := item.Action == action.Retry && item.Result == event.Done
+		wasOpen := change.Plan.Any(func(planned *plan.Item) bool { return planned.ID == item.ID && planned.Finding != nil })
+		if retried && wasOpen && (t.find(item.ID) == nil || pl.wasEdited(t, item.ID)) {
+			return true
+		}
+	}
+	return false
+}
+
+// wasEdited reports whether a template that was tried has other settings for a resource, or for one that it refers to immutably.
+func (pl *player) wasEdited(t template, id string) bool {
+	now := t.find(id)
+	differs := func(was resource) bool { return !maps.Equal(was.settings, now.settings) }
+	return slices.ContainsFunc(versions(pl.tried, id), differs) ||
+		slices.ContainsFunc(now.uses(immutable), func(used string) bool { return pl.wasEdited(t, used) })
 }
 
 // grantsFor returns what a plan asks for. Only a custom resource gets more, since no plan knows whether its handler will replace it.

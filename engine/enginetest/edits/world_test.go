@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -76,21 +78,37 @@ func (w *world) apply(p *process, change *app.Change, request app.ApplyRequest) 
 }
 
 // recover does what a user does after a run that stopped: take the lock, keep what is certain, and retry a create that left nothing.
-func (w *world) recover() {
+func (w *world) recover() app.Result {
 	p := w.start()
 	defer p.end()
 	status := must(p.Status(p.ctx, w.stack))
 	if status.Lock == nil && len(status.Uncertain) == 0 {
-		return
+		return app.Result{}
 	}
 	request := deploy.RecoverRequest{Stack: w.stack, Auto: true}
 	if status.Lock != nil {
 		request.TakeLock = status.Lock.Execution
 	}
+	result := w.decide(p, request, action.Retry, func(string) bool { return true })
+
+	// Secrets are not stored, so recovery refuses to retry a create that has one (S15). The user lets that create go.
+	lacksSecret := func(id string) bool {
+		return slices.ContainsFunc(result.Items, func(item deploy.ItemResult) bool {
+			return item.ID == id && item.Reason == words.RunRetryNeedsSecrets.With().String()
+		})
+	}
+	if slices.ContainsFunc(result.Items, func(item deploy.ItemResult) bool { return lacksSecret(item.ID) }) {
+		w.decide(p, deploy.RecoverRequest{Stack: w.stack}, action.Abandon, lacksSecret)
+	}
+	return result
+}
+
+// decide runs a recovery with one choice for the chosen resources whose creates stay uncertain.
+func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.Kind, chosen func(id string) bool) app.Result {
 	for _, finding := range must(p.Findings(p.ctx, w.stack, true)) {
 		w.note("  finding: %s: %s", finding.ID, finding.Summary)
 		for _, option := range finding.Offered {
-			if finding.Verdict == verdict.Uncertain && option.Choice == action.Retry {
+			if finding.Verdict == verdict.Uncertain && option.Choice == choice && chosen(finding.ID) {
 				request.Decide = append(request.Decide, p.Decision(&finding, option))
 			}
 		}
@@ -100,6 +118,7 @@ func (w *world) recover() {
 	w.noteCalls(calls)
 	w.noteResult(result)
 	time.Sleep(rest)
+	return result
 }
 
 func (w *world) objects(p *process) []object {
