@@ -22,11 +22,12 @@ const (
 // kind is a resource with the round trips that the safety rules need for it:
 //
 //	        role                                                log group
-//	create  read (S5), create, put the policy                   read, create; then 2 reads that nothing waits for
+//	create  read (S5), create, put the policy                   read, create
 //	read    the role; its tags and lists at once; the policy    the group, its tags
 //	delete  delete the policy, check identity (S20), delete     check identity, delete
 //
-// Planning a create takes one read. A delete follows a whole read (S42), and one read that nothing waits for confirms it.
+// A whole read that nothing waits for follows each create, for its echo (S29). Planning a create takes one read.
+// A delete follows a whole read (S42), and one read that nothing waits for confirms it.
 type kind struct {
 	template             string
 	create, read, delete int
@@ -34,7 +35,7 @@ type kind struct {
 }
 
 var (
-	role = kind{create: 3, read: 3, delete: 3, template: `
+	role = kind{create: 3, afterCreate: 3, read: 3, delete: 3, template: `
     Type: AWS::IAM::Role
     Properties:
       RoleName: bench-%d
