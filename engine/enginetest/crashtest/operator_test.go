@@ -209,8 +209,11 @@ func (w *world) verb(name string) []string {
 		args = append(args, "--allow-replace", "OrdersRole", "--allow-replace", "OrdersTracing")
 	}
 	if name == "replaced" {
-		args = append(args, "--allow-replace", "OrdersRole", "--allow-replace", "OrdersLogs=delete-first", "--allow-replace", "Settings",
-			"--allow-replace", "OrdersTracing", "--allow-replace", "ApiMayCall")
+		// The log group keeps its name, so it is deleted first, and so are its replaced dependents (S60).
+		for _, id := range []string{"OrdersLogs", "OrdersRole", "OrdersTracing", "Settings"} {
+			args = append(args, "--allow-replace", id+"=delete-first")
+		}
+		args = append(args, "--allow-replace", "ApiMayCall")
 	}
 	return append([]string{"deploy", "orders.yaml"}, args...)
 }
