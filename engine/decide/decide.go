@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -94,7 +93,7 @@ func (s Subject) decideExisting(it *plan.Item) {
 			return
 		}
 		it.Block(verdict.Foreign, s.whyStranger(obs), takeOver(s.ID, it.Physical))
-	case r.Status == record.Deleting && !r.DeleteRefused && s.inWindow():
+	case r.DeleteBegun() && s.inWindow() && !s.plansReplacement():
 		s.wait(it, words.BeingDeleted.With())
 	default:
 		s.planSync(it, obs)
@@ -102,6 +101,10 @@ func (s Subject) decideExisting(it *plan.Item) {
 		s.noteFailed(it, obs)
 	}
 }
+
+// plansReplacement reports whether a plan replaces the object however its delete ends. Only the run waits for that delete,
+// because the order of the deletes that make way depends on the replacement being in the plan (S60).
+func (s Subject) plansReplacement() bool { return s.run == nil && s.mustReplace() }
 
 // inWindow reports whether the consistency window after the last send or acknowledgement is still open (S12).
 //

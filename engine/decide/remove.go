@@ -52,7 +52,7 @@ func (s Subject) remove(it *plan.Item, policy string) {
 		it.Act(action.Retain, plan.GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
 		s.BlockUnread(it)
-	case obs == nil && s.inWindow() && s.Record.Status == record.Deleting && !s.Record.DeleteRefused:
+	case obs == nil && s.inWindow() && s.Record.DeleteBegun():
 		s.wait(it, words.BeingDeleted.With())
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())

@@ -202,7 +202,7 @@ func (d *deployment) endedOutputs() (names []string) {
 		if r == nil {
 			return d.atStart.Generation(ref) != nil
 		}
-		return r.Status == record.Deleting && !r.DeleteRefused
+		return r.DeleteBegun()
 	}
 	for _, o := range d.stored.list {
 		if slices.ContainsFunc(d.stored.sources[o.Name], ended) {

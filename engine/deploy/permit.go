@@ -92,6 +92,8 @@ func (t *task) withinPlan(it *plan.Item) bool {
 	switch {
 	case p.Action == action.Wait:
 		return it.Action == action.Create || it.Action == action.Reclaim || it.Action == action.Update || it.Action == action.Delete
+	case it.Action == action.Create && p.Action == action.Replace && p.Status == record.Deleting: // an earlier run's delete has ended
+		return true
 	case it.Action == action.Delete && len(it.Calls) == 0:
 		return p.Action == action.Delete
 	case it.ReturnsTo != p.ReturnsTo:

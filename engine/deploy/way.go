@@ -4,7 +4,6 @@ import (
 	"context"
 	"sync"
 
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -33,9 +32,6 @@ func goneInPlan(p *plan.Plan, records *state.Stack) []record.Ref {
 	var gone []record.Ref
 	for i := range p.Items {
 		it := &p.Items[i]
-		if it.Action != action.Create {
-			continue
-		}
 		if r := records.Current(it.ID); r != nil && it.FoundGone(r) {
 			gone = append(gone, r.Ref())
 		}

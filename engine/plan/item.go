@@ -201,6 +201,8 @@ func JoinPaths(ps []value.Path) string {
 }
 
 // FoundGone reports whether the item creates a resource again because the object of its record r is gone.
+// After our own delete, the item first waits until reads can be trusted.
 func (i *Item) FoundGone(r *record.Record) bool {
-	return i.Action == action.Create && !r.Uncertain()
+	goneAfterDelete := i.Action == action.Wait && !i.Removal && r.DeleteBegun() && i.Seen[SeenObject] == ""
+	return (i.Action == action.Create || goneAfterDelete) && !r.Uncertain()
 }

@@ -144,6 +144,9 @@ type Record struct {
 	Custom *Custom `json:"custom,omitempty"`
 }
 
+// DeleteBegun reports whether a delete may have been sent, and was not refused.
+func (r *Record) DeleteBegun() bool { return r.Status == Deleting && !r.DeleteRefused }
+
 // Uncertain reports whether a create or adoption has begun and is not acknowledged.
 func (r *Record) Uncertain() bool {
 	return r.Status == Creating || r.Status == Adopting || r.OpenRequest() != nil
