@@ -213,8 +213,13 @@ func (s *Server) putACL(c *call, r *Resource) (any, *failure) {
 	if strings.Contains(owner, "BucketOwnerEnforced") && (chosen || s.cfg.used()) {
 		return nil, reject("AccessControlListNotSupported", "The bucket does not allow ACLs")
 	}
+	if c.str("X-Amz-Acl") == "private" { // which is what a new bucket has
+		delete(r.Parts, "part acl")
+		delete(r.Parts, grantingACL)
+		return reply{}, nil
+	}
 	r.Parts["part acl"] = c.str("Body")
-	r.Parts[grantingACL] = c.str("X-Amz-Acl") != "private"
+	r.Parts[grantingACL] = true
 	return reply{}, nil
 }
 
