@@ -112,3 +112,23 @@ func TestAnotherResourceExcusesOnlyTheRuleThatItDeclares(t *testing.T) {
 		t.Errorf("%d values are set outside, want the rule that opens the port to the world", n)
 	}
 }
+
+// S29, S31
+func TestRepeatingAKilledWriteThatAWSRewroteIsNoLostWrite(t *testing.T) {
+	machine := func(comment, more string) string {
+		trust := "AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Action: 'sts:AssumeRole', Principal: {Service: states.amazonaws.com}}]}"
+		return stack(entry("Role", "IAM::Role", trust), entry("Machine", "StepFunctions::StateMachine", "RoleArn: !GetAtt Role.Arn, "+
+			`DefinitionString: '{"Comment": "`+comment+`", "StartAt": "A", "States": {"A": {"Type": "Succeed"}}}'`+more))
+	}
+	edited := machine("${Queue}", ", DefinitionSubstitutions: {Queue: orders}")
+	for acts, sent := 1, false; !sent; acts++ {
+		w := newWorld(t)
+		wantDone(t, w.deploy(machine("first", "")))
+		before := len(w.sim.Log())
+		w.dieAfter(edited, acts)
+		sent = len(w.changing(before)) > 0
+		w.recoverFromKill()
+		wantDone(t, w.deploy(edited))
+		w.wantNoop(edited)
+	}
+}

@@ -35,6 +35,10 @@ func (w *walker) provesLoss(p place) bool {
 	if !w.edited(p) {
 		return p.echoed // without an echo, this read may be what the service makes of our value
 	}
+	repeatsWrite := !p.sent.IsNil() && w.compare.identical(p.f, p.want, p.sent) == yes
+	if repeatsWrite && p.drifted() { // this read may be what the service made of the unfinished write
+		return false
+	}
 	if p.last.IsNil() || p.drifted() {
 		return true
 	}
