@@ -24,6 +24,7 @@ var rules = map[string][]string{
 	"engine/model/value":         nil,
 	"engine/model/action":        nil,
 	"engine/model/access":        nil,
+	"engine/model/exposure":      {"engine/model/value", "engine/support/lists"},
 	"engine/model/verdict":       {"engine/model/resource"},
 	"engine/words":               nil,
 	"engine/support/command":     nil,
@@ -32,7 +33,7 @@ var rules = map[string][]string{
 	"engine/support/schedule":    nil,
 	"engine/support/lists":       nil,
 	"engine/enginetest/testtool": {"engine/words"},
-	"engine/model/resource":      {"engine/model/value"},
+	"engine/model/resource":      {"engine/model/value", "engine/model/exposure"},
 	"engine/model/record":        {"engine/model/value", "engine/model/resource"},
 	"engine/model/event":         {"engine/model/value", "engine/model/resource", "engine/model/record"},
 	"engine/input/asset":         {"engine/model/resource", "engine/words"},
@@ -48,7 +49,7 @@ var rules = map[string][]string{
 		"engine/diff", "engine/support/crash", "engine/support/trace"},
 	"engine/plan": {
 		"engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
-		"engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
+		"engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words", "engine/model/exposure",
 	},
 	"engine/state": {"engine/model/...", "engine/words"},
 	"engine/decide": {
@@ -69,7 +70,7 @@ var rules = map[string][]string{
 	"providers": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/support/crash", "engine/input/asset", "engine/input/assembly",
 		"engine/input/macro", "engine/model/access", "providers/..."},
 	"providers/aws/...": {"engine/input/cfn", "engine/model/resource", "engine/model/value", "engine/words", "engine/support/crash", "engine/support/command",
-		"engine/support/trace", "engine/input/asset", "engine/input/assembly", "providers/aws/..."},
+		"engine/support/trace", "engine/input/asset", "engine/input/assembly", "engine/model/exposure", "providers/aws/..."},
 	"providers/std/...":      {"engine/model/resource", "engine/model/value", "engine/support/crash"},
 	"providers/aws/registry": nil,
 	"providers/awssim/...":   {"providers/awssim/...", "providers/aws/registry"}, // the simulator is independent of its clients

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -67,6 +68,9 @@ type Item struct {
 	MayFollow []string `json:"mayFollow,omitempty"`
 	// Managed are the paths that something else moves. The run leaves them alone unless the template edits them.
 	Managed []resource.Managed `json:"managed,omitempty"`
+
+	// Access is what the type's rules find changed in who can reach the resource, who may do what, and what protects its data.
+	Access []exposure.Change `json:"access,omitempty"`
 
 	DependsOn []string `json:"dependsOn,omitempty"` // IDs in the plan
 	Needs     []Grant  `json:"needs,omitempty"`

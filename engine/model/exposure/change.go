@@ -1,0 +1,89 @@
+// Package exposure says how a change of a resource's params changes who can reach it, who may do what, and how its data is protected.
+//
+// Providers declare each type's [Rule]s, and the planner stores the [Change]s that they find in the plan's items. The rules cannot cover
+// every way to open access, and no condition is evaluated. So an empty result never proves that nothing gets wider.
+package exposure
+
+import (
+	"regexp"
+
+	"reclaim/engine/model/value"
+)
+
+// Area is a section of the sheet.
+type Area string
+
+const (
+	Network     Area = "network"     // who can connect
+	Permissions Area = "permissions" // who may do what
+	Public      Area = "public"      // settings that let everyone in
+	Protection  Area = "protection"  // encryption, backups and protection from deletes
+)
+
+// Kind says which members of a Change are set.
+type Kind string
+
+const (
+	Statement  Kind = "statement"  // Principals may do Actions on Resources, under Condition
+	Attachment Kind = "attachment" // Subject gets the permissions of the policies in Resources
+	Traffic    Kind = "traffic"    // Subject lets Ports pass, from or to Peer
+	Setting    Kind = "setting"    // Subject's Setting goes from Old to New
+)
+
+// Effect is what a change does to access.
+type Effect string
+
+const (
+	Wider    Effect = "wider"
+	Narrower Effect = "narrower"
+	Unclear  Effect = "unclear" // it may be either: the value is secret, not known yet, or beyond comparison
+)
+
+// Change is one line of the sheet. Its texts name a resource of the stack as ${ID}, whether or not its value is known yet; see Named.
+type Change struct {
+	Area   Area       `json:"area"`
+	Kind   Kind       `json:"kind"`
+	Effect Effect     `json:"effect"`
+	Path   value.Path `json:"path,omitempty"` // the property; empty if the whole resource is the rule
+	// Subject is whose access changes: the role of a policy, the group of a rule.
+	Subject string `json:"subject"`
+	// Removed is set if a statement, attachment or traffic rule goes away. Removing one that denies makes access wider.
+	Removed bool `json:"removed,omitempty"`
+	Deny    bool `json:"deny,omitempty"`
+	// Broad is set if it opens something to everyone, allows all actions of a service, or leaves data unprotected.
+	Broad bool `json:"broad,omitempty"`
+	// Initial is set if the plan creates the subject, so that there was no access to compare with.
+	Initial bool `json:"initial,omitempty"`
+
+	Principals []string `json:"principals,omitempty"` // empty if the statement is about the subject's own permissions
+	Actions    []string `json:"actions,omitempty"`
+	Resources  []string `json:"resources,omitempty"` // empty if the statement is about the subject itself
+	Condition  string   `json:"condition,omitempty"`
+
+	Outbound bool   `json:"outbound,omitempty"`
+	Ports    string `json:"ports,omitempty"` // "tcp 443", "all traffic"
+	Peer     string `json:"peer,omitempty"`  // a range of addresses, a group or a prefix list
+	// Guards are the IDs of the resources behind the subject.
+	Guards []string `json:"guards,omitempty"`
+
+	Setting string `json:"setting,omitempty"` // "public access block"
+	Old     string `json:"old,omitempty"`     // empty if the resource is new
+	New     string `json:"new,omitempty"`
+
+	Note string `json:"note,omitempty"` // the template's own description
+}
+
+// Opens reports whether the change deserves a reviewer's attention. Every new role is allowed something, so of a new subject only what
+// is broad does.
+func (c Change) Opens() bool { return c.Effect != Narrower && (c.Broad || !c.Initial) }
+
+// Mention is how a text names a resource of the stack.
+func Mention(id string) string { return "${" + id + "}" }
+
+// mention does not match a policy variable, such as ${aws:username} or ${*}.
+var mention = regexp.MustCompile(`\$\{[^${}:*?\s]+\}`)
+
+// Named returns text with the name of each resource that it mentions.
+func Named(text string, nameOf func(id string) string) string {
+	return mention.ReplaceAllStringFunc(text, func(m string) string { return nameOf(m[len("${") : len(m)-len("}")]) })
+}

@@ -1,0 +1,126 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// everyone stands out, since it is what a reviewer looks for.
+const everyone = "EVERYONE"
+
+// listedInRow is how many actions, resources or principals a row names before it counts them.
+const listedInRow = 3
+
+// AccessRow says in a few words what an item opens, the broadest first: "+ in tcp 22 from EVERYONE". It is "" unless the item
+// opens access. nameOf gives the name of a logical ID.
+func AccessRow(it *plan.Item, nameOf func(id string) string) string {
+	opened := lists.Filter(it.Access, exposure.Change.Opens)
+	if len(opened) == 0 {
+		return ""
+	}
+	broadest := max(slices.IndexFunc(opened, func(c exposure.Change) bool { return c.Broad }), 0)
+	row := accessSummary(opened[broadest])
+	if len(opened) > 1 {
+		row += fmt.Sprintf(" and %d more", len(opened)-1)
+	}
+	return exposure.Named(row, nameOf)
+}
+
+func accessSummary(c exposure.Change) string {
+	what, reach := accessCells(c)
+	if c.Kind == exposure.Setting || c.Deny {
+		return words.Join(" ", what, reach)
+	}
+	return words.Join(" ", "+", what, reach)
+}
+
+// accessCells says what a change is about, and how far that reaches.
+func accessCells(c exposure.Change) (what, reach string) {
+	switch c.Kind {
+	case exposure.Statement:
+		return denial(c) + actionsInBrief(c.Actions), statementReach(c)
+	case exposure.Attachment:
+		return "managed policy", strings.Join(lists.Map(c.Resources, lastStep), ", ")
+	case exposure.Traffic:
+		if c.Outbound {
+			return denial(c) + "out " + c.Ports, "to " + peer(c.Peer, "anywhere")
+		}
+		return denial(c) + "in " + c.Ports, "from " + peer(c.Peer, everyone)
+	}
+	return c.Setting, words.Join(" → ", c.Old, c.New)
+}
+
+func denial(c exposure.Change) string {
+	switch {
+	case !c.Deny:
+		return ""
+	case c.Removed:
+		return "no longer denies "
+	}
+	return "denies "
+}
+
+// actionsInBrief counts many actions by service. A wildcard for a whole service is always named.
+func actionsInBrief(actions []string) string {
+	if len(actions) <= listedInRow {
+		return strings.Join(actions, ", ")
+	}
+	var parts []string
+	for _, same := range lists.GroupBy(actions, serviceOf) {
+		service := serviceOf(same[0])
+		switch {
+		case slices.Contains(same, service+":*"):
+			parts = append(parts, service+":*")
+		case len(same) == 1:
+			parts = append(parts, same[0])
+		default:
+			parts = append(parts, fmt.Sprintf("%s: %d actions", service, len(same)))
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+func serviceOf(action string) string {
+	service, _, _ := strings.Cut(action, ":")
+	return service
+}
+
+func statementReach(c exposure.Change) string {
+	var parts []string
+	if len(c.Principals) > 0 {
+		parts = append(parts, "for "+someOf(c.Principals, everyone))
+	}
+	if len(c.Resources) > 0 {
+		parts = append(parts, "on "+someOf(c.Resources, "EVERYTHING"))
+	}
+	if c.Condition != "" {
+		parts = append(parts, "under a condition")
+	}
+	return strings.Join(parts, " ")
+}
+
+// someOf lists a few patterns, or says all if one of them matches everything.
+func someOf(patterns []string, all string) string {
+	if slices.Contains(patterns, "*") {
+		return all
+	}
+	return words.Some(patterns, listedInRow)
+}
+
+// peer says all for the range of all addresses.
+func peer(text, all string) string {
+	if prefix, err := netip.ParsePrefix(text); err == nil && prefix.Bits() == 0 {
+		return all + " (" + text + ")"
+	}
+	return cmp.Or(text, "nobody")
+}
+
+func lastStep(arn string) string { return arn[strings.LastIndex(arn, "/")+1:] }
