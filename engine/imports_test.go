@@ -23,6 +23,7 @@ var rules = map[string][]string{
 
 	"engine/model/value":         nil,
 	"engine/model/action":        nil,
+	"engine/model/names":         {"engine/support/command"},
 	"engine/model/access":        nil,
 	"engine/model/exposure":      {"engine/model/value", "engine/support/lists"},
 	"engine/model/verdict":       {"engine/model/resource"},
@@ -103,7 +104,7 @@ var rules = map[string][]string{
 }
 
 // vocabularies may be imported wherever records may.
-var vocabularies = []string{"engine/model/action", "engine/model/verdict"}
+var vocabularies = []string{"engine/model/action", "engine/model/verdict", "engine/model/names"}
 
 // belowTheApplication are the packages that make plans.
 var belowTheApplication = []string{"engine/planner", "engine/decide"}

@@ -21,20 +21,14 @@ func (s Subject) findManaged() []resource.Managed {
 	if s.run != nil && s.shared.graph != nil {
 		return s.run.Managed
 	}
-	return slices.Concat(s.handedOver(), s.ignored(s.construct))
+	return slices.Concat(s.handedOver(), s.ignored())
 }
 
-func (s Subject) ignored(construct string) []resource.Managed {
+func (s Subject) ignored() []resource.Managed {
 	if s.shared.env.Ignored == nil {
 		return nil
 	}
-	return s.shared.env.Ignored(s.ID, construct, s.Provider.Schema())
-}
-
-// ignoredByNewConstruct reports whether the record needs the template's construct path. Drift and recovery have no template, and
-// would otherwise ignore other paths than the plan.
-func (s Subject) ignoredByNewConstruct() bool {
-	return s.construct != s.Record.Construct && !slices.Equal(s.ignored(s.construct), s.ignored(s.Record.Construct))
+	return s.shared.env.Ignored(s.ID, s.construct, s.Provider.Schema())
 }
 
 // handedOver returns the paths that the stack itself hands over to the service.

@@ -25,8 +25,6 @@ func (s Subject) recordOnly(it *plan.Item) string {
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
 		return words.ItsDependencies.With().String()
-	case s.ignoredByNewConstruct():
-		return words.ItsConstruct.With().String()
 	case s.Look.Obs != nil && s.outputsDiffer():
 		return "outputs"
 	}

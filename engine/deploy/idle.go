@@ -15,13 +15,17 @@ import (
 	"reclaim/engine/words"
 )
 
-// NeedsRun reports whether a plan without changes must run all the same: to store outputs, or to confirm earlier deletes (S21).
+// NeedsRun reports whether a plan without changes must run all the same: to store outputs or construct paths, or to confirm
+// earlier deletes (S21).
 func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if p.Verb == plan.VerbRollback || !p.Unchanged() {
 		return false, nil
 	}
 	notes, err := v.Tombstones(p.Stack)
 	if err != nil || slices.ContainsFunc(notes, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
+		return true, err
+	}
+	if needed, err := needsRelabel(v, p); needed || err != nil {
 		return true, err
 	}
 	return p.OutputsDiffer(v)

@@ -42,6 +42,8 @@ type Item struct {
 	Detail   string       `json:"detail"`           // why, in one line, and what to do next
 	Why      words.Facts  `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
 	Physical string       `json:"physical,omitempty"`
+	// Construct is its path in a CDK app, by the template or else by its record. Plan.Names makes names from it.
+	Construct string `json:"construct,omitempty"`
 	// Removal is set if the template no longer names it, or a later generation replaced it.
 	Removal bool `json:"removal,omitempty"`
 

@@ -219,6 +219,9 @@ func (m *maker) fail(err error) {
 func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
 
 func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
+	for i := range items {
+		items[i].Construct = m.constructOf(&items[i])
+	}
 	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
 	for _, b := range m.state.Bad {
 		p.Note(words.BadRecord.With(b.Key, b.Reason))
@@ -228,6 +231,17 @@ func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 		p.Note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
 	}
 	return p
+}
+
+// constructOf returns an item's path in a CDK app, or "".
+func (m *maker) constructOf(it *plan.Item) string {
+	if m.inTemplate(it.ID) {
+		return m.graph.Resource(it.ID).Construct()
+	}
+	if r := m.state.Generation(it.Ref()); r != nil {
+		return r.Construct
+	}
+	return ""
 }
 
 func finish(p *plan.Plan) (*plan.Plan, error) {

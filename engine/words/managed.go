@@ -4,7 +4,7 @@ package words
 var (
 	ManagedByOthers = define("managed.others", "others (ignore in reclaim.yaml)")
 	ManagedThrough  = define("managed.through", "%1 (%2)")
-	ItsConstruct    = define("managed.its-construct", "its construct path, which reclaim.yaml names")
+	ItsConstruct    = define("managed.its-construct", "its construct path")
 	MayFollow       = defineRow("managed.may-follow", "may follow %1", "It is updated only if the deploy changes %1.")
 	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced", "It changes only if the deploy changes %1.")
 	KeptAsDeployed  = define("managed.kept-as-deployed",

@@ -138,7 +138,7 @@ type Record struct {
 	Note string `json:"note,omitempty"`
 	// Running names a create request that no run has waited for yet (--no-wait).
 	Running string `json:"running,omitempty"`
-	// Construct is its path in a CDK app, by which reclaim.yaml may name it. Records of earlier versions lack it.
+	// Construct is its path in a CDK app, from which its name comes. Records of earlier versions lack it.
 	Construct string `json:"construct,omitempty"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`

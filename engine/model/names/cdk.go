@@ -1,0 +1,109 @@
+package names
+
+import (
+	"crypto/md5"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file has what is known about the CDK's logical IDs. The source is makeUniqueId in aws-cdk-lib, core/lib/private/uniqueid.ts.
+
+// hashLength is the number of hex digits that end a generated logical ID.
+const hashLength = 8
+
+// The CDK leaves these two construct IDs out of a logical ID. Only the first is also left out of its hash.
+const (
+	defaultChild  = "Default"
+	resourceChild = "Resource"
+)
+
+// generatedID matches a logical ID with its hash. Deployments and function versions have a longer hash of their content behind it.
+var generatedID = regexp.MustCompile(`^(.+?)([0-9A-F]{8})(?:[0-9a-f]{32})?$`)
+
+// hasGeneratedID reports whether some hash has a letter. Digits alone may be a date, as in Backup20240101.
+func (t *Table) hasGeneratedID() bool {
+	return slices.ContainsFunc(t.ids, func(id string) bool {
+		_, hash := cutHash(id[strings.LastIndex(id, "/")+1:])
+		return strings.ContainsAny(hash, "ABCDEF")
+	})
+}
+
+func cutHash(id string) (rest, hash string) {
+	if match := generatedID.FindStringSubmatch(id); match != nil {
+		return match[1], match[2]
+	}
+	return id, ""
+}
+
+// withoutHashes shortens a logical ID, and those of the nested stacks before it.
+func withoutHashes(id string) string {
+	levels := strings.Split(id, "/")
+	for i, level := range levels {
+		level, _ = cutHash(level)
+		// A nested stack called Data is the resource Data.NestedStack/Data.NestedStackResource.
+		if stack, _, _ := strings.Cut(level, "NestedStack"); stack != "" && level == stack+"NestedStack"+stack+"NestedStackResource" {
+			level = stack
+		}
+		levels[i] = level
+	}
+	return strings.Join(levels, "/")
+}
+
+// stackPaths returns the stack's own path in its app, with a final slash. Records may show several, if the stack has moved.
+// A stack in a stage has more than one level, and a template does not say how many. But a logical ID's hash covers just the rest.
+func (t *Table) stackPaths() []string {
+	var stacks []string
+	for _, id := range t.ids {
+		construct := t.byID[id].construct
+		nested := strings.Contains(id, "/") // its hash begins at the nested stack
+		if construct == "" || nested || stackOf(construct, stacks) != "" {
+			continue
+		}
+		if stack := stackByHash(id, construct); stack != "" {
+			stacks = append(stacks, stack)
+		}
+	}
+	return stacks
+}
+
+// stackByHash returns the start of a construct path that had no part in the logical ID, or "" if the ID was not made from the path.
+func stackByHash(id, construct string) string {
+	_, hash := cutHash(id)
+	levels := strings.Split(construct, "/")
+	for depth := 1; depth < len(levels); depth++ {
+		own := slices.DeleteFunc(slices.Clone(levels[depth:]), func(level string) bool { return level == defaultChild })
+		joined := strings.Join(own, "/")
+		sum := md5.Sum([]byte(joined))
+		// A resource directly in the stack has no hash.
+		if joined == id || fmt.Sprintf("%X", sum[:hashLength/2]) == hash {
+			return strings.Join(levels[:depth], "/") + "/"
+		}
+	}
+	return ""
+}
+
+func stackOf(construct string, stacks []string) string {
+	for _, stack := range stacks {
+		if strings.HasPrefix(construct, stack) {
+			return stack
+		}
+	}
+	return ""
+}
+
+// withinStack returns a construct path without its stack, and without the last levels that the CDK's library has added.
+func withinStack(construct string, stacks []string) string {
+	stack := stackOf(construct, stacks)
+	if stack == "" {
+		stack = construct[:strings.Index(construct, "/")+1]
+	}
+	path := strings.TrimPrefix(construct, stack)
+	path = strings.TrimSuffix(path, "/"+defaultChild)
+	path = strings.TrimSuffix(path, "/"+resourceChild)
+	if path == "" {
+		return construct
+	}
+	return path
+}

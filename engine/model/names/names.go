@@ -1,0 +1,108 @@
+// Package names gives each resource of a stack the name that a person wrote.
+//
+// A generated logical ID such as OrdersSecretA1B2C3D4 is hard to read. Its name is the construct path within the stack, Orders/Secret,
+// or the ID without its hash where no path is known. Names are only shown and typed: plans, records and tags go by logical IDs.
+package names
+
+import "iter"
+
+// Table has the names of one stack's resources. No two are equal, and none is another resource's logical ID.
+// A nil table names everything by its logical ID.
+type Table struct {
+	ids  []string // in the order in which they were given
+	byID map[string]*entry
+}
+
+type entry struct {
+	construct string // the path in the CDK app, or ""
+	path      string // the name, before it was made unique
+	name      string
+}
+
+// New makes a table from logical IDs and their paths in a CDK app, which are "" if unknown. If an ID comes twice, its first path counts.
+func New(constructs iter.Seq2[string, string]) *Table {
+	t := &Table{byID: map[string]*entry{}}
+	for id, construct := range constructs {
+		known := t.byID[id]
+		switch {
+		case known == nil:
+			t.ids = append(t.ids, id)
+			t.byID[id] = &entry{construct: construct}
+		case known.construct == "":
+			known.construct = construct
+		}
+	}
+	t.findPaths()
+	t.makeUnique()
+	return t
+}
+
+// Of returns the name of a logical ID. An ID that the table lacks is its own name.
+func (t *Table) Of(id string) string {
+	if e := t.entry(id); e != nil {
+		return e.name
+	}
+	return id
+}
+
+// Path returns a resource's place in the tree of constructs, with "/" between the levels. It is the name without the suffix that tells
+// namesakes apart, so two resources may share it.
+func (t *Table) Path(id string) string {
+	if e := t.entry(id); e != nil {
+		return e.path
+	}
+	return id
+}
+
+func (t *Table) entry(id string) *entry {
+	if t == nil {
+		return nil
+	}
+	return t.byID[id]
+}
+
+func (t *Table) findPaths() {
+	stacks := t.stackPaths()
+	generated := t.hasGeneratedID()
+	for id, e := range t.byID {
+		switch {
+		case e.construct != "":
+			e.path = withinStack(e.construct, stacks)
+		case generated:
+			e.path = withoutHashes(id)
+		default:
+			e.path = id
+		}
+	}
+}
+
+// makeUnique names each resource by its path, unless that could mean another one too. For example, the CDK gives an API's deployment
+// a new logical ID with each change, so a plan has two of them at one path.
+func (t *Table) makeUnique() {
+	paths := make(map[string]int, len(t.ids))
+	for _, e := range t.byID {
+		paths[e.path]++
+	}
+	taken := make(map[string]int, len(t.ids))
+	for id, e := range t.byID {
+		switch {
+		case paths[e.path] == 1:
+			e.name = e.path
+		case e.construct == "" || e.path == id:
+			e.name = id
+		default:
+			e.name = suffixed(e.path, id)
+		}
+		taken[e.name]++
+	}
+	for id, e := range t.byID {
+		if taken[e.name] > 1 || t.byID[e.name] != nil {
+			e.name = id
+		}
+	}
+}
+
+// suffixed adds the end of a logical ID, which is its hash, to a path.
+func suffixed(path, id string) string {
+	return path + "@" + id[max(len(id)-hashLength, 0):]
+}

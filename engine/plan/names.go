@@ -1,0 +1,23 @@
+package plan
+
+import (
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+)
+
+// Names returns the names of the plan's resources. It goes through all items, so keep the result.
+func (p *Plan) Names() *names.Table {
+	return names.New(func(yield func(id, construct string) bool) {
+		for i := range p.Items {
+			if !yield(p.Items[i].ID, p.Items[i].Construct) {
+				return
+			}
+		}
+	})
+}
+
+// Relabels reports whether the item's only news for its record is the construct path. That is no change, but a deploy stores it.
+func (i *Item) Relabels(r *record.Record) bool {
+	return i.Action == action.Noop && i.Construct != "" && i.Construct != r.Construct && i.Rev == r.Rev
+}
