@@ -98,6 +98,7 @@ var rules = map[string][]string{
 	"engine/enginetest/stacks":        {"..."},
 	"engine/enginetest/rig":           {"..."},
 	"engine/enginetest/moves":         nil,
+	"engine/enginetest/library":       {"..."},
 	"engine/enginetest/releases":      nil,
 	"engine/enginetest/usedaccount":   nil,
 	"engine/enginetest/explore/...":   {"..."},

@@ -1,0 +1,121 @@
+// Package library gives tests the CDK app in testdata/library: a stack of the size and with the names that real ones have.
+package library
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/providers/awssim"
+)
+
+// The app's stacks. Reports is small, and imports a topic from Library.
+const (
+	Stack   = "Library"
+	Reports = "Reports"
+)
+
+// A Release is one version of the app. Each is an edit of First, and changes only the stack Library.
+type Release string
+
+const (
+	First Release = "first"
+	// Mixed has six edits: ChargeFine's policy is wider, CatalogFirewall opens a port, Search/Task has a new image, the database Catalog
+	// is replaced by an encrypted one, the table Holds is renamed to Reservations, and the state machine Overdue waits longer.
+	Mixed    Release = "mixed"
+	NewImage Release = "new-image" // of Search/Task
+	NewRoute Release = "new-route" // POST /renewals, and so a new Api/Deployment
+	NewLayer Release = "new-layer" // new content of LendingRules, which three functions use
+	NewCode  Release = "new-code"  // of the function Lend
+	NewKey   Release = "new-key"   // of the table Loans, which replaces it
+)
+
+// Assembly is the folder to which Checkout writes.
+const Assembly = "cdk.out"
+
+// releases is found before any test changes the working folder.
+var releases = findReleases()
+
+func findReleases() string {
+	dir, _ := os.Getwd()
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			break
+		}
+	}
+	return filepath.Join(dir, "testdata", "library", "out")
+}
+
+// Checkout writes a release to dir/cdk.out in place of the one before, as running the app would. It returns that folder.
+func Checkout(t testing.TB, dir string, r Release) string {
+	t.Helper()
+	out := filepath.Join(dir, Assembly)
+	must(t, os.RemoveAll(out))
+	must(t, os.CopyFS(out, os.DirFS(filepath.Join(releases, string(r)))))
+	return out
+}
+
+// Bootstrap makes the bucket for the app's assets in a simulated cloud with the default account and region.
+func Bootstrap(t testing.TB, cloud *awssim.Server) {
+	t.Helper()
+	must(t, cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{
+		"TypeName":     "AWS::S3::Bucket",
+		"DesiredState": `{"BucketName": "cdk-hnb659fds-assets-123456789012-eu-west-1"}`,
+	}}))
+	time.Sleep(time.Minute)
+}
+
+// World is the application with a bootstrapped cloud. It needs rig.Main and the clock of testing/synctest.
+type World struct {
+	*testing.T
+	App   *app.App
+	Cloud *awssim.Server
+	Dir   string
+}
+
+// New returns a world in which nothing is deployed.
+func New(t *testing.T) *World {
+	t.Helper()
+	cloud, err := awssim.New(awssim.Config{})
+	must(t, err)
+	w := &World{T: t, Cloud: cloud, Dir: t.TempDir()}
+	w.App = rig.NewApp(w.Dir, cloud)
+	t.Cleanup(func() {
+		must(t, w.App.Close())
+		must(t, cloud.Close())
+	})
+	Bootstrap(t, cloud)
+	return w
+}
+
+// Plan checks out a release and plans one of its stacks.
+func (w *World) Plan(r Release, stack string) *app.Change {
+	w.Helper()
+	change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: Checkout(w, w.Dir, r), Stack: stack})
+	must(w, err)
+	return change
+}
+
+// Deploy deploys one stack of a release with all approvals, and lets the cloud come to rest. It returns the plan that ran.
+func (w *World) Deploy(r Release, stack string) *app.Change {
+	w.Helper()
+	change := w.Plan(r, stack)
+	result, err := w.App.Apply(w.Context(), change, rig.Approved(change), app.Control{})
+	must(w, err)
+	if result.Exit != deploy.ExitDone {
+		w.Fatalf("deploy of %s: exit %d: %s\n%+v", r, result.Exit, result.Summary, result.Items)
+	}
+	time.Sleep(time.Hour)
+	return change
+}
+
+func must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,1 @@
+exports.loanDays = 21;
