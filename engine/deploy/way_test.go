@@ -323,3 +323,19 @@ func TestOneDeployFinishesAfterAKillWhileMakingWay(t *testing.T) {
 		}
 	}
 }
+
+// S48, S60
+func TestACustomResourceGetsItsDeleteBeforeItsHandlerMakesWay(t *testing.T) {
+	named := func(id string) string {
+		return entry(id, "IAM::Role", "RoleName: worker, AssumeRolePolicyDocument: "+
+			"{Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}")
+	}
+	handler := entry("Fn", "Lambda::Function", "Role: !GetAtt Old.Arn, Runtime: python3.12, Handler: index.handler, Code: {ZipFile: pass}")
+	w := newCustomWorld(t)
+	wantDone(t, w.deploy(stack(named("Old"), handler, "  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn}}\n")))
+	w.elapse()
+
+	wantDone(t, w.deploy(stack(named("New"))))
+	w.got("Create", "Delete")
+	w.wantRecorded("New")
+}

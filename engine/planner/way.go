@@ -222,7 +222,11 @@ func (w *way) addDependents(s *decide.Subject) {
 func (w *way) deletedBefore(it *plan.Item, prevents, movesAway bool) bool {
 	hasData := slices.Contains(it.Needs, plan.GrantDataLoss)
 	switch {
-	case w.retains(it), hasData && !prevents:
+	case w.retains(it):
+		return false
+	case it.Action == action.Delete && w.subjects[it.Ref()].IsCustom():
+		return true // its Delete needs the handler, and whatever else it depends on (S48)
+	case hasData && !prevents:
 		return false
 	case it.Action == action.Delete:
 		return !hasData || !w.createsAnother(it.Type)
