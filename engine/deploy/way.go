@@ -2,7 +2,7 @@ package deploy
 
 import (
 	"context"
-	"sync"
+	"sync/atomic"
 
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -13,15 +13,26 @@ import (
 
 // earlyDelete is a delete that makes way. Several successors may need it, and the first one sends it.
 type earlyDelete struct {
-	once  sync.Once
-	tried bool
+	claimed atomic.Bool
+	ended   chan struct{}
+	tried   bool
+}
+
+// once runs the delete in the first caller, and lets the others wait for its end.
+// Unlike a sync.Once, it lets a simulated clock run on while they wait.
+func (e *earlyDelete) once(try func() (tried bool)) {
+	if e.claimed.CompareAndSwap(false, true) {
+		e.tried = try()
+		close(e.ended)
+	}
+	<-e.ended
 }
 
 func earlyDeletes(p *plan.Plan) map[record.Ref]*earlyDelete {
 	out := map[record.Ref]*earlyDelete{}
 	for i := range p.Items {
 		for _, ref := range p.Items[i].DeletesFirst {
-			out[ref] = &earlyDelete{}
+			out[ref] = &earlyDelete{ended: make(chan struct{})}
 		}
 	}
 	return out
@@ -46,8 +57,7 @@ func (t *task) makeWay(ctx context.Context) ending {
 		return notApproved(t.planned, t.lacking(t.planned.Needs))
 	}
 	for _, ref := range t.inTheWay {
-		early := d.early[ref]
-		early.once.Do(func() { early.tried = d.deleteEarly(ctx, ref) })
+		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref) })
 		if d.records.Generation(ref) != nil {
 			return ends(event.Skipped, words.RunWayNotFree.With(ref.ID))
 		}
