@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/crash"
@@ -139,12 +140,15 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 				return end
 			}
 		case kind == resource.NotFound || kind == resource.NotReady: // it may really be gone, and its name taken
-			obs = t.read(resource.Briefly(ctx), r.rec.Key).Obs
+			obs = t.read(resource.Needing(ctx, onlyOwner), r.rec.Key).Obs
 		default:
 			return proceed
 		}
 		if obs == nil {
 			continue
+		}
+		if store := obs.Owner[resource.TagStore]; t.isNewOwner(store) {
+			return ends(event.Blocked, words.Retagged.With(store))
 		}
 		same, known := r.rec.Identity.Same(obs.Identity)
 		//seed:retry-identity
@@ -157,3 +161,12 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 	}
 	return failed(refusal)
 }
+
+// isNewOwner reports whether another store has tagged the object since the task decided to change it (S4).
+// A take-over begins with such a tag, and a late read may still show it.
+func (t *task) isNewOwner(store string) bool {
+	return store != "" && store != t.decidedOwner && !slices.Contains(t.stores, store)
+}
+
+// onlyOwner asks a read for the object's identity and tags, and for no param.
+var onlyOwner = resource.Need{Param: func(string) bool { return false }}

@@ -225,3 +225,18 @@ func TestAStreamThatIsBusyAfterEachCallIsUpdated(t *testing.T) {
 		t.Errorf("the stream was never busy: %v", sent)
 	}
 }
+
+// S4, S40
+func TestACallIsNotRetriedOnWhatAnotherStoreHasTaggedMeanwhile(t *testing.T) {
+	w := newWorld(t)
+	late := refuse("PutRolePolicy", "NoSuchEntity", "", 1)
+	late.Then = []awssim.Action{{Op: "TagRole", Params: map[string]any{"RoleName": "worker"}, Tags: map[string]string{"reclaim:store": "theirs"}}}
+	w.sim.AddFault(late)
+	policy := "{Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}"
+	inline := "[{PolicyName: read, PolicyDocument: {Statement: [{Effect: Allow, Action: s3:GetObject, Resource: '*'}]}}]"
+
+	o := w.deploy(stack(entry("Role", "IAM::Role", "RoleName: worker, AssumeRolePolicyDocument: "+policy+", Policies: "+inline)))
+	if why := reason(o, "Role"); !testtool.Says(why, words.Retagged.With("theirs")) || w.executed("PutRolePolicy") > 0 {
+		t.Errorf("exit %d after %d policies: %s", o.Exit, w.executed("PutRolePolicy"), why)
+	}
+}

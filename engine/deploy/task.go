@@ -53,6 +53,7 @@ type task struct {
 
 	afterWait    action.Kind    // the first action after a planned wait
 	editedParams []string       // params that the template changed, found after a wait
+	decidedOwner string         // the store whose tag the task first found on the object
 	acted        bool           // this run has changed the resource or its record
 	beforeUpdate *record.Record // what to go back to if no call of the update is executed
 	createdWith  value.Map      // the params of the last create, with their secrets
@@ -133,6 +134,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 		return failed(err)
 	}
 	it := decide.Decide(s)
+	if s.Look.Obs != nil && t.decidedOwner == "" {
+		t.decidedOwner = s.Look.Obs.Owner[resource.TagStore]
+	}
 	if s.Custom != nil {
 		return t.custom(ctx, &s, &it)
 	}
