@@ -2,6 +2,7 @@
 // of docs/safety.md at every call. It has only tests. `make explore` runs the long searches; these flags of go test run a part:
 //
 //	-run EverySchedule -scenario Upsert -faults 2 -timeout 0   some scenarios, to the end
+//	-run EverySchedule -scenario Upsert -faults 2 -at 2,36     a failed schedule again, by the numbers that it printed
 //	-run Random -rapid.seed=N                                  a failed random schedule again
 //	-run Mutants -mutants S20 -faults 2                        some seeded bugs
 //

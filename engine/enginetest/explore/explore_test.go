@@ -18,11 +18,13 @@ import (
 	"time"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 )
 
 var (
 	faults = flag.Int("faults", 1, "how many faults may happen in one schedule of the exhaustive part")
+	places = flag.String("at", "", "vary only the choices with these numbers, such as 2,36 from a failed schedule")
 	hunt   = flag.String("hunt", "", "file in which TestHunt counts its schedules")
 	long   = flag.Duration("for", 0, "how long the exhaustive part may take; 0: to the end")
 	order  = flag.Uint64("order", 1, "seed for the order of the schedules in a level")
@@ -93,8 +95,13 @@ func (e *explorer) turn(t *testing.T, n int) {
 			t.Errorf("%s\n%v", e.name, err)
 			return
 		}
-		e.next = append(e.next, x.variations()...)
+		e.next = append(e.next, lists.Filter(x.variations(), variation.asked)...)
 	}
+}
+
+// asked reports whether -at allows the variation.
+func (v variation) asked() bool {
+	return *places == "" || slices.Contains(strings.Split(*places, ","), strconv.Itoa(len(v.start)))
 }
 
 // deeper moves to the next level and shuffles it. It reports whether there is one.
