@@ -98,7 +98,7 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 	waited := s.waitsFor
 	s.ticksChanged()
 	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" && maps.Equal(waited, s.waitsFor) {
-		s.list.Replace(s.row(r)) // rebuilding 10,000 rows would miss a frame
+		s.arrange()
 	} else {
 		s.arrange()
 	}

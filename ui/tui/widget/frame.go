@@ -18,6 +18,9 @@ const (
 	TwoPanes            = 100
 	ThreePanes          = 160
 	longestLine         = 76
+	narrowestPane       = 50 // of a detail beside a list that comes first
+	leadLines           = 5  // of a detail below such a list, with its title
+	linesAboveList      = 2
 )
 
 // Frame is everything on a screen. Its body is a list with a detail, or a pager.
@@ -29,7 +32,9 @@ type Frame struct {
 	List   *List
 	Detail Detail
 	Side   func() Detail // a third pane on wide screens; may be nil
-	Asking bool          // the detail has a text field, so it must be in view
+	// ListFirst gives the list the width and height that its rows want, and the details what is left.
+	ListFirst bool
+	Asking    bool // the detail has a text field, so it must be in view
 
 	Pager  *Pager
 	Text   Text
@@ -92,13 +97,10 @@ func (c Canvas) body(f Frame, height int) string {
 		return c.detail(f.Detail, c.Width, height)
 	case c.Short():
 		return c.list(f, c.Width, height)
-	case c.Width < TwoPanes:
-		rows := min(max(len(f.List.rows), 1), height*3/5, max(height-2-f.Detail.needs(min(c.Width-2, longestLine)), 3)) + 1
-		return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f.Detail, c.Width, height-rows)
 	}
-	left, panes := min(c.Width*23/40, 110), []Detail{f.Detail}
-	if c.Width >= ThreePanes && f.Side != nil {
-		left, panes = max(c.Width*39/100, 69), append(panes, f.Side())
+	left, panes := c.panes(f)
+	if len(panes) == 0 {
+		return c.stacked(f, height)
 	}
 	border := lipgloss.NormalBorder()
 	divider := c.Theme.Style(theme.Rule, border.MiddleTop) + strings.Repeat("\n"+c.Theme.Style(theme.Rule, border.Left), height-1)
@@ -107,6 +109,39 @@ func (c Canvas) body(f Frame, height int) string {
 		columns = append(columns, divider, c.detail(d, (c.Width-left+i)/len(panes)-1, height))
 	}
 	return lipgloss.JoinHorizontal(lipgloss.Top, columns...)
+}
+
+// panes returns the width of the list, and the details beside it. There are none if the detail stands below.
+func (c Canvas) panes(f Frame) (list int, panes []Detail) {
+	if c.Width < TwoPanes {
+		return c.Width, nil
+	}
+	two, three := min(c.Width*23/40, 110), max(c.Width*39/100, 69)
+	hasThird := c.Width >= ThreePanes && f.Side != nil
+	if f.ListFirst {
+		wanted := f.List.wanted
+		if wanted > c.Width-narrowestPane && c.Width < ThreePanes && c.Height >= detailHeight {
+			return c.Width, nil
+		}
+		two = max(two, min(wanted, c.Width-narrowestPane))
+		three = max(three, wanted)
+		hasThird = hasThird && c.Width-wanted >= 2*narrowestPane
+	}
+	if hasThird {
+		return three, []Detail{f.Detail, f.Side()}
+	}
+	return two, []Detail{f.Detail}
+}
+
+// stacked draws the detail below the list.
+func (c Canvas) stacked(f Frame, height int) string {
+	width := min(c.Width-2, longestLine)
+	most := min(height*3/5, height-2-f.Detail.needs(width))
+	if f.ListFirst && !f.Asking && len(f.Detail.Choices) == 0 {
+		most = max(height*3/5, height-1-max(leadLines, height/4))
+	}
+	rows := min(max(len(f.List.visible), 1), max(most, 3)) + 1
+	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f.Detail, c.Width, height-rows)
 }
 
 func (c Canvas) list(f Frame, width, height int) string {
@@ -178,4 +213,4 @@ func Bar(done, total, width int) Span {
 
 // ASCII replaces the signs of a drawn frame, cell for cell, for terminals that lack them.
 var ASCII = strings.NewReplacer("─", "-", "│", "|", "┬", "+", "✓", "v", "→", ">", "←", "<", "…", "~", "‹", "<", "›", ">",
-	"█", "#", "░", ".", "↑", "^", "↓", "v")
+	"█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`")

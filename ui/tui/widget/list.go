@@ -3,86 +3,79 @@ package widget
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"reclaim/ui/tui/theme"
 )
 
-// Row is one line of a list: a heading, or something that the cursor can stand on.
-type Row struct {
-	Key        string // identifies the thing across refreshes; "" for a heading
-	Role       theme.Role
-	Mark       string
-	Name, Type string
-	Text       string
-	Note       string        // at the right edge: a heading's hint, or a row's answer
-	Urgent     bool          // tab stops here
-	Values     func() string // what find and filter search beside the visible text; may be nil
-	Data       any
-}
-
-// Heading makes a row that titles the rows after it.
-func Heading(r theme.Role, title, hint string) Row { return Row{Role: r, Name: title, Note: hint} }
-
-// Matches reports whether the row contains every word of query.
-func (r *Row) Matches(query string) bool {
-	for word := range strings.FieldsSeq(query) {
-		if !Contains(r.Name+" "+r.Type+" "+r.Text+" "+r.Note, word) && (r.Values == nil || !Contains(r.Values(), word)) {
-			return false
-		}
-	}
-	return true
-}
-
-// List shows rows under headings, and draws only those in view.
+// List shows rows under headings, as a tree that folds, and draws only those in view.
 // bubbles' list and table have no headings, and its list takes 1.4 to 2.9 times as long at 10,000 rows as at 100 (ui/tui/bench).
 type List struct {
-	all, rows         []Row
-	filter            string
-	at, top, height   int
-	moved             bool // until then the cursor stays on the first row
-	headings          int
-	name, kind, notes int // column widths
+	// Refresh brings a row up to date before it is drawn or sought, so that a change to many rows needs no Set. It may be nil.
+	Refresh func(*Row)
+
+	all     []Row
+	rows    []Row           // those that pass the filter
+	visible []int           // the indexes of the rows that no closed fold hides
+	opened  map[string]bool // by key: the folds that the user has opened or closed
+	filter  string
+
+	at, top  int  // indexes into visible
+	moved    bool // until then the cursor stays on the first row
+	headings int
+	columns  columns // of the visible rows
+	wanted   int     // the width that all rows would like
+
+	width, height int
+	drawn         []int // for each line in view, its index into visible, or noRow
 }
+
+const noRow = -1
 
 // Set replaces the rows. The cursor stays on the same thing.
 func (l *List) Set(rows []Row) {
 	was := l.Current().Key
-	l.all, l.rows = rows, rows
+	l.all = rows
+	l.rows = rows
 	if l.filter != "" {
 		l.rows = filtered(rows, l.filter)
 	}
-	l.headings, l.name, l.kind, l.notes = 0, 0, 0, 0
-	for i := range l.rows {
-		r := &l.rows[i]
-		if r.Key == "" {
-			l.headings++
-			continue
+	var widest columns
+	for i := range rows {
+		if !rows[i].isHeading() {
+			widest.include(&rows[i], indent(&rows[i], false))
 		}
-		if r.Key == was {
-			l.at = i
-		}
-		l.name, l.kind, l.notes = max(l.name, len(r.Name)), max(l.kind, len(r.Type)), max(l.notes, len(r.Note))
 	}
+	l.wanted = widest.wanted()
+	l.layOut()
 	if !l.moved {
 		l.at = 0
+	} else if i := slices.IndexFunc(l.rows, func(r Row) bool { return r.Key == was }); i >= 0 && was != "" {
+		l.reveal(i)
 	}
 	l.place(l.at, 1)
 }
 
-func filtered(rows []Row, query string) []Row {
-	var out, heading []Row
+// filtered returns the rows that match, each under its heading and its folds.
+func filtered(rows []Row, query string) (out []Row) {
+	var heading, folds []Row // not yet in out
 	for i := range rows {
-		if rows[i].Key == "" {
+		r := &rows[i]
+		folds = slices.DeleteFunc(folds, func(fold Row) bool { return fold.Depth >= r.Depth })
+		switch {
+		case r.isHeading():
 			heading = rows[i : i+1]
-		} else if rows[i].Matches(query) {
-			out, heading = append(append(out, heading...), rows[i]), nil
+		case isFold(rows, i):
+			folds = append(folds, *r)
+		case r.Matches(query):
+			out = append(append(append(out, heading...), folds...), *r)
+			heading = nil
+			folds = nil
 		}
 	}
 	return out
 }
 
-// Rows returns the rows that pass the filter.
+// Rows returns the rows that pass the filter, also those in closed folds.
 func (l *List) Rows() []Row { return l.rows }
 
 // Filter returns the words that rows must contain.
@@ -96,21 +89,28 @@ func (l *List) SetFilter(query string) {
 
 // Current returns the row under the cursor, or a zero row.
 func (l *List) Current() Row {
-	if l.at >= len(l.rows) {
+	if l.at >= len(l.visible) {
 		return Row{}
 	}
-	return l.rows[l.at]
+	return *l.fresh(l.visible[l.at])
 }
 
-// Replace changes the row under the cursor. The list must have no filter.
-func (l *List) Replace(r Row) { l.rows[l.at] = r }
+// fresh returns one of the rows, up to date.
+func (l *List) fresh(i int) *Row {
+	if l.Refresh != nil {
+		l.Refresh(&l.rows[i])
+	}
+	return &l.rows[i]
+}
+
+func (l *List) isHeading(at int) bool { return l.rows[l.visible[at]].isHeading() }
 
 // place puts the cursor on the nearest row that is no heading, searching in direction dir first.
 func (l *List) place(at, dir int) {
-	l.at = max(min(at, len(l.rows)-1), 0)
+	l.at = max(min(at, len(l.visible)-1), 0)
 	for _, d := range []int{dir, -dir} {
-		for i := l.at; i >= 0 && i < len(l.rows); i += d {
-			if l.rows[i].Key != "" {
+		for i := l.at; i >= 0 && i < len(l.visible); i += d {
+			if !l.isHeading(i) {
 				l.at = i
 				return
 			}
@@ -134,10 +134,16 @@ func (l *List) Move(n int) {
 // Height is the number of rows in view.
 func (l *List) Height() int { return l.height }
 
-// Seek moves to the next row that matches.
-func (l *List) Seek(dir int, match func(*Row) bool) (found bool) {
-	l.at, found = next(len(l.rows), l.at, dir, func(i int) bool { return l.rows[i].Key != "" && match(&l.rows[i]) })
-	l.moved = l.moved || found
+// Seek moves to the next row that matches, and opens the folds around it.
+func (l *List) Seek(dir int, match func(*Row) bool) bool {
+	if len(l.visible) == 0 {
+		return false
+	}
+	i, found := next(len(l.rows), l.visible[l.at], dir, func(i int) bool { return !l.rows[i].isHeading() && match(l.fresh(i)) })
+	if found {
+		l.moved = true
+		l.reveal(i)
+	}
 	return found
 }
 
@@ -149,48 +155,62 @@ func (l *List) Find(query string, dir int) bool {
 // Next moves to the next urgent row.
 func (l *List) Next() bool { return l.Seek(1, func(r *Row) bool { return r.Urgent }) }
 
-// view returns the rows in view, and which they are if there are more.
-func (l *List) view(width, height int, airy bool) (out Text, position string) {
-	l.height = height
-	l.top = max(min(l.top, l.at-1, len(l.rows)-height), l.at-height+1, 0)
-	if tail := l.rows[min(l.at+1, len(l.rows)):]; len(tail) < height && !slices.ContainsFunc(tail, func(r Row) bool { return r.Key != "" }) {
-		l.top = max(len(l.rows)-height, 0) // the cursor cannot reach trailing headings
+// Click moves the cursor to the row at a cell of the screen. It reports whether the cursor was there already.
+func (l *List) Click(x, y int) (again bool) {
+	line := y - linesAboveList
+	if x >= l.width || line < 0 || line >= len(l.drawn) || l.drawn[line] == noRow {
+		return false
 	}
-	end := min(l.top+height, len(l.rows))
-	for i := l.top; i < end; i++ {
-		if airy && i > 0 && l.rows[i].Key == "" && len(l.rows)+l.headings <= height {
-			out.Gap()
+	again = l.at == l.drawn[line]
+	l.at = l.drawn[line]
+	l.Pin()
+	return again
+}
+
+// view returns the rows in view, and which they are if there are more. An airy list has gaps above its headings if there is room.
+func (l *List) view(width, height int, airy bool) (out Text, position string) {
+	l.width = width
+	l.height = height
+	l.scroll()
+	airy = airy && len(l.visible)+l.headings <= height
+	end := min(l.top+height, len(l.visible))
+	l.drawn = l.drawn[:0]
+	for at := l.top; at < end; at++ {
+		if !l.isHeading(at) {
+			out = append(out, l.line(at, width))
+			l.drawn = append(l.drawn, at)
+			continue
 		}
-		out = append(out, l.line(&l.rows[i], i == l.at, width))
+		if airy && at > 0 {
+			out.Gap()
+			l.drawn = append(l.drawn, noRow)
+		}
+		heading := &l.rows[l.visible[at]]
+		out = append(out, Spread(L(T(heading.Role, " "+heading.Name)), T(theme.Dim, heading.Note), width-1))
+		l.drawn = append(l.drawn, noRow)
 	}
 	if len(l.rows) == 0 && l.filter != "" {
 		out.Say(theme.Dim, " No row matches. esc shows all.")
 	}
-	if len(l.rows) > height {
-		position = fmt.Sprintf("rows %d-%d of %d", l.top+1, end, len(l.rows))
+	if len(l.visible) > height {
+		position = fmt.Sprintf("rows %d-%d of %d", l.top+1, end, len(l.visible))
 	}
 	return out, position
 }
 
-func (l *List) line(r *Row, selected bool, width int) Line {
-	if r.Key == "" {
-		return Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)
+// scroll brings the cursor into view, with the row above it.
+func (l *List) scroll() {
+	l.top = max(min(l.top, l.at-1, len(l.visible)-l.height), l.at-l.height+1, 0)
+	tail := l.visible[min(l.at+1, len(l.visible)):]
+	if len(tail) < l.height && !slices.ContainsFunc(tail, func(i int) bool { return !l.rows[i].isHeading() }) {
+		l.top = max(len(l.visible)-l.height, 0) // the cursor cannot reach trailing headings
 	}
-	name := min(l.name, width*3/10)
-	if r.Mark == "" { // a list of plain names
-		name = min(l.name, width*6/10)
-	}
-	out := L(T(r.Role, " "+r.Mark+" "), Cell(theme.Plain, CutMiddle(r.Name, name), name+2))
-	if kind := min(l.kind, width/5); kind > 0 && width >= 64 {
-		out = out.With(Cell(theme.Dim, Cut(r.Type, kind), kind+2))
-	}
-	room := width - 1 - out.Width()
-	if notes := min(l.notes, room/2); r.Note != "" {
-		out = out.With(Cell(r.Role, r.Text, min(room-notes-1, 32)), T(theme.Plain, " "+Cut(r.Note, notes)))
-	} else {
-		out = out.With(T(r.Role, Cut(r.Text, room)))
-	}
-	if selected {
+}
+
+func (l *List) line(at, width int) Line {
+	i := l.visible[at]
+	out := l.columns.draw(l.fresh(i), l.branch(i), width)
+	if at == l.at {
 		return L(Cell(theme.Selected, ">"+out.String()[1:], width))
 	}
 	return out
