@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -17,7 +18,7 @@ import (
 // ForgetRequest names what to remove from the store.
 type ForgetRequest struct {
 	Stack record.StackID
-	ID    string // a logical ID, or the key of an unreadable record
+	ID    string // a name or logical ID, or the key of an unreadable record
 	Gen   int    // needed if there are several versions
 	Note  bool   // the resource's notes instead of its record
 	Why   string // for the journal
@@ -31,6 +32,8 @@ type Forgetting struct {
 	What  string         `json:"what"` // "record", "unusable record", "2 notes"
 	Facts []Fact         `json:"facts"`
 	Lost  []string       `json:"lost"`
+
+	Names *names.Table `json:"-"` // of the stack
 
 	request deploy.ForgetRequest
 }
@@ -52,9 +55,15 @@ func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, 
 	if err != nil {
 		return nil, err
 	}
+	table := state.Names()
+	r.ID, err = table.Resolve(r.ID, nil)
+	if err != nil {
+		return nil, err
+	}
 	found, stack := r.candidates(state), r.Stack.String()
 	switch {
 	case len(found) == 1:
+		found[0].Names = table
 		found[0].request.Why = cmp.Or(r.Why, "no reason given")
 		return found[0], a.CheckUnlocked(ctx, r.Stack)
 	case len(found) > 1:

@@ -59,19 +59,30 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 	if im.Files, err = cfn.SaveTemplates(r.Folder, stacks); err != nil {
 		return nil, err
 	}
-	im.survey = &planner.Import{Stacks: stacks, Attributes: r.Attributes, AllowDrift: r.AllowDrift}
+	im.survey = &planner.Import{Stacks: stacks}
 	if err := a.bindImport(ctx, im, r.Parameters); err != nil {
+		return nil, err
+	}
+	im.survey.Attributes, err = attributesByID(im.survey.Graph, r.Attributes)
+	if err != nil {
 		return nil, err
 	}
 	if err := im.survey.Make(ctx, a.planEnv(im.workspace), im.Stack); err != nil {
 		return nil, askForAttributes(err)
 	}
-	im.Plan, im.Refusal = im.survey.Plan, im.survey.Check(im.survey.Plan)
-	for _, id := range r.AllowDrift {
-		if im.Plan.Item(id, 0) == nil {
-			return nil, im.Plan.NoSuchItem("--allow-drift", id)
+	im.Plan = im.survey.Plan
+	table := im.Plan.Names()
+	for _, name := range r.AllowDrift {
+		id, err := table.Resolve(name, nil)
+		if err != nil {
+			return nil, fmt.Errorf("--allow-drift %w", err)
 		}
+		if im.Plan.Item(id, 0) == nil {
+			return nil, im.Plan.NoSuchItem("--allow-drift", name)
+		}
+		im.survey.AllowDrift = append(im.survey.AllowDrift, id)
 	}
+	im.Refusal = im.survey.Check(im.Plan)
 	return im, nil
 }
 

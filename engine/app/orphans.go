@@ -113,7 +113,10 @@ func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...reco
 			for i := range records {
 				recorded[records[i].ID] = true
 			}
-			for _, o := range slices.Concat(found, deleted, late) {
+			found = slices.Concat(found, deleted, late)
+			table := namesWithOrphans(records, found)
+			for _, o := range found {
+				o.Naming = recovery.NamingOf(table, o.ID)
 				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil {
 					o.Physical = nameInNote(schema, o.Tombstone)
 				}

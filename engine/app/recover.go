@@ -26,6 +26,12 @@ func (a *App) Findings(ctx context.Context, id record.StackID, check bool) ([]re
 	if err != nil {
 		return nil, fmt.Errorf("check %s: %w", id, err)
 	}
+	if len(findings) > 0 {
+		table := a.Names(ctx, id)
+		for i := range findings {
+			findings[i].Naming = recovery.NamingOf(table, findings[i].ID)
+		}
+	}
 	return findings, nil
 }
 
@@ -49,7 +55,9 @@ func (a *App) Identify(ctx context.Context, f *recovery.Finding, physical string
 	if err != nil {
 		return recovery.Finding{}, fmt.Errorf("check %s for %s: %w", physical, f.ID, err)
 	}
-	return recovery.Judge(evidence), nil
+	judged := recovery.Judge(evidence)
+	judged.Naming = f.Naming
+	return judged, nil
 }
 
 // Decision binds one of a finding's options to the facts that the user saw. Recover refuses it if they change.

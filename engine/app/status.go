@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -25,10 +26,11 @@ type Status struct {
 	Unfinished *record.Execution
 
 	Counts      map[record.Status]int
-	Uncertain   []string // logical IDs
-	Refused     []string // those whose create was refused
-	Deleting    []string // those whose delete has begun
-	Uncompared  int      // of those that are updating; see record.Record.Uncompared
+	Uncertain   []string     // logical IDs
+	Refused     []string     // those whose create was refused
+	Deleting    []string     // those whose delete has begun
+	Names       *names.Table // of these three; nil if they are empty
+	Uncompared  int          // of those that are updating; see record.Record.Uncompared
 	Notes       int
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
@@ -95,6 +97,9 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 		case r.Status == record.Deleting:
 			s.Deleting = append(s.Deleting, r.ID)
 		}
+	}
+	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting) > 0 {
+		s.Names = record.Names(records)
 	}
 	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s, apps)); err != nil {
 		return s, err

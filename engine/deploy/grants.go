@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -94,10 +95,12 @@ func (g Grants) FinishReplacements(p *plan.Plan) {
 // MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.
 func (g Grants) MissingFlags(p *plan.Plan) string {
 	values := map[string][]string{}
+	table := sync.OnceValue(p.Names)
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() {
 			for pair := range slices.Chunk(it.Approvals(g[it.ID]), 2) {
-				values[pair[0]] = append(values[pair[0]], command.Quote(pair[1]))
+				flag, rest := pair[0], strings.TrimPrefix(pair[1], it.ID)
+				values[flag] = append(values[flag], command.Quote(table().Typed(it.ID)+rest))
 			}
 		}
 	}

@@ -27,8 +27,10 @@ type DriftItem struct {
 	Status   record.Status `json:"status"`
 	Physical string        `json:"physical,omitempty"`
 	State    verdict.Kind  `json:"state"`
-	Detail   string        `json:"detail,omitempty"`
-	Why      words.Facts   `json:"why,omitempty"` // Detail as codes
+	// Construct is its path in a CDK app.
+	Construct string      `json:"construct,omitempty"`
+	Detail    string      `json:"detail,omitempty"`
+	Why       words.Facts `json:"why,omitempty"` // Detail as codes
 	// Fields lists those that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields do

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -20,4 +21,26 @@ func (p *Plan) Names() *names.Table {
 // Relabels reports whether the item's only news for its record is the construct path. That is no change, but a deploy stores it.
 func (i *Item) Relabels(r *record.Record) bool {
 	return i.Action == action.Noop && i.Construct != "" && i.Construct != r.Construct && i.Rev == r.Rev
+}
+
+// Names returns the names of the resources that were compared.
+func (d *Drift) Names() *names.Table {
+	return names.New(func(yield func(id, construct string) bool) {
+		for i := range d.Items {
+			if !yield(d.Items[i].ID, d.Items[i].Construct) {
+				return
+			}
+		}
+	})
+}
+
+// TemplateNames returns the names of a template's resources.
+func TemplateNames(g *template.Graph) *names.Table {
+	return names.New(func(yield func(id, construct string) bool) {
+		for _, r := range g.Resources {
+			if !yield(r.ID, r.Construct()) {
+				return
+			}
+		}
+	})
 }

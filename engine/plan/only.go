@@ -1,8 +1,9 @@
 package plan
 
-import "strings"
+import "sync"
 
-// WithDependencies returns the IDs that --only selects: the named resources, all those of a named nested stack, and what must change for them.
+// WithDependencies returns the IDs that --only selects: the named resources, all those inside a named nested stack or construct, and
+// what must change for them.
 // unknown has the names that select nothing.
 func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unknown []string) {
 	selected, find := map[string]bool{}, p.Finder()
@@ -18,26 +19,21 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 			}
 		}
 	}
+	table := sync.OnceValue(p.Names)
 	for _, name := range names {
 		if add(name); selected[name] {
 			continue
 		}
-		nested := p.idsUnder(name + "/")
-		if len(nested) == 0 {
+		ids := table().Lookup(name)
+		if len(ids) == 0 {
+			ids = table().Under(name)
+		}
+		if len(ids) == 0 {
 			unknown = append(unknown, name)
 		}
-		for _, id := range nested {
+		for _, id := range ids {
 			add(id)
 		}
 	}
 	return selected, unknown
-}
-
-func (p *Plan) idsUnder(prefix string) (ids []string) {
-	for i := range p.Items {
-		if id := p.Items[i].ID; strings.HasPrefix(id, prefix) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
 }

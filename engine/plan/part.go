@@ -69,12 +69,15 @@ func (p *Plan) NoSuchItem(flag, id string) error {
 	if id == "*" {
 		return fmt.Errorf("%s does not take '*': name each resource", flag)
 	}
-	var known []string
-	for i := range p.Items {
-		known = append(known, p.Items[i].ID)
+	table := p.Names()
+	if inside := table.Under(id); len(inside) > 0 {
+		return fmt.Errorf("%s %s: name the resources in this nested stack or construct: %s", flag, id, words.Some(table.OfEach(inside), 10))
 	}
-	if nested := p.idsUnder(id + "/"); len(nested) > 0 {
-		return fmt.Errorf("%s %s: name the resources in this nested stack: %s", flag, id, words.Some(nested, 10))
+	known := table.All()
+	for i := range p.Items {
+		if other := p.Items[i].ID; table.Of(other) != other {
+			known = append(known, other)
+		}
 	}
 	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, template.DidYouMean(id, known))
 }

@@ -38,7 +38,7 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 // drift compares one record with its object.
 func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	ctx = trace.WithResource(ctx, r.ID)
-	it := plan.DriftItem{ID: r.ID, Type: r.Type, Gen: r.Gen, Status: r.Status, Physical: r.Physical}
+	it := plan.DriftItem{ID: r.ID, Type: r.Type, Gen: r.Gen, Status: r.Status, Physical: r.Physical, Construct: r.Construct}
 	p, ok := m.env.Cloud.Provider(r.Type)
 	switch {
 	case !ok:

@@ -84,6 +84,7 @@ type Finding struct {
 	Class    resource.Class `json:"class"`
 	Status   record.Status  `json:"status"`
 	Entered  string         `json:"entered,omitempty"` // an ID that the user typed
+	Naming
 
 	Row     string       `json:"row"` // "2", "1b", "a"
 	Verdict verdict.Kind `json:"verdict"`

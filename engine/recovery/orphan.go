@@ -39,6 +39,7 @@ type Orphan struct {
 	Why      string         `json:"why"`
 	Physical string         `json:"physical,omitempty"` // empty for a tombstone, whose key needs the schema
 	Since    time.Time      `json:"since"`              // the last write, local clock
+	Naming
 
 	Record    *record.Record    `json:"-"`
 	Tombstone *record.Tombstone `json:"-"` // one of both

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -52,7 +53,7 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 			if slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g[it.ID][need] }) {
 				continue // the user has already refused this resource
 			}
-			yes, err := s.confirm(ctx, grantQuestion(grant, it), it.ID)
+			yes, err := s.confirm(ctx, grantQuestion(grant, it, s.names), s.names.Typed(it.ID))
 			if err != nil {
 				return err
 			}
@@ -67,7 +68,7 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 
 func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, grant plan.Grant) error {
 	items := g.Lacking(p, grant)
-	ids := lists.Map(items, func(it *plan.Item) string { return it.ID })
+	ids := lists.Map(items, func(it *plan.Item) string { return s.names.Typed(it.ID) })
 	n := len(ids)
 	if n == 0 {
 		return nil
@@ -87,14 +88,20 @@ func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, 
 		all = strconv.Itoa(n)
 	}
 	picked, err := s.confirmSome(ctx, question, all, ids)
-	for _, id := range picked {
-		g.Give(id, grant)
+	chosen := map[string]bool{}
+	for _, name := range picked {
+		chosen[name] = true
+	}
+	for _, it := range items {
+		if chosen[s.names.Typed(it.ID)] {
+			g.Give(it.ID, grant)
+		}
 	}
 	return err
 }
 
-func grantQuestion(grant plan.Grant, it *plan.Item) string {
-	name := it.ID + " (" + it.ExistingID() + ")"
+func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
+	name := table.Of(it.ID) + " (" + it.ExistingID() + ")"
 	switch grant {
 	case plan.GrantReplace:
 		return fmt.Sprintf("Replace %s? %s", name, it.OldFate)
@@ -103,11 +110,11 @@ func grantQuestion(grant plan.Grant, it *plan.Item) string {
 	case plan.GrantAdopt:
 		return fmt.Sprintf("Take over %s? Nothing proves that it is yours.", name)
 	case plan.GrantReclaim:
-		return fmt.Sprintf("Reclaim %s? %s", name, it.Detail)
+		return fmt.Sprintf("Reclaim %s? %s", name, table.In(it.Detail))
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:
-		return dataQuestion(it.ID, it.ExistingID(), it.Loss)
+		return dataQuestion(table.Of(it.ID), it.ExistingID(), it.Loss)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/names"
 	"reclaim/engine/support/trace"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
@@ -66,6 +67,7 @@ type session struct {
 	args  []string
 	opt   options
 	rep   reply
+	names *names.Table // of the stack at hand, for messages and questions; may be nil
 
 	in          *bufio.Scanner
 	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
@@ -124,5 +126,5 @@ func (s *session) interactive() bool { return s.Terminal.In && s.Terminal.Out &&
 
 // note writes a message to stderr.
 func (s *session) note(format string, args ...any) {
-	fmt.Fprintln(s.Stderr, "reclaim: "+strings.Join(clean.Lines(fmt.Sprintf(format, args...)), "\n"))
+	fmt.Fprintln(s.Stderr, "reclaim: "+strings.Join(clean.Lines(s.names.In(fmt.Sprintf(format, args...))), "\n"))
 }

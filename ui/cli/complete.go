@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -76,6 +77,14 @@ func (c *completion) add(word, description string) {
 	}
 }
 
+// addResource offers a resource's name, or its logical ID once only that fits what is typed.
+func (c *completion) addResource(table *names.Table, id, description string) {
+	if name := table.Typed(id); strings.HasPrefix(name, c.typed) {
+		id = name
+	}
+	c.add(id, description)
+}
+
 func (c *completion) addAll(kind string) {
 	switch kind {
 	case strings.ToLower(kind):
@@ -127,14 +136,15 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 		}
 	case "ID":
 		state, _ := c.app.State(c.ctx, id)
+		table := state.Names()
 		for _, r := range state.Records {
-			c.add(r.ID, r.Type+of)
+			c.addResource(table, r.ID, r.Type+of)
 		}
 		for _, bad := range state.Unreadable {
 			c.add(bad.ID, "cannot be read")
 		}
 		for _, note := range state.Notes {
-			c.add(note.ID, "note: "+words.WhyDropped(note.Why))
+			c.addResource(table, note.ID, "note: "+words.WhyDropped(note.Why))
 		}
 	case "FINGERPRINT", "DEPLOY":
 		if p, _ := c.app.LastPlan(c.ctx, id); p != nil && (kind != "DEPLOY" || p.Verb == plan.VerbDeploy) {
@@ -142,9 +152,11 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 		}
 	case "CHANGE":
 		p, _ := c.app.LastPlan(c.ctx, id)
-		for _, it := range cmp.Or(p, &plan.Plan{}).Items {
+		p = cmp.Or(p, &plan.Plan{})
+		table := p.Names()
+		for _, it := range p.Items {
 			if it.CanRun() {
-				c.add(it.ID, string(it.Action)+" "+it.Type)
+				c.addResource(table, it.ID, string(it.Action)+" "+it.Type)
 			}
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
@@ -94,10 +95,11 @@ func (c *consent) giveReclaims(p *plan.Plan, g deploy.Grants) error {
 // dropSpentApprovals lets the same command run again after a kill, when some of what it names is gone. A typo stays an error,
 // except for a throwaway stack, whose deploy may have ended early. This can only approve less.
 func (s *session) dropSpentApprovals(ctx context.Context, p *plan.Plan) {
-	removed := sync.OnceValue(func() map[string]bool { return s.app.RemovedIDs(ctx, p.Stack) })
+	present := sync.OnceValue(p.Names)
+	removed := sync.OnceValue(func() *names.Table { return s.app.RemovedNames(ctx, p.Stack) })
 	for _, ids := range []*[]string{&s.opt.deletes, &s.opt.losses, &s.opt.probablyYours} {
 		*ids = lists.Filter(*ids, func(id string) bool {
-			spent := id != "*" && p.Item(id, 0) == nil && (s.app.Throwaway || removed()[id])
+			spent := id != "*" && present().Lookup(id) == nil && (s.app.Throwaway || removed().Lookup(id) != nil)
 			if spent {
 				s.note("%v", p.NoSuchItem("skipping the approval of", id))
 			}
@@ -112,9 +114,9 @@ func (s *session) dropSpentSelection(ctx context.Context, p *plan.Plan) (allSpen
 		return false
 	}
 	_, unknown := p.WithDependencies(s.opt.Only)
-	removed := sync.OnceValue(func() map[string]bool { return s.app.RemovedIDs(ctx, p.Stack) })
+	removed := sync.OnceValue(func() *names.Table { return s.app.RemovedNames(ctx, p.Stack) })
 	s.opt.Only = lists.Filter(s.opt.Only, func(id string) bool {
-		spent := slices.Contains(unknown, id) && removed()[id]
+		spent := slices.Contains(unknown, id) && len(removed().Lookup(id))+len(removed().Under(id)) > 0
 		if spent {
 			s.note("--only %s: it is removed already", id)
 		}
@@ -129,6 +131,13 @@ var grantEffects = map[plan.Grant]string{
 
 // grants returns what the flags allow of a plan. Needless approvals only get a note, because pipelines repeat their flags.
 func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
+	s.names = p.Names()
+	mayUse := func(id string, grant plan.Grant) bool {
+		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
+	}
+	if err := s.opt.resolveNames(s.names, mayUse); err != nil {
+		return nil, err
+	}
 	given, err := s.opt.grants(p)
 	if err != nil {
 		return nil, err

@@ -103,7 +103,7 @@ func (s *session) orphanEntry(o orphanJSON) entry {
 		resolve := s.call(resolveCommand, options{gen: o.Gen}, o.Stack, o.ID, to)
 		return entry{describe.Resolution(action.Kind(to)).Row, func(ctx context.Context) error { return cmp.Or(resolve(ctx), errBack) }}
 	})
-	return entry{fmt.Sprintf("resolve %s, version %d", o.ID, o.Gen), s.submenu(func(context.Context) ([]entry, error) {
+	return entry{fmt.Sprintf("resolve %s, version %d", o.Label(), o.Gen), s.submenu(func(context.Context) ([]entry, error) {
 		s.rep.text = s.page().Orphans([]app.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
 		return answers, nil
 	})}
@@ -123,8 +123,9 @@ func (s *session) historyMenu(stack string) step {
 
 func (s *session) resourcesMenu(stack string) step {
 	return listing(s, s.call(stateListCommand, options{}, stack), func(j recordsJSON) []entry {
+		table := record.Names(j.Records)
 		records := slices.CompactFunc(j.Records, func(a, b record.Record) bool { return a.ID == b.ID }) // one entry shows all versions
-		return lists.Map(records, func(r record.Record) entry { return s.entry(r.ID+", "+r.Type, stateShowCommand, stack, r.ID) })
+		return lists.Map(records, func(r record.Record) entry { return s.entry(table.Of(r.ID)+", "+r.Type, stateShowCommand, stack, r.ID) })
 	})
 }
 

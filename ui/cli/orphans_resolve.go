@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 )
@@ -32,14 +33,15 @@ Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
 var resolutions = []string{"reclaim", "delete", "forget"}
 
 func (s *session) resolveOrphan(ctx context.Context) error {
-	stack, id, to := s.arg(0), s.arg(1), cmp.Or(choiceAliases[s.arg(2)], action.Kind(s.arg(2)))
+	to := cmp.Or(choiceAliases[s.arg(2)], action.Kind(s.arg(2)))
 	if !slices.Contains(resolutions, string(to)) {
 		return oneOf("orphans resolve", s.arg(2), resolutions...)
 	}
-	list, err := s.findOrphan(ctx, stack, id)
+	list, err := s.findOrphan(ctx, s.arg(0), s.arg(1))
 	if err != nil {
 		return err
 	}
+	id := list.Orphans[0].ID
 	i := slices.IndexFunc(list.Orphans, func(one app.Orphan) bool { return one.Tombstone == nil })
 	if i < 0 {
 		return s.resolveNotes(ctx, list, to)
@@ -59,7 +61,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 }
 
 // findOrphan returns the record and notes of one version of a resource.
-func (s *session) findOrphan(ctx context.Context, stack, id string) (*app.OrphanList, error) {
+func (s *session) findOrphan(ctx context.Context, stack, name string) (*app.OrphanList, error) {
 	stackID, err := s.stack(ctx, stack)
 	if err == nil {
 		err = s.app.CheckUnlocked(ctx, stackID)
@@ -68,6 +70,10 @@ func (s *session) findOrphan(ctx context.Context, stack, id string) (*app.Orphan
 		return nil, err
 	}
 	list, err := s.findOrphans(ctx, stack)
+	if err != nil {
+		return nil, err
+	}
+	id, err := s.resolveOrphanName(list, name)
 	if err != nil {
 		return nil, err
 	}
@@ -90,6 +96,21 @@ func (s *session) findOrphan(ctx context.Context, stack, id string) (*app.Orphan
 	return list, nil
 }
 
+// resolveOrphanName returns the logical ID that a name means, and resolves the flags that approve its delete.
+func (s *session) resolveOrphanName(list *app.OrphanList, name string) (string, error) {
+	all := slices.Concat(list.Orphans, list.Late, list.Unconfirmed)
+	if len(all) == 0 {
+		return name, nil
+	}
+	s.names = all[0].Names
+	isOrphan := func(id string) bool { return slices.ContainsFunc(all, func(o app.Orphan) bool { return o.ID == id }) }
+	id, err := s.names.Resolve(name, isOrphan)
+	if err != nil {
+		return "", err
+	}
+	return id, s.opt.resolveNames(s.names, func(other string, _ plan.Grant) bool { return other == id })
+}
+
 func (s *session) deleteOrphan(ctx context.Context, list *app.OrphanList, ref record.Ref) error {
 	c, err := s.app.PlanOrphanRemoval(ctx, list, ref)
 	if err != nil {
@@ -101,7 +122,7 @@ func (s *session) deleteOrphan(ctx context.Context, list *app.OrphanList, ref re
 func (s *session) resolveNotes(ctx context.Context, list *app.OrphanList, to action.Kind) error {
 	check, err := s.app.CheckNotes(ctx, list.Orphans, to)
 	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
-	id := list.Orphans[0].ID
+	id := s.names.Typed(list.Orphans[0].ID)
 	approve := func(question string) error { return s.requireYes(ctx, list.Stack.Scope, question, id) }
 	switch {
 	case err != nil:
@@ -133,7 +154,7 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 	case !s.interactive() && data != "" && !slices.Contains(s.opt.losses, id):
 		return app.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
 	case !allowed:
-		if err := s.require(ctx, "Delete "+id+"? This cannot be undone.", id, errNotApproved); err != nil {
+		if err := s.require(ctx, "Delete "+note.Label()+"? This cannot be undone.", s.names.Typed(id), errNotApproved); err != nil {
 			return err
 		}
 		s.opt.deletes = append(s.opt.deletes, id)

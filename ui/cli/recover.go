@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 )
 
@@ -42,6 +43,11 @@ type evidence struct {
 	unreachable error // why AWS could not be asked
 }
 
+// isAbout reports whether a resource is uncertain, so that any approval may matter for it.
+func (e *evidence) isAbout(id string, _ plan.Grant) bool {
+	return slices.ContainsFunc(e.findings, func(f recovery.Finding) bool { return f.ID == id })
+}
+
 type evidenceJSON struct {
 	Lock     *app.Lock          `json:"hold"`
 	Checked  bool               `json:"looked"` // false: from the store alone
@@ -52,6 +58,10 @@ type evidenceJSON struct {
 func (s *session) recover(ctx context.Context, id record.StackID) error {
 	automatic := s.opt.yes && len(s.opt.decide) == 0 // then the run itself asks AWS, under the lock
 	e, err := s.gatherEvidence(ctx, id, !automatic)
+	if err == nil && len(e.findings) > 0 {
+		s.names = e.findings[0].Names
+		err = s.opt.resolveNames(s.names, e.isAbout)
+	}
 	switch {
 	case err != nil:
 		return err
@@ -126,7 +136,7 @@ func (s *session) nextAfterEvidence(ctx context.Context, e *evidence) []string {
 	}
 	for _, f := range e.findings {
 		if choices := offeredChoices(&f); !f.Auto && choices != "" {
-			next = append(next, s.app.Line(slices.Concat(args, scope, []string{"--decide", f.ID + "=CHOICE"})...)+"  # CHOICE: "+choices)
+			next = append(next, s.app.Line(slices.Concat(args, scope, []string{"--decide", f.Names.Typed(f.ID) + "=CHOICE"})...)+"  # CHOICE: "+choices)
 		}
 	}
 	return next

@@ -38,7 +38,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 			continue
 		}
 		r.Decide = append(r.Decide, s.app.Decision(f, *option))
-		answers = append(answers, f.ID+"="+text.Choice(option.Choice, option.Physical))
+		answers = append(answers, f.Label()+"="+text.Choice(option.Choice, option.Physical))
 		if err := s.askDataLoss(ctx, f.ID, option, r); err != nil {
 			return err
 		}
@@ -116,13 +116,13 @@ func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice
 		return nil, fmt.Errorf("type the number of an answer. %w", err)
 	}
 	if choice == action.Replace { // keeping and replacing are approved separately (S16)
-		if yes, err := s.confirm(ctx, fmt.Sprintf("1 of 2: keep %s as %s first?", o.Physical, f.ID), "yes"); !yes {
+		if yes, err := s.confirm(ctx, fmt.Sprintf("1 of 2: keep %s as %s first?", o.Physical, f.Label()), "yes"); !yes {
 			return nil, err
 		}
 	}
 	if o.Typed != "" || choice == action.Replace || choice == action.Delete || choice == action.Adopt {
-		question := fmt.Sprintf("%s: %s. %s", f.ID, text.Choice(choice, o.Physical), describe.Option(f, o).Full)
-		if yes, err := s.confirm(ctx, question, cmp.Or(o.Typed, f.ID)); !yes {
+		question := fmt.Sprintf("%s: %s. %s", f.Label(), text.Choice(choice, o.Physical), describe.Option(f, o).Full)
+		if yes, err := s.confirm(ctx, question, cmp.Or(o.Typed, s.names.Typed(f.ID))); !yes {
 			return nil, err
 		}
 	}
@@ -134,7 +134,7 @@ func (s *session) askDataLoss(ctx context.Context, id string, o *recovery.Option
 	if o.Data == "" || slices.Contains(r.AllowDataLoss, id) {
 		return nil
 	}
-	yes, err := s.confirm(ctx, dataQuestion(id, o.Physical, o.Data), id)
+	yes, err := s.confirm(ctx, dataQuestion(s.names.Of(id), o.Physical, o.Data), s.names.Typed(id))
 	if yes {
 		r.AllowDataLoss = append(r.AllowDataLoss, id)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -72,8 +73,13 @@ func (s *session) stateShow(ctx context.Context) error {
 	if len(s.args) == 2 {
 		stack, name = s.arg(0), s.arg(1)
 	}
-	found, err := s.records(ctx, stack, func(record.StackID, app.State) {})
-	found.Records = slices.DeleteFunc(found.Records, func(r record.Record) bool { return r.ID != name })
+	tables := map[record.StackID]*names.Table{}
+	meant := map[record.StackID][]string{}
+	found, err := s.records(ctx, stack, func(id record.StackID, state app.State) {
+		tables[id] = state.Names()
+		meant[id] = tables[id].Lookup(name)
+	})
+	found.Records = slices.DeleteFunc(found.Records, func(r record.Record) bool { return !slices.Contains(meant[r.Stack], r.ID) })
 	stacks := slices.Compact(lists.Map(found.Records, func(r record.Record) string { return r.Stack.String() }))
 	switch {
 	case err != nil:
@@ -85,7 +91,7 @@ func (s *session) stateShow(ctx context.Context) error {
 	}
 	s.rep.stack, s.rep.result = stacks[0], found
 	for _, r := range found.Records {
-		s.rep.text += s.page().Record(&r)
+		s.rep.text += s.page().Record(&r, tables[r.Stack])
 	}
 	return nil
 }

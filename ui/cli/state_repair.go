@@ -39,7 +39,11 @@ func (s *session) stateForget(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	s.rep.result, s.rep.text = forgottenJSON{Forgotten: f}, s.page().Forgets(f)
-	if err := s.requireName(ctx, "--allow-forget", fmt.Sprintf("Forget %s %s for good?", f.What, f.ID), f.ID); err != nil {
+	name := f.Names.Typed(f.ID)
+	if slices.Equal(f.Names.Lookup(s.opt.allow), []string{f.ID}) {
+		s.opt.allow = name
+	}
+	if err := s.requireName(ctx, "--allow-forget", fmt.Sprintf("Forget %s %s for good?", f.What, name), name); err != nil {
 		return err
 	}
 	return s.forget(ctx, f)

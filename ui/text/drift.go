@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -16,16 +17,17 @@ import (
 func (pg Page) Drift(d *plan.Drift, next []string) string {
 	w := pg.open()
 	w.line(bold, "drift  "+d.Stack.String())
-	w.notes(d.Notes)
+	table := d.Names()
+	w.notes(lists.Map(d.Notes, table.In))
 	var counts []string
 	var outside []outsider
 	var managed []managedValue
 	for _, state := range plan.DriftStates() {
 		items := lists.Where(d.Items, func(it *plan.DriftItem) bool { return it.State == state })
 		for _, it := range items {
-			w.drifted(it)
-			outside = addOutsider(outside, it.ID, it.Type, it.Fields)
-			managed = addManaged(managed, it.ID, describe.Managed(it.Fields))
+			w.drifted(it, table)
+			outside = addOutsider(outside, table.Of(it.ID), it.Type, it.Fields)
+			managed = addManaged(managed, table.Of(it.ID), describe.Managed(it.Fields))
 		}
 		count := fmt.Sprint(len(items), " ", state)
 		if state == verdict.DriftNone && len(items) == len(d.Items) {
@@ -42,13 +44,13 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 
 var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn}
 
-func (w *page) drifted(it *plan.DriftItem) {
+func (w *page) drifted(it *plan.DriftItem, table *names.Table) {
 	if (it.State == verdict.DriftNone || it.State == verdict.DriftOutside) && !w.All {
 		return
 	}
 	w.blank()
-	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), words.Join("  ", it.ID, it.Type, it.Physical))
-	w.para(3, plain, it.Detail)
+	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), words.Join("  ", table.Of(it.ID), it.Type, it.Physical))
+	w.para(3, plain, table.In(it.Detail))
 	// Drift goes from what was deployed to what is there now, the reverse of a plan.
 	reversed := lists.Map(describe.FieldChanges(it.Fields), func(c describe.Change) describe.Change {
 		f := *c.Field
@@ -70,8 +72,9 @@ func OutsideCount(n int) string {
 }
 
 func outsideOf(p *plan.Plan) (list []outsider) {
+	table := p.Names()
 	for i := range p.Items {
-		list = addOutsider(list, p.Items[i].ID, p.Items[i].Type, p.Items[i].Fields)
+		list = addOutsider(list, table.Of(p.Items[i].ID), p.Items[i].Type, p.Items[i].Fields)
 	}
 	return list
 }
@@ -120,8 +123,9 @@ func (w *page) listOutside(list []outsider) bool {
 func (pg Page) Accepting(d *plan.Drift) string {
 	w := pg.open()
 	var outside []outsider
+	table := d.Names()
 	for _, it := range d.SetOutside() {
-		outside = addOutsider(outside, it.ID, it.Type, it.Fields)
+		outside = addOutsider(outside, table.Of(it.ID), it.Type, it.Fields)
 	}
 	w.listOutside(outside)
 	return w.String()

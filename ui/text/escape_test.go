@@ -49,7 +49,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	pg := Page{All: true, Now: noon}
 	for page, got := range map[string]string{
 		"plan": pg.Plan(p, []string{evil}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
-		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec),
+		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
 		"status":  pg.Status([]app.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
 		"outcome": pg.Outcome(&deploy.Outcome{Summary: evil, Emergency: evil,

@@ -27,7 +27,7 @@ func (pg Page) Findings(stack record.StackID, lock *app.Lock, list []recovery.Fi
 	rule := w.sign(strings.Repeat("-", w.width()), "")
 	summary := [][]string{{"RESOURCE", "FINDING", "WITH --yes"}}
 	for _, group := range foldFindings(list) {
-		f, ids := &list[group[0]], lists.Map(group, func(i int) string { return list[i].ID })
+		f, ids := &list[group[0]], lists.Map(group, func(i int) string { return list[i].Label() })
 		w.line(plain, rule)
 		w.b.WriteString(pg.Finding(f, group[0]+1, len(list)))
 		if len(ids) > 1 {
@@ -75,8 +75,8 @@ func foldFindings(list []recovery.Finding) (groups [][]int) {
 // Finding shows one uncertain create in full, as number n of total.
 func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	w := pg.open()
-	w.line(bold, f.ID, fmt.Sprintf("  %s  %s  (%d of %d)", words.Noun(f.Type), describe.Finding(f).Row, n, total))
-	w.para(2, bold, f.Summary)
+	w.line(bold, f.Label(), fmt.Sprintf("  %s  %s  (%d of %d)", words.Noun(f.Type), describe.Finding(f).Row, n, total))
+	w.para(2, bold, f.Names.In(f.Summary))
 	w.facts(2, 9).add("name", f.Physical)
 	w.para(2, plain, when(!f.Until.IsZero(), "It is checked again after "+words.Stamp(f.Until)+"."))
 	w.section(plain, "IS IT YOURS?")
@@ -99,7 +99,7 @@ func (pg Page) Question(f *recovery.Finding, n, total int, inFull bool) string {
 	if inFull {
 		w.b.WriteString(pg.Finding(f, n, total))
 	} else {
-		w.linef("%d of %d. %s, %s. %s", n, total, f.ID, words.Noun(f.Type), f.Summary)
+		w.linef("%d of %d. %s, %s. %s", n, total, f.Label(), words.Noun(f.Type), f.Names.In(f.Summary))
 		for _, c := range f.Candidates {
 			differences := lists.Map(describe.FieldChanges(c.Fields), func(c describe.Change) string { return c.Label + " is different" })
 			against := words.Join(", ", append(differences, strings.TrimSuffix(c.StrikeWhy, "."))...)

@@ -61,7 +61,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"record.golden": pg.Record(&record.Record{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Rev: 4, Seq: 119,
 			Status: record.Creating, Intent: &record.Intent{Nonce: "5f0ea1", Execution: "e-9c41", At: noon,
 				Attempts: []record.Attempt{{N: 1, Execution: "e-9c41", SentAt: noon, Outcome: verdict.Sent}}},
-			Params: value.Map{"Path": value.Of("/"), "Secret": value.HashOf("ff")}, DependsOn: []record.Ref{{ID: "Bundle", Gen: 2}}}),
+			Params: value.Map{"Path": value.Of("/"), "Secret": value.HashOf("ff")}, DependsOn: []record.Ref{{ID: "Bundle", Gen: 2}}}, nil),
 		"types.golden": pg.Types([]*resource.Schema{sampleSchema()}, 8),
 		"type.golden":  pg.Type(sampleSchema()),
 	} {

@@ -24,6 +24,9 @@ type GraphNode struct {
 	Type      string      `json:"type"`
 	Action    action.Kind `json:"action"`
 	LosesData bool        `json:"losesData"`
+	Construct string      `json:"construct,omitempty"`
+
+	Name string `json:"-"`
 }
 
 // GraphOf draws all resources of a plan, or only those that change and their direct dependencies.
@@ -36,8 +39,9 @@ func GraphOf(p *plan.Plan, changesOnly bool) Graph {
 	}
 	items := lists.Where(p.Items, func(it *plan.Item) bool { return !changesOnly || changes(it) || needed[it.ID] })
 	g, index := Graph{[]GraphNode{}, [][2]int{}}, map[string]int{}
+	table := p.Names()
 	for i, it := range items {
-		g.Nodes = append(g.Nodes, GraphNode{it.ID, it.Type, it.Action, losesData(it)})
+		g.Nodes = append(g.Nodes, GraphNode{it.ID, it.Type, it.Action, losesData(it), it.Construct, table.Of(it.ID)})
 		if _, seen := index[it.ID]; !seen { // old versions come after the current one
 			index[it.ID] = i
 		}
@@ -71,7 +75,7 @@ func (g Graph) Mermaid() string {
 	var b strings.Builder
 	b.WriteString("flowchart LR\n")
 	for i, n := range g.Nodes {
-		fmt.Fprintf(&b, "  n%d[\"%s (%s)\"]\n  style n%d stroke:%s\n", i, label(n.ID), label(n.caption()), i, n.color())
+		fmt.Fprintf(&b, "  n%d[\"%s (%s)\"]\n  style n%d stroke:%s\n", i, label(n.Name), label(n.caption()), i, n.color())
 	}
 	for _, e := range g.Edges {
 		fmt.Fprintf(&b, "  n%d --> n%d\n", e[0], e[1])
@@ -84,7 +88,7 @@ func (g Graph) DOT() string {
 	var b strings.Builder
 	b.WriteString("digraph plan {\n  rankdir=LR\n  node [shape=box]\n")
 	for i, n := range g.Nodes {
-		fmt.Fprintf(&b, "  n%d [label=\"%s\\n%s\", color=%q]\n", i, label(n.ID), label(n.caption()), n.color())
+		fmt.Fprintf(&b, "  n%d [label=\"%s\\n%s\", color=%q]\n", i, label(n.Name), label(n.caption()), n.color())
 	}
 	for _, e := range g.Edges {
 		fmt.Fprintf(&b, "  n%d -> n%d\n", e[0], e[1])
@@ -92,10 +96,10 @@ func (g Graph) DOT() string {
 	return b.String() + "}\n"
 }
 
-// label keeps only characters that mean nothing to Mermaid, DOT, Markdown or a terminal. Valid IDs have no others.
+// label keeps only characters that mean nothing to Mermaid, DOT, Markdown or a terminal.
 func label(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" ,/-", r)) {
+		if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" ,/-._:@", r)) {
 			return r
 		}
 		return '?'

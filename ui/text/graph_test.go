@@ -16,7 +16,10 @@ func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 		{ID: "Role", Action: action.Noop},
 		{ID: "Table", Action: action.Replace, DependsOn: []string{"Role"}, Needs: []plan.Grant{plan.GrantDataLoss}},
 	}}
-	want := Graph{[]GraphNode{{ID: "Role", Action: action.Noop}, {ID: "Table", Action: action.Replace, LosesData: true}}, [][2]int{{0, 1}}}
+	want := Graph{[]GraphNode{
+		{ID: "Role", Name: "Role", Action: action.Noop},
+		{ID: "Table", Name: "Table", Action: action.Replace, LosesData: true},
+	}, [][2]int{{0, 1}}}
 	if d := cmp.Diff(want, GraphOf(p, true)); d != "" {
 		t.Error(d)
 	}
@@ -30,7 +33,7 @@ func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 
 func TestANameCannotLeaveItsLabel(t *testing.T) {
 	name := "a\"]\n```<b>\\\x1b"
-	g := Graph{Nodes: []GraphNode{{ID: name, Type: name}}}
+	g := Graph{Nodes: []GraphNode{{Name: name, Type: name}}}
 	for picture, quotes := range map[string]int{g.Mermaid(): 2, g.DOT(): 4} {
 		if strings.ContainsAny(picture, "`<\x1b") || strings.Count(picture, `"`) != quotes {
 			t.Errorf("%q", picture)

@@ -27,7 +27,8 @@ func (pg Page) Import(stack record.StackID, p *plan.Plan, files []string, letsGo
 
 func (w *page) imported(p *plan.Plan) {
 	w.blank()
-	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{it.ID, words.Noun(it.Type), it.ExistingID()} }))
+	table := p.Names()
+	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{table.Of(it.ID), words.Noun(it.Type), it.ExistingID()} }))
 	w.blank()
 	if p.Counts()[action.Noop] < len(p.Items) {
 		w.write("The next deploy would do this:\n" + w.Plan(p, nil))

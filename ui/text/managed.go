@@ -21,8 +21,9 @@ func addManaged(list []managedValue, id string, fields []*diff.Field) []managedV
 }
 
 func managedOf(p *plan.Plan) (list []managedValue) {
+	table := p.Names()
 	for i := range p.Items {
-		list = addManaged(list, p.Items[i].ID, describe.LeftAlone(&p.Items[i]))
+		list = addManaged(list, table.Of(p.Items[i].ID), describe.LeftAlone(&p.Items[i]))
 	}
 	return list
 }

@@ -21,8 +21,8 @@ func (pg Page) Orphans(list []app.Orphan, hidden int, next []string) string {
 	w.para(0, plain, when(len(list) == 0, "No orphans."))
 	f := w.facts(2, 7)
 	for _, o := range list {
-		w.line(bold, o.ID, fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, words.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
-		f.add("why", o.Why)
+		w.line(bold, o.Label(), fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, words.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
+		f.add("why", o.Names.In(o.Why))
 		f.add("since", words.Age(w.Now, o.Since))
 		f.add("name", o.Physical)
 		if o.Seen == nil {
@@ -32,7 +32,7 @@ func (pg Page) Orphans(list []app.Orphan, hidden int, next []string) string {
 		if o.Seen.Unproven {
 			t = warn
 		}
-		f.toned(t, "now", o.Seen.Summary)
+		f.toned(t, "now", o.Names.In(o.Seen.Summary))
 		for _, c := range o.Next {
 			f.commands("next", c)
 		}
@@ -47,7 +47,7 @@ func (pg Page) ClearedNotes(notes []app.Orphan, alone bool) string {
 	w := pg.open()
 	w.para(0, good, when(alone && len(notes) > 0, "Nothing is left over, and there is nothing to do."))
 	for _, o := range notes {
-		w.para(0, plain, fmt.Sprintf("%s of %s is deleted. A note only watches in case a request to create it runs late.", o.ID, o.Stack.Name))
+		w.para(0, plain, fmt.Sprintf("%s of %s is deleted. A note only watches in case a request to create it runs late.", o.Label(), o.Stack.Name))
 		w.facts(2, 19).commands("to stop watching:", o.Next...)
 	}
 	return w.String()

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
@@ -23,7 +24,7 @@ func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, 
 	}
 	some := lists.Filter(list, func(r record.Record) bool { return statusOf(&r) != describe.Status(record.Created) })
 	w := pg.open()
-	w.records(some, unusable)
+	w.records(some, unusable, record.Names(list))
 	w.linef("%d created; %s lists them", len(list)-len(some), all)
 	return w.String()
 }
@@ -32,14 +33,14 @@ func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, 
 func (pg Page) Records(list []record.Record, unusable []record.BadRecord) string {
 	w := pg.open()
 	w.para(0, plain, when(len(list) == 0, "No records."))
-	w.records(list, unusable)
+	w.records(list, unusable, record.Names(list))
 	return w.String()
 }
 
-func (w *page) records(list []record.Record, unusable []record.BadRecord) {
+func (w *page) records(list []record.Record, unusable []record.BadRecord, table *names.Table) {
 	rows := [][]string{{"ID", "VERSION", "STATUS", "TYPE", "PHYSICAL"}}
 	for _, r := range list {
-		rows = append(rows, []string{r.ID, fmt.Sprint(r.Gen), statusOf(&r), r.Type, w.or(r.Physical)})
+		rows = append(rows, []string{table.Of(r.ID), fmt.Sprint(r.Gen), statusOf(&r), r.Type, w.or(r.Physical)})
 	}
 	if len(list) > 0 {
 		w.table(0, rows)
@@ -58,10 +59,11 @@ func statusOf(r *record.Record) string {
 }
 
 // Record shows all of one version of a resource.
-func (pg Page) Record(r *record.Record) string {
+func (pg Page) Record(r *record.Record, table *names.Table) string {
 	w := pg.open()
-	w.line(bold, fmt.Sprintf("%s  version %d", r.ID, r.Gen))
+	w.line(bold, fmt.Sprintf("%s  version %d", table.Of(r.ID), r.Gen))
 	f := w.facts(2, 16)
+	f.add("logical ID", when(table.Of(r.ID) != r.ID, r.ID))
 	f.add("stack", r.Stack.String())
 	f.add("type", r.Type)
 	f.add("status", describe.Status(r.Status))
@@ -72,7 +74,8 @@ func (pg Page) Record(r *record.Record) string {
 	f.addf("revision", "%d (step %d)", r.Rev, r.Seq)
 	f.add("updated", when(!r.UpdatedAt.IsZero(), words.Stamp(r.UpdatedAt)))
 	f.add("made by", r.CreatedBy)
-	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", d.ID, d.Gen) })...))
+	version := func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", table.Of(d.ID), d.Gen) }
+	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, version)...))
 	f.add("on delete", r.DeletionPolicy)
 	f.add("on replace", r.UpdateReplacePolicy)
 	f.add("note", r.Note)
@@ -128,14 +131,14 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 // Forgets shows what is about to be forgotten.
 func (pg Page) Forgets(gone *app.Forgetting) string {
 	w := pg.open()
-	w.line(bad, "forget", fmt.Sprintf("  %s  %s  version %d", gone.What, gone.ID, gone.Gen))
+	w.line(bad, "forget", fmt.Sprintf("  %s  %s  version %d", gone.What, gone.Names.Of(gone.ID), gone.Gen))
 	f := w.facts(2, 11)
 	f.add("stack", gone.Stack.String())
 	for _, fact := range gone.Facts {
 		f.add(fact.Name, fact.Text)
 	}
 	for _, loss := range gone.Lost {
-		f.toned(warn, "lost", loss)
+		f.toned(warn, "lost", gone.Names.In(loss))
 	}
 	return w.String()
 }

@@ -41,8 +41,8 @@ func (pg Page) stack(s app.Status) string {
 		return fmt.Sprint(s.Counts[status], " ", cmp.Or(when(idle, uncompared), describe.Status(status)))
 	}
 	f.add("records", cmp.Or(strings.Join(lists.Map(slices.Sorted(maps.Keys(s.Counts)), count), ", "), "none"))
-	f.toned(bad, "uncertain", strings.Join(s.Uncertain, ", "))
-	f.toned(warn, "refused", when(len(s.Refused) > 0, strings.Join(s.Refused, ", ")+": not created; the next deploy tries again"))
+	f.toned(bad, "uncertain", strings.Join(s.Names.OfEach(s.Uncertain), ", "))
+	f.toned(warn, "refused", when(len(s.Refused) > 0, strings.Join(s.Names.OfEach(s.Refused), ", ")+": not created; the next deploy tries again"))
 	f.toned(warn, "import", when(s.HalfImported, "unfinished: CloudFormation still manages this stack too"))
 	f.toned(warn, "app", when(s.Removed, "no longer has this stack, unless other context values add it"))
 	f.add("deleted", when(s.Unconfirmed > 0, words.Count(s.Unconfirmed, "resource")+", to be confirmed by the next run"))

@@ -94,17 +94,18 @@ func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error)
 func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	note, state, task := cmp.Or(o.Tombstone, &record.Tombstone{}), o.Seen.State, refKey(o.Stack, o.ID, o.Gen)
 	t := &topic{orphan: o, Text: describe.Orphan(&o.Orphan, &o.Seen), key: fmt.Sprint(task, "/", note.Seq), task: task,
-		id: o.ID, typ: o.Type, physical: o.Name(), group: unclear, facts: o.Facts(), answers: s.answersOf(o),
+		id: o.ID, name: o.Label(), typ: o.Type, physical: o.Name(), group: unclear, facts: o.Facts(), answers: s.answersOf(o),
 		terms: fmt.Sprintf("stack:%s status:%s seen:%s", o.Stack, o.Status, state),
 		fold:  when(state == verdict.OrphanAbsent && slices.Contains(o.Allowed, action.Forget), fmt.Sprint(o.Stack, o.Type))}
 	if len(o.Users) > 0 {
-		t.Row, t.Full = "still used by "+some(o.Users), "Still used by "+some(o.Users)+". Deploy the stack first."
+		users := some(o.Names.OfEach(o.Users))
+		t.Row, t.Full = "still used by "+users, "Still used by "+users+". Deploy the stack first."
 	}
 	switch {
 	case o.Kind == recovery.OrphanUnfinished:
 		t.group = unfinished
 	case copied(o):
-		t.group, t.Row, t.Full = strangers, "probably a copy", "Probably somebody's copy: "+note.Who+" chose another one as "+o.ID+"."
+		t.group, t.Row, t.Full = strangers, "probably a copy", "Probably somebody's copy: "+note.Who+" chose another one as "+o.Label()+"."
 	case note.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group, t.Row, t.Full = gone, "deleted", note.Who+" deleted it. Nothing to do: this note only watches for a late create."
 		t.chosen = t.answerTo(action.Later, "")
@@ -132,7 +133,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a := &answer{alias: row.alias, sign: row.sign, section: row.section}
 		a.Key, a.Text, a.Option = row.number, s.effect(o, row.to), recovery.Option{Choice: row.to, Physical: o.Name()}
 		// Another copy of the store may manage what is known only by a note.
-		a.typed = when(row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)), nameToType(o.Name(), o.ID))
+		a.typed = when(row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)), nameToType(o.Name(), o.Names.Typed(o.ID)))
 		out = append(out, a)
 	}
 	return out
@@ -164,7 +165,8 @@ func (s *orphansScreen) orphan() *plan.CheckedOrphan {
 func (s *orphansScreen) subject() record.StackID { return s.orphan().Stack }
 
 func (s *orphansScreen) copies() []clip {
-	return []clip{{"name", s.orphan().ID}, {"ID", s.orphan().Name()}}
+	o := s.orphan()
+	return append(nameClips(o.Label(), o.ID), clip{"ID", o.Name()})
 }
 
 func (s *orphansScreen) frame() widget.Frame {

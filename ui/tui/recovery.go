@@ -55,7 +55,7 @@ func (s *recoveryScreen) refresh() {
 		}
 		return found, err
 	}, func(found []recovery.Finding) {
-		slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.ID, b.ID) })
+		slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.Label(), b.Label()) })
 		s.take(lists.Map(found, s.topicOf))
 		s.list.Seek(1, func(r *widget.Row) bool { return r.Name == s.first })
 		s.first = ""
@@ -71,7 +71,7 @@ func (s *recoveryScreen) tick() {
 // topicOf starts with the answer that recover --yes would give (S19).
 func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	key := refKey(f.Stack, f.ID, f.Gen)
-	t := &topic{finding: &f, Text: describe.Finding(&f), key: key, task: key, id: f.ID, typ: f.Type, physical: f.Physical,
+	t := &topic{finding: &f, Text: describe.Finding(&f), key: key, task: key, id: f.ID, name: f.Label(), typ: f.Type, physical: f.Physical,
 		facts: fmt.Sprintln(f.Rev, f.Facts, f.Verdict), kind: f.Row}
 	for _, offered := range describe.Answers(&f) {
 		a := s.answerOf(&f, offered)
@@ -100,7 +100,7 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 		a.Full += when(f.Class != resource.Assigned && len(f.Candidates) > 0, " Your template then needs another name.")
 	}
 	a.sign = cmp.Or(answerSigns[o.Choice], pick(a.section == sendsCalls, "~", "="))
-	a.typed = when(o.Typed+o.Data != "" || a.section == deletes || o.Choice == action.Adopt, nameToType(cmp.Or(o.Typed, o.Physical), f.ID))
+	a.typed = when(o.Typed+o.Data != "" || a.section == deletes || o.Choice == action.Adopt, nameToType(cmp.Or(o.Typed, o.Physical), f.Names.Typed(f.ID)))
 	a.alias = when(o.Choice == f.Default && len(f.Candidates) < 2 && a.typed == "", "C")
 	return a
 }
@@ -109,7 +109,7 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 func (s *recoveryScreen) askID() {
 	_, t := s.selected()
 	asked := t.finding
-	s.ask("ID of "+t.id+": ", "check it", func(id string) bool {
+	s.ask("ID of "+t.name+": ", "check it", func(id string) bool {
 		if id == "" {
 			return false
 		}
@@ -150,7 +150,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 func (s *recoveryScreen) copies() []clip {
 	_, t := s.selected()
 	candidates := cmp.Or(t.finding, &recovery.Finding{}).Candidates
-	return append(lists.Map(candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), clip{"name", t.id})
+	return append(lists.Map(candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), nameClips(t.name, t.id)...)
 }
 
 func (s *recoveryScreen) keys() widget.Keys {
@@ -213,7 +213,7 @@ func (s *recoveryScreen) askRecover() {
 	}
 	var later widget.Text
 	for _, t := range lists.Filter(s.topics, func(t *topic) bool { return !t.decided() }) {
-		entry(&later, theme.Plain, "?", t.id, "stays uncertain")
+		entry(&later, theme.Plain, "?", t.name, "stays uncertain")
 	}
 	titled(&q.rest, theme.Strong, "LATER", len(later), later)
 	if st.Lock != nil {

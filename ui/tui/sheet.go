@@ -37,6 +37,7 @@ type topic struct {
 	describe.Text
 	key, task         string // identify its row, and its task in a run
 	id, typ, physical string
+	name              string // what id is shown as
 	terms             string // for find and filter
 	group             int
 	facts             string   // an answer is void once these change (S17)
@@ -70,9 +71,9 @@ const (
 // decided reports whether D would do something about it.
 func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
 
-func (t *topic) title() string { return title(t.id, t.typ, t.physical) }
+func (t *topic) title() string { return title(t.name, t.typ, t.physical) }
 
-func topicID(t *topic) string { return t.id }
+func topicName(t *topic) string { return t.name }
 
 // answerTo returns the only answer with an action, or nil. physical may be "" for any resource.
 func (t *topic) answerTo(to action.Kind, physical string) *answer {
@@ -116,7 +117,7 @@ func (s *sheet) take(topics []*topic) {
 			t.chosen = t.answerTo(old.chosen.Option.Choice, old.chosen.Option.Physical)
 		}
 		if old.chosen != nil && t.chosen == nil {
-			void = append(void, t.id)
+			void = append(void, t.name)
 		}
 	}
 	s.topics, s.answers[s.stack], s.checkedAt = topics, topics, s.now()
@@ -142,8 +143,8 @@ func (s *sheet) arrange() {
 
 func (s *sheet) row(same []*topic) widget.Row {
 	t := same[0]
-	row := widget.Row{Key: t.key, Mark: "?", Name: rowName(len(same), t.id, t.typ), Type: words.Noun(t.typ), Text: t.Row, Note: "what to do?",
-		Urgent: t.chosen == nil, Data: same, Values: func() string { return strings.Join([]string{t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") }}
+	row := widget.Row{Key: t.key, Mark: "?", Name: rowName(len(same), t.name, t.typ), Type: words.Noun(t.typ), Text: t.Row, Note: "what to do?",
+		Urgent: t.chosen == nil, Data: same, Values: func() string { return strings.Join([]string{t.id, t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") }}
 	if s.mixed {
 		row.Text = s.home.lookup(t.orphan.Stack).word + ": " + row.Text
 	}
@@ -180,7 +181,8 @@ func (s *sheet) frame() widget.Frame {
 	f.Detail = widget.Detail{Title: pick(len(row) == 1, t.title(), s.list.Current().Name), Choices: choiceText(s.choices())}
 	f.Detail.Lead.Say(theme.Plain, t.Full)
 	f.Detail.Lead.Say(theme.Warn, s.whyLocked(t))
-	f.Detail.Facts.Fact("names", when(len(row) > 1, some(lists.Map(row, topicID))))
+	f.Detail.Facts.Fact("logical ID", when(len(row) == 1 && t.name != t.id, t.id))
+	f.Detail.Facts.Fact("names", when(len(row) > 1, some(lists.Map(row, topicName))))
 	return f
 }
 
@@ -194,7 +196,9 @@ func (s *sheet) choices() []choice {
 			alias: a.alias, do: pick(a.instead != nil, a.instead, func() { s.choose(row, a) })}
 		if a.typed != "" {
 			c.effect += " Asks for its name."
-			c.do = func() { s.askName(title(t.id, t.typ, a.Option.Physical), a.Full, a.typed, func() { s.choose(row, a) }) }
+			c.do = func() {
+				s.askName(title(t.name, t.typ, a.Option.Physical), a.Full, a.typed, func() { s.choose(row, a) })
+			}
 		}
 		return c
 	})
@@ -212,7 +216,7 @@ func (s *sheet) choose(row []*topic, a *answer) {
 		}
 	}
 	s.arrange()
-	s.tell(when(changed, "You changed your answer for "+first.id+". ") +
+	s.tell(when(changed, "You changed your answer for "+first.name+". ") +
 		pick(s.answered == len(s.topics), "All answered. D lists the answers, and asks.", "Nothing is sent yet. tab goes to the next open one."))
 }
 
@@ -252,11 +256,11 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) *
 		role := pick(section == deletes, theme.Bad, theme.Plain)
 		var lines widget.Text
 		for _, t := range topics {
-			entry(&lines, role, t.chosen.sign, t.id, explain(t)+": "+t.chosen.Full)
+			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)
 			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
 		}
 		if section == dropsNotes {
-			lines = widget.Text{line(plain(" .  " + some(lists.Map(topics, topicID))))}
+			lines = widget.Text{line(plain(" .  " + some(lists.Map(topics, topicName))))}
 		}
 		q.rest.Say(theme.Plain, when(section == deletes && len(topics) == 0, "No resource is deleted."))
 		titled(pick(section == deletes, &q.dangers, &q.rest), role, section, len(topics), lines)
@@ -266,4 +270,9 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) *
 		run.start(work)
 	}
 	return q
+}
+
+// nameClips offers a resource's name for copying, and its logical ID if that is another text.
+func nameClips(name, id string) []clip {
+	return []clip{{"name", name}, {"logical ID", when(id != name, id)}}
 }

@@ -112,7 +112,7 @@ func (s *stack) whyNoRecovery() string {
 
 // openDeletes names the deletes that a run began and did not finish.
 func (s *stack) openDeletes() string {
-	return when(len(s.Deleting) > 0, "The delete of "+some(s.Deleting)+" did not finish. The next plan checks what is left.")
+	return when(len(s.Deleting) > 0, "The delete of "+some(s.Names.OfEach(s.Deleting))+" did not finish. The next plan checks what is left.")
 }
 
 // summary is the stack's row.

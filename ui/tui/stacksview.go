@@ -146,7 +146,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	default:
 		d.Lead.Say(theme.Plain, capital(s.summary(st))+".")
 	}
-	d.Lead.Say(theme.Plain, when(len(st.Uncertain) > 0, "These may exist or not: "+some(st.Uncertain)+"."))
+	d.Lead.Say(theme.Plain, when(len(st.Uncertain) > 0, "These may exist or not: "+some(st.Names.OfEach(st.Uncertain))+"."))
 	d.Lead.Say(theme.Plain, when(st.state() < elsewhere, st.openDeletes()))
 	d.Lead.Say(theme.Plain, stateStyles[st.state()].enter)
 	d.Facts.Fact("template", s.shortPath(st.Template))

@@ -73,15 +73,30 @@ func stackByHash(id, construct string) string {
 	_, hash := cutHash(id)
 	levels := strings.Split(construct, "/")
 	for depth := 1; depth < len(levels); depth++ {
-		own := slices.DeleteFunc(slices.Clone(levels[depth:]), func(level string) bool { return level == defaultChild })
-		joined := strings.Join(own, "/")
-		sum := md5.Sum([]byte(joined))
 		// A resource directly in the stack has no hash.
-		if joined == id || fmt.Sprintf("%X", sum[:hashLength/2]) == hash {
+		if own := levels[depth:]; slices.Equal(own, []string{id}) || hashOf(own) == hash {
 			return strings.Join(levels[:depth], "/") + "/"
 		}
 	}
 	return ""
+}
+
+// hashOf returns the hash in the logical ID of a path within a stack.
+func hashOf(levels []string) string {
+	levels = slices.DeleteFunc(slices.Clone(levels), func(level string) bool { return level == defaultChild })
+	sum := md5.Sum([]byte(strings.Join(levels, "/")))
+	return fmt.Sprintf("%X", sum[:hashLength/2])
+}
+
+// madeFrom reports whether the CDK has made a logical ID from a name. That finds a resource whose path is not stored.
+func madeFrom(id, name string) bool {
+	if nested := strings.LastIndex(id, "/"); nested >= 0 {
+		inner, within := strings.CutPrefix(name, withoutHashes(id[:nested])+"/")
+		return within && madeFrom(id[nested+1:], inner)
+	}
+	_, hash := cutHash(id)
+	levels := strings.Split(name, "/")
+	return hash != "" && (hashOf(levels) == hash || hashOf(append(levels, resourceChild)) == hash)
 }
 
 func stackOf(construct string, stacks []string) string {

@@ -45,6 +45,15 @@ func (t *Table) Of(id string) string {
 	return id
 }
 
+// OfEach returns the names of several logical IDs.
+func (t *Table) OfEach(ids []string) []string {
+	var each []string
+	for _, id := range ids {
+		each = append(each, t.Of(id))
+	}
+	return each
+}
+
 // Path returns a resource's place in the tree of constructs, with "/" between the levels. It is the name without the suffix that tells
 // namesakes apart, so two resources may share it.
 func (t *Table) Path(id string) string {
@@ -52,6 +61,14 @@ func (t *Table) Path(id string) string {
 		return e.path
 	}
 	return id
+}
+
+// Construct returns a resource's whole path in its CDK app, or "".
+func (t *Table) Construct(id string) string {
+	if e := t.entry(id); e != nil {
+		return e.construct
+	}
+	return ""
 }
 
 func (t *Table) entry(id string) *entry {

@@ -2,6 +2,7 @@ package names
 
 import (
 	"maps"
+	"slices"
 	"testing"
 )
 
@@ -69,5 +70,44 @@ func TestNamesInSentences(t *testing.T) {
 		if got := table.In(sentence); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestWhatATypedWordMeans(t *testing.T) {
+	const (
+		before = "ApiDeploymentB17BE62D0123456789abcdef0123456789abcdef"
+		after  = "ApiDeploymentB17BE62Dfedcba9876543210fedcba9876543210"
+	)
+	table := New(maps.All(map[string]string{
+		"Vpc8378EB38":    "Shop/Vpc/Resource",
+		"VpcIGWD7BA715C": "", // of an earlier release
+		before:           "Shop/Api/Deployment/Resource",
+		after:            "Shop/Api/Deployment/Resource",
+	}))
+	for typed, want := range map[string][]string{
+		"Vpc8378EB38":             {"Vpc8378EB38"},
+		"Vpc":                     {"Vpc8378EB38"},
+		"Shop/Vpc/Resource":       {"Vpc8378EB38"},
+		"VpcIGW":                  {"VpcIGWD7BA715C"},
+		"Vpc/IGW":                 {"VpcIGWD7BA715C"},
+		"Api/Deployment":          {before, after},
+		"Api/Deployment@89abcdef": {before},
+		"Api/Deployment@00000000": nil,
+		"Api":                     nil,
+		"vpc":                     nil,
+		"":                        nil,
+	} {
+		if got := slices.Sorted(slices.Values(table.Lookup(typed))); !slices.Equal(got, want) {
+			t.Errorf("%q means %v, want %v", typed, got, want)
+		}
+	}
+	if id, err := table.Resolve("Api/Deployment", nil); err == nil {
+		t.Errorf("an ambiguous name means %s", id)
+	}
+	if id, err := table.Resolve("Api/Deployment", func(id string) bool { return id == before }); id != before {
+		t.Errorf("of two namesakes, the one that fits is %q: %v", id, err)
+	}
+	if dated := New(maps.All(map[string]string{"Backup20240101": ""})); dated.Lookup("Backup") != nil {
+		t.Error("an approval for Backup would count for Backup20240101")
 	}
 }

@@ -1,13 +1,9 @@
 package names
 
-import (
-	"strings"
-
-	"reclaim/engine/support/command"
-)
+import "strings"
 
 // In returns a sentence with names in place of logical IDs. It changes whole words only, so that an ARN or a generated name that
-// contains an ID stays as it is. Nor does it put a name into a suggested command if a shell would need quotes around it.
+// contains an ID stays as it is. A suggested command gets only names that can be typed.
 func (t *Table) In(sentence string) string {
 	if t == nil {
 		return sentence
@@ -19,7 +15,10 @@ func (t *Table) In(sentence string) string {
 		id := leadingID(word[start:])
 		rest := word[start+len(id):]
 		name := t.Of(id)
-		if name == id || continuesName(rest) || (hasCommand && command.Quote(name) != name) {
+		if hasCommand {
+			name = t.Typed(id)
+		}
+		if name == id || continuesName(rest) {
 			out.WriteString(word)
 			continue
 		}

@@ -1,18 +1,22 @@
 package record
 
 import (
+	"iter"
 	"slices"
 
 	"reclaim/engine/model/names"
 )
 
-// Names returns the names of one stack's resources. Records come in the store's order, so the newest version's path counts.
-func Names(records []Record) *names.Table {
-	return names.New(func(yield func(id, construct string) bool) {
+// Names returns the names of one stack's resources.
+func Names(records []Record) *names.Table { return names.New(Constructs(records)) }
+
+// Constructs yields logical IDs with their construct paths. For records in the store's order, the newest version comes first.
+func Constructs(records []Record) iter.Seq2[string, string] {
+	return func(yield func(id, construct string) bool) {
 		for i := range slices.Backward(records) {
 			if !yield(records[i].ID, records[i].Construct) {
 				return
 			}
 		}
-	})
+	}
 }

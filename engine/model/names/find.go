@@ -1,0 +1,81 @@
+package names
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/support/command"
+)
+
+// Typed returns the word that stands for a resource on a command line or at a prompt: its name, or its logical ID if the name would
+// need quotes or has a flag's separator.
+func (t *Table) Typed(id string) string {
+	name := t.Of(id)
+	if command.Quote(name) != name || strings.ContainsAny(name, ",=") {
+		return id
+	}
+	return name
+}
+
+// All returns all names, in the order in which the resources were given.
+func (t *Table) All() []string {
+	if t == nil {
+		return nil
+	}
+	return t.OfEach(t.ids)
+}
+
+// Lookup returns the logical IDs that a typed word can mean. A logical ID means only itself. Any other word may be a name, a path
+// that namesakes share, or a whole construct path.
+func (t *Table) Lookup(typed string) []string {
+	if t.entry(typed) != nil {
+		return []string{typed}
+	}
+	return t.where(func(id string, e *entry) bool {
+		path := strings.TrimSuffix(typed, suffixed("", id))
+		if e.construct != "" {
+			return path == e.path || path == e.construct
+		}
+		return path == e.path || madeFrom(id, path)
+	})
+}
+
+// Under returns the logical IDs of the resources inside a construct or a nested stack.
+func (t *Table) Under(typed string) []string {
+	prefix := strings.TrimSuffix(typed, "/") + "/"
+	return t.where(func(id string, e *entry) bool {
+		return strings.HasPrefix(id, prefix) || strings.HasPrefix(e.path, prefix)
+	})
+}
+
+func (t *Table) where(fits func(id string, e *entry) bool) (ids []string) {
+	if t == nil {
+		return nil
+	}
+	for _, id := range t.ids {
+		if fits(id, t.byID[id]) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// Resolve returns the one logical ID that a typed word means. Among namesakes it considers only those that fit, unless fits is nil.
+// A word that means nothing comes back as it is, so that the caller can say where it has looked.
+func (t *Table) Resolve(typed string, fits func(id string) bool) (string, error) {
+	found := t.Lookup(typed)
+	if len(found) > 1 && fits != nil && slices.ContainsFunc(found, fits) {
+		found = slices.DeleteFunc(found, func(id string) bool { return !fits(id) })
+	}
+	switch len(found) {
+	case 0:
+		return typed, nil
+	case 1:
+		return found[0], nil
+	}
+	for i, id := range found {
+		found[i] = t.Typed(id)
+	}
+	return "", fmt.Errorf("%s fits several resources. Name one: %s", typed, strings.Join(found, ", "))
+}
