@@ -5,9 +5,11 @@
 package exposure
 
 import (
-	"regexp"
+	"fmt"
+	"slices"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // Area is a section of the sheet.
@@ -25,7 +27,7 @@ type Kind string
 
 const (
 	Statement  Kind = "statement"  // Principals may do Actions on Resources, under Condition
-	Attachment Kind = "attachment" // Subject gets the permissions of the policies in Resources
+	Attachment Kind = "attachment" // Subject gets the permissions of Resources, which are of the sort that Setting says
 	Traffic    Kind = "traffic"    // Subject lets Ports pass, from or to Peer
 	Setting    Kind = "setting"    // Subject's Setting goes from Old to New
 )
@@ -36,6 +38,7 @@ type Effect string
 const (
 	Wider    Effect = "wider"
 	Narrower Effect = "narrower"
+	Same     Effect = "same"    // another rule covers it, both before and after
 	Unclear  Effect = "unclear" // it may be either: the value is secret, not known yet, or beyond comparison
 )
 
@@ -50,7 +53,7 @@ type Change struct {
 	// Removed is set if a statement, attachment or traffic rule goes away. Removing one that denies makes access wider.
 	Removed bool `json:"removed,omitempty"`
 	Deny    bool `json:"deny,omitempty"`
-	// Broad is set if it opens something to everyone, allows all actions of a service, or leaves data unprotected.
+	// Broad is set if it opens something to everyone, or allows all actions of a service.
 	Broad bool `json:"broad,omitempty"`
 	// Initial is set if the plan creates the subject, so that there was no access to compare with.
 	Initial bool `json:"initial,omitempty"`
@@ -75,15 +78,31 @@ type Change struct {
 
 // Opens reports whether the change deserves a reviewer's attention. Every new role is allowed something, so of a new subject only what
 // is broad does.
-func (c Change) Opens() bool { return c.Effect != Narrower && (c.Broad || !c.Initial) }
+func (c Change) Opens() bool {
+	mayWiden := c.Effect == Wider || c.Effect == Unclear
+	return mayWiden && (c.Broad || !c.Initial)
+}
 
-// Mention is how a text names a resource of the stack.
-func Mention(id string) string { return "${" + id + "}" }
+// key is equal for two changes about the same access, wherever the template declares it, and whether it comes or goes.
+func (c Change) key() string {
+	return fmt.Sprintf("%s %q %t %q %q %q %q %t %q %q %q %q", c.Kind, c.Subject, c.Deny, c.Principals, c.Actions, c.Resources, c.Condition,
+		c.Outbound, c.Ports, c.Peer, c.Setting, c.New)
+}
 
-// mention does not match a policy variable, such as ${aws:username} or ${*}.
-var mention = regexp.MustCompile(`\$\{[^${}:*?\s]+\}`)
+// SameAs reports whether both changes say the same.
+func (c Change) SameAs(o Change) bool { return c.Removed == o.Removed && c.key() == o.key() }
 
-// Named returns text with the name of each resource that it mentions.
-func Named(text string, nameOf func(id string) string) string {
-	return mention.ReplaceAllStringFunc(text, func(m string) string { return nameOf(m[len("${") : len(m)-len("}")]) })
+// SettleMoves finds what one resource gives up and another declares, as when a policy is renamed. That leaves access the same.
+func SettleMoves(changes []*Change) {
+	for _, alike := range lists.GroupBy(changes, (*Change).key) {
+		goes := slices.ContainsFunc(alike, func(c *Change) bool { return c.Removed })
+		comes := slices.ContainsFunc(alike, func(c *Change) bool { return !c.Removed })
+		if !goes || !comes {
+			continue
+		}
+		for _, c := range alike {
+			c.Effect = Same
+			c.Broad = false
+		}
+	}
 }

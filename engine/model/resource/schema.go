@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/value"
 )
 
@@ -114,6 +115,9 @@ type Schema struct {
 	// FreedLate is set if the service keeps an object in use long after its users are deleted. Its delete is retried until its deadline.
 	FreedLate bool `json:",omitempty"`
 
+	// Revision is set if the object is an immutable version of something else, which every release supersedes (S25).
+	Revision bool `json:",omitempty"`
+
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`
 	// Replaces names changes to mutable params that still need a replacement. It may be nil.
@@ -128,6 +132,8 @@ type Schema struct {
 	Losses []Loss `json:"-"`
 	// Handovers are the ways in which a stack lets the service move params.
 	Handovers []Handover `json:"-"`
+	// Exposure says which params open access to the object, grant permissions, or protect its data.
+	Exposure []exposure.Rule `json:"-"`
 	// Serial is set where the service takes one change at a time.
 	Serial Serial `json:"-"`
 

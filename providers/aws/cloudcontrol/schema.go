@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/registry"
+	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/snapshot"
 )
 
@@ -68,6 +70,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	}
 	tag(t, s)
 	s.Handovers = handover.Of(t.Name)
+	s.Exposure = exposed.Rules(s)
+	s.Revision = revision.Is(t.Name)
 	s.Exclusive = exclusivesOf(t, s)
 	s.HeldBy = heldBy[t.Name]
 	s.Data, s.Address = dataOf(t.Name), addresses[t.Name]

@@ -7,6 +7,8 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/exposed"
+	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/session"
 )
 
@@ -32,6 +34,8 @@ func Define(name string, service api.Service, schema func() *resource.Schema, op
 		if table, ok := open(nil, s).(interface{ describe() }); ok {
 			table.describe()
 		}
+		s.Exposure = exposed.Rules(s)
+		s.Revision = revision.Is(name)
 		return s
 	})
 	Types[name] = Definition{service, shared, func(c *api.Client) resource.Provider { return open(c, shared()) }}

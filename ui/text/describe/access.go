@@ -3,7 +3,6 @@ package describe
 import (
 	"cmp"
 	"fmt"
-	"net/netip"
 	"slices"
 	"strings"
 
@@ -48,14 +47,14 @@ func accessCells(c exposure.Change) (what, reach string) {
 	case exposure.Statement:
 		return denial(c) + actionsInBrief(c.Actions), statementReach(c)
 	case exposure.Attachment:
-		return "managed policy", strings.Join(lists.Map(c.Resources, lastStep), ", ")
+		return c.Setting, strings.Join(lists.Map(c.Resources, lastStep), ", ")
 	case exposure.Traffic:
 		if c.Outbound {
 			return denial(c) + "out " + c.Ports, "to " + peer(c.Peer, "anywhere")
 		}
 		return denial(c) + "in " + c.Ports, "from " + peer(c.Peer, everyone)
 	}
-	return c.Setting, words.Join(" → ", c.Old, c.New)
+	return c.Setting + ":", words.Join(" → ", c.Old, c.New)
 }
 
 func denial(c exposure.Change) string {
@@ -117,7 +116,7 @@ func someOf(patterns []string, all string) string {
 
 // peer says all for the range of all addresses.
 func peer(text, all string) string {
-	if prefix, err := netip.ParsePrefix(text); err == nil && prefix.Bits() == 0 {
+	if exposure.Everywhere(text) {
 		return all + " (" + text + ")"
 	}
 	return cmp.Or(text, "nobody")

@@ -1,0 +1,66 @@
+package exposure
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Mention is how a text names a resource of the stack.
+func Mention(id string) string { return "${" + id + "}" }
+
+// mention does not match a policy variable, such as ${aws:username} or ${*}.
+var mention = regexp.MustCompile(`\$\{[^${}:*?\s]+\}`)
+
+// Mentioned returns the ID of the resource if the text is nothing but its mention.
+func Mentioned(text string) (id string, ok bool) {
+	if text == "" || mention.FindString(text) != text {
+		return "", false
+	}
+	return text[len("${") : len(text)-len("}")], true
+}
+
+// Named returns text with the name of each resource that it mentions.
+func Named(text string, nameOf func(id string) string) string {
+	return mention.ReplaceAllStringFunc(text, func(m string) string {
+		id, _ := Mentioned(m)
+		return nameOf(id)
+	})
+}
+
+// Aliases maps the names, IDs and ARNs of objects to their logical IDs. With them, a rule about a resource stays the same rule
+// when that resource is replaced.
+type Aliases map[string]string
+
+// mention replaces each alias that fills whole steps of a text. The shortest wins, so that a table's stream is not taken for the table.
+func (a Aliases) mention(text string) string {
+	if len(a) == 0 {
+		return text
+	}
+	var out strings.Builder
+	for text != "" {
+		end := stepEnd(text, 0)
+		step := text[:end]
+		for stop := end; ; stop = stepEnd(text, stop+1) {
+			if id, ok := a[text[:stop]]; ok {
+				step = Mention(id)
+				end = stop
+				break
+			}
+			if stop == len(text) {
+				break
+			}
+		}
+		next := min(end+1, len(text))
+		out.WriteString(step + text[end:next])
+		text = text[next:]
+	}
+	return out.String()
+}
+
+// stepEnd returns the place of the first separator of an ARN at or after from, or the end of the text.
+func stepEnd(text string, from int) int {
+	if i := strings.IndexAny(text[from:], ":/"); i >= 0 {
+		return from + i
+	}
+	return len(text)
+}

@@ -1,0 +1,178 @@
+package exposure
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/value"
+)
+
+// Policy reads the policy documents at or below Path, as objects or as JSON texts. A statement alone counts as a document.
+type Policy struct {
+	Path string
+	// Holders are the params that name what the policy is attached to. Without them, that is the resource itself.
+	Holders []string
+}
+
+// Paths implements Rule.
+func (p Policy) Paths() []string { return append([]string{p.Path}, p.Holders...) }
+
+func (p Policy) compare(r Resource) []Change {
+	old, oldUnread := p.read(r, r.Old)
+	new, newUnread := p.read(r, r.New)
+	out := compareStatements(old, new, property(p.Path))
+	if slices.Equal(oldUnread, newUnread) {
+		return out
+	}
+	unclear := Change{Area: Permissions, Kind: Setting, Effect: Unclear, Path: property(p.Path), Setting: "policy"}
+	params := r.New
+	unclear.New = "secret or not known yet"
+	if len(newUnread) == 0 {
+		params = r.Old
+		unclear.New = "was secret"
+	}
+	for _, holder := range r.holders(params, p.Holders) {
+		unclear.Subject = holder
+		out = append(out, unclear)
+	}
+	return out
+}
+
+// read returns the statements for each holder, and the texts that may be policies but cannot be read.
+func (p Policy) read(r Resource, params value.Map) (statements []statement, unread []string) {
+	var found documents
+	for _, v := range at(value.OfMap(params), p.Path) {
+		found.search(v, true)
+	}
+	for _, holder := range r.holders(params, p.Holders) {
+		for _, source := range found.statements {
+			statements = append(statements, r.statementOf(source, holder))
+		}
+	}
+	return statements, found.unread
+}
+
+// documents collects what a value has of policies.
+type documents struct {
+	statements []value.Value
+	unread     []string
+}
+
+// search looks for statements in v. expected says that a document or a statement belongs in its place.
+func (d *documents) search(v value.Value, expected bool) {
+	text, isText := v.Str()
+	switch {
+	case v.Kind() == value.Hash:
+		d.unread = append(d.unread, v.Reveal())
+	case isText && strings.Contains(text, `"Effect"`):
+		parsed, err := value.ParseJSON([]byte(text))
+		if err != nil || parsed.IsScalar() {
+			d.unread = append(d.unread, text)
+			return
+		}
+		d.search(parsed, true)
+	case isText:
+		if expected && isAttribute(text) {
+			d.unread = append(d.unread, text)
+		}
+	case v.Get("Effect").IsSet():
+		d.statements = append(d.statements, v)
+	default:
+		for _, item := range v.Items() {
+			d.search(item, expected)
+		}
+		for _, name := range v.Fields().Keys() {
+			d.search(v.Get(name), name == "Statement")
+		}
+	}
+}
+
+// isAttribute reports whether a text is an attribute of another resource, which could be a whole document.
+func isAttribute(text string) bool {
+	resource, _, dotted := strings.Cut(text, ".")
+	_, mentioned := Mentioned(resource)
+	return dotted && mentioned
+}
+
+// accountRoot is how a service spells a principal that the template gives as an account ID.
+var accountRoot = regexp.MustCompile(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
+
+func (r Resource) statementOf(source value.Value, holder string) statement {
+	s := statement{
+		subject:    holder,
+		deny:       strings.EqualFold(textAt(source, "Effect"), "Deny"),
+		actions:    patterns(set(textsAt(source, "Action")), set(textsAt(source, "NotAction"))),
+		resources:  patterns(r.names(source, "Resource"), r.names(source, "NotResource")),
+		principals: patterns(r.names(source, "Principal"), r.names(source, "NotPrincipal")),
+	}
+	for i, principal := range s.principals {
+		s.principals[i] = accountRoot.ReplaceAllString(principal, "$1")
+	}
+	// In the policy of a resource, * is only that resource.
+	if !s.ofIdentity() && (slices.Equal(s.resources, []string{"*"}) || slices.Equal(s.resources, []string{holder})) {
+		s.resources = unnamed()
+	}
+	condition := source.Get("Condition")
+	if condition.Kind() != value.Object {
+		s.conditions = texts(condition)
+	}
+	for _, operator := range condition.Fields().Keys() {
+		keys := condition.Get(operator)
+		for _, key := range keys.Fields().Keys() {
+			s.conditions = append(s.conditions, r.condition(operator+" "+key, keys.Get(key)))
+		}
+	}
+	return s
+}
+
+// patterns returns the values of an element. Those of its negation are one pattern.
+func patterns(listed, excepted []string) []string {
+	switch {
+	case len(excepted) > 0:
+		return []string{except + strings.Join(excepted, ", ")}
+	case len(listed) > 0:
+		return listed
+	}
+	return unnamed()
+}
+
+func (r Resource) condition(test string, values value.Value) string {
+	named := texts(values)
+	for i := range named {
+		named[i] = r.Aliases.mention(named[i])
+	}
+	return test + " = " + strings.Join(set(named), " or ")
+}
+
+// Grant reads a resource whose params are the parts of one statement, as those of a function's permission are.
+type Grant struct {
+	Holder     string // names the object that the statement is about
+	Action     string
+	Principal  string
+	Conditions []string
+}
+
+// Paths implements Rule.
+func (g Grant) Paths() []string {
+	return append([]string{g.Holder, g.Action, g.Principal}, g.Conditions...)
+}
+
+func (g Grant) compare(r Resource) []Change {
+	return compareStatements(g.read(r, r.Old), g.read(r, r.New), "")
+}
+
+func (g Grant) read(r Resource, params value.Map) []statement {
+	source := value.OfMap(params)
+	s := statement{actions: r.names(source, g.Action), principals: r.names(source, g.Principal), resources: unnamed()}
+	if len(s.actions) == 0 || len(s.principals) == 0 {
+		return nil
+	}
+	s.subject = r.holders(params, []string{g.Holder})[0]
+	for _, name := range g.Conditions {
+		if !params[name].IsNil() {
+			s.conditions = append(s.conditions, r.condition(name, params[name]))
+		}
+	}
+	return []statement{s}
+}

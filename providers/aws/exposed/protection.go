@@ -1,0 +1,103 @@
+package exposed
+
+import (
+	"slices"
+
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/value"
+)
+
+// commonSwitches are the properties that mean the same in every type that has them, by name. A type's own rule comes first.
+var commonSwitches = map[string]exposure.Switch{
+	"PubliclyAccessible": {Area: exposure.Public, Name: "public access", Open: on, OnCreate: exposure.Flagged},
+
+	"StorageEncrypted":         encryption(""),
+	"Encrypted":                encryption(""),
+	"AtRestEncryptionEnabled":  encryption(""),
+	"TransitEncryptionEnabled": protectedIf("encryption in transit", ""),
+
+	"BackupRetentionPeriod":            backupDays,
+	"AutomatedSnapshotRetentionPeriod": backupDays,
+	"SnapshotRetentionLimit":           {Area: exposure.Protection, Name: "days of backups", Default: "0", Open: []string{"0"}},
+	"PointInTimeRecoveryEnabled":       protectedIf("point-in-time recovery", ""),
+
+	"DeletionProtection":           deletionProtection,
+	"DeletionProtectionEnabled":    deletionProtection,
+	"DeleteProtection":             deletionProtection,
+	"DisableApiTermination":        deletionProtection,
+	"TerminationProtectionEnabled": {Area: exposure.Protection, Name: "deletion protection", Open: off},
+}
+
+var protections = map[string][]exposure.Rule{
+	"AWS::S3::Bucket": {
+		protectedBy("encryption", "BucketEncryption.ServerSideEncryptionConfiguration.ServerSideEncryptionByDefault.SSEAlgorithm", "AES256"),
+		protectedBy("versioning", "VersioningConfiguration.Status", "off", "off", "Suspended"),
+		protectedIf("object lock", "ObjectLockEnabled"),
+	},
+	"AWS::DynamoDB::Table": {
+		protectedIf("point-in-time recovery", "PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled"),
+		protectedIf("encryption with a KMS key", "SSESpecification.SSEEnabled"),
+	},
+	"AWS::DynamoDB::GlobalTable": {
+		protectedIf("point-in-time recovery", "Replicas.PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled"),
+		protectedIf("deletion protection", "Replicas.DeletionProtectionEnabled"),
+		protectedIf("encryption with a KMS key", "SSESpecification.SSEEnabled"),
+	},
+	"AWS::EFS::FileSystem": {protectedBy("backups", "BackupPolicy.Status", "DISABLED", "DISABLED")},
+	"AWS::Redshift::Cluster": {
+		protectedBy("encryption", "Encrypted", "", "false"), // the default has changed over the years
+	},
+	"AWS::Elasticsearch::Domain":     searchDomain,
+	"AWS::OpenSearchService::Domain": searchDomain,
+	"AWS::SQS::Queue":                {key("KmsMasterKeyId"), protectedBy("encryption", "SqsManagedSseEnabled", "true", "false")},
+	"AWS::SNS::Topic":                {key("KmsMasterKeyId"), dataProtection},
+	"AWS::Logs::LogGroup":            {key("KmsKeyId"), dataProtection},
+	"AWS::Kinesis::Stream":           {key("StreamEncryption.KeyId")},
+	"AWS::SecretsManager::Secret":    {key("KmsKeyId")},
+	"AWS::KMS::Key":                  {protectedIf("key rotation", "EnableKeyRotation")},
+	"AWS::CloudTrail::Trail":         {key("KMSKeyId"), protectedIf("logging", "IsLogging"), protectedIf("log validation", "EnableLogFileValidation")},
+	"AWS::Cognito::UserPool":         {protectedBy("second factor", "MfaConfiguration", "OFF", "OFF")},
+	"AWS::CloudFront::Distribution": {
+		protectedBy("web ACL", "DistributionConfig.WebACLId", "", ""),
+		protectedBy("protocols", "DistributionConfig.DefaultCacheBehavior.ViewerProtocolPolicy", "", "allow-all"),
+	},
+	"AWS::WAFv2::WebACLAssociation": {exposure.Switch{Area: exposure.Protection, Name: "web ACL", Path: "WebACLArn", Open: unset, Standalone: true}},
+}
+
+var searchDomain = []exposure.Rule{
+	encryption("EncryptionAtRestOptions.Enabled"),
+	protectedIf("encryption between nodes", "NodeToNodeEncryptionOptions.Enabled"),
+	protectedIf("HTTPS only", "DomainEndpointOptions.EnforceHTTPS"),
+}
+
+var backupDays = exposure.Switch{Area: exposure.Protection, Name: "days of backups", Default: "1", Open: []string{"0"}, OnCreate: exposure.Listed}
+
+// deletionProtection has each service's word for off.
+var deletionProtection = protectedBy("deletion protection", "", "false", "false", "INACTIVE", "DISABLED", "none")
+
+// dataProtection reads what is masked or refused. Such a policy grants nothing.
+var dataProtection = protectedBy("data protection for", "DataProtectionPolicy.Statement.DataIdentifier", "", "")
+
+func protectedBy(name, path, byDefault string, open ...string) exposure.Switch {
+	return exposure.Switch{Area: exposure.Protection, Name: name, Path: path, Default: byDefault, Open: open}
+}
+
+func protectedIf(name, path string) exposure.Switch { return protectedBy(name, path, "false", "false") }
+
+func key(path string) exposure.Switch { return protectedBy("encryption key", path, "", "") }
+
+// encryption is listed for a new resource too, since most services cannot switch it on later.
+func encryption(path string) exposure.Switch {
+	rule := protectedIf("encryption", path)
+	rule.OnCreate = exposure.Listed
+	rule.Unless = inheritsEncryption
+	return rule
+}
+
+// inheritsEncryption reports whether storage is as encrypted as its cluster, or as what it is a copy of.
+func inheritsEncryption(params value.Map) bool {
+	sources := []string{"SourceDBInstanceIdentifier", "SourceDBClusterIdentifier", "DBSnapshotIdentifier", "SnapshotIdentifier", "SnapshotId"}
+	isCopy := slices.ContainsFunc(sources, func(name string) bool { return params.Text(name) != "" })
+	isMember := params["DBClusterIdentifier"].IsSet() && params["DBInstanceClass"].IsSet()
+	return isCopy || isMember
+}
