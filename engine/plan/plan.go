@@ -167,10 +167,10 @@ var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMo
 // DefaultParallel is the default number of resources to work on at once.
 const DefaultParallel = schedule.DefaultParallel
 
-// AppendOutputs appends a template's outputs, sealed.
+// AppendOutputs appends a template's outputs, sealed. They go into the store, which keeps no parts of an unknown text.
 func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value.Sealer) []Output {
 	for _, o := range outputs {
-		out = append(out, Output{Name: o.Name, Value: sealer.Seal(o.Value), Description: o.Description, Export: o.Export})
+		out = append(out, Output{Name: o.Name, Value: sealer.Seal(o.Value.WithoutParts()), Description: o.Description, Export: o.Export})
 	}
 	return out
 }

@@ -37,7 +37,7 @@ func (e *evaluation) toJSON(n *node) result {
 	m := mix{sensitive: v.HasSensitive()}
 	if v.HasUnknown() || v.HasHash() {
 		m.unknown, m.waits = true, v.Waits()
-		return result{v: m.apply(value.Value{}), at: n}
+		return result{v: m.outlined(jsonPieces(nil, v)), at: n}
 	}
 	var b bytes.Buffer
 	r.writeJSON(&b)
@@ -45,6 +45,40 @@ func (e *evaluation) toJSON(n *node) result {
 		return e.tooLong(n)
 	}
 	return result{v: m.apply(value.Of(b.String())), at: n}
+}
+
+// jsonPieces appends v as JSON with gaps. A gap is written as a string, which it almost always is.
+func jsonPieces(out []value.Part, v value.Value) []value.Part {
+	known := func(text string) { out = append(out, value.Part{Text: text}) }
+	switch {
+	case !v.HasUnknown():
+		known(v.String())
+	case v.Kind() == value.List:
+		separator := "["
+		for _, item := range v.Items() {
+			known(separator)
+			out = jsonPieces(out, item)
+			separator = ","
+		}
+		known("]")
+	case v.Kind() == value.Object:
+		separator := "{"
+		for _, key := range v.Fields().Keys() {
+			known(separator + value.Of(key).String() + ":")
+			out = jsonPieces(out, v.Get(key))
+			separator = ","
+		}
+		known("}")
+	default:
+		known(`"`)
+		for _, p := range v.Parts() {
+			quoted := value.Of(p.Text).String()
+			p.Text = quoted[1 : len(quoted)-1]
+			out = append(out, p)
+		}
+		known(`"`)
+	}
+	return out
 }
 
 // writeJSON writes compact JSON with the keys in the order of the template.

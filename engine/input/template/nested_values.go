@@ -25,7 +25,7 @@ func (e *evaluation) argumentText(p *parameter) result {
 			return outer.bad(arg, hint, words.BadValue.With(wrong))
 		}
 	}
-	return result{v: m.apply(value.Of(text)), isID: r.isID}
+	return result{v: m.joined(text, []result{r}, ""), isID: r.isID}
 }
 
 // argument is Ref of a parameter that the parent passes.
@@ -36,6 +36,9 @@ func (e *evaluation) argument(n *node) result {
 	if r.v.Kind() == value.Unknown {
 		if (n.cond && !e.lenient || p.fromSSM()) && e.tooLate(n, p.Name, r.v) {
 			r.v = value.Wait()
+		}
+		if p.NoEcho || p.IsList() || p.fromSSM() { // the text is a secret, or not what Ref gives
+			r.v = r.v.WithoutParts()
 		}
 		return r
 	}

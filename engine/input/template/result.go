@@ -1,6 +1,8 @@
 package template
 
 import (
+	"slices"
+
 	"reclaim/engine/model/value"
 )
 
@@ -87,6 +89,52 @@ func (m *mix) add(v value.Value) {
 	if v.Kind() == value.Unknown {
 		m.unknown, m.waits = true, append(m.waits, v.Waits()...)
 	}
+}
+
+// maxPieces bounds the known parts and gaps of one text. Nested functions can double them at each level.
+const maxPieces = 10_000
+
+// joined is apply for a text that is put together. While a part of it is unknown, the result keeps the others for display.
+func (m *mix) joined(text string, parts []result, delimiter string) value.Value {
+	if !m.unknown || m.sensitive {
+		return m.apply(value.Of(text))
+	}
+	var pieces []value.Part
+	for i, r := range parts {
+		if i > 0 {
+			pieces = append(pieces, value.Part{Text: delimiter})
+		}
+		pieces = append(pieces, r.pieces()...)
+		if len(pieces) > maxPieces {
+			return m.apply(value.Value{})
+		}
+	}
+	return m.outlined(pieces)
+}
+
+// outlined returns the mix's Unknown with the pieces that it is made of, unless they leave out something that it waits for.
+func (m *mix) outlined(pieces []value.Part) value.Value {
+	whole := m.apply(value.Value{})
+	size := 0
+	for _, p := range pieces {
+		size += len(p.Text)
+	}
+	if whole.Sensitive() || size > maxText {
+		return whole
+	}
+	outline := value.OfParts(pieces...)
+	if outline.Kind() != value.Unknown || !slices.Equal(outline.Waits(), whole.Waits()) {
+		return whole
+	}
+	return outline
+}
+
+// pieces returns what r adds to a text around it.
+func (r result) pieces() []value.Part {
+	if r.at != nil && r.at.op == opBase64 { // it keeps the parts from before the encoding
+		return r.v.WithoutParts().Parts()
+	}
+	return r.v.Parts()
 }
 
 // apply returns v, made unknown or sensitive if a part was.

@@ -75,6 +75,7 @@ func (e *evaluation) sub(n *node) result {
 	var m mix
 	var b strings.Builder
 	computed := map[*node]result{} // a variable may be used many times, and be an Fn::Sub itself
+	parts := make([]result, 0, len(n.items))
 	for _, part := range n.items {
 		r, ok := computed[part]
 		if !ok {
@@ -84,10 +85,11 @@ func (e *evaluation) sub(n *node) result {
 		if r.v.Kind() == value.Unknown {
 			e.lateName(b.String(), r)
 		}
+		parts = append(parts, r)
 		b.WriteString(e.scalar(&m, r, "Fn::Sub"))
 		if b.Len() > maxText {
 			return e.tooLong(n)
 		}
 	}
-	return result{v: m.apply(value.Of(b.String())), at: n}
+	return result{v: m.joined(b.String(), parts, ""), at: n}
 }

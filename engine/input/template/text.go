@@ -65,7 +65,8 @@ func (e *evaluation) join(n *node) result {
 	delimiter := e.scalar(&m, e.eval(n.items[0]), "Fn::Join")
 	var texts []string
 	length := -len(delimiter)
-	for _, item := range e.list(&m, n.items[1], "Fn::Join") {
+	items := e.list(&m, n.items[1], "Fn::Join")
+	for _, item := range items {
 		if item.v.Kind() == value.Unknown {
 			e.lateName(strings.Join(texts, delimiter)+delimiter, item)
 		}
@@ -76,7 +77,7 @@ func (e *evaluation) join(n *node) result {
 			return e.tooLong(n)
 		}
 	}
-	return result{v: m.apply(value.Of(strings.Join(texts, delimiter))), at: n}
+	return result{v: m.joined(strings.Join(texts, delimiter), items, delimiter), at: n}
 }
 
 func (e *evaluation) split(n *node) result {
@@ -88,7 +89,11 @@ func (e *evaluation) split(n *node) result {
 
 func (e *evaluation) base64(n *node) result {
 	var m mix
-	text := e.scalar(&m, e.eval(n.items[0]), "Fn::Base64")
+	plain := e.eval(n.items[0])
+	text := e.scalar(&m, plain, "Fn::Base64")
+	if m.unknown { // a reviewer wants to read the script, so its parts are not encoded
+		return result{v: m.outlined(plain.pieces()), at: n}
+	}
 	if base64.StdEncoding.EncodedLen(len(text)) > maxText {
 		return e.tooLong(n)
 	}

@@ -15,6 +15,7 @@ const (
 	markSensitive = "$sensitive" // keyed hash, or "" when the value was never sealed
 	markUnknown   = "$unknown"   // what it waits for
 	markPlain     = "$plain"     // the object itself
+	markParts     = "$parts"     // beside markUnknown: the known text and its gaps
 )
 
 // MarshalJSON writes {"$sensitive": HASH} and {"$unknown": […]} markers, never a secret's text. Seal first, or the hash is empty.
@@ -23,9 +24,11 @@ func (v Value) MarshalJSON() ([]byte, error) {
 	case v.kind == Hash:
 		return json.Marshal(map[string]string{markSensitive: v.text})
 	case v.kind == Unknown && v.sensitive:
-		return json.Marshal(map[string]any{markSensitive: "", markUnknown: v.data})
+		return json.Marshal(map[string]any{markSensitive: "", markUnknown: v.refs()})
+	case v.kind == Unknown && len(v.Parts()) > 1:
+		return json.Marshal(map[string]any{markUnknown: v.refs(), markParts: v.Parts()})
 	case v.kind == Unknown:
-		return json.Marshal(map[string]any{markUnknown: v.data})
+		return json.Marshal(map[string]any{markUnknown: v.refs()})
 	case v.sensitive:
 		return json.Marshal(map[string]string{markSensitive: ""})
 	case v.kind == List:
@@ -42,7 +45,8 @@ func (v Value) MarshalJSON() ([]byte, error) {
 // marksOnly reports whether an object would be taken for a marker.
 func marksOnly(m Map) bool {
 	for k := range m {
-		if k != markSensitive && k != markUnknown && k != markPlain {
+		partsOfUnknown := k == markParts && m[markUnknown].IsSet()
+		if k != markSensitive && k != markUnknown && k != markPlain && !partsOfUnknown {
 			return false
 		}
 	}
@@ -167,17 +171,16 @@ func fromMarker(r map[string]any) (Value, bool) {
 	hash, sensitive := r[markSensitive].(string)
 	waits, unknown := r[markUnknown].([]any)
 	plain, object := r[markPlain].(map[string]any)
+	parts, partial := r[markParts].([]any)
 	switch {
+	case len(r) == 2 && unknown && partial:
+		return Value{kind: Unknown, data: awaited{refs: decodeTexts(waits), parts: decodeParts(parts)}}, true
 	case len(r) == 1 && sensitive:
 		return HashOf(hash), true
 	case len(r) == 1 && object:
 		return OfMap(mapFields(plain, func(e any) Value { return build(e, true) })), true
 	case unknown && (len(r) == 1 || len(r) == 2 && sensitive):
-		refs := make([]string, len(waits))
-		for i, e := range waits {
-			refs[i], _ = e.(string)
-		}
-		v := Wait(refs...)
+		v := Wait(decodeTexts(waits)...)
 		if sensitive {
 			v = v.AsSensitive()
 		}

@@ -17,22 +17,22 @@ func (v Value) MadeOf(sources ...Value) Value {
 	}
 	made := &hidden{text: v.Reveal()}
 	for _, source := range sources {
-		switch parts := source.parts(); {
-		case len(parts) > 0:
-			made.parts = append(made.parts, parts...)
+		switch secrets := source.secrets(); {
+		case len(secrets) > 0:
+			made.secrets = append(made.secrets, secrets...)
 		case source.sensitive && source.IsScalar():
-			made.parts = append(made.parts, source.Reveal())
+			made.secrets = append(made.secrets, source.Reveal())
 		}
 	}
-	slices.Sort(made.parts)
-	made.parts = slices.Compact(made.parts)
+	slices.Sort(made.secrets)
+	made.secrets = slices.Compact(made.secrets)
 	v.data = &made
 	return v
 }
 
-func (v Value) parts() []string {
+func (v Value) secrets() []string {
 	if h, ok := v.data.(**hidden); ok {
-		return (*h).parts
+		return (*h).secrets
 	}
 	return nil
 }
@@ -43,7 +43,7 @@ func (v Value) RevealSecrets() []string {
 	v.Walk("", func(_ Path, e Value) bool {
 		if e.sensitive {
 			secrets = append(secrets, e.Reveal())
-			secrets = append(secrets, e.parts()...)
+			secrets = append(secrets, e.secrets()...)
 		}
 		return true
 	})

@@ -28,7 +28,7 @@ func (v Value) show(b *bytes.Buffer) {
 	case v.kind == Absent:
 		b.WriteString("-")
 	case v.kind == Unknown:
-		b.WriteString("(known after " + strings.Join(v.data.([]string), ", ") + ")")
+		b.WriteString("(known after " + strings.Join(v.refs(), ", ") + ")")
 	case v.kind == List:
 		b.WriteByte('[')
 		for i, e := range v.Items() {

@@ -23,7 +23,7 @@ const (
 	String
 	List
 	Object
-	// Unknown waits for something that does not exist yet; Waits names what.
+	// Unknown waits for something that does not exist yet; Waits names what, and Parts has the text that is known around it.
 	Unknown
 	// Hash is all that is left of a sensitive value after Seal: a keyed hash of it.
 	Hash
@@ -39,15 +39,15 @@ type Value struct {
 	kind      Kind
 	sensitive bool
 	text      string // Bool: "true"/"false"; Number, String, Hash: the text
-	data      any    // List: []Value; Object: Map; Unknown: []string; of a sensitive value: **hidden
+	data      any    // List: []Value; Object: Map; Unknown: awaited; of a sensitive value: **hidden
 }
 
 // hidden is the content of a sensitive value. It is behind two pointers because fmt ignores Formatter for unexported fields and %p, and
 // follows one pointer.
 type hidden struct {
-	text  string
-	data  any
-	parts []string // the secrets that a text was made of
+	text    string
+	data    any
+	secrets []string // the secrets that a text was made of
 }
 
 func (v Value) content() (text string, data any) {
@@ -117,7 +117,9 @@ func OfMap(m Map) Value {
 }
 
 // Wait makes an Unknown that waits for the named attributes ("OrdersRole.Arn").
-func Wait(refs ...string) Value { return Value{kind: Unknown, data: append([]string{}, refs...)} }
+func Wait(refs ...string) Value {
+	return Value{kind: Unknown, data: awaited{refs: append([]string{}, refs...)}}
+}
 
 // HashOf makes the Hash value that Seal leaves; text is the keyed hash itself.
 func HashOf(text string) Value { return Value{kind: Hash, sensitive: true, text: text} }
@@ -149,11 +151,12 @@ func (v Value) AsSensitive() Value {
 	switch v.kind {
 	case Absent:
 		return v
-	case Unknown, Hash: // have no text of their own
-		v.sensitive = true
+	case Hash: // has no text of its own
 		return v
+	case Unknown: // its known parts may be the secret
+		return Value{kind: Unknown, sensitive: true, data: awaited{refs: v.refs()}}
 	}
-	h := &hidden{text, data, v.parts()}
+	h := &hidden{text, data, v.secrets()}
 	return Value{kind: v.kind, sensitive: true, data: &h}
 }
 
@@ -217,7 +220,7 @@ func (v Value) Waits() []string {
 	var out []string
 	v.Walk("", func(_ Path, e Value) bool {
 		if e.kind == Unknown {
-			out = append(out, e.data.([]string)...)
+			out = append(out, e.refs()...)
 		}
 		return true
 	})
