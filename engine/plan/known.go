@@ -71,6 +71,15 @@ func (k *Known) Facts(id, attr string) (value.Value, bool) {
 	if !ok {
 		return value.Value{}, false
 	}
+	return e.fact(attr)
+}
+
+// FactOf is Facts for one resource with these params and outputs.
+func FactOf(s *resource.Schema, params, output value.Map, attr string) (value.Value, bool) {
+	return known{s, params, output}.fact(attr)
+}
+
+func (e known) fact(attr string) (value.Value, bool) {
 	if attr == "" && e.schema.RefOf != nil {
 		return e.schema.RefOf(e.params, e.output)
 	}

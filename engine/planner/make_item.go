@@ -37,6 +37,7 @@ func (m *maker) templateItems(ctx context.Context, decide func(context.Context, 
 			m.writes[id] = true
 		}
 	})
+	m.relateAccess(items)
 	return items
 }
 
@@ -98,6 +99,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	noteNotKept(&it, s.Provider.Schema())
 	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
+	m.findAccess(&it, s)
 	m.keepSubject(&it, s)
 	m.publish(&it, *s)
 	if it.Action == action.Create && len(s.Twins) > 0 {

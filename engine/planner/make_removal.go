@@ -102,6 +102,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	}
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
+	m.findLostAccess(&it, r, p.Schema())
 	m.keepSubject(&it, &s)
 	return &it, nil
 }

@@ -24,27 +24,42 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		case schema.Local && value.OfMap(r.Params).HasSensitive(): // a secret file has a default mode of its own
 			f.Outside = false
 		default:
-			f.Outside = !m.declared(r, f, schema.Param(f.Path.Top()))
+			if by := m.declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
+				why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
+				f.Outside = false
+				f.Code = why.Code
+				f.Reason = why.String()
+			}
 		}
 	}
 }
 
-// declared reports whether other records declare all that was added to a record's object, as an ingress resource declares a rule of its
-// security group. Using the object is not enough: that would hide a port that somebody opened.
-func (m *maker) declared(holder *record.Record, f *diff.Field, param *resource.Field) bool {
+// declarers returns the IDs of the records that declare what was added to a record's object, as an ingress resource declares a rule of
+// its security group. It is nil unless they declare all of it. Using the object is not enough: that would hide a port that somebody opened.
+func (m *maker) declarers(holder *record.Record, f *diff.Field, param *resource.Field) []string {
 	var neighbours []*record.Record
 	for _, name := range state.NamesOf(holder) {
 		neighbours = append(neighbours, m.byText()[strings.ToLower(name)]...)
 	}
-	anyAdds := func(member value.Value) bool {
-		return slices.ContainsFunc(neighbours, func(by *record.Record) bool {
-			return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member)
-		})
+	adders := func(members ...value.Value) (ids []string) {
+		for _, member := range members {
+			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {
+				return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member)
+			})
+			if i < 0 {
+				return nil
+			}
+			ids = append(ids, neighbours[i].ID)
+		}
+		slices.Sort(ids)
+		return slices.Compact(ids)
 	}
-	if member, addable := memberOf(f, param); addable && anyAdds(member) {
-		return true
+	if member, addable := memberOf(f, param); addable {
+		if ids := adders(member); ids != nil {
+			return ids
+		}
 	}
-	return len(f.Added) > 0 && !slices.ContainsFunc(f.Added, func(item value.Value) bool { return !anyAdds(item) })
+	return adders(f.Added...)
 }
 
 // declaresItem reports whether a record's params are the fields of an item of the holder's list. The service may have filled in more.

@@ -3,6 +3,7 @@ package words
 // Why a setting is unverified, differs, or has an impossible value.
 var (
 	FieldWriteOnly         = define("field.write-only", "write-only: AWS never returns it")
+	FieldDeclaredBy        = define("field.declared-by", "it comes from %1")
 	FieldNotOurs           = define("field.not-ours", "this stack did not add it")
 	FieldFilled            = define("field.filled", "filled in by AWS")
 	FieldUnfilled          = define("field.unfilled", "somebody set it: AWS does not fill it in")

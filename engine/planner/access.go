@@ -1,0 +1,213 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// findAccess applies the rules of the item's type to what the template changes, and to the drift that the item undoes.
+func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
+	rules := s.Provider.Schema().Exposure
+	if len(rules) == 0 || it.Action == action.Noop {
+		return
+	}
+	r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), New: m.withoutUnknowns(m.env.Sealer.SealMap(s.Desired))}
+	live := s.Look.Object()
+	recorded := s.Record != nil && len(s.Record.Params) > 0
+	switch {
+	case it.Action == action.Create, it.OldType != "", it.Action == action.Blocked && !recorded:
+		live = nil
+	case recorded:
+		r.Old = s.Record.Params
+	case live != nil: // it is taken over, or its create was never answered
+		r.Old = withLive(r.New, it.Fields, live)
+	}
+	it.Access = exposure.Compare(rules, r)
+	if live != nil && recorded {
+		it.Access = append(it.Access, reopened(rules, r, it, live)...)
+	}
+}
+
+// reopened returns what somebody has closed by hand, and the item opens again.
+func reopened(rules []exposure.Rule, r exposure.Resource, it *plan.Item, live *resource.Observation) []exposure.Change {
+	r.Old = withLive(r.New, it.Fields, live)
+	return slices.DeleteFunc(exposure.Compare(rules, r), func(c exposure.Change) bool {
+		// A read also shows what other resources have added, and the item removes none of that.
+		return c.Effect != exposure.Wider || c.Removed || slices.ContainsFunc(it.Access, c.SameAs)
+	})
+}
+
+// withLive returns params with the live values of those that differ. A read shows secrets in the clear, so their params stay out.
+func withLive(params value.Map, fields []diff.Field, live *resource.Observation) value.Map {
+	secret := map[string]bool{}
+	for _, f := range fields {
+		if value.ListOf(f.Desired, f.Recorded, f.Observed).HasSecret() {
+			secret[f.Path.Top()] = true
+		}
+	}
+	for _, f := range fields {
+		if name := f.Path.Top(); f.Verdict == diff.Differs && !secret[name] {
+			params = params.With(name, live.Params[name])
+		}
+	}
+	return params
+}
+
+// findLostAccess applies the rules to a resource that the template no longer has. A destroy takes away all that it protects too.
+func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource.Schema) {
+	leaves := m.graph != nil && !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref())
+	if !leaves || it.Action == action.Retain || len(r.Params) == 0 {
+		return
+	}
+	it.Access = exposure.Compare(schema.Exposure, exposure.Resource{ID: r.ID, Aliases: m.aliases(r.ID, nil), Old: r.Params})
+	it.Access = slices.DeleteFunc(it.Access, func(c exposure.Change) bool {
+		subject, ours := exposure.Mentioned(c.Subject)
+		return c.Deny && ours && !m.inTemplate(subject) && m.isDeletedWithRecord(subject) // nothing is left to reach
+	})
+}
+
+func (m *maker) isDeletedWithRecord(id string) bool {
+	r := m.state.Current(id)
+	return r != nil && !state.Keeps(r.DeletionPolicy)
+}
+
+// aliases returns the names and ARNs of a resource, of those that it uses in the template, and of those that it used before.
+func (m *maker) aliases(id string, uses []string) exposure.Aliases {
+	aliases := exposure.Aliases{}
+	add := func(id string, v value.Value) {
+		if text, ok := v.Str(); ok && text != "" {
+			aliases[text] = id
+		}
+	}
+	for _, used := range uses {
+		for _, attribute := range identifiers {
+			v, _ := m.known.Facts(used, attribute)
+			add(used, v)
+		}
+	}
+	ids := append([]string{id}, uses...)
+	if r := m.state.Current(id); r != nil {
+		ids = append(ids, lists.Map(r.DependsOn, func(d record.Ref) string { return d.ID })...)
+	}
+	for _, used := range ids {
+		for _, r := range m.state.Generations(used) {
+			add(used, value.Of(r.Physical))
+			for _, attribute := range identifiers {
+				v, _ := m.recordedFact(&r, attribute)
+				add(used, v)
+			}
+		}
+	}
+	return aliases
+}
+
+// identifiers are the attributes that stand for a resource as a whole. The empty one is Ref.
+var identifiers = []string{"", "Arn"}
+
+// recordedFact returns what Ref or GetAtt gave at the last deploy.
+func (m *maker) recordedFact(r *record.Record, attribute string) (value.Value, bool) {
+	p, ok := m.env.Cloud.Provider(r.Type)
+	if !ok {
+		return value.Value{}, false
+	}
+	return plan.FactOf(p.Schema(), r.Params, plan.Readable(r.Output), attribute)
+}
+
+// withoutUnknowns writes a text in the place of each value that is not known yet.
+func (m *maker) withoutUnknowns(params value.Map) value.Map {
+	whole := value.OfMap(params)
+	if !whole.HasUnknown() {
+		return whole.Fields() // never nil, which would mean that the resource does not exist
+	}
+	return whole.Rewrite(func(v value.Value) value.Value {
+		switch {
+		case v.Kind() != value.Unknown:
+			return v
+		case v.Sensitive():
+			return value.HashOf("not known yet")
+		}
+		var text strings.Builder
+		for _, part := range v.Parts() {
+			text.WriteString(part.Text + strings.Join(lists.Map(part.Waits, m.standIn), "+"))
+		}
+		return value.Of(text.String())
+	}).Fields()
+}
+
+// standIn is the text for an attribute that is not known yet, "Orders.Arn". A replacement rarely changes a port, say, so an attribute
+// that the last deploy knew keeps its value.
+func (m *maker) standIn(awaited string) string {
+	id, attribute, _ := strings.Cut(awaited, ".")
+	if r := m.state.Current(id); r != nil {
+		v, _ := m.recordedFact(r, attribute)
+		if text, ok := v.Str(); ok {
+			return text
+		}
+	}
+	r := m.graph.Resource(id)
+	if r == nil { // such as an export of a stack that is not deployed yet
+		return exposure.Mention(awaited)
+	}
+	if slices.Contains(identifiers, attribute) || attribute == r.Schema.Ref || strings.HasSuffix(attribute, "Id") {
+		return exposure.Mention(id)
+	}
+	return exposure.Mention(id) + "." + attribute
+}
+
+// relateAccess adds to the items' changes what only the rest of the stack can say.
+func (m *maker) relateAccess(items []plan.Item) {
+	guarded := sync.OnceValue(m.guardedBy)
+	var all []*exposure.Change
+	for i := range items {
+		it := &items[i]
+		for j := range it.Access {
+			c := &it.Access[j]
+			all = append(all, c)
+			subject, ours := exposure.Mentioned(c.Subject)
+			if !ours {
+				continue
+			}
+			c.Initial = m.isNew(it.ID) && m.isNew(subject)
+			if c.Kind == exposure.Traffic && !c.Outbound {
+				c.Guards = guarded()[subject]
+			}
+		}
+	}
+	exposure.SettleMoves(all)
+}
+
+// isNew reports whether the plan is the first to bring a resource into being.
+func (m *maker) isNew(id string) bool {
+	it := m.items[id]
+	return it != nil && it.Action != action.Adopt && m.state.Current(id) == nil
+}
+
+// guardedBy maps each resource to those that use it and are no rules of a firewall themselves.
+func (m *maker) guardedBy() map[string][]string {
+	isFirewall := func(rule exposure.Rule) bool {
+		_, ok := rule.(exposure.Firewall)
+		return ok
+	}
+	users := map[string][]string{}
+	for _, r := range m.graph.Resources {
+		if slices.ContainsFunc(r.Schema.Exposure, isFirewall) {
+			continue
+		}
+		for _, used := range r.DependsOn {
+			users[used] = append(users[used], r.ID)
+		}
+	}
+	return users
+}

@@ -1,0 +1,147 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// AccessCaveat goes with every sheet, also an empty one.
+const AccessCaveat = "These are the changes that Reclaim's rules know. Conditions are not evaluated, and access can get wider in other ways."
+
+// AccessSheet is all that a plan changes about access, for every form in which a plan is shown.
+type AccessSheet struct {
+	Sections []AccessSection // none is empty
+	Counts   string          // "5 wider, 1 narrower"
+	Opens    bool            // some line does
+}
+
+// AccessSection has the lines of one area, those that open access first.
+type AccessSection struct {
+	Title string
+	Lines []AccessLine
+}
+
+// AccessLine is one change, with the names that a person wrote.
+type AccessLine struct {
+	Item         *plan.Item
+	Effect       exposure.Effect
+	Opens, Broad bool
+	Sign         string
+	Subject      string
+	What, Reach  string
+	Note         string
+	Details      []AccessDetail // what the other members shorten or leave out
+}
+
+// AccessDetail is a labelled text.
+type AccessDetail struct{ Label, Text string }
+
+var accessAreas = []struct {
+	area  exposure.Area
+	title string
+}{
+	{exposure.Network, "Network"},
+	{exposure.Permissions, "Who may do what"},
+	{exposure.Public, "Public"},
+	{exposure.Protection, "Protection of data"},
+}
+
+var accessSigns = map[exposure.Effect]string{exposure.Wider: "+", exposure.Narrower: "-", exposure.Unclear: "?", exposure.Same: "="}
+
+// Access returns a plan's sheet. nameOf gives the name of a logical ID.
+func Access(p *plan.Plan, nameOf func(id string) string) AccessSheet {
+	var sheet AccessSheet
+	byArea := map[exposure.Area][]AccessLine{}
+	counts := map[exposure.Effect]int{}
+	for i := range p.Items {
+		for _, c := range p.Items[i].Access {
+			byArea[c.Area] = append(byArea[c.Area], accessLine(&p.Items[i], c, nameOf))
+			counts[c.Effect]++
+			sheet.Opens = sheet.Opens || c.Opens()
+		}
+	}
+	for _, a := range accessAreas {
+		if lines := byArea[a.area]; len(lines) > 0 {
+			slices.SortStableFunc(lines, func(a, b AccessLine) int {
+				return cmp.Or(cmp.Compare(a.rank(), b.rank()), strings.Compare(a.Subject, b.Subject))
+			})
+			sheet.Sections = append(sheet.Sections, AccessSection{a.title, lines})
+		}
+	}
+	var parts []string
+	for _, effect := range []exposure.Effect{exposure.Wider, exposure.Unclear, exposure.Narrower, exposure.Same} {
+		if counts[effect] > 0 {
+			parts = append(parts, fmt.Sprint(counts[effect], " ", effectWords[effect]))
+		}
+	}
+	sheet.Counts = strings.Join(parts, ", ")
+	return sheet
+}
+
+var effectWords = map[exposure.Effect]string{
+	exposure.Wider: "wider", exposure.Narrower: "narrower", exposure.Unclear: "unclear", exposure.Same: "rewritten",
+}
+
+// EffectWord says the line's sign in a word.
+func (l AccessLine) EffectWord() string { return effectWords[l.Effect] }
+
+func (l AccessLine) rank() int {
+	switch {
+	case l.Broad:
+		return 0
+	case l.Opens:
+		return 1
+	case l.Effect != exposure.Same:
+		return 2
+	}
+	return 3
+}
+
+func accessLine(it *plan.Item, c exposure.Change, nameOf func(id string) string) AccessLine {
+	named := func(text string) string { return exposure.Named(text, nameOf) }
+	what, reach := accessCells(c)
+	l := AccessLine{Item: it, Effect: c.Effect, Opens: c.Opens(), Broad: c.Broad, Sign: accessSigns[c.Effect],
+		Subject: named(c.Subject), What: named(what), Reach: named(reach), Note: named(accessNote(c))}
+	detail := func(label, text string) {
+		if text != "" {
+			l.Details = append(l.Details, AccessDetail{label, named(text)})
+		}
+	}
+	ifShortened := func(label string, list []string) {
+		if all := strings.Join(list, ", "); !strings.Contains(what+reach, all) && all != "*" {
+			detail(label, all)
+		}
+	}
+	ifShortened("actions", c.Actions)
+	ifShortened("for", c.Principals)
+	if c.Kind == exposure.Statement {
+		ifShortened("on", c.Resources)
+		detail("if", c.Condition)
+	}
+	detail("guards", strings.Join(lists.Map(c.Guards, nameOf), ", "))
+	return l
+}
+
+func accessNote(c exposure.Change) string {
+	var note, covered string
+	if c.Note != "" {
+		note = `"` + c.Note + `"`
+	}
+	if c.Kind == exposure.Traffic {
+		note = words.Join(" ", c.Condition, note)
+	}
+	switch {
+	case c.Effect == exposure.Same && c.Removed:
+		covered = "(removed, but another rule covers it)"
+	case c.Effect == exposure.Same:
+		covered = "(added, but was covered before)"
+	}
+	return words.Join(" ", note, covered)
+}

@@ -1,0 +1,101 @@
+package tui
+
+import (
+	"fmt"
+
+	tea "charm.land/bubbletea/v2"
+
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// accessScreen is the sheet of what a plan changes about access.
+type accessScreen struct {
+	overlay
+	plan   *plan.Plan
+	nameOf func(id string) string
+	counts string
+	goTo   func(*plan.Item) // shows the item in the list below
+}
+
+// accessKey opens the sheet from a screen that lists the plan.
+func (m *model) accessKey(p *plan.Plan, goTo func(*plan.Item)) widget.Key {
+	return widget.Key{Names: "a", Word: when(p.Any(func(it *plan.Item) bool { return len(it.Access) > 0 }), "access"),
+		Help: "all that changes access", Do: func() { m.openAccess(p, goTo) }}
+}
+
+func (m *model) openAccess(p *plan.Plan, goTo func(*plan.Item)) {
+	s := &accessScreen{overlay: m.newOverlay(nil), plan: p, nameOf: p.Names().Of, goTo: goTo}
+	s.command = s.below.base().command
+	sheet := describe.Access(p, s.nameOf)
+	s.counts = sheet.Counts
+	var rows []widget.Row
+	for _, section := range sheet.Sections {
+		rows = append(rows, widget.Heading(theme.Strong, section.Title, ""))
+		for i := range section.Lines {
+			rows = append(rows, accessRow(fmt.Sprint(len(rows)), &section.Lines[i]))
+		}
+	}
+	s.list.Set(rows)
+	m.open(s)
+}
+
+func accessRow(key string, l *describe.AccessLine) widget.Row {
+	return widget.Row{Key: key, Role: accessRole(l), Mark: l.Sign, Name: l.Subject, Text: words.Join(" ", l.What, l.Reach, l.Note),
+		Urgent: l.Opens, Data: l, Values: func() string { return fmt.Sprint(l.Item.ID, l.Details) }}
+}
+
+func accessRole(l *describe.AccessLine) theme.Role {
+	switch {
+	case l.Broad:
+		return theme.Bad
+	case l.Opens:
+		return theme.Warn
+	case l.Effect == exposure.Same:
+		return theme.Dim
+	}
+	return theme.Plain
+}
+
+func (s *accessScreen) frame() widget.Frame {
+	f := s.titled("Access")
+	f.Count = s.counts
+	d := &f.Detail
+	l := current[*describe.AccessLine](&s.view)
+	if l == nil {
+		d.Lead.Say(theme.Plain, "No rule has found a change of access. That does not prove that nothing gets wider.")
+		return f
+	}
+	d.Title = l.Subject
+	d.Lead.Say(accessRole(l), capital(l.EffectWord())+": "+words.Join(" ", l.What, l.Reach, l.Note))
+	for _, detail := range l.Details {
+		d.Facts.Fact(detail.Label, detail.Text)
+	}
+	d.Facts.Fact("set by", s.nameOf(l.Item.ID)+", "+words.Noun(l.Item.Type))
+	d.Facts.Gap()
+	d.Facts.Say(theme.Dim, describe.AccessCaveat)
+	return f
+}
+
+func (s *accessScreen) keys() widget.Keys {
+	l := current[*describe.AccessLine](&s.view)
+	empty := when(l == nil, "The sheet is empty.")
+	return widget.Keys{
+		{Names: "enter", Word: "go to the resource", Help: "go to the resource", Off: empty, Do: func() {
+			s.back()
+			s.goTo(l.Item)
+		}},
+		{Names: "y", Word: "copy as Markdown", Help: "copy the sheet as Markdown", Off: empty, Do: s.copyMarkdown},
+		{Names: "esc a", Word: "back", Help: "back to the plan", Do: s.back},
+	}
+}
+
+func (s *accessScreen) copyMarkdown() {
+	s.do(tea.SetClipboard(text.AccessMarkdown(s.plan, s.app.Line("show", words.Short(s.plan.Fingerprint), "--all"))))
+	s.tell("Copied the sheet as Markdown.")
+}
