@@ -77,6 +77,7 @@ func TestPolicies(t *testing.T) {
 		"regrouped":              {doc(get, put), doc(getPut), nil},
 		"as a text":              {doc(get), fmt.Sprintf(`{"P":%q}`, `{"Statement":`+get+`}`), nil},
 		"one more action":        {doc(get), doc(getPut), []string{"wider s3:PutObject b/x"}},
+		"two statements":         {"", doc(put, get), []string{"wider s3:GetObject s3:PutObject b/x"}},
 		"a new resource":         {"", doc(all), []string{"wider ! s3:* *"}},
 		"a deleted resource":     {doc(get), "", []string{"narrower - s3:GetObject b/x"}},
 		"wildcards come":         {doc(get), doc(anyGet), []string{"wider S3:get* b/*", "same - s3:GetObject b/x"}},

@@ -27,17 +27,19 @@ func (s statement) ofIdentity() bool { return s.principals[0] == "" }
 
 // compareStatements lists only the permissions that come or go, so that one more action is one short line.
 func compareStatements(old, new []statement, path value.Path) []Change {
-	var out []Change
-	for _, s := range new {
-		out = append(out, s.missingFrom(old, false)...)
-	}
-	for _, s := range old {
-		out = append(out, s.missingFrom(new, true)...)
-	}
+	out := slices.Concat(missingStatements(new, old, false), missingStatements(old, new, true))
 	for i := range out {
 		out[i].Path = path
 	}
 	return out
+}
+
+func missingStatements(statements, others []statement, removed bool) []Change {
+	var out []Change
+	for _, s := range statements {
+		out = append(out, s.missingFrom(others, removed)...)
+	}
+	return merge(out, func(c *Change) *[]string { return &c.Actions })
 }
 
 // missingFrom returns the parts of the statement that no other one lists. removed says that the others are the new ones.
@@ -111,7 +113,7 @@ func merge(changes []Change, list func(*Change) *[]string) []Change {
 	for _, alike := range lists.GroupBy(changes, rest) {
 		joined := alike[0]
 		for _, c := range alike[1:] {
-			*list(&joined) = slices.Concat(*list(&joined), *list(&c))
+			*list(&joined) = set(slices.Concat(*list(&joined), *list(&c)))
 			joined.Broad = joined.Broad || c.Broad
 		}
 		out = append(out, joined)
