@@ -22,7 +22,7 @@ const first = {
   image: '2.7.0',
   code: 'v1',
   layer: 'v1',
-  holdsTable: 'Holds',
+  waitlistTable: 'Waitlist',
   loansKey: 'card',
   graceDays: 3,
   encryptDatabase: false,
@@ -34,7 +34,7 @@ const first = {
 // Each release is an edit of the first one.
 const releases = {
   'first': {},
-  'mixed': { widerPolicy: true, openDatabase: true, image: '2.8.0', encryptDatabase: true, holdsTable: 'Reservations', graceDays: 7 },
+  'mixed': { widerPolicy: true, openDatabase: true, image: '2.8.0', encryptDatabase: true, waitlistTable: 'Reservations', graceDays: 7 },
   'new-image': { image: '2.8.0' },
   'new-route': { renewals: true },
   'new-layer': { layer: 'v2' },
@@ -77,7 +77,7 @@ class Library extends cdk.Stack {
     const table = (id, key) =>
       new dynamodb.Table(this, id, { partitionKey: text(key), billingMode: dynamodb.BillingMode.PAY_PER_REQUEST, removalPolicy });
     this.loans = table('Loans', this.release.loansKey);
-    this.holds = table(this.release.holdsTable, 'isbn');
+    this.waitlist = table(this.release.waitlistTable, 'isbn');
     this.covers = new s3.Bucket(this, 'Covers', { blockPublicAccess: s3.BlockPublicAccess.BLOCK_ALL, removalPolicy });
     this.notices = new sns.Topic(this, 'Notices');
   }
@@ -113,8 +113,8 @@ class Library extends cdk.Stack {
     this.loans.grantReadWriteData(this.lend);
     this.catalog.secret.grantRead(this.lend);
 
-    this.reserve = handler('Reserve', source('reserve'), { HOLDS: this.holds.tableName });
-    this.holds.grantReadWriteData(this.reserve);
+    this.reserve = handler('Reserve', source('reserve'), { WAITLIST: this.waitlist.tableName });
+    this.waitlist.grantReadWriteData(this.reserve);
 
     this.fine = handler('ChargeFine', source('fine'), { LOANS: this.loans.tableName });
     this.loans.grantReadData(this.fine);
@@ -139,8 +139,8 @@ class Library extends cdk.Stack {
       api.root.resourceForPath(name).addMethod(method, new apigateway.LambdaIntegration(handler, { allowTestInvoke: false }));
     route('loans', 'GET', this.lend);
     route('loans', 'POST', this.lend);
-    route('holds', 'GET', this.reserve);
-    route('holds', 'POST', this.reserve);
+    route('waitlist', 'GET', this.reserve);
+    route('waitlist', 'POST', this.reserve);
     if (this.release.renewals) {
       route('renewals', 'POST', this.lend);
     }

@@ -25,7 +25,7 @@ type Release string
 const (
 	First Release = "first"
 	// Mixed has six edits: ChargeFine's policy is wider, CatalogFirewall opens a port, Search/Task has a new image, the database Catalog
-	// is replaced by an encrypted one, the table Holds is renamed to Reservations, and the state machine Overdue waits longer.
+	// is replaced by an encrypted one, the table Waitlist is renamed to Reservations, and the state machine Overdue waits longer.
 	Mixed    Release = "mixed"
 	NewImage Release = "new-image" // of Search/Task
 	NewRoute Release = "new-route" // POST /renewals, and so a new Api/Deployment
