@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
@@ -34,7 +35,9 @@ type DriftItem struct {
 	// Fields lists those that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields do
-	ReadAt  time.Time    `json:"readAt,omitzero"`
+	// Access has what the changes open.
+	Access []exposure.Change `json:"access,omitempty"`
+	ReadAt time.Time         `json:"readAt,omitzero"`
 }
 
 // Drifted reports whether the object differs from its record.

@@ -57,6 +57,7 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	m.decisions.Drift(ctx, r, p, &it)
 	m.attributeOutside(r, p.Schema(), it.Fields)
 	m.hideBorrowed(r, p.Schema(), it.Fields)
+	it.Access = openedByOthers(r, p.Schema(), it.Fields)
 	if it.State == verdict.DriftOutside && len(plan.Outside(it.Fields)) == 0 {
 		it.State = verdict.DriftNone
 	}

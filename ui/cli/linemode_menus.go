@@ -122,10 +122,9 @@ func (s *session) historyMenu(stack string) step {
 }
 
 func (s *session) resourcesMenu(stack string) step {
-	return listing(s, s.call(stateListCommand, options{}, stack), func(j recordsJSON) []entry {
-		table := record.Names(j.Records)
-		records := slices.CompactFunc(j.Records, func(a, b record.Record) bool { return a.ID == b.ID }) // one entry shows all versions
-		return lists.Map(records, func(r record.Record) entry { return s.entry(table.Of(r.ID)+", "+r.Type, stateShowCommand, stack, r.ID) })
+	return listing(s, s.call(resourcesCommand, options{}, stack), func(j deployedJSON) []entry {
+		resources := slices.CompactFunc(j.Resources, func(a, b linkedResourceJSON) bool { return a.ID == b.ID }) // one entry shows all versions
+		return lists.Map(resources, func(r linkedResourceJSON) entry { return s.entry(r.Name+", "+r.Type, resourcesCommand, stack, r.ID) })
 	})
 }
 

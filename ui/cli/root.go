@@ -59,8 +59,8 @@ func (s *session) root() *cobra.Command {
 			root.AddCommand(c)
 		}
 	}
-	group("Every day:", validateCommand, planCommand, showCommand, deployCommand, statusCommand, outputCommand, driftCommand,
-		historyCommand, destroyCommand)
+	group("Every day:", validateCommand, planCommand, showCommand, deployCommand, statusCommand, resourcesCommand, outputCommand,
+		driftCommand, historyCommand, destroyCommand)
 	group("When a run went wrong:", recoverCommand, rollbackCommand, lockCommand, orphansCommand)
 	group("More:", importCommand, graphCommand, policyCommand,
 		stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)

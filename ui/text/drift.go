@@ -51,13 +51,7 @@ func (w *page) drifted(it *plan.DriftItem, table *names.Table) {
 	w.blank()
 	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), words.Join("  ", table.Of(it.ID), it.Type, it.Physical))
 	w.para(3, plain, table.In(it.Detail))
-	// Drift goes from what was deployed to what is there now, the reverse of a plan.
-	reversed := lists.Map(describe.FieldChanges(it.Fields), func(c describe.Change) describe.Change {
-		f := *c.Field
-		f.Observed, f.Desired = f.Recorded, f.Observed
-		return describe.ChangeOf(&f)
-	})
-	w.details(append(w.fields(it.Fields, reversed), equalSettings(it.Matches))...)
+	w.details(append(w.fields(it.Fields, describe.DriftChanges(it.Fields)), equalSettings(it.Matches))...)
 }
 
 // outsider is a resource with what was set outside the template.

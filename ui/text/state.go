@@ -22,7 +22,7 @@ func (pg Page) RecordsOfNote(list []record.Record, unusable []record.BadRecord, 
 	if len(list) <= recordFold {
 		return pg.Records(list, unusable)
 	}
-	some := lists.Filter(list, func(r record.Record) bool { return statusOf(&r) != describe.Status(record.Created) })
+	some := lists.Filter(list, func(r record.Record) bool { return describe.RecordStatus(&r) != describe.Status(record.Created) })
 	w := pg.open()
 	w.records(some, unusable, record.Names(list))
 	w.linef("%d created; %s lists them", len(list)-len(some), all)
@@ -40,7 +40,7 @@ func (pg Page) Records(list []record.Record, unusable []record.BadRecord) string
 func (w *page) records(list []record.Record, unusable []record.BadRecord, table *names.Table) {
 	rows := [][]string{{"ID", "VERSION", "STATUS", "TYPE", "PHYSICAL"}}
 	for _, r := range list {
-		rows = append(rows, []string{table.Of(r.ID), fmt.Sprint(r.Gen), statusOf(&r), r.Type, w.or(r.Physical)})
+		rows = append(rows, []string{table.Of(r.ID), fmt.Sprint(r.Gen), describe.RecordStatus(&r), r.Type, w.or(r.Physical)})
 	}
 	if len(list) > 0 {
 		w.table(0, rows)
@@ -48,14 +48,6 @@ func (w *page) records(list []record.Record, unusable []record.BadRecord, table 
 	for _, b := range unusable {
 		w.para(0, bad, "unusable record "+b.Key+": "+b.Reason)
 	}
-}
-
-// uncompared stands for "updating" where nothing is being written.
-const uncompared = "to be compared"
-
-func statusOf(r *record.Record) string {
-	status := cmp.Or(when(r.Uncompared(), uncompared), describe.Status(r.Status))
-	return words.Join(", ", status, when(r.Origin == record.Presumed, describe.Origin(r.Origin)), when(r.RolledBack, "rolled back"))
 }
 
 // Record shows all of one version of a resource.

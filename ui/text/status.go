@@ -38,7 +38,7 @@ func (pg Page) stack(s app.Status) string {
 	f.add("last", pg.lastRun(s.Last))
 	count := func(status record.Status) string {
 		idle := status == record.Updating && s.Uncompared == s.Counts[status]
-		return fmt.Sprint(s.Counts[status], " ", cmp.Or(when(idle, uncompared), describe.Status(status)))
+		return fmt.Sprint(s.Counts[status], " ", cmp.Or(when(idle, describe.Uncompared), describe.Status(status)))
 	}
 	f.add("records", cmp.Or(strings.Join(lists.Map(slices.Sorted(maps.Keys(s.Counts)), count), ", "), "none"))
 	f.toned(bad, "uncertain", strings.Join(s.Names.OfEach(s.Uncertain), ", "))

@@ -104,10 +104,7 @@ func (m *model) openCopy() {
 	s := m.newMenu("Copy", "copy")
 	for _, c := range append([]clip{{"command", s.below.base().command}}, s.below.copies()...) {
 		if c.text != "" {
-			s.add(c.name, c.text, func() {
-				m.do(tea.SetClipboard(clean.Clean(c.text)))
-				m.tell("Copied: " + c.text)
-			})
+			s.add(c.name, c.text, func() { m.copyText(c.text) })
 		}
 	}
 	if len(s.rows) == 0 {
@@ -116,4 +113,9 @@ func (m *model) openCopy() {
 	}
 	s.list.Set(s.rows)
 	m.open(s)
+}
+
+func (m *model) copyText(text string) {
+	m.do(tea.SetClipboard(clean.Clean(text)))
+	m.tell("Copied: " + text)
 }

@@ -24,7 +24,7 @@ func TestScreensOfANewUser(t *testing.T) {
 		u.press("o").picture("orphans-none").press("esc")
 		u.on("typo.yaml").press("enter").picture("plan-error").press("esc")
 		u.on("orders.yaml").press("enter").picture("plan-first").press("D Y").finish()
-		u.press("esc").on("orders").press("enter").picture("plan-unchanged")
+		u.press("esc").on("orders").press("P").picture("plan-unchanged")
 	})
 }
 

@@ -151,7 +151,8 @@ func (s *stacksScreen) keys() widget.Keys {
 		{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter},
 		{Names: "p", Help: "the last saved plan", Off: none, Do: func() { s.openSavedPlan(id) }},
 		{Names: "P", Help: "plan its template", Off: none, Do: func() { s.openStackPlan(id) }},
-		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDrift(id) }},
+		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(id, false) }},
+		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
 		{Names: "r l", Help: "refresh", Do: s.refresh},
 		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: none, Do: func() { s.openDestroy(id) }},
@@ -187,6 +188,8 @@ func (s *stacksScreen) enterStack(st *stack) {
 		s.openPast(st.Last, false)
 	case state == planned && (st.plannedLast() || st.Last == nil):
 		s.openSavedPlan(st.ID)
+	case state == deployed:
+		s.openDeployed(st.ID, false)
 	default:
 		s.openRest(st.ID)
 	}

@@ -34,7 +34,7 @@ var stateStyles = [...]struct {
 	running:       {"DEPLOYING NOW", "*", "enter watches it.", theme.Plain},
 	planned:       {"CHANGES PENDING", "~", "enter shows the plan. It only reads.", theme.Plain},
 	partlyDeleted: {"PARTLY DELETED", "-", resumeHint, theme.Plain},
-	deployed:      {"DEPLOYED", "=", "enter compares it with its template. It only reads.", theme.Plain},
+	deployed:      {"DEPLOYED", "=", "enter shows its resources. P compares it with its template.", theme.Plain},
 	empty:         {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
 }
 

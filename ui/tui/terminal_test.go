@@ -24,7 +24,7 @@ func TestHostileTextIsShownAndNeverEmitted(t *testing.T) {
 		w.begin(w.Context(), hostile, "shop.yaml")
 		u := w.open("").wait(time.Second)
 		for _, route := range []string{"", "enter", "enter enter", "enter y", "j enter", "j h", "j h enter",
-			"j j enter", "j j enter enter", "j j enter D", "G z"} {
+			"j j P", "j j P enter", "j j P D", "G z"} {
 			u.follow(route)
 			if u.fitsEverySize().size(200, 50).sees(`\x1b[5m`); strings.Contains(u.m.View().Content, "\x1b[5m") {
 				t.Errorf("after %q, a style from outside reaches the terminal", route)

@@ -207,7 +207,7 @@ func TestLineModeShowsEveryPage(t *testing.T) {
 		"recover":                      {[]string{"1", "2"}, []string{"lock: none"}},
 		"orphans":                      {[]string{"1", "3"}, []string{"No orphans"}},
 		"history":                      {[]string{"1", "4", "1"}, []string{"1 done", "steps", "Page: creating"}},
-		"records":                      {[]string{"1", "5", "1"}, []string{"Page  version 1", "Content"}},
+		"resources":                    {[]string{"1", "5", "1"}, []string{"Page  file", "Content", "HISTORY"}},
 		"types":                        {[]string{"2", "1"}, []string{"AWS::ApiGatewayV2::Api", "outputs (GetAtt)"}},
 		"a type by a word": {[]string{"2", fmt.Sprint(len(providers.Native()) + 1), "hostedzone"},
 			[]string{"AWS::Route53::HostedZone", "outputs (GetAtt)"}},

@@ -213,4 +213,4 @@ func Bar(done, total, width int) Span {
 
 // ASCII replaces the signs of a drawn frame, cell for cell, for terminals that lack them.
 var ASCII = strings.NewReplacer("─", "-", "│", "|", "┬", "+", "✓", "v", "→", ">", "←", "<", "…", "~", "‹", "<", "›", ">",
-	"█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`")
+	"█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`", "≠", "~")

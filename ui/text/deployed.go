@@ -1,0 +1,94 @@
+package text
+
+import (
+	"fmt"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/names"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+)
+
+var standingTones = map[describe.Standing]tone{describe.ChangedOutside: bad, describe.NotCompared: warn, describe.NotFinished: warn,
+	describe.AsDeployed: bold}
+
+// Deployed lists a stack's resources, one line each, with those that need attention on top.
+func (pg Page) Deployed(d *app.Deployed) string {
+	w := pg.open()
+	w.deployedHead(d)
+	w.para(0, plain, words.Join(", ", words.Count(len(d.Resources), "resource"), describe.DeployedSummary(d)))
+	for _, standing := range describe.Standings() {
+		resources := lists.Where(d.Resources, func(r *app.Resource) bool { return describe.StandingOf(r) == standing })
+		if len(resources) == 0 {
+			continue
+		}
+		w.section(standingTones[standing], fmt.Sprint(standing.Title(), " ", len(resources)))
+		for _, r := range resources {
+			w.deployedRow(r, d.Names)
+		}
+	}
+	w.sections(0, describe.OutputSection(d.Outputs))
+	return w.String()
+}
+
+// deployedNameWidth fits most names. A longer one moves only its own row.
+const deployedNameWidth = 40
+
+func (w *page) deployedRow(r *app.Resource, table *names.Table) {
+	about := words.Join(w.sign("  ", ", "), words.Noun(r.Type), w.spoken(describe.DeployedRow(r, table)), describe.Unchecked(r).Full)
+	w.line(plain, w.sign(describe.DeployedSign(r)+" "+fit(r.Name+" ", deployedNameWidth), r.Name+", "), about)
+}
+
+// Resources shows all that is known of some of a stack's resources.
+func (pg Page) Resources(d *app.Deployed) string {
+	w := pg.open()
+	w.deployedHead(d)
+	for i := range d.Resources {
+		r := &d.Resources[i]
+		w.blank()
+		w.line(bold, r.Name, "  ", words.Noun(r.Type))
+		if standing := describe.StandingOf(r); standing != describe.AsDeployed {
+			w.para(2, standingTones[standing], w.spoken(describe.DeployedRow(r, d.Names)))
+		}
+		w.sections(2, describe.DeployedSettings(r, pg.All)...)
+		w.sections(2, describe.DeployedUses(r, d.Names)...)
+		w.sections(2, describe.DeployedHistory(r.History, words.Stamp)...)
+	}
+	return w.String()
+}
+
+func (w *page) deployedHead(d *app.Deployed) {
+	source := "from the store; AWS was not read"
+	if !d.CheckedAt.IsZero() {
+		source = "compared with AWS"
+	}
+	w.line(bold, "resources  "+d.Stack.String(), "  ", source)
+	w.notes(lists.Map(d.Notes, d.Names.In))
+	for _, b := range d.Unreadable {
+		w.para(0, bad, "unusable record "+b.Key+": "+b.Reason)
+	}
+}
+
+func (w *page) sections(indent int, sections ...describe.Section) {
+	for _, s := range sections {
+		if len(s.Entries) == 0 {
+			continue
+		}
+		title := bold
+		if s.Warns {
+			title = warn
+		}
+		w.blank()
+		w.para(indent, title, w.spoken(s.Title))
+		f := w.facts(indent+2, s.LabelWidth(w.width()/2))
+		for _, e := range s.Entries {
+			if e.Text != "" {
+				f.add(e.Label, w.spoken(e.Text))
+				continue
+			}
+			w.para(f.indent, plain, e.Label)
+			folded(w, e.Diff, diffLimit, "       and %d more lines; --all shows them", w.diffLine)
+		}
+	}
+}

@@ -1,0 +1,172 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Standing sorts deployed resources by what they need. The most urgent comes first.
+type Standing int
+
+const (
+	ChangedOutside Standing = iota // somebody changed or deleted it
+	NotCompared                    // AWS was asked, and gave no usable answer
+	NotFinished                    // a run left it half way, or replaced it and has not deleted it
+	AsDeployed
+)
+
+// Standings lists all in that order.
+func Standings() []Standing { return []Standing{ChangedOutside, NotCompared, NotFinished, AsDeployed} }
+
+// Title heads the resources of a standing.
+func (s Standing) Title() string {
+	return [...]string{"CHANGED BY SOMEONE", "COULD NOT BE READ", "UNFINISHED", "AS DEPLOYED"}[s]
+}
+
+// StandingOf says how a resource stands.
+func StandingOf(r *app.Resource) Standing {
+	switch {
+	case r.Drift != nil && r.Drift.Drifted():
+		return ChangedOutside
+	case r.Status != record.Created || r.Record.RolledBack:
+		return NotFinished
+	case r.Drift != nil && r.Drift.State != verdict.DriftNone:
+		return NotCompared
+	}
+	return AsDeployed
+}
+
+// DeployedSign marks a resource's row. Only a read of AWS earns the equals sign.
+func DeployedSign(r *app.Resource) string {
+	if standing := StandingOf(r); standing != AsDeployed {
+		return [...]string{"≠", "!", "?"}[standing]
+	}
+	if r.Drift == nil {
+		return " "
+	}
+	return "="
+}
+
+// DeployedRow says what is wrong with a resource, or else what AWS calls it.
+func DeployedRow(r *app.Resource, table *names.Table) string {
+	switch StandingOf(r) {
+	case ChangedOutside:
+		return driftRow(r.Drift, table)
+	case NotCompared:
+		return table.In(r.Drift.Detail)
+	case NotFinished:
+		return words.Join(": ", RecordStatus(r.Record), r.Physical)
+	}
+	if arn := strings.SplitN(r.Physical, ":", 6); len(arn) == 6 && arn[0] == "arn" {
+		return arn[5] // the rest is the same for the whole stack
+	}
+	return r.Physical
+}
+
+// driftRow names what somebody has changed. Access that was opened matters more than the rest.
+func driftRow(it *plan.DriftItem, table *names.Table) string {
+	changes := append(DriftChanges(it.Fields), OutsideChanges(it.Fields, false)...)
+	if opened := AccessRow(&plan.Item{Access: it.Access}, table.Of); opened != "" {
+		if more := len(changes) - len(it.Access); more > 0 {
+			return opened + ", and " + words.Count(more, "other change")
+		}
+		return opened
+	}
+	return cmp.Or(strings.Join(lists.Map(changes, func(c Change) string { return c.Row }), ", "), table.In(it.Detail))
+}
+
+// Uncompared stands for "updating" where nothing is being written.
+const Uncompared = "to be compared"
+
+// RecordStatus is a record's status, with what else is unusual about it.
+func RecordStatus(r *record.Record) string {
+	parts := []string{Status(r.Status)}
+	if r.Uncompared() {
+		parts[0] = Uncompared
+	}
+	if r.Origin == record.Presumed {
+		parts = append(parts, Origin(r.Origin))
+	}
+	if r.RolledBack {
+		parts = append(parts, "rolled back")
+	}
+	return strings.Join(parts, ", ")
+}
+
+// DriftChanges lists what somebody changed, from what was deployed to what is there now: the reverse of a plan.
+func DriftChanges(fields []diff.Field) []Change {
+	var changes []Change
+	for _, c := range FieldChanges(fields) {
+		changes = append(changes, reversed(*c.Field))
+	}
+	return changes
+}
+
+func reversed(f diff.Field) Change {
+	f.Desired = f.Observed
+	f.Observed = f.Recorded
+	return ChangeOf(&f)
+}
+
+// hidden stands for a value that somebody else has set, and that may be a secret.
+const hidden = "(hidden)"
+
+// OutsideChanges lists what somebody set where the template says nothing. Unless reveal is set, it hides what may be a secret.
+func OutsideChanges(fields []diff.Field, reveal bool) []Change {
+	return lists.Map(plan.Outside(fields), func(f diff.Field) Change {
+		f.Verdict = diff.Differs
+		if !reveal && MayBeSecret(&f) {
+			f.Observed = value.Of(hidden)
+		}
+		return reversed(f)
+	})
+}
+
+// DeployedSummary counts a stack's resources, and those that need attention.
+func DeployedSummary(d *app.Deployed) string {
+	counts := map[Standing]int{}
+	for i := range d.Resources {
+		counts[StandingOf(&d.Resources[i])]++
+	}
+	var parts []string
+	for _, standing := range Standings() {
+		if n := counts[standing]; n > 0 && standing != AsDeployed {
+			parts = append(parts, fmt.Sprint(n, " ", strings.ToLower(standing.Title())))
+		}
+	}
+	if len(parts) == 0 && !d.CheckedAt.IsZero() {
+		return "no drift"
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Unchecked counts the settings that a read of AWS could not compare: "1 blocked, 2 unverified", or for a row "!1 ?2".
+func Unchecked(resources ...*app.Resource) Text {
+	var blocked, unverified int
+	for _, r := range resources {
+		if r.Drift != nil {
+			blocked += len(BlockedFields(r.Drift.Fields))
+			unverified += len(Unverified(r.Drift.Fields))
+		}
+	}
+	var t Text
+	if blocked > 0 {
+		t = Text{Row: fmt.Sprint("!", blocked), Full: fmt.Sprint(blocked, " blocked")}
+	}
+	if unverified > 0 {
+		t.Row = words.Join(" ", t.Row, fmt.Sprint("?", unverified))
+		t.Full = words.Join(", ", t.Full, fmt.Sprint(unverified, " unverified"))
+	}
+	return t
+}

@@ -1,0 +1,202 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Section is one part of what is known about a deployed resource.
+type Section struct {
+	Title   string
+	Warns   bool
+	Entries []Entry
+}
+
+// Entry is one labelled text, or only a label above others. Diff shows a change that is too long for Text.
+type Entry struct {
+	Label, Text string
+	Diff        []Line
+}
+
+func (s *Section) add(label, text string) {
+	if text != "" {
+		s.Entries = append(s.Entries, Entry{Label: label, Text: text})
+	}
+}
+
+// addList gives each text a line, and only the first one the label.
+func (s *Section) addList(label string, texts []string) {
+	for _, text := range texts {
+		s.add(label, text)
+		label = ""
+	}
+}
+
+func withEntries(sections ...Section) []Section {
+	return slices.DeleteFunc(sections, func(s Section) bool { return len(s.Entries) == 0 })
+}
+
+// DeployedSettings has what a read of AWS found, and then the settings and outputs in the store.
+// reveal also shows the values that others have set and that may be secrets.
+func DeployedSettings(r *app.Resource, reveal bool) []Section {
+	var sections []Section
+	if r.Drift != nil {
+		fields := r.Drift.Fields
+		managed := Section{Title: "LEFT ALONE"}
+		for _, f := range Managed(fields) {
+			managed.add(string(f.Path), ManagedBy(f))
+		}
+		sections = []Section{
+			changedSection("CHANGED: DEPLOYED → NOW", DriftChanges(fields)),
+			changedSection("SET OUTSIDE THE TEMPLATE", OutsideChanges(fields, reveal)),
+			uncomparedSection("BLOCKED", BlockedFields(fields), reveal),
+			uncomparedSection("UNVERIFIED", Unverified(fields), reveal),
+			managed,
+		}
+	}
+	return withEntries(append(sections,
+		valueSection("SETTINGS", r.Settings),
+		valueSection("BEING WRITTEN", r.Record.Pending),
+		valueSection("OUTPUTS", r.Outputs))...)
+}
+
+func changedSection(title string, changes []Change) Section {
+	s := Section{Title: title, Warns: true}
+	for _, c := range changes {
+		entry := Entry{Label: string(c.Field.Path), Text: c.Old + " → " + c.New}
+		if c.Long {
+			entry = Entry{Label: entry.Label, Diff: c.Diff(false)}
+		}
+		s.Entries = append(s.Entries, entry)
+	}
+	return s
+}
+
+func uncomparedSection(title string, changes []Change, reveal bool) Section {
+	s := Section{Title: title}
+	for _, c := range changes {
+		f := c.Field
+		s.add(string(f.Path), f.Reason)
+		switch notOurs := !IsSet(f.Desired) && !PlainProperty(f); {
+		case !IsSet(f.Observed):
+		case notOurs && !reveal:
+			s.add("  now", hidden)
+		default:
+			s.add("  now", Value(f.Observed))
+		}
+	}
+	return s
+}
+
+func valueSection(title string, values value.Map) Section {
+	s := Section{Title: title}
+	for _, name := range values.Keys() {
+		// An attribute such as Endpoint.Port is stored on its own as well as in its object.
+		if object, _, dotted := strings.Cut(name, "."); !dotted || values[object].Kind() != value.Object {
+			s.addValue("", name, values[name])
+		}
+	}
+	return s
+}
+
+// addValue gives a line to each member of an object, and to each object of a list, such as a rule or a statement.
+func (s *Section) addValue(indent, path string, v value.Value) {
+	isObject := func(v value.Value) bool { return v.Kind() == value.Object && len(v.Fields()) > 0 && !v.Sensitive() }
+	switch {
+	case isObject(v) && len(v.Fields()) == 1:
+		name := v.Fields().Keys()[0]
+		s.addValue(indent, path+"."+name, v.Get(name))
+	case isObject(v):
+		s.Entries = append(s.Entries, Entry{Label: indent + path})
+		for _, name := range v.Fields().Keys() {
+			s.addValue(indent+"  ", name, v.Get(name))
+		}
+	case v.Kind() == value.List && !v.Sensitive() && slices.ContainsFunc(v.Items(), isObject):
+		s.addList(indent+path, lists.Map(v.Items(), Value))
+	default:
+		s.add(indent+path, Value(v))
+	}
+}
+
+// DeployedUses says what a resource is, what it needs, and who needs it.
+func DeployedUses(r *app.Resource, table *names.Table) []Section {
+	uses := Section{Title: "USES"}
+	uses.addList("used by", slices.Sorted(slices.Values(table.OfEach(r.UsedBy))))
+	for _, o := range r.InOutputs {
+		uses.add("in output", words.Join(", imported by ", o.Name, strings.Join(o.ImportedBy, ", ")))
+	}
+	uses.addList("needs", slices.Sorted(slices.Values(table.OfEach(r.Uses))))
+	if len(uses.Entries) == 0 {
+		uses.add("used by", "nothing in this stack")
+	}
+
+	identity := Section{Title: "IDENTITY"}
+	identity.add("type", r.Type)
+	identity.add("logical ID", r.ID)
+	identity.add("its ID", r.Physical)
+	identity.add("version", fmt.Sprint(r.Gen, ", ", RecordStatus(r.Record)))
+	identity.add("on delete", r.Record.DeletionPolicy)
+	identity.add("on replace", r.Record.UpdateReplacePolicy)
+	identity.add("console", ConsoleLink(r.Record))
+	return []Section{uses, identity}
+}
+
+// DeployedHistory lists what runs did to a resource. clock writes a time.
+func DeployedHistory(history []app.Touch, clock func(time.Time) string) []Section {
+	s := Section{Title: "HISTORY"}
+	several := slices.ContainsFunc(history, func(t app.Touch) bool { return t.Gen != history[0].Gen })
+	for _, t := range history {
+		what := touched(t)
+		if several {
+			what = fmt.Sprintf("version %d: %s", t.Gen, what)
+		}
+		s.add(clock(t.At), fmt.Sprintf("%s (%s %s, %s)", what, t.Verb, t.Run, Who(t.Owner)))
+	}
+	return withEntries(s)
+}
+
+// touched names the calls that were sent. Whether they took effect is in the resource's status.
+func touched(t app.Touch) string {
+	var parts []string
+	if t.Create {
+		parts = append(parts, "create")
+	}
+	parts = append(parts, t.Calls...)
+	switch {
+	case t.Refused != "":
+		parts = append(parts, "refused: "+t.Refused)
+	case len(parts) == 0:
+		parts = append(parts, "record only: "+cmp.Or(t.Note, "brought up to date"))
+	}
+	if t.Dropped {
+		parts = append(parts, "no longer recorded")
+	}
+	return strings.Join(parts, ", ")
+}
+
+// OutputSection lists the outputs of a stack.
+func OutputSection(outputs []record.Output) Section {
+	return Section{Title: "OUTPUTS OF THE STACK", Entries: lists.Map(outputs, func(o record.Output) Entry {
+		return Entry{Label: o.Name, Text: Value(o.Value)}
+	})}
+}
+
+// LabelWidth is the width of a column for the section's labels, with a gap after it. Labels that would exceed limit do not count.
+func (s *Section) LabelWidth(limit int) (width int) {
+	for _, e := range s.Entries {
+		if needed := len(e.Label) + 2; needed <= limit && e.Text != "" {
+			width = max(width, needed)
+		}
+	}
+	return width
+}

@@ -1,0 +1,92 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// deployedTabs name the parts of a resource's detail, in the order of tabSections.
+var deployedTabs = []string{"settings", "uses", "history"}
+
+// labelsWidth is the most room that a detail gives to its column of labels.
+const labelsWidth = 24
+
+func (s *deployedScreen) tabSections(r *app.Resource, reveal bool) [][]describe.Section {
+	return [][]describe.Section{
+		describe.DeployedSettings(r, reveal),
+		describe.DeployedUses(r, s.deployed.Names),
+		describe.DeployedHistory(s.histories[r.ID], s.clock),
+	}
+}
+
+func (s *deployedScreen) detail() (d widget.Detail) {
+	node := current[resourceNode](&s.view)
+	if n := len(s.deployed.Unreadable); n > 0 {
+		d.Lead.Say(theme.Bad, words.Count(n, "record")+" cannot be read. Run: "+s.app.Line("state", "check"))
+	}
+	switch r := ownResource(node); {
+	case len(s.deployed.Resources) == 0:
+		d.Lead.Say(theme.Plain, "Nothing is recorded for this stack. P plans it.")
+	case r != nil:
+		d.Title = r.Name + "   " + s.tabBar()
+		d.Lead = append(d.Lead, s.finding(r)...)
+		d.Facts = sectionText(s.tabSections(r, false)[s.tab], s.canvas.Width)
+	default:
+		d.Title = node.Path
+		d.Facts.Say(theme.Plain, kindsOf(node.Things))
+	}
+	return d
+}
+
+func (s *deployedScreen) tabBar() string {
+	tabs := slices.Clone(deployedTabs)
+	tabs[s.tab] = "[" + tabs[s.tab] + "]"
+	return strings.Join(tabs, " ")
+}
+
+// finding says what is wrong with a resource, unless its changed values say so themselves.
+func (s *deployedScreen) finding(r *app.Resource) (out widget.Text) {
+	standing := describe.StandingOf(r)
+	switch {
+	case standing == describe.NotFinished:
+		out.Say(theme.Warn, "Its record says: "+describe.RecordStatus(r.Record)+". P plans what is left.")
+	case standing != describe.AsDeployed && len(describe.DriftChanges(r.Drift.Fields)) == 0:
+		out.Say(standingRoles[standing], s.deployed.Names.In(r.Drift.Detail))
+	}
+	return out
+}
+
+// kindsOf counts resources by type: "4 subnets, 1 vpc".
+func kindsOf(resources []*app.Resource) string {
+	kinds := lists.GroupBy(resources, func(r *app.Resource) string { return r.Type })
+	return strings.Join(lists.Map(kinds, func(same []*app.Resource) string { return words.Nouns(len(same), same[0].Type) }), ", ")
+}
+
+// openResource shows all tabs on one page.
+func (s *deployedScreen) openResource(r *app.Resource) {
+	s.openPage(func(*page) widget.Detail {
+		sections := slices.Concat(s.tabSections(r, true)...)
+		return widget.Detail{Title: title(r.Name, r.Type, r.Physical), Lead: s.finding(r), Facts: sectionText(sections, s.canvas.Width)}
+	})
+}
+
+func sectionText(sections []describe.Section, width int) (out widget.Text) {
+	for _, section := range sections {
+		var part widget.Text
+		role := pick(section.Warns, theme.Warn, theme.Plain)
+		labels := section.LabelWidth(labelsWidth)
+		for _, e := range section.Entries {
+			part.Pair(dim(e.Label), labels, widget.T(role, e.Text))
+			part = append(part, diffText(e.Diff, width)...)
+		}
+		out.Section(section.Title, part)
+	}
+	return out
+}

@@ -1,0 +1,63 @@
+package tui
+
+import (
+	"encoding/json"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/enginetest/library"
+)
+
+// release checks out a release of the CDK app in testdata/library.
+func (w *world) release(r library.Release) { library.Checkout(w, w.dir, r) }
+
+// deployLibrary lets a colleague deploy the app's first release. It takes an hour, so that no picture depends on how fast it was.
+func (w *world) deployLibrary() {
+	w.Helper()
+	library.Bootstrap(w, w.cloud)
+	w.deployRelease(library.First)
+}
+
+func (w *world) deployRelease(r library.Release) {
+	w.Helper()
+	w.release(r)
+	over := time.After(time.Hour)
+	a := w.as("ops")
+	change, err := a.Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+	w.must(err)
+	w.apply(w.Context(), a, change)()
+	<-over
+}
+
+// libraryResource returns a deployed resource of the app.
+func (w *world) libraryResource(name string) app.Resource {
+	w.Helper()
+	a := w.as("ops")
+	id, err := a.FindStack(w.Context(), library.Stack)
+	w.must(err)
+	deployed, err := a.Deployed(w.Context(), id)
+	w.must(err)
+	for _, r := range deployed.Resources {
+		if r.Name == name {
+			return r
+		}
+	}
+	w.Fatalf("%s is not deployed", name)
+	return app.Resource{}
+}
+
+// tamper changes the app behind Reclaim's back: it opens a port, and gives a function more time and a secret.
+func (w *world) tamper() {
+	w.Helper()
+	rule := map[string]any{"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"}
+	patch, err := json.Marshal([]any{map[string]any{"op": "add", "path": "/SecurityGroupIngress/-", "value": rule}})
+	w.must(err)
+	firewall := w.libraryResource("CatalogFirewall")
+	w.byHand("UpdateResource", map[string]any{"TypeName": firewall.Type, "Identifier": firewall.Physical, "PatchDocument": string(patch)}, nil)
+	w.byHand("UpdateFunctionConfiguration", map[string]any{
+		"FunctionName": w.libraryResource("Reserve").Physical,
+		"Timeout":      600,
+		"Environment":  map[string]any{"Variables": map[string]any{"WAITLIST": "trial", "TOKEN": "hunter2"}},
+	}, nil)
+	time.Sleep(time.Hour)
+}
