@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -64,20 +65,21 @@ func flawAt(kind record.FlawKind, bucket, key string) record.Flaw {
 	return f
 }
 
+const sourceRemedy = "no rollback can return to that deploy until its template is deployed again; nothing else is lost"
+
 // checkSums verifies the buckets that no other check decodes.
 func (c *checker) checkSums() error {
-	for _, bucket := range []string{bucketMeta, bucketEpochs, bucketPlans} {
+	notJSON := map[string]string{bucketPlans: planRemedy, bucketSources: sourceRemedy} // with their remedies
+	for _, bucket := range []string{bucketMeta, bucketEpochs, bucketPlans, bucketSources} {
 		err := c.scan(bucket, "", "", func(key string, stored []byte) error {
 			content, err := stripSum(bucket, key, stored)
-			if err == nil && bucket == bucketPlans && len(content) == len(stored) { // a damaged length hides the checksum
+			if err == nil && notJSON[bucket] != "" && len(content) == len(stored) { // a damaged length hides the checksum
 				err = errSum
 			}
 			if err != nil {
 				f := flawAt(record.FlawUnusable, bucket, key)
-				f.Text, f.Remedy = err.Error(), "restore a backup"
-				if bucket == bucketPlans {
-					f.Remedy = planRemedy
-				}
+				f.Text = err.Error()
+				f.Remedy = cmp.Or(notJSON[bucket], "restore a backup")
 				c.add(f)
 			}
 			return nil

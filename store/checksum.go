@@ -44,6 +44,9 @@ func stripSum(bucket, key string, stored []byte) ([]byte, error) {
 func addSums(btx *bolt.Tx) error {
 	for _, name := range buckets {
 		b := btx.Bucket([]byte(name))
+		if b == nil { // a later schema adds it
+			continue
+		}
 		var keys []string
 		if err := b.ForEach(func(k, _ []byte) error { keys = append(keys, string(k)); return nil }); err != nil {
 			return err

@@ -39,6 +39,10 @@
 // so a damaged file gives record.ErrDamaged instead of a crash or a hang. Nothing is repaired silently;
 // only the copy of a team store is downloaded again.
 //
+// # Formats
+//
+// The schema rises when an older version would misread what a newer one stores; see migrate.go. Schema 3 adds the table of sources.
+//
 // # Team stores
 //
 // With Options.Team a commit is tried on the copy, appended to the stack's log (package teamlog), and then replayed into the copy

@@ -10,7 +10,7 @@ import (
 )
 
 var leftOut = []string{
-	"hash.key: without it, sensitive values count as changed",
+	"hash.key: without it, sensitive values count as changed, and no rollback can read the sources",
 	"plans: they name the store that made them; plan again",
 	"event files, emergency files and backups",
 }
@@ -69,12 +69,14 @@ func (v *view) exportStack(id record.StackID) (record.StackExport, []record.BadR
 	runs, runErr := v.Executions(id)
 	decisions, decisionErr := v.Decisions(id)
 	evidence, evidenceErr := v.Evidence(id)
+	sources, sourceErr := v.readableSources(id)
 	out := record.StackExport{Stack: id, Epoch: epoch, KeyID: key, Records: emptyNotNil(records), Tombstones: emptyNotNil(tombstones),
-		Journal: emptyNotNil(steps), Executions: emptyNotNil(runs), Decisions: emptyNotNil(decisions), Evidence: emptyNotNil(evidence)}
+		Journal: emptyNotNil(steps), Executions: emptyNotNil(runs), Decisions: emptyNotNil(decisions), Evidence: emptyNotNil(evidence),
+		Sources: sources}
 	if locked {
 		out.Lock = &lock
 	}
-	return out, bad, cmp.Or(epochErr, keyErr, lockErr, recordErr, tombstoneErr, stepErr, runErr, decisionErr, evidenceErr)
+	return out, bad, cmp.Or(epochErr, keyErr, lockErr, recordErr, tombstoneErr, stepErr, runErr, decisionErr, evidenceErr, sourceErr)
 }
 
 // emptyNotNil makes JSON show [] instead of null.

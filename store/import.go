@@ -124,6 +124,11 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 			return err
 		}
 	}
+	for _, source := range e.Sources {
+		if err := t.putRaw(bucketSources, sourceKey(e.Stack, source.Digest), source.Packed); err != nil {
+			return err
+		}
+	}
 	return errors.Join(
 		putAll(t, bucketTombstones, e.Tombstones, tombstoneKey),
 		putAll(t, bucketJournal, e.Journal, func(s record.Step) string { return numberedKey(s.Stack, s.Seq) }),

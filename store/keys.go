@@ -23,11 +23,12 @@ const (
 	bucketEvidence   = "evidence"   // stack, number → Evidence
 	bucketTombstones = "tombstones" // stack, ID, generation, sequence → Tombstone
 	bucketExecutions = "executions" // stack, ID → Execution
+	bucketSources    = "sources"    // stack, digest → Source.Packed
 	bucketClaims     = "claims"     // claim → key in records (S3)
 )
 
 var buckets = []string{bucketMeta, bucketRecords, bucketJournal, bucketPlans, bucketPlanIndex, bucketDecisions,
-	bucketLocks, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketClaims}
+	bucketLocks, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketSources, bucketClaims}
 
 // Keys of the meta bucket.
 const (

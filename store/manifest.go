@@ -64,7 +64,8 @@ func (v *view) manifest() (m manifest, err error) {
 }
 
 func (t *tx) putManifest(m manifest) error {
-	err := errors.Join(t.put(bucketMeta, metaID, m.ID), t.put(bucketMeta, metaAncestors, m.Ancestors))
+	// A sealed file hides its schema, so one that an older version sealed was not migrated.
+	err := errors.Join(addSources(t.tx), t.put(bucketMeta, metaID, m.ID), t.put(bucketMeta, metaAncestors, m.Ancestors))
 	if m.seal == (seal{}) {
 		return errors.Join(err, t.put(bucketMeta, metaSchema, schemaOf(migrations)), t.remove(bucketMeta, metaSeal))
 	}

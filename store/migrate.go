@@ -12,7 +12,7 @@ import (
 type migration func(*bolt.Tx) error
 
 // migrations[i] leads from schema i+1 to i+2.
-var migrations = []migration{addSums}
+var migrations = []migration{addSums, addSources}
 
 // schemaOf is the schema that a table of migrations leads to.
 func schemaOf(table []migration) int { return len(table) + 1 }

@@ -57,9 +57,12 @@ func emptyShared(t *testing.T) shared { return shared{Folder: bucket.Folder(t.Te
 func newShared(t *testing.T) shared {
 	s := emptyShared(t)
 	must(t, s.Create(ctx, "hash.key", []byte(strings.Repeat("ab", 32))))
-	s.setManifest(t, "team", 2)
+	s.setManifest(t, "team", schema)
 	return s
 }
+
+// schema is the one that this version writes.
+const schema = 3
 
 func (s shared) setManifest(t *testing.T, id string, schema int) {
 	must(t, os.WriteFile(string(s.Folder)+"/store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": %d, "id": %q}`, schema, id), 0o600))

@@ -125,9 +125,9 @@ func TestTeamRefusesAnotherHistory(t *testing.T) { // S56
 	must(t, run.put("A"), run.put("B"))
 	entries := team.files(t, "log/*/*")
 
-	team.setManifest(t, "another", 2)
+	team.setManifest(t, "another", schema)
 	wantError(t, openError(laptop), teamlog.ErrDiverged)
-	team.setManifest(t, "team", 2)
+	team.setManifest(t, "team", schema)
 	must(t, openError(laptop), os.Remove(entries[2]), team.machine(t).SavePlan(ctx, run.Stack, "p", []byte("{}")))
 	wantError(t, openError(laptop), teamlog.ErrDiverged)
 	must(t, os.Truncate(entries[1], 250))
@@ -182,12 +182,12 @@ func TestTeamIsUpgradedOnlyOnRequest(t *testing.T) {
 	run := lock(t, openPlace(t, laptop), "a")
 	team.setManifest(t, "team", 1)
 	wantError(t, openError(laptop), record.ErrOlder)
-	if _, err := store.Upgrade(ctx, laptop, t.Logf); !errors.As(err, new(*record.LockedError)) {
+	if _, err := store.Upgrade(ctx, laptop, false, t.Logf); !errors.As(err, new(*record.LockedError)) {
 		t.Errorf("with a locked stack: %v", err)
 	}
 	must(t, run.release())
 	for _, want := range []bool{true, false} {
-		if upgraded, err := store.Upgrade(ctx, laptop, t.Logf); err != nil || upgraded != want {
+		if upgraded, err := store.Upgrade(ctx, laptop, false, t.Logf); err != nil || upgraded != want {
 			t.Errorf("upgraded %v, want %v: %v", upgraded, want, err)
 		}
 	}

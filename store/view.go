@@ -33,6 +33,9 @@ func (v *view) bucket(name string) (b *bolt.Bucket, err error) {
 // get returns the bytes at key with their checksum, or nil. They are valid until the transaction ends.
 func (v *view) get(bucket, key string) (value []byte, err error) {
 	defer guard(v.path, &err)
+	if v.predates(bucket) {
+		return nil, nil
+	}
 	b, err := v.bucket(bucket)
 	if err != nil {
 		return nil, err
@@ -84,6 +87,9 @@ var errStop = errors.New("stop")
 // scan visits the keys with a prefix in order, starting at from.
 func (v *view) scan(bucket, prefix, from string, visit func(key string, stored []byte) error) (err error) {
 	defer guard(v.path, &err)
+	if v.predates(bucket) {
+		return nil
+	}
 	b, err := v.bucket(bucket)
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ type StoreAdmin interface {
 	// Permissions returns what IAM must allow for plans or deploys that use the store.
 	Permissions(location string, planOnly bool) ([]access.Statement, error)
 	Init(ctx context.Context, location string) (created bool, err error)
-	Upgrade(ctx context.Context, location string) (upgraded bool, err error)
+	Upgrade(ctx context.Context, location string, despiteLocks bool) (upgraded bool, err error)
 	Move(ctx context.Context, from, to string) (record.Transfer, error)
 	Restore(ctx context.Context, from, to string, until time.Time) (record.Transfer, error)
 }

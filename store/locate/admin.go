@@ -49,12 +49,12 @@ func (a Admin) Init(ctx context.Context, location string) (created bool, err err
 }
 
 // Upgrade calls store.Upgrade.
-func (a Admin) Upgrade(ctx context.Context, location string) (upgraded bool, err error) {
+func (a Admin) Upgrade(ctx context.Context, location string, despiteLocks bool) (upgraded bool, err error) {
 	p, err := a.Place(ctx, location)
 	if err != nil {
 		return false, err
 	}
-	return store.Upgrade(ctx, p, a.Log)
+	return store.Upgrade(ctx, p, despiteLocks, a.Log)
 }
 
 // Move calls store.Move.

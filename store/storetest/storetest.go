@@ -17,7 +17,7 @@ import (
 // Run runs the suite in parallel. create makes an empty store, and returns a function that opens it as a new process would.
 // That function closes what it opens when the test ends.
 func Run(t *testing.T, create func(*testing.T) (open func() record.Store)) {
-	for _, group := range []map[string]func(*fixture){locks, fences, records, drops, claims, journal, unlocked, concurrent} {
+	for _, group := range []map[string]func(*fixture){locks, fences, records, drops, claims, journal, unlocked, sources, concurrent} {
 		for name, test := range group {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()

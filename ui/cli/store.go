@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -28,7 +29,11 @@ type storeJSON struct {
 
 // onStore completes the spec of a store command. run gets the location of the current store.
 func onStore(run func(s *session, ctx context.Context, admin app.StoreAdmin, location string) error, sp spec) spec {
-	sp.flags, sp.flagHelp, sp.writes = sp.flags+" yes", flagHelp{"yes": "do not ask"}, true
+	help := flagHelp{"yes": "do not ask"}
+	maps.Copy(help, sp.flagHelp)
+	sp.flags += " yes"
+	sp.flagHelp = help
+	sp.writes = true
 	sp.run = func(s *session, ctx context.Context) error {
 		if slices.Contains(s.args, "") {
 			return errors.New("the argument is empty. Name a folder or s3://BUCKET/PREFIX")
@@ -155,14 +160,18 @@ var storeUpgradeCommand = onStore((*session).storeUpgrade, spec{
 	use:   "upgrade",
 	short: "Raise the store to this version's format",
 	long: `A team store never changes its format by itself, because older versions of
-reclaim could no longer use it. Update everyone first. No stack may be locked.`,
+reclaim could no longer use it. Update everyone first. No stack may be locked.
+
+If a run has died with its lock, upgrade with --force and recover it afterwards.`,
+	flags:    "force",
+	flagHelp: flagHelp{"force": "upgrade although stacks are locked; a run that is still alive may stop"},
 })
 
 func (s *session) storeUpgrade(ctx context.Context, admin app.StoreAdmin, location string) error {
 	if err := s.approveStore(ctx, "upgrade %s, which can lock out older versions", app.StoreName(location)); err != nil {
 		return err
 	}
-	upgraded, err := admin.Upgrade(ctx, location)
+	upgraded, err := admin.Upgrade(ctx, location, s.opt.force)
 	if err == nil {
 		s.reportStore(location, upgraded, "Upgraded %s.", "%s already has the newest format.")
 	}

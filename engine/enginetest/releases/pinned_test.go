@@ -28,10 +28,22 @@ type pinned struct {
 	app   *app.App
 	cloud *awssim.Server
 	dir   string
+	place store.Place
 }
 
 // eachPinned runs a test on every store of every release, on a clock that starts an hour after the release's last plan.
+// A team store is upgraded first, as its users would do. A local one upgrades itself.
 func eachPinned(t *testing.T, test func(p *pinned)) {
+	eachAsItWasLeft(t, func(p *pinned) {
+		if p.place.Team != nil {
+			_, err := store.Upgrade(p.Context(), p.place, true, nil)
+			must(p.T, err)
+		}
+		test(p)
+	})
+}
+
+func eachAsItWasLeft(t *testing.T, test func(p *pinned)) {
 	t.Parallel()
 	archives, err := filepath.Glob("../../../testdata/releases/*/*.tar.gz")
 	must(t, err)
@@ -58,10 +70,12 @@ func open(t *testing.T, archive string, team bool) *pinned {
 	p.cloud, err = awssim.New(awssim.Config{StateFile: p.path("cloud.json")})
 	must(t, err)
 	p.app = rig.NewApp(p.dir, p.cloud)
+	p.place = store.Place{Dir: p.app.StorePath}
 	if team {
 		p.app.StorePath = "file://" + p.path("bucket")
-		p.app.OpenStore = func(url string, _ app.StoreOptions) (app.Store, error) {
-			return store.Open(p.path("copy"), store.Options{Team: &store.Team{URL: url, Bucket: bucket.Folder(p.path("bucket"))}})
+		p.place = store.Place{Dir: p.path("copy"), Team: &store.Team{URL: p.app.StorePath, Bucket: bucket.Folder(p.path("bucket"))}}
+		p.app.OpenStore = func(string, app.StoreOptions) (app.Store, error) {
+			return store.Open(p.place.Dir, store.Options{Team: p.place.Team})
 		}
 	}
 	t.Cleanup(func() { must(t, errors.Join(p.app.Close(), p.cloud.Close())) })

@@ -56,7 +56,11 @@ func (b *binder) fail(n *node, hint string, f words.Fact) {
 // Bind builds the graph of one stack, offline. The error is Problems, including those of Parse, in file order. If a condition depends on
 // an unknown pseudo parameter, both outcomes are checked and its resources count as existing.
 func (t *Template) Bind(in Binding) (*Graph, error) {
+	if in.Source != nil {
+		in.Source.apply(&in)
+	}
 	b := newBinder(in, nesting{}, newGathered())
+	b.top = t.path
 	g := b.bind(t)
 	if b.err != nil {
 		return nil, b.err
@@ -73,6 +77,7 @@ func (b *binder) bind(t *Template) *Graph {
 	in := b.Binding
 	b.Template = t.reparse(newBinder(in, b.nesting, b.gathered))
 	t, b.problems = b.Template, slices.Clone(b.broken)
+	b.read.templates[b.prefix] = t.file
 	b.repeats = append(b.repeats, t.repeatedKeys()...)
 	if t.open {
 		b.unread = append(b.unread, t.path)
@@ -122,11 +127,16 @@ func (b *binder) parameters() (out value.Map, missing []*parameter) {
 	}
 	for _, p := range b.Template.parameters {
 		text, given := b.Parameters[p.Name]
+		hash, withheld := b.withheldParameter(p)
 		switch {
 		case b.args[p.Name] != nil:
 			b.params[p.Name] = b.evaluation().argumentText(p).v
 			continue
 		case given:
+		case withheld:
+			b.params[p.Name] = value.Wait(Withheld{Parameter: p.Name, Hash: hash}.wait()).AsSensitive()
+			out[p.Name] = hash
+			continue
 		case p.badDefault: // reported already
 			b.params[p.Name] = value.Wait(p.Name)
 			continue

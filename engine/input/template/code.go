@@ -54,6 +54,11 @@ func (p *parser) localCode(typ string, props *node) {
 }
 
 func (p *parser) upload(n *node, c codeProperty) {
+	name := codeKey(p.binder.prefix, n.text, c.zip)
+	if stored := p.binder.Source; stored != nil {
+		c.point(n, asset.Bucket(p.binder.Scope), stored.Code[name])
+		return
+	}
 	a, err := p.binder.localAsset(n.text, c.zip)
 	if err != nil {
 		p.fail(n, words.HintRelativePaths, words.CodeUnreadable.With(quote(n.text), printable(err.Error())))
@@ -63,11 +68,17 @@ func (p *parser) upload(n *node, c codeProperty) {
 		return
 	}
 	p.binder.assets, p.binder.sources = append(p.binder.assets, a), append(p.binder.sources, a.Hash)
+	p.binder.read.code[name] = a.Key
+	c.point(n, a.Store, a.Key)
+}
+
+// point makes a property name an object in S3.
+func (c codeProperty) point(n *node, bucket, key string) {
 	if c.bucket == "" {
-		n.kind, n.text = value.String, "s3://"+a.Store+"/"+a.Key
+		n.kind, n.text = value.String, "s3://"+bucket+"/"+key
 		return
 	}
-	n.become(opObject, n.member(c.bucket, a.Store), n.member(c.key, a.Key))
+	n.become(opObject, n.member(c.bucket, bucket), n.member(c.key, key))
 }
 
 // localAsset describes a local path. Offline it only checks that the path exists.

@@ -75,6 +75,7 @@ func (b *binder) conditions() {
 	e := b.evaluation()
 	for _, n := range b.Template.conditions {
 		e.condition(n.key)
+		b.checkDecided(n.key)
 	}
 }
 

@@ -17,6 +17,8 @@ type gathered struct {
 	sums    map[string]asset.Sum // of local code, by path
 	assets  []asset.Asset        // local code
 	inlined map[string]bool      // keys of assets that are nested templates
+	read    *reading
+	top     string // the top template's path
 	unread  []string
 	repeats Problems // see repeatedKeys
 	stacks  int
@@ -24,7 +26,7 @@ type gathered struct {
 }
 
 func newGathered() *gathered {
-	return &gathered{asked: map[resource.Lookup]retention{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{}}
+	return &gathered{asked: map[resource.Lookup]retention{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{}, read: newReading()}
 }
 
 // finish puts what was gathered into the top graph.
@@ -41,6 +43,10 @@ func (b *binder) finish(g *Graph) {
 			g.Answers = append(g.Answers, resource.Answered{Lookup: q, Answer: a})
 		}
 	}
+	b.read.tags = b.Tags
+	b.read.mayBeEmpty = b.MayBeEmpty
+	g.read = b.read
+	g.stored = b.Source
 	g.Unread, g.Assets = b.unread, b.assets
 	for _, a := range b.Assets {
 		if !b.inlined[a.Key] {

@@ -29,6 +29,11 @@ type Binding struct {
 	// MayLackParameters makes a parameter without a value unknown instead of a problem. Such a graph is not to be planned.
 	MayLackParameters bool
 
+	// Source is set if the template is from one. It then stands in for all files, and for what an assembly adds.
+	Source *Source
+	// Withheld has the hashes of the secret parameters that the source's deploy was given, and that are not given again.
+	Withheld value.Map
+
 	// A CDK assembly adds these.
 	Tags       map[string]string // for every taggable resource
 	Assets     []asset.Asset
@@ -66,8 +71,10 @@ type Graph struct {
 	Unread []string
 	Assets []asset.Asset // to publish before the first change
 
-	bound *bound
-	byID  map[string]*Resource
+	bound  *bound
+	byID   map[string]*Resource
+	read   *reading // of the top graph
+	stored *Source  // of the top graph, if it was bound from one
 }
 
 // Resource is one resource of the graph.

@@ -52,6 +52,7 @@ func (p *parser) withMacros(root *node, macros []string) *Template {
 	if p.binder != nil {
 		if expanded := p.expanded(root, macros, onlySAM); expanded != nil {
 			p.refs = nil
+			p.file = expansionOf(p.path, expanded)
 			return p.template(expanded)
 		}
 	}

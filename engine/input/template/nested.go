@@ -76,7 +76,7 @@ func (b *binder) child(d *declared, exports map[string]OutputDef) *Graph {
 	}
 	e := b.under(d.condition)
 	args, known := b.arguments(e, d.props.get("Parameters"))
-	t := b.nestedTemplate(location)
+	t := b.nestedTemplate(location, b.prefix+d.id+"/")
 	if t == nil || !known {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (b *binder) arguments(e *evaluation, n *node) (args map[string]*node, known
 	}
 	args = map[string]*node{}
 	for _, m := range n.members() {
-		if m.op == opUnread {
+		if m.op == opUnread && !m.isWithheld() {
 			return nil, false
 		}
 		if e.eval(m).v.IsSet() {
@@ -129,7 +129,15 @@ func nestedStackID(parent, id string) string {
 	return fmt.Sprintf("%s-%s/%x-%x-%x-%x-%x", parent[:cut], id, sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
-func (b *binder) nestedTemplate(location *node) *Template {
+// nestedTemplate reads the template of the nested stack whose resources' IDs begin with prefix.
+func (b *binder) nestedTemplate(location *node, prefix string) *Template {
+	if b.Source != nil {
+		t, err := b.Source.nested(prefix, b.top)
+		if t == nil {
+			b.err = err
+		}
+		return t
+	}
 	path, src, ok := b.nestedSource(location)
 	if !ok {
 		return nil

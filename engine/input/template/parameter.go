@@ -77,6 +77,9 @@ func (p *parser) parameter(n *node) *parameter {
 	d.ConstraintDescription = p.text(n, "ConstraintDescription")
 	d.NoEcho = p.noEcho(n)
 	d.AllowedValues = p.texts(n, "AllowedValues")
+	if p.stored && slices.ContainsFunc(d.AllowedValues, isMark) {
+		d.AllowedValues = nil
+	}
 	d.MinLength, d.MaxLength = p.bound(n, "MinLength"), p.bound(n, "MaxLength")
 	d.MinValue, d.MaxValue = p.bound(n, "MinValue"), p.bound(n, "MaxValue")
 	p.allowedPattern(n, d)
@@ -171,6 +174,10 @@ func (p *parser) defaultOf(n *node, d *parameter) {
 		p.fail(n, words.HintCommaList, words.DefaultWantsText.With(n.what()))
 		return
 	}
+	if hash, ok := markedHash(n.text); ok && p.stored {
+		d.Default = hash
+		return
+	}
 	if text, hint := d.check(n.scalar()); text != "" {
 		d.badDefault = true
 		p.fail(n, hint, words.BadDefault.With(text))
@@ -249,7 +256,7 @@ func (p *parameter) allowed() string {
 	return "Use " + strings.Join(quoted, ", ")
 }
 
-func (p *parameter) split(text string) []string {
+func (p *Parameter) split(text string) []string {
 	if !p.IsList() {
 		return []string{text}
 	}

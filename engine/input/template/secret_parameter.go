@@ -10,26 +10,12 @@ import (
 // implySecrets marks the parameters that lack NoEcho, but are used only in sensitive properties such as a password (S32).
 // One that is used elsewhere too stays plain: it is stored there anyway, and may well be a stage's name.
 func (b *binder) implySecrets(g *Graph) {
-	hidden := map[*node]bool{}
-	for _, d := range b.Template.resources {
-		if schema := b.schemas[d.typ]; schema != nil && d.props != nil {
-			markSensitive(&resource.Field{Fields: schema.Params}, d.props, hidden)
-		}
-	}
-	for _, child := range b.children {
-		for _, name := range child.ImpliedSecrets {
-			if arg := child.bound.args[name]; arg != nil {
-				arg.walk(func(n *node) { hidden[n] = true })
-			}
-		}
-	}
+	hidden := b.sensitiveNodes()
 	if len(hidden) == 0 {
 		return
 	}
 	for _, p := range b.Template.parameters {
-		uses := func(n *node) bool { return n.op == opRef && n.text == p.Name && !n.cond }
-		showsIt := func(n *node) bool { return uses(n) && !hidden[n] }
-		if p.NoEcho || p.fromSSM() || !slices.ContainsFunc(b.refs, uses) || slices.ContainsFunc(b.refs, showsIt) {
+		if !b.impliesSecret(p, hidden) {
 			continue
 		}
 		g.ImpliedSecrets = append(g.ImpliedSecrets, p.Name)
@@ -37,6 +23,29 @@ func (b *binder) implySecrets(g *Graph) {
 			g.Parameters[p.Name] = v.AsSensitive()
 		}
 	}
+}
+
+// sensitiveNodes returns the nodes that lie in sensitive properties, or that a nested stack passes on to only those.
+func (b *bound) sensitiveNodes() map[*node]bool {
+	hidden := map[*node]bool{}
+	for _, d := range b.resources {
+		if schema := b.schemas[d.typ]; schema != nil && d.props != nil {
+			markSensitive(&resource.Field{Fields: schema.Params}, d.props, hidden)
+		}
+	}
+	for _, child := range b.children {
+		for _, name := range child.ImpliedSecrets {
+			child.bound.args[name].walk(func(n *node) { hidden[n] = true })
+		}
+	}
+	return hidden
+}
+
+// impliesSecret reports whether a parameter without NoEcho is used, and only in the hidden nodes.
+func (b *bound) impliesSecret(p *parameter, hidden map[*node]bool) bool {
+	uses := func(n *node) bool { return n.op == opRef && n.text == p.Name && !n.cond }
+	showsIt := func(n *node) bool { return uses(n) && !hidden[n] }
+	return !p.NoEcho && !p.fromSSM() && slices.ContainsFunc(b.refs, uses) && !slices.ContainsFunc(b.refs, showsIt)
 }
 
 // markSensitive adds the nodes that lie in a sensitive part of a field, in every branch.

@@ -32,6 +32,8 @@ const (
 // Template is one parsed file, not bound to a stack.
 type Template struct {
 	path, sha  string
+	stored     bool     // it is from a Source
+	file       readFile // its text, or what its macros made of that
 	root       *node
 	parameters []*parameter
 	mappings   map[string]*node
@@ -55,11 +57,14 @@ type Template struct {
 
 // Parse reads a JSON or YAML template. path names it in messages. The error is Problems. Unless the syntax is broken, the template is
 // returned too, so that Bind can report all problems at once.
-func Parse(path string, src []byte) (*Template, error) {
+func Parse(path string, src []byte) (*Template, error) { return parseText(path, src, false) }
+
+// parseText is Parse, also of a template from a Source.
+func parseText(path string, src []byte, stored bool) (*Template, error) {
 	if len(src) > maxBytes {
 		return nil, Problems{tooLarge(path)}
 	}
-	p := &parser{path: path}
+	p := &parser{path: path, stored: stored}
 	t := p.parse(src)
 	if t == nil {
 		return nil, p.problems.sorted()
@@ -79,6 +84,7 @@ func (p *parser) parse(src []byte) *Template {
 	if root == nil {
 		return nil
 	}
+	p.file = readFile{path: p.path, text: src}
 	var t *Template
 	if macros := macrosOf(root); len(macros) > 0 {
 		t = p.withMacros(root, macros)
@@ -86,6 +92,11 @@ func (p *parser) parse(src []byte) *Template {
 		t = p.template(root)
 	}
 	t.broken, t.from, t.open, t.notices, t.looped = p.problems, p.from, p.open, p.notices, p.types
+	t.file = p.file
+	t.stored = p.stored
+	if p.stored {
+		t.withholdMarks()
+	}
 	return t
 }
 
@@ -94,7 +105,7 @@ func (t *Template) reparse(b *binder) *Template {
 	if t.late == nil {
 		return t
 	}
-	p := &parser{path: t.path, binder: b}
+	p := &parser{path: t.path, binder: b, stored: t.stored}
 	made := p.parse(t.late)
 	made.sha = t.sha
 	return made

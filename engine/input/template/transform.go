@@ -95,12 +95,13 @@ func (p *parser) include(n, call *node) {
 		return
 	}
 	p.binder.sources = append(p.binder.sources, fmt.Sprintf("%x", sha256.Sum256(src)))
+	p.binder.read.includes[p.binder.prefix+path] = readFile{path: path, text: src}
 	p.addMembers(n, path, src)
 }
 
 // addMembers reads an included file into n. As in CloudFormation, its members take the place of those with the same key.
 func (p *parser) addMembers(n *node, path string, src []byte) {
-	inner := &parser{path: path}
+	inner := &parser{path: path, stored: p.stored}
 	root := inner.read(src)
 	p.problems, p.notices = append(p.problems, inner.problems...), append(p.notices, inner.notices...)
 	if root == nil {
@@ -123,6 +124,13 @@ func (p *parser) addMembers(n *node, path string, src []byte) {
 
 // snippet reads what a Location names. ok is false while it is not known, or was refused.
 func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
+	if stored := p.binder.Source; stored != nil {
+		text, ok := stored.Includes[p.binder.prefix+location]
+		if !ok {
+			p.fail(n, "", words.SourceLacks.With(quote(location)))
+		}
+		return []byte(text), ok
+	}
 	if strings.HasPrefix(location, "s3://") {
 		r := p.known.lookup(n, resource.Lookup{Kind: resource.LookupObject, Name: location})
 		return []byte(r.v.Reveal()), r.v.Kind() == value.String

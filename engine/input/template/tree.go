@@ -153,6 +153,8 @@ func (n *node) atKey() *node {
 // parser collects the problems of one file.
 type parser struct {
 	path       string
+	file       readFile // see Template
+	stored     bool     // the text is from a Source: JSON, except that it may have a word such as Yes
 	problems   Problems
 	refs       []*node // Ref, GetAtt, FindInMap and condition names, checked once everything is declared
 	extensions bool    // AWS::LanguageExtensions is on

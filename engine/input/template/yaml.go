@@ -25,7 +25,8 @@ func (p *parser) read(src []byte) *node {
 		return nil
 	}
 	var root *node
-	if strings.HasSuffix(p.path, ".json") || head[0] == '{' && json.Valid(src) {
+	namedJSON := strings.HasSuffix(p.path, ".json") && !p.stored
+	if namedJSON || (head[0] == '{' && json.Valid(src)) {
 		root = p.readJSON(src)
 	} else {
 		root = p.readYAML(src)

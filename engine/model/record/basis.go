@@ -18,6 +18,10 @@ type Basis struct {
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
 	CDK      CDK    `json:"cdk,omitzero"`
+	// Source is the digest of the run's Source. It is empty where an older version wrote it, or the store has no key.
+	Source string `json:"source,omitempty"`
+	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
+	AsOf string `json:"asOf,omitempty"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
 }
@@ -47,7 +51,7 @@ func Protected(runs []Execution) bool {
 	return last != nil && last.Basis.CDK.Protected
 }
 
-func (e *Execution) deploys() bool { return e.Verb == "deploy" || e.completed(VerbImport) }
+func (e *Execution) deploys() bool { return e.Verb == "deploy" || e.Complete() }
 
 func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 	undone := map[string]bool{}
@@ -55,9 +59,9 @@ func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 		switch {
 		case e.completed("destroy"):
 			return nil
-		case e.completed("rollback"):
+		case e.completed("rollback") && !e.wentBack():
 			undone[e.Of] = true
-		case fits(&runs[i]) && (e.Verb != "deploy" || !undone[e.ID]): // a rollback undoes only creates
+		case fits(&runs[i]) && (e.Verb != "deploy" || !undone[e.ID]): // such a rollback undoes only creates
 			return &runs[i]
 		}
 	}
@@ -82,7 +86,7 @@ func Used(runs []Execution) []resource.Answered {
 			break
 		}
 		out = append(out, e.Basis.Answers...)
-		if e.completed("deploy") {
+		if e.completed("deploy") || e.wentBack() {
 			break
 		}
 	}

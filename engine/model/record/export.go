@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// ExportFormat is Export.Format of this program.
-const ExportFormat = 1
+// ExportFormat is Export.Format of this program. Format 2 only adds members, such as the sources.
+const ExportFormat = 2
 
 // Export is a store's content without its plans. The same state always gives the same value. Secrets are keyed hashes.
 type Export struct {
@@ -39,6 +39,7 @@ type StackExport struct {
 	Executions []Execution `json:"executions"`
 	Decisions  []Decision  `json:"decisions"`
 	Evidence   []Evidence  `json:"evidence"`
+	Sources    []Source    `json:"sources,omitempty"`
 }
 
 // Encode writes an export as indented JSON. Equal exports give equal bytes.

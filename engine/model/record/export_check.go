@@ -48,6 +48,11 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 			return fmt.Errorf("%s.decisions[%d]: it belongs to %s, resource %q", at, i, d.Stack, d.ID)
 		}
 	}
+	for i, source := range s.Sources {
+		if source.Digest == "" || len(source.Packed) == 0 {
+			return fmt.Errorf("%s.sources[%d]: it needs a digest and content", at, i)
+		}
+	}
 	for i, x := range s.Executions {
 		if x.Stack != s.Stack || x.ID == "" {
 			return fmt.Errorf("%s.executions[%d]: it belongs to %s, ID %q", at, i, x.Stack, x.ID)

@@ -79,6 +79,8 @@ type View interface {
 	Executions(StackID) ([]Execution, error)
 	Decisions(StackID) ([]Decision, error)
 	Evidence(StackID) ([]Evidence, error)
+	// Source returns Source.Packed, or nil if the store does not have it.
+	Source(s StackID, digest string) ([]byte, error)
 	Plan(fingerprint string) ([]byte, bool, error)
 	// Fingerprints returns those of the saved plans that begin with prefix, in order.
 	Fingerprints(prefix string) ([]string, error)
@@ -112,6 +114,8 @@ type Tx interface {
 	PutStep(Step) (uint64, error)
 	PutDecision(Decision) error
 	PutExecution(Execution) error
+	// PutSource stores a source, and removes the stack's others except its KeptSources.
+	PutSource(Source) error
 }
 
 // Store keeps records durably. Package store implements it, and storetest is its conformance suite.

@@ -1,0 +1,35 @@
+package record
+
+import "slices"
+
+// Source is a deploy's templates, compressed and encrypted. Basis.Source names it, and runs of equal templates share one.
+type Source struct {
+	Digest string `json:"digest"`
+	Packed []byte `json:"packed"`
+}
+
+// KeptDeploys is how many complete deploys of a stack keep their sources. Those with equal sources count once.
+const KeptDeploys = 5
+
+// KeptSources returns the digests of the sources that a stack keeps: those of its newest complete deploys, and of its last run.
+func KeptSources(runs []Execution) []string {
+	var digests []string
+	for _, e := range slices.Backward(runs) {
+		digest := e.Basis.Source
+		if e.Complete() && digest != "" && !slices.Contains(digests, digest) && len(digests) < KeptDeploys {
+			digests = append(digests, digest)
+		}
+	}
+	if len(runs) > 0 {
+		digests = append(digests, runs[len(runs)-1].Basis.Source)
+	}
+	return digests
+}
+
+// Complete reports whether a run left the whole stack as its template says: a deploy, an import, or a rollback to one of these.
+func (e *Execution) Complete() bool {
+	return e.completed("deploy") || e.completed(VerbImport) || e.wentBack()
+}
+
+// wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
+func (e *Execution) wentBack() bool { return e.completed("rollback") && e.Basis.AsOf != "" }

@@ -1,0 +1,62 @@
+package storetest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+)
+
+var sources = map[string]func(*fixture){
+	"a source comes back byte by byte, in another process too, and only in its stack": func(f *fixture) {
+		large := strings.Repeat("\x00\x01\xff", 1<<19) // more than a record may have
+		f.deployWith("x1", "a", large, 0)
+		f.must(f.other().Read(record.Latest(ctx), func(v record.View) error {
+			if got, err := v.Source(orders, "a"); string(got) != large || err != nil {
+				f.Errorf("got %d bytes, %v", len(got), err)
+			}
+			if got, err := v.Source(abroad, "a"); got != nil || err != nil {
+				f.Errorf("another stack has %d bytes, %v", len(got), err)
+			}
+			return nil
+		}))
+	},
+	"the newest complete deploys keep their sources, however many fail after them": func(f *fixture) {
+		all := strings.Fields("a b c d e f failed1 failed2 failed3")
+		for i, digest := range all {
+			exit := 0
+			if strings.HasPrefix(digest, "failed") {
+				exit = 1
+			}
+			f.deployWith(fmt.Sprint("x", i), digest, "text", exit)
+		}
+		f.view(func(v record.View) error {
+			kept := slices.DeleteFunc(all, func(digest string) bool {
+				packed, err := v.Source(orders, digest)
+				f.must(err)
+				return packed == nil
+			})
+			if want := "b c d e f failed3"; strings.Join(kept, " ") != want {
+				f.Errorf("kept %v, want %s", kept, want)
+			}
+			return nil
+		})
+	},
+}
+
+// deployWith runs a deploy that only stores its source.
+func (f *fixture) deployWith(execution, digest, packed string, exit int) {
+	f.Helper()
+	wanted := lock(orders, execution)
+	wanted.Basis.Source = digest
+	h, err := f.s.Acquire(ctx, wanted)
+	f.must(err)
+	f.must(f.s.Write(ctx, h.Fence(), func(tx record.Tx) error {
+		return tx.PutSource(record.Source{Digest: digest, Packed: []byte(packed)})
+	}))
+	run := h.Begun()
+	run.Ended = now.Add(1)
+	run.Exit = exit
+	f.must(f.s.Release(ctx, h.Fence(), run))
+}
