@@ -78,3 +78,12 @@ func (s Subject) guardDelete(it *plan.Item, destroyed bool) {
 		it.Needs = append(it.Needs, plan.GrantPresumed)
 	}
 }
+
+// RemakeGrants returns the approvals that it takes to delete a half-made object and create it again.
+func (s Subject) RemakeGrants() []plan.Grant {
+	grants := []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}
+	if s.Loss() != "" {
+		grants = append(grants, plan.GrantDataLoss)
+	}
+	return grants
+}

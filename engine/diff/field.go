@@ -56,6 +56,8 @@ type Field struct {
 	Outside bool `json:"outside,omitempty"`
 	// Edited is set if the template has another value than the last deploy sent, or may have sent.
 	Edited bool `json:"edited,omitempty"`
+	// Follows names the resources whose changes alone make the field change. Only a plan sets it.
+	Follows []string `json:"follows,omitempty"`
 	// ManagedBy names what moves the value, if a deploy leaves it alone for that reason.
 	ManagedBy string `json:"managedBy,omitempty"`
 	// Added has the new items if the field is Outside only because lists grew. Other resources of the stack may declare them.

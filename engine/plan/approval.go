@@ -76,13 +76,21 @@ func ApprovalLine(g Grant, id, physical string) string {
 
 // ReplacementFlags returns the flags that let an update turn into a replacement. It is nil if the item already needs them.
 func (i *Item) ReplacementFlags() []string {
+	if len(i.MaybeReplace) == 0 {
+		return nil
+	}
+	return (&Item{ID: i.ID, Needs: i.ReplacementGrants()}).Approvals(nil)
+}
+
+// ReplacementGrants returns the approvals that let an update turn into a replacement. It is nil if the item cannot, or already needs them.
+func (i *Item) ReplacementGrants() []Grant {
 	switch {
-	case len(i.MaybeReplace) == 0 || !i.CanRun() || slices.Contains(i.Needs, GrantReplace):
+	case !i.MayBeReplaced() || !i.CanRun() || slices.Contains(i.Needs, GrantReplace):
 		return nil
 	case len(i.MayNeed) == 0:
-		return i.Approval(GrantReplace)
+		return []Grant{GrantReplace}
 	}
-	return (&Item{ID: i.ID, Needs: i.MayNeed}).Approvals(nil)
+	return i.MayNeed
 }
 
 // MayUse reports whether an approval can matter for an item. AWS may refuse any update in place, and a wait may end in a delete.

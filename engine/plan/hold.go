@@ -52,8 +52,8 @@ func (p *Plan) Remover() func(record.Ref) *Item {
 
 // HeldBack returns the items of a deploy that are approved and still must not run, each with the resource that it waits for.
 //
-// A change is held back whole: with an item go its dependents and the rest of its group, and deletes wait for what is new.
-// chosen reports whether the user has picked an item knowingly, which splits it from its group and lets a delete go ahead.
+// A change is held back whole: with an item go its dependents, the rest of its group and what exists only for it, and deletes wait for
+// what is new. chosen reports whether the user has picked an item knowingly. Then it only waits for what it depends on.
 func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
 	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
 	var stopped []*Item
@@ -105,8 +105,15 @@ func (p *Plan) waiters(chosen func(*Item) bool) (waiters map[*Item][]*Item, grou
 		for _, ref := range it.DeletesFirst {
 			waiters[remover(ref)] = append(waiters[remover(ref)], it)
 		}
-		if it.Group != "" && !chosen(it) {
+		if chosen(it) {
+			continue
+		}
+		if it.Group != "" {
 			groups[it.Group] = append(groups[it.Group], it)
+		}
+		if it.Serves != "" {
+			served := remover(record.Ref{ID: it.Serves})
+			waiters[served] = append(waiters[served], it)
 		}
 	}
 	return waiters, groups
@@ -145,6 +152,8 @@ func (i *Item) WhyHeld(by string) words.Fact {
 	switch {
 	case i.Removal:
 		return words.RunDeletesComeLast.With(by)
+	case i.Serves == by:
+		return words.RunOnlyServes.With(by)
 	case i.Group != "" && !slices.Contains(i.RunsAfter(), by):
 		return words.RunHeldWith.With(by)
 	}

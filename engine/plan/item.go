@@ -66,6 +66,8 @@ type Item struct {
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
 	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
 
+	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
+	Follows []string `json:"follows,omitempty"`
 	// MayFollow names the attributes that an update waits for, if it has no edit of its own. The run skips it if they stay.
 	MayFollow []string `json:"mayFollow,omitempty"`
 	// Managed are the paths that something else moves. The run leaves them alone unless the template edits them.
@@ -83,6 +85,8 @@ type Item struct {
 	After []string `json:"after,omitempty"`
 	// Group is shared by the changes that run together or not at all; see HeldBack.
 	Group string `json:"group,omitempty"`
+	// Serves names the edited resource for which alone this one exists. If that is held back, so is this update.
+	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`
 

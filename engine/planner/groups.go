@@ -74,12 +74,11 @@ func noteGroups(p *plan.Plan) {
 	if len(members) == 0 {
 		return
 	}
-	ordinary := func(it *plan.Item) bool { return it.CanRun() && it.Approvals(nil) == nil }
-	heldAnyway := p.HeldBack(ordinary, func(*plan.Item) bool { return true })
+	heldAnyway := p.HeldBack((*plan.Item).NeedsOnlyYes, func(*plan.Item) bool { return true })
 	for _, group := range lists.GroupBy(members, func(it *plan.Item) string { return it.Group }) {
 		waiting := lists.Filter(group, func(it *plan.Item) bool { return heldAnyway[it] != "" })
 		partWaits := len(waiting) > 0 && len(waiting) < len(group)
-		if partWaits || len(lists.Filter(group, ordinary)) < len(group) {
+		if partWaits || len(lists.Filter(group, (*plan.Item).NeedsOnlyYes)) < len(group) {
 			p.Note(words.ChangeTogether.With(words.Some(lists.Map(group, func(it *plan.Item) string { return it.ID }), maxNamed)))
 		}
 	}

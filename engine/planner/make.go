@@ -141,6 +141,8 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.blockDoubleMembers(items)
 	blockDependents(items)
 	m.groupChanges(items)
+	m.traceCauses(ctx, items)
+	m.markServants(items)
 	return items, nil
 }
 

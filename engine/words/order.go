@@ -22,6 +22,7 @@ var (
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and is not deleted yet. It fits the template, so it is used again.")
 
+	RunOnlyServes      = define("run.only-serves", "It exists only for %1, which is left out.")
 	RunHeldWith        = define("run.held-with", "It changes together with %1, which is left out.")
 	RunDeletesComeLast = define("run.deletes-come-last", "Deletes come last, and %1 has not changed yet.")
 	RunWayNotFree      = define("run.way-not-free", "It waits for the delete of %1.")

@@ -70,7 +70,7 @@ func (w *page) deployedHead(d *app.Deployed) {
 	}
 }
 
-func (w *page) sections(indent int, sections ...describe.Section) {
+func (w *page) sections(indent int, sections ...describe.Topic) {
 	for _, s := range sections {
 		if len(s.Entries) == 0 {
 			continue

@@ -2,11 +2,12 @@ package text
 
 import (
 	"cmp"
+	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
 	"reclaim/ui/text/describe"
@@ -35,38 +36,38 @@ const (
 const diffLimit = 50
 
 // reasons say why a row is in the plan, and what it risks.
-func reasons(g describe.Group) []detail {
-	it := g.Items[0]
-	out := []detail{{text: when(len(g.Items) > 1, words.Some(g.IDs(), detailedRows))}, {tone: bad, text: describe.Loss(it).Full}}
+func (r review) reasons(e *describe.Entry) []detail {
+	it := e.Items[0]
+	members := lists.Map(e.Entries, func(member *describe.Entry) string { return member.Name })
+	out := []detail{{text: words.Some(members, detailedRows)}, {tone: bad, text: describe.Loss(it).Full}}
 	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
-		out = append(out, detail{text: reason})
+		out = append(out, detail{text: r.Names.In(reason)})
 	}
 	if flags := it.ReplacementFlags(); flags != nil {
-		out = append(out, detail{tone: warn, text: "A replacement would need " + command.Shell(flags...)})
+		out = append(out, detail{tone: warn, text: "A replacement would need " + r.Names.In(command.Shell(flags...))})
 	}
 	return out
 }
 
 // effects say what a row changes, by which calls, and with which approvals.
-func (pg Page) effects(g describe.Group) (out []detail) {
-	it := g.Items[0]
-	if name := cmp.Or(it.Physical, it.Name); len(g.Items) == 1 && it.CanRun() && it.Action != action.Delete && g.Row != name {
+func (pg Page) effects(r review, e *describe.Entry) (out []detail) {
+	it := e.Items[0]
+	if name := cmp.Or(it.Physical, it.Name); len(e.Items) == 1 && it.CanRun() && it.Action != action.Delete && !strings.HasSuffix(e.Change, name) {
 		out = append(out, detail{label: "name", text: name})
 	}
-	switch {
-	case it.Action == action.Create:
+	if it.Action == action.Create {
 		for _, name := range it.Desired.Keys() {
-			if text := pg.value(it.Desired[name]); text == pg.value(g.Items[len(g.Items)-1].Desired[name]) { // the whole group has it
+			if text := pg.value(it.Desired[name]); text == pg.value(e.Items[len(e.Items)-1].Desired[name]) { // the whole fold has it
 				out = append(out, detail{level: ofSetting, label: name, text: text, minor: true})
 			}
 		}
-	case it.Reason != verdict.DependencyBlocked || pg.All: // its changes depend on the blocked resource
+	} else {
 		out = append(out, pg.fields(it.Fields, describe.Changes(it))...)
 	}
 	if calls := describe.Calls(it); calls != "create" && calls != "delete" { // those of local types say nothing new
 		out = append(out, detail{label: "calls", text: calls})
 	}
-	return append(out, detail{label: "needs", text: command.Shell(it.Approvals(nil)...), flags: true})
+	return append(out, detail{label: "needs", text: r.Names.In(command.Shell(it.Approvals(nil)...)), flags: true})
 }
 
 // fields lists blocked settings, then changes, then unverified settings. Unless all is shown, it only counts the rest.

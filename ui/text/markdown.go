@@ -24,47 +24,81 @@ const (
 	inertRunes    = 300    // of one text from outside
 )
 
-// Markdown is a plan for a pull request: losses first, ordinary changes folded. Text from outside is inert in Markdown and HTML.
-// next are the commands to suggest, and all is the one that lists the whole plan.
+// listedRows is how many harmless rows of a section stand at the top of a pull request. The details have all.
+const listedRows = 25
+
+// Markdown is a plan for a pull request: one line for each edit, dangers first, and then the details, folded. Text from outside is inert
+// in Markdown and HTML. next are the commands to suggest, and all is the one that lists the whole plan.
 func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
-	m, classes := &markdown{all: all}, byClass(p, false)
-	unverified := lists.Where(p.Items, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
-	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(p, len(unverified)))
+	m, r := &markdown{all: all}, newReview(p)
+	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(r))
 	if pg.OnlyOutputs {
 		m.linef("\n**%s**", onlyOutputs)
 	}
-	for _, note := range p.Notes {
-		m.linef("\n> note: %s", code(note))
-	}
-	heading := func(title string, n int) string { return fmt.Sprintf("#### %s (%d)", title, n) }
-	for class, groups := range classes[:describe.Ordinary] {
-		list(m, heading(describe.Class(class).Title(), countItems(groups)), groups, m.group)
-	}
-	outside := outsideOf(p)
-	list(m, heading("SET OUTSIDE THE TEMPLATE", len(outside)), outside, func(o outsider) {
-		for _, setting := range o.settings {
-			m.linef("- %s %s", code(o.id), code(setting))
-		}
-	})
-	managed := managedOf(p)
-	list(m, heading("LEFT ALONE", len(managed)), managed, func(v managedValue) {
-		m.linef("- %s %s: %s", code(v.id), code(string(v.field.Path)), code(describe.ManagedBy(v.field)))
-	})
-	list(m, heading("UNVERIFIED", len(unverified)), unverified, func(it *plan.Item) {
-		for _, c := range describe.Unverified(it.Fields) {
-			m.linef("- %s %s: %s", code(it.ID), code(string(c.Field.Path)), code(c.Why))
-		}
-	})
-	if groups := classes[describe.Ordinary]; len(groups) > 0 {
-		list(m, "<details><summary>"+words.Count(countItems(groups), "ordinary change")+"</summary>", groups, m.group)
-		m.linef("\n</details>")
-	}
-	m.graph(p)
+	m.body(r)
 	for _, c := range next {
 		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
 	}
 	m.linef("\nplan %s, made %s", code(words.Short(p.Fingerprint)), inert(words.Stamp(p.MadeAt)))
 	return m.b.String()
+}
+
+// body is all of a plan between its counts and its commands.
+func (m *markdown) body(r review) {
+	p := r.Plan
+	for _, s := range r.Sections {
+		m.overview(r, s)
+	}
+	m.access(p)
+	for _, note := range p.Notes {
+		m.linef("\n> note: %s", code(r.Names.In(note)))
+	}
+	outside := outsideOf(p)
+	list(m, heading("SET OUTSIDE THE TEMPLATE", len(outside)), outside, func(o outsider) {
+		for _, setting := range o.settings {
+			m.linef("- %s %s", code(r.Names.Of(o.id)), code(setting))
+		}
+	})
+	managed := managedOf(p)
+	list(m, heading("LEFT ALONE", len(managed)), managed, func(v managedValue) {
+		m.linef("- %s %s: %s", code(r.Names.Of(v.id)), code(string(v.field.Path)), code(describe.ManagedBy(v.field)))
+	})
+	foldedList(m, "The changes in detail", r.Unfolded(), func(e *describe.Entry) { m.details(r, e) })
+	unverified := unverifiedItems(p)
+	foldedList(m, "Unverified settings of "+words.Count(len(unverified), "resource"), unverified, func(it *plan.Item) {
+		for _, c := range describe.Unverified(it.Fields) {
+			m.linef("- %s %s: %s", code(r.Names.Of(it.ID)), code(string(c.Field.Path)), code(c.Why))
+		}
+	})
+	m.graph(p)
+}
+
+func heading(title string, n int) string { return fmt.Sprintf("#### %s (%d)", title, n) }
+
+func unverifiedItems(p *plan.Plan) []*plan.Item {
+	return lists.Where(p.Items, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
+}
+
+// overview writes a section as the UI lists it.
+func (m *markdown) overview(r review, s describe.Section) {
+	listed := s.Entries
+	if mayBeCut(s) {
+		listed = listed[:min(len(listed), listedRows)]
+	}
+	list(m, heading(s.Class.Title(), s.Count), listed, func(e *describe.Entry) {
+		m.entryLine(r, e)
+		if f := e.Followers; f != nil {
+			m.linef("  - %s: %s", f.Name, code(f.Change))
+		}
+	})
+	if rest := s.Entries[len(listed):]; len(rest) > 0 {
+		m.linef("- and %d more", countItems(rest))
+	}
+}
+
+func (m *markdown) entryLine(r review, e *describe.Entry) {
+	remark := r.remark(e)
+	m.linef("- %s %s, %s: %s%s", inert(e.Action()), code(e.Name), inert(e.Noun), code(e.Change), when(remark != "", " ("+inert(remark)+")"))
 }
 
 type markdown struct {
@@ -74,14 +108,18 @@ type markdown struct {
 
 func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n", a...) }
 
-// markdownCounts summarizes the plan, losses first.
-func markdownCounts(p *plan.Plan, unverified int) string {
-	losses, outside := len(lists.Where(p.Items, losesData)), p.CountOutside()
+// markdownCounts summarizes the plan, dangers first.
+func markdownCounts(r review) string {
+	p := r.Plan
+	losses, opens := len(lists.Where(p.Items, losesData)), len(lists.Where(p.Items, (*plan.Item).OpensAccess))
+	outside, unverified := p.CountOutside(), len(unverifiedItems(p))
 	actions := countActions(p, func(a action.Kind, count string) string {
 		return cmp.Or(when(a == action.Noop, count), "**"+count+"**")
 	})
-	return words.Join(" · ",
+	headline := when(r.Size.Changes > 0, words.Join("; ", "**"+r.Size.String()+"**", r.sends())+"\n\n")
+	return headline + words.Join(" · ",
 		when(losses > 0, "**"+words.Plural(losses, "loses", "lose")+" data**"),
+		when(opens > 0, "**"+words.Plural(opens, "opens", "open")+" access**"),
 		cmp.Or(strings.Join(actions, " · "), "No resources."),
 		when(outside > 0, "**"+OutsideCount(outside)+"**"),
 		when(unverified > 0, fmt.Sprint(unverified, " unverified")))
@@ -102,10 +140,18 @@ func list[T any](m *markdown, heading string, items []T, write func(T)) {
 	}
 }
 
-// group is one row as a list item, with its details below it.
-func (m *markdown) group(g describe.Group) {
-	m.linef("- %s %s, %s: %s", inert(describe.Action(g.Items[0].Action)), code(g.Name), inert(g.Noun), code(g.Row))
-	for _, d := range append(reasons(g), Page{}.effects(g)...) {
+// foldedList is a list that the reader has to open.
+func foldedList[T any](m *markdown, summary string, items []T, write func(T)) {
+	if len(items) > 0 {
+		list(m, "<details><summary>"+summary+"</summary>", items, write)
+		m.linef("\n</details>")
+	}
+}
+
+// details writes an entry as a list item, with its details below it.
+func (m *markdown) details(r review, e *describe.Entry) {
+	m.entryLine(r, e)
+	for _, d := range append(r.reasons(e), Page{}.effects(r, e)...) {
 		if d.minor || d.text == "" {
 			continue
 		}

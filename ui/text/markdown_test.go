@@ -31,11 +31,11 @@ func TestMarkdownListsLossesFirst(t *testing.T) {
 	got := new(Page).Markdown(p, []string{"reclaim deploy --plan ci.plan"}, "")
 	at := 0
 	for _, want := range []string{"**1 loses data**", "**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "1 unverified",
-		"#### LOSES DATA (1)", "log events lost", "<code>--allow-delete Gone --allow-data-loss Gone</code>",
-		"#### " + describe.ClassOf(&p.Items[3]).Title() + " (1)", "name</code>", "<code>fate of swap-1</code>",
-		"<code>--allow-replace Swap=delete-first</code>",
-		"#### BLOCKED (1)", "Stuck=s-1", "#### UNVERIFIED (1)", "<code>Secret</code>: <code>write-only</code>",
-		"<details><summary>2 ordinary changes</summary>", "Made", "1 → 2", "</details>",
+		"#### LOSES DATA (1)", "log events lost", "#### " + describe.ClassOf(&p.Items[3]).Title() + " (1)", "name</code>",
+		"#### BLOCKED (1)", "Stuck=s-1", "#### ORDINARY (2)", "Made", "1 → 2",
+		"<details>", "<code>--allow-delete Gone --allow-data-loss Gone</code>", "<code>fate of swap-1</code>",
+		"<code>--allow-replace Swap=delete-first</code>", "</details>",
+		"<summary>Unverified settings of 1 resource", "<code>Secret</code>: <code>write-only</code>",
 		"next: <code>reclaim deploy --plan ci.plan</code>", "<code>abababababab</code>"} {
 		i := strings.Index(got[at:], want)
 		if i < 0 {
@@ -102,7 +102,7 @@ func TestAPageAsMarkdownHasASizeLimit(t *testing.T) {
 		t.Errorf("%d bytes", len(got))
 	}
 	for _, want := range []string{"10000 unchanged", "#### BLOCKED (10000)", "reclaim show ab12 --all --store",
-		"<summary>70000 ordinary changes</summary>"} {
+		"#### ORDINARY (70000)"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q", want)
 		}

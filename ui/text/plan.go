@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/model/action"
@@ -14,10 +15,10 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// foldAbove is how many harmless items of one action are listed before the rest is only counted.
+// foldAbove is how many harmless rows of a section are listed before the rest is only counted.
 const foldAbove = 200
 
-// detailedRows is how many harmless rows of a class a plan may have and still show their settings.
+// detailedRows is how many harmless rows a section may have and still show their settings.
 const detailedRows = 50
 
 var actionTones = map[action.Kind]tone{
@@ -26,22 +27,52 @@ var actionTones = map[action.Kind]tone{
 	action.Create: good, action.Reclaim: good, action.Noop: faint,
 }
 
-// Plan shows a plan: losses first, equal changes as one row, unchanged resources as a count. next are the commands to suggest.
+// Plan shows a plan: dangers first, each edit with what follows from it, unchanged resources as a count. next are the commands to suggest.
 func (pg Page) Plan(p *plan.Plan, next []string) string {
-	w := pg.open()
-	w.notes(p.Notes)
-	for _, groups := range byClass(p, pg.All) {
-		w.class(groups)
-	}
-	w.outside(outsideOf(p))
-	w.managed(managedOf(p))
-	w.outputs(p.Outputs)
-	w.section(plain, pg.total(p))
+	w, r := pg.open(), newReview(p)
+	w.planBody(r)
+	w.section(plain, pg.total(r))
 	if len(next) > 0 && p.ProposesNames() { // a deploy shows its own plan without next
 		w.para(0, faint, words.NamesProposed.With(words.Short(p.Fingerprint)).String())
 	}
 	w.next(next)
 	return pg.PlanHead(p) + w.String()
+}
+
+// review is a plan's list, with what --yes alone would send of it.
+type review struct {
+	*describe.Review
+	withYes plan.Selection
+}
+
+func newReview(p *plan.Plan) review {
+	r := describe.NewReview(p)
+	return review{r, r.WithYes()}
+}
+
+// remark is what stands beside an entry's change.
+func (r review) remark(e *describe.Entry) string { return r.Remark(e, r.withYes).Full }
+
+// sends says how much --yes alone would send, unless that is all that can run.
+func (r review) sends() string {
+	ready := len(r.withYes.Ready)
+	return when(ready < r.Size.Runnable(), "--yes alone would send "+cmp.Or(when(ready == 0, "nothing"), strconv.Itoa(ready)))
+}
+
+// planBody is all of a plan between its heading and its total.
+func (w *page) planBody(r review) {
+	w.notes(lists.Map(r.Plan.Notes, r.Names.In))
+	sections := r.Sections
+	if w.All {
+		sections = slices.Concat(r.Flat(), r.Unchanged())
+	}
+	for _, s := range sections {
+		w.planSection(r, s)
+	}
+	w.access(r.Plan)
+	w.outside(outsideOf(r.Plan))
+	w.managed(managedOf(r.Plan))
+	w.outputs(r.Plan.Outputs)
 }
 
 // PlanHead shows a plan's heading and counts.
@@ -88,82 +119,92 @@ func (w *page) notes(notes []string) {
 	}
 }
 
-// byClass returns a plan's rows, one list for each class.
-func byClass(p *plan.Plan, withUnchanged bool) (out [describe.Unchanged + 1][]describe.Group) {
-	items := p.Items
-	if !withUnchanged && p.Counts()[action.Noop] > len(items)/2 { // then copying the rest takes less memory than describing all
-		items = p.Filter(changes).Items
-	}
-	for _, g := range describe.Groups(items) {
-		if withUnchanged || g.Class != describe.Unchanged {
-			out[g.Class] = append(out[g.Class], g)
-		}
-	}
-	return out
-}
-
 func changes(it *plan.Item) bool { return it.Action != action.Noop }
 
 func losesData(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantDataLoss) }
 
-func countItems(groups []describe.Group) (n int) {
-	for _, g := range groups {
-		n += len(g.Items)
+func countItems(entries []*describe.Entry) (n int) {
+	for _, e := range entries {
+		n += len(e.Items)
 	}
 	return n
 }
 
+// mayBeCut reports whether a long section may end in a count. Whatever deletes or opens something is listed whole.
+func mayBeCut(s describe.Section) bool {
+	return s.Class == describe.Ordinary || s.Class == describe.Blocked
+}
+
+// rowsOf returns the entries that a page gives a row of their own: a construct is followed by its resources.
+func rowsOf(s describe.Section) (rows []*describe.Entry) {
+	for _, e := range s.Entries {
+		rows = append(rows, e)
+		if e.Kind == describe.OneConstruct {
+			rows = append(rows, e.Resources()...)
+		}
+	}
+	return rows
+}
+
 var classTones = map[describe.Class]tone{describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint}
 
-func (w *page) class(groups []describe.Group) {
-	if len(groups) == 0 {
-		return
-	}
-	class := groups[0].Class
-	w.section(cmp.Or(classTones[class], warn), fmt.Sprint(class.Title(), " ", countItems(groups)))
-	detailed := len(groups) <= detailedRows || w.All || class == describe.LosesData
-	for i, g := range groups {
-		if i == foldAbove && !w.All && (class == describe.Ordinary || class == describe.Blocked) {
-			w.linef("and %d more; show --all lists them", countItems(groups[i:]))
+func (w *page) planSection(r review, s describe.Section) {
+	w.section(cmp.Or(classTones[s.Class], warn), fmt.Sprint(s.Class.Title(), " ", s.Count))
+	rows := rowsOf(s)
+	detailed := len(rows) <= detailedRows || w.All || s.Class == describe.LosesData
+	for i, e := range rows {
+		if i == foldAbove && !w.All && mayBeCut(s) {
+			rest := lists.Filter(rows[i:], func(e *describe.Entry) bool { return e.Kind != describe.OneConstruct })
+			w.linef("and %d more; show --all lists them", countItems(rest))
 			return
 		}
-		if i > 0 && detailed && class != describe.Unchanged {
+		if i > 0 && (detailed || e.Kind == describe.OneConstruct) && s.Class != describe.Unchanged {
 			w.blank()
 		}
-		rows := []describe.Group{g}
-		if w.All {
-			rows = g.Members()
-		}
-		for _, row := range rows {
-			w.group(row, detailed)
-		}
+		w.entry(r, e, detailed)
 	}
 }
 
-func (w *page) group(g describe.Group, detailed bool) {
-	it := g.Items[0]
-	w.line(actionTones[it.Action], w.sign(fit(g.Sign, 3), "")+fit(describe.Action(it.Action), 9), words.Join("  ", g.Name, g.Noun, w.spoken(g.Row)))
-	if it.Action == action.Noop {
+// entry writes a row with its details, and then one line for each change that follows from it.
+func (w *page) entry(r review, e *describe.Entry, detailed bool) {
+	w.entryLine(r, e, 0)
+	switch it := e.Items[0]; {
+	case e.Kind == describe.OneConstruct:
+		return
+	case it.Action == action.Noop:
 		w.details(w.fields(it.Fields, nil)...)
 		return
 	}
-	w.details(reasons(g)...)
+	w.details(r.reasons(e)...)
 	if detailed {
-		w.details(w.effects(g)...)
+		w.details(w.effects(r, e)...)
 	}
+	if f := e.Followers; f != nil {
+		w.para(3, faint, w.sign("└ ", "")+f.Name+": "+f.Change)
+		folded(w, f.Entries, foldAbove, "     and %d more; show --all lists them", func(e **describe.Entry) { w.entryLine(r, *e, 5) })
+	}
+}
+
+func (w *page) entryLine(r review, e *describe.Entry, indent int) {
+	head := strings.Repeat(" ", indent) + w.sign(fit(e.Sign, 3), "") + fit(e.Action(), 9)
+	name := e.Name + when(e.Kind == describe.OneConstruct, "/")
+	remark := r.remark(e)
+	w.line(actionTones[e.Items[0].Action], head, words.Join("  ", name, e.Noun, w.spoken(e.Change), when(remark != "", "("+remark+")")))
 }
 
 const onlyOutputs = "Only outputs change. A deploy saves them."
 
-func (pg Page) total(p *plan.Plan) string {
-	switch run, blocked := len(lists.Where(p.Items, (*plan.Item).CanRun)), p.Counts()[action.Blocked]; {
-	case run == 0 && blocked == 0:
-		outside := p.CountOutside()
+func (pg Page) total(r review) string {
+	switch size := r.Size; {
+	case size.Changes == 0:
+		outside := r.Plan.CountOutside()
 		return cmp.Or(when(pg.OnlyOutputs, onlyOutputs), "No changes.") + when(outside > 0, " "+OutsideCount(outside)+".")
-	case run == 0:
-		return "Nothing can run: " + words.Plural(p.CountBlocked(), "resource is", "resources are") + " blocked."
+	case size.Runnable() == 0:
+		return "Nothing can run: " + words.Plural(r.Plan.CountBlocked(), "resource is", "resources are") + " blocked."
+	case size.Blocked > 0:
+		return words.Join("; ", fmt.Sprintf("%s can run, %d blocked", words.Count(size.Runnable(), "change"), size.Blocked), r.sends()) + "."
 	default:
-		return words.Count(run, "change") + when(blocked > 0, fmt.Sprintf(" can run, %d blocked", blocked)) + "."
+		return words.Join("; ", words.Count(size.Changes, "change")+when(size.FewerEdits(), " from "+words.Count(size.Edits, "edit")), r.sends()) + "."
 	}
 }
 

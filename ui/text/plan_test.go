@@ -26,7 +26,7 @@ func TestDeletesAreNeverFolded(t *testing.T) {
 	if !strings.Contains(got, " 32 ") {
 		t.Errorf("the creates beyond %d are not counted:\n%s", foldAbove, got[len(got)-500:])
 	}
-	if blocked, replace := strings.Index(got, "!  blocked"), strings.Index(got, "-+ replace"); replace < 0 || blocked < replace {
+	if blocked, replace := strings.Index(got, "BLOCKED"), strings.Index(got, "-+ replace"); replace < 0 || blocked < replace {
 		t.Errorf("blocked is at %d, replace at %d: want the loss first", blocked, replace)
 	}
 }

@@ -30,20 +30,20 @@ func (s *planScreen) whyNoDeploy() string {
 		when(locked != "", locked+" Your ticks stay."),
 		when(s.since.Edited, s.shortPath(s.plan.Template.Path)+" was edited: r plans again."),
 		when(ran, "This plan has run already. r plans again."),
-		when(s.runnable == 0 && !s.onlyOutputs, "Nothing in this plan can run. r plans again."))
+		when(s.outline.Size.Runnable() == 0 && !s.onlyOutputs, "Nothing in this plan can run. r plans again."))
 }
 
 // askDeploy lists all that would be sent, whatever the filter shows.
 func (s *planScreen) askDeploy() {
-	if waiting := s.itemsWhere(s.waits); len(s.ready) == 0 && len(waiting) > 0 {
-		s.tell("Nothing can be sent yet: " + waiting[0].ID + " waits for " + s.waitsFor[waiting[0]] + ". Tick that too.")
+	if waiting := s.itemsWhere(s.waits); len(s.selection.Ready) == 0 && len(waiting) > 0 {
+		s.tell("Nothing can be sent yet: " + s.nameOf(waiting[0]) + " waits for " + s.names.Of(s.selection.Waits[waiting[0]].LeftOut) + ". Tick that too.")
 		return
 	}
-	if len(s.ready) == 0 && !s.onlyOutputs {
+	if len(s.selection.Ready) == 0 && !s.onlyOutputs {
 		s.tell("Nothing is ticked. space ticks a row, B all ordinary ones.")
 		return
 	}
-	change, approvals, stale := s.change, lists.Map(s.ready, s.approval), len(s.stale)
+	change, approvals, stale := s.change, lists.Map(s.selection.Ready, s.approval), len(s.stale)
 	q := s.question()
 	q.yes = func() { s.deploy(change, approvals) }
 	q.refusal = func() string {
@@ -61,12 +61,13 @@ func (s *planScreen) askDeploy() {
 
 func (s *planScreen) question() *question {
 	q := &question{verb: s.verb(), facts: s.circumstances(""),
-		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.ready), words.Count(s.runnable, "change"))}
-	q.title += counted(", %d more blocked", s.changes-s.runnable)
+		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.selection.Ready), words.Count(s.outline.Size.Runnable(), "change"))}
+	q.title += counted(", %d more blocked", s.outline.Size.Blocked)
 	lines, items := s.entries()
 	harmless := len(lines[describe.LosesData])+len(lines[describe.Deletes]) == 0 &&
-		!slices.ContainsFunc(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete })
+		!slices.ContainsFunc(s.selection.Ready, func(it *plan.Item) bool { return it.Action == action.Delete })
 	q.dangers.Say(theme.Plain, when(harmless, "Deletes and replaces no resource."))
+	q.dangers = append(q.dangers, s.splitWarning()...)
 	for c := range describe.Unchanged {
 		if brief := append(byType(items[c]), line(dim("    x lists them"))); c == describe.Ordinary && len(brief) < len(lines[c]) {
 			q.brief = slices.Clone(q.rest)
@@ -78,7 +79,7 @@ func (s *planScreen) question() *question {
 		q.title = "Save the outputs and parameters of " + s.stack.Name + "?"
 		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
 	}
-	removed := lists.Filter(s.ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
+	removed := lists.Filter(s.selection.Ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
 	destroys := s.plan.Verb == plan.VerbDestroy && len(s.plan.Only) == 0
 	q.typed = when(destroys || len(removed) == len(s.plan.Items) && s.plan.Verb != plan.VerbRollback, s.stack.Name)
 	return q
@@ -87,24 +88,35 @@ func (s *planScreen) question() *question {
 // entries lists what would be sent, by class. What needed a tick of its own also has its name in AWS.
 func (s *planScreen) entries() (lines [describe.Unchanged]widget.Text, items [describe.Unchanged][]*plan.Item) {
 	add := func(c describe.Class, same []*plan.Item, sign, what string) {
-		entry(&lines[c], roleOf(c), sign, rowName(len(same), same[0].ID, same[0].Type), what)
+		entry(&lines[c], roleOf(c), sign, rowName(len(same), s.nameOf(same[0]), same[0].Type), what)
 		items[c] = append(items[c], same...)
 	}
-	for _, g := range s.groups {
-		same := lists.Filter(g.Items, s.sends)
+	for _, e := range s.outline.Unfolded() {
+		same := lists.Filter(e.Items, s.sends)
 		if len(same) == 0 {
 			continue
 		}
-		it, what := same[0], pick(len(same) > 1, g, s.rowOf[same[0]]).Row
-		if g.Class < describe.UndoesDrift {
-			what = g.Noun + " " + it.ExistingID() + when(what != it.ExistingID(), ": "+what)
+		it, what := same[0], pick(len(same) > 1, e, s.outline.Entry(same[0])).Change
+		if !it.NeedsOnlyYes() {
+			what = e.Noun + " " + it.ExistingID() + when(what != it.ExistingID(), ": "+what)
 		}
-		add(g.Class, same, g.Sign, what)
+		add(e.Class, same, e.Sign, what)
 		if s.mayReplace[it] { // such an item never shares a row
-			add(pick(s.app.Types.Data(it.Type) != "", describe.LosesData, describe.Deletes), same, "-+", s.replacementCost(it))
+			add(pick(mayLoseData(it), describe.LosesData, describe.Deletes), same, "-+", s.replacementCost(it))
 		}
 	}
 	return lines, items
+}
+
+// splitWarning names what a tick by hand sends without the rest of its change.
+func (r *review) splitWarning() (out widget.Text) {
+	split := r.split()
+	var lines widget.Text
+	for _, it := range r.itemsWhere(func(it *plan.Item) bool { return split[it].For != "" }) {
+		entry(&lines, theme.Warn, r.outline.Entry(it).Sign, r.nameOf(it), "goes without "+r.names.Of(split[it].For))
+	}
+	titled(&out, theme.Warn, "SPLIT BY YOUR TICK", len(split), lines)
+	return out
 }
 
 func (s *planScreen) circumstances(user string) widget.Text {
@@ -131,35 +143,41 @@ func byType(items []*plan.Item) (out widget.Text) {
 func (s *planScreen) wouldSend() widget.Detail {
 	if s.preview == nil {
 		var calls widget.Text
-		for _, it := range s.ready[:min(len(s.ready), 100)] {
-			entry(&calls, roleOf(s.rowOf[it].Class), s.rowOf[it].Sign, it.ID, describe.Calls(it))
+		for _, it := range s.selection.Ready[:min(len(s.selection.Ready), 100)] {
+			e := s.outline.Entry(it)
+			entry(&calls, roleOf(e.Class), e.Sign, e.Name, describe.Calls(it))
 		}
-		s.preview.Say(theme.Plain, words.Count(len(s.ready), "change"))
+		s.preview.Say(theme.Plain, words.Count(len(s.selection.Ready), "change"))
 		s.preview.Section("", calls)
 		s.preview.Section("", s.leftOut())
 	}
 	return widget.Detail{Title: "D would send now", Facts: s.preview}
 }
 
-func (s *planScreen) leftOut() (out widget.Text) {
-	left := lists.Map(s.itemsWhere(s.omits), itemID)
-	waiting := s.itemsWhere(s.waits)
-	out.Fact(fmt.Sprint("LEFT OUT ", len(left)), when(len(left) > 0, some(left)+": listed again next time"))
-	out.Say(theme.Warn, when(len(waiting) > 0, "Ticked, but waits for what is left out: "+some(lists.Map(waiting, itemID))))
+// leftOut names what is not ticked, and what is held back together with it.
+func (r *review) leftOut() (out widget.Text) {
+	left := r.itemsWhere(func(it *plan.Item) bool { return r.omits(it) && !r.waits(it) })
+	out.Fact(fmt.Sprint("LEFT OUT ", len(left)), when(len(left) > 0, r.someOf(left)+": listed again next time"))
+	waiting := r.itemsWhere(r.waits)
+	var lines widget.Text
+	for _, same := range lists.GroupBy(waiting, func(it *plan.Item) string { return r.selection.Waits[it].LeftOut }) {
+		lines.Pair(plain(" with "+r.names.Of(r.selection.Waits[same[0]].LeftOut)), 12, plain(r.someOf(same)))
+	}
+	titled(&out, theme.Warn, "LEFT OUT TOGETHER", len(waiting), lines)
 	return out
 }
 
 func (s *planScreen) spellCommand() {
 	if s.command == "" {
-		s.command = s.app.ApplyCommand(s.change, lists.Map(s.ready, s.approval))
+		s.command = s.app.ApplyCommand(s.change, lists.Map(s.selection.Ready, s.approval))
 	}
 }
 
 func (s *planScreen) deploy(change *app.Change, approvals []deploy.Approval) {
 	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
 	r.replan = s.planner
-	for _, it := range s.ready {
-		r.asked[refKey(s.stack, it.ID, it.Gen)] = intention{s.rowOf[it].Sign, s.rowOf[it].Row}
+	for _, it := range s.selection.Ready {
+		r.asked[refKey(s.stack, it.ID, it.Gen)] = intention{s.outline.Entry(it).Sign, s.outline.Entry(it).Change}
 	}
 	for _, it := range s.itemsWhere(s.omits) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true

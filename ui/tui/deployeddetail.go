@@ -18,8 +18,8 @@ var deployedTabs = []string{"settings", "uses", "history"}
 // labelsWidth is the most room that a detail gives to its column of labels.
 const labelsWidth = 24
 
-func (s *deployedScreen) tabSections(r *app.Resource, reveal bool) [][]describe.Section {
-	return [][]describe.Section{
+func (s *deployedScreen) tabSections(r *app.Resource, reveal bool) [][]describe.Topic {
+	return [][]describe.Topic{
 		describe.DeployedSettings(r, reveal),
 		describe.DeployedUses(r, s.deployed.Names),
 		describe.DeployedHistory(s.histories[r.ID], s.clock),
@@ -77,7 +77,7 @@ func (s *deployedScreen) openResource(r *app.Resource) {
 	})
 }
 
-func sectionText(sections []describe.Section, width int) (out widget.Text) {
+func sectionText(sections []describe.Topic, width int) (out widget.Text) {
 	for _, section := range sections {
 		var part widget.Text
 		role := pick(section.Warns, theme.Warn, theme.Plain)

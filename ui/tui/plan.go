@@ -31,7 +31,7 @@ type planScreen struct {
 	*review   // nil until the first plan is there
 	planner   planner
 	sincePoll poller
-	runOrder  bool // v
+	listing   listing
 }
 
 func (s *planScreen) tick() {
@@ -49,48 +49,27 @@ func (s *planScreen) tick() {
 				s.arrange()
 			}
 		})
-	wouldBeLost := func(it *plan.Item) bool { return s.ticked[it] && !ordinary(it) || s.mayReplace[it] }
+	wouldBeLost := func(it *plan.Item) bool { return (s.ticked[it] && !it.NeedsOnlyYes()) || s.mayReplace[it] }
 	if s.refreshDue(r.due) && len(s.itemsWhere(wouldBeLost)) == 0 {
 		s.refresh()
 	}
 }
-
-var classStyles = [describe.Unchanged + 1]struct {
-	role theme.Role
-	hint string
-}{
-	describe.LosesData:   {theme.Bad, "each asks for its name"},
-	describe.Deletes:     {theme.Bad, "tick them yourself"},
-	describe.Blocked:     {theme.Warn, "the rest can go ahead"},
-	describe.TakesOver:   {theme.Warn, "tick them yourself"},
-	describe.UndoesDrift: {theme.Warn, "ticked from the start"},
-	describe.Wider:       {theme.Warn, "ticked from the start"},
-	describe.Ordinary:    {theme.Plain, "ticked from the start"},
-}
-
-func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
 
 func (s *planScreen) arrange() {
 	if s.review == nil {
 		return
 	}
 	s.ticksChanged()
-	all := s.showsAll() || s.changes == 0
-	var rows []widget.Row
-	if s.runOrder {
-		rows = append(rows, widget.Heading(theme.Strong, "IN THE ORDER OF THE RUN", "v: danger first"))
-		for _, it := range s.itemsWhere(func(it *plan.Item) bool { return all || it.Action != action.Noop }) {
-			rows = append(rows, s.row(s.rowOf[it]))
-		}
-	} else {
-		rows = s.byClass(all)
-	}
+	size := s.outline.Size
+	s.listing.unchanged = s.showsAll() || size.Changes == 0
+	rows := s.rows(s.listing)
 	for _, note := range s.notes() {
 		rows = append(rows, widget.Row{Key: note, Mark: "    i ", Name: "note", Text: note, Data: note})
 	}
-	if n := len(s.plan.Items) - s.changes; n > 0 && !all {
-		rows = append(rows, widget.Heading(theme.Dim, "    =  "+words.Plural(n, "does not change", "do not change"), "x shows them"))
+	if size.Unchanged > 0 && !s.listing.unchanged {
+		rows = append(rows, widget.Heading(theme.Dim, "    =  "+words.Plural(size.Unchanged, "does not change", "do not change"), "x shows them"))
 	}
+	s.list.Refresh = refreshPlanRow
 	s.list.Set(rows)
 }
 
@@ -107,69 +86,33 @@ func (s *planScreen) ticksChanged() {
 
 // notes name files relative to the working folder.
 func (s *planScreen) notes() []string {
-	return lists.Map(s.plan.Notes, strings.NewReplacer(" "+s.folder+"/", " ").Replace)
-}
-
-func (s *planScreen) byClass(all bool) []widget.Row {
-	var stale []widget.Row
-	var rows [describe.Unchanged + 1][]widget.Row
-	var items [describe.Unchanged + 1]int
-	for _, g := range s.groups {
-		shown := []*planRow{g}
-		if g.members != nil && (g.open || s.searching() || slices.ContainsFunc(g.Items, s.standsAlone)) {
-			shown = g.members
-		}
-		for _, r := range shown {
-			if s.stale[r.Items[0].ID] != nil {
-				stale = append(stale, s.row(r))
-			} else if all || r.Class != describe.Unchanged {
-				rows[r.Class], items[r.Class] = append(rows[r.Class], s.row(r)), items[r.Class]+len(r.Items)
-			}
-		}
-	}
-	out := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", stale)
-	for c := range describe.Unchanged + 1 {
-		out = append(out, group(roleOf(c), c.Title(), items[c],
-			pick(c == describe.Blocked && s.runnable == 0, "nothing can be deployed yet", classStyles[c].hint), rows[c])...)
-	}
-	return out
-}
-
-func (s *planScreen) standsAlone(it *plan.Item) bool {
-	return s.stale[it.ID] != nil || s.was[it]+s.waitsFor[it] != ""
-}
-
-func (s *planScreen) row(r *planRow) widget.Row {
-	it, box := r.Items[0], "[x] "
-	switch {
-	case s.stale[it.ID] != nil:
-		box = "[?] "
-	case !it.CanRun():
-		box = "    "
-	case !s.allTicked(r.Items):
-		box = pick(slices.ContainsFunc(r.Items, s.sends), "[.] ", "[ ] ")
-	}
-	return widget.Row{Key: r.key, Role: roleOf(r.Class), Mark: box + (r.Sign + " ")[:2], Name: r.Name, Type: r.Noun, Values: r.values, Data: r,
-		Text:   when(s.waits(it), "waits for "+s.waitsFor[it]+": ") + r.Row + when(s.was[it] != "", "; last plan: "+s.was[it]),
-		Urgent: box != "[x] " && r.Class != describe.Unchanged}
+	relative := strings.NewReplacer(" "+s.folder+"/", " ")
+	return lists.Map(s.plan.Notes, func(note string) string { return s.names.In(relative.Replace(note)) })
 }
 
 func (s *planScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope())}
+	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope()), ListFirst: true}
 	if s.review == nil {
 		f.Detail.Lead.Say(theme.Plain, "Comparing with what exists. This only reads.")
 		return f
 	}
 	f.Place = place(s.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(s.plan.Template.Path), s.canvas.Width/3)))
-	f.Title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + words.Count(s.changes, "change")
-	if s.changes == 0 || s.onlyOutputs {
+	size := s.outline.Size
+	f.Title = pick(s.plan.Verb == plan.VerbDeploy, "Plan", capital(s.verb())) + ": " + size.String()
+	if size.Changes == 0 || s.onlyOutputs {
 		f.Title = pick(s.onlyOutputs, "Only outputs or parameters change", "Nothing to change: "+words.Count(len(s.plan.Items), "resource"))
 	}
 	f.Count, f.Status, f.Detail = when(s.outside > 0, text.OutsideCount(s.outside)), s.status(), s.detail()
-	if s.runnable > 0 {
-		f.Count, f.Side = fmt.Sprintf("%d of %d ticked", len(s.ready)+len(s.waitsFor), s.runnable), s.wouldSend
+	if size.Runnable() > 0 {
+		f.Count = tickCount(len(s.selection.Ready), len(s.selection.Waits), size.Runnable())
+		f.Side = s.wouldSend
 	}
 	return f
+}
+
+// tickCount counts the ticks, and what would really be sent if that is less.
+func tickCount(ready, waiting, runnable int) string {
+	return fmt.Sprintf("%d of %d ticked", ready+waiting, runnable) + when(waiting > 0, fmt.Sprintf(", D would send %d", ready))
 }
 
 func (s *planScreen) status() widget.Span {
@@ -191,10 +134,16 @@ func (s *planScreen) detail() (d widget.Detail) {
 		d.Lead.Say(theme.Plain, cmp.Or(current[string](&s.view), when(len(s.plan.Items) == 0, "There is nothing to "+s.verb()+".")))
 		return d
 	}
-	if r.detail == nil {
-		r.detail = new(s.groupDetail(&r.Group))
+	it := r.Items[0]
+	if r.detail == nil && r.Kind == describe.OneResource {
+		r.detail = new(s.itemDetail(it))
+	} else if r.detail == nil {
+		r.detail = new(s.foldDetail(r.Entry))
 	}
-	d, it := *r.detail, r.Items[0]
+	d = *r.detail
+	if r.Kind != describe.OneResource {
+		return d
+	}
 	if e := s.stale[it.ID]; e != nil {
 		d.Lead = nil
 		d.Lead.Say(theme.Warn, fmt.Sprintf("%s changed it at %s%s, after you planned. It will not run as it is.",
@@ -202,7 +151,10 @@ func (s *planScreen) detail() (d widget.Detail) {
 		d.Lead.Say(theme.Plain, "r plans your own template again. Your other ticks stay.")
 		return d
 	}
-	if ordinary(it) && !s.ticked[it] {
+	if wait := s.selection.Waits[it]; wait.For != "" {
+		d.Lead = slices.Concat(d.Lead, widget.Text{line(dim(s.whyWaits(it, wait)))})
+	}
+	if it.NeedsOnlyYes() && !s.ticked[it] {
 		why := pick(s.was[it] != "", "this is not the change that you ticked", "you left it out, or it changed after you ticked it")
 		d.Lead = append(widget.Text{line(warn("Not ticked: " + why + ". space ticks it."))}, d.Lead...)
 	}
@@ -213,12 +165,22 @@ func (s *planScreen) detail() (d widget.Detail) {
 	return d
 }
 
-// item is the first resource of the row under the cursor, or an empty one that cannot run.
-func (s *planScreen) item() *plan.Item {
-	if r := current[*planRow](&s.view); r != nil {
-		return r.Items[0]
+// whyWaits says why a ticked item would not be sent, and how to send it.
+func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
+	why := r.names.In(it.WhyHeld(wait.For).String())
+	if wait.LeftOut != wait.For {
+		why += " That waits for " + r.names.Of(wait.LeftOut) + "."
 	}
-	return &plan.Item{Action: action.Noop}
+	return why + when(!it.Removal && !slices.Contains(it.RunsAfter(), wait.For), " To send it alone, untick it and tick it again.")
+}
+
+// item is the first resource of the row under the cursor, one that can run if there is any. It is empty if the row has none.
+func (s *planScreen) item() *plan.Item {
+	r := current[*planRow](&s.view)
+	if r == nil {
+		return &plan.Item{Action: action.Noop}
+	}
+	return r.Items[max(slices.IndexFunc(r.Items, (*plan.Item).CanRun), 0)]
 }
 
 func (s *planScreen) copies() []clip {
@@ -247,11 +209,13 @@ func (s *planScreen) keys() widget.Keys {
 		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
 	}
 	it, wait := s.item(), s.waiting()
-	return append(choiceKeys(s.waysOut(it), wait), widget.Keys{
+	return slices.Concat(choiceKeys(s.waysOut(it), wait), widget.Keys{
 		{Names: "space", Word: "tick", Help: "tick or untick, and go on", Effect: widget.Chooses, Off: cmp.Or(wait, s.whyNoTick(it)), Do: s.toggle},
 		{Names: "A", Effect: widget.Chooses, Off: cmp.Or(wait, s.whyNoTick(it), when(s.ticked[it], "It is ticked.")), Do: s.toggle},
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
+	}, s.treeKeys(when(s.list.HasFolds(), "fold")), widget.Keys{
+		s.accessKey(s.plan, s.goTo),
 		s.refreshKey(s.refresh),
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
@@ -260,21 +224,26 @@ func (s *planScreen) keys() widget.Keys {
 		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait,
 			Do: func() { s.setTicks(s.itemsWhere((*plan.Item).CanRun), false) }},
 		s.foldKey(""),
-		s.switchKey("v", "", "sort by danger or order", &s.runOrder),
+		s.switchKey("T", "", "tree or list", &s.listing.flat),
+		s.switchKey("v", "", "sort by danger or order", &s.listing.runOrder),
 		s.editKey(),
-	}...)
+	})
+}
+
+// goTo puts the cursor on the row of an item, and opens the folds around it.
+func (s *planScreen) goTo(it *plan.Item) {
+	entry := s.outline.Entry(it)
+	s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[entry] })
 }
 
 func (s *planScreen) enter() {
 	switch r := current[*planRow](&s.view); {
 	case r == nil:
 		s.zoom()
-	case r.members == nil:
+	case r.Kind == describe.OneResource:
 		s.openItem(r.Items[0])
 	default:
-		r.open = true
-		s.list.Pin()
-		s.arrange()
+		s.list.Toggle()
 	}
 }
 

@@ -49,7 +49,7 @@ func TestAFilterHidesRowsButNotTicks(t *testing.T) {
 func TestTheCommandLeavesOutWhatWaitsForAnUntickedRow(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"), api("Api", origin))
-		w.open("shop.yaml").on("PayRole").press("space").sees("--only Api --yes").press("D").sees("left out: PayFn").press("Y").sent("CreateApi")
+		w.open("shop.yaml").on("PayRole").press("space").sees("--only Api --yes").press("D").sees("LEFT OUT TOGETHER 1 with PayRole PayFn").press("Y").sent("CreateApi")
 	})
 }
 
@@ -208,8 +208,8 @@ func TestOnlyATickByHandSplitsAChange(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", shop("OldLogs", "one")...)
 		w.write("shop.yaml", shop("NewLogs", "two")...)
-		u := w.open("shop.yaml").sees("waits for Worker", "--only NewLogs --yes")
-		u.on("Access").press("space").on("Access").press("space").seesNo("waits for Worker")
-		u.press("D Y").sent("CreateLogGroup", retention, "PutParameter")
+		u := w.open("shop.yaml").press("T").sees("waits for Trace", "--only NewLogs --yes")
+		u.on("Access").press("space").on("Access").press("space").sees("Access now goes without Trace")
+		u.press("D").sees("SPLIT BY YOUR TICK 1 ~ Access goes without Worker").press("Y").sent("CreateLogGroup", retention, "PutParameter")
 	})
 }

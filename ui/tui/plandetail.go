@@ -59,16 +59,8 @@ func (s *planScreen) forgetCommand(it *plan.Item) string {
 	return s.app.ForgetCommand(s.home.lookup(s.stack).word, old[0])
 }
 
-// groupDetail describes a row of the plan.
-func (s *planScreen) groupDetail(g *describe.Group) widget.Detail {
-	it := g.Items[0]
-	if len(g.Items) > 1 {
-		d := widget.Detail{Title: g.Name}
-		d.Lead.Say(theme.Plain, fmt.Sprintf("All %d: %s", len(g.Items), g.Row))
-		d.Facts.Say(theme.Plain, some(g.IDs()))
-		d.Facts.Say(theme.Dim, "enter opens the group, to read or untick single ones.")
-		return d
-	}
+// itemDetail describes a resource of the plan.
+func (s *planScreen) itemDetail(it *plan.Item) widget.Detail {
 	d := widget.Detail{Title: itemTitle(it), Lead: s.lead(it), Facts: changeTable(it)}
 	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
 	d.Facts.Section("LEFT ALONE", leftAlone(it))

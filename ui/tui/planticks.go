@@ -3,7 +3,6 @@ package tui
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 
@@ -17,7 +16,6 @@ import (
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
-	"reclaim/ui/tui/widget"
 )
 
 // needsOnly reports whether an item can run with no grants but these.
@@ -25,11 +23,8 @@ func needsOnly(it *plan.Item, grants ...plan.Grant) bool {
 	return it.CanRun() && !slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return !slices.Contains(grants, g) })
 }
 
-// ordinary items are those that --yes approves.
-func ordinary(it *plan.Item) bool { return needsOnly(it, plan.GrantChange) }
-
 func plainDelete(it *plan.Item) bool {
-	return !ordinary(it) && needsOnly(it, plan.GrantChange, plan.GrantDelete)
+	return !it.NeedsOnlyYes() && needsOnly(it, plan.GrantChange, plan.GrantDelete)
 }
 
 // needsName is true for lost data, for what may be a stranger's, and for any grant that is added later.
@@ -42,23 +37,53 @@ func (s *planScreen) whyNoTick(it *plan.Item) string {
 	case s.stale[it.ID] != nil:
 		return "It changed after you planned. r plans again."
 	case it.Action == action.Blocked:
-		return "Blocked: " + describe.Row(it) + ". enter shows why."
+		return "Blocked: " + s.outline.Entry(it).Blocked + ". enter shows why."
 	}
 	return when(!it.CanRun(), "Nothing to tick: this one does not change.")
 }
 
+// toggle ticks or unticks the row under the cursor, or all within it, and moves on.
 func (s *planScreen) toggle() {
-	items := current[*planRow](&s.view).Items
+	row := current[*planRow](&s.view)
+	items := lists.Filter(row.Items, (*plan.Item).CanRun)
 	on := !s.allTicked(items)
 	flip := func() {
 		s.setTicks(items, on)
-		s.list.Move(1)
+		if row.Kind == describe.OneResource {
+			s.splitIfHeld(items[0])
+		}
+		s.list.MoveOn()
 	}
-	if it := items[0]; on && needsName(it) {
+	switch it := items[0]; {
+	case on && needsName(it):
 		s.askName(itemTitle(it), cost(it), nameToType(it.ExistingID(), it.ID), flip)
+	case on && len(items) > 1 && plainDelete(it):
+		s.askDeletes(items, flip)
+	default:
+		flip()
+	}
+}
+
+// splitIfHeld lets an item that was just ticked by hand go without the rest of its change. It still waits for what it depends on.
+func (s *planScreen) splitIfHeld(it *plan.Item) {
+	wait := s.selection.Waits[it]
+	if wait.For == "" {
 		return
 	}
-	flip()
+	s.chosen[it] = true
+	s.ticksChanged()
+	if s.waits(it) { // the tick has split nothing, so it must not do so later
+		s.chosen[it] = false
+		s.ticksChanged()
+		return
+	}
+	s.tell(s.nameOf(it) + " now goes without " + s.names.Of(wait.LeftOut) + ".")
+}
+
+// askDeletes asks for their number before several deletes are ticked at once.
+func (s *planScreen) askDeletes(deletes []*plan.Item, tick func()) {
+	s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+s.someOf(deletes)+". Losses of data are ticked one by one.",
+		strconv.Itoa(len(deletes)), tick)
 }
 
 // cost says what a typed name consents to.
@@ -71,18 +96,17 @@ func cost(it *plan.Item) string {
 func (s *planScreen) tickAll() {
 	inView := func(match func(*plan.Item) bool) (items []*plan.Item) {
 		for _, row := range s.list.Rows() {
-			if r, ok := row.Data.(*planRow); ok && match(r.Items[0]) && !s.allTicked(r.Items) {
-				items = append(items, r.Items...)
+			r, ok := row.Data.(*planRow)
+			if ok && r.Kind == describe.OneResource && match(r.Items[0]) && !s.ticked[r.Items[0]] {
+				items = append(items, r.Items[0])
 			}
 		}
 		return items
 	}
-	deletes, harmless := inView(plainDelete), inView(ordinary)
+	deletes, harmless := inView(plainDelete), inView((*plan.Item).NeedsOnlyYes)
 	switch {
 	case len(deletes) > 0 && (plainDelete(s.item()) || s.plan.Verb != plan.VerbDeploy):
-		s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+some(lists.Map(deletes, itemID))+". Losses of data are ticked one by one.",
-			strconv.Itoa(len(deletes)),
-			func() { s.setTicks(deletes, true) })
+		s.askDeletes(deletes, func() { s.setTicks(deletes, true) })
 	case len(harmless) == 0:
 		s.tell("All ordinary rows are ticked. space ticks the others, one by one.")
 	default:
@@ -92,22 +116,17 @@ func (s *planScreen) tickAll() {
 
 func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
-		s.ticked[it], s.mayReplace[it] = on, on && s.mayReplace[it]
-		s.chosen[it] = on
+		s.ticked[it] = on
+		s.mayReplace[it] = on && s.mayReplace[it]
+		s.chosen[it] = on && s.chosen[it]
 	}
-	waited := s.waitsFor
 	s.ticksChanged()
-	if r := current[*planRow](&s.view); r != nil && slices.Equal(r.Items, items) && s.list.Filter() == "" && maps.Equal(waited, s.waitsFor) {
-		s.arrange()
-	} else {
-		s.arrange()
-	}
 	s.saveTicks()
 }
 
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
 func (s *planScreen) saveTicks() {
-	p, unticked := s.plan, lists.Map(s.itemsWhere(func(it *plan.Item) bool { return ordinary(it) && !s.ticked[it] }), itemID)
+	p, unticked := s.plan, lists.Map(s.itemsWhere(func(it *plan.Item) bool { return it.NeedsOnlyYes() && !s.ticked[it] }), itemID)
 	before, done := s.saved, make(chan struct{})
 	s.saved = done
 	var err error
@@ -134,8 +153,8 @@ func (s *planScreen) carryTicks(old *review) {
 		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited:
 		case !sameChange(before, it):
 			s.ticked[it], lost = false, append(lost, it)
-			s.was[it] = pick(before.CanRun(), describe.Row(before), "unchanged")
-		case old.ticked[before] && !ordinary(it):
+			s.was[it] = pick(before.CanRun(), old.outline.Entry(before).Change, "unchanged")
+		case old.ticked[before] && !it.NeedsOnlyYes():
 			lost = append(lost, it)
 		default:
 			s.ticked[it] = old.ticked[before]
@@ -144,8 +163,8 @@ func (s *planScreen) carryTicks(old *review) {
 	s.arrange()
 	s.saveTicks()
 	if len(lost) > 0 {
-		s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[lost[0]] })
-		s.tell("Planned again. Needs a new tick: " + some(lists.Map(lost, itemID)) + ".")
+		s.goTo(lost[0])
+		s.tell("Planned again. Needs a new tick: " + s.someOf(lost) + ".")
 	}
 }
 
@@ -159,7 +178,7 @@ func sameChange(a, b *plan.Item) bool {
 
 // waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
 func (s *planScreen) waysOut(it *plan.Item) []choice {
-	if it.CanRun() && it.MayBeReplaced() && !slices.Contains(it.Needs, plan.GrantReplace) {
+	if it.ReplacementGrants() != nil {
 		return s.replacementChoices(it)
 	}
 	if _, ok := it.Adoptable(); !ok {
@@ -167,8 +186,8 @@ func (s *planScreen) waysOut(it *plan.Item) []choice {
 	}
 	change := s.change
 	return []choice{
-		{number: 1, name: "leave it", effect: pick(s.runnable > 0, "the rest can be deployed", "it stays blocked"),
-			do: func() { s.tell(it.ID + " stays out of this deploy.") }},
+		{number: 1, name: "leave it", effect: pick(s.outline.Size.Runnable() > 0, "the rest can be deployed", "it stays blocked"),
+			do: func() { s.tell(s.nameOf(it) + " stays out of this deploy.") }},
 		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: s.editKey().Do},
 		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
 			s.replan(func(ctx context.Context) (*app.Change, error) {
@@ -191,19 +210,21 @@ func (s *planScreen) replacementChoices(it *plan.Item) []choice {
 	}
 }
 
+// mayLoseData reports whether the replacement that an update may turn into would lose data.
+func mayLoseData(it *plan.Item) bool {
+	return slices.Contains(it.ReplacementGrants(), plan.GrantDataLoss)
+}
+
 func (s *planScreen) replacementCost(it *plan.Item) string {
-	data := s.app.Types.Data(it.Type)
-	return fmt.Sprintf("If needed, deletes %s%s and creates a new one.", it.ExistingID(), when(data != "", " with its data ("+data+")"))
+	data := when(mayLoseData(it), " with its data ("+s.app.Types.Data(it.Type)+")")
+	return fmt.Sprintf("If needed, deletes %s%s and creates a new one.", it.ExistingID(), data)
 }
 
 // approval is what a tick gives an item.
-func (s *planScreen) approval(it *plan.Item) deploy.Approval {
+func (r *review) approval(it *plan.Item) deploy.Approval {
 	grants := slices.Clone(it.Needs)
-	if s.mayReplace[it] {
-		grants = append(grants, plan.GrantReplace, plan.GrantDeleteFirst)
-		if s.app.Types.Data(it.Type) != "" {
-			grants = append(grants, plan.GrantDataLoss)
-		}
+	if r.mayReplace[it] {
+		grants = append(grants, it.ReplacementGrants()...)
 	}
 	return deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
 }

@@ -160,6 +160,10 @@ func Unchecked(resources ...*app.Resource) Text {
 			unverified += len(Unverified(r.Drift.Fields))
 		}
 	}
+	return uncheckedCounts(blocked, unverified)
+}
+
+func uncheckedCounts(blocked, unverified int) Text {
 	var t Text
 	if blocked > 0 {
 		t = Text{Row: fmt.Sprint("!", blocked), Full: fmt.Sprint(blocked, " blocked")}

@@ -15,48 +15,48 @@ import (
 	"reclaim/engine/words"
 )
 
-// Section is one part of what is known about a deployed resource.
-type Section struct {
+// Topic is one part of what is known about a deployed resource.
+type Topic struct {
 	Title   string
 	Warns   bool
-	Entries []Entry
+	Entries []Labelled
 }
 
-// Entry is one labelled text, or only a label above others. Diff shows a change that is too long for Text.
-type Entry struct {
+// Labelled is one labelled text, or only a label above others. Diff shows a change that is too long for Text.
+type Labelled struct {
 	Label, Text string
 	Diff        []Line
 }
 
-func (s *Section) add(label, text string) {
+func (s *Topic) add(label, text string) {
 	if text != "" {
-		s.Entries = append(s.Entries, Entry{Label: label, Text: text})
+		s.Entries = append(s.Entries, Labelled{Label: label, Text: text})
 	}
 }
 
 // addList gives each text a line, and only the first one the label.
-func (s *Section) addList(label string, texts []string) {
+func (s *Topic) addList(label string, texts []string) {
 	for _, text := range texts {
 		s.add(label, text)
 		label = ""
 	}
 }
 
-func withEntries(sections ...Section) []Section {
-	return slices.DeleteFunc(sections, func(s Section) bool { return len(s.Entries) == 0 })
+func withEntries(sections ...Topic) []Topic {
+	return slices.DeleteFunc(sections, func(s Topic) bool { return len(s.Entries) == 0 })
 }
 
 // DeployedSettings has what a read of AWS found, and then the settings and outputs in the store.
 // reveal also shows the values that others have set and that may be secrets.
-func DeployedSettings(r *app.Resource, reveal bool) []Section {
-	var sections []Section
+func DeployedSettings(r *app.Resource, reveal bool) []Topic {
+	var sections []Topic
 	if r.Drift != nil {
 		fields := r.Drift.Fields
-		managed := Section{Title: "LEFT ALONE"}
+		managed := Topic{Title: "LEFT ALONE"}
 		for _, f := range Managed(fields) {
 			managed.add(string(f.Path), ManagedBy(f))
 		}
-		sections = []Section{
+		sections = []Topic{
 			changedSection("CHANGED: DEPLOYED → NOW", DriftChanges(fields)),
 			changedSection("SET OUTSIDE THE TEMPLATE", OutsideChanges(fields, reveal)),
 			uncomparedSection("BLOCKED", BlockedFields(fields), reveal),
@@ -70,20 +70,20 @@ func DeployedSettings(r *app.Resource, reveal bool) []Section {
 		valueSection("OUTPUTS", r.Outputs))...)
 }
 
-func changedSection(title string, changes []Change) Section {
-	s := Section{Title: title, Warns: true}
+func changedSection(title string, changes []Change) Topic {
+	s := Topic{Title: title, Warns: true}
 	for _, c := range changes {
-		entry := Entry{Label: string(c.Field.Path), Text: c.Old + " → " + c.New}
+		entry := Labelled{Label: string(c.Field.Path), Text: c.Old + " → " + c.New}
 		if c.Long {
-			entry = Entry{Label: entry.Label, Diff: c.Diff(false)}
+			entry = Labelled{Label: entry.Label, Diff: c.Diff(false)}
 		}
 		s.Entries = append(s.Entries, entry)
 	}
 	return s
 }
 
-func uncomparedSection(title string, changes []Change, reveal bool) Section {
-	s := Section{Title: title}
+func uncomparedSection(title string, changes []Change, reveal bool) Topic {
+	s := Topic{Title: title}
 	for _, c := range changes {
 		f := c.Field
 		s.add(string(f.Path), f.Reason)
@@ -98,8 +98,8 @@ func uncomparedSection(title string, changes []Change, reveal bool) Section {
 	return s
 }
 
-func valueSection(title string, values value.Map) Section {
-	s := Section{Title: title}
+func valueSection(title string, values value.Map) Topic {
+	s := Topic{Title: title}
 	for _, name := range values.Keys() {
 		// An attribute such as Endpoint.Port is stored on its own as well as in its object.
 		if object, _, dotted := strings.Cut(name, "."); !dotted || values[object].Kind() != value.Object {
@@ -110,14 +110,14 @@ func valueSection(title string, values value.Map) Section {
 }
 
 // addValue gives a line to each member of an object, and to each object of a list, such as a rule or a statement.
-func (s *Section) addValue(indent, path string, v value.Value) {
+func (s *Topic) addValue(indent, path string, v value.Value) {
 	isObject := func(v value.Value) bool { return v.Kind() == value.Object && len(v.Fields()) > 0 && !v.Sensitive() }
 	switch {
 	case isObject(v) && len(v.Fields()) == 1:
 		name := v.Fields().Keys()[0]
 		s.addValue(indent, path+"."+name, v.Get(name))
 	case isObject(v):
-		s.Entries = append(s.Entries, Entry{Label: indent + path})
+		s.Entries = append(s.Entries, Labelled{Label: indent + path})
 		for _, name := range v.Fields().Keys() {
 			s.addValue(indent+"  ", name, v.Get(name))
 		}
@@ -129,8 +129,8 @@ func (s *Section) addValue(indent, path string, v value.Value) {
 }
 
 // DeployedUses says what a resource is, what it needs, and who needs it.
-func DeployedUses(r *app.Resource, table *names.Table) []Section {
-	uses := Section{Title: "USES"}
+func DeployedUses(r *app.Resource, table *names.Table) []Topic {
+	uses := Topic{Title: "USES"}
 	uses.addList("used by", slices.Sorted(slices.Values(table.OfEach(r.UsedBy))))
 	for _, o := range r.InOutputs {
 		uses.add("in output", words.Join(", imported by ", o.Name, strings.Join(o.ImportedBy, ", ")))
@@ -140,7 +140,7 @@ func DeployedUses(r *app.Resource, table *names.Table) []Section {
 		uses.add("used by", "nothing in this stack")
 	}
 
-	identity := Section{Title: "IDENTITY"}
+	identity := Topic{Title: "IDENTITY"}
 	identity.add("type", r.Type)
 	identity.add("logical ID", r.ID)
 	identity.add("its ID", r.Physical)
@@ -148,12 +148,12 @@ func DeployedUses(r *app.Resource, table *names.Table) []Section {
 	identity.add("on delete", r.Record.DeletionPolicy)
 	identity.add("on replace", r.Record.UpdateReplacePolicy)
 	identity.add("console", ConsoleLink(r.Record))
-	return []Section{uses, identity}
+	return []Topic{uses, identity}
 }
 
 // DeployedHistory lists what runs did to a resource. clock writes a time.
-func DeployedHistory(history []app.Touch, clock func(time.Time) string) []Section {
-	s := Section{Title: "HISTORY"}
+func DeployedHistory(history []app.Touch, clock func(time.Time) string) []Topic {
+	s := Topic{Title: "HISTORY"}
 	several := slices.ContainsFunc(history, func(t app.Touch) bool { return t.Gen != history[0].Gen })
 	for _, t := range history {
 		what := touched(t)
@@ -185,14 +185,14 @@ func touched(t app.Touch) string {
 }
 
 // OutputSection lists the outputs of a stack.
-func OutputSection(outputs []record.Output) Section {
-	return Section{Title: "OUTPUTS OF THE STACK", Entries: lists.Map(outputs, func(o record.Output) Entry {
-		return Entry{Label: o.Name, Text: Value(o.Value)}
+func OutputSection(outputs []record.Output) Topic {
+	return Topic{Title: "OUTPUTS OF THE STACK", Entries: lists.Map(outputs, func(o record.Output) Labelled {
+		return Labelled{Label: o.Name, Text: Value(o.Value)}
 	})}
 }
 
 // LabelWidth is the width of a column for the section's labels, with a gap after it. Labels that would exceed limit do not count.
-func (s *Section) LabelWidth(limit int) (width int) {
+func (s *Topic) LabelWidth(limit int) (width int) {
 	for _, e := range s.Entries {
 		if needed := len(e.Label) + 2; needed <= limit && e.Text != "" {
 			width = max(width, needed)

@@ -7,11 +7,11 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -36,67 +36,80 @@ func Action(a action.Kind) string {
 	return words.Choice(string(a))
 }
 
-// Row says in a few words what an item changes. A loss comes first.
-func Row(it *plan.Item) string { return row(it, rowChanges(it)) }
+// intendedSign is the sign of what the template asks for, also if that is blocked.
+func intendedSign(it *plan.Item, changes []Change) string {
+	if it.Intended() == action.Update && it.Action == action.Blocked && len(changes) == 0 {
+		return Sign(it)
+	}
+	return Sign(&plan.Item{Action: it.Intended(), Order: it.Order})
+}
 
-// rowChanges are the changes that decide an item's row and class. Of a create, only broad permissions do.
+// Row says in a few words what an item changes, or would if it were not blocked. A loss comes first.
+func Row(it *plan.Item) string { return row(it, rowChanges(it), nil) }
+
+// rowChanges are the changes that an item's row may name. A create has none: all of it is new.
 func rowChanges(it *plan.Item) []Change {
-	switch it.Action {
-	case action.Noop, action.Blocked:
+	if meant := it.Intended(); meant == action.Noop || meant == action.Create {
 		return nil
-	case action.Create:
-		var out []Change
-		for _, name := range it.Desired.Keys() {
-			if strings.Contains(name, "Polic") {
-				out = append(out, ChangeOf(&diff.Field{Path: value.Path(name), Desired: it.Desired[name]}))
-			}
-		}
-		return slices.DeleteFunc(out, func(c Change) bool { return !c.broad })
 	}
 	return Changes(it)
 }
 
-func row(it *plan.Item, changes []Change) string {
-	name, why, loss := cmp.Or(it.Physical, it.Name), it.Why.Row(), Loss(it).Row
-	switch it.Action {
+func row(it *plan.Item, changes []Change, names *names.Table) string {
+	name, why, loss := cmp.Or(it.Physical, it.Name), names.In(it.Why.Row()), ""
+	if it.Loss != "" {
+		loss, _ = lost(it)
+	}
+	otherwise := names.In(it.Detail)
+	if it.Action == action.Blocked { // the reason stands beside the row
+		why, otherwise = "", names.In(whyBlocked(it))
+	}
+	edits := changesRow(it, changes, names)
+	switch it.Intended() {
 	case action.Noop:
 		return cmp.Or(name, "does not change")
-	case action.Blocked:
-		if it.Why.Has(words.NameTaken) {
-			return words.Join(": ", why, name)
-		}
-		return cmp.Or(why, it.Detail)
 	case action.Create:
-		parts := []string{why, cmp.Or(changesRow(changes), name, it.Desired.Text("Name"))}
+		parts := []string{why, words.Join(", ", edits, gist(it), cmp.Or(name, it.Desired.Text("Name")))}
 		return cmp.Or(words.Join(": ", slices.Compact(parts)...), "new")
 	case action.Delete:
-		return cmp.Or(loss, words.Join(": ", why, name), "deleted")
+		if loss != "" {
+			return words.Join("; ", loss, why)
+		}
+		return cmp.Or(words.Join(": ", why, name), "deleted")
 	case action.Replace:
-		causes := lists.Filter(changes, func(c Change) bool { return slices.ContainsFunc(it.Cause, c.Field.Path.Within) })
-		return words.Join(": ", cmp.Or(loss, "new one"), cmp.Or(changesRow(causes), why, words.Settings(it.Cause)))
+		return words.Join(": ", cmp.Or(loss, "new one"), cmp.Or(edits, why, words.Settings(it.Cause)))
 	}
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")
 	}
-	return cmp.Or(words.Join(": ", cmp.Or(loss, why), changesRow(changes)), it.Detail)
+	return cmp.Or(words.Join(": ", cmp.Or(loss, why), edits), otherwise)
 }
 
-// changesRow names the first changes, those that can hurt before the others.
-func changesRow(changes []Change) string {
-	var urgent, known, later []string
+// whyBlocked says in a few words why an item is blocked.
+func whyBlocked(it *plan.Item) string { return cmp.Or(it.Why.Row(), it.Detail) }
+
+// changesRow names an item's first changes: what it opens, then what else can hurt, then its own edits, and last what follows from others.
+func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
+	var opened, urgent, edited, following []string
+	if row := AccessRow(it, names.Of); row != "" {
+		opened = append(opened, row)
+	}
 	for _, c := range changes {
+		opens := func(a exposure.Change) bool { return a.Opens() && a.Path != "" && c.Field.Path.Overlaps(a.Path) }
+		row := names.In(c.Row)
 		switch {
 		case c.Drift:
-			urgent = append(urgent, c.Row+", drift")
-		case c.Wider != "":
-			urgent = append(urgent, c.Row)
-		case c.Field.Verdict == diff.Unknown:
-			later = append(later, c.Row)
+			urgent = append(urgent, row+", drift")
+		case slices.ContainsFunc(it.Access, opens):
+		case len(c.Field.Follows) > 0 || c.Field.Verdict == diff.Unknown:
+			following = append(following, row)
+		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
+			urgent = append(urgent, row)
 		default:
-			known = append(known, c.Row)
+			edited = append(edited, row)
 		}
 	}
-	return words.Some(slices.Concat(urgent, known, later), 2)
+	return words.Some(slices.Concat(opened, urgent, edited, following), 2)
 }
 
 // Sentences say what an item does and why. A loss comes first.
@@ -115,9 +128,6 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 	out := []string{why}
 	if it.CanRun() {
 		out = append(out, snapshot(it), it.OldFate, it.WhyMayReplace().String())
-	}
-	for _, c := range rowChanges(it) {
-		out = append(out, c.Wider)
 	}
 	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
 }

@@ -43,18 +43,16 @@ func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
 		old, new string
 		class    Class
 	}{
-		"memory 128 → 512":               {"MemorySize", `128`, `512`, Ordinary},
-		"retention 14 → 365 days":        {"RetentionInDays", `14`, `365`, Ordinary},
-		"+ tag cost=42":                  {"Tags[Key=cost]", ``, `{"Key":"cost","Value":"42"}`, Ordinary},
-		"tag a.b] x → y":                 {value.Path("Tags").Item("Key", "a.b]").Child("Value"), `"x"`, `"y"`, Ordinary},
-		"env LOG_LEVEL a → b":            {"Environment.Variables.LOG_LEVEL", `"a"`, `"b"`, Ordinary},
-		"key id → sku":                   {"KeySchema[0].AttributeName", `"id"`, `"sku"`, Ordinary},
-		"cors removed":                   {"CorsConfiguration", `{"MaxAge":1}`, ``, Ordinary},
-		"cors allow origins + c":         {"CorsConfiguration.AllowOrigins", `["a"]`, `["a","c"]`, Ordinary},
-		"code: 2 lines":                  {"Code", `{"ZipFile":"a = 1\nb\nc = 1"}`, `{"ZipFile":"a = 2\nb\nc = 2"}`, Ordinary},
-		"policy t: + s3:* (all actions)": {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get"`), allow(`"s3:Get","s3:*"`), Wider},
-		"policy t - s3:Put":              {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get","s3:Put"`), allow(`"s3:Get"`), Ordinary},
-		"+ managed policy Admin":         {`ManagedPolicyArns["p/Admin"]`, ``, `"p/Admin"`, Wider},
+		"memory 128 → 512":        {"MemorySize", `128`, `512`, Ordinary},
+		"retention 14 → 365 days": {"RetentionInDays", `14`, `365`, Ordinary},
+		"+ tag cost=42":           {"Tags[Key=cost]", ``, `{"Key":"cost","Value":"42"}`, Ordinary},
+		"tag a.b] x → y":          {value.Path("Tags").Item("Key", "a.b]").Child("Value"), `"x"`, `"y"`, Ordinary},
+		"env LOG_LEVEL a → b":     {"Environment.Variables.LOG_LEVEL", `"a"`, `"b"`, Ordinary},
+		"key id → sku":            {"KeySchema[0].AttributeName", `"id"`, `"sku"`, Ordinary},
+		"cors removed":            {"CorsConfiguration", `{"MaxAge":1}`, ``, Ordinary},
+		"cors allow origins + c":  {"CorsConfiguration.AllowOrigins", `["a"]`, `["a","c"]`, Ordinary},
+		"code: 2 lines":           {"Code", `{"ZipFile":"a = 1\nb\nc = 1"}`, `{"ZipFile":"a = 2\nb\nc = 2"}`, Ordinary},
+		"policy t - s3:Put":       {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get","s3:Put"`), allow(`"s3:Get"`), Ordinary},
 	} {
 		it := update(c.path, parse(t, c.old), parse(t, c.new))
 		if got := Row(&it); got != want || ClassOf(&it) != c.class {
@@ -108,10 +106,12 @@ func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
 			Desired: value.Map{"Name": value.Of(name), "Size": value.Of(size)}})
 	}
 	var got []string
-	for _, g := range Groups(items) {
-		got = append(got, g.Class.Title()+" "+g.Name)
+	for _, s := range NewReview(&plan.Plan{Items: items}).Sections {
+		for _, e := range s.Entries {
+			got = append(got, s.Class.Title()+" "+e.Noun+" "+fmt.Sprint(len(e.Items)))
+		}
 	}
-	want := []string{"LOSES DATA A", "LOSES DATA A", "ORDINARY 2 roles", "ORDINARY A", "ORDINARY 4 policies", "ORDINARY n4"}
+	want := []string{"LOSES DATA role 1", "LOSES DATA role 1", "ORDINARY role 2", "ORDINARY role 1", "ORDINARY policy 4", "ORDINARY policy 1"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -139,29 +139,13 @@ func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if g := Groups(p.Items)[0]; g.Class != LosesData || !strings.HasSuffix(g.Row, "lost: retention 30 → 14 days") {
-		t.Errorf("%q under %s", g.Row, g.Class.Title())
+	if g := NewReview(p).Sections[0].Entries[0]; g.Class != LosesData || !strings.HasSuffix(g.Change, "lost: retention 30 → 14 days") {
+		t.Errorf("%q under %s", g.Change, g.Class.Title())
 	}
 }
 
 func TestCallsExplainThoseThatDependOnAnUnknownValue(t *testing.T) {
 	if got := Calls(&plan.Item{Calls: []string{"CreateRole", "later Policies"}}); got != "CreateRole, then calls to set its Policies" {
 		t.Error(got)
-	}
-}
-
-func TestEveryWayToAllowMoreCountsAsWider(t *testing.T) {
-	policy := func(members string) value.Value { return parse(t, `{"Statement":[{"Action":"a:b",`+members+`}]}`) }
-	const allows = `"Effect":"Allow","Principal":{"AWS":`
-	for word, it := range map[string]plan.Item{
-		"removed":    update("PermissionsBoundary", value.Of("a"), value.Value{}),
-		"replaced":   update("PermissionsBoundary", value.Of("a"), value.Of("b")),
-		"denies":     update("PolicyDocument", policy(`"Effect":"Deny","Resource":"*"`), policy(`"Effect":"Deny","Resource":"x"`)),
-		"anyone":     update("PolicyDocument", policy(allows+`"me"}`), policy(allows+`"*"},"Condition":{"Bool":{"k":"true"}}`)),
-		"Policy.Arn": update("ManagedPolicyArns", value.ListOf(), value.ListOf(value.Wait("Policy.Arn"))),
-	} {
-		if ClassOf(&it) != Wider || !strings.Contains(Row(&it), word) {
-			t.Errorf("%s: %q under %s", word, Row(&it), ClassOf(&it).Title())
-		}
 	}
 }

@@ -18,8 +18,9 @@ const (
 	TwoPanes            = 100
 	ThreePanes          = 160
 	longestLine         = 76
-	narrowestPane       = 50 // of a detail beside a list that comes first
-	leadLines           = 5  // of a detail below such a list, with its title
+	longestLineBelow    = 110 // of a detail below the list, where lines are scarce
+	narrowestPane       = 50  // of a detail beside a list that comes first
+	leadLines           = 5   // of a detail below such a list, with its title
 	linesAboveList      = 2
 )
 
@@ -135,7 +136,7 @@ func (c Canvas) panes(f Frame) (list int, panes []Detail) {
 
 // stacked draws the detail below the list.
 func (c Canvas) stacked(f Frame, height int) string {
-	width := min(c.Width-2, longestLine)
+	width := c.lineWidth(c.Width)
 	most := min(height*3/5, height-2-f.Detail.needs(width))
 	if f.ListFirst && !f.Asking && len(f.Detail.Choices) == 0 {
 		most = max(height*3/5, height-1-max(leadLines, height/4))
@@ -153,8 +154,16 @@ func (c Canvas) list(f Frame, width, height int) string {
 }
 
 func (c Canvas) detail(d Detail, width, height int) string {
-	text := d.fit(min(width-2, longestLine), height-1)
+	text := d.fit(c.lineWidth(width), height-1)
 	return strings.Join(append([]string{c.title(d.Title, width)}, c.lines(text, " ", width)...), "\n")
+}
+
+// lineWidth is the width at which a detail's text wraps.
+func (c Canvas) lineWidth(pane int) int {
+	if pane == c.Width && pane >= TwoPanes {
+		return min(pane-2, longestLineBelow)
+	}
+	return min(pane-2, longestLine)
 }
 
 func (c Canvas) page(f Frame, height int) string {

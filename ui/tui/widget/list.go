@@ -22,6 +22,7 @@ type List struct {
 	at, top  int  // indexes into visible
 	moved    bool // until then the cursor stays on the first row
 	headings int
+	folds    int
 	columns  columns // of the visible rows
 	wanted   int     // the width that all rows would like
 

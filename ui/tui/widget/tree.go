@@ -50,6 +50,7 @@ func (l *List) layOut() {
 	l.visible = l.visible[:0]
 	l.drawn = nil
 	l.headings = 0
+	l.folds = 0
 	l.columns = columns{}
 	for i := 0; i < len(l.rows); i++ {
 		l.visible = append(l.visible, i)
@@ -59,11 +60,18 @@ func (l *List) layOut() {
 		}
 		fold := isFold(l.rows, i)
 		l.columns.include(l.fresh(i), indent(&l.rows[i], fold))
-		if fold && !l.isOpen(i) {
+		if !fold {
+			continue
+		}
+		l.folds++
+		if !l.isOpen(i) {
 			i = l.lastWithin(i)
 		}
 	}
 }
+
+// HasFolds reports whether any row contains others.
+func (l *List) HasFolds() bool { return l.folds > 0 }
 
 // lastWithin returns the last row that a fold contains.
 func (l *List) lastWithin(fold int) int {

@@ -1,0 +1,70 @@
+package plan
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+)
+
+// Selection is what a run would do with some of a plan's items approved.
+type Selection struct {
+	// Ready are the items that would be sent, in the plan's order.
+	Ready []*Item
+	// Waits has the approved items that would not.
+	Waits map[*Item]Wait
+}
+
+// Wait says why an approved item would not be sent.
+type Wait struct {
+	For     string // the resource that it waits for directly
+	LeftOut string // the one at the end of that chain, which is blocked or not approved
+}
+
+// Approve divides the approved items into those that are ready and those that need something that is left out. See HeldBack for chosen.
+func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
+	s := Selection{Waits: map[*Item]Wait{}}
+	held := p.HeldBack(approved, chosen)
+	missing := map[string]bool{}
+	next := map[string]string{} // by ID: what a resource waits for
+	for i := range p.Items {
+		it := &p.Items[i]
+		waitsFor := held[it]
+		makesWay := it.Removal && it.Order == DeleteFirst // it does not wait for its dependents
+		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] }); j >= 0 && waitsFor == "" && !makesWay {
+			waitsFor = it.DependsOn[j]
+		}
+		leftOut := it.Action != action.Noop && !(it.CanRun() && approved(it))
+		switch {
+		case leftOut:
+			missing[it.ID] = true
+		case waitsFor != "":
+			missing[it.ID] = true
+			next[it.ID] = waitsFor
+			if it.CanRun() {
+				s.Waits[it] = Wait{For: waitsFor}
+			}
+		case it.CanRun():
+			s.Ready = append(s.Ready, it)
+		}
+	}
+	for it, wait := range s.Waits {
+		s.Waits[it] = Wait{For: wait.For, LeftOut: chainEnd(next, wait.For)}
+	}
+	return s
+}
+
+// chainEnd follows next from an ID to the first one that it lacks. It shortens the chain on the way, so that long ones are walked once.
+func chainEnd(next map[string]string, id string) string {
+	further, ok := next[id]
+	if !ok {
+		return id
+	}
+	delete(next, id) // two versions of one resource can make a circle
+	next[id] = chainEnd(next, further)
+	return next[id]
+}
+
+// NeedsOnlyYes reports whether --yes alone approves the item.
+func (i *Item) NeedsOnlyYes() bool {
+	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange })
+}

@@ -1,0 +1,61 @@
+package describe
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// Class sorts a plan's items by how much they can hurt.
+type Class int
+
+// The classes, in the order in which they are shown.
+const (
+	LosesData Class = iota
+	OpensAccess
+	Deletes // or replaces
+	Blocked
+	TakesOver // needs any other approval of its own
+	UndoesDrift
+	Ordinary
+	Unchanged
+)
+
+// Title is the heading of the class.
+func (c Class) Title() string {
+	return [...]string{
+		LosesData:   "LOSES DATA",
+		OpensAccess: "OPENS ACCESS",
+		Deletes:     "DELETES OR REPLACES",
+		Blocked:     "BLOCKED",
+		TakesOver:   "TAKES OVER",
+		UndoesDrift: "UNDOES WHAT SOMEBODY CHANGED",
+		Ordinary:    "ORDINARY",
+		Unchanged:   "DOES NOT CHANGE",
+	}[c]
+}
+
+// ClassOf returns the class of an item. One that needs an approval of its own goes by that approval, whatever else it does.
+func ClassOf(it *plan.Item) Class { return classOf(it, rowChanges(it)) }
+
+func classOf(it *plan.Item, changes []Change) Class {
+	switch {
+	case it.Action == action.Noop:
+		return Unchanged
+	case it.Action == action.Blocked:
+		return Blocked
+	case slices.Contains(it.Needs, plan.GrantDataLoss):
+		return LosesData
+	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
+		return Deletes
+	case !it.NeedsOnlyYes():
+		return TakesOver
+	case it.OpensAccess():
+		return OpensAccess
+	case it.Why.Has(words.DeletedOutside) || slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):
+		return UndoesDrift
+	}
+	return Ordinary
+}

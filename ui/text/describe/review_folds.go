@@ -1,0 +1,154 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// newFold makes an entry of several. It has the class of the most dangerous one.
+func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
+	fold := &Entry{Kind: kind, Key: key, Class: Unchanged, Sign: parts[0].Sign, Entries: parts}
+	for _, e := range parts {
+		fold.Class = min(fold.Class, e.Class)
+		fold.Items = append(fold.Items, e.Items...)
+		fold.Unverified += e.Unverified
+		fold.Unreadable += e.Unreadable
+	}
+	return fold
+}
+
+// standsAlone reports whether an entry has something to say that a fold's row would hide.
+func (e *Entry) standsAlone() bool {
+	return e.Kind != OneResource || e.Followers != nil || len(e.Causes) > 0 || e.Items[0].MayBeReplaced()
+}
+
+// replaceByFolds puts each fold in the place of the first of its resources, and drops the others.
+func replaceByFolds(entries, folds []*Entry) (out []*Entry) {
+	if len(folds) == 0 {
+		return entries
+	}
+	foldOf := map[*Entry]*Entry{}
+	for _, fold := range folds {
+		for _, e := range fold.Resources() {
+			foldOf[e] = fold
+		}
+	}
+	placed := map[*Entry]bool{}
+	for _, e := range entries {
+		if shown := cmp.Or(foldOf[e], e); !placed[shown] {
+			placed[shown] = true
+			out = append(out, shown)
+		}
+	}
+	return out
+}
+
+// foldConstructs folds the creates of each construct, and its deletes. What loses data or is blocked keeps its own row.
+func (r *Review) foldConstructs(entries []*Entry) []*Entry {
+	isCreate := func(e *Entry) bool {
+		return e.Items[0].Action == action.Create && (e.Class == Ordinary || e.Class == OpensAccess)
+	}
+	isDelete := func(e *Entry) bool {
+		it := e.Items[0]
+		return it.Action == action.Delete && it.Loss == "" && slices.Equal(it.Needs, []plan.Grant{plan.GrantDelete})
+	}
+	var folds []*Entry
+	for _, matches := range []func(*Entry) bool{isCreate, isDelete} {
+		alike := lists.Filter(entries, func(e *Entry) bool { return matches(e) && !e.standsAlone() })
+		for _, c := range Constructs(alike, func(e *Entry) string { return r.Names.Path(e.Items[0].ID) }) {
+			if len(c.Parts) > 0 {
+				folds = append(folds, r.constructEntry(c))
+			}
+		}
+	}
+	return replaceByFolds(entries, folds)
+}
+
+func (r *Review) constructEntry(c Construct[*Entry]) *Entry {
+	e := c.Things[0]
+	if len(c.Parts) > 0 {
+		e = newFold(OneConstruct, e.Sign+" "+c.Path, lists.Map(c.Parts, r.constructEntry))
+		e.Name = c.Path
+		e.Noun = words.Count(len(e.Items), "resource")
+		e.Change = r.constructSummary(e.Resources())
+	}
+	e.Label = c.Label
+	return e
+}
+
+// constructSummary says what a construct opens, what its main settings are, and what it has.
+func (r *Review) constructSummary(parts []*Entry) string {
+	var opened, main string
+	for _, e := range parts {
+		if e.Class == OpensAccess && opened == "" {
+			opened = AccessRow(e.Items[0], r.Names.Of)
+		}
+		if main == "" {
+			main = gist(e.Items[0])
+		}
+	}
+	byType := lists.GroupBy(parts, func(e *Entry) string { return e.Noun })
+	// The construct's own resource says best what it is. After it come the types of which it has most.
+	others := byType
+	if parts[0].Label == itself {
+		others = byType[1:]
+	}
+	slices.SortStableFunc(others, func(a, b []*Entry) int { return cmp.Compare(len(b), len(a)) })
+	counts := lists.Map(byType, func(same []*Entry) string { return words.Nouns(len(same), same[0].Items[0].Type) })
+	return words.Join("; ", opened, main, strings.Join(counts, ", "))
+}
+
+// minEqual is how many equal items of an action make one row. A few creates are easier to read by name.
+var minEqual = map[action.Kind]int{action.Update: 2, action.Create: 4}
+
+// foldEqual folds the resources that have the same change. One that needs its own approval always has its own row.
+func (r *Review) foldEqual(entries []*Entry) []*Entry {
+	candidates := lists.Filter(entries, func(e *Entry) bool {
+		return !e.standsAlone() && e.Items[0].NeedsOnlyYes() && minEqual[e.Items[0].Action] > 0
+	})
+	var folds []*Entry
+	for _, same := range lists.GroupBy(candidates, changeKey) {
+		first, it := same[0], same[0].Items[0]
+		if len(same) < minEqual[it.Action] {
+			continue
+		}
+		fold := newFold(SameChange, "like "+first.Key, same)
+		fold.Name = words.Nouns(len(same), it.Type)
+		fold.Label = fold.Name
+		fold.Noun = first.Noun
+		fold.Change = first.Change
+		if it.Action == action.Create {
+			fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, r.Names.Of)), "new, equal but for the name")
+		}
+		folds = append(folds, fold)
+	}
+	return replaceByFolds(entries, folds)
+}
+
+// changeKey hashes whole values, since two rows can read the same and hide different changes.
+func changeKey(e *Entry) string {
+	it := e.Items[0]
+	key := fmt.Appendf(nil, "%s %s %d %q", it.Type, it.Action, e.Class, it.Why.String())
+	if it.Action == action.Create {
+		settings := maps.Clone(it.Desired)
+		maps.DeleteFunc(settings, func(name string, _ value.Value) bool {
+			text := it.Desired.Text(name)
+			return text != "" && (text == it.Physical || text == it.Name)
+		})
+		return string(fmt.Appendf(key, "%x", value.DigestMap(settings)))
+	}
+	for _, c := range slices.Concat(e.changes, BlockedFields(it.Fields)) {
+		old, new := sides(c.Field)
+		key = fmt.Appendf(key, "%q %t %x %x", c.Field.Path, c.Drift, value.Digest(old), value.Digest(new))
+	}
+	return string(key)
+}
