@@ -22,12 +22,15 @@ import (
 type App struct {
 	Env
 	Options
-	// Notify receives warnings and remarks for the user, from any goroutine. It may be nil.
+	// Notify receives warnings and remarks for the user, from any goroutine but one at a time. It may be nil.
 	Notify func(message string)
 	// Tracer is the one that the requests' contexts carry. It may be nil.
 	Tracer *trace.Tracer
 
 	supplied sync.Map // parameterKey → value
+
+	notifying  sync.Mutex
+	warnedOfCI sync.Once
 
 	mu      sync.Mutex
 	store   Store        // nil until first used
@@ -86,6 +89,8 @@ func (a *App) Who() string {
 
 func (a *App) notify(format string, args ...any) {
 	if a.Notify != nil {
+		a.notifying.Lock()
+		defer a.notifying.Unlock()
 		a.Notify(fmt.Sprintf(format, args...))
 	}
 }

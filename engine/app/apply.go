@@ -29,6 +29,10 @@ type ApplyRequest struct {
 // Apply runs the approved part of a change.
 func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control) (Result, error) {
 	c, err := a.Bind(ctx, c)
+	awaitsImports := err == nil && c.Plan.Awaits() != ""
+	if awaitsImports {
+		c, err = a.settled(ctx, c)
+	}
 	if err != nil {
 		return Result{}, err
 	}
@@ -42,6 +46,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	w, grants := c.workspace, deploy.GrantsOf(r.Approvals)
 	if !part.HasChanges() {
 		needed, err := read(ctx, a, func(v record.View) (bool, error) { return deploy.NeedsRun(v, w.cloud, c.Plan, a.Now()) })
+		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
 			o.Next = a.NextAfterPlan(ctx, &Change{Plan: part}, "")

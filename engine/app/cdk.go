@@ -14,35 +14,25 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// CDKRequest selects stacks of a CDK app.
-type CDKRequest struct {
-	Dir         string   // has a cdk.json, or is an assembly
-	Stacks      []string // patterns; none selects all
-	Exclusively bool     // leave out the stacks that these depend on
-	Context     []string // KEY=VALUE
-	Offline     bool     // run the app without an account
-	NamesOnly   bool     // accept an assembly that must not be deployed
-}
-
-// CDKStacks runs an app or reads an assembly, and returns the selected stacks in the order of their deploys.
-func (a *App) CDKStacks(ctx context.Context, r CDKRequest) (stacks []assembly.Stack, _ error) {
-	all, err := a.synthesize(ctx, r)
+// cdkStacks runs an app or reads an assembly, and returns the stacks that match patterns in the order of their deploys.
+func (a *App) cdkStacks(ctx context.Context, dir string, patterns []string, r SelectRequest) ([]*assembly.Stack, error) {
+	all, err := a.synthesize(ctx, dir, r)
 	if err != nil {
 		return nil, err
 	}
-	all.Repeatable = len(r.Context) == 0 && assembly.IsApp(r.Dir) && isInside(absolute(r.Dir), all.Dir)
-	selected, err := all.Select(r.Stacks)
-	if !r.Exclusively {
+	selected, err := all.Select(patterns)
+	if !r.Exclusively && !r.Alone {
 		selected = all.WithDependencies(selected)
 	}
 	notes := all.Notes
 	for _, s := range selected {
-		stacks, notes = append(stacks, *s), append(notes, s.Notes...)
+		notes = append(notes, s.Notes...)
 	}
 	if !r.Offline && (err != nil || len(selected) == len(all.Stacks)) {
 		notes = append(notes, a.removedStacks(ctx, all)...)
@@ -53,7 +43,7 @@ func (a *App) CDKStacks(ctx context.Context, r CDKRequest) (stacks []assembly.St
 	if err == nil && !r.NamesOnly {
 		err = all.Check(selected...)
 	}
-	return stacks, err
+	return selected, err
 }
 
 // removedStacks names the stacks that were deployed from an assembly and have left it.
@@ -83,16 +73,19 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 	}
 }
 
-func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly, error) {
-	if !assembly.IsApp(r.Dir) {
+func (a *App) synthesize(ctx context.Context, dir string, r SelectRequest) (*assembly.Assembly, error) {
+	if !assembly.IsApp(dir) {
 		if len(r.Context) > 0 {
 			return nil, errors.New("--context cannot change a finished assembly. Name the folder that has cdk.json")
 		}
-		return assembly.Read(absolute(r.Dir))
+		return assembly.Read(absolute(dir))
+	}
+	if i := slices.IndexFunc(r.Context, command.IsSecret); i >= 0 {
+		return nil, words.AppContextHidden.With(nameOf(r.Context[i]))
 	}
 	output := &noteWriter{app: a}
 	defer fmt.Fprintln(output) // ends an unfinished line
-	cdk := assembly.App{Dir: absolute(r.Dir), Home: a.Getenv("HOME"), Context: r.Context, Profile: a.Profile, Output: output,
+	cdk := assembly.App{Dir: absolute(dir), Home: a.Getenv("HOME"), Context: r.Context, Profile: a.Profile, Output: output,
 		Region: cmp.Or(a.Region, a.Getenv("AWS_REGION"))}
 	if !r.Offline {
 		cloud, caller, err := a.locate(ctx, "", "", a.Types.anyCloudType())
@@ -101,7 +94,7 @@ func (a *App) synthesize(ctx context.Context, r CDKRequest) (*assembly.Assembly,
 		}
 		cdk.Account, cdk.Region, cdk.Lookup = caller.Scope.Account, caller.Scope.Region, cloud.ContextValue
 	}
-	a.notify("running the app of %s", filepath.Join(r.Dir, "cdk.json"))
+	a.notify("running the app of %s", filepath.Join(dir, "cdk.json"))
 	return cdk.Synthesize(ctx)
 }
 
@@ -122,41 +115,6 @@ func (w *noteWriter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// Recorded returns the stack's ID in the store. ok is false if it has none in the caller's account.
-func (a *App) Recorded(ctx context.Context, s assembly.Stack) (id record.StackID, ok bool, err error) {
-	_, id, err = a.locate(ctx, s.Name, s.Region, a.Types.anyCloudType())
-	ids, storeErr := a.StackIDs(ctx)
-	return id, slices.Contains(ids, id), cmp.Or(err, s.CheckScope(id.Scope), storeErr)
-}
-
-// HasResource reports whether a logical ID is in the stack's template or in its records.
-func (a *App) HasResource(ctx context.Context, s assembly.Stack, id string) bool {
-	return s.Declares(id) || slices.ContainsFunc(a.named(ctx, s.Name), func(stack record.StackID) bool {
-		state, _ := a.Records(ctx, stack) // the plan reports an unreadable stack
-		return s.CheckScope(stack.Scope) == nil && slices.ContainsFunc(state.Records, func(r record.Record) bool { return r.ID == id })
-	})
-}
-
-// Preflight finds what would stop the deploy of a CDK stack before any stack is changed: problems of its template, the wrong account,
-// a missing bootstrap or docker. It returns the stack's scope.
-func (a *App) Preflight(ctx context.Context, r PlanRequest) (resource.Scope, error) {
-	t, err := a.resolveTarget(ctx, r)
-	if err != nil {
-		return resource.Scope{}, err
-	}
-	w := &workspace{}
-	if err = a.loadTemplate(t); err == nil {
-		w.graph, err = a.checkTemplate(ctx, t)
-	}
-	if err == nil {
-		w.cloud, w.stack, err = a.locate(ctx, t.name, t.region, a.Types.anyCloudType())
-	}
-	if err = cmp.Or(err, t.cdk.CheckScope(w.stack.Scope)); err == nil {
-		_, err = w.missingAssets(ctx)
-	}
-	return w.stack.Scope, a.askable(t, t.relabel(err))
-}
-
 // resolveCDK points t at one stack of a CDK app, if the request means one.
 func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest, file project.File) error {
 	if t.cdk = r.CDK; t.cdk == nil {
@@ -164,19 +122,17 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r PlanRequest, file pro
 		if !ok {
 			return nil
 		}
-		stacks, err := a.CDKStacks(ctx, CDKRequest{Dir: dir, Stacks: patterns, Exclusively: true, NamesOnly: true})
+		stacks, err := a.cdkStacks(ctx, dir, patterns, SelectRequest{Exclusively: true, NamesOnly: true})
 		if err != nil {
 			return err
 		}
 		if len(stacks) > 1 {
 			return words.SeveralStacks.With(ShortList(assembly.Paths(stacks[0].Assembly.Stacks)))
 		}
-		t.cdk = &stacks[0]
+		t.cdk = stacks[0]
 	}
-	t.file, t.name, t.args = relative(t.cdk.Template), t.cdk.Name, []string{relative(t.cdk.Assembly.Dir), t.cdk.Path}
-	if len(t.cdk.Needs) > 0 && len(r.Parameters)+len(r.Reset)+len(r.TakeOver) > 0 { // these are for this stack alone
-		t.args = append(t.args, "--exclusively")
-	}
+	t.file = relative(t.cdk.Template)
+	t.name = t.cdk.Name
 	if !project.ValidStackName(t.name) {
 		return words.AssemblyName.With(t.name)
 	}
@@ -197,14 +153,55 @@ func (t *target) joinAssembly() (err error) {
 	return t.cdk.Assembly.Check(t.cdk)
 }
 
-// rerunApp runs the app that wrote a template again.
-func (a *App) rerunApp(ctx context.Context, t *target) error {
-	for dir := filepath.Dir(t.file); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if assembly.IsApp(dir) {
-			t.rerun = true
-			_, err := a.synthesize(ctx, CDKRequest{Dir: relative(dir)})
-			return err
-		}
+// appRef says how to get a CDK stack's template again. It is nil for a plain template.
+func (t *target) appRef(g *template.Graph) *plan.AppRef {
+	if t.cdk == nil {
+		return nil
+	}
+	all := t.cdk.Assembly
+	return &plan.AppRef{Dir: cmp.Or(all.AppDir, all.Dir), Stack: t.cdk.Path, HasNeeds: len(t.cdk.Needs) > 0,
+		Context: printableContext(all.Context, g.Conceals)}
+}
+
+// appOf returns the CDK app that a plan's template came from, or nil. A plan of an earlier release says only whether Reclaim ran it.
+func appOf(p *plan.Plan) *plan.AppRef {
+	if p.Template.App != nil || !p.Basis.CDK.Rerun {
+		return p.Template.App
+	}
+	if dir, ok := assembly.AppAbove(p.Template.Path); ok {
+		return &plan.AppRef{Dir: dir, Stack: p.Basis.CDK.Stack, HasNeeds: true}
+	}
+	return nil
+}
+
+// appArgs name one stack of a CDK app, so that the command runs the app again.
+func appArgs(ref *plan.AppRef) []string {
+	return slices.Concat([]string{ref.Dir, ref.Stack}, exclusivelyArgs(ref.HasNeeds), command.Each("--context", ref.Context))
+}
+
+func exclusivelyArgs(exclusively bool) []string {
+	if exclusively {
+		return []string{"--exclusively"}
+	}
+	return nil
+}
+
+// rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
+func (a *App) rerunApp(ctx context.Context, t *target, c *Change) error {
+	ref := appOf(c.Plan)
+	if ref == nil || !assembly.IsApp(ref.Dir) {
+		return nil
+	}
+	request := SelectRequest{Context: ref.Context}
+	if c.target != nil && c.target.cdk.Assembly.AppDir != "" { // it has the secrets
+		request.Context = c.target.cdk.Assembly.Context
+	}
+	all, err := a.synthesize(ctx, relative(ref.Dir), request)
+	if err != nil {
+		return err
+	}
+	if i := slices.IndexFunc(all.Stacks, func(s *assembly.Stack) bool { return s.Template == t.file }); i >= 0 {
+		t.cdk = all.Stacks[i] // otherwise the plan reports that the stack has left the app
 	}
 	return nil
 }
@@ -248,7 +245,7 @@ func (t *target) cdkBasis() record.CDK {
 	if t.cdk == nil {
 		return record.CDK{}
 	}
-	return record.CDK{Stack: t.cdk.Name, Rerun: t.rerun || t.cdk.Assembly.Repeatable, Protected: t.cdk.Protected}
+	return record.CDK{Stack: t.cdk.Name, Rerun: t.cdk.Assembly.Repeatable(), Protected: t.cdk.Protected}
 }
 
 // lastDeploy returns an empty run for a stack that has none.

@@ -5,10 +5,8 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
-	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -36,17 +34,11 @@ func (a *App) inThisCheckout(p *plan.Plan) *plan.Plan {
 	if a.teamStore() == nil || !inProject {
 		return p
 	}
-	here, root := *p, project.Root(absolute("."))
-	if here.Template.Path = filepath.Join(root, p.Basis.Template); root == theirs || !a.templateFits(&here) {
-		return p
+	root := project.Root(absolute("."))
+	if here := movedPlan(p, theirs, root); root != theirs && a.templateFits(here) {
+		return here
 	}
-	here.Template.Given = slices.Clone(p.Template.Given)
-	for i, arg := range p.Template.Given {
-		if file, ok := strings.CutPrefix(arg, params.FilePrefix+theirs+"/"); ok {
-			here.Template.Given[i] = params.FilePrefix + filepath.Join(root, file)
-		}
-	}
-	return &here
+	return p
 }
 
 func (a *App) templateFits(p *plan.Plan) bool {

@@ -11,7 +11,6 @@ import (
 	"sync"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/input/asset"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -45,11 +44,14 @@ func (a *App) requestArgs(t *target, bound value.Map, takeOver map[string]string
 }
 
 func takeOverArgs(takeOver map[string]string) []string {
-	var args []string
+	return command.Each("--take-over", takeOverValues(takeOver))
+}
+
+func takeOverValues(takeOver map[string]string) (values []string) {
 	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
-		args = append(args, "--take-over", strings.TrimSuffix(id+"="+takeOver[id], "="))
+		values = append(values, strings.TrimSuffix(id+"="+takeOver[id], "="))
 	}
-	return args
+	return values
 }
 
 // withoutRenamed drops the take-overs that cannot work while the old logical ID has its record.
@@ -83,6 +85,9 @@ func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 	if listed, _ := a.listed(p.Stack.Name); listed.Template == p.Template.Path {
 		return []string{p.Stack.Name}, p.Template.Given
 	}
+	if ref := appOf(p); ref != nil {
+		return appArgs(ref), p.Template.Given
+	}
 	return fileArgs(p.Template.Path, p.Stack.Name), slices.Concat(p.Template.Listed, p.Template.Given)
 }
 
@@ -103,10 +108,14 @@ func (a *App) verbArgs(p *plan.Plan) []string {
 	if a.Throwaway {
 		args = slices.Insert(args, 1, "--throwaway")
 	}
+	return append(args, a.protectionArgs()...)
+}
+
+func (a *App) protectionArgs() []string {
 	if a.IgnoreProtection {
-		args = append(args, "--ignore-protection")
+		return []string{"--ignore-protection"}
 	}
-	return args
+	return nil
 }
 
 // applyArgs run a change. file is where its plan was written, or "".
@@ -135,21 +144,11 @@ func (a *App) lineAllowing(args []string, p *plan.Plan) string {
 
 // NextAfterPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
 func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []string {
-	if saved := file != "" || c.args == nil; saved && c.Plan.Awaits() != "" { // a preview can never be deployed
-		args := a.planArgs(c.Plan)
-		if asset.IsPlanFile(file) {
-			args = append(args, "--out", file)
-		}
-		return []string{a.Line(args...)}
-	}
 	part, err := c.Plan.Select(nil)
 	if err != nil {
 		part = c.Plan // it is already a part
 	}
-	var next []string
-	if part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
-		next = append(next, a.Line("recover", a.ShortName(ctx, c.Plan.Stack)))
-	}
+	next := a.recoverCommands(ctx, part)
 	if renames := a.renameCommands(ctx, c, part); renames != nil {
 		return append(next, renames...)
 	}
@@ -157,6 +156,14 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
 	}
 	return next
+}
+
+// recoverCommands is nil unless a plan is blocked by uncertain resources.
+func (a *App) recoverCommands(ctx context.Context, p *plan.Plan) []string {
+	if !p.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
+		return nil
+	}
+	return []string{a.Line("recover", a.ShortName(ctx, p.Stack))}
 }
 
 // renameCommands move resources to their new logical IDs, and deploy the rest. They are nil if nothing was renamed.

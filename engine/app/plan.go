@@ -27,6 +27,8 @@ type PlanRequest struct {
 	FailIfLocked bool              // return a *LockedError instead of planning
 	CDK          *assembly.Stack   // in place of Target and Stack
 	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
+
+	inApp bool // it is one of several stacks, which were named together
 }
 
 // A Change is a plan, bound to the template and parameters it was made from. Other people's plans never affect it.
@@ -36,6 +38,7 @@ type Change struct {
 	OnlyOutputs bool // no resource changes, but an output or export does
 
 	workspace *workspace
+	target    *target           // nil without a template
 	params    map[string]string // includes secrets, which the plan lacks
 	takeOver  map[string]string
 	args      []string // repeat the request on a command line
@@ -54,10 +57,17 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	if r.TakeOver, err = takeOversByID(w.graph, r.TakeOver); err != nil {
+		return nil, err
+	}
 	t.params.GiveExported(w.graph.Conceals)
 	c, err := a.planTemplate(ctx, w, t, planner.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
 		Kept: t.params.Kept, Reset: r.Reset, NamedByFile: t.namedByFile, Selected: r.Only})
 	if c != nil {
+		if ref := c.Plan.Template.App; ref != nil {
+			t.args = appArgs(ref)
+			t.args[0] = relative(ref.Dir)
+		}
 		c.args = append(a.requestArgs(t, w.graph.Parameters, withoutRenamed(r.TakeOver, c.Plan)), command.Each("--only", c.Plan.Selected)...)
 	}
 	return c, err
@@ -83,6 +93,8 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plann
 	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
 	hashes, uploads := w.planAssets(ctx)
 	o.Notes, o.Assets, o.Expansions, o.CDK = slices.Concat(o.Notes, uploads, w.leftOutNotes()), hashes, t.expansions, t.cdkBasis()
+	o.App = t.appRef(w.graph)
+	o.Origins = t.origins()
 	if !a.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
@@ -93,7 +105,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o plann
 	if _, err := p.Select(nil); err != nil {
 		return nil, err
 	}
-	c := &Change{Plan: p, OnlyOutputs: a.OnlyOutputs(ctx, p), workspace: w, params: t.params.Values, takeOver: o.Adopt}
+	c := &Change{Plan: p, OnlyOutputs: a.OnlyOutputs(ctx, p), workspace: w, target: t, params: t.params.Values, takeOver: o.Adopt}
 	return c, c.save(ctx)
 }
 
@@ -122,13 +134,14 @@ func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]string) (*Change, error) {
 	p, set := c.Plan, c.Plan.SetParameters()
 	t, err := a.targetOfPlan(ctx, p, set)
-	if err == nil && p.Basis.CDK.Rerun {
-		err = a.rerunApp(ctx, t)
+	if err == nil {
+		err = a.rerunApp(ctx, t, c)
 	}
 	if err != nil {
 		return nil, err
 	}
 	maps.Copy(t.params.Inherited, c.params)
+	t.lastOrigins = p.Template.Origins
 	ref := t.relist(p.Template)
 	w, err := a.openTemplate(ctx, t)
 	if err != nil {
@@ -174,7 +187,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 			return plan.Last(v, id)
 		}
 		if p, err := plan.Load(v, status.fingerprint); p != nil || err != nil {
-			return p, err
+			return asItRan(p, status.Template), err
 		}
 		basis, err := plan.LastBasis(v, id)
 		set := basis.Parameters
@@ -205,10 +218,18 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) 
 
 // PlanDestroy plans to delete a stack's resources, and saves the plan.
 func (a *App) PlanDestroy(ctx context.Context, id record.StackID) (*Change, error) {
+	return a.planDestroy(ctx, id, nil)
+}
+
+// planDestroy assumes that the earlier plans have run, so that their stacks import nothing any more.
+func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
 	if err := a.CheckUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
-	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) { return planner.MakeDestroy(ctx, env, id) })
+	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+		env.Earlier = earlier
+		return planner.MakeDestroy(ctx, env, id)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -60,12 +60,17 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if p.Verb != plan.VerbDeploy {
 		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", words.Short(p.Fingerprint), p.Verb, a.Line(a.verbArgs(p)...))
 	}
+	p, err := a.relocated(ctx, p)
+	if err != nil {
+		return nil, err
+	}
 	t, err := a.targetOfPlan(ctx, p, p.Template.Parameters)
 	if err != nil {
 		return nil, err
 	}
 	t.basis, t.region = &p.Basis, "" // a plan file must not choose where calls go
 	t.expansions = p.Template.Expansions
+	t.earlier = r.Earlier
 	t.params.Values, err = params.Parse(r.Parameters)
 	if err := cmp.Or(err, a.checkTemplateUnchanged(p)); err != nil {
 		return nil, err
@@ -80,11 +85,27 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if err := cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return nil, err
 	}
+	if r.TakeOver, err = takeOversByID(w.graph, r.TakeOver); err != nil {
+		return nil, err
+	}
 	changed, err := planner.Overtaken(ctx, a.planEnv(w), p)
 	for _, fact := range changed {
 		a.notifyFact(fact)
 	}
-	return &Change{Plan: p, workspace: w, params: t.params.Values, takeOver: r.TakeOver}, err
+	return &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: r.TakeOver}, err
+}
+
+// settled returns the change with the imports filled in that its plan waits for.
+func (a *App) settled(ctx context.Context, c *Change) (*Change, error) {
+	w, t := *c.workspace, *c.target
+	t.basis = &c.Plan.Basis // no macro runs again
+	in := a.binding(&t, w.stack.Scope)
+	in.Expand = a.expand(ctx, &w, &t)
+	settled := *c
+	settled.workspace = &w
+	var err error
+	settled.Plan, w.graph, err = planner.Settle(ctx, a.planEnv(&w), t.template, in, c.Plan)
+	return &settled, t.relabel(err)
 }
 
 func (a *App) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Map) (*target, error) {
@@ -108,7 +129,7 @@ func (a *App) stalePlan(p *plan.Plan, format string, args ...any) error {
 func (a *App) checkTemplateUnchanged(p *plan.Plan) error {
 	b, err := os.ReadFile(p.Template.Path)
 	if err != nil {
-		return Blocked("the plan needs its template at the same path: %w. Put it there, or plan again: %s", err,
+		return Blocked("the plan needs its template: %w. Run this in a checkout that has it, or plan again: %s", err,
 			a.Line("plan", "FILE", "--stack", p.Stack.Name))
 	}
 	if digest(b) != p.Template.SHA256 {

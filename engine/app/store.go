@@ -145,8 +145,10 @@ func (a *App) createStore(evenIfLost bool) (Store, error) {
 	location, _, err := a.StoreLocation()
 	wd, wdErr := a.Getwd()
 	if a.Getenv("CI") != "" && err == nil && wdErr == nil && !project.IsURL(location) && (a.namedStore() == "" || isInside(wd, location)) {
-		a.notify("warning: CI is set and the store %s is inside the workspace. If the runner dies, you lose the only record of "+
-			"what it was creating. Move the store with --store or RECLAIM_STORE, or to S3 with reclaim store move", location)
+		a.warnedOfCI.Do(func() {
+			a.notify("warning: CI is set and the store %s is inside the workspace. If the runner dies, you lose the only record of "+
+				"what it was creating. Move the store with --store or RECLAIM_STORE, or to S3 with reclaim store move", location)
+		})
 	}
 	return a.openStore(StoreOptions{Create: true, Import: evenIfLost})
 }

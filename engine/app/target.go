@@ -51,13 +51,13 @@ type target struct {
 	args        []string       // name this file and stack on a command line
 	recorded    record.StackID // set if the request named a stack in the store
 
-	template *template.Template // nil until it is loaded
-	params   params.Set
-	planned  value.Map     // the parameters that an earlier plan set, with secrets sealed
-	basis    *record.Basis // set when a saved plan is applied
+	template    *template.Template // nil until it is loaded
+	params      params.Set
+	planned     value.Map              // the parameters that an earlier plan set, with secrets sealed
+	lastOrigins map[string]plan.Origin // of the parameters that it inherits from that plan
+	basis       *record.Basis          // set when a saved plan is applied
 
 	cdk        *assembly.Stack // nil for a plain template
-	rerun      bool            // its app was just run again
 	earlier    plan.Earlier
 	expansions map[string][]byte
 }
@@ -95,7 +95,9 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 	if err != nil || listed.Name == "" {
 		return t, err
 	}
-	a.notify("using stack %s from %s", listed.Name, file.Path)
+	if !r.inApp {
+		a.notify("using stack %s from %s", listed.Name, file.Path)
+	}
 	t.file, t.name, t.args, t.namedByFile = listed.Template, listed.Name, []string{listed.Name}, false
 	t.params.Listed, t.params.KeepLast = listed.Parameters, len(listed.Parameters) == 0
 	return t, nil

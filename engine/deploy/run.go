@@ -56,6 +56,9 @@ func checkRequest(env Env, r Request) error {
 	if r.Plan.StoreID != env.Store.ID() {
 		return words.RunOtherStore.With(short, r.Plan.StoreID, env.Store.ID())
 	}
+	if from := r.Plan.Awaits(); from != "" { // see planner.Settle
+		return words.PlanIsAPreview.With(from)
+	}
 	gens := map[string][]int{}
 	for i := range r.Plan.Items {
 		gens[r.Plan.Items[i].ID] = append(gens[r.Plan.Items[i].ID], r.Plan.Items[i].Gen)

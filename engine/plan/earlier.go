@@ -6,13 +6,14 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
-// Earlier are plans of other stacks that will be deployed first. A plan that relies on them is a preview:
-// Overtaken refuses it as long as the store disagrees.
+// Earlier are plans of other stacks that will be deployed first. A plan that relies on them is refused as long as the store disagrees.
 type Earlier []*Plan
 
-// Answer returns the export or output that one of the plans will leave. Its value may be unknown.
+// Answer returns the export or output that one of the plans will leave.
+// If its value is not known yet, the answer's Version is the fingerprint of that plan.
 func (e Earlier) Answer(sc resource.Scope, q resource.Lookup) (resource.Answer, bool) {
 	sc.Region = cmp.Or(q.Region, sc.Region)
 	for _, p := range e {
@@ -20,17 +21,37 @@ func (e Earlier) Answer(sc resource.Scope, q resource.Lookup) (resource.Answer, 
 			export := q.Kind == resource.LookupExport && o.Export == q.Name
 			output := q.Kind == resource.LookupOutput && p.Stack.Name == q.Name && o.Name == q.Output
 			if (export || output) && p.Stack.Scope == sc && !o.Value.HasHash() {
-				return resource.Answer{Value: o.Value, From: p.Stack.Name}, true
+				return p.answer(o), true
 			}
 		}
 	}
 	return resource.Answer{}, false
 }
 
+func (p *Plan) answer(o Output) resource.Answer {
+	if !o.Value.HasUnknown() {
+		return resource.Answer{Value: o.Value, From: p.Stack.Name}
+	}
+	// The importer may have a resource of the same logical ID, which the value does not wait for.
+	waits := allQualified(p.Stack.Name, o.Value.Waits())
+	return resource.Answer{Value: value.Wait(waits...), From: p.Stack.Name, Version: p.Fingerprint}
+}
+
 // Releases reports whether a stack will have stopped importing an export.
 func (e Earlier) Releases(stack record.StackID, export string) bool {
 	imports := func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.Name == export }
 	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == stack && !slices.ContainsFunc(p.Basis.Answers, imports) })
+}
+
+// Contradicts reports whether the plans change a value that p imports, and p was made without knowing that.
+func (e Earlier) Contradicts(p *Plan) bool {
+	return slices.ContainsFunc(p.Basis.Answers, func(used resource.Answered) bool {
+		coming, ok := e.Answer(p.Stack.Scope, used.Lookup)
+		if coming.Value.HasUnknown() {
+			return coming.Version != used.Version
+		}
+		return ok && !value.Equal(coming.Value, used.Value)
+	})
 }
 
 // Awaits returns a stack that must be deployed before this plan's values are known, or "".

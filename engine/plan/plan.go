@@ -67,6 +67,10 @@ type TemplateRef struct {
 	// Kept names the parameters that have the last deploy's value, and Reset those that go back to their defaults.
 	Kept  []string `json:"kept,omitempty"`
 	Reset []string `json:"reset,omitempty"`
+	// Origins says where the value of each parameter came from.
+	Origins map[string]Origin `json:"origins,omitempty"`
+	// App is nil unless the template is of a CDK app.
+	App *AppRef `json:"app,omitempty"`
 	// Displaces is the stack's previous template, if only an equal file name ties this one to the stack.
 	Displaces string `json:"displaces,omitempty"`
 	// Sources is the digest of nested templates, included files, local code and stack tags.
@@ -160,7 +164,7 @@ func (p *Plan) CountBlocked() int {
 
 // Refusals are the codes of plans that are refused to protect other stacks.
 var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
-	words.PlanIsAPreview, words.StackProtected, words.MacroNotPlanned, words.AssetStale, words.ImportFirst,
+	words.PlanIsAPreview, words.ImportReshapes, words.StackProtected, words.MacroNotPlanned, words.AssetStale, words.ImportFirst,
 	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
 	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable}
 
@@ -177,7 +181,7 @@ func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value
 
 // ProposesNames reports whether the plan shows generated names that only a deploy of this very plan uses.
 func (p *Plan) ProposesNames() bool {
-	return p.Awaits() == "" && p.Any(func(it *Item) bool {
+	return p.Any(func(it *Item) bool {
 		return it.Name != "" && (it.Action == action.Replace || it.Action == action.Create && it.Status == "")
 	})
 }

@@ -69,12 +69,14 @@ func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error 
 
 // Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports or imports no longer fit.
 func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
-	if first := p.Awaits(); first != "" {
-		return nil, words.PlanIsAPreview.With(first)
-	}
 	if err := recheckExports(ctx, env, p); err != nil {
 		return nil, err
 	}
+	return MovedAnswers(ctx, env, p)
+}
+
+// MovedAnswers lists the parameters and objects that a plan has read, and that have changed since.
+func MovedAnswers(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
 	var questions []resource.Lookup
 	planned := map[resource.Lookup]resource.Answer{}
 	for _, a := range p.Basis.Answers {

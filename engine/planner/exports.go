@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -80,24 +81,13 @@ func (m *maker) checkImporters(p *plan.Plan, current map[string]record.Exported,
 			case p.Verb == plan.VerbDestroy:
 				return words.StackImported.With(name, user.Name)
 			case !stays:
-				return exportInUse(name, user.Name, current, planned)
+				return words.ExportInUse.With(name, user.Name)
 			case !value.Equal(now, export.LastKnown) && !m.repairsExport(p, export, now):
 				return words.ExportMoves.With(name, user.Name)
 			}
 		}
 	}
 	return nil
-}
-
-// exportInUse has the plan's new exports as further arguments: an importer that needs one of them cannot go first.
-func exportInUse(name, importer string, current map[string]record.Exported, planned value.Map) words.Fact {
-	f := words.ExportInUse.With(name, importer)
-	for _, export := range planned.Keys() {
-		if _, exists := current[export]; !exists {
-			f.Args = append(f.Args, export)
-		}
-	}
-	return f
 }
 
 // checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
@@ -144,21 +134,16 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 
 // RecheckImports refuses a plan if an export that it imports has changed or ended since.
 func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
-	var imports []resource.Lookup
-	for _, a := range p.Basis.Answers {
-		if a.Kind == resource.LookupExport {
-			imports = append(imports, a.Lookup)
-		}
+	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && !a.Value.HasUnknown() })
+	if err := checkAwaited(ctx, env, p); err != nil || len(imports) == 0 {
+		return err
 	}
-	if len(imports) == 0 {
-		return nil
-	}
-	now, err := answer(ctx, env, p.Stack.Scope, imports)
+	now, err := answer(ctx, env, p.Stack.Scope, lists.Map(imports, func(a resource.Answered) resource.Lookup { return a.Lookup }))
 	if err != nil {
 		return err
 	}
-	for _, a := range p.Basis.Answers {
-		if a.Kind == resource.LookupExport && !value.Equal(a.Value, now[a.Lookup].Value) {
+	for _, a := range imports {
+		if !value.Equal(a.Value, now[a.Lookup].Value) {
 			return words.ImportStale.With(a.Lookup)
 		}
 	}

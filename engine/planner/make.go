@@ -42,6 +42,9 @@ type Options struct {
 	Expansions map[string][]byte
 	Assets     map[string]string
 	CDK        record.CDK
+	// App and Origins become TemplateRef's.
+	App     *plan.AppRef
+	Origins map[string]plan.Origin
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 }
@@ -155,12 +158,12 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	}
 	p := m.newPlan(plan.VerbDeploy, items)
 	p.Template = plan.TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters),
-		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset}
+		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset, App: o.App, Origins: o.Origins}
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
 	p.Selected, p.Template.Assets = o.Selected, o.Assets
 	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
 	if first := p.Awaits(); first != "" {
-		p.Note(words.PlanIsAPreview.With(first))
+		p.Note(words.PlanAwaits.With(first))
 	}
 	if err := m.compareWithLastDeploy(ctx, p); err != nil {
 		return nil, err

@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/input/asset"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -27,7 +26,7 @@ reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
 keeps its last value. NoEcho parameters must be given each time.
 
 STACK is a name in reclaim.yaml. If that lists none, it is a deployed stack.
-If the stack was last deployed from another file, --yes needs --stack too.` + cdkHelp,
+If the stack was last deployed from another file, --yes needs --stack too.` + appHelp,
 	example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
@@ -50,28 +49,27 @@ func (s *session) deploy(ctx context.Context) error {
 	if o.RollbackOnFailure = o.onFailure == "rollback"; o.NoWait && (o.FullWait || o.RollbackOnFailure) {
 		return errors.New("--no-wait cannot be combined with --full-wait or --on-failure rollback")
 	}
-	cdk, err := s.findCDK(ctx, cdkUse{})
-	if err == nil && cdk != nil {
-		err = s.preflight(ctx, cdk)
-	}
-	if err != nil {
+	sel, err := s.findApp(ctx, appUse{saved: true})
+	switch {
+	case err != nil:
 		return err
+	case sel == nil:
+		return s.deployStack(ctx)
 	}
-	return s.eachStack(ctx, cdk, s.deployStack)
+	return s.changeApp(ctx, sel, func(todo *app.Selection) (*app.Rollout, error) { return s.planAppDeploy(ctx, todo) })
 }
 
-// preflight checks all stacks of an app before the first is deployed.
-func (s *session) preflight(ctx context.Context, cdk *cdkApp) error {
-	for _, stack := range cdk.stacks {
-		r, err := cdk.options[stack.Path].request(nil)
-		if err == nil {
-			cdk.scopes[stack.Path], err = withParameters(ctx, s, func() (resource.Scope, error) { return s.app.Preflight(ctx, r) })
+func (s *session) planAppDeploy(ctx context.Context, todo *app.Selection) (*app.Rollout, error) {
+	if todo.File != "" {
+		if err := s.checkFlagsOfSavedPlan(s.app.Line("status")); err != nil {
+			return nil, err
 		}
-		if err != nil {
-			return err
-		}
+		return withParameters(ctx, s, func() (*app.Rollout, error) { return s.app.ReopenRollout(ctx, todo) })
 	}
-	return nil
+	for _, m := range todo.Members {
+		m.Request.FailIfLocked = true
+	}
+	return s.resuming(ctx, !s.opt.Strict, func() (*app.Rollout, error) { return s.planRollout(ctx, todo) })
 }
 
 func (s *session) deployStack(ctx context.Context) error {
@@ -107,24 +105,32 @@ func (s *session) planDeploy(ctx context.Context) (*app.Change, error) {
 }
 
 func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, error) {
-	switch {
-	case r.Target != "":
+	if r.Target != "" {
 		return nil, errors.New("deploy takes FILE or --plan, not both: the plan names its template")
-	case len(r.Reset) > 0:
-		return nil, errors.New("--reset-parameter cannot change a saved plan: give it to plan")
 	}
 	p, err := s.app.LoadPlan(ctx, s.opt.plan)
 	if err != nil {
 		return nil, err
 	}
-	if s.opt.resume || s.opt.takeLock != "" {
-		return nil, fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
-			"Recover first, then plan and review again. Next: %s", s.app.Line("recover", p.Stack.String()))
+	if err := s.checkFlagsOfSavedPlan(s.app.Line("recover", p.Stack.String())); err != nil {
+		return nil, err
 	}
 	if r.Stack != "" && !p.Stack.Matches(r.Stack) {
 		return nil, fmt.Errorf("--stack says %s, but the plan is for %s. Nothing was changed", r.Stack, p.Stack)
 	}
 	return withParameters(ctx, s, func() (*app.Change, error) { return s.app.Reopen(ctx, p, r) })
+}
+
+// checkFlagsOfSavedPlan refuses the flags that would need a new plan. next is the command that comes in place of --resume.
+func (s *session) checkFlagsOfSavedPlan(next string) error {
+	switch {
+	case len(s.opt.reset) > 0:
+		return errors.New("--reset-parameter cannot change a saved plan: give it to plan")
+	case s.opt.resume || s.opt.takeLock != "":
+		return fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
+			"Recover first, then plan and review again. Next: %s", next)
+	}
+	return nil
 }
 
 // checkSameFile stops an unattended deploy if two templates share a stack only because their files have one name.

@@ -3,13 +3,13 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 )
 
@@ -24,7 +24,7 @@ not the recorded one. Data is deleted only with --allow-data-loss ID.
 --allow-delete '*'.
 
 A stack that this store never deployed is removed together with its plans. If
-its last plan found that another store deployed it, the exit code is 4.` + cdkHelp,
+its last plan found that another store deployed it, the exit code is 4.` + appHelp,
 	flags:    deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout resume take-lock",
 	flagHelp: flagHelp{"resume": "take a dead run's lock, then destroy"},
 	anyArgs:  true,
@@ -40,10 +40,10 @@ func (s *session) destroy(ctx context.Context) error {
 	name, _, _ := strings.Cut(s.arg(0), "@")
 	recorded := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name })
 	if len(s.args) > 1 || len(s.args) == 1 && !recorded { // one recorded stack needs no app
-		if cdk, err := s.findCDK(ctx, cdkUse{exclusively: true, namesOnly: true}); err != nil {
+		if sel, err := s.findApp(ctx, appUse{exclusively: true, namesOnly: true}); err != nil {
 			return err
-		} else if cdk != nil {
-			return s.destroyCDK(ctx, cdk)
+		} else if sel != nil {
+			return s.destroyApp(ctx, sel)
 		}
 	}
 	if err := s.checkArgs(s.cmd); err != nil {
@@ -52,26 +52,13 @@ func (s *session) destroy(ctx context.Context) error {
 	return s.destroyStack(ctx, s.arg(0))
 }
 
-// destroyCDK destroys the recorded ones among an app's stacks, last first.
-func (s *session) destroyCDK(ctx context.Context, cdk *cdkApp) error {
-	var stacks []assembly.Stack
-	for _, stack := range slices.Backward(cdk.stacks) {
-		id, recorded, err := s.app.Recorded(ctx, stack)
-		if err == nil && recorded {
-			stacks, cdk.scopes[stack.Path] = append(stacks, stack), id.Scope
-			err = s.app.CheckUnprotected(ctx, id)
-		} else if err == nil {
-			s.note("%s is not in the store", id)
-		}
-		if err != nil {
-			return err
-		}
+// destroyApp destroys the recorded ones among an app's stacks, last first.
+func (s *session) destroyApp(ctx context.Context, sel *selection) error {
+	if s.opt.throwaway != "" {
+		return errors.New("--throwaway names one stack, and takes no app")
 	}
-	if cdk.stacks = stacks; len(stacks) == 0 {
-		return fmt.Errorf("there is nothing to destroy in this account and region. Next: %s", s.app.Line("status"))
-	}
-	return s.eachStack(ctx, cdk, func(ctx context.Context) error {
-		return s.destroyStack(ctx, record.StackID{Name: s.opt.cdk.Name, Scope: cdk.scopes[s.opt.cdk.Path]}.String())
+	return s.changeApp(ctx, sel, func(todo *app.Selection) (*app.Rollout, error) {
+		return s.resuming(ctx, false, func() (*app.Rollout, error) { return s.app.PlanDestroyAll(ctx, todo) })
 	})
 }
 
@@ -80,7 +67,7 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 	if err != nil {
 		return err
 	}
-	if len(s.opt.context) > 0 && s.opt.cdk == nil {
+	if len(s.opt.context) > 0 {
 		s.note("--context has no effect: %s is in the store, so no CDK app was run", id.Name)
 	}
 	if name := s.opt.throwaway; name != "" {
@@ -95,12 +82,8 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 		return err
 	}
 	if s.checkScope(id.Scope) == nil { // otherwise apply refuses
-		if removed, err := s.app.RemoveIfOnlyPlanned(ctx, id); err != nil {
+		if removed, err := s.removeIfOnlyPlanned(ctx, id); removed || err != nil {
 			return err
-		} else if removed {
-			summary := "Removed " + id.String() + " and its plans. This store never deployed it, so no resource was deleted."
-			s.reportResult(&app.Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: summary}})
-			return nil
 		}
 	}
 	c, err := s.app.PlanDestroy(ctx, id)
@@ -108,4 +91,13 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 		return err
 	}
 	return s.apply(ctx, c, false)
+}
+
+func (s *session) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (bool, error) {
+	removed, err := s.app.RemoveIfOnlyPlanned(ctx, id)
+	if removed && err == nil {
+		summary := "Removed " + id.String() + " and its plans. This store never deployed it, so no resource was deleted."
+		s.reportResult(&app.Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: summary}})
+	}
+	return removed, err
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"reclaim/engine/app"
-	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
@@ -22,7 +21,7 @@ type options struct {
 	consent
 	app.ApplyRequest
 	orphans app.OrphanQuery
-	cdk     *assembly.Stack // the stack of a CDK app that these options are for
+	member  *app.Member // the stack of an app that these options are for
 
 	file, stack, plan, cloudFormation                  string
 	parameters, reset, context, attributes, allowDrift []string

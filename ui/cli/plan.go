@@ -23,9 +23,9 @@ var planCommand = spec{
 	long: `Compares a template with the store and AWS. It changes no resource. The plan is
 saved in the store, which is created if needed.
 
-STACK is a stack in reclaim.yaml. With only one stack, you can leave it out.
+STACK is a stack in reclaim.yaml. Without one, all its stacks are planned.
 
-Exits 3 if resources are uncertain, and 4 if a change is blocked.` + cdkHelp,
+Exits 3 if resources are uncertain, and 4 if a change is blocked.` + appHelp,
 	example: `  reclaim plan orders.yaml
   reclaim plan orders-prod --parameters file://prod.json
   reclaim plan cdk.out 'Prod/*'
@@ -43,68 +43,144 @@ type planJSON struct {
 	Next        []string `json:"next"`
 }
 
-// plan plans each stack of a CDK app with the exports that the plans before it will leave.
 func (s *session) plan(ctx context.Context) error {
 	if s.opt.markdown && s.json {
 		return errors.New("use --markdown or --json, not both")
 	}
-	cdk, err := s.findCDK(ctx, cdkUse{})
+	if err := checkOverwrite("--out", s.opt.out, asset.IsPlanFile); err != nil { // before the work of planning
+		return err
+	}
+	sel, err := s.findApp(ctx, appUse{})
 	if err != nil {
 		return err
 	}
-	var earlier plan.Earlier
-	return s.eachStack(ctx, cdk, func(ctx context.Context) error {
-		if out, ext := s.opt.out, filepath.Ext(s.opt.out); out != "" && cdk != nil && len(cdk.stacks) > 1 {
-			s.opt.out = strings.TrimSuffix(out, ext) + "." + strings.ReplaceAll(s.opt.cdk.Path, "/", ".") + ext
-		}
-		err := s.planStack(ctx, earlier)
-		if made, ok := s.rep.result.(planJSON); ok {
-			earlier = append(earlier, made.Plan)
-		}
-		return err
-	})
-}
-
-func (s *session) planStack(ctx context.Context, earlier plan.Earlier) error {
+	if sel != nil {
+		return s.planApp(ctx, sel)
+	}
 	r, err := s.request()
-	if err := cmp.Or(err, checkOverwrite("--out", s.opt.out, asset.IsPlanFile)); err != nil {
+	if err != nil {
 		return err
 	}
-	r.Only, r.Earlier = s.opt.Only, earlier
+	r.Only = s.opt.Only
 	c, saveErr := s.planAsking(ctx, r)
 	if c == nil {
 		return saveErr
 	}
-	if _, err := s.grants(c.Plan); err != nil {
-		return err
-	}
-	if err := s.writePlan(s.opt.out, c.Plan); err != nil {
-		return err
-	}
-	next := s.app.NextAfterPlan(ctx, c, s.opt.out)
-	if c.Plan.Locked { // otherwise not worth it: a read after the plan was saved copies the whole store again
-		if lock, err := s.app.Lock(ctx, c.Plan.Stack); err != nil {
-			return err
-		} else if lock != nil {
-			next = s.app.Locked(ctx, lock).Next
-		}
-	}
-	return cmp.Or(s.reportPlan(c, next), saveErr) // reading a plan needs no write access, so it is shown anyway
+	return cmp.Or(s.presentPlan(ctx, c, s.opt.out), saveErr) // reading a plan needs no write access, so it is shown anyway
 }
 
-func (s *session) reportPlan(c *app.Change, next []string) error {
-	p, err := c.Plan.Select(nil)
+// planApp plans each stack with the exports that the plans before it will leave.
+func (s *session) planApp(ctx context.Context, sel *selection) error {
+	for _, m := range sel.Members {
+		m.Request.Only = m.Only
+	}
+	r, err := s.planRollout(ctx, sel.Selection)
+	if _, ofStacks := errors.AsType[*app.UnplannedError](err); err != nil && !ofStacks {
+		return err
+	}
+	defer s.endStacks(sel)
+	file := s.opt.out
+	for _, step := range r.Steps {
+		s.forStack(sel, step.Member, func() error {
+			if step.Change == nil {
+				return step.Err
+			}
+			if len(r.Steps) == 1 {
+				return cmp.Or(s.presentPlan(ctx, step.Change, file), step.Err)
+			}
+			next, err := s.keepPlan(ctx, step.Change, stackFile(file, step.Path))
+			if err == nil {
+				_, err = s.replyWithPlan(step.Change, next)
+			}
+			return cmp.Or(err, step.Err)
+		})
+	}
+	if len(r.Steps) == 1 || len(r.Planned()) == 0 {
+		return nil
+	}
+	if len(r.Planned()) < len(r.Steps) { // a file with some of the stacks would pass for the app
+		file = ""
+	}
+	if err := s.writePlan(file, func() ([]byte, error) { return plan.EncodeBundle(r.Bundle()) }); err != nil {
+		return err
+	}
+	s.reportRollout(ctx, sel, r, file)
+	return nil
+}
+
+// stackFile is where one stack's plan goes, beside the file for all: ci.Prod.Api.plan. It is "" for "".
+func stackFile(file, path string) string {
+	if file == "" {
+		return ""
+	}
+	ext := filepath.Ext(file)
+	return strings.TrimSuffix(file, ext) + "." + strings.ReplaceAll(path, "/", ".") + ext
+}
+
+// reportRollout prints the plans of several stacks. file is where they are written, or "".
+func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Rollout, file string) {
+	sel.result.Next = s.app.NextAfterRollout(ctx, r, file)
+	shown := rolloutOf(r, r.Selected())
+	if s.opt.markdown {
+		s.rep.text += s.page().RolloutMarkdown(shown, sel.result.Next, s.showAllCommand)
+	} else if !s.json {
+		s.rep.text += s.page().Rollout(shown, sel.result.Next)
+	}
+}
+
+func (s *session) presentPlan(ctx context.Context, c *app.Change, file string) error {
+	next, err := s.keepPlan(ctx, c, file)
 	if err != nil {
 		return err
 	}
-	s.rep.stack, s.rep.result = p.Stack.String(), planJSON{p, c.OnlyOutputs, orEmpty(next)}
+	return s.reportPlan(c, next)
+}
+
+// keepPlan checks the flags against a new plan, and writes it to a file unless that is "". It returns the commands to suggest.
+func (s *session) keepPlan(ctx context.Context, c *app.Change, file string) (next []string, _ error) {
+	if _, err := s.grants(c.Plan); err != nil {
+		return nil, err
+	}
+	if err := s.writePlan(file, func() ([]byte, error) { return plan.Encode(c.Plan) }); err != nil {
+		return nil, err
+	}
+	if c.Plan.Locked { // otherwise not worth it: a read after the plan was saved copies the whole store again
+		if lock, err := s.app.Lock(ctx, c.Plan.Stack); err != nil {
+			return nil, err
+		} else if lock != nil {
+			return s.app.Locked(ctx, lock).Next, nil
+		}
+	}
+	return s.app.NextAfterPlan(ctx, c, file), nil
+}
+
+func (s *session) reportPlan(c *app.Change, next []string) error {
+	p, err := s.replyWithPlan(c, next)
+	if err != nil {
+		return err
+	}
 	pg := s.page()
 	pg.OnlyOutputs = c.OnlyOutputs
 	if s.opt.markdown {
-		s.rep.text += pg.Markdown(p, next, s.app.Line("show", words.Short(p.Fingerprint), "--all"))
+		s.rep.text += pg.Markdown(p, next, s.showAllCommand(p))
 	} else if !s.json {
 		s.rep.text += pg.Plan(p, next)
 	}
+	return nil
+}
+
+func (s *session) showAllCommand(p *plan.Plan) string {
+	return s.app.Line("show", words.Short(p.Fingerprint), "--all")
+}
+
+// replyWithPlan sets all of the reply except its text. It returns the part of the plan that was asked for.
+func (s *session) replyWithPlan(c *app.Change, next []string) (*plan.Plan, error) {
+	p, err := c.Plan.Select(nil)
+	if err != nil {
+		return nil, err
+	}
+	s.rep.stack = p.Stack.String()
+	s.rep.result = planJSON{p, c.OnlyOutputs, orEmpty(next)}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Action == action.Blocked {
 			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))
@@ -113,14 +189,17 @@ func (s *session) reportPlan(c *app.Change, next []string) error {
 	if s.opt.detailedExit && (p.HasChanges() || c.OnlyOutputs) {
 		s.rep.codes = append(s.rep.codes, deploy.ExitChanges)
 	}
-	return nil
+	return p, nil
 }
 
-func (s *session) writePlan(path string, p *plan.Plan) error {
+func (s *session) writePlan(path string, encode func() ([]byte, error)) error {
 	if path == "" {
 		return nil
 	}
-	b, err := plan.Encode(p)
+	if err := checkOverwrite("--out", path, asset.IsPlanFile); err != nil {
+		return err
+	}
+	b, err := encode()
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/access"
+	"reclaim/engine/support/lists"
 )
 
 var policyCommand = spec{
@@ -58,24 +59,15 @@ func (s *session) policy(ctx context.Context) error {
 	return nil
 }
 
-// requests returns one request for a template, or one for each selected stack of a CDK app.
+// requests returns one request for a template, or one for each selected stack of an app.
 func (s *session) requests(ctx context.Context) ([]app.PlanRequest, error) {
-	cdk, err := s.findCDK(ctx, cdkUse{offline: true})
+	sel, err := s.findApp(ctx, appUse{offline: true})
 	if err != nil {
 		return nil, err
 	}
-	if cdk == nil {
+	if sel == nil {
 		r, err := s.request()
 		return []app.PlanRequest{r}, err
 	}
-	var all []app.PlanRequest
-	for _, stack := range cdk.stacks {
-		s.opt = *cdk.options[stack.Path]
-		r, err := s.request()
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, r)
-	}
-	return all, nil
+	return lists.Map(sel.Members, func(m *app.Member) app.PlanRequest { return m.Request }), nil
 }

@@ -153,9 +153,10 @@ func (s *session) requireName(ctx context.Context, flag, question, name string) 
 	return nil
 }
 
-// checkScope fails if --scope names another account or region than calls go to.
+// checkScope fails if --scope names another account or region than calls go to. For an app it may list several.
 func (s *session) checkScope(scope resource.Scope) error {
-	if s.app.Scope == "" || project.ScopeMatches(s.app.Scope, scope) {
+	matches := func(typed string) bool { return project.ScopeMatches(typed, scope) }
+	if s.app.Scope == "" || slices.ContainsFunc(strings.Split(s.app.Scope, ","), matches) {
 		return nil
 	}
 	return fmt.Errorf("--scope says %s, but calls go to %s. Nothing was changed", s.app.Scope, scope)

@@ -16,35 +16,50 @@ import (
 	"reclaim/ui/text"
 )
 
-// apply shows a plan, has it approved, and runs it. A plan that was already reviewed gets only its heading.
-func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error {
+// A proposal is a change as the flags limit and approve it.
+type proposal struct {
+	change  *app.Change
+	part    *plan.Plan // what --only selects
+	grants  deploy.Grants
+	request app.ApplyRequest // without the approvals
+	spent   bool             // all that --only names is removed already
+}
+
+func (s *session) propose(ctx context.Context, c *app.Change) (*proposal, error) {
 	if err := c.CheckStoreCurrent(ctx); err != nil {
-		return err
+		return nil, err
 	}
 	if s.dropSpentSelection(ctx, c.Plan) {
 		none := c.Plan.Filter(func(*plan.Item) bool { return false })
 		none.Outputs = nil
-		s.rep.stack = none.Stack.String()
-		s.reportResult(&app.Result{Outcome: deploy.NoChanges(none)})
-		return s.checkScope(none.Stack.Scope)
+		return &proposal{change: c, part: none, spent: true}, nil
 	}
 	part, err := c.Plan.Select(s.opt.Only)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	s.dropSpentApprovals(ctx, c.Plan)
 	grants, err := s.grants(part)
+	request := s.opt.ApplyRequest
+	request.AllowDataLoss = s.opt.losses
+	return &proposal{change: c, part: part, grants: grants, request: request}, err
+}
+
+// apply shows a plan, has it approved, and runs it. A plan that was already reviewed gets only its heading.
+func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error {
+	p, err := s.propose(ctx, c)
 	if err != nil {
 		return err
 	}
+	part := p.part
 	s.rep.stack = part.Stack.String()
 	if part.HasChanges() {
 		s.preview(*part, reviewed)
-		if warning := s.app.CredentialsWarning(ctx, c, grants.Approvals(part)); warning != "" {
+		if warning := s.app.CredentialsWarning(ctx, c, p.grants.Approvals(part)); warning != "" {
 			s.note("%s", warning)
 		}
-		err = s.approve(ctx, part, grants)
-	} else if err = s.checkScope(part.Stack.Scope); err == nil {
+		err = s.approve(ctx, part, p.grants)
+	} else if err = s.checkScope(part.Stack.Scope); err == nil && !p.spent {
 		s.rep.text += s.page().NotBegun(part)
 	}
 	if err != nil {
@@ -53,9 +68,18 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 		}
 		return err
 	}
-	request := s.opt.ApplyRequest
-	request.Approvals, request.AllowDataLoss = grants.Approvals(part), s.opt.losses
-	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Apply(ctx, c, request, ctl) })
+	return s.run(ctx, p)
+}
+
+// run runs what is approved of a proposal.
+func (s *session) run(ctx context.Context, p *proposal) error {
+	if p.spent {
+		s.reportResult(&app.Result{Outcome: deploy.NoChanges(p.part)})
+		return nil
+	}
+	request := p.request
+	request.Approvals = p.grants.Approvals(p.part)
+	_, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Apply(ctx, p.change, request, ctl) })
 	return err
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/asset"
 	"reclaim/engine/plan"
 )
 
@@ -18,16 +19,41 @@ var showCommand = spec{
 }
 
 func (s *session) show(ctx context.Context) error {
+	err := s.showPlans(ctx)
+	for i := range s.rep.problems { // showing a blocked plan is no failure
+		s.rep.problems[i].Exit = deploy.ExitDone
+	}
+	s.rep.codes = nil
+	return err
+}
+
+func (s *session) showPlans(ctx context.Context) error {
+	if asset.IsBundleFile(s.arg(0)) {
+		return s.showApp(ctx, s.arg(0))
+	}
 	p, err := s.findPlan(ctx, s.arg(0), s.opt.stack)
 	if err != nil {
 		return err
 	}
 	c := &app.Change{Plan: p, OnlyOutputs: s.app.OnlyOutputs(ctx, p)}
-	err = s.reportPlan(c, s.app.NextAfterPlan(ctx, c, s.arg(0)))
-	for i := range s.rep.problems { // showing a blocked plan is no failure
-		s.rep.problems[i].Exit = deploy.ExitDone
+	return s.reportPlan(c, s.app.NextAfterPlan(ctx, c, s.arg(0)))
+}
+
+func (s *session) showApp(ctx context.Context, file string) error {
+	sel, err := s.selectApp(ctx, app.SelectRequest{Args: []string{file}})
+	if err != nil {
+		return err
 	}
-	return err
+	defer s.endStacks(sel)
+	r := s.app.AsSaved(ctx, sel.Selection)
+	for _, step := range r.Steps {
+		s.forStack(sel, step.Member, func() error {
+			_, err := s.replyWithPlan(step.Change, nil)
+			return err
+		})
+	}
+	s.reportRollout(ctx, sel, r, file)
+	return nil
 }
 
 func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan, error) {

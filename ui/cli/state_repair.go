@@ -97,15 +97,15 @@ func (s *session) stateRebuild(ctx context.Context) error {
 
 // oneStackRequest takes a template, or a CDK app and one of its stacks.
 func (s *session) oneStackRequest(ctx context.Context) (app.PlanRequest, error) {
-	switch cdk, err := s.findCDK(ctx, cdkUse{exclusively: true}); {
+	switch sel, err := s.findApp(ctx, appUse{exclusively: true}); {
 	case err != nil:
 		return app.PlanRequest{}, err
-	case cdk == nil:
+	case sel == nil:
 		return s.request()
-	case len(cdk.stacks) != 1:
-		return app.PlanRequest{}, fmt.Errorf("name one stack: %s", stackList(cdk.stacks))
+	case len(sel.Members) != 1:
+		return app.PlanRequest{}, fmt.Errorf("name one stack: %s", stackList(sel.Members))
 	default:
-		return cdk.options[cdk.stacks[0].Path].request(nil)
+		return sel.Members[0].Request, nil
 	}
 }
 

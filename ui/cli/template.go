@@ -13,15 +13,17 @@ import (
 
 // request returns the template, stack and parameters that the command line names. Its Target may be a saved plan.
 func (o *options) request(args []string) (app.PlanRequest, error) {
+	if o.member != nil {
+		return o.member.Request, nil
+	}
 	takeOver, err := idValues("--take-over", o.takeOver)
-	r := app.PlanRequest{CDK: o.cdk, Parameters: o.parameters, Reset: o.reset, TakeOver: takeOver}
+	r := app.PlanRequest{Parameters: o.parameters, Reset: o.reset, TakeOver: takeOver}
 	if o.file != "" {
 		args = append(slices.Clip(args), strings.TrimPrefix(o.file, "file://"))
 	}
 	switch {
-	case o.cdk != nil:
 	case len(o.context) > 0 || o.exclusively:
-		err = errors.New("--context and --exclusively are for CDK apps. A template takes --parameters NAME=VALUE")
+		err = app.ErrNotCDK
 	case len(args) > 1:
 		err = fmt.Errorf("expected one template FILE or STACK, got %d arguments", len(args))
 	case slices.Contains(args, ""): // an unset shell variable must not mean "the only stack"
@@ -41,19 +43,22 @@ func (s *session) request() (app.PlanRequest, error) {
 	return r, err
 }
 
-// planAsking plans. It asks for missing parameters, and for the project's consent if the template has macros.
 func (s *session) planAsking(ctx context.Context, r app.PlanRequest) (*app.Change, error) {
-	makePlan := func() (*app.Change, error) { return s.app.Plan(ctx, r) }
-	c, err := withParameters(ctx, s, makePlan)
+	return asking(ctx, s, func() (*app.Change, error) { return s.app.Plan(ctx, r) })
+}
+
+// asking plans. It asks for missing parameters, and for the project's consent if a template has macros.
+func asking[T any](ctx context.Context, s *session, makePlan func() (T, error)) (T, error) {
+	made, err := withParameters(ctx, s, makePlan)
 	question, needed := app.TransformQuestion(err)
 	if !needed {
-		return c, err
+		return made, err
 	}
 	if err := s.require(ctx, question, "yes", err); err != nil {
-		return nil, err
+		return made, err
 	}
 	if err := s.app.AllowTransform(); err != nil {
-		return nil, err
+		return made, err
 	}
 	return withParameters(ctx, s, makePlan)
 }

@@ -12,7 +12,7 @@ var validateCommand = spec{
 	use:   "validate [FILE|STACK]",
 	short: "Check a template, offline",
 	long: `Checks a template against the schemas of its types and lists all problems at
-once. It needs no store, network, credentials or parameter values.` + cdkHelp,
+once. It needs no store, network, credentials or parameter values.` + appHelp,
 	flags:   templateFlags + "context",
 	anyArgs: true,
 	run:     (*session).validate,
@@ -47,11 +47,11 @@ type resourceJSON struct {
 }
 
 func (s *session) validate(ctx context.Context) error {
-	cdk, err := s.findCDK(ctx, cdkUse{offline: true})
+	sel, err := s.findApp(ctx, appUse{offline: true})
 	if err != nil {
 		return err
 	}
-	return s.eachStack(ctx, cdk, s.validateStack)
+	return s.eachStack(ctx, sel, s.validateStack)
 }
 
 func (s *session) validateStack(ctx context.Context) error {

@@ -36,11 +36,15 @@ func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
 		m.linef("\n**%s**", onlyOutputs)
 	}
 	m.body(r)
-	for _, c := range next {
-		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
-	}
+	m.next(next)
 	m.linef("\nplan %s, made %s", code(words.Short(p.Fingerprint)), inert(words.Stamp(p.MadeAt)))
 	return m.b.String()
+}
+
+func (m *markdown) next(commands []string) {
+	for _, c := range commands {
+		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
+	}
 }
 
 // body is all of a plan between its counts and its commands.
@@ -102,9 +106,13 @@ func (m *markdown) entryLine(r review, e *describe.Entry) {
 }
 
 type markdown struct {
-	b   bytes.Buffer
-	all string // the command that lists the whole plan
+	b        bytes.Buffer
+	all      string // the command that lists the whole plan
+	reserved int    // bytes that are kept for the stacks that follow
 }
+
+// limit is the size up to which lists may grow.
+func (m *markdown) limit() int { return markdownBytes - markdownTail - m.reserved }
 
 func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n", a...) }
 
@@ -132,7 +140,7 @@ func list[T any](m *markdown, heading string, items []T, write func(T)) {
 	}
 	for i, item := range items {
 		before := m.b.Len()
-		if write(item); m.b.Len() > markdownBytes-markdownTail {
+		if write(item); m.b.Len() > m.limit() {
 			m.b.Truncate(before)
 			m.linef("- and %d more that do not fit here: %s lists them", len(items)-i, code(m.all))
 			return
@@ -176,7 +184,7 @@ func (m *markdown) graph(p *plan.Plan) {
 	if len(g.Edges) == 0 || len(g.Nodes) > maxGraphNodes || len(g.Edges) > maxGraphEdges {
 		return
 	}
-	if picture := g.Mermaid(); m.b.Len()+len(picture) < markdownBytes-markdownTail {
+	if picture := g.Mermaid(); m.b.Len()+len(picture) < m.limit() {
 		m.linef("\n```mermaid\n%s```", picture)
 	}
 }

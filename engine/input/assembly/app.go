@@ -44,8 +44,27 @@ type settings struct {
 // IsApp reports whether a folder has a cdk.json.
 func IsApp(dir string) bool { return exists(filepath.Join(dir, projectFile)) }
 
+// AppAbove returns the nearest folder above a path that has a cdk.json.
+func AppAbove(path string) (dir string, ok bool) {
+	for dir = filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if IsApp(dir) {
+			return dir, true
+		}
+	}
+	return "", false
+}
+
 // Synthesize runs the app, and again after each round of lookups, and reads its assembly.
 func (a *App) Synthesize(ctx context.Context) (*Assembly, error) {
+	out, err := a.synthesize(ctx)
+	if out != nil {
+		out.AppDir = a.Dir
+		out.Context = a.Context
+	}
+	return out, err
+}
+
+func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
 	var s settings
 	file := filepath.Join(a.Dir, projectFile)
 	if err := readJSON(file, &s); err != nil {

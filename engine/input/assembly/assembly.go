@@ -24,8 +24,15 @@ type Assembly struct {
 	Stacks  []*Stack // each after those that it depends on
 	Missing []Lookup
 	Notes   []words.Fact
-	// Repeatable is set by a caller who knows that running the app with no flags gives this assembly again.
-	Repeatable bool
+	// AppDir and Context say how the app was run. They are empty for an assembly that was only read.
+	AppDir  string
+	Context []string
+}
+
+// Repeatable reports whether running the app above the assembly, with no flags, gives it again.
+func (a *Assembly) Repeatable() bool {
+	dir, ok := AppAbove(a.Dir)
+	return ok && dir == a.AppDir && len(a.Context) == 0
 }
 
 // Read reads the assembly in a folder.

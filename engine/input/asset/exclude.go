@@ -17,13 +17,17 @@ func isState(at string) bool {
 }
 
 var (
-	planHeader  = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stack":\s*\{`)
-	eventHeader = regexp.MustCompile(`^\{"n":1,"at":"[^"]*","execution":"e-`)
-	traceHeader = regexp.MustCompile(`^\{"trace":\d+,"time":"`)
+	planHeader   = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*("stack":\s*\{|"stacks":\s*\[)`)
+	bundleHeader = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stacks":`)
+	eventHeader  = regexp.MustCompile(`^\{"n":1,"at":"[^"]*","execution":"e-`)
+	traceHeader  = regexp.MustCompile(`^\{"trace":\d+,"time":"`)
 )
 
 // IsPlanFile reports whether a file starts like a saved plan.
 func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
+
+// IsBundleFile reports whether a file starts like the saved plans of several stacks.
+func IsBundleFile(path string) bool { return startsLike(path, bundleHeader) }
 
 // IsEventFile reports whether a file starts like the events of a run.
 func IsEventFile(path string) bool { return startsLike(path, eventHeader) }

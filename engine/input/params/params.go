@@ -30,6 +30,8 @@ type Set struct {
 	KeepLast  bool              // omitted parameters keep the last deploy's values
 	Kept      []string          // names that did
 
+	FromEnvironment []string // names that got their values there
+
 	exported []string // names that got their values from the environment, except NoEcho ones
 }
 
@@ -48,6 +50,7 @@ func (s *Set) Merge(declared []template.Parameter, getenv func(string) string) (
 			s.Values[p.Name] = v
 		case getenv(envPrefix+p.Name) != "":
 			s.Values[p.Name], variables = getenv(envPrefix+p.Name), append(variables, envPrefix+p.Name)
+			s.FromEnvironment = append(slices.Clip(s.FromEnvironment), p.Name)
 			if !p.NoEcho {
 				s.exported = append(slices.Clip(s.exported), p.Name)
 			}

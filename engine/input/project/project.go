@@ -110,8 +110,7 @@ func (f File) Pick(arg, stack string) (none Stack, _ error) {
 	case !listed && (len(f.Stacks) == 0 || strings.ContainsAny(arg, "./") || isFile(arg)):
 		return none, nil
 	case !listed:
-		return none, fmt.Errorf("%s has no stack %s%s", f.Path, name,
-			cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, name its template FILE"))
+		return none, f.NoSuchStack(name)
 	case isFile(arg):
 		return none, fmt.Errorf("%s is both a file and a stack in %s. Write ./%s for the file", arg, f.Path, arg)
 	case stack != "" && stack != name:
@@ -119,6 +118,29 @@ func (f File) Pick(arg, stack string) (none Stack, _ error) {
 	default:
 		return found, nil
 	}
+}
+
+// NoSuchStack is the error for a name that the file does not list.
+func (f File) NoSuchStack(name string) error {
+	return fmt.Errorf("%s has no stack %s%s", f.Path, name,
+		cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, name its template FILE"))
+}
+
+// Several returns the stacks that arguments name as one app: all for the file itself, or for no argument if it has several.
+// It returns nil for arguments that mean one stack or a template.
+func (f File) Several(args []string) []string {
+	switch {
+	case len(args) == 0 && len(f.Stacks) > 1, len(args) == 1 && f.isAt(args[0]):
+		return f.Names()
+	case len(args) > 1 && f.Stacks[args[0]].Name != "":
+		return args
+	}
+	return nil
+}
+
+func (f File) isAt(path string) bool {
+	abs, err := filepath.Abs(path)
+	return f.Path != "" && (path == FileName || (err == nil && abs == f.Path))
 }
 
 // ScopeHint ends errors about the wrong account or region.

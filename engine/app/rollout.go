@@ -1,0 +1,166 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Rollout is the changes of an app's stacks, planned together so that they can be reviewed as one.
+// Each stack still has its own plan, lock and history: give the changes to Apply in this order.
+type Rollout struct {
+	Steps []*Step
+
+	selection *Selection
+}
+
+// A Step is one stack of a Rollout.
+type Step struct {
+	*Member
+	Change *Change // nil if it could not be planned
+	Err    error
+	// After are the steps whose runs must have ended first. Steps without such a tie are independent.
+	After []*Step
+	// Deferred says that Err may pass once the steps in After are deployed, as when one of them writes an SSM parameter that it reads.
+	Deferred bool
+	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty: see RemoveIfOnlyPlanned.
+	OnlyPlanned bool
+
+	postponedAt int   // how many steps were planned when it last let others go first; -1 if it never has
+	overtook    *Step // a stack that it needs, but must go before
+}
+
+// UnplannedError lists the steps that could not be planned.
+type UnplannedError struct{ Steps []*Step }
+
+func (e *UnplannedError) Error() string { return errors.Join(e.Unwrap()...).Error() }
+
+// Unwrap returns the error of each step.
+func (e *UnplannedError) Unwrap() []error {
+	return lists.Map(e.Steps, func(s *Step) error { return s.Err })
+}
+
+// Err is an *UnplannedError if a step has failed that is not deferred.
+func (r *Rollout) Err() error {
+	if failed := lists.Filter(r.Steps, func(s *Step) bool { return s.Err != nil && !s.Deferred }); failed != nil {
+		return &UnplannedError{failed}
+	}
+	return nil
+}
+
+// Planned returns the steps that have a plan.
+func (r *Rollout) Planned() []*Step {
+	return lists.Filter(r.Steps, func(s *Step) bool { return s.Change != nil })
+}
+
+// Bundle returns the plans of the steps that have one.
+func (r *Rollout) Bundle() plan.Bundle {
+	return lists.Map(r.Planned(), func(s *Step) plan.Entry { return plan.Entry{Path: s.Path, Plan: s.Change.Plan} })
+}
+
+// Rest selects the stacks from a step on, to plan them again once those before it are deployed.
+func (r *Rollout) Rest(from *Step) *Selection {
+	rest := *r.selection
+	rest.Members = lists.Map(r.Steps[slices.Index(r.Steps, from):], func(s *Step) *Member { return s.Member })
+	return &rest
+}
+
+func (s *Selection) rollout() *Rollout {
+	r := &Rollout{selection: s, Steps: lists.Map(s.Members, func(m *Member) *Step { return &Step{Member: m, postponedAt: -1} })}
+	for i, step := range r.Steps {
+		step.After = lists.Filter(r.Steps[:i], func(earlier *Step) bool { return slices.Contains(step.needs, earlier.Path) })
+	}
+	return r
+}
+
+// AsSaved returns the plans of a plan file for reading, without checking that they still fit.
+func (a *App) AsSaved(ctx context.Context, s *Selection) *Rollout {
+	r := s.rollout()
+	for _, step := range r.Steps {
+		step.Change = &Change{Plan: step.Saved, OnlyOutputs: a.OnlyOutputs(ctx, step.Saved)}
+	}
+	return r
+}
+
+// ReopenRollout is Reopen for every plan of a plan file, so that a stale one is found before any runs.
+func (a *App) ReopenRollout(ctx context.Context, s *Selection) (*Rollout, error) {
+	r := s.rollout()
+	for i, step := range r.Steps {
+		request := step.Request
+		request.Earlier = plansOf(r.Steps[:i])
+		var err error
+		if step.Change, err = a.Reopen(ctx, step.Saved, request); err != nil {
+			return nil, err
+		}
+		step.tieTo(r.Steps[:i])
+	}
+	return r, nil
+}
+
+func plansOf(steps []*Step) (plans plan.Earlier) {
+	for _, s := range steps {
+		if s.Change != nil {
+			plans = append(plans, s.Change.Plan)
+		}
+	}
+	return plans
+}
+
+// CheckAssets finds a missing bucket for assets, or a missing docker, in any stack before the first is changed (S51).
+func (a *App) CheckAssets(ctx context.Context, r *Rollout) error {
+	for _, step := range r.Planned() {
+		if w := step.Change.workspace; w != nil {
+			if _, err := w.missingAssets(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// NeedsNewPlan reports whether a step that is next to run should be planned again first: it is deferred, or the steps before it have
+// changed an outside value that it read. A saved plan keeps the values that were reviewed.
+func (a *App) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
+	if s.Change == nil {
+		return true, nil
+	}
+	if s.Saved != nil || s.Change.Plan.Verb != plan.VerbDeploy || !s.followsChanges() {
+		return false, nil
+	}
+	moved, err := planner.MovedAnswers(ctx, a.planEnv(s.Change.workspace), s.Change.Plan)
+	return len(moved) > 0, err
+}
+
+// followsChanges reports whether a step that it depends on, however indirectly, changes something.
+func (s *Step) followsChanges() bool {
+	return slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.changes() || earlier.followsChanges() })
+}
+
+func (s *Step) changes() bool {
+	return s.Change != nil && (s.Change.Plan.HasChanges() || s.Change.OnlyOutputs)
+}
+
+// lacksValue reports whether planning failed for want of an outside value.
+func lacksValue(err error) bool {
+	problems, _ := errors.AsType[template.Problems](err)
+	fact, _ := errors.AsType[words.Fact](err)
+	return fact.Code == words.TemplatePartial ||
+		slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Code == words.NothingThere })
+}
+
+// Selected is Bundle with only the part of each plan that was asked for.
+func (r *Rollout) Selected() plan.Bundle {
+	bundle := r.Bundle()
+	for i, s := range r.Planned() {
+		if part, err := s.Change.Plan.Select(s.Only); err == nil { // whoever uses the plan reports an unknown ID
+			bundle[i].Plan = part
+		}
+	}
+	return bundle
+}

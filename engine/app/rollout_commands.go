@@ -1,0 +1,72 @@
+package app
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+)
+
+// NextAfterRollout is NextAfterPlan for all stacks.
+func (a *App) NextAfterRollout(ctx context.Context, r *Rollout, file string) []string {
+	var next []string
+	changes := false
+	for _, s := range r.Planned() {
+		next = append(next, a.recoverCommands(ctx, s.Change.Plan)...)
+		changes = changes || s.changes()
+	}
+	if changes && r.Err() == nil {
+		next = append(next, a.RolloutCommand(r, file))
+	}
+	return next
+}
+
+// RolloutCommand returns the command that runs a rollout, with the approvals that its plans need.
+// file is where its plans were written, or "".
+func (a *App) RolloutCommand(r *Rollout, file string) string {
+	merged := r.Selected().Merged()
+	args := []string{"deploy", "--plan", file}
+	if file == "" {
+		args = append([]string{string(merged.Verb)}, a.rolloutArgs(r)...)
+	} else {
+		args = append(args, r.each("--parameters", func(s *Step) []string {
+			_, given := a.sourceArgs(s.Change.Plan)
+			return s.Change.Plan.Secrets(given)
+		})...)
+	}
+	takeOvers := r.each("--take-over", func(s *Step) []string { return takeOverValues(s.Change.Plan.TakeOvers()) })
+	return a.lineAllowing(append(args, takeOvers...), merged)
+}
+
+// rolloutArgs repeat the request for a rollout in the same folder.
+func (a *App) rolloutArgs(r *Rollout) []string {
+	expansions := map[string][]byte{}
+	for _, s := range r.Planned() {
+		maps.Copy(expansions, s.Change.Plan.Template.Expansions)
+	}
+	isSecret := func(text string) bool {
+		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Change.conceals(text) })
+	}
+	return slices.Concat(r.selection.args,
+		command.Each("--context", printableContext(r.selection.context, isSecret)),
+		r.each("--parameters", func(s *Step) []string { return s.Change.Plan.Template.Given }),
+		r.each("--reset-parameter", func(s *Step) []string { return s.Change.Plan.Template.Reset }),
+		r.each("--only", func(s *Step) []string { return s.Only }),
+		a.cloudFormationArgs(expansions), a.protectionArgs())
+}
+
+func (c *Change) conceals(text string) bool {
+	return c.workspace != nil && c.workspace.graph != nil && c.workspace.graph.Conceals(text)
+}
+
+// each puts a flag before each value of each planned step, and names the step in it.
+func (r *Rollout) each(flag string, valuesOf func(*Step) []string) (args []string) {
+	for _, s := range r.Planned() {
+		for _, v := range valuesOf(s) {
+			args = append(args, flag, plan.Qualified(s.Path, v))
+		}
+	}
+	return args
+}

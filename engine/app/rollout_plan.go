@@ -1,0 +1,206 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// stacksAtOnce is how many stacks are planned side by side.
+const stacksAtOnce = 4
+
+// PlanRollout plans every selected stack, each with the exports that the plans before it will leave. An error of one stack does not
+// keep the others from being planned: see Rollout.Err. The order changes where the plans show that another stack must go first.
+func (a *App) PlanRollout(ctx context.Context, s *Selection) *Rollout {
+	r := s.rollout()
+	o := &ordering{todo: r.Steps}
+	for len(o.todo) > 0 {
+		wave := o.nextWave(a.planWidth())
+		earlier := plansOf(o.done)
+		var planning sync.WaitGroup
+		for _, step := range wave {
+			planning.Go(func() { a.planStep(ctx, step, earlier) })
+		}
+		planning.Wait()
+		o.place(wave)
+	}
+	r.Steps = o.done
+	return r
+}
+
+// planWidth respects a lowered --parallel, which limits the calls of the whole program.
+func (a *App) planWidth() int {
+	if a.Parallel != 0 && a.Parallel < plan.DefaultParallel {
+		return 1
+	}
+	return stacksAtOnce
+}
+
+func (a *App) planStep(ctx context.Context, s *Step, earlier plan.Earlier) {
+	request := s.Request
+	request.Earlier = earlier
+	s.Change, s.Err = a.Plan(ctx, request)
+	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Deferred })
+	s.Deferred = lacksValue(s.Err) && (waitsToo || s.followsChanges())
+}
+
+// ordering finds the order of a rollout while its steps are planned.
+type ordering struct{ done, todo []*Step }
+
+// nextWave returns the first steps that do not depend on each other.
+func (o *ordering) nextWave(width int) []*Step {
+	var wave []*Step
+	for _, s := range o.todo {
+		if len(wave) == width || s.dependsOnAny(wave) {
+			break
+		}
+		wave = append(wave, s)
+	}
+	return wave
+}
+
+func (s *Step) dependsOnAny(steps []*Step) bool {
+	return slices.ContainsFunc(s.After, func(earlier *Step) bool { return slices.Contains(steps, earlier) })
+}
+
+// place accepts the steps of a wave, except those that must be planned again after another one.
+func (o *ordering) place(wave []*Step) {
+	for _, s := range wave {
+		if !o.makesWay(s, wave) {
+			o.accept(s)
+		}
+	}
+}
+
+func (o *ordering) accept(s *Step) {
+	s.tieTo(o.done)
+	o.done = append(o.done, s)
+	o.todo = without(o.todo, s)
+}
+
+// makesWay reports whether a step has to be planned again, and changes the order so that this can succeed.
+func (o *ordering) makesWay(s *Step, wave []*Step) bool {
+	others := plansOf(without(wave, s))
+	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
+	othersMayHelp := len(others) > 0 || (progress && len(o.todo) > 1)
+	fact, _ := errors.AsType[words.Fact](s.Err)
+	switch {
+	case s.Err != nil && s.overtook != nil:
+		o.exporterFirst(s)
+		return true
+	case s.Change != nil && progress && others.Contradicts(s.Change.Plan), lacksValue(s.Err) && othersMayHelp:
+		o.postpone(s)
+		return true
+	case fact.Code == words.ExportInUse:
+		return o.importerFirst(s, fact.Args[1], wave)
+	}
+	return false
+}
+
+// postpone moves a step to the end, together with those that depend on it.
+func (o *ordering) postpone(s *Step) {
+	var rest []*Step
+	late := []*Step{s}
+	for _, other := range without(o.todo, s) {
+		if other.dependsOnAny(late) {
+			late = append(late, other)
+		} else {
+			rest = append(rest, other)
+		}
+	}
+	o.todo = append(rest, late...)
+	s.postponedAt = len(o.done)
+}
+
+// importerFirst resolves a deadlock: a stack drops an export that a later one stops using in the same change.
+// It reports whether that stack can go first. Whether it then still finds all its imports, its plan will show.
+func (o *ordering) importerFirst(exporter *Step, name string, wave []*Step) bool {
+	candidates := slices.Concat(wave, o.todo)
+	i := slices.IndexFunc(candidates, func(s *Step) bool { return s.Name == name && s.region() == exporter.region() })
+	if i < 0 {
+		return false
+	}
+	importer := candidates[i]
+	waiting := without(o.todo, exporter)
+	if slices.Contains(exporter.After, importer) || importer.dependsOnAny(waiting) || importer.Err != nil {
+		return false
+	}
+	importer.After = without(importer.After, exporter)
+	importer.overtook = exporter
+	exporter.After = append(exporter.After, importer)
+	if slices.Contains(waiting, importer) {
+		o.todo = append([]*Step{importer}, without(o.todo, importer)...)
+	}
+	return true
+}
+
+// exporterFirst undoes importerFirst, since the importer cannot be planned either. The exporter's error then says what to do.
+func (o *ordering) exporterFirst(importer *Step) {
+	exporter := importer.overtook
+	exporter.After = without(exporter.After, importer)
+	importer.After = append(importer.After, exporter)
+	importer.overtook = nil
+	o.accept(exporter)
+}
+
+// tieTo adds the earlier steps that a step imports from to After.
+func (s *Step) tieTo(earlier []*Step) {
+	if s.Change == nil {
+		return
+	}
+	for _, other := range earlier {
+		imports := slices.ContainsFunc(s.Change.Plan.Basis.Answers, func(a resource.Answered) bool { return a.From == other.Name })
+		if imports && !slices.Contains(s.After, other) {
+			s.After = append(s.After, other)
+		}
+	}
+}
+
+func without(steps []*Step, s *Step) []*Step {
+	return lists.Filter(steps, func(other *Step) bool { return other != s })
+}
+
+// PlanDestroyAll plans to destroy the recorded ones among the selected stacks, last first. It stops at the first that cannot be destroyed.
+func (a *App) PlanDestroyAll(ctx context.Context, s *Selection) (*Rollout, error) {
+	r := &Rollout{selection: s}
+	for _, m := range slices.Backward(s.Members) {
+		id, recorded, err := a.recorded(ctx, m)
+		if err != nil {
+			return nil, err
+		}
+		if !recorded {
+			a.notify("%s is not in the store", id)
+			continue
+		}
+		step := &Step{Member: m, After: slices.Clone(r.Steps)} // an import that no app declares must not be cut off either
+		if err := a.planDestroyStep(ctx, step, id); err != nil {
+			return nil, err
+		}
+		r.Steps = append(r.Steps, step)
+	}
+	if len(r.Steps) == 0 {
+		return nil, fmt.Errorf("there is nothing to destroy in this account and region. Next: %s", a.Line("status"))
+	}
+	return r, nil
+}
+
+func (a *App) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (err error) {
+	if err := a.CheckUnlocked(ctx, id); err != nil {
+		return err
+	}
+	s.OnlyPlanned, err = read(ctx, a, func(v record.View) (bool, error) { return onlyPlanned(v, id) })
+	if s.OnlyPlanned || err != nil {
+		s.Change = &Change{Plan: &plan.Plan{Stack: id, Verb: plan.VerbDestroy}}
+		return err
+	}
+	s.Change, err = a.planDestroy(ctx, id, plansOf(s.After))
+	return err
+}

@@ -1,0 +1,359 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// ErrNotCDK refuses flags that only a CDK app takes.
+var ErrNotCDK = errors.New("--context and --exclusively are for CDK apps. A template takes --parameters NAME=VALUE")
+
+// SelectRequest names stacks of an app: of a CDK app, of a reclaim.yaml, or of a plan file that holds several.
+type SelectRequest struct {
+	Args        []string // as on a command line: a folder or file, then stacks
+	Stack       string   // of --stack: a further one
+	Alone       bool     // like Exclusively, for a command that has no such flag
+	Exclusively bool     // leave out the CDK stacks that the named ones depend on
+	Context     []string // KEY=VALUE, for a CDK app
+	Offline     bool     // run a CDK app without an account
+	Unattended  bool     // nobody will see the plans before they run
+	NamesOnly   bool     // accept an assembly that must not be deployed
+
+	// These are as in PlanRequest, but a name may have STACK: before it.
+	Parameters, Reset, Only []string
+	TakeOver                map[string]string
+}
+
+// A Selection is some stacks of an app, each after those that it is known to need.
+type Selection struct {
+	Members []*Member
+	File    string // the plan file that they come from, or ""
+
+	args    []string // select them again on a command line, together with context
+	context []string
+}
+
+// A Member is one stack of an app.
+type Member struct {
+	Path    string      // names it in flags and headings: Prod/Base
+	Name    string      // in the account: Prod-Base
+	Request PlanRequest // plans it alone
+	Only    []string    // its share of SelectRequest.Only
+	Saved   *plan.Plan  // set if it comes from a plan file
+
+	needs    []string                  // paths of the members that go first
+	template func() *template.Template // nil if it is Saved, and returns nil for a broken file
+	names    *names.Table              // of that template; made on first use
+}
+
+func newMember(path, name, file string, r PlanRequest) *Member {
+	return &Member{Path: path, Name: name, Request: r, template: sync.OnceValue(func() *template.Template {
+		t, _ := template.ParseFile(file) // planning reports its problems
+		return t
+	})}
+}
+
+// region is the one that its CDK app names, or "".
+func (m *Member) region() string {
+	if m.Request.CDK == nil {
+		return ""
+	}
+	return m.Request.CDK.Region
+}
+
+// checkScope refuses an account or region other than the one that its CDK app names.
+func (m *Member) checkScope(scope resource.Scope) error {
+	if m.Request.CDK == nil {
+		return nil
+	}
+	return m.Request.CDK.CheckScope(scope)
+}
+
+// Paths returns the path of each member.
+func Paths(members []*Member) []string {
+	return lists.Map(members, func(m *Member) string { return m.Path })
+}
+
+// NamesApp reports whether a request means an app rather than one template, without running anything.
+func (a *App) NamesApp(r SelectRequest) bool {
+	file, _ := a.Project() // planning reports its problems
+	_, _, cdk := file.FindCDK(r.words())
+	return !slices.Contains(r.Args, "") && (isBundle(r.words()) || r.listed(file) != nil || cdk)
+}
+
+func (r SelectRequest) words() []string {
+	if r.Stack == "" {
+		return r.Args
+	}
+	return append(slices.Clip(r.Args), r.Stack)
+}
+
+// listed returns the stacks of a reclaim.yaml that the request names, or nil unless it means them as an app.
+func (r SelectRequest) listed(file project.File) []string {
+	if r.Stack != "" {
+		return nil
+	}
+	return file.Several(r.Args)
+}
+
+func isBundle(args []string) bool { return len(args) == 1 && asset.IsBundleFile(args[0]) }
+
+// Select finds the stacks that a request names, and runs their CDK app if they have one. Ask NamesApp first.
+func (a *App) Select(ctx context.Context, r SelectRequest) (*Selection, error) {
+	file, _ := a.Project() // planning reports its problems
+	s := &Selection{args: slices.Concat(r.words(), exclusivelyArgs(r.Exclusively))}
+	var err error
+	switch listed := r.listed(file); {
+	case !isBundle(r.words()) && listed == nil:
+		s.Members, err = a.cdkMembers(ctx, file, r)
+		s.context = r.Context
+	case len(r.Context) > 0 || r.Exclusively:
+		err = ErrNotCDK
+	case listed != nil && len(r.Args) == 0 && r.Unattended: // an unset shell variable must not deploy every stage
+		err = fmt.Errorf("with --yes, name %s for all its stacks, or a STACK: %s", project.FileName, ShortList(listed))
+	case listed != nil:
+		if len(r.Args) == 0 {
+			s.args = []string{project.FileName}
+		}
+		s.Members, err = a.listedMembers(ctx, file, listed)
+	default:
+		s.File = r.Args[0]
+		s.Members, err = savedMembers(s.File)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s, a.distribute(ctx, s, r)
+}
+
+func (a *App) cdkMembers(ctx context.Context, file project.File, r SelectRequest) ([]*Member, error) {
+	dir, patterns, _ := file.FindCDK(r.words())
+	stacks, err := a.cdkStacks(ctx, dir, patterns, r)
+	return lists.Map(stacks, func(s *assembly.Stack) *Member {
+		m := newMember(s.Path, s.Name, s.Template, PlanRequest{CDK: s})
+		m.needs = assembly.Paths(s.Needs)
+		return m
+	}), err
+}
+
+// listedMembers go by the imports of their last deploys, since reclaim.yaml names no order. Planning finds the new ones.
+func (a *App) listedMembers(ctx context.Context, file project.File, wanted []string) ([]*Member, error) {
+	var members []*Member
+	seen := map[string]bool{}
+	var add func(name string)
+	add = func(name string) {
+		if seen[name] || !slices.Contains(wanted, name) {
+			return
+		}
+		seen[name] = true
+		m := newMember(name, name, file.Stacks[name].Template, PlanRequest{Stack: name, inApp: true})
+		m.needs = a.exporters(ctx, file.Stacks[name])
+		for _, exporter := range m.needs {
+			add(exporter)
+		}
+		members = append(members, m)
+	}
+	for _, name := range wanted {
+		if _, listed := file.Stacks[name]; !listed {
+			return nil, file.NoSuchStack(name)
+		}
+		add(name)
+	}
+	a.notify("using %s from %s", ShortList(Paths(members)), file.Path)
+	return members, nil
+}
+
+// exporters names the stacks that a listed stack imported from when it was last deployed.
+func (a *App) exporters(ctx context.Context, listed project.Stack) (stacks []string) {
+	for _, id := range a.named(ctx, listed.Name) {
+		last, _ := a.lastDeploy(ctx, id) // the plan reports an unreadable store
+		for _, answer := range last.Basis.Answers {
+			if answer.From != "" && listed.CheckScope(id.Scope) == nil {
+				stacks = append(stacks, answer.From)
+			}
+		}
+	}
+	return stacks
+}
+
+func savedMembers(file string) ([]*Member, error) {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("read plan: %w", err)
+	}
+	bundle, err := plan.DecodeBundle(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	return lists.Map(bundle, func(e plan.Entry) *Member { return &Member{Path: e.Path, Name: e.Plan.Stack.Name, Saved: e.Plan} }), nil
+}
+
+// distribute gives each member the values that are meant for it, and drops the members that Only excludes.
+func (a *App) distribute(ctx context.Context, s *Selection, r SelectRequest) error {
+	given, err := s.byStack("--parameters", r.Parameters, true, (*Member).takes)
+	if err != nil {
+		return err
+	}
+	reset, err := s.byStack("--reset-parameter", r.Reset, true, (*Member).takes)
+	if err != nil {
+		return err
+	}
+	only, err := a.ByStack(ctx, s, "--only", r.Only)
+	if err != nil {
+		return err
+	}
+	for _, m := range s.Members {
+		m.Request.Parameters = given[m]
+		m.Request.Reset = reset[m]
+		m.Only = only[m]
+		m.Request.TakeOver = map[string]string{}
+	}
+	for _, id := range slices.Sorted(maps.Keys(r.TakeOver)) {
+		owners, err := a.ByStack(ctx, s, "--take-over", []string{id})
+		if err != nil {
+			return err
+		}
+		for m, own := range owners {
+			m.Request.TakeOver[own[0]] = r.TakeOver[id]
+		}
+	}
+	if len(r.Only) > 0 {
+		s.Members = lists.Filter(s.Members, func(m *Member) bool { return only[m] != nil })
+	}
+	return nil
+}
+
+// ByStack sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
+// An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
+func (a *App) ByStack(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
+	has := func(m *Member, v string) bool { return v == "*" || a.hasResource(ctx, m, nameOf(v)) }
+	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
+		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), nameOf(v)) })
+	}
+	return s.byStack(flag, values, false, has, had)
+}
+
+// byStack gives a value to the members that pass the first test which any of them passes. Unless it is shared, that must be one.
+func (s *Selection) byStack(flag string, values []string, shared bool, tests ...func(*Member, string) bool) (map[*Member][]string, error) {
+	out := map[*Member][]string{}
+	for _, v := range values {
+		if m, rest := s.namedIn(v); m != nil {
+			out[m] = append(out[m], rest)
+			continue
+		}
+		var owners []*Member
+		for _, fits := range tests {
+			if owners == nil {
+				owners = lists.Filter(s.Members, func(m *Member) bool { return fits(m, v) })
+			}
+		}
+		switch {
+		case len(owners) == 0: // its VALUE may be a secret
+			return nil, fmt.Errorf("%s %s fits none of the stacks: %s", flag, nameOf(v), ShortList(Paths(s.Members)))
+		case len(owners) > 1 && !shared && v != "*":
+			return nil, fmt.Errorf("%s %s fits several stacks: %s. Write STACK:%[2]s", flag, v, ShortList(Paths(owners)))
+		}
+		for _, m := range owners {
+			out[m] = append(out[m], v)
+		}
+	}
+	return out, nil
+}
+
+// namedIn returns the member that a value starts with, or the only one, and the rest of the value. It returns nil if there is neither.
+func (s *Selection) namedIn(v string) (*Member, string) {
+	for _, m := range s.Members {
+		if rest, named := strings.CutPrefix(v, plan.Qualified(m.Path, "")); named || len(s.Members) == 1 {
+			return m, rest
+		}
+	}
+	return nil, v
+}
+
+func nameOf(assignment string) string {
+	name, _, _ := strings.Cut(assignment, "=")
+	return name
+}
+
+// takes reports whether the stack declares the parameter of NAME or NAME=VALUE, or all those of file://FILE.
+func (m *Member) takes(arg string) bool {
+	var declared []string
+	if m.Saved != nil {
+		declared = m.Saved.Template.Parameters.Keys()
+	} else if t := m.template(); t != nil {
+		declared = lists.Map(t.Parameters(), func(p template.Parameter) string { return p.Name })
+	}
+	set, err := params.Parse([]string{arg})
+	for name := range set {
+		if !slices.Contains(declared, name) {
+			return false
+		}
+	}
+	return err == nil || slices.Contains(declared, arg) || params.IsArgument(arg) // planning explains a bad value
+}
+
+// hasResource reports whether a logical ID or a name fits the stack's saved plan, or else its template or its records.
+func (a *App) hasResource(ctx context.Context, m *Member, typed string) bool {
+	if m.Saved != nil {
+		return knows(m.Saved.Names(), typed)
+	}
+	if t := m.template(); t != nil {
+		if m.names == nil {
+			m.names = a.templateNames(m)
+		}
+		if t.Line(typed) > 0 || knows(m.names, typed) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(a.named(ctx, m.Name), func(stack record.StackID) bool {
+		state, _ := a.Records(ctx, stack) // the plan reports an unreadable stack
+		return m.checkScope(stack.Scope) == nil && knows(record.Names(state.Records), typed)
+	})
+}
+
+func knows(table *names.Table, typed string) bool {
+	return len(table.Lookup(typed))+len(table.Under(typed)) > 0
+}
+
+// templateNames is nil for a template with problems, which planning reports.
+func (a *App) templateNames(m *Member) *names.Table {
+	in := a.offlineBinding(&target{name: m.Name, cdk: m.Request.CDK, template: m.template()})
+	in.MayLackParameters = true
+	g, err := m.template().Bind(in)
+	if err != nil {
+		return nil
+	}
+	return plan.TemplateNames(g)
+}
+
+// recorded returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
+func (a *App) recorded(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
+	ids, err := a.StackIDs(ctx)
+	if err != nil {
+		return id, false, err
+	}
+	if local := (record.StackID{Name: m.Name, Scope: a.localScope()}); m.Request.CDK == nil && slices.Contains(ids, local) {
+		return local, true, nil
+	}
+	if _, id, err = a.locate(ctx, m.Name, m.region(), a.Types.anyCloudType()); err != nil {
+		return id, false, err
+	}
+	return id, slices.Contains(ids, id), m.checkScope(id.Scope)
+}

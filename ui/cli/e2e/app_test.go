@@ -1,0 +1,34 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+)
+
+// twoStacks writes a project in which api imports from data, and both have a resource called Logs.
+func twoStacks(t *testing.T) *world {
+	w := newWorld(t).enter()
+	t.Chdir(w.dir)
+	w.file("reclaim.yaml", "stacks: {api: {template: api.yaml}, data: {template: data.yaml}}")
+	w.file("data.yaml", `
+Resources: {Logs: {Type: AWS::Logs::LogGroup}, Topic: {Type: AWS::SNS::Topic}}
+Outputs: {Topic: {Value: !Ref Topic, Export: {Name: topic}}}`)
+	w.file("api.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {Tags: [{Key: from, Value: !ImportValue topic}]}}}")
+	return w
+}
+
+func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
+	w := twoStacks(t)
+	w.answering("no", 1, "deploy")
+	if w.changes() > 0 {
+		t.Fatal("a change was sent without an approval")
+	}
+	code, out, asked := person(t, w.dir, []string{"yes"}, "deploy")
+	if code != 0 || strings.Count(asked, "Apply 3 changes?") != 1 || w.sent("CreateLogGroup") != 2 {
+		t.Fatalf("exit %d after %d creates\n%s%s", code, w.sent("CreateLogGroup"), out, asked)
+	}
+	w.answering("3 api:Logs Logs", 4, "destroy", "reclaim.yaml")
+	if deletes := w.sent("DeleteLogGroup"); deletes != 1 {
+		t.Errorf("%d log groups were deleted, want only the one that was named with its stack", deletes)
+	}
+}

@@ -1,0 +1,248 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
+	"reclaim/ui/text/describe"
+)
+
+// planRollout plans an app's stacks, and asks for what they lack. It returns the rollout even if some could not be planned.
+func (s *session) planRollout(ctx context.Context, stacks *app.Selection) (*app.Rollout, error) {
+	return asking(ctx, s, func() (*app.Rollout, error) {
+		r := s.app.PlanRollout(ctx, stacks)
+		return r, r.Err()
+	})
+}
+
+// changeApp plans, shows, approves and runs all stacks as one. Stacks that can be planned only after others have run get a
+// further round, with its own review.
+func (s *session) changeApp(ctx context.Context, sel *selection, makePlans func(*app.Selection) (*app.Rollout, error)) error {
+	defer s.endStacks(sel)
+	for todo := sel.Selection; todo != nil; {
+		r, err := makePlans(todo)
+		if err != nil {
+			return s.reportUnplanned(sel, err)
+		}
+		if todo, err = s.applyRollout(ctx, sel, r, sel.File != "" && s.opt.yes); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// reportUnplanned gives each stack that could not be planned its reply. It returns an error that is of no stack.
+func (s *session) reportUnplanned(sel *selection, err error) error {
+	unplanned, ok := errors.AsType[*app.UnplannedError](err)
+	if !ok {
+		return err
+	}
+	for _, step := range unplanned.Steps {
+		s.forStack(sel, step.Member, func() error { return step.Err })
+	}
+	return nil
+}
+
+// resuming repeats makePlans after taking each dead run's lock that stops it.
+func (s *session) resuming(ctx context.Context, finish bool, makePlans func() (*app.Rollout, error)) (*app.Rollout, error) {
+	for taken := ""; ; {
+		r, err := makePlans()
+		locked, ok := errors.AsType[*app.LockedError](err)
+		if !ok || locked.Lock.Execution == taken {
+			return r, err
+		}
+		if resumeErr := s.resume(ctx, locked, finish); errors.Is(resumeErr, locked) {
+			return r, err
+		} else if resumeErr != nil {
+			return r, resumeErr
+		}
+		taken = locked.Lock.Execution
+	}
+}
+
+// applyRollout is apply for several stacks. It runs them one at a time until one does not end well,
+// and returns those that need a new plan first, or nil.
+func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (*app.Selection, error) {
+	if err := s.checkScopes(r); err != nil {
+		return nil, err
+	}
+	if err := s.app.CheckAssets(ctx, r); err != nil {
+		return nil, err
+	}
+	if only := r.Steps[0]; len(r.Steps) == 1 && !only.OnlyPlanned {
+		s.forStack(sel, only.Member, func() error { return s.apply(ctx, only.Change, reviewed) })
+		return nil, nil
+	}
+	proposals, err := s.approveRollout(ctx, sel, r, reviewed)
+	if err != nil {
+		for _, step := range r.Planned() { // a script reads from the plans what is to approve
+			s.forStack(sel, step.Member, func() error {
+				s.rep.stack = step.Change.Plan.Stack.String()
+				s.rep.result = step.Change.Plan
+				return nil
+			})
+		}
+		return nil, err
+	}
+	for i, step := range r.Steps {
+		switch outdated, err := s.app.NeedsNewPlan(ctx, step); {
+		case err != nil:
+			return nil, err
+		case outdated:
+			s.note("%s reads values that have only now been deployed, so it is planned now", step.Path)
+			return r.Rest(step), nil
+		}
+		exit := s.forStack(sel, step.Member, func() error { return s.runStep(ctx, step, proposals[step]) })
+		if exit != deploy.ExitDone && i+1 < len(r.Steps) {
+			return nil, s.stopRollout(sel, r, exit, r.Steps[i+1])
+		}
+	}
+	return nil, nil
+}
+
+// approveRollout shows all plans as one list and asks once. It is the last point before anything of an app is sent.
+func (s *session) approveRollout(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (map[*app.Step]*proposal, error) {
+	proposals := map[*app.Step]*proposal{}
+	var parts plan.Bundle
+	for _, step := range r.Planned() {
+		err := s.withFlagsOf(sel, step.Member, func() (err error) {
+			proposals[step], err = s.propose(ctx, step.Change)
+			return err
+		})
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", step.Path, err)
+		}
+		parts = append(parts, plan.Entry{Path: step.Path, Plan: proposals[step].part})
+	}
+	merged := parts.Merged()
+	if !merged.HasChanges() {
+		return proposals, nil
+	}
+	grants := deploy.Grants{}
+	for i, step := range r.Planned() {
+		for id, given := range proposals[step].grants {
+			grants[parts.Qualify(parts[i], id)] = given
+		}
+	}
+	s.previewRollout(ctx, r, proposals, reviewed)
+	s.names = merged.Names()
+	if err := s.approve(ctx, merged, grants); err != nil {
+		return nil, err
+	}
+	for i, step := range r.Planned() { // take back the answers
+		for _, it := range parts[i].Plan.Items {
+			if given := grants[parts.Qualify(parts[i], it.ID)]; given != nil {
+				proposals[step].grants[it.ID] = given
+			}
+		}
+	}
+	return proposals, nil
+}
+
+func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals map[*app.Step]*proposal, reviewed bool) {
+	var parts plan.Bundle
+	for _, step := range r.Planned() {
+		part := *proposals[step].part
+		part.Outputs = nil // each run ends with them
+		parts = append(parts, plan.Entry{Path: step.Path, Plan: &part})
+	}
+	shown := rolloutOf(r, parts)
+	if reviewed {
+		s.rep.text += s.page().RolloutHead(shown)
+	} else {
+		s.rep.text += s.page().Rollout(shown, nil)
+	}
+	var warnings []string
+	for _, step := range r.Planned() {
+		p := proposals[step]
+		if s.opt.RollbackOnFailure && p.part.HasChanges() {
+			s.printf("\nin %s:", step.Path)
+			s.rep.text += s.page().OnFailure(p.part, s.Types.Data, p.request.AllowDataLoss)
+		}
+		if warning := s.app.CredentialsWarning(ctx, p.change, p.grants.Approvals(p.part)); warning != "" {
+			warnings = append(warnings, warning)
+		}
+	}
+	s.rep.text += "\n"
+	for _, warning := range slices.Compact(warnings) {
+		s.note("%s", warning)
+	}
+}
+
+// runStep runs one stack of an approved rollout. If the user's answers leave nothing of it, the others go on without it.
+func (s *session) runStep(ctx context.Context, step *app.Step, p *proposal) error {
+	s.rep.stack = p.part.Stack.String()
+	s.names = p.change.Plan.Names()
+	switch {
+	case step.OnlyPlanned:
+		_, err := s.removeIfOnlyPlanned(ctx, p.part.Stack)
+		return err
+	case !p.part.HasChanges():
+		s.rep.text += s.page().NotBegun(p.part)
+	case !p.grants.CoversAny(p.part) || p.grants.OnlyLetsGo(p.part):
+		s.rep.result = p.change.Plan
+		if s.opt.yes {
+			return app.Blocked("none of the changes of %s is approved", step.Path)
+		}
+		s.note("%s is left out: none of its changes is approved", step.Path)
+		return nil
+	}
+	return s.run(ctx, p)
+}
+
+// stopRollout names the stacks that did not start, and the command that goes on.
+func (s *session) stopRollout(sel *selection, r *app.Rollout, exit int, next *app.Step) error {
+	if sel.File == "" { // a saved plan is stale by now
+		sel.result.Next = []string{s.app.RolloutCommand(r, "")}
+		s.printf("for the whole app: %s", sel.result.Next[0])
+	}
+	return notStarted(exit, r.Rest(next).Members)
+}
+
+// checkScopes checks --scope for all stacks before the first is changed.
+func (s *session) checkScopes(r *app.Rollout) error {
+	var needed []string
+	covered := true
+	for _, step := range r.Planned() {
+		scope := step.Change.Plan.Stack.Scope
+		if scope.IsLocal() && len(r.Steps) > 1 {
+			continue
+		}
+		covered = covered && s.checkScope(scope) == nil
+		if !slices.Contains(needed, scope.String()) {
+			needed = append(needed, scope.String())
+		}
+	}
+	list := strings.Join(needed, ",")
+	switch {
+	case !covered:
+		return fmt.Errorf("--scope says %s, but the stacks go to %s. Nothing was changed", s.app.Scope, list)
+	case s.app.Scope == "" && !s.interactive() && len(needed) > 1 && s.opt.yes:
+		return noTerminal("--scope " + list)
+	case s.app.Scope == "" && !s.interactive() && len(needed) > 1 && r.Bundle().Merged().HasChanges():
+		return noTerminal("--yes --scope " + list)
+	}
+	return nil
+}
+
+// rolloutOf describes a rollout with the given parts of its plans.
+func rolloutOf(r *app.Rollout, shown plan.Bundle) describe.Rollout {
+	d := describe.Rollout{Plans: shown, OnlyOutputs: map[string]bool{}}
+	for _, step := range r.Steps {
+		switch {
+		case step.Deferred:
+			d.Deferred = append(d.Deferred, step.Path)
+		case step.Change == nil:
+			d.Failed = append(d.Failed, step.Path)
+		case step.Change.OnlyOutputs:
+			d.OnlyOutputs[step.Path] = true
+		}
+	}
+	return d
+}

@@ -1,0 +1,111 @@
+package text
+
+import (
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+)
+
+// Rollout shows the plans of an app as one list, with a heading for each stack and one total. next are the commands to suggest.
+func (pg Page) Rollout(r describe.Rollout, next []string) string {
+	w := pg.open()
+	w.notes(r.Notes())
+	reviews, whole := reviewsOf(r)
+	for i, e := range r.Plans {
+		w.blank()
+		w.line(bold, w.sign("== ", "stack ")+e.Path, "  "+e.Plan.Stack.String()+"  plan "+words.Short(e.Plan.Fingerprint))
+		w.rolloutCounts(e.Plan)
+		w.para(0, plain, when(r.OnlyOutputs[e.Path], onlyOutputs))
+		w.planBody(reviews[i])
+	}
+	pg.OnlyOutputs = len(r.OnlyOutputs) > 0
+	w.section(plain, "In "+words.Count(len(r.Plans), "stack")+": "+pg.total(whole)+withoutPlan(r))
+	w.next(next)
+	return pg.RolloutHead(r) + w.String()
+}
+
+// reviewsOf returns the review of each stack, and one that has only the totals.
+func reviewsOf(r describe.Rollout) (reviews []review, whole review) {
+	whole.Review = &describe.Review{Plan: r.Plans.Merged()}
+	for _, e := range r.Plans {
+		p := *e.Plan
+		p.Notes = r.OwnNotes(e.Plan)
+		own := newReview(&p)
+		reviews = append(reviews, own)
+		whole.Size = whole.Size.Plus(own.Size)
+		whole.withYes.Ready = append(whole.withYes.Ready, own.withYes.Ready...)
+	}
+	return reviews, whole
+}
+
+func withoutPlan(r describe.Rollout) string {
+	n := len(r.Failed) + len(r.Deferred)
+	return when(n > 0, " "+words.Plural(n, "more has", "more have")+" no plan.")
+}
+
+// RolloutHead shows the heading, the parameters and the counts of an app's plans.
+func (pg Page) RolloutHead(r describe.Rollout) string {
+	w := pg.open()
+	merged := r.Plans.Merged()
+	w.line(bold, words.Join("  ", "plan "+words.Short(r.Plans.Fingerprint()), r.Count(), string(merged.Verb)))
+	for i, line := range r.Parameters() {
+		w.facts(0, 11).add(when(i == 0, "parameters"), line)
+	}
+	w.rolloutCounts(merged)
+	return w.String()
+}
+
+func (w *page) rolloutCounts(p *plan.Plan) {
+	counts := countActions(p, func(a action.Kind, count string) string {
+		return w.paint(actionTones[a], w.sign(describe.Sign(&plan.Item{Action: a})+" ", "")+count)
+	})
+	if len(counts) > 0 {
+		w.write(strings.Join(counts, w.sign("  ", ", ")))
+	}
+}
+
+// stackOverhead is about what a stack's headings take in a pull request once its lists have no more room.
+const stackOverhead = 1_000
+
+// RolloutMarkdown is Rollout for a pull request. all returns the command that lists the whole of one plan.
+// Each stack that changes gets an equal share of the room, so that one's details cannot crowd out another's losses.
+func (pg Page) RolloutMarkdown(r describe.Rollout, next []string, all func(*plan.Plan) string) string {
+	m := &markdown{}
+	reviews, whole := reviewsOf(r)
+	m.linef("### reclaim %s: %s\n\n%s", inert(string(whole.Plan.Verb)), r.Count(), markdownCounts(whole))
+	for _, line := range r.Parameters() {
+		m.linef("\nparameters of %s", code(line))
+	}
+	for _, note := range r.Notes() {
+		m.linef("\n> note: %s", code(note))
+	}
+	var unchanged []string
+	var changed []int
+	for i, e := range r.Plans {
+		if quiet := e.Plan.Unchanged() && !r.OnlyOutputs[e.Path] && e.Plan.CountOutside()+len(reviews[i].Plan.Notes) == 0; quiet {
+			unchanged = append(unchanged, e.Path)
+		} else {
+			changed = append(changed, i)
+		}
+	}
+	if len(unchanged) > 0 {
+		m.linef("\nNo changes in %s.", code(strings.Join(unchanged, ", ")))
+	}
+	for n, i := range changed {
+		e, left := r.Plans[i], len(changed)-n
+		room := markdownBytes - markdownTail - m.b.Len()
+		m.reserved = room - room/left + stackOverhead
+		m.all = all(e.Plan)
+		m.linef("\n---\n\n### %s\n\n%s\n\n%s", code(e.Path), code(e.Plan.Stack.String()), markdownCounts(reviews[i]))
+		if r.OnlyOutputs[e.Path] {
+			m.linef("\n**%s**", onlyOutputs)
+		}
+		m.body(reviews[i])
+	}
+	m.next(next)
+	m.linef("\nplan %s", code(words.Short(r.Plans.Fingerprint())))
+	return m.b.String()
+}
