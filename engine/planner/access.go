@@ -188,10 +188,12 @@ func (m *maker) relateAccess(items []plan.Item) {
 	exposure.SettleMoves(all)
 }
 
-// isNew reports whether the plan is the first to bring a resource into being.
+// isNew reports whether the plan brings a resource into being, or finishes the create that an earlier run began.
 func (m *maker) isNew(id string) bool {
 	it := m.items[id]
-	return it != nil && it.Action != action.Adopt && m.state.Current(id) == nil
+	r := m.state.Current(id)
+	neverMade := r == nil || (r.Status == record.Creating && r.Gen == 1)
+	return it != nil && it.Action != action.Adopt && neverMade
 }
 
 // guardedBy maps each resource to those that use it and are no rules of a firewall themselves.

@@ -27,6 +27,7 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 			if by := m.declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
 				why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
 				f.Outside = false
+				f.Folded = true // it is compared as a part of that resource
 				f.Code = why.Code
 				f.Reason = why.String()
 			}

@@ -92,19 +92,25 @@ func (m *markdown) access(p *plan.Plan) {
 const accessRows = 30
 
 func (m *markdown) accessTable(section describe.AccessSection) {
-	shown := section.Lines[:min(len(section.Lines), accessRows)]
-	list(m, "**"+section.Title+"**\n\n| | resource | what | reach |\n|---|---|---|---|", shown, func(l describe.AccessLine) {
-		reach := code(cmp.Or(words.Join(" ", l.Reach, l.Note), "-"))
-		for _, d := range l.Details {
-			reach += "<br>" + d.Label + " " + code(d.Text)
+	m.linef("\n**%s**\n\n| | resource | what | reach |\n|---|---|---|---|", section.Title)
+	for i, l := range section.Lines {
+		row := accessTableRow(l)
+		if i == accessRows || m.b.Len()+len(row) > markdownBytes-markdownTail {
+			m.linef("\nand %d more: %s lists them", len(section.Lines)-i, code(m.all))
+			return
 		}
-		effect := l.EffectWord()
-		if l.Opens {
-			effect = "**" + effect + "**"
-		}
-		m.linef("| %s | %s | %s | %s |", effect, code(l.Subject), code(l.What), reach)
-	})
-	if more := len(section.Lines) - len(shown); more > 0 {
-		m.linef("\nand %d more: %s lists them", more, code(m.all))
+		m.linef("%s", row)
 	}
+}
+
+func accessTableRow(l describe.AccessLine) string {
+	effect := l.EffectWord()
+	if l.Opens {
+		effect = "**" + effect + "**"
+	}
+	reach := code(cmp.Or(words.Join(" ", l.Reach, l.Note), "-"))
+	for _, d := range l.Details {
+		reach += "<br>" + d.Label + " " + code(d.Text)
+	}
+	return "| " + effect + " | " + code(l.Subject) + " | " + code(l.What) + " | " + reach + " |"
 }

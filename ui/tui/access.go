@@ -31,7 +31,7 @@ func (m *model) accessKey(p *plan.Plan, goTo func(*plan.Item)) widget.Key {
 
 func (m *model) openAccess(p *plan.Plan, goTo func(*plan.Item)) {
 	s := &accessScreen{overlay: m.newOverlay(nil), plan: p, nameOf: p.Names().Of, goTo: goTo}
-	s.command = s.below.base().command
+	s.command = m.app.Line("show", words.Short(p.Fingerprint), "--all")
 	sheet := describe.Access(p, s.nameOf)
 	s.counts = sheet.Counts
 	var rows []widget.Row
@@ -96,6 +96,6 @@ func (s *accessScreen) keys() widget.Keys {
 }
 
 func (s *accessScreen) copyMarkdown() {
-	s.do(tea.SetClipboard(text.AccessMarkdown(s.plan, s.app.Line("show", words.Short(s.plan.Fingerprint), "--all"))))
+	s.do(tea.SetClipboard(text.AccessMarkdown(s.plan, s.command)))
 	s.tell("Copied the sheet as Markdown.")
 }

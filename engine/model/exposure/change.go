@@ -7,6 +7,7 @@ package exposure
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
@@ -97,7 +98,8 @@ func SettleMoves(changes []*Change) {
 	for _, alike := range lists.GroupBy(changes, (*Change).key) {
 		goes := slices.ContainsFunc(alike, func(c *Change) bool { return c.Removed })
 		comes := slices.ContainsFunc(alike, func(c *Change) bool { return !c.Removed })
-		if !goes || !comes {
+		mayDiffer := strings.Contains(alike[0].key(), secret)
+		if !goes || !comes || mayDiffer {
 			continue
 		}
 		for _, c := range alike {

@@ -98,13 +98,16 @@ func texts(v value.Value) []string {
 	return out
 }
 
+// secret is what a Change has in the place of one.
+const secret = "(secret)"
+
 var hashedSecret = regexp.MustCompile(`\(secret [^)]*\)`)
 
 // hidden reports whether a text stands for a value that cannot be seen.
 func hidden(text string) bool { return hashedSecret.MatchString(text) || mention.MatchString(text) }
 
 func withoutHashes(c Change) Change {
-	strip := func(text string) string { return hashedSecret.ReplaceAllString(text, "(secret)") }
+	strip := func(text string) string { return hashedSecret.ReplaceAllString(text, secret) }
 	for _, text := range []*string{&c.Subject, &c.Condition, &c.Ports, &c.Peer, &c.Old, &c.New, &c.Note} {
 		*text = strip(*text)
 	}

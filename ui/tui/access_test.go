@@ -1,0 +1,25 @@
+package tui
+
+import (
+	"testing"
+
+	"reclaim/engine/enginetest/library"
+)
+
+func TestTheSheetOfAccessLeadsToEachResource(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		w.release(library.Mixed)
+		u := w.open("").press("P").press("a").picture("access", [2]int{200, 50})
+		u.size(120, 35).sees("in tcp 5432 from EVERYONE", "guards", "on EVERYTHING", "on Reservations", "on Waitlist")
+		u.press("y").sees("Copied the sheet")
+		u.on("ChargeFine/ServiceRole").press("enter").sees(">[x] ~ ChargeFine/ServiceRole/DefaultPolicy").sent()
+	})
+}
+
+func TestAnEmptySheetClaimsNothing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 14))
+		w.open("shop.yaml").press("a").sees("does not prove that nothing gets wider").refused("enter")
+	})
+}
