@@ -51,7 +51,7 @@ func (pg Page) Resources(d *app.Deployed) string {
 		if standing := describe.StandingOf(r); standing != describe.AsDeployed {
 			w.para(2, standingTones[standing], w.spoken(describe.DeployedRow(r, d.Names)))
 		}
-		w.sections(2, describe.DeployedSettings(r, pg.All)...)
+		w.sections(2, describe.DeployedSettings(r, d.Names, pg.All)...)
 		w.sections(2, describe.DeployedUses(r, d.Names)...)
 		w.sections(2, describe.DeployedHistory(r.History, words.Stamp)...)
 	}

@@ -24,6 +24,7 @@ type deployedScreen struct {
 	histories map[string][]app.Touch
 	tab       int // an index into deployedTabs
 	flat      bool
+	drifted   bool
 }
 
 // A resourceNode is a resource, or a fold of several.
@@ -60,6 +61,7 @@ func (s *deployedScreen) checked() bool { return s.deployed != nil && !s.deploye
 func (s *deployedScreen) take(d *app.Deployed) {
 	s.uncover()
 	s.deployed = d
+	s.drifted = slices.ContainsFunc(d.Resources, func(r app.Resource) bool { return r.Drift != nil && r.Drift.Drifted() })
 	s.arrange()
 	read := func(ctx context.Context) (map[string][]app.Touch, error) { return s.app.Histories(ctx, s.stack) }
 	background(&s.view, read, func(histories map[string][]app.Touch, err error) {
@@ -174,6 +176,7 @@ func (s *deployedScreen) frame() widget.Frame {
 		f.Count = describe.DeployedSummary(d)
 		f.Status = dim(pick(s.checked(), "AWS read "+s.ago(d.CheckedAt), "from the store; AWS not read"))
 		f.Detail = s.detail()
+		f.ListFirst = s.drifted && s.canvas.Width >= widget.TwoPanes // the changes need the whole width
 	}
 	if r := s.selected(); r != nil {
 		args = append(args, s.deployed.Names.Typed(r.ID))

@@ -16,7 +16,7 @@ func TestWhatIsDeployedComesFromTheStoreAlone(t *testing.T) {
 		calls := len(w.cloud.Log())
 
 		u := w.open("").size(120, 40).press("enter").sees("71 resources", "AWS not read").seesNo("Subnet")
-		u.on("Lend").sees("Runtime", "nodejs22.x", "reclaim resources Library Lend")
+		u.on("Lend").picture("resources", tiny).size(120, 40).sees("Runtime", "nodejs22.x", "reclaim resources Library Lend")
 		u.press("]").sees("used by", "Api/Default/loans/GET", "Lend7E861951")
 		u.press("]").sees("UpdateFunctionCode", "ops on laptop")
 		u.press("c").sees("Copied: https://console.aws.amazon.com/")
@@ -32,7 +32,7 @@ func TestAReadOfAWSMarksTheSameRows(t *testing.T) {
 		w.deployLibrary()
 		u := w.open("").size(120, 40).press("d").sees("no drift", "--check").seesNo("CHANGED BY SOMEONE")
 		w.tamper()
-		u.press("d").sees("CHANGED BY SOMEONE 2", "+ in tcp 22 from EVERYONE")
+		u.press("d").sees("CHANGED BY SOMEONE 2", "+ in tcp 22 from EVERYONE").on("CatalogFirewall").picture("resources-drift", wide).size(120, 40)
 		u.on("Reserve").sees("600", "→ trial", "TOKEN", "?1").seesNo("hunter2")
 		u.press("enter").sees("hunter2").press("esc")
 

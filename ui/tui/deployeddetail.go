@@ -20,7 +20,7 @@ const labelsWidth = 24
 
 func (s *deployedScreen) tabSections(r *app.Resource, reveal bool) [][]describe.Topic {
 	return [][]describe.Topic{
-		describe.DeployedSettings(r, reveal),
+		describe.DeployedSettings(r, s.deployed.Names, reveal),
 		describe.DeployedUses(r, s.deployed.Names),
 		describe.DeployedHistory(s.histories[r.ID], s.clock),
 	}

@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/model/names"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -94,4 +95,12 @@ func (m *model) askName(title, cost, name string, then func()) {
 func nameToType(physical, id string) string {
 	hard := strings.ContainsFunc(physical, func(r rune) bool { return r <= ' ' || r > '~' })
 	return pick(physical != "" && len(physical) <= 32 && !hard, physical, id)
+}
+
+// nameToConfirm is what confirms a loss: the name that a person gave the resource in a CDK app, whose names in AWS are generated.
+func nameToConfirm(table *names.Table, id, physical string) string {
+	if table.Construct(id) != "" {
+		return table.Typed(id)
+	}
+	return nameToType(physical, table.Typed(id))
 }

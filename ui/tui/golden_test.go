@@ -16,7 +16,7 @@ import (
 )
 
 // manuals show screens, as text after a comment that names one or as a link to an SVG.
-var manuals = []string{"README.md", "docs/guide.md"}
+var manuals = []string{"README.md", "docs/guide.md", "docs/resources.md"}
 
 // picture compares the screen with testdata/screens and the manuals, and tries it at other sizes. RECLAIM_GOLDEN=1 writes the files.
 func (u *user) picture(name string, moreSizes ...[2]int) *user {
@@ -67,10 +67,14 @@ func (u *user) fits() {
 func (u *user) golden(file, got string) {
 	u.Helper()
 	path := filepath.Join(root, file)
+	want, err := os.ReadFile(path)
+	if err == nil && string(want) != got {
+		got = withRandomOf(string(want), got, u.generated())
+	}
 	if os.Getenv("RECLAIM_GOLDEN") == "1" {
 		u.must(os.WriteFile(path, []byte(got), 0o644))
+		return
 	}
-	want, err := os.ReadFile(path)
 	if diff := cmp.Diff(string(want), got); err != nil || diff != "" {
 		u.Errorf("%s differs; make screens writes it again: %v\n%s", file, err, diff)
 	}

@@ -61,3 +61,8 @@ func (w *world) tamper() {
 	}, nil)
 	time.Sleep(time.Hour)
 }
+
+// openLibrary opens the plan of the release that is checked out.
+func (w *world) openLibrary() *user {
+	return w.openWith(&app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+}

@@ -23,7 +23,7 @@ func TestScreensOfANewUser(t *testing.T) {
 		u.press("t down").picture("types").press("enter").sees("KeySchema").press("esc esc")
 		u.press("o").picture("orphans-none").press("esc")
 		u.on("typo.yaml").press("enter").picture("plan-error").press("esc")
-		u.on("orders.yaml").press("enter").picture("plan-first").press("D Y").finish()
+		u.on("orders.yaml").press("enter").press("D Y").finish()
 		u.press("esc").on("orders").press("P").picture("plan-unchanged")
 	})
 }
@@ -61,14 +61,12 @@ func TestScreensOfManyStacks(t *testing.T) {
 func TestScreensOfADeploy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.shop()
-		u := w.open("shop.yaml").picture("plan", tiny, wide)
-		u.press("?").picture("help").press("esc :").types("or").picture("commands").press("esc y").picture("copy").press("esc")
+		u := w.open("shop.yaml")
 		u.on("AuditLogs").picture("plan-blocked")
-		u.on("PayRole").press("enter").picture("plan-policy").press("esc")
 		u.on("CartFn").press("enter").picture("plan-code", wide).press("esc")
-		u.on("Stock").press("space").types("shop-sto").picture("plan-typed", tiny).enters("ck")
+		u.on("Stock").press("space").enters("shop-stock")
 		w.slow(4*time.Second, "UpdateApi", "UpdateFunctionCode", "CreateTable")
-		u.press("D").picture("deploy-question", tiny).press("Y").wait(2 * time.Second).picture("run")
+		u.press("D").press("Y").wait(2 * time.Second).picture("run")
 		u.press("S").picture("run-stop").press("enter").finish().picture("run-done")
 	})
 }

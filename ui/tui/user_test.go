@@ -27,10 +27,14 @@ type user struct {
 
 // open starts the UI, on the plan of a file unless that is "".
 func (w *world) open(file string) *user {
-	o := Options{Theme: "dark", Demo: func() *exec.Cmd { return exec.Command("true") }}
-	if file != "" {
-		o.Plan = &app.PlanRequest{Target: file}
+	if file == "" {
+		return w.openWith(nil)
 	}
+	return w.openWith(&app.PlanRequest{Target: file})
+}
+
+func (w *world) openWith(plan *app.PlanRequest) *user {
+	o := Options{Theme: "dark", Plan: plan, Demo: func() *exec.Cmd { return exec.Command("true") }}
 	m, err := newModel(w.Context(), w.as("dev"), o)
 	w.must(err)
 	u := &user{world: w, m: m, messages: make(chan tea.Msg), before: len(w.cloud.Log())}

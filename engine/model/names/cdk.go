@@ -3,7 +3,6 @@ package names
 import (
 	"crypto/md5"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -19,9 +18,6 @@ const (
 	resourceChild = "Resource"
 )
 
-// generatedID matches a logical ID with its hash. Deployments and function versions have a longer hash of their content behind it.
-var generatedID = regexp.MustCompile(`^(.+?)([0-9A-F]{8})(?:[0-9a-f]{32})?$`)
-
 // hasGeneratedID reports whether some hash has a letter. Digits alone may be a date, as in Backup20240101.
 func (t *Table) hasGeneratedID() bool {
 	return slices.ContainsFunc(t.ids, func(id string) bool {
@@ -30,11 +26,22 @@ func (t *Table) hasGeneratedID() bool {
 	})
 }
 
+// cutHash splits a logical ID before its hash. Deployments and function versions have a longer hash of their content behind that.
 func cutHash(id string) (rest, hash string) {
-	if match := generatedID.FindStringSubmatch(id); match != nil {
-		return match[1], match[2]
+	const contentHashLength = 32
+	rest = id
+	if endsIn(rest, contentHashLength, "0123456789abcdef") {
+		rest = rest[:len(rest)-contentHashLength]
 	}
-	return id, ""
+	if !endsIn(rest, hashLength, "0123456789ABCDEF") {
+		return id, ""
+	}
+	return rest[:len(rest)-hashLength], rest[len(rest)-hashLength:]
+}
+
+// endsIn reports whether a text has more than n characters, and the last n are among digits.
+func endsIn(text string, n int, digits string) bool {
+	return len(text) > n && strings.Trim(text[len(text)-n:], digits) == ""
 }
 
 // withoutHashes shortens a logical ID, and those of the nested stacks before it.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -48,15 +49,20 @@ func withEntries(sections ...Topic) []Topic {
 
 // DeployedSettings has what a read of AWS found, and then the settings and outputs in the store.
 // reveal also shows the values that others have set and that may be secrets.
-func DeployedSettings(r *app.Resource, reveal bool) []Topic {
+func DeployedSettings(r *app.Resource, table *names.Table, reveal bool) []Topic {
 	var sections []Topic
 	if r.Drift != nil {
 		fields := r.Drift.Fields
+		opened := Topic{Title: "OPENS ACCESS", Warns: true}
+		for _, c := range r.Drift.Access {
+			opened.add(string(c.Path), exposure.Named(accessSummary(c), table.Of))
+		}
 		managed := Topic{Title: "LEFT ALONE"}
 		for _, f := range Managed(fields) {
 			managed.add(string(f.Path), ManagedBy(f))
 		}
 		sections = []Topic{
+			opened,
 			changedSection("CHANGED: DEPLOYED → NOW", DriftChanges(fields)),
 			changedSection("SET OUTSIDE THE TEMPLATE", OutsideChanges(fields, reveal)),
 			uncomparedSection("BLOCKED", BlockedFields(fields), reveal),

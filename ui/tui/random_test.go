@@ -1,0 +1,102 @@
+package tui
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"reclaim/engine/model/record"
+)
+
+// The cloud and the planner choose IDs and the ends of names at random, and a screen cuts and wraps them anywhere. So a picture keeps
+// the ones of the run that drew it, and a later run may differ from it in just those.
+
+var alphanumeric = regexp.MustCompile(`[0-9A-Za-z]+`)
+
+// shortestRandom is the length from which a word is not found among the generated texts by chance.
+const shortestRandom = 5
+
+// generated returns a text that has all that was chosen at random in this world.
+func (w *world) generated() string {
+	texts := []string{asJSON(w.cloud.State())}
+	if w.store == nil {
+		return texts[0]
+	}
+	a := w.as("ops")
+	stacks, err := a.StackIDs(w.Context())
+	w.must(err)
+	for _, id := range stacks {
+		texts = append(texts, w.generatedFor(id))
+	}
+	return strings.Join(texts, "")
+}
+
+// generatedFor has the names that only a stack's plan or records know.
+func (w *world) generatedFor(id record.StackID) string {
+	a := w.as("ops")
+	state, _ := a.State(w.Context(), id) // some stories damage the store
+	last, _ := a.LastPlan(w.Context(), id)
+	return asJSON(state) + asJSON(last)
+}
+
+// withRandomOf returns a screen with the random words of an earlier picture, in each line that differs from it in nothing else.
+func withRandomOf(earlier, screen, generated string) string {
+	was, lines := strings.Split(earlier, "\n"), strings.Split(screen, "\n")
+	for i := range min(len(was), len(lines)) {
+		if differsAtRandom(was[i], lines[i], generated) {
+			lines[i] = was[i]
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func differsAtRandom(was, line, generated string) bool {
+	if len(was) != len(line) {
+		return false
+	}
+	patched := []byte(line)
+	for _, at := range alphanumeric.FindAllStringIndex(line, -1) {
+		old, word := was[at[0]:at[1]], line[at[0]:at[1]]
+		if old == word || !strings.Contains(generated, word) {
+			continue
+		}
+		ofAnotherRun := len(word) >= shortestRandom && !strings.Contains(generated, old)
+		if ofAnotherRun || isFragment(line[:at[0]], line[at[1]:]) {
+			copy(patched[at[0]:], old)
+		}
+	}
+	return string(patched) == was
+}
+
+// A word is a fragment if it continues a name up to a cut or the edge of its pane, or if a name continues from there.
+var (
+	beforeHead = regexp.MustCompile(`[-.:/|]$`)
+	afterHead  = regexp.MustCompile(`^(…|\s*(│|<|$))`)
+	beforeTail = regexp.MustCompile(`(…|(^|│|>)\s*)$`)
+	afterTail  = regexp.MustCompile(`^([-.:/|"]|\s*(│|<|$))`)
+)
+
+func isFragment(before, after string) bool {
+	head := beforeHead.MatchString(before) && afterHead.MatchString(after)
+	tail := beforeTail.MatchString(before) && afterTail.MatchString(after)
+	return head || tail
+}
+
+func TestAPictureMayDifferOnlyInWhatIsRandom(t *testing.T) {
+	const generated = `{"id": "sg-582b868d14", "Timeout": 600, "Handler": 3}`
+	for _, c := range []struct {
+		was, line string
+		same      bool
+	}{
+		{"group sg-0a1b2c3d4e open", "group sg-582b868d14 open", true},
+		{"group sg-0a… open", "group sg-58… open", true},
+		{"│   4e", "│   14", true},
+		{"group sg-0a1b2c3d4e shut", "group sg-582b868d14 open", false},
+		{"Handler 600", "Timeout 600", false},
+		{"4 resources", "3 resources", false},
+	} {
+		if got := differsAtRandom(c.was, c.line, generated); got != c.same {
+			t.Errorf("%q and %q: same is %v", c.was, c.line, got)
+		}
+	}
+}
