@@ -121,13 +121,30 @@ func (r *review) row(e *describe.Entry) widget.Row {
 	switch e.Kind {
 	case describe.OneResource:
 		row.Values = data.searchText
+		row.Text = spelledOut(e)
 	case describe.OneConstruct:
-		row.Type = fmt.Sprint(len(e.Items))
+		row.Wide = true
+		row.Type = ""
+		row.Text = fmt.Sprintf("%2d  %s", len(e.Items), e.Change)
 	case describe.Consequences:
+		row.Wide = true
 		row.Role = theme.Dim
 	}
 	row.Mark = "    " + data.sign()
 	return row
+}
+
+// spelledOut says in words that a resource comes or goes, where its row would only have a sign and a name.
+func spelledOut(e *describe.Entry) string {
+	switch meant := e.Items[0].Intended(); {
+	case meant == action.Create && e.Change == "new":
+		return "new " + e.Noun
+	case meant == action.Create:
+		return "new: " + e.Change
+	case meant == action.Delete && e.Class != describe.LosesData && e.Change != "deleted":
+		return "deleted: " + e.Change
+	}
+	return e.Change
 }
 
 func (p *planRow) sign() string { return (p.Sign + "  ")[:2] }
@@ -189,7 +206,7 @@ func (r *review) foldDetail(e *describe.Entry) widget.Detail {
 		d.Lead.Say(theme.Plain, fmt.Sprintf("All %d: %s", len(e.Items), e.Change))
 	case describe.OneConstruct:
 		d.Title += "   " + e.Noun
-		d.Lead.Say(theme.Plain, capital(e.Action())+": "+e.Change+".")
+		d.Lead.Say(theme.Plain, "To "+e.Action()+": "+e.Change+".")
 	case describe.Consequences:
 		d.Lead.Say(theme.Plain, "Not edited: they change only because they refer to the row above.")
 	}

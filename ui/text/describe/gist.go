@@ -1,22 +1,24 @@
 package describe
 
 import (
+	"slices"
 	"strings"
 
 	"reclaim/engine/plan"
 )
 
-// gistParams are the settings that say most about a new resource, in the order in which they read best: "postgres 16 db.t3.micro".
-// AWS gives them the same names in many types.
-var gistParams = []string{
-	"Engine", "EngineVersion", "DBInstanceClass", "InstanceType", "Runtime", "CidrBlock", "DestinationCidrBlock",
-	"HttpMethod", "PathPart", "RouteKey", "ScheduleExpression", "MetricName",
-}
+// These settings say most about a new resource, in the order in which they read best: "postgres 16 db.t3.micro". AWS gives them the
+// same names in many types.
+var (
+	// mainParams also speak for the construct that has the resource.
+	mainParams = []string{"Engine", "EngineVersion", "DBInstanceClass", "InstanceType", "Runtime", "CidrBlock", "ScheduleExpression"}
+	partParams = []string{"DestinationCidrBlock", "HttpMethod", "PathPart", "RouteKey", "MetricName"}
+)
 
-// gist returns the main settings of a resource that is created, or "".
-func gist(it *plan.Item) string {
+// gist returns some settings of a resource that is created, and the images of its containers.
+func gist(it *plan.Item, params ...[]string) string {
 	var parts []string
-	for _, name := range gistParams {
+	for _, name := range slices.Concat(params...) {
 		if text := it.Desired.Text(name); text != "" && isShort(text) {
 			parts = append(parts, text)
 		}

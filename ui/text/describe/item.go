@@ -69,7 +69,7 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 	case action.Noop:
 		return cmp.Or(name, "does not change")
 	case action.Create:
-		parts := []string{why, words.Join(", ", edits, gist(it), cmp.Or(name, it.Desired.Text("Name")))}
+		parts := []string{why, words.Join(", ", edits, gist(it, mainParams, partParams), chosenName(it))}
 		return cmp.Or(words.Join(": ", slices.Compact(parts)...), "new")
 	case action.Delete:
 		if loss != "" {
@@ -77,7 +77,7 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 		}
 		return cmp.Or(words.Join(": ", why, name), "deleted")
 	case action.Replace:
-		return words.Join(": ", cmp.Or(loss, "new one"), cmp.Or(edits, why, words.Settings(it.Cause)))
+		return words.Join(": ", cmp.Or(loss, "replaced"), cmp.Or(edits, why, words.Settings(it.Cause)))
 	}
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")
@@ -85,14 +85,23 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 	return cmp.Or(words.Join(": ", cmp.Or(loss, why), edits), otherwise)
 }
 
+// chosenName is the name that the template gives a new resource. One that was generated only repeats the logical ID.
+func chosenName(it *plan.Item) string {
+	if it.Name != "" {
+		return ""
+	}
+	return cmp.Or(it.Physical, it.Desired.Text("Name"))
+}
+
 // whyBlocked says in a few words why an item is blocked.
 func whyBlocked(it *plan.Item) string { return cmp.Or(it.Why.Row(), it.Detail) }
 
-// changesRow names an item's first changes: what it opens, then what else can hurt, then its own edits, and last what follows from others.
+// changesRow names an item's first changes: what forces a replacement, what it opens, what undoes drift, its other edits, and last what
+// follows from others.
 func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
-	var opened, urgent, edited, following []string
+	var forcing, urgent, edited, following []string
 	if row := AccessRow(it, names.Of); row != "" {
-		opened = append(opened, row)
+		urgent = append(urgent, row)
 	}
 	for _, c := range changes {
 		opens := func(a exposure.Change) bool { return a.Opens() && a.Path != "" && c.Field.Path.Overlaps(a.Path) }
@@ -104,12 +113,12 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 		case len(c.Field.Follows) > 0 || c.Field.Verdict == diff.Unknown:
 			following = append(following, row)
 		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
-			urgent = append(urgent, row)
+			forcing = append(forcing, row)
 		default:
 			edited = append(edited, row)
 		}
 	}
-	return words.Some(slices.Concat(opened, urgent, edited, following), 2)
+	return words.Some(slices.Concat(forcing, urgent, edited, following), 2)
 }
 
 // Sentences say what an item does and why. A loss comes first.

@@ -93,7 +93,7 @@ func (r *Review) constructSummary(parts []*Entry) string {
 			opened = AccessRow(e.Items[0], r.Names.Of)
 		}
 		if main == "" {
-			main = gist(e.Items[0])
+			main = gist(e.Items[0], mainParams)
 		}
 	}
 	byType := lists.GroupBy(parts, func(e *Entry) string { return e.Noun })
@@ -103,7 +103,9 @@ func (r *Review) constructSummary(parts []*Entry) string {
 		others = byType[1:]
 	}
 	slices.SortStableFunc(others, func(a, b []*Entry) int { return cmp.Compare(len(b), len(a)) })
-	counts := lists.Map(byType, func(same []*Entry) string { return words.Nouns(len(same), same[0].Items[0].Type) })
+	counts := lists.Map(byType, func(same []*Entry) string {
+		return strings.TrimPrefix(words.Nouns(len(same), same[0].Items[0].Type), "1 ")
+	})
 	return words.Join("; ", opened, main, strings.Join(counts, ", "))
 }
 

@@ -43,9 +43,20 @@ func template(b *testing.B, n int) (path string) {
 	return path
 }
 
-// review opens the plan of n resources, and returns a function that handles a key and draws.
-func review(b *testing.B, n int) func(tea.Msg) {
-	path := template(b, n)
+// constructs writes n files that all differ, with the paths of a CDK app: constructs of ten parts with ten files each.
+func constructs(b *testing.B, n int) (path string) {
+	text := []byte("Resources:\n")
+	for i := range n {
+		text = fmt.Appendf(text, "  File%05d: {Type: Std::FS::File, Properties: {Path: ./out/%05[1]d, Content: text %[1]d},", i)
+		text = fmt.Appendf(text, " Metadata: {\"aws:cdk:path\": site/Section%d/Page%d/File%d/Resource}}\n", i/100, i/10%10, i%10)
+	}
+	path = filepath.Join(b.TempDir(), "site.yaml")
+	must(b, os.WriteFile(path, text, 0o600))
+	return path
+}
+
+// review opens the plan of a template until its first picture, and returns a function that handles a key and draws.
+func review(b *testing.B, path string) func(tea.Msg) {
 	a := &app.App{Options: app.Options{StorePath: filepath.Join(b.TempDir(), "store")}, Env: app.Env{
 		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
 		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
@@ -91,35 +102,67 @@ func bubbles(n int) func(tea.Msg) {
 	return func(msg tea.Msg) { m, _ = m.Update(msg); m.View() }
 }
 
-func reportMedian(b *testing.B, times []time.Duration, name string) {
+func median(times []time.Duration) time.Duration {
 	slices.Sort(times)
-	b.ReportMetric(times[len(times)/2].Seconds()*1000, "ms/"+name)
+	return times[len(times)/2]
 }
 
-// BenchmarkKeyToFrame moves the cursor in plans of 100 and 10,000 rows. They take turns, so that a busy machine slows all alike.
+func reportMedian(b *testing.B, times []time.Duration, name string) {
+	b.ReportMetric(median(times).Seconds()*1000, "ms/"+name)
+}
+
+// BenchmarkKeyToFrame moves the cursor in plans of 100 and 10,000 rows, and in a tree of 5,000. They take turns, so that a busy machine
+// slows all alike.
 func BenchmarkKeyToFrame(b *testing.B) {
 	screens := map[string]func(tea.Msg){
-		"100": review(b, 100), "10000": review(b, 10_000), "bubbles-100": bubbles(100), "bubbles-10000": bubbles(10_000),
+		"100": review(b, template(b, 100)), "10000": review(b, template(b, 10_000)), "tree-5000": review(b, constructs(b, 5000)),
+		"bubbles-100": bubbles(100), "bubbles-10000": bubbles(10_000),
 	}
 	times := map[string][]time.Duration{}
+	measure := func(name, screen string, key rune) {
+		began := time.Now()
+		screens[screen](tea.KeyPressMsg{Code: key})
+		times[name] = append(times[name], time.Since(began))
+	}
 	for b.Loop() {
 		for i := range 300 {
-			for name, press := range screens {
-				began := time.Now()
-				press(tea.KeyPressMsg{Code: []rune{tea.KeyDown, tea.KeyUp}[i/50%2]})
-				times[name] = append(times[name], time.Since(began))
+			for name := range screens {
+				measure(name, name, []rune{tea.KeyDown, tea.KeyUp}[i/50%2])
 			}
 		}
 	}
+	for i := range 21 {
+		measure("fold-tree-5000", "tree-5000", []rune{tea.KeyRight, tea.KeyLeft}[i%2])
+	}
 	for range 21 {
-		began := time.Now()
-		screens["10000"](tea.KeyPressMsg{Code: tea.KeySpace})
-		times["tick-10000"] = append(times["tick-10000"], time.Since(began))
-		time.Sleep(100 * time.Millisecond) // for the save
+		for _, screen := range []string{"10000", "tree-5000"} {
+			measure("tick-"+screen, screen, tea.KeySpace)
+			time.Sleep(100 * time.Millisecond) // for the save
+		}
 	}
 	for name := range times {
 		reportMedian(b, times[name], name)
 	}
+	b.ReportMetric(float64(median(times["tree-5000"]))/float64(median(times["100"])), "tree/100")
+}
+
+// BenchmarkFirstPictureOfAPlan times planning 5,000 resources until their list is drawn, as rows and as a tree, in turns.
+func BenchmarkFirstPictureOfAPlan(b *testing.B) {
+	paths := map[string]string{"rows-5000": template(b, 5000), "tree-5000": constructs(b, 5000)}
+	times := map[string][]time.Duration{}
+	for b.Loop() {
+		for range 5 {
+			for name, path := range paths {
+				began := time.Now()
+				review(b, path)
+				times[name] = append(times[name], time.Since(began))
+			}
+		}
+	}
+	for name := range times {
+		reportMedian(b, times[name], name)
+	}
+	b.ReportMetric(float64(median(times["tree-5000"]))/float64(median(times["rows-5000"])), "tree/rows")
 }
 
 // start runs the program on a terminal until its output has the stack, and returns the output that follows.

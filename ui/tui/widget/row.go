@@ -13,6 +13,7 @@ type Row struct {
 	Mark       string
 	Name, Type string
 	Text       string
+	Wide       bool                 // the text also takes the column of types
 	Note       string               // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside                // at the right edge
 	Draw       func(width int) Line // replaces all that comes after the name; may be nil
@@ -78,22 +79,14 @@ func (c columns) wanted() int {
 
 // draw lays out a row that is no heading. branch stands before its name.
 func (c columns) draw(r *Row, branch string, width int) Line {
-	name := min(c.name, width*3/10)
-	if r.Mark == "" { // a list of plain names
-		name = min(c.name, width*6/10)
-	}
+	name, kind := c.share(r, width)
 	out := L(T(r.Role, " "+r.Mark+" "), T(theme.Dim, branch))
-	kind := min(c.kind, width/5)
-	forText := width - 3 - c.mark - name - kind - 2*columnGap
-	if width < typesFrom || (c.name > name && forText < min(c.text, usefulText)) {
-		kind = 0
-	}
 	name -= Width(branch)
-	if r.Note == "" && r.Draw == nil { // a long name takes what its own row can spare
-		spare := width - 1 - out.Width() - columnGap - Width(r.Text) - padded(Width(r.Aside.Short)) - padded(kind)
-		name = max(name, min(Width(r.Name), max(spare, width*2/5-Width(branch))))
+	if r.Note == "" && r.Draw == nil {
+		name = nameWidth(r, name, width-1-out.Width()-columnGap-padded(kind), width*2/5-Width(branch), kind == 0 && !r.Wide)
 	}
-	out = out.With(Cell(theme.Plain, CutMiddle(r.Name, max(name, 1)), max(name, 1)+columnGap))
+	name = max(name, 1)
+	out = out.With(Cell(theme.Plain, CutMiddle(r.Name, name), name+columnGap))
 	if r.Draw != nil {
 		return out.With(r.Draw(width - 1 - out.Width()).Spans...)
 	}
@@ -101,6 +94,33 @@ func (c columns) draw(r *Row, branch string, width int) Line {
 		out = out.With(Cell(theme.Dim, Cut(r.Type, kind), kind+columnGap))
 	}
 	return out.With(c.rest(r, width-1-out.Width())...)
+}
+
+// share returns the widths of the columns of names and types. Types are left out where long names and texts need the room.
+func (c columns) share(r *Row, width int) (name, kind int) {
+	name = min(c.name, width*3/10)
+	if r.Mark == "" { // a list of plain names
+		name = min(c.name, width*6/10)
+	}
+	kind = min(c.kind, width/5)
+	forText := width - 3 - c.mark - name - kind - 2*columnGap
+	if r.Wide || width < typesFrom || (c.name > name && forText < min(c.text, readableText)) {
+		kind = 0
+	}
+	return name, kind
+}
+
+// nameWidth lets a row leave the column of names where that keeps it whole. A long name takes what the text can spare, and at least
+// atLeast. In a tight list, a short name gives up its padding if the text then fits. room is for both.
+func nameWidth(r *Row, column, room, atLeast int, tight bool) int {
+	name, spare := Width(r.Name), room-Width(r.Text)-padded(Width(r.Aside.Short))
+	switch {
+	case name > column:
+		return max(column, min(name, max(spare, atLeast)))
+	case tight && spare >= name:
+		return min(column, spare)
+	}
+	return column
 }
 
 // rest lays out a row's text with its note or aside.

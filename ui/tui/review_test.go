@@ -1,0 +1,104 @@
+package tui
+
+import (
+	"html"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"reclaim/engine/app"
+	"reclaim/engine/enginetest/library"
+	"reclaim/ui/text"
+)
+
+// openLibrary starts the UI on the plan of the CDK app's main stack.
+func (w *world) openLibrary() *user {
+	u := w.open("")
+	u.m.openTemplate(app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+	u.run(u.m.flush())
+	return u.settle()
+}
+
+func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		w.release(library.Mixed)
+		w.openLibrary().size(80, 24).sees("6 edits",
+			"Catalog all rows lost", "Waitlist all items lost", "CatalogFirewall + in tcp 5432 from EVERYONE", "+ dynamodb:*",
+			"Search/Task replaced", "604800").
+			picture("review-edits", [2]int{200, 50})
+	})
+}
+
+func TestThePullRequestCommentStartsWithAllEdits(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		w.release(library.Mixed)
+		change, err := w.as("dev").Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+		w.must(err)
+		comment := html.UnescapeString(text.Page{}.Markdown(change.Plan, nil, ""))
+		top := strings.Join(strings.SplitN(comment, "\n", 30)[:29], "\n")
+		for _, want := range []string{"6 edits", "Catalog<", "Waitlist<", "tcp 5432 from EVERYONE", "dynamodb:*", "2.8.0", "604800"} {
+			if !strings.Contains(top, want) {
+				t.Errorf("no %q in\n%s", want, top)
+			}
+		}
+	})
+}
+
+func TestAFirstPlanFoldsByConstruct(t *testing.T) {
+	inWorld(t, func(w *world) {
+		library.Bootstrap(w, w.cloud)
+		w.release(library.First)
+		u := w.openLibrary().sees("71 to create", "▸ Catalog").seesNo("(itself)")
+		u.on("Catalog").press("right").sees("(itself)").picture("review-first")
+		u.press("space").sees("[ ] + ▾ Catalog", "[ ] + (itself)", "D would send")
+		u.on("(itself)").press("space").sees("[.] + ▾ Catalog")
+		u.press("T").seesNo("▸").press("/").enters("Catalog/Secret").sees("Catalog/Secret")
+	})
+}
+
+func TestAFoldOfDeletesIsTickedByItsCount(t *testing.T) {
+	inWorld(t, func(w *world) {
+		part := func(id string) string { return with(`Metadata: {"aws:cdk:path": shop/Team/`+id+`}`, role(id, "")) }
+		w.deploy("shop.yaml", part("Pay"), part("Cart"), role("Kept", ""))
+		w.write("shop.yaml", role("Kept", ""))
+		u := w.open("shop.yaml").on("Team").press("space").sees("0 of 2 ticked")
+		u.enters("2").sees("2 of 2 ticked").press("D Y").sent("DeleteRole", "DeleteRole")
+	})
+}
+
+func TestAClickSelectsARowAndASecondOneOpensIt(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
+		u := w.open("shop.yaml")
+		secondRow := tea.MouseClickMsg{Button: tea.MouseLeft, X: 10, Y: 4}
+		u.send(secondRow)
+		u.sees(">[x] + PayRole")
+		u.send(secondRow)
+		u.settle().sees("AWS::IAM::Role").seesNo("PayLogs")
+	})
+}
+
+func TestABlockedRowKeepsItsSignAndItsChange(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
+		w.deploy("shop.yaml", table("Stock", "id"))
+		w.write("shop.yaml", logs("AuditLogs", 14), with("DependsOn: AuditLogs", table("Stock", "sku")))
+		w.open("shop.yaml").size(160, 40).sees("! -+ Stock table all items lost: key id → sku", "waits for AuditLogs",
+			"! + AuditLogs log group new: /shop/audit the name is taken")
+	})
+}
+
+// S61
+func TestARoleIsLeftOutWithItsFunction(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
+		w.write("shop.yaml", role("Pay", costTag), function("Pay", 256, "pass"))
+		u := w.open("shop.yaml").on("PayFn").press("space").sees("1 of 2 ticked, D would send 0", "waits for PayFn")
+		u.press("U").on("PayFn").press("B").on("PayFn").press("space D").sees("Nothing can be sent yet")
+		u.on("PayRole").press("space").on("PayRole").press("space D").sees("SPLIT BY YOUR TICK 1 ~ PayRole goes without PayFn")
+		u.press("Y").sent("TagRole")
+	})
+}
