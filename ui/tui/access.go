@@ -23,10 +23,10 @@ type accessScreen struct {
 	goTo   func(*plan.Item) // shows the item in the list below
 }
 
-// accessKey opens the sheet from a screen that lists the plan.
-func (m *model) accessKey(p *plan.Plan, goTo func(*plan.Item)) widget.Key {
-	return widget.Key{Names: "a", Word: when(p.Any(func(it *plan.Item) bool { return len(it.Access) > 0 }), "access"),
-		Help: "all that changes access", Do: func() { m.openAccess(p, goTo) }}
+// accessKey opens the sheet of the plan under review.
+func (s *planScreen) accessKey() widget.Key {
+	return widget.Key{Names: "a", Word: when(s.changesAccess, "access"), Help: "all that changes access",
+		Do: func() { s.openAccess(s.plan, s.goTo) }}
 }
 
 func (m *model) openAccess(p *plan.Plan, goTo func(*plan.Item)) {

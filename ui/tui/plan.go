@@ -215,7 +215,7 @@ func (s *planScreen) keys() widget.Keys {
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
 	}, s.treeKeys(when(s.list.HasFolds(), "fold")), widget.Keys{
-		s.accessKey(s.plan, s.goTo),
+		s.accessKey(),
 		s.refreshKey(s.refresh),
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},

@@ -39,8 +39,9 @@ type review struct {
 	since      app.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
-	onlyOutputs bool        // no resource changes, but a deploy would save new outputs or parameters
-	preview     widget.Text // of what D would send
+	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
+	changesAccess bool
+	preview       widget.Text // of what D would send
 }
 
 func itemID(it *plan.Item) string { return it.ID }
@@ -73,6 +74,7 @@ func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.
 		rowOf: map[*describe.Entry]*planRow{}, users: map[string][]string{},
 		ticked: map[*plan.Item]bool{}, chosen: map[*plan.Item]bool{}, mayReplace: map[*plan.Item]bool{}, was: map[*plan.Item]string{},
 	}
+	r.changesAccess = p.Any(func(it *plan.Item) bool { return len(it.Access) > 0 })
 	r.records = map[string]*record.Record{}
 	for i := range records {
 		if records[i].Current() {
