@@ -12,14 +12,6 @@ import (
 	"reclaim/ui/text"
 )
 
-// openLibrary starts the UI on the plan of the CDK app's main stack.
-func (w *world) openLibrary() *user {
-	u := w.open("")
-	u.m.openTemplate(app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
-	u.run(u.m.flush())
-	return u.settle()
-}
-
 func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deployLibrary()
