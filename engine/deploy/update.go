@@ -90,9 +90,9 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if u.After == nil && impatient(ctx, obs) {
 		note = words.NotAwaited.With().String()
 	}
-	isNew := u.Own == diff.OwnsAll
+	isFirstEcho := u.Own == diff.OwnsAll || rec.Echo == nil
 	t.recordWrite(s, u)
-	t.warnOfRespelled(rec, s.Desired, u.After, func(param string) bool { return isNew || slices.Contains(u.written, param) })
+	t.warnOfRespelled(rec, s.Desired, u.After, func(param string) bool { return isFirstEcho || slices.Contains(u.written, param) })
 	rec.Output = t.env.Sealer.SealMap(output)
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // not every create returns it
