@@ -23,7 +23,7 @@ func (t *task) readAfterWrite(ctx context.Context, rec *record.Record, w *diff.W
 	ctx = resource.Needing(ctx, resource.Need{Param: w.Asked})
 	for n := 0; ; n++ {
 		w.After = t.readyObject(ctx, rec).Obs
-		awaited := w.Unmoved(diff.Lost)
+		awaited := slices.Concat(w.Unmoved(diff.Lost), w.UnmovedOutputs())
 		if n < keptPolls {
 			awaited = append(awaited, w.Unmoved(diff.Kept)...)
 		}

@@ -76,6 +76,25 @@ func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	return paths
 }
 
+// UnmovedOutputs returns the outputs that follow a written param which no read shows, and are as before. Only they can tell that
+// the read after the write is late: a launch template's version number, for example.
+func (w Write) UnmovedOutputs() (paths []value.Path) {
+	if w.After == nil {
+		return nil
+	}
+	for _, o := range w.Schema.Outputs {
+		movesIt := func(f Field) bool {
+			param := w.Schema.Param(f.Path.Top())
+			unread := param != nil && param.WriteOnly
+			return unread && f.Changes() && slices.ContainsFunc(o.Follows, f.Path.Overlaps)
+		}
+		if slices.ContainsFunc(w.Fields, movesIt) && value.Equal(w.Observed.Output[o.Name], w.After.Output[o.Name]) {
+			paths = append(paths, value.Path(o.Name))
+		}
+	}
+	return paths
+}
+
 // Echo returns the record's echo after the write. deployed are the params that the record will have.
 // It is nil if the type or the store cannot have one.
 func (w Write) Echo(deployed value.Map) *record.Echo {

@@ -43,6 +43,7 @@ var movements = map[string]map[string]movement{
 
 	"AWS::DynamoDB::GlobalTable": {"StreamArn": follows("StreamSpecification")},
 	"AWS::EC2::Instance":         {"PrivateIp": lasts, "PublicIp": publicAddress, "PublicDnsName": publicAddress},
+	"AWS::EC2::LaunchTemplate":   {"LatestVersionNumber": {unstable: true, follows: []value.Path{"LaunchTemplateData"}}},
 	"AWS::EC2::Subnet": {
 		"Ipv6CidrBlocks":          {follows: []value.Path{"Ipv6CidrBlock"}, filledBy: []string{"AWS::EC2::SubnetCidrBlock"}},
 		"NetworkAclAssociationId": {filledBy: []string{"AWS::EC2::SubnetNetworkAclAssociation"}},
