@@ -53,16 +53,17 @@ var rules = map[string][]string{
 		"engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words", "engine/model/exposure",
 	},
 	"engine/state": {"engine/model/...", "engine/words"},
+	"engine/move":  {"engine/plan", "engine/state", "engine/input/template", "engine/model/...", "engine/support/...", "engine/words"},
 	"engine/decide": {
 		"engine/plan", "engine/state", "engine/recovery", "engine/diff", "engine/input/template", "engine/model/...", "engine/support/...",
 		"engine/words",
 	},
 	"engine/planner": {
-		"engine/decide", "engine/plan", "engine/state", "engine/recovery", "engine/diff", "engine/input/template", "engine/input/cfn",
+		"engine/decide", "engine/move", "engine/plan", "engine/state", "engine/recovery", "engine/diff", "engine/input/template", "engine/input/cfn",
 		"engine/model/...", "engine/support/...", "engine/words",
 	},
 	"engine/deploy": {
-		"engine/planner", "engine/decide", "engine/state", "engine/support/lists", "engine/support/trace",
+		"engine/planner", "engine/decide", "engine/move", "engine/state", "engine/support/lists", "engine/support/trace",
 		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",
 		"engine/plan", "engine/model/event", "engine/support/schedule", "engine/support/crash", "engine/support/command", "engine/words",
 	},

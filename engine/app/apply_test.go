@@ -129,7 +129,7 @@ func TestTheRestOfAStoppedDestroyIsADestroy(t *testing.T) {
 func TestOneCleanUpAppliesEachKindOfAnswer(t *testing.T) { synctest.Test(t, cleanUp) }
 
 func cleanUp(t *testing.T) {
-	w, content := newWorld(t), "Resources:\n  Unused: {Type: AWS::Logs::LogGroup}\n"
+	w, content := newWorld(t), "Resources:\n  Unused: {Type: AWS::Logs::LogGroup, Properties: {RetentionInDays: 1}}\n"
 	rest := content
 	for _, id := range []string{"Back", "Away", "Alive"} {
 		content += "  " + id + ": {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain}\n"

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -59,7 +58,7 @@ func withoutRenamed(takeOver map[string]string, p *plan.Plan) map[string]string 
 	takeOver = maps.Clone(takeOver)
 	maps.DeleteFunc(takeOver, func(id, _ string) bool {
 		it := p.Item(id, 0)
-		return it != nil && it.Why.Has(words.RenamedFrom)
+		return it != nil && len(it.LooksMoved) > 0 && it.Action == action.Blocked
 	})
 	return takeOver
 }
@@ -95,8 +94,8 @@ func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
 	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
-		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(p.TakeOvers()), command.Each("--only", p.Selected),
-		a.regionArgs(p.Stack.Scope), a.cloudFormationArgs(p.Template.Expansions))
+		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(p.TakeOvers()), command.Each("--move", p.MoveValues()),
+		command.Each("--only", p.Selected), a.regionArgs(p.Stack.Scope), a.cloudFormationArgs(p.Template.Expansions))
 }
 
 // verbArgs run a plan that has no template.
@@ -149,8 +148,8 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 		part = c.Plan // it is already a part
 	}
 	next := a.recoverCommands(ctx, part)
-	if renames := a.renameCommands(ctx, c, part); renames != nil {
-		return append(next, renames...)
+	if moves, looksMoved := a.moveCommands(c, part); looksMoved {
+		return append(next, moves...)
 	}
 	if part.HasChanges() || c.OnlyOutputs {
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
@@ -164,32 +163,6 @@ func (a *App) recoverCommands(ctx context.Context, p *plan.Plan) []string {
 		return nil
 	}
 	return []string{a.Line("recover", a.ShortName(ctx, p.Stack))}
-}
-
-// renameCommands move resources to their new logical IDs, and deploy the rest. They are nil if nothing was renamed.
-func (a *App) renameCommands(ctx context.Context, c *Change, part *plan.Plan) (lines []string) {
-	takeOver, name := map[string]string{}, sync.OnceValue(func() string { return a.ShortName(ctx, part.Stack) })
-	for i := range c.Plan.Items {
-		if old := &c.Plan.Items[i]; old.RenamedTo() != "" && part.Item(old.RenamedTo(), 0) != nil {
-			lines, takeOver[old.RenamedTo()] = append(lines, a.ForgetCommand(name(), old)), old.Physical
-		}
-	}
-	if lines == nil {
-		return nil
-	}
-	args := c.args
-	if args == nil { // a saved plan is stale after the forget
-		args = a.planArgs(c.Plan)[1:]
-	}
-	return append(lines, a.lineAllowing(slices.Concat([]string{"deploy"}, args, takeOverArgs(takeOver)), part))
-}
-
-// ForgetCommand returns the command that drops an item's record. It does no I/O.
-func (a *App) ForgetCommand(stack string, it *plan.Item) string {
-	if it.Gen == 1 && it.Status != record.Retired { // the only version
-		return a.Line("state", "forget", stack, it.ID)
-	}
-	return a.Line("state", "forget", stack, it.ID, "--gen", strconv.Itoa(it.Gen))
 }
 
 // ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.

@@ -18,8 +18,8 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -147,6 +147,14 @@ func (a *App) namedByItems(scope resource.Scope, items []plan.Item, source strin
 	for _, it := range wanted {
 		ids[it.ID] = true
 	}
+	for i := range items {
+		switch it := &items[i]; {
+		case len(it.LooksMoved) > 0, it.MovesTo.ID != "":
+			ids[it.ID] = true
+		case it.MovedFrom.ID != "": // the plan may not have run yet
+			ids[it.MovedFrom.ID] = true
+		}
+	}
 	claim := func(typ string, key resource.Key) string {
 		if schema, ok := a.Types.Lookup(typ); ok && len(key) > 0 {
 			return schema.Claim(scope, key)
@@ -209,7 +217,7 @@ func (a *App) namedByGraph(ctx context.Context, id record.StackID, t *target, g 
 			return nil, words.OrphanSecret.With(secret.Args[0])
 		}
 	}
-	items, err := planner.Outline(ctx, w.cloud, g, state.Records)
+	items, err := move.Outline(ctx, move.Env{Cloud: w.cloud, Sealer: w.sealer}, move.Stack{ID: id, Graph: g, Records: state.Records})
 	return a.namedByItems(id.Scope, items, t.file), err
 }
 

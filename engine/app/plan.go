@@ -23,6 +23,7 @@ type PlanRequest struct {
 	Parameters   []string          // NAME=VALUE or file://FILE
 	Reset        []string          // parameters that go back to their defaults
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
+	Moves        []string          // the values of --move
 	Only         []string          // limit the plan to these resources and their dependencies
 	FailIfLocked bool              // return a *LockedError instead of planning
 	CDK          *assembly.Stack   // in place of Target and Stack
@@ -61,7 +62,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 		return nil, err
 	}
 	t.params.GiveExported(w.graph.Conceals)
-	c, err := a.planTemplate(ctx, w, t, planner.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
+	c, err := a.planTemplate(ctx, w, t, r.Moves, planner.Options{Adopt: r.TakeOver, Given: t.params.GivenArgs(w.graph.Parameters, absolute),
 		Kept: t.params.Kept, Reset: r.Reset, NamedByFile: t.namedByFile, Selected: r.Only})
 	if c != nil {
 		if ref := c.Plan.Template.App; ref != nil {
@@ -69,11 +70,20 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 			t.args[0] = relative(ref.Dir)
 		}
 		c.args = append(a.requestArgs(t, w.graph.Parameters, withoutRenamed(r.TakeOver, c.Plan)), command.Each("--only", c.Plan.Selected)...)
+		c.args = append(c.args, command.Each("--move", r.Moves)...)
+	}
+	if err == nil && r.FailIfLocked {
+		if err := a.checkMovesUnlocked(ctx, c.Plan); err != nil {
+			return nil, err
+		}
 	}
 	return c, err
 }
 
-func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, o planner.Options) (*Change, error) {
+func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves []string, o planner.Options) (*Change, error) {
+	if err := a.addMoveOptions(&o, w, t, moves); err != nil {
+		return nil, err
+	}
 	outdated, err := missingRuns(ctx, w.store, w.stack)
 	if err != nil {
 		return nil, err
@@ -132,6 +142,11 @@ func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 
 // ReplanTakingOver is Replan for a deploy, with more resources to take over: logical ID → physical ID.
 func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]string) (*Change, error) {
+	return a.replanDeploy(ctx, c, more, nil)
+}
+
+// replanDeploy makes a deploy's plan again, with more take-overs and moves.
+func (a *App) replanDeploy(ctx context.Context, c *Change, more map[string]string, moves []string) (*Change, error) {
 	p, set := c.Plan, c.Plan.SetParameters()
 	t, err := a.targetOfPlan(ctx, p, set)
 	if err == nil {
@@ -158,7 +173,8 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 	}
 	takeOver := p.TakeOvers()
 	maps.Copy(takeOver, more)
-	return a.planTemplate(ctx, w, t, planner.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
+	moves = append(p.MoveValues(), moves...)
+	return a.planTemplate(ctx, w, t, moves, planner.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
 		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected})
 }
 
@@ -201,6 +217,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 		return nil, fmt.Errorf("this stack has no known template. Next: %s", a.Line("plan", "FILE", "--stack", id.Name))
 	}
 	last.Selected = nil
+	last.Moves = nil
 	return a.Replan(ctx, &Change{Plan: a.inThisCheckout(last)})
 }
 

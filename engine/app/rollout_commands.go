@@ -17,7 +17,9 @@ func (a *App) NextAfterRollout(ctx context.Context, r *Rollout, file string) []s
 		next = append(next, a.recoverCommands(ctx, s.Change.Plan)...)
 		changes = changes || s.changes()
 	}
-	if changes && r.Err() == nil {
+	moves, looksMoved := moveArgs(plansOf(r.Planned())...)
+	onlyUserCanChoose := looksMoved && len(moves) == 0
+	if (changes || looksMoved) && !onlyUserCanChoose && r.Err() == nil {
 		next = append(next, a.RolloutCommand(r, file))
 	}
 	return next
@@ -26,6 +28,9 @@ func (a *App) NextAfterRollout(ctx context.Context, r *Rollout, file string) []s
 // RolloutCommand returns the command that runs a rollout, with the approvals that its plans need.
 // file is where its plans were written, or "".
 func (a *App) RolloutCommand(r *Rollout, file string) string {
+	if moves, looksMoved := moveArgs(plansOf(r.Planned())...); looksMoved { // a saved plan cannot get more moves
+		return a.Line(slices.Concat([]string{"deploy"}, a.rolloutArgs(r), moves)...)
+	}
 	merged := r.Selected().Merged()
 	args := []string{"deploy", "--plan", file}
 	if file == "" {
@@ -54,7 +59,7 @@ func (a *App) rolloutArgs(r *Rollout) []string {
 		r.each("--parameters", func(s *Step) []string { return s.Change.Plan.Template.Given }),
 		r.each("--reset-parameter", func(s *Step) []string { return s.Change.Plan.Template.Reset }),
 		r.each("--only", func(s *Step) []string { return s.Only }),
-		a.cloudFormationArgs(expansions), a.protectionArgs())
+		command.Each("--move", r.selection.moves), a.cloudFormationArgs(expansions), a.protectionArgs())
 }
 
 func (c *Change) conceals(text string) bool {

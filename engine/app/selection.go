@@ -39,6 +39,8 @@ type SelectRequest struct {
 	// These are as in PlanRequest, but a name may have STACK: before it.
 	Parameters, Reset, Only []string
 	TakeOver                map[string]string
+	// Moves go to every stack, since a move may concern two.
+	Moves []string
 }
 
 // A Selection is some stacks of an app, each after those that it is known to need.
@@ -48,6 +50,7 @@ type Selection struct {
 
 	args    []string // select them again on a command line, together with context
 	context []string
+	moves   []string
 }
 
 // A Member is one stack of an app.
@@ -118,7 +121,7 @@ func isBundle(args []string) bool { return len(args) == 1 && asset.IsBundleFile(
 // Select finds the stacks that a request names, and runs their CDK app if they have one. Ask NamesApp first.
 func (a *App) Select(ctx context.Context, r SelectRequest) (*Selection, error) {
 	file, _ := a.Project() // planning reports its problems
-	s := &Selection{args: slices.Concat(r.words(), exclusivelyArgs(r.Exclusively))}
+	s := &Selection{args: slices.Concat(r.words(), exclusivelyArgs(r.Exclusively)), moves: r.Moves}
 	var err error
 	switch listed := r.listed(file); {
 	case !isBundle(r.words()) && listed == nil:
@@ -222,6 +225,7 @@ func (a *App) distribute(ctx context.Context, s *Selection, r SelectRequest) err
 	for _, m := range s.Members {
 		m.Request.Parameters = given[m]
 		m.Request.Reset = reset[m]
+		m.Request.Moves = r.Moves
 		m.Only = only[m]
 		m.Request.TakeOver = map[string]string{}
 	}

@@ -34,6 +34,7 @@ type Status struct {
 	Notes       int
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
+	Moving      []record.Move // to and from other stacks, unfinished
 
 	HalfImported bool // CloudFormation has not let go yet
 	Removed      bool // its CDK app no longer has it
@@ -81,8 +82,9 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := a.lockOf(v, id)
 	notes, noteErr := v.Tombstones(id)
+	moving := record.Moving(notes)
 	notes, unconfirmed := record.SplitTombstones(notes)
-	s := Status{ID: id, Lock: lock, Unreadable: bad, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
+	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	for i := range records {
 		r := &records[i]
 		s.Counts[r.Status]++
@@ -188,6 +190,7 @@ func (a *App) replanArgs(v record.View, s *Status) []string {
 	}
 	s.Template = a.inThisCheckout(p).Template.Path
 	p.Template.Reset, p.Selected = nil, nil // these were for that run only
+	p.Moves = nil
 	return a.planArgs(p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, s.ID, it) }))
 }
 
@@ -202,7 +205,7 @@ func (a *App) nextAfterStatus(name string, s *Status) []string {
 		return []string{a.Line("state", "check")}
 	case s.Lock != nil:
 		return a.nextAfterLock(name, s.Lock)
-	case len(s.Uncertain) > 0:
+	case len(s.Uncertain) > 0, len(s.Moving) > 0:
 		return []string{a.Line("recover", name)}
 	case s.ResumeArgs != nil:
 		return []string{a.Line(s.ResumeArgs...)}

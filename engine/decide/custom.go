@@ -108,6 +108,8 @@ func (s Subject) decideCustom(it *plan.Item) {
 		s.planRecreate(it)
 	case s.Custom.Next.Type != "":
 		s.planCustomUpdate(it)
+	case s.justMoved():
+		it.Act(action.Update, plan.GrantChange, s.whereFrom())
 	case r.Status != record.Created || Policies{r.DeletionPolicy, r.UpdateReplacePolicy} != s.Policies ||
 		!slices.Equal(r.DependsOn, s.Refs) || !value.Equal(value.OfMap(s.Sealer.SealMap(r.Params)), value.OfMap(it.Desired)):
 		it.Act(action.Update, plan.GrantChange, words.CustomRecordOnly.With())

@@ -32,16 +32,25 @@ func (s Subject) noteIncomplete(it *plan.Item, why string) {
 	it.Also(words.HalfMadeAgain.With(command.Shell(flags...)))
 }
 
-// missingTags returns the ownership tags that a half-made object lacks, or nil if it has them or no call can add them.
+// missingTags returns the ownership tags that a half-made or moved object lacks, or nil if it has them or no call can add them.
 func (s Subject) missingTags(obs *resource.Observation) resource.Tags {
-	schema, r := s.Provider.Schema(), s.Record
-	if r == nil || r.Incomplete == "" || r.Intent == nil || obs.Owner == nil || obs.Owner[resource.TagNonce] == r.Intent.Nonce {
+	r := s.Record
+	halfMade := r != nil && r.Incomplete != "" && r.Intent != nil && obs.Owner[resource.TagNonce] != r.Intent.Nonce
+	switch {
+	case !halfMade && !s.justMoved(), !s.canRetag(obs):
 		return nil
+	case halfMade:
+		return recovery.Marks(s.stores[0], s.Stack, s.ID, r.Intent.Nonce)
 	}
-	if f := schema.Param(schema.TagParam); f == nil || f.Mode != resource.Mutable {
-		return nil
-	}
-	return recovery.Marks(s.stores[0], s.Stack, s.ID, r.Intent.Nonce)
+	// The one-time tag stays, so a moved object is provably yours throughout.
+	return resource.Tags{resource.TagStack: s.Stack.String(), resource.TagResource: s.ID}
+}
+
+// canRetag reports whether an object's tags were read and can be changed.
+func (s Subject) canRetag(obs *resource.Observation) bool {
+	schema := s.Provider.Schema()
+	tags := schema.Param(schema.TagParam)
+	return obs.Owner != nil && tags != nil && tags.Mode == resource.Mutable
 }
 
 // AsFound returns the sent params as a half-made object has them. They identify it until it is complete.

@@ -162,8 +162,10 @@ func (s *Subject) findTwins(ctx context.Context) error {
 }
 
 func (s *Subject) search(ctx context.Context) Look {
-	return Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
+	found := Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
 		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.sendsNext() && s.Record == nil, Memo: s.shared.memo})
+	s.hideMoved(&found)
+	return found
 }
 
 // conceal marks outputs that derive from sensitive params. A read alone cannot know that (S32).

@@ -93,6 +93,10 @@ func (s Subject) Annotate(r *record.Record) {
 	r.DeletionPolicy = s.Policies.Deletion
 	r.UpdateReplacePolicy = s.Policies.UpdateReplace
 	r.ToDelete = false // it is wanted again
+	r.TagsBehind = false
+	if s.Record != nil { // a new version must know of the moves too, or repeating one could swap two resources back
+		r.MovedFrom = s.Record.MovedFrom
+	}
 }
 
 // ForgetCommand is the command line that drops the subject's record.

@@ -58,11 +58,14 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 func (s Subject) chooseAction(it *plan.Item, calls []string) {
 	n, unknown := count(it.Fields, diff.Differs)+count(it.Fields, diff.Changed)+count(it.Fields, diff.Removed), count(it.Fields, diff.Unknown)
 	var changes words.Facts
-	if n > 0 || unknown == 0 {
+	if n > 0 || (unknown == 0 && !s.justMoved()) {
 		changes = append(changes, words.ChangesSettings.With(words.Plural(n, "setting", "settings")))
 	}
 	if unknown > 0 {
 		changes = append(changes, words.KnownLater.With(words.Plural(unknown, "setting", "settings")))
+	}
+	if s.justMoved() {
+		changes = append(changes, s.whereFrom())
 	}
 	recordOnly := s.recordOnly(it)
 	switch {
@@ -76,6 +79,8 @@ func (s Subject) chooseAction(it *plan.Item, calls []string) {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
 			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(moved)))
 		}
+	case s.justMoved():
+		it.Act(action.Update, plan.GrantChange, s.whereFrom())
 	case s.RefusedCreate != nil:
 		it.Act(action.Update, plan.GrantChange, words.AsTemplateSays.With())
 	case s.Record.Running != "":

@@ -40,12 +40,16 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	if lock.Taken != nil {
 		lock.Template = lock.Taken.Template
 	}
+	moves, err := recoverMoves(ctx, env, lock)
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
 	sh, err := begin(ctx, env, lock, nil, r.Parallel)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	sh.resumeArgs = r.NextArgs
-	return (&recoveryRun{shared: sh, req: r}).run(ctx), nil
+	return (&recoveryRun{shared: sh, req: r, items: moves}).run(ctx), nil
 }
 
 // recoveryRun is one run of recover.

@@ -24,6 +24,9 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if len(r.Only) == 0 {
 		r.Only = r.Plan.Limits() // or history would show one removal as a full destroy
 	}
+	if err := moveBetweenStacks(ctx, env, r.Plan.Stack.Scope, r.Plan.Moves); err != nil {
+		return Outcome{}, err
+	}
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.RolledBackRun, r.Only, r.Plan.Basis
@@ -34,10 +37,15 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
+	moved, err := moveWithinStack(ctx, env, lock, r.Plan.Moves)
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
 	sh, err := begin(ctx, env, lock, r.Graph, r.Parallel)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
+	sh.journal.wrote.Store(moved)
 	sh.resumeArgs, sh.atStart.Only = r.NextArgs, r.Plan.Only
 	d := newDeployment(sh, r)
 	if err := d.guardExports(ctx); err != nil {
@@ -166,6 +174,10 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	follows := d.followsMove(it)
 	if it.Action == action.Noop && !follows {
 		d.publishUnchanged(ctx, it)
+		return
+	}
+	if it.MovesTo.ID != "" {
+		d.reportDeparture(it)
 		return
 	}
 	d.awaitOutputs(it)

@@ -49,7 +49,18 @@ type shared struct {
 
 // begin reads the stack's state under the lock. g is nil in a run without a template.
 func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, parallel int) (*shared, error) {
-	records, err := state.Read(ctx, env.Store, lock.Stack, env.Clock.Now())
+	records, err := readUsable(ctx, env, lock.Stack)
+	if err != nil {
+		return nil, err
+	}
+	s := newShared(env, lock, records, parallel)
+	s.decisions = decide.NewShared(env.forPlan(), s.records, s.atStart, g)
+	return s, s.loadHosts(ctx)
+}
+
+// readUsable reads a stack, and refuses it if its records do not tell all that it has.
+func readUsable(ctx context.Context, env Env, stack record.StackID) (*state.Stack, error) {
+	records, err := state.Read(ctx, env.Store, stack, env.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -57,9 +68,10 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 		return nil, fmt.Errorf("%w: %s: %s. Nothing was changed; see: %s",
 			state.ErrBadRecords, records.Bad[0].Key, records.Bad[0].Reason, env.Flags.Line("state", "check"))
 	}
-	s := newShared(env, lock, records, parallel)
-	s.decisions = decide.NewShared(env.forPlan(), s.records, s.atStart, g)
-	return s, s.loadHosts(ctx)
+	if len(records.Moving) > 0 {
+		return nil, words.MoveInterrupted.With(records.Moving[0], env.Flags.Line("recover", stack.String()))
+	}
+	return records, nil
 }
 
 func newShared(env Env, lock record.Lock, records *state.Stack, parallel int) *shared {

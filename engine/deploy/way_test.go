@@ -168,7 +168,7 @@ func TestAnObjectThatCouldBeKeptIsNotDeletedByAGeneralApproval(t *testing.T) {
 		wantDone(t, w.deploy(stack(c.rest, c.text)))
 		r := w.allowing(stack(c.rest, strings.Replace(c.text, c.id+":\n", "New:\n", 1)), c.id, plan.GrantDelete)
 		w.exits(deploy.ExitBlocked, w.run(r))
-		if w.executed("Delete"+c.id) > 0 || !r.Plan.Item("New", 0).Why.Has(words.KeepRenamed) {
+		if w.executed("Delete"+c.id) > 0 || !r.Plan.Item("New", 0).Why.Has(words.KeepByMoving) {
 			t.Errorf("%d deletes; %s", w.executed("Delete"+c.id), r.Plan.Item("New", 0).Detail)
 		}
 	}

@@ -89,6 +89,12 @@ type Item struct {
 	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`
+	// MovedFrom is the resource's former address, if this plan moves it or finishes its move.
+	MovedFrom record.Address `json:"movedFrom,omitzero"`
+	// MovesTo is set on the item of a resource that goes to another stack.
+	MovesTo record.Address `json:"movesTo,omitzero"`
+	// LooksMoved is set on a removal and on a new resource that may be one and the same.
+	LooksMoved []Suggestion `json:"looksMoved,omitempty"`
 
 	Finding *recovery.Finding `json:"finding,omitempty"`
 	Facts   string            `json:"facts,omitempty"` // hash of the facts used
@@ -192,14 +198,6 @@ func LossText(lost words.Facts) string {
 		out = append(out, f.String())
 	}
 	return strings.Join(out, "; ")
-}
-
-// RenamedTo returns the logical ID under which the template now has the item's object, or "".
-func (i *Item) RenamedTo() string {
-	if len(i.Why) == 0 || i.Why[0].Code != words.Renamed || len(i.Why[0].Args) < 2 {
-		return ""
-	}
-	return i.Why[0].Args[1]
 }
 
 func JoinPaths(ps []value.Path) string {

@@ -44,6 +44,10 @@ type Plan struct {
 	Basis record.Basis `json:"basis,omitzero"`
 	// Selected limits a deploy to these resources and their dependencies. Items still has all.
 	Selected []string `json:"selected,omitempty"`
+	// Moves are carried out before any other change. The items are made as if they were done.
+	Moves []record.Move `json:"moves,omitempty"`
+	// NothingElseMoved is set if the user has said so. Then no item looks moved.
+	NothingElseMoved bool `json:"nothingElseMoved,omitempty"`
 	// Locked says that a run had the stack's lock while this process made the plan.
 	Locked bool `json:"-"`
 }
@@ -166,7 +170,8 @@ func (p *Plan) CountBlocked() int {
 var Refusals = []words.Code{words.ExportTaken, words.ExportInUse, words.ExportMoves, words.StackImported, words.ImportStale,
 	words.PlanIsAPreview, words.ImportReshapes, words.StackProtected, words.MacroNotPlanned, words.AssetStale, words.ImportFirst,
 	words.ImportDiffers, words.ImportExportUsed, words.ImportNameTaken, words.ImportNotFound, words.ImportOutput, words.ImportOwned,
-	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable}
+	words.ImportProtected, words.ImportUnmatched, words.ImportUnstable,
+	words.MoveInterrupted, words.MoveOccupied, words.MoveStale, words.MoveStillUsed, words.MoveStillWanted, words.MoveUnfinished}
 
 // DefaultParallel is the default number of resources to work on at once.
 const DefaultParallel = schedule.DefaultParallel

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -155,7 +156,7 @@ func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map
 		return facts(id, attr)
 	})
 	maps.DeleteFunc(before, func(name string, v value.Value) bool { return value.Equal(v, now[name]) })
-	edited := diff.Edited(r.Schema, normalized(ctx, t.env.Cloud, r.Type, before), state.SentParams(s.Record), t.env.Sealer)
+	edited := diff.Edited(r.Schema, resource.Normalized(ctx, t.env.Cloud, r.Type, before), state.SentParams(s.Record), t.env.Sealer)
 	unedited := map[string]bool{}
 	for name := range before {
 		unedited[name] = !slices.Contains(edited, name)

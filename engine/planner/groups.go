@@ -70,7 +70,7 @@ func (m *maker) leftBy(it *plan.Item) []record.Ref {
 
 // noteGroups names the groups of which one member may be left out while another could run.
 func noteGroups(p *plan.Plan) {
-	members := lists.Where(p.Items, func(it *plan.Item) bool { return it.Group != "" })
+	members := lists.Where(p.Items, func(it *plan.Item) bool { return it.Group != "" && len(it.LooksMoved) == 0 })
 	if len(members) == 0 {
 		return
 	}

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
@@ -47,6 +48,10 @@ type Options struct {
 	Origins map[string]plan.Origin
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
+	// Move is what the user says about moves.
+	Move move.Request
+	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
+	Neighbours func(ctx context.Context) (Neighbours, error)
 }
 
 // maker is the state of making one plan.
@@ -59,6 +64,9 @@ type maker struct {
 	known     *plan.Known
 	graph     *template.Graph
 	undo      *rollback // of a rollback; nil otherwise
+
+	moves      move.Choice
+	departures []plan.Item // of the resources that go to other stacks
 
 	importing    bool // CloudFormation still has the stack and its exports
 	ownStoreOnly bool // searches by tags ignore the objects of other stores
@@ -95,6 +103,9 @@ func Make(ctx context.Context, env decide.Env, g *template.Graph, stack record.S
 	if err != nil {
 		return nil, err
 	}
+	if err := m.chooseMoves(ctx); err != nil {
+		return nil, err
+	}
 	if o.InCloudFormation != nil && !stack.Scope.IsLocal() && m.state.Empty() {
 		return m.planFirstDeploy(ctx)
 	}
@@ -127,7 +138,7 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return m.assemble(ctx, items)
+	return m.assemble(ctx, append(items, m.departures...))
 }
 
 func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
@@ -142,6 +153,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
+	m.suggestMoves(items)
 	blockDependents(items)
 	m.groupChanges(items)
 	m.traceCauses(ctx, items)
@@ -169,6 +181,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		return nil, err
 	}
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
+	m.noteMoves(p)
 	m.noteSearches(p)
 	m.noteLost(p)
 	noteGroups(p)
@@ -196,6 +209,9 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	records, err := state.Read(ctx, env.Store, stack, env.Now())
 	if err != nil {
 		return nil, err
+	}
+	if len(records.Moving) > 0 {
+		return nil, words.MoveInterrupted.With(records.Moving[0], env.Flags.Line("recover", stack.String()))
 	}
 	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}}
 	m.use(records)

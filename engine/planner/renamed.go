@@ -1,19 +1,15 @@
 package planner
 
 import (
-	"context"
 	"slices"
 	"strconv"
 	"sync"
 
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -44,8 +40,17 @@ func (m *maker) blockRename(from, to *plan.Item) {
 	}
 }
 
-// keepRenamed says how to move an object to its new logical ID.
+// keepRenamed says how to keep an object under its new logical ID. It suggests the move, which detection misses if the name
+// comes from a take-over or from a read. A move cannot change the type, as two types for one kind of object would need.
 func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
+	if from.Type == to.Type && !m.inTemplate(from.ID) && m.state.Current(to.ID) == nil {
+		mv := record.Move{From: m.address(from.ID), To: m.address(to.ID)}
+		m.moves.Matches = slices.DeleteFunc(m.moves.Matches, func(other move.Match) bool {
+			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)
+		})
+		m.moves.Matches = append(m.moves.Matches, move.Match{Old: []record.Address{mv.From}, New: []record.Address{mv.To}, SameKey: true})
+		return words.KeepByMoving.With(moveFlag(mv))
+	}
 	forget := m.env.Flags.Line("state", "forget", m.stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))
 	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.GrantAdopt, to.ID, from.Physical))
 }
@@ -61,61 +66,4 @@ func (m *maker) wantedByClaim(items []plan.Item) map[string][]*plan.Item {
 		}
 	}
 	return out
-}
-
-// Outline returns a template's items with only ID, type and key. It takes attributes from the records, and reads no resource.
-// It fails if a name that it cannot resolve may be that of a removed resource.
-func Outline(ctx context.Context, cloud resource.Cloud, g *template.Graph, records []record.Record) (items []plan.Item, _ error) {
-	removed := map[string][]*record.Record{} // by type
-	for i := range records {
-		if r := &records[i]; g.Resource(r.ID) == nil {
-			removed[r.Type] = append(removed[r.Type], r)
-		}
-	}
-	index, known := state.New(records, nil), plan.NewKnown()
-	for _, r := range g.Resources {
-		params, err := r.Resolve(known.Facts)
-		rec := index.Current(r.ID)
-		var key resource.Key
-		if err == nil && rec == nil {
-			params = normalized(ctx, cloud, r.Type, params)
-			key, _ = r.Schema.KeyOf(params, cloud.Machine())
-			rec, err = renamedFrom(r.ID, r.Schema, key, params, removed[r.Type])
-		}
-		if err != nil {
-			return nil, err
-		}
-		var output value.Map
-		if rec != nil {
-			key, params, output = rec.Key, plan.Readable(rec.Params), plan.Readable(rec.Output)
-		}
-		known.Set(r.ID, r.Schema, params, output)
-		items = append(items, plan.Item{ID: r.ID, Type: r.Type, Key: key})
-	}
-	return items, nil
-}
-
-// normalized spells params as records do. It ignores errors: code that is not built yet changes no key.
-func normalized(ctx context.Context, cloud resource.Cloud, typ string, params value.Map) value.Map {
-	p, _ := cloud.Provider(typ)
-	if e, ok := p.(resource.Expander); ok {
-		if full, _ := e.Expand(ctx, params); full != nil {
-			return full
-		}
-	}
-	return params
-}
-
-// renamedFrom returns the removed record that has a new resource's key or natural key, or nil.
-func renamedFrom(id string, schema *resource.Schema, key resource.Key, params value.Map, removed []*record.Record) (*record.Record, error) {
-	unknown := slices.ContainsFunc(slices.Concat(schema.Key, schema.Natural), func(name string) bool { return params[name].HasUnknown() })
-	for _, r := range removed {
-		if unknown {
-			return nil, words.OrphanMaybeRenamed.With(id, r.ID)
-		}
-		if c := claimOf(schema, r.Stack.Scope, key, params); c != "" && (c == r.Claim || c == claimOf(schema, r.Stack.Scope, nil, r.Params)) {
-			return r, nil
-		}
-	}
-	return nil, nil
 }

@@ -42,6 +42,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	s.Stores = append([]string{v.StoreID()}, v.Ancestors()...)
 	s.Bad = bad
 	s.Unconfirmed = unconfirmed
+	s.Moving = record.Moving(all)
 	lock, locked, err := v.Lock(id)
 	if err != nil {
 		return nil, err

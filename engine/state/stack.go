@@ -24,6 +24,8 @@ type Stack struct {
 	Others []record.Record
 	// Unconfirmed are acknowledged deletes that no read has confirmed. Tombstones leaves them out.
 	Unconfirmed []record.Tombstone
+	// Moving are the unfinished moves to and from other stacks. While there is one, the records do not say what the stack has.
+	Moving []record.Move
 	// Only has the generations that the user removes by name; see plan.Plan.
 	Only []record.Ref
 

@@ -17,11 +17,11 @@ import (
 
 // approve asks for the grants that the flags do not give. It fails if nothing would run.
 func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
-	err := s.checkUnattended(s.opt.yes, p.Stack.Scope, g.MissingFlags(p))
+	err := s.checkUnattended(s.opt.yes, p.Stack.Scope, app.MissingFlags(g, p))
 	if err == nil && !s.opt.yes {
 		err = s.askGrants(ctx, p, g)
 	}
-	switch missing := g.MissingFlags(p); {
+	switch missing := app.MissingFlags(g, p); {
 	case err != nil:
 		return err
 	case g.CoversAny(p) && !g.OnlyLetsGo(p):

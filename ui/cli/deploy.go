@@ -124,6 +124,8 @@ func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, e
 // checkFlagsOfSavedPlan refuses the flags that would need a new plan. next is the command that comes in place of --resume.
 func (s *session) checkFlagsOfSavedPlan(next string) error {
 	switch {
+	case len(s.opt.moves) > 0:
+		return errors.New("--move cannot change a saved plan: give it to plan")
 	case len(s.opt.reset) > 0:
 		return errors.New("--reset-parameter cannot change a saved plan: give it to plan")
 	case s.opt.resume || s.opt.takeLock != "":

@@ -25,6 +25,7 @@ type options struct {
 
 	file, stack, plan, cloudFormation                  string
 	parameters, reset, context, attributes, allowDrift []string
+	moves                                              []string
 	exclusively, resume, dryRun, keepStack             bool
 	onFailure, takeLock, throwaway, events             string
 
@@ -42,7 +43,7 @@ type options struct {
 // Flags that several commands share.
 const (
 	templateFlags = "stack parameters template-file "
-	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over only ignore-cloudformation "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only ignore-cloudformation "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
 )
@@ -86,6 +87,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
+	f.StringArrayVar(&o.moves, "move", nil, "keep a renamed resource: `OLD=NEW`, detected or none")
 	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
 	f.StringVar(&o.throwaway, "throwaway", "", "destroy `STACK` without asking; data must still be named")
 	f.BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")

@@ -71,7 +71,7 @@ var commandHints = []hint{
 	{"logs", "Use history for runs, and aws logs tail for a function's log"},
 	{"package", "Leave it out: deploy uploads local code"},
 	{"stack", "Use status, output or history. --stack NAME starts a new stack"},
-	{"state mv", "To rename a resource, change its logical ID and run plan. It prints the commands that keep the resource"},
+	{"state mv", "To rename a resource, change its logical ID and deploy with --move OLD=NEW"},
 	{"state pull", "Did you mean state export?"},
 	{"state push", "Did you mean state import?"},
 	{"state rm", "Did you mean state forget?"},

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 )
 
 var recoverCommand = spec{
@@ -40,13 +41,16 @@ type evidence struct {
 	stack       record.StackID
 	lock        *app.Lock
 	findings    []recovery.Finding
-	unreachable error // why AWS could not be asked
+	moving      []record.Move // between stacks, unfinished
+	unreachable error         // why AWS could not be asked
 }
 
 // isAbout reports whether a resource is uncertain, so that any approval may matter for it.
 func (e *evidence) isAbout(id string, _ plan.Grant) bool {
 	return slices.ContainsFunc(e.findings, func(f recovery.Finding) bool { return f.ID == id })
 }
+
+func (e *evidence) isEmpty() bool { return e.lock == nil && len(e.findings)+len(e.moving) == 0 }
 
 type evidenceJSON struct {
 	Lock     *app.Lock          `json:"hold"`
@@ -65,7 +69,7 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 	switch {
 	case err != nil:
 		return err
-	case len(e.findings) == 0 && e.lock == nil:
+	case e.isEmpty():
 		e.unreachable = nil // there was nothing to ask
 		s.reportEvidence(ctx, e)
 		_, err := s.decisionsFromFlags(ctx, s.opt.decide, e)
@@ -92,7 +96,7 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 		s.rep.problem(Problem{Exit: deploy.ExitBlocked, ID: bad.ID, Message: fmt.Sprintf(
 			"record %q cannot be read, so it may be uncertain too: %s. Next: %s", bad.Key, bad.Reason, s.app.Line("state", "check"))})
 	}
-	e := &evidence{stack: id, lock: status.Lock}
+	e := &evidence{stack: id, lock: status.Lock, moving: status.Moving}
 	e.findings, err = s.app.Findings(ctx, id, check)
 	if _, ok := errors.AsType[app.UnreachableError](err); ok {
 		e.unreachable = err
@@ -109,6 +113,9 @@ func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	for _, f := range e.findings {
 		s.rep.shown(deploy.ExitUncertain, f.ID, f.Summary)
 	}
+	for _, m := range e.moving {
+		s.rep.problem(Problem{Exit: deploy.ExitUncertain, ID: m.To.ID, Message: words.MoveOpen.With(m).String()})
+	}
 	if e.unreachable != nil {
 		s.fail(fmt.Errorf("AWS was not checked: %w", e.unreachable))
 	}
@@ -120,7 +127,7 @@ func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 func (s *session) nextAfterEvidence(ctx context.Context, e *evidence) []string {
 	args := []string{"recover", s.app.ShortName(ctx, e.stack)}
 	switch {
-	case e.lock == nil && len(e.findings) == 0:
+	case e.isEmpty():
 		return nil
 	case e.lock != nil && e.lock.Alive == resource.Yes:
 		return s.app.Locked(ctx, e.lock).Next

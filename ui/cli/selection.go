@@ -62,6 +62,7 @@ func (s *session) selectRequest(use appUse) (r app.SelectRequest, ok bool, err e
 	if slices.Contains(lists.Map(r.Parameters, assigns), false) {
 		return r, false, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
 	}
+	r.Moves = o.moves
 	r.TakeOver, err = idValues("--take-over", o.takeOver)
 	return r, err == nil, err
 }

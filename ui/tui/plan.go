@@ -188,7 +188,7 @@ func (s *planScreen) copies() []clip {
 		return nil
 	}
 	it := s.item()
-	out := slices.Concat([]clip{{"forget", s.forgetCommand(it)}, {"name", it.ID}, {"ID", it.Physical}},
+	out := slices.Concat([]clip{{"name", it.ID}, {"ID", it.Physical}},
 		attributes(s.recordOf(it)), outputClips(s.plan.Outputs))
 	for _, f := range it.Fields {
 		out = append(out, clip{string(f.Path), when(f.Observed.IsSet() && !describe.MayBeSecret(&f), describe.Value(f.Observed))})

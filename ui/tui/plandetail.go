@@ -40,23 +40,7 @@ func (s *planScreen) lead(it *plan.Item) widget.Text {
 	for i, sentence := range describe.Sentences(it) {
 		out.Say(pick(i == 0, roleOf(describe.ClassOf(it)), theme.Plain), sentence)
 	}
-	if forget := s.forgetCommand(it); forget != "" {
-		out.Say(theme.Plain, "Run this (y copies it). Then r plans again, and 3 takes it over.")
-		out.Say(theme.Strong, forget)
-	}
 	return out
-}
-
-// forgetCommand unblocks a rename, from the row of its old or new ID. It is "" for other items.
-func (s *planScreen) forgetCommand(it *plan.Item) string {
-	if it.Reason != verdict.ClaimedTwice {
-		return ""
-	}
-	old := s.itemsWhere(func(o *plan.Item) bool { return o.RenamedTo() == it.ID || o == it && o.RenamedTo() != "" })
-	if len(old) == 0 {
-		return ""
-	}
-	return s.app.ForgetCommand(s.home.lookup(s.stack).word, old[0])
 }
 
 // itemDetail describes a resource of the plan.

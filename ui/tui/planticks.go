@@ -146,11 +146,13 @@ func (s *planScreen) saveTicks() {
 // carryTicks keeps a tick only where the change is still the same, and never that of a loss.
 func (s *planScreen) carryTicks(old *review) {
 	find, edited := old.plan.Finder(), old.plan.Template.SHA256 != s.plan.Template.SHA256
+	moved := !slices.Equal(old.plan.MoveValues(), s.plan.MoveValues())
 	var lost []*plan.Item
 	for _, it := range s.itemsWhere((*plan.Item).CanRun) {
 		before := find(it.ID, it.Gen)
 		switch {
 		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited:
+		case moved && !sameChange(before, it): // the user has asked for this other change
 		case !sameChange(before, it):
 			s.ticked[it], lost = false, append(lost, it)
 			s.was[it] = pick(before.CanRun(), old.outline.Entry(before).Change, "unchanged")
@@ -178,6 +180,9 @@ func sameChange(a, b *plan.Item) bool {
 
 // waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
 func (s *planScreen) waysOut(it *plan.Item) []choice {
+	if len(it.LooksMoved) > 0 {
+		return s.moveChoices(it)
+	}
 	if it.ReplacementGrants() != nil {
 		return s.replacementChoices(it)
 	}

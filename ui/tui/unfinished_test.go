@@ -12,17 +12,6 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// S3: a renamed resource is no orphan, and its row has the command that keeps it.
-func TestARenameOffersItsCommandAndNoDelete(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", logs("Pay", 7))
-		w.write("shop.yaml", logs("PayLogs", 7))
-		const forget = "reclaim state forget shop Pay"
-		u := w.open("shop.yaml").press("o").sees("No orphans").press("esc")
-		u.on("Pay").sees(forget).on("PayLogs").sees(forget).press("y").on("forget").sees(forget)
-	})
-}
-
 func TestAFailedDestroyNeedsYouAlthoughARowWasLeftOut(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), logs("PayLogs", 7))

@@ -32,6 +32,7 @@ type File struct {
 	AppStacks map[string]Stack // entries without a template, which give a role to a stack of a CDK app
 	Store     string           // a URL, an absolute path, or ""
 	Transform bool             // macros may be expanded through CloudFormation
+	Moved     []string         // as --move takes them
 
 	ignores Ignores // of every stack
 	source  []byte

@@ -59,7 +59,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		r.fail(doc, "", hint, "the file is empty")
 		return
 	}
-	r.members(doc.Content[0], "", []string{"stacks", "store", "transform", "ignore"}, func(section string, _, v *yaml.Node) {
+	r.members(doc.Content[0], "", []string{"stacks", "store", "transform", "ignore", "moved"}, func(section string, _, v *yaml.Node) {
 		switch section {
 		case "stacks":
 			r.members(v, section, nil, func(name string, key, v *yaml.Node) {
@@ -73,13 +73,15 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 			f.Store = r.store(v)
 		case "ignore":
 			f.ignores = r.ignores(v, section, true)
+		case "moved":
+			f.Moved = r.moved(v)
 		case "transform":
 			if f.Transform = v.Value == "cloudformation"; !f.Transform {
 				r.fail(v, section, "Write "+transformLine, "found %s", describe(v))
 			}
 		}
 	})
-	hasSettings := f.Transform || f.Store != "" || len(f.ignores) > 0
+	hasSettings := f.Transform || f.Store != "" || len(f.ignores) > 0 || len(f.Moved) > 0
 	if len(r.problems) == 0 && len(f.Stacks)+len(f.AppStacks) == 0 && !hasSettings {
 		r.fail(doc.Content[0], "", hint, "it lists no stacks")
 	}

@@ -138,6 +138,10 @@ func (s *scanner) record(r *Record) {
 	r.ToDelete = s.has("toDelete") && s.boolean()
 	r.DeleteRefused = s.has("deleteRefused") && s.boolean()
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running}, member{"construct", &r.Construct})
+	if s.has("movedFrom") {
+		s.bad = json.Unmarshal([]byte(s.nested()), &r.MovedFrom) != nil || s.bad
+	}
+	r.TagsBehind = s.has("tagsBehind") && s.boolean()
 	if s.has("custom") {
 		r.Custom = new(Custom)
 		s.bad = json.Unmarshal([]byte(s.nested()), r.Custom) != nil || s.bad

@@ -70,12 +70,23 @@ func (p *printer) record(r *Record) {
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
 	p.optional("construct", r.Construct)
+	if len(r.MovedFrom) > 0 {
+		p.name("movedFrom")
+		p.marshal(r.MovedFrom)
+	}
+	p.flag("tagsBehind", r.TagsBehind)
 	if r.Custom != nil {
 		p.name("custom")
-		text, err := json.Marshal(r.Custom)
-		p.b, p.err = append(p.b, text...), errors.Join(p.err, err)
+		p.marshal(r.Custom)
 	}
 	p.end()
+}
+
+// marshal writes a part that few records have, so that its speed does not matter.
+func (p *printer) marshal(part any) {
+	text, err := json.Marshal(part)
+	p.b = append(p.b, text...)
+	p.err = errors.Join(p.err, err)
 }
 
 // head writes the members that DecodeHead reads.

@@ -140,6 +140,10 @@ type Record struct {
 	Running string `json:"running,omitempty"`
 	// Construct is its path in a CDK app, from which its name comes. Records of earlier versions lack it.
 	Construct string `json:"construct,omitempty"`
+	// MovedFrom has the resource's former addresses, oldest first. It is never changed in place.
+	MovedFrom []Departure `json:"movedFrom,omitempty"`
+	// TagsBehind is set from a move until the next update, which puts the new address into the object's tags.
+	TagsBehind bool `json:"tagsBehind,omitempty"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
 }

@@ -33,6 +33,9 @@ type Tombstone struct {
 	// The record's policies, which apply again once the object is reclaimed.
 	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
 	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
+
+	// Transit is set while the resource moves between stacks.
+	Transit *Transit `json:"transit,omitempty"`
 }
 
 // Values of Tombstone.Why that change how a tombstone is treated.
@@ -44,6 +47,7 @@ const (
 	WhyStoreLost    = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
 	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
 	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
+	WhyMoving       = "moving between stacks"    // it has a Transit
 	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
@@ -75,12 +79,13 @@ func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {
 	return s.Place(r.Params)
 }
 
-// SplitTombstones separates orphans from unconfirmed deletes.
+// SplitTombstones separates orphans from unconfirmed deletes. The notes of a move are neither.
 func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {
 	for _, t := range all {
-		if t.Unconfirmed() {
+		switch {
+		case t.Unconfirmed():
 			unconfirmed = append(unconfirmed, t)
-		} else {
+		case t.Transit == nil:
 			orphans = append(orphans, t)
 		}
 	}

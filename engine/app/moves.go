@@ -1,0 +1,173 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+)
+
+// addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
+func (a *App) addMoveOptions(o *planner.Options, w *workspace, t *target, flags []string) error {
+	file, err := a.Project()
+	if err != nil {
+		return err
+	}
+	o.Neighbours = func(ctx context.Context) (planner.Neighbours, error) { return a.neighbours(ctx, w, t) }
+	o.Move, err = move.ParseRequest(flags, file.Moved)
+	return err
+}
+
+// neighbours returns the other stacks of a CDK app, or of reclaim.yaml.
+func (a *App) neighbours(ctx context.Context, w *workspace, own *target) (n planner.Neighbours, _ error) {
+	add := func(t *target, s move.Stack, scopeErr error) {
+		s.ID = record.StackID{Name: t.name, Scope: w.stack.Scope}
+		switch {
+		case scopeErr != nil:
+			n.Elsewhere = append(n.Elsewhere, t.name, cmp.Or(s.Path, t.name))
+		case s.ID == w.stack:
+			n.Own = s
+		default:
+			if s.Graph = a.bindNeighbour(ctx, w, t); s.Graph != nil {
+				n.Stacks = append(n.Stacks, s)
+			}
+		}
+	}
+	if own.cdk != nil {
+		for _, s := range own.cdk.Assembly.Stacks {
+			t := &target{file: s.Template, name: s.Name, cdk: s, params: params.Set{Values: map[string]string{}, KeepLast: true}}
+			add(t, move.Stack{Path: s.Path, Stage: path.Dir(s.Path)}, s.CheckScope(w.stack.Scope))
+		}
+		return n, nil
+	}
+	file, err := a.Project()
+	if file.Stacks[own.name].Template != absolute(own.file) {
+		return n, err
+	}
+	for _, name := range file.Names() {
+		listed := file.Stacks[name]
+		t := &target{file: listed.Template, name: name,
+			params: params.Set{Values: map[string]string{}, Listed: listed.Parameters, KeepLast: len(listed.Parameters) == 0}}
+		var stage string
+		if name != own.name && listed.Template == absolute(own.file) { // another environment
+			stage = name
+		}
+		add(t, move.Stack{Stage: stage}, listed.CheckScope(w.stack.Scope))
+	}
+	return n, nil
+}
+
+// bindNeighbour binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
+// Problems are left for that stack's own plan: they must not stop this one.
+func (a *App) bindNeighbour(ctx context.Context, w *workspace, t *target) *template.Graph {
+	stack := record.StackID{Name: t.name, Scope: w.stack.Scope}
+	if a.loadTemplate(t) != nil {
+		return nil
+	}
+	if _, err := a.keepParameters(ctx, stack, t); err != nil {
+		return nil
+	}
+	in := a.binding(t, stack.Scope)
+	in.MayLackParameters = true
+	g, err := planner.Bind(ctx, a.planEnv(w), t.template, in, stack, nil)
+	if err != nil { // it may import what this stack is about to export
+		g, err = t.template.Bind(in)
+	}
+	if err != nil || len(g.Unread) > 0 {
+		return nil
+	}
+	return g
+}
+
+// checkMovesUnlocked returns a *LockedError if another stack that the plan's moves change is locked.
+func (a *App) checkMovesUnlocked(ctx context.Context, p *plan.Plan) error {
+	for _, stack := range move.Stacks(p.Stack.Scope, p.Moves) {
+		if err := a.CheckUnlocked(ctx, stack); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ReplanMoving is Replan for a deploy, with more values of --move.
+func (a *App) ReplanMoving(ctx context.Context, c *Change, values ...string) (*Change, error) {
+	return a.replanDeploy(ctx, c, nil, values)
+}
+
+// moveArgs returns the flags that keep what certainly looks moved in some plans. looksMoved is also set if several resources fit.
+//
+// A suggested command has these flags in place of all approvals. Most of those belong to the move, and one would delete the resource.
+func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
+	var moves []record.Move
+	named := map[record.Move]bool{}
+	for _, p := range plans {
+		for _, s := range p.OpenSuggestions() {
+			looksMoved = true
+			if s.Certain && !named[s.Move] {
+				named[s.Move] = true
+				moves = append(moves, s.Move)
+			}
+		}
+	}
+	if len(moves) > maxNamedMoves {
+		return []string{"--move", plan.MoveDetected}, true
+	}
+	for _, m := range moves {
+		args = append(args, "--move", typedMove(m, plans))
+	}
+	return args, looksMoved
+}
+
+const maxNamedMoves = 5
+
+// typedMove writes a move with the names that the plans show.
+func typedMove(m record.Move, plans []*plan.Plan) string {
+	for _, p := range plans {
+		for _, at := range []*record.Address{&m.From, &m.To} {
+			if at.Stack == p.Stack.Name {
+				at.ID = p.Names().Typed(at.ID)
+			}
+		}
+	}
+	if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; stackIsClear || m.BetweenStacks() {
+		return m.String()
+	}
+	return m.From.String() + "=" + m.To.ID
+}
+
+// moveCommands returns the deploy that keeps what looks moved in a part of a change. There is none if only the user can choose.
+func (a *App) moveCommands(c *Change, part *plan.Plan) (lines []string, looksMoved bool) {
+	flags, looksMoved := moveArgs(part)
+	if len(flags) == 0 {
+		return nil, looksMoved
+	}
+	args := c.args
+	if args == nil { // a saved plan cannot get more moves
+		args = a.planArgs(c.Plan)[1:]
+	}
+	return []string{a.Line(slices.Concat([]string{"deploy"}, args, flags)...)}, true
+}
+
+// MissingFlags returns the flags to suggest for the rest of a plan. They never delete what looks moved, unless the user has allowed that.
+func MissingFlags(given deploy.Grants, p *plan.Plan) string {
+	unanswered := func(it *plan.Item) bool {
+		return it.Removal && len(it.LooksMoved) > 0 && !given[it.ID][plan.GrantDelete]
+	}
+	flags, looksMoved := moveArgs(p)
+	switch {
+	case !looksMoved || !p.Any(unanswered):
+		return given.MissingFlags(p)
+	case len(flags) == 0:
+		return "--move OLD=NEW"
+	}
+	return command.Shell(flags...)
+}

@@ -1,0 +1,30 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// justMoved reports whether the record has moved, and no update has finished since. Its object then has the former address in its tags.
+func (s Subject) justMoved() bool { return s.Record != nil && s.Record.TagsBehind }
+
+// whereFrom says that the resource has moved.
+func (s Subject) whereFrom() words.Fact {
+	return words.MovedHere.With(s.Record.LastAddress().In(s.Stack.Name))
+}
+
+// hideMoved removes from a search the objects that still have this resource's tags, although they have moved to another address.
+func (s *Subject) hideMoved(l *Look) {
+	here := record.Address{Stack: s.Stack.Name, ID: s.ID}
+	l.Ours = slices.DeleteFunc(l.Ours, func(c resource.Candidate) bool {
+		for r := range s.shared.atStart.All {
+			if r.WasAt(here) && r.Address() != here && r.Key.Equal(c.Key) {
+				return true
+			}
+		}
+		return false
+	})
+}

@@ -1,0 +1,138 @@
+package deploy
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// moveWithinStack carries out a plan's moves within its stack, in one transaction before the run reads its records.
+// It reports whether there were any left to do.
+func moveWithinStack(ctx context.Context, env Env, lock record.Lock, moves []record.Move) (moved bool, _ error) {
+	moves = lists.Filter(moves, func(m record.Move) bool { return !m.BetweenStacks() })
+	if len(moves) == 0 {
+		return false, nil
+	}
+	err := env.Store.Write(ctx, lock.Fence(), func(tx record.Tx) error {
+		pending, err := move.Pending(tx, lock.Stack.Scope, moves)
+		moved = len(pending) > 0
+		if err != nil || !moved {
+			return err
+		}
+		_, err = newRewrite(env, lock, tx, pending).run()
+		return err
+	})
+	return moved, err
+}
+
+// rewrite is the part of a transaction that applies moves to one stack.
+type rewrite struct {
+	tx    record.Tx
+	lock  record.Lock
+	now   time.Time
+	moves []record.Move
+}
+
+func newRewrite(env Env, lock record.Lock, tx record.Tx, moves []record.Move) *rewrite {
+	return &rewrite{tx: tx, lock: lock, now: env.Clock.Now().UTC(), moves: moves}
+}
+
+// run rewrites records, notes and the sources of outputs. It returns the records that have left the stack.
+func (w *rewrite) run() (left []record.Record, _ error) {
+	left, err := w.records()
+	if err == nil {
+		err = w.notes()
+	}
+	if err == nil {
+		err = w.outputSources()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("move %s: %w", w.moves[0], err)
+	}
+	return left, nil
+}
+
+// step returns the journal step of a move. The zero move stands for a change that only follows one.
+func (w *rewrite) step(id string, by record.Move) record.Step {
+	step := record.Step{At: w.now, Stack: w.lock.Stack, Name: record.StepMove(id), Detail: words.RunMoveFollowed.With().String()}
+	if by != (record.Move{}) {
+		step.Detail = words.RunMoved.With(by.From.In(w.lock.Stack.Name), by.To.In(w.lock.Stack.Name)).String()
+	}
+	return step
+}
+
+// records drops all that move before it writes any, so that two resources can swap their IDs and claims.
+func (w *rewrite) records() (left []record.Record, _ error) {
+	records, _, err := w.tx.Records(w.lock.Stack)
+	if err != nil {
+		return nil, err
+	}
+	var writes []func() error
+	for i := range records {
+		after, by, changed := move.Record(&records[i], w.moves, w.lock.Execution)
+		if after.Address() != records[i].Address() {
+			if err := w.tx.DropRecord(&records[i], nil, w.step(records[i].ID, by)); err != nil {
+				return nil, err
+			}
+		}
+		switch {
+		case after.Stack != w.lock.Stack:
+			left = append(left, *after)
+		case changed:
+			after.UpdatedAt = w.now
+			writes = append(writes, func() error { return w.tx.PutRecord(after, w.step(after.ID, by)) })
+		}
+	}
+	for _, write := range writes {
+		if err := write(); err != nil {
+			return nil, err
+		}
+	}
+	return left, nil
+}
+
+func (w *rewrite) notes() error {
+	notes, err := w.tx.Tombstones(w.lock.Stack)
+	if err != nil {
+		return err
+	}
+	for _, note := range notes {
+		after, changed := move.Note(note, w.moves)
+		if !changed {
+			continue
+		}
+		if err := w.tx.DropTombstone(note, w.step(note.ID, record.Move{})); err != nil {
+			return err
+		}
+		if err := w.tx.PutTombstone(after, w.step(after.ID, record.Move{})); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// outputSources lets the stored outputs follow, so that a later delete still withdraws them first (S62).
+func (w *rewrite) outputSources() error {
+	runs, err := w.tx.Executions(w.lock.Stack)
+	last := plan.LastWithOutputs(runs)
+	if err != nil || last == nil {
+		return err
+	}
+	changed := false
+	for name, refs := range last.OutputSources {
+		after := move.Refs(refs, w.lock.Stack.Name, w.lock.Stack.Name, w.moves)
+		changed = changed || !slices.Equal(after, refs)
+		last.OutputSources[name] = after
+	}
+	if !changed {
+		return nil
+	}
+	return w.tx.PutExecution(*last)
+}

@@ -1,0 +1,288 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// No transaction spans two stacks, because in a team store each has a log of its own. So a move between them takes both locks, and
+// four commits. At every moment a record or a note has the whole resource, and no plan is made of a stack that has such a note.
+//
+//  1. The destination notes what is coming.
+//  2. The source turns its records into notes. This decides the move.
+//  3. The destination turns its notes into records.
+//  4. The source drops its notes.
+//
+// A recovery repeats the last two. That undoes a move which died before the second, and finishes any other.
+
+// moveVerb is the verb of the two runs that lock the stacks.
+const moveVerb = "move"
+
+// moveBetweenStacks carries out a plan's moves to and from other stacks. It runs before the plan's own stack is locked.
+func moveBetweenStacks(ctx context.Context, env Env, scope resource.Scope, moves []record.Move) error {
+	route := func(m record.Move) [2]string { return [2]string{m.From.Stack, m.To.Stack} }
+	for _, together := range lists.GroupBy(lists.Filter(moves, record.Move.BetweenStacks), route) {
+		pending, err := pendingMoves(record.LatestOfAll(ctx), env, scope, together)
+		if err == nil && len(pending) > 0 {
+			err = moveUnderLocks(ctx, env, scope, pending)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func pendingMoves(ctx context.Context, env Env, scope resource.Scope, moves []record.Move) (pending []record.Move, err error) {
+	err = env.Store.Read(ctx, func(v record.View) (err error) {
+		pending, err = move.Pending(v, scope, moves)
+		return err
+	})
+	return pending, err
+}
+
+// moveUnderLocks locks the stacks in the order of their names, so that of two moves at once one gets both.
+func moveUnderLocks(ctx context.Context, env Env, scope resource.Scope, moves []record.Move) (err error) {
+	locks := map[string]record.Lock{}
+	for _, stack := range move.Stacks(scope, moves) {
+		lock, lockErr := env.Store.Acquire(ctx, env.newLock(stack, moveVerb))
+		if lockErr != nil {
+			return lockErr
+		}
+		locks[stack.Name] = lock
+		defer func() {
+			err = endMoveRun(ctx, env, lock, words.RunMoves.With(words.Some(lists.Map(moves, record.Move.String), 5)), err)
+		}()
+	}
+	t := transfer{env: env, from: locks[moves[0].From.Stack], to: locks[moves[0].To.Stack]}
+	return t.run(context.WithoutCancel(ctx), moves) // an interrupt would only leave work for a recovery
+}
+
+// endMoveRun unlocks a stack. It returns failure, or why the stack stays locked.
+func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Fact, failure error) error {
+	if failure != nil {
+		return abort(ctx, env, lock, failure)
+	}
+	e := lock.Begun()
+	e.Ended = env.Clock.Now().UTC()
+	e.Result = result.String()
+	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
+}
+
+// reportDeparture ends the item of a resource that went to another stack before the run began.
+func (d *deployment) reportDeparture(it *plan.Item) {
+	t := &task{shared: d.shared, planned: it, gen: it.Gen}
+	d.addResult(it, t.end(ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))))
+}
+
+// transfer moves records from one locked stack to another.
+type transfer struct {
+	env      Env
+	from, to record.Lock
+}
+
+func (t transfer) run(ctx context.Context, moves []record.Move) error {
+	for _, lock := range []record.Lock{t.from, t.to} {
+		if _, err := readUsable(ctx, t.env, lock.Stack); err != nil {
+			return err
+		}
+	}
+	moves, err := pendingMoves(ctx, t.env, t.from.Stack.Scope, moves)
+	if err != nil || len(moves) == 0 {
+		return err
+	}
+	if err := t.announce(ctx, moves); err != nil {
+		return err
+	}
+	if err := t.depart(ctx, moves); err != nil {
+		return err // it may have been committed all the same, and only a recovery can tell
+	}
+	_, err = t.finish(ctx)
+	return err
+}
+
+// announce is the first commit.
+func (t transfer) announce(ctx context.Context, moves []record.Move) error {
+	return t.env.Store.Write(ctx, t.to.Fence(), func(tx record.Tx) error {
+		for _, m := range moves {
+			leaving, _, err := tx.Record(t.from.Stack, m.From.ID, m.Gen)
+			if err != nil {
+				return err
+			}
+			note := t.note(t.to.Stack, m.To.ID, &leaving, &record.Transit{Move: m})
+			if err := tx.PutTombstone(note, t.step(t.to, note.ID, words.RunMoveBegun.With(m.From, m.To))); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// depart is the second commit. It frees the claims.
+func (t transfer) depart(ctx context.Context, moves []record.Move) error {
+	return t.env.Store.Write(ctx, t.from.Fence(), func(tx record.Tx) error {
+		left, err := newRewrite(t.env, t.from, tx, moves).run()
+		if err != nil {
+			return err
+		}
+		for i := range left {
+			r := &left[i]
+			m := moves[slices.IndexFunc(moves, func(m record.Move) bool { return m.To == r.Address() })]
+			note := t.note(t.from.Stack, m.From.ID, r, &record.Transit{Move: m, Record: r})
+			if err := tx.PutTombstone(note, t.step(t.from, note.ID, words.RunMoveBegun.With(m.From, m.To))); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// finish makes the last two commits, and says what became of each move.
+func (t transfer) finish(ctx context.Context) ([]ItemResult, error) {
+	var announced, departed []record.Tombstone
+	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
+		if announced, err = t.notesOf(v, t.to.Stack); err == nil {
+			departed, err = t.notesOf(v, t.from.Stack)
+		}
+		return err
+	})
+	if err == nil && len(announced) > 0 {
+		err = t.env.Store.Write(ctx, t.to.Fence(), func(tx record.Tx) error { return t.arrive(tx, announced, departed) })
+	}
+	if err == nil && len(departed) > 0 {
+		err = t.env.Store.Write(ctx, t.from.Fence(), func(tx record.Tx) error { return t.dropNotes(tx, t.from, departed, departed) })
+	}
+	if err != nil {
+		return nil, fmt.Errorf("move from %s to %s: %w", t.from.Stack.Name, t.to.Stack.Name, err)
+	}
+	var results []ItemResult
+	byMove := func(note record.Tombstone) record.Move { return note.Transit.Move }
+	for _, notes := range lists.GroupBy(slices.Concat(announced, departed), byMove) {
+		m := notes[0].Transit.Move
+		results = append(results, ItemResult{ID: m.To.ID, Gen: m.Gen, Type: notes[0].Type, Action: moveVerb, Result: event.Done,
+			Physical: m.Physical, Reason: fate(m, departed).String()})
+	}
+	return results, nil
+}
+
+// arrive is the third commit. A record whose announcement is gone has arrived before, and may have been deleted since.
+func (t transfer) arrive(tx record.Tx, announced, departed []record.Tombstone) error {
+	for _, note := range departed {
+		m := note.Transit.Move
+		if !hasMove(announced, m) {
+			continue
+		}
+		r := note.Transit.Record.Clone()
+		r.UpdatedAt = t.env.Clock.Now().UTC()
+		if err := tx.PutRecord(r, t.step(t.to, r.ID, fate(m, departed))); err != nil {
+			return err
+		}
+	}
+	return t.dropNotes(tx, t.to, announced, departed)
+}
+
+func (t transfer) dropNotes(tx record.Tx, lock record.Lock, notes, departed []record.Tombstone) error {
+	for _, note := range notes {
+		if err := tx.DropTombstone(note, t.step(lock, note.ID, fate(note.Transit.Move, departed))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func fate(m record.Move, departed []record.Tombstone) words.Fact {
+	if hasMove(departed, m) {
+		return words.RunMoved.With(m.From, m.To)
+	}
+	return words.RunMoveUndone.With(m.From, m.To)
+}
+
+func hasMove(notes []record.Tombstone, m record.Move) bool {
+	return slices.ContainsFunc(notes, func(note record.Tombstone) bool { return note.Transit.Move == m })
+}
+
+// notesOf returns one side's notes of this transfer.
+func (t transfer) notesOf(v record.View, stack record.StackID) ([]record.Tombstone, error) {
+	notes, err := v.Tombstones(stack)
+	return lists.Filter(notes, func(note record.Tombstone) bool {
+		return note.Transit != nil && note.Transit.Move.From.Stack == t.from.Stack.Name && note.Transit.Move.To.Stack == t.to.Stack.Name
+	}), err
+}
+
+func (t transfer) note(stack record.StackID, id string, r *record.Record, transit *record.Transit) record.Tombstone {
+	return record.Tombstone{Stack: stack, ID: id, Type: r.Type, Gen: r.Gen, Nonces: r.Nonces(), Key: r.Key, Identity: r.Identity,
+		Nonce: r.Nonce, Why: record.WhyMoving, Who: t.env.Owner.User, At: t.env.Clock.Now().UTC(), Transit: transit}
+}
+
+func (t transfer) step(lock record.Lock, id string, detail words.Fact) record.Step {
+	return record.Step{At: t.env.Clock.Now().UTC(), Stack: lock.Stack, Name: record.StepMove(id), Detail: detail.String()}
+}
+
+// recoverMoves ends the interrupted moves of the stack that a recovery has locked.
+func recoverMoves(ctx context.Context, env Env, lock record.Lock) (results []ItemResult, _ error) {
+	partners, err := movePartners(ctx, env, lock)
+	if err != nil {
+		return nil, fmt.Errorf("read the moves of %s: %w", lock.Stack, err)
+	}
+	for _, stack := range partners {
+		partner, err := lockPartner(ctx, env, lock, stack)
+		if err != nil {
+			return nil, err
+		}
+		outgoing, err := transfer{env: env, from: lock, to: partner}.finish(ctx)
+		var incoming []ItemResult
+		if err == nil {
+			incoming, err = transfer{env: env, from: partner, to: lock}.finish(ctx)
+		}
+		if err := endMoveRun(ctx, env, partner, words.RunMoveRecovered.With(lock.Stack.Name), err); err != nil {
+			return nil, err
+		}
+		results = slices.Concat(results, outgoing, incoming)
+	}
+	return results, nil
+}
+
+// movePartners returns the other stacks of a stack's interrupted moves. Before the first commit and after the last, only the locks tell.
+func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []record.StackID, err error) {
+	diedMoving := lock.Taken != nil && lock.Taken.Verb == moveVerb
+	if diedMoving {
+		ctx = record.LatestOfAll(ctx)
+	}
+	err = env.Store.Read(ctx, func(v record.View) error {
+		notes, err := v.Tombstones(lock.Stack)
+		partners = move.Stacks(lock.Stack.Scope, record.Moving(notes))
+		if err != nil || !diedMoving {
+			return err
+		}
+		all, err := v.Stacks()
+		for _, stack := range all {
+			other, locked, _ := v.Lock(stack) // an unreadable one is for its own stack to report
+			if locked && other.Verb == moveVerb && other.Owner == lock.Taken.Owner && !slices.Contains(partners, stack) {
+				partners = append(partners, stack)
+			}
+		}
+		return err
+	})
+	return slices.DeleteFunc(partners, func(stack record.StackID) bool { return stack == lock.Stack }), err
+}
+
+// lockPartner locks the other stack of a move. It takes a move's lock from the process that the user has declared dead, and no other.
+func lockPartner(ctx context.Context, env Env, own record.Lock, stack record.StackID) (record.Lock, error) {
+	wanted := env.newLock(stack, moveVerb)
+	lock, err := env.Store.Acquire(ctx, wanted)
+	locked, ok := errors.AsType[*record.LockedError](err)
+	if ok && own.Taken != nil && locked.Lock.Owner == own.Taken.Owner {
+		return env.Store.Take(ctx, locked.Lock.Execution, wanted)
+	}
+	return lock, err
+}

@@ -1,0 +1,91 @@
+package record
+
+import "slices"
+
+// Address is where a resource is recorded, within one scope.
+type Address struct {
+	Stack string `json:"stack"` // its name
+	ID    string `json:"id"`
+}
+
+// String is the written form, STACK:ID.
+func (a Address) String() string { return a.Stack + ":" + a.ID }
+
+// In is the address as a user of one stack writes it: without the stack if that is the same.
+func (a Address) In(stack string) string {
+	if a.Stack == stack {
+		return a.ID
+	}
+	return a.String()
+}
+
+// Move gives all records of a resource another address. The objects stay as they are.
+type Move struct {
+	From Address `json:"from"`
+	To   Address `json:"to"`
+	// Gen and Physical are those of the current version, so that a plan moves only the object that it has shown.
+	Gen      int    `json:"gen,omitempty"`
+	Physical string `json:"physical,omitempty"`
+}
+
+// String is OLD=NEW, as --move takes it.
+func (m Move) String() string {
+	if m.BetweenStacks() {
+		return m.From.String() + "=" + m.To.String()
+	}
+	return m.From.ID + "=" + m.To.ID
+}
+
+// BetweenStacks reports whether the resource changes its stack.
+func (m Move) BetweenStacks() bool { return m.From.Stack != m.To.Stack }
+
+// Involves reports whether the move changes a stack's records.
+func (m Move) Involves(stack string) bool { return m.From.Stack == stack || m.To.Stack == stack }
+
+// Departure is one move in the past of a resource.
+type Departure struct {
+	From      Address `json:"from"`
+	Gen       int     `json:"gen"` // the newest version that moved; later ones were created at the new address
+	Execution string  `json:"execution"`
+}
+
+// Transit is one stack's note of a move between stacks that has begun.
+type Transit struct {
+	Move Move `json:"move"`
+	// Record is set in the source, which has given it up. It has its new address already.
+	Record *Record `json:"record,omitempty"`
+}
+
+// Moving returns the unfinished moves that a stack's notes tell of.
+func Moving(notes []Tombstone) (moves []Move) {
+	for _, note := range notes {
+		if note.Transit != nil && !slices.Contains(moves, note.Transit.Move) {
+			moves = append(moves, note.Transit.Move)
+		}
+	}
+	return moves
+}
+
+// Address returns where the record is.
+func (r *Record) Address() Address { return Address{Stack: r.Stack.Name, ID: r.ID} }
+
+// LastAddress returns where the resource was before its latest move. It is zero if it never moved.
+func (r *Record) LastAddress() Address {
+	if len(r.MovedFrom) == 0 {
+		return Address{}
+	}
+	return r.MovedFrom[len(r.MovedFrom)-1].From
+}
+
+// WasAt reports whether the resource has ever moved away from an address.
+func (r *Record) WasAt(a Address) bool {
+	return slices.ContainsFunc(r.MovedFrom, func(d Departure) bool { return d.From == a })
+}
+
+// MovedIn reports whether the record's object once belonged to another stack.
+func (r *Record) MovedIn() bool {
+	return slices.ContainsFunc(r.MovedFrom, func(d Departure) bool { return d.From.Stack != r.Stack.Name && r.Gen <= d.Gen })
+}
+
+// StepMove is the step that takes a record or note from its address, or puts it at the new one.
+func StepMove(id string) string { return "state:move:" + id }

@@ -1,0 +1,232 @@
+package move
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Choice is the answer to a Request, for one stack.
+type Choice struct {
+	Moves   []record.Move // to carry out
+	Matches []Match       // what still looks moved after them
+	Notes   words.Facts
+}
+
+// Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
+// elsewhere names the app's stacks in other scopes: a pair that is meant for one of them is passed over.
+func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
+	c := newChooser(stacks, r.Pairs)
+	for _, p := range r.Pairs {
+		if slices.Contains(elsewhere, p.Old.Stack) && slices.Contains(elsewhere, p.New.Stack) {
+			continue
+		}
+		if err := c.add(p); err != nil {
+			return Choice{}, err
+		}
+	}
+	var matches []Match
+	if !r.None {
+		matches = newDetector(env, c.stacksAfterMoves()).detect(ctx)
+	}
+	own := stacks[0].ID.Name
+	choice := Choice{Notes: c.notes}
+	for _, m := range matches {
+		if r.Detected && m.Certain() {
+			c.moves = append(c.moves, c.records.pinned(m.Old[0], m.New[0]))
+		} else {
+			choice.Matches = append(choice.Matches, m)
+		}
+	}
+	choice.Moves = lists.Filter(c.moves, func(m record.Move) bool { return m.Involves(own) })
+	return choice, c.check(choice.Moves)
+}
+
+type chooser struct {
+	stacks  []*namedStack
+	records index
+	pairs   []Pair
+	moves   []record.Move
+	notes   words.Facts
+}
+
+func newChooser(stacks []Stack, pairs []Pair) *chooser {
+	c := &chooser{records: index{}, pairs: pairs}
+	for _, s := range stacks {
+		c.records.add(s.Records)
+		c.stacks = append(c.stacks, &namedStack{Stack: s})
+	}
+	return c
+}
+
+func (c *chooser) stacksAfterMoves() []Stack {
+	stacks := lists.Map(c.stacks, func(s *namedStack) Stack { return s.Stack })
+	if len(c.moves) == 0 {
+		return stacks
+	}
+	var all []record.Record
+	for _, s := range stacks {
+		all = append(all, s.Records...)
+	}
+	all = recordsAfter(all, c.moves)
+	for i := range stacks {
+		stacks[i].Records = lists.Filter(all, func(r record.Record) bool { return r.Stack == stacks[i].ID })
+	}
+	return stacks
+}
+
+// add adds the moves that a pair stands for. Without a stack's name that is one in each stack that has both resources,
+// or else the only one between two stacks.
+func (c *chooser) add(p Pair) error {
+	olds := c.find(p.Old, (*namedStack).recorded)
+	news := c.targets(p)
+	var inside, between []record.Move
+	for _, from := range olds {
+		for _, to := range news {
+			if m := c.records.pinned(from, to); m.BetweenStacks() {
+				between = append(between, m)
+			} else {
+				inside = append(inside, m)
+			}
+		}
+	}
+	switch {
+	case len(inside) > 0:
+		return c.accept(p, inside)
+	case p.Standing && p.Old.Stack == "": // it must not pair one environment's resource with another's
+		return nil
+	case len(between) > 1:
+		return words.MoveWhichStack.With(p)
+	case len(between) == 1:
+		return c.accept(p, between)
+	case p.Standing:
+		return nil
+	}
+	return c.explainUnmatched(p, news)
+}
+
+// targets finds the new resource of a pair. Entries of reclaim.yaml may form a chain, for an environment that has missed a rename.
+func (c *chooser) targets(p Pair) []record.Address {
+	found := c.find(p.New, (*namedStack).declared)
+	for range c.pairs {
+		next := slices.IndexFunc(c.pairs, func(later Pair) bool { return later.Standing && later.Old == p.New })
+		if found != nil || !p.Standing || next < 0 {
+			break
+		}
+		p = c.pairs[next]
+		found = c.find(p.New, (*namedStack).declared)
+	}
+	return found
+}
+
+func (c *chooser) accept(p Pair, moves []record.Move) error {
+	for _, m := range moves {
+		stillWanted := c.stack(m.From.Stack).Graph.Resource(m.From.ID) != nil
+		switch {
+		case m.From == m.To && !p.Standing && len(c.records.newest(m.To).MovedFrom) == 0:
+			return words.MoveToItself.With(p)
+		case m.From == m.To, slices.Contains(c.moves, m):
+		case stillWanted && c.records.arrived(m): // the old ID has been used again, or this would swap two resources back
+		case p.Standing && stillWanted: // a new environment has both IDs, and nothing to move
+			if c.records[m.To] == nil && m.Involves(c.stacks[0].ID.Name) {
+				c.notes = append(c.notes, words.MoveNotApplied.With(m.From.ID, command.Shell("--move", m.String())))
+			}
+		case p.Standing && c.records[m.To] != nil && !c.leaves(m.To): // both were deployed before the entry was written
+		default:
+			c.moves = append(c.moves, m)
+		}
+	}
+	return nil
+}
+
+func (c *chooser) leaves(at record.Address) bool {
+	_, leaves := destination(c.moves, at)
+	return leaves
+}
+
+// explainUnmatched returns nil for a move that is done, so that a command line can be repeated (S63).
+func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
+	for _, name := range []Name{p.Old, p.New} {
+		if len(c.named(name.Stack)) == 0 {
+			return words.MoveNoStack.With(p, name.Stack)
+		}
+	}
+	if len(news) == 0 {
+		return words.MoveNoTarget.With(p, p.New.Resource, template.DidYouMean(p.New.Resource, c.named(p.New.Stack)[0].declared().All()))
+	}
+	if slices.ContainsFunc(news, func(at record.Address) bool { return c.records[at] != nil }) {
+		return nil
+	}
+	return words.MoveNoRecord.With(p, p.Old.Resource, template.DidYouMean(p.Old.Resource, c.named(p.Old.Stack)[0].recorded().All()))
+}
+
+// find returns the resources that a name can mean, one in each stack at most.
+func (c *chooser) find(name Name, among func(*namedStack) *names.Table) (found []record.Address) {
+	for _, s := range c.named(name.Stack) {
+		if ids := among(s).Lookup(name.Resource); len(ids) == 1 {
+			found = append(found, s.address(ids[0]))
+		}
+	}
+	return found
+}
+
+// named returns the stacks of a name. No name means all.
+func (c *chooser) named(name string) []*namedStack {
+	return lists.Filter(c.stacks, func(s *namedStack) bool { return name == "" || name == s.ID.Name || name == s.Path })
+}
+
+func (c *chooser) stack(name string) *namedStack {
+	return c.stacks[slices.IndexFunc(c.stacks, func(s *namedStack) bool { return s.ID.Name == name })]
+}
+
+// check refuses the moves that do not fit the records or the templates.
+func (c *chooser) check(moves []record.Move) error {
+	if err := c.records.check(moves); err != nil {
+		return err
+	}
+	for _, m := range moves {
+		was, is := c.records.newest(m.From).Type, c.stack(m.To.Stack).Graph.Resource(m.To.ID).Type
+		if was != is {
+			return words.MoveOtherType.With(m, was, is)
+		}
+		if !m.BetweenStacks() {
+			continue
+		}
+		if err := c.checkLeaving(m); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// namedStack is a stack with the names of its resources.
+type namedStack struct {
+	Stack
+	recordNames, templateNames *names.Table
+}
+
+func (s *namedStack) recorded() *names.Table {
+	if s.recordNames == nil {
+		s.recordNames = record.Names(s.Records)
+	}
+	return s.recordNames
+}
+
+func (s *namedStack) declared() *names.Table {
+	if s.templateNames == nil {
+		s.templateNames = names.New(func(yield func(id, construct string) bool) {
+			for _, r := range s.Graph.Resources {
+				if !yield(r.ID, r.Construct()) {
+					return
+				}
+			}
+		})
+	}
+	return s.templateNames
+}

@@ -1,0 +1,72 @@
+package move
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// Request is what the user says about moves.
+type Request struct {
+	Pairs    []Pair
+	Detected bool // accept every certain match
+	None     bool // suggest nothing
+}
+
+// Pair is one OLD=NEW.
+type Pair struct {
+	Old, New Name
+	// Standing is set for an entry of reclaim.yaml. It is there for every environment and every later deploy, so it need not fit.
+	Standing bool
+}
+
+// Name is a logical ID or a construct path, with its stack if the user gave one.
+type Name struct{ Stack, Resource string }
+
+func (n Name) String() string { return strings.TrimPrefix(n.Stack+":"+n.Resource, ":") }
+
+func (p Pair) String() string { return p.Old.String() + "=" + p.New.String() }
+
+// ParsePair reads [STACK:]OLD=[STACK:]NEW. If only one side names a stack, the move is within that stack.
+func ParsePair(text string) (Pair, error) {
+	before, after, _ := strings.Cut(text, "=")
+	p := Pair{Old: parseName(before), New: parseName(after)}
+	if p.Old.Resource == "" || p.New.Resource == "" || strings.Contains(after, "=") {
+		return Pair{}, words.MoveSyntax.With(strconv.Quote(text))
+	}
+	p.Old.Stack = cmp.Or(p.Old.Stack, p.New.Stack)
+	p.New.Stack = cmp.Or(p.New.Stack, p.Old.Stack)
+	return p, nil
+}
+
+func parseName(text string) Name {
+	text = strings.TrimSpace(text)
+	if stack, resource, named := strings.Cut(text, ":"); named {
+		return Name{Stack: stack, Resource: resource}
+	}
+	return Name{Resource: text}
+}
+
+// ParseRequest reads the values of --move, and the entries under moved: in reclaim.yaml.
+func ParseRequest(flags, standing []string) (Request, error) {
+	r := Request{Detected: slices.Contains(flags, plan.MoveDetected), None: slices.Contains(flags, plan.MoveNone)}
+	if r.Detected && r.None {
+		return r, words.MoveTwice.With(plan.MoveDetected, plan.MoveNone)
+	}
+	for i, text := range slices.Concat(flags, standing) {
+		if text == plan.MoveDetected || text == plan.MoveNone {
+			continue
+		}
+		p, err := ParsePair(text)
+		if err != nil {
+			return r, err
+		}
+		p.Standing = i >= len(flags)
+		r.Pairs = append(r.Pairs, p)
+	}
+	return r, nil
+}

@@ -1,0 +1,40 @@
+package words
+
+// Resources that get another logical ID or another stack.
+var (
+	MovedHere        = defineRow("move.moved", "was %1", "It was %1, and is kept. Its record moves, and its tags follow.")
+	MaybeRenamedTo   = defineRow("move.maybe-to", "renamed to %1?", "%1 has the same type and settings. To keep this one as %1, deploy with %2")
+	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 has the same type and settings. To keep that one, deploy with %2")
+	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")
+	MoveIfRenamed    = define("move.if-renamed", "If %1 is its new logical ID, keep it with %2")
+	KeepByMoving     = define("move.keep", "To keep it, deploy with %1")
+	NotAMove         = define("move.not-a-move", "If it is another resource, deploy with --move none")
+	MovedAway        = defineRow("move.moved-away", "moved to %1",
+		"Run %2 moved it to %1, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3")
+	MovesOut       = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
+	MoveNotApplied = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
+
+	MoveSyntax      = define("move.syntax", "%1 is no move. Write OLD=NEW, or STACK:OLD=STACK:NEW between stacks")
+	MoveNoStack     = define("move.no-stack", "move %1: %2 is not among the stacks of this app, account and region whose templates can be read")
+	MoveNoRecord    = define("move.no-record", "move %1: nothing is deployed as %2%3")
+	MoveNoTarget    = define("move.no-target", "move %1: the template has no resource %2%3")
+	MoveWhichStack  = define("move.which-stack", "move %1 fits several stacks. Write STACK:OLD=STACK:NEW")
+	MoveToItself    = define("move.to-itself", "move %1: both name the same resource")
+	MoveTwice       = define("move.twice", "the moves %1 and %2 contradict each other")
+	MoveOtherType   = define("move.other-type", "move %1: a move keeps the object, so it cannot turn %2 into %3")
+	MoveUnfinished  = define("move.unfinished", "move %1: a create or delete of %2 is unfinished. Recover the stack, or deploy its earlier template first")
+	MoveOccupied    = define("move.occupied", "move %1: %2 is already deployed. Remove that resource first, or choose another logical ID")
+	MoveStillWanted = define("move.still-wanted", "move %1: the template of %2 still has %3. Remove it there first")
+	MoveStillUsed   = define("move.still-used",
+		"move %1: %2 stays in %3 and uses it. Import the value from %4 there, so that %4 cannot delete what is in use")
+	MoveStale       = define("move.stale", "move %1: %2 has changed since the plan was made. Plan again")
+	MoveOpen        = define("move.open", "the move %1 has not finished. A recovery finishes it, or undoes it if it was not yet decided")
+	MoveInterrupted = define("move.interrupted", "the move %1 has not finished. Next: %2")
+
+	RunMoved         = define("run.moved", "moved from %1 to %2")
+	RunMoveFollowed  = define("run.move-followed", "a dependency has moved")
+	RunMoveBegun     = define("run.move-begun", "about to move from %1 to %2")
+	RunMoves         = define("run.moves", "moved %1")
+	RunMoveRecovered = define("run.move-recovered", "ended an interrupted move, in a recovery of %1")
+	RunMoveUndone    = define("run.move-undone", "the move from %1 to %2 was not yet decided, so it is undone")
+)

@@ -1,0 +1,59 @@
+package tui
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// moveChoices are the answers for a removal or a new resource that looks moved. Where several fit, each has its own number.
+func (s *planScreen) moveChoices(it *plan.Item) []choice {
+	names, noun := s.plan.Names(), words.Noun(it.Type)
+	var choices []choice
+	for _, m := range it.LooksMoved {
+		c := choice{number: len(choices) + 1, name: "it is a rename", effect: "keeps the " + noun + "; only its record moves",
+			do: func() { s.replanMoving(m.String()) }}
+		if m.BetweenStacks() {
+			c.name = "it has moved"
+		}
+		if !m.Certain {
+			c.name = "keep it"
+			c.effect = names.In(m.From.In(s.stack.Name) + " becomes " + m.To.In(s.stack.Name))
+		}
+		choices = append(choices, c)
+	}
+	both := s.itemsWhere(func(other *plan.Item) bool {
+		return other.CanRun() && slices.ContainsFunc(other.LooksMoved, func(m plan.Suggestion) bool { return slices.Contains(it.LooksMoved, m) })
+	})
+	another := choice{number: len(choices) + 1, name: "a new " + noun, risky: true}
+	switch old := slices.IndexFunc(both, func(other *plan.Item) bool { return other.Action == action.Delete }); {
+	case it.Action == action.Blocked && it.LooksMoved[0].BetweenStacks():
+		another.effect = "plans again as if nothing had moved"
+		another.do = func() { s.replanMoving(plan.MoveNone) }
+		choices = append(choices, another)
+	case old >= 0 && len(both) == 2:
+		another.effect = "creates one, and deletes " + both[old].ExistingID()
+		another.do = func() { s.tickReplacing(both[old], both) }
+		choices = append(choices, another)
+	}
+	return append(choices, choice{number: 0, name: "later", effect: "leaves out all that belongs to this", do: func() { s.setTicks(both, false) }})
+}
+
+func (s *planScreen) replanMoving(value string) {
+	change := s.change
+	s.replan(func(ctx context.Context) (*app.Change, error) { return s.app.ReplanMoving(ctx, change, value) })
+}
+
+// tickReplacing ticks a delete with the create that takes its place. Data still has to be named.
+func (s *planScreen) tickReplacing(old *plan.Item, both []*plan.Item) {
+	tick := func() { s.setTicks(both, true) }
+	if !needsName(old) {
+		tick()
+		return
+	}
+	s.askName(itemTitle(old), cost(old), nameToType(old.ExistingID(), old.ID), tick)
+}

@@ -1,0 +1,41 @@
+package tui
+
+import "testing"
+
+func unnamedLogs(id string) string { return id + `: {Type: AWS::Logs::LogGroup}` }
+
+// S3, S67
+func TestOneKeyKeepsARenamedResource(t *testing.T) {
+	for name, properties := range map[string]string{"named": "{LogGroupName: /shop/pay}", "generated": "{}"} {
+		resource := ": {Type: AWS::Logs::LogGroup, Properties: " + properties + "}"
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.deploy("shop.yaml", "Pay"+resource)
+				w.write("shop.yaml", "Billing"+resource)
+				u := w.open("shop.yaml").press("o").sees("No orphans").press("esc")
+				u.on("Pay").sees("it is a rename").press("1").settle().sees("was Pay")
+				u.press("D Y").finish().sent("TagResource")
+			})
+		})
+	}
+}
+
+func TestSeveralFitsEachHaveANumber(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", unnamedLogs("Pay"), unnamedLogs("Ship"))
+		w.write("shop.yaml", unnamedLogs("Billing"), unnamedLogs("Delivery"))
+		u := w.open("shop.yaml").size(120, 35).on("Pay").sees("Pay becomes Billing", "Pay becomes Delivery")
+		u.press("1").settle().on("Ship").sees("it is a rename").press("1").settle().sees("was Pay", "was Ship")
+		u.press("D Y").finish().sent("TagResource", "TagResource")
+	})
+}
+
+// S25
+func TestANewResourceInsteadOfARenameAsksForTheOldName(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", unnamedLogs("Pay"))
+		w.write("shop.yaml", unnamedLogs("Billing"))
+		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("2").sees("To confirm, type shop-Pay-")
+		u.enters(w.cloud.State().LogGroups[0].Name).press("D Y").finish().sent("CreateLogGroup", "DeleteLogGroup")
+	})
+}
