@@ -17,9 +17,8 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.deployLibrary()
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
-			"Catalog all rows lost", "Waitlist all items lost", "CatalogFirewall + in tcp 5432 from EVERYONE", "+ dynamodb:*",
-			"Search/Task replaced", "604800").
-			picture("review-edits", [2]int{200, 50})
+			"Catalog all rows lost", "false → true", "Waitlist all items lost", "CatalogFirewall + in tcp 5432 from EVERYONE", "+ dynamodb:*",
+			"Search/Task replaced", "604800")
 	})
 }
 
@@ -44,7 +43,7 @@ func TestAFirstPlanFoldsByConstruct(t *testing.T) {
 		library.Bootstrap(w, w.cloud)
 		w.release(library.First)
 		u := w.openLibrary().sees("71 to create", "▸ Catalog").seesNo("(itself)")
-		u.on("Catalog").press("right").sees("(itself)").picture("review-first")
+		u.on("Catalog").press("right").sees("(itself)").picture("plan-fold")
 		u.press("space").sees("[ ] + ▾ Catalog", "[ ] + (itself)", "D would send")
 		u.on("(itself)").press("space").sees("[.] + ▾ Catalog")
 		u.press("T").seesNo("▸").press("/").enters("Catalog/Secret").sees("Catalog/Secret")

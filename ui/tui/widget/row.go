@@ -54,7 +54,8 @@ func (r *Row) Matches(query string) bool {
 // Widths in cells, by which the columns of a list share a line.
 const (
 	columnGap    = 2
-	readableText = 36 // the type and an aside's full form give way to this much text
+	readableText = 44 // the types give way to this much text
+	longName     = 40
 	usefulText   = 64 // more text is not worth a narrower detail
 	notedText    = 32 // of a text that has a note after it
 	asideRoom    = 24
@@ -62,28 +63,52 @@ const (
 )
 
 // columns has the width of the widest cell of each column.
-type columns struct{ mark, name, kind, text, note int }
+type columns struct {
+	mark, name, kind, text, note int
+
+	rows  int
+	names [longName + 1]int // how many names have each width
+}
 
 func (c *columns) include(r *Row, indent int) {
+	name := indent + len(r.Name)
 	c.mark = max(c.mark, len(r.Mark))
-	c.name = max(c.name, indent+len(r.Name))
+	c.name = max(c.name, name)
 	c.kind = max(c.kind, len(r.Type))
 	c.text = max(c.text, len(r.Text))
 	c.note = max(c.note, len(r.Note))
+	c.rows++
+	c.names[min(name, longName)]++
+}
+
+// usualName is the width of the names without a few that are much longer than the rest.
+func (c *columns) usualName() int {
+	const slack = 6
+	usual, covered := 0, 0
+	for ; 4*covered < 3*c.rows; usual++ {
+		covered += c.names[usual]
+	}
+	for width := min(usual+slack, longName); width > 0; width-- {
+		if c.names[width] > 0 {
+			return width
+		}
+	}
+	return 0
 }
 
 // wanted is the width at which the rows say all that matters.
-func (c columns) wanted() int {
-	return 3 + c.mark + c.name + c.kind + 2*columnGap + min(c.text+asideRoom, usefulText)
+func (c *columns) wanted() int {
+	return 3 + c.mark + c.name + c.kind + 2*columnGap + min(c.text, usefulText) + asideRoom
 }
 
 // draw lays out a row that is no heading. branch stands before its name.
-func (c columns) draw(r *Row, branch string, width int) Line {
+func (c *columns) draw(r *Row, branch string, width int) Line {
 	name, kind := c.share(r, width)
 	out := L(T(r.Role, " "+r.Mark+" "), T(theme.Dim, branch))
 	name -= Width(branch)
-	if r.Note == "" && r.Draw == nil {
-		name = nameWidth(r, name, width-1-out.Width()-columnGap-padded(kind), width*2/5-Width(branch), kind == 0 && !r.Wide)
+	if r.Note == "" && r.Draw == nil { // a long name takes two fifths of the line, or what its own row can spare
+		spare := width - 1 - out.Width() - columnGap - padded(kind) - Width(r.Text) - padded(Width(r.Aside.Short))
+		name = max(name, min(Width(r.Name), max(spare, width*2/5-Width(branch))))
 	}
 	name = max(name, 1)
 	out = out.With(Cell(theme.Plain, CutMiddle(r.Name, name), name+columnGap))
@@ -96,41 +121,34 @@ func (c columns) draw(r *Row, branch string, width int) Line {
 	return out.With(c.rest(r, width-1-out.Width())...)
 }
 
-// share returns the widths of the columns of names and types. Types are left out where long names and texts need the room.
-func (c columns) share(r *Row, width int) (name, kind int) {
+// share returns the widths of the columns of names and types. Where texts need the room, a few long names do not widen their column,
+// and then the types go.
+func (c *columns) share(r *Row, width int) (name, kind int) {
 	name = min(c.name, width*3/10)
 	if r.Mark == "" { // a list of plain names
 		name = min(c.name, width*6/10)
 	}
 	kind = min(c.kind, width/5)
-	forText := width - 3 - c.mark - name - kind - 2*columnGap
-	if r.Wide || width < typesFrom || (c.name > name && forText < min(c.text, readableText)) {
+	forText := func() int { return width - 3 - c.mark - name - kind - 2*columnGap }
+	if c.note == 0 && forText() < min(c.text, usefulText) {
+		name = min(name, c.usualName())
+	}
+	if r.Wide || width < typesFrom || (c.name > name && forText() < min(c.text, readableText)) {
 		kind = 0
 	}
 	return name, kind
 }
 
-// nameWidth lets a row leave the column of names where that keeps it whole. A long name takes what the text can spare, and at least
-// atLeast. In a tight list, a short name gives up its padding if the text then fits. room is for both.
-func nameWidth(r *Row, column, room, atLeast int, tight bool) int {
-	name, spare := Width(r.Name), room-Width(r.Text)-padded(Width(r.Aside.Short))
-	switch {
-	case name > column:
-		return max(column, min(name, max(spare, atLeast)))
-	case tight && spare >= name:
-		return min(column, spare)
-	}
-	return column
-}
-
 // rest lays out a row's text with its note or aside.
-func (c columns) rest(r *Row, room int) []Span {
+func (c *columns) rest(r *Row, room int) []Span {
 	if r.Note != "" {
 		note := min(c.note, room/2)
 		return []Span{Cell(r.Role, r.Text, min(room-note-1, notedText)), T(theme.Plain, " "+Cut(r.Note, note))}
 	}
 	aside := r.Aside.Full
-	if room-padded(Width(aside)) < min(Width(r.Text), usefulText) && room-padded(Width(aside)) < max(readableText, room*2/3) {
+	beside := func(aside string) int { return room - padded(Width(aside)) }
+	cutAnyway := beside(r.Aside.Short) < Width(r.Text) && beside(aside) >= usefulText
+	if beside(aside) < Width(r.Text) && !cutAnyway {
 		aside = r.Aside.Short
 	}
 	if aside == "" {
