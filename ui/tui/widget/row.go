@@ -129,11 +129,12 @@ func (c *columns) share(r *Row, width int) (name, kind int) {
 		name = min(c.name, width*6/10)
 	}
 	kind = min(c.kind, width/5)
+	namesAreLong := c.name > name
 	forText := func() int { return width - 3 - c.mark - name - kind - 2*columnGap }
 	if c.note == 0 && forText() < min(c.text, usefulText) {
 		name = min(name, c.usualName())
 	}
-	if r.Wide || width < typesFrom || (c.name > name && forText() < min(c.text, readableText)) {
+	if r.Wide || width < typesFrom || (namesAreLong && forText() < min(c.text, readableText)) {
 		kind = 0
 	}
 	return name, kind
