@@ -25,11 +25,8 @@ func (s Subject) noteIncomplete(it *plan.Item, why string) {
 	if it.Action != action.Update {
 		return
 	}
-	flags := it.Approval(plan.GrantDeleteFirst)
-	if s.Loss() != "" {
-		flags = append(flags, it.Approval(plan.GrantDataLoss)...)
-	}
-	it.Also(words.HalfMadeAgain.With(command.Shell(flags...)))
+	remake := plan.Item{ID: it.ID, Needs: s.RemakeGrants()}
+	it.Also(words.HalfMadeAgain.With(command.Shell(remake.Approvals(nil)...)))
 }
 
 // missingTags returns the ownership tags that a half-made or moved object lacks, or nil if it has them or no call can add them.
