@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/record"
@@ -98,14 +99,15 @@ func (s *session) reportSince(ctx context.Context, p *plan.Plan) error {
 }
 
 func (s *session) showItem(ctx context.Context, p *plan.Plan) error {
-	id, err := s.ask(ctx, "Logical ID: ")
+	typed, err := s.ask(ctx, "Name or logical ID: ")
 	if err != nil {
 		return err
 	}
-	part := p.Filter(func(it *plan.Item) bool { return it.ID == id })
+	ids := p.Names().Lookup(typed)
+	part := p.Filter(func(it *plan.Item) bool { return slices.Contains(ids, it.ID) })
 	part.Notes, part.Outputs = nil, nil
 	if len(part.Items) == 0 {
-		return fmt.Errorf("the plan has no resource %s", id)
+		return fmt.Errorf("the plan has no resource %s", typed)
 	}
 	pg := s.page()
 	pg.All = true
