@@ -43,7 +43,8 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
-	if len(withheld) > 0 && len(calls) == 0 && it.Action == "" {
+	withheld = append(withheld, blockedEdits(res.Fields)...)
+	if len(withheld) > 0 && it.Action == "" {
 		it.Block(verdict.Denied, words.PartUnreadable.With(strings.Join(withheld, ", ")))
 		return
 	}
@@ -53,6 +54,16 @@ func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
 	}
 	s.guardUpdate(it, obs, write)
+}
+
+// blockedEdits returns the edited fields that cannot be read. Passing over them would call the resource deployed (S30).
+func blockedEdits(fields []diff.Field) (paths []string) {
+	for _, f := range fields {
+		if f.Verdict == diff.Blocked && f.Edited {
+			paths = append(paths, string(f.Path))
+		}
+	}
+	return paths
 }
 
 func (s Subject) chooseAction(it *plan.Item, calls []string) {

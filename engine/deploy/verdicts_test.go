@@ -68,7 +68,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 		"blocked: its own call was denied": {do: func(w *world) {
 			w.sim.AddFault(awssim.Fault{Operation: "ListRolePolicies", Kind: awssim.Denied, Times: -1})
 		}, change: swap(`Action: "dynamodb:GetItem"`, `Action: "dynamodb:PutItem"`), item: "Role",
-			path: "Policies", verdict: diff.Blocked, reason: "denied", action: action.Noop},
+			path: "Policies", verdict: diff.Blocked, reason: "denied", action: action.Blocked},
 		"invalid: it came back in a form that cannot be read": {do: func(w *world) {
 			w.sim.AddFault(awssim.Fault{Operation: "GetRolePolicy", Kind: awssim.Malformed, Times: -1})
 		}, item: "Role", path: "Policies", verdict: diff.Invalid, action: action.Blocked},

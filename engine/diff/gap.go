@@ -28,6 +28,7 @@ func (w *walker) gap(p place, g resource.Gap) {
 		w.emit(p, Invalid, reasonOf(g))
 	case resource.GapDenied:
 		w.emit(p, Blocked, reasonOf(g))
+		w.last().Edited = w.in.Deployed && w.edited(p)
 	default:
 		w.unread(p, reasonOf(g))
 	}
