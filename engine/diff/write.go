@@ -28,7 +28,8 @@ func (w *walker) provesLoss(p place) bool {
 		return false
 	}
 	c := w.compare
-	c.written = true
+	isTag := p.path.Top() == w.in.Schema.TagParam && p.path != value.Path(p.path.Top())
+	c.written = !isTag // no service respells a tag
 	if res, _ := c.same(p.f, p.want, p.read); res != no {
 		return false
 	}

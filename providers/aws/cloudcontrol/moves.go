@@ -77,6 +77,9 @@ var movements = map[string]map[string]movement{
 		"MasterPasswordSecretArn": follows("ManageMasterPassword"),
 	},
 	"AWS::Route53::HostedZone": {"NameServers": lasts},
+	"AWS::StepFunctions::StateMachine": {
+		"StateMachineRevisionId": {unstable: true, follows: []value.Path{"Definition", "DefinitionS3Location", "DefinitionSubstitutions"}},
+	},
 }
 
 // output describes an attribute, and what changes it.
