@@ -76,6 +76,11 @@ type Item struct {
 	// Access is what the type's rules find changed in who can reach the resource, who may do what, and what protects its data.
 	Access []exposure.Change `json:"access,omitempty"`
 
+	// Source is where the template has the first edit, or else the resource.
+	Source Source `json:"source,omitzero"`
+	// Gaps describes the values that the item waits for, by reference: "Orders.Arn".
+	Gaps map[string]Gap `json:"gaps,omitempty"`
+
 	DependsOn []string `json:"dependsOn,omitempty"` // IDs in the plan
 	Needs     []Grant  `json:"needs,omitempty"`
 

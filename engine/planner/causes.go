@@ -171,7 +171,7 @@ func (a movedAnswer) explains(f *diff.Field, paramUnedited bool) bool {
 		return false
 	}
 	if slices.Contains(plan.Awaited(f.Desired), a.id) {
-		return paramUnedited || f.Desired.Kind() == value.Unknown
+		return paramUnedited || len(f.Desired.Parts()) == 1 // one gap, and no text around it
 	}
 	if !paramUnedited {
 		return value.Equal(f.Desired, a.now)

@@ -180,6 +180,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	if err := m.compareWithLastDeploy(ctx, p); err != nil {
 		return nil, err
 	}
+	m.annotate(p)
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteMoves(p)
 	m.noteSearches(p)

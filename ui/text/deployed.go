@@ -88,7 +88,7 @@ func (w *page) sections(indent int, sections ...describe.Topic) {
 				continue
 			}
 			w.para(f.indent, plain, e.Label)
-			folded(w, e.Diff, diffLimit, "       and %d more lines; --all shows them", w.diffLine)
 		}
+		w.details(detail{diff: s.Diff})
 	}
 }

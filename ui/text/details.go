@@ -2,13 +2,18 @@ package text
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/clean"
 	"reclaim/ui/text/delta"
 	"reclaim/ui/text/describe"
 )
@@ -32,14 +37,43 @@ const (
 	ofValue
 )
 
-// diffLimit is how many lines of one diff are printed.
-const diffLimit = 50
-
-// reasons say why a row is in the plan, and what it risks.
-func (r review) reasons(e *describe.Entry) []detail {
+// below is all that stands below a row: its loss, its diff, and only then sentences and calls. Unless it is detailed, it has only
+// the loss and the sentences.
+func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	it := e.Items[0]
 	members := lists.Map(e.Entries, func(member *describe.Entry) string { return member.Name })
 	out := []detail{{text: words.Some(members, detailedRows)}, {tone: bad, text: describe.Loss(it).Full}}
+	if !detailed {
+		return append(out, r.reasons(it)...)
+	}
+	if it.Action == action.Create {
+		out = append(out, pg.newSettings(e)...)
+	} else {
+		out = append(out, pg.fields(it.Fields, describe.Changes(it))...)
+	}
+	if len(e.Items) == 1 {
+		out = append(out, detail{label: "at", text: it.Source.String()})
+	}
+	return slices.Concat(out, r.reasons(it), r.effects(e))
+}
+
+// newSettings lists the settings that all creates of a row have.
+func (pg Page) newSettings(e *describe.Entry) (out []detail) {
+	ofLast := describe.Changes(e.Items[len(e.Items)-1])
+	for _, c := range describe.Changes(e.Items[0]) {
+		switch {
+		case !slices.ContainsFunc(ofLast, func(other describe.Change) bool { return other.Field.Path == c.Field.Path && other.New == c.New }):
+		case c.HasRules():
+			out = append(out, detail{diff: describe.Lines([]describe.Change{c}, pg.All), minor: true})
+		default:
+			out = append(out, detail{level: ofSetting, label: describe.Path(c.Field.Path), text: limited(c.New), minor: true})
+		}
+	}
+	return out
+}
+
+// reasons say why a row is in the plan, and what it risks.
+func (r review) reasons(it *plan.Item) (out []detail) {
 	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
 		out = append(out, detail{text: r.Names.In(reason)})
 	}
@@ -49,20 +83,11 @@ func (r review) reasons(e *describe.Entry) []detail {
 	return out
 }
 
-// effects say what a row changes, by which calls, and with which approvals.
-func (pg Page) effects(r review, e *describe.Entry) (out []detail) {
+// effects say which object a row changes, by which calls, and with which approvals.
+func (r review) effects(e *describe.Entry) (out []detail) {
 	it := e.Items[0]
 	if name := cmp.Or(it.Physical, it.Name); len(e.Items) == 1 && it.CanRun() && it.Action != action.Delete && !strings.HasSuffix(e.Change, name) {
 		out = append(out, detail{label: "name", text: name})
-	}
-	if it.Action == action.Create {
-		for _, name := range it.Desired.Keys() {
-			if text := pg.value(it.Desired[name]); text == pg.value(e.Items[len(e.Items)-1].Desired[name]) { // the whole fold has it
-				out = append(out, detail{level: ofSetting, label: name, text: text, minor: true})
-			}
-		}
-	} else {
-		out = append(out, pg.fields(it.Fields, describe.Changes(it))...)
 	}
 	if calls := describe.Calls(it); calls != "create" && calls != "delete" { // those of local types say nothing new
 		out = append(out, detail{label: "calls", text: calls})
@@ -75,13 +100,7 @@ func (pg Page) fields(fields []diff.Field, changes []describe.Change) (out []det
 	for _, c := range describe.BlockedFields(fields) {
 		out = append(out, pg.uncompared(c, bad)...)
 	}
-	for _, c := range changes {
-		d := detail{level: ofSetting, label: string(c.Field.Path), text: c.Old + pg.spoken(" → ") + c.New}
-		if c.Long {
-			d.label, d.text, d.diff = "", d.label, c.Diff(pg.All)
-		}
-		out = append(out, d, detail{level: ofValue, tone: faint, text: c.Why})
-	}
+	out = append(out, detail{diff: describe.Lines(changes, pg.All)})
 	equal := 0
 	for i := range fields {
 		switch f := &fields[i]; {
@@ -89,7 +108,7 @@ func (pg Page) fields(fields []diff.Field, changes []describe.Change) (out []det
 		case f.Verdict == diff.Unverified && (pg.All || !f.Folded && !f.Outside):
 			out = append(out, pg.uncompared(describe.ChangeOf(f), faint)...)
 		case f.Verdict == diff.Match && pg.All:
-			out = append(out, detail{level: ofSetting, tone: faint, label: string(f.Path), text: pg.value(f.Desired)})
+			out = append(out, detail{level: ofSetting, tone: faint, label: describe.Path(f.Path), text: pg.value(f.Desired)})
 		case f.Verdict == diff.Match:
 			equal++
 		}
@@ -104,7 +123,7 @@ func equalSettings(n int) detail {
 // uncompared is an unverified, blocked or invalid setting with its reason.
 func (pg Page) uncompared(c describe.Change, t tone) []detail {
 	f, unverified := c.Field, c.Field.Verdict == diff.Unverified
-	out := []detail{{level: ofSetting, tone: t, label: string(f.Path), text: string(f.Verdict) + ": " + c.Why, minor: unverified}}
+	out := []detail{{level: ofSetting, tone: t, label: describe.Path(f.Path), text: string(f.Verdict) + ": " + c.Why, minor: unverified}}
 	if unverified && !pg.All {
 		return out
 	}
@@ -127,15 +146,40 @@ func (w *page) details(list ...detail) {
 		default:
 			f.toned(d.tone, d.label, d.text)
 		}
-		folded(w, d.diff, diffLimit, "       and %d more lines; --all shows them", w.diffLine)
+		for _, l := range d.diff {
+			w.diffLine(l)
+		}
 	}
 }
 
-// diffLine does not wrap: a continued line could pass for one with a sign.
-func (w *page) diffLine(l *describe.Line) {
-	text := l.String()
-	if l.Folded > 0 {
-		text = w.spoken(text)
+// diffLine indents the rest of a wrapped line, so that it cannot pass for one with a sign. Code is not wrapped.
+func (w *page) diffLine(l describe.Line) {
+	sign, write, t := l.Sign(), describe.Piece.String, diffTones[l.Op]
+	if w.Words {
+		sign = spokenSigns[l.Op]
+		write = describe.Piece.Spoken
 	}
-	w.facts(7, 0).lines(diffTones[l.Op], "", []string{w.spoken(text[:2]) + limited(text[2:])})
+	text := limited(l.Text(write))
+	switch l.Kind {
+	case describe.Folded:
+		text = w.spoken(text) + "; --all shows them"
+		t = faint
+	case describe.Remark:
+		t = faint
+	}
+	margin := "   " + sign + l.Margin()
+	if l.Kind == describe.Code || text == "" {
+		w.line(t, margin+text)
+		return
+	}
+	hang := min(ansi.StringWidth(margin), maxHang)
+	for _, part := range wrap(clean.Clean(text), max(w.width()-hang, 20)) {
+		w.line(t, margin+strings.TrimRight(part, " "))
+		margin = strings.Repeat(" ", hang)
+	}
 }
+
+// maxHang leaves room for the rest of a wrapped line.
+const maxHang = 36
+
+var spokenSigns = map[delta.Op]string{delta.Added: "add", delta.Gone: "remove", delta.Changed: "change", delta.Follows: "change"}

@@ -159,7 +159,11 @@ func foldedList[T any](m *markdown, summary string, items []T, write func(T)) {
 // details writes an entry as a list item, with its details below it.
 func (m *markdown) details(r review, e *describe.Entry) {
 	m.entryLine(r, e)
-	for _, d := range append(r.reasons(e), Page{}.effects(r, e)...) {
+	for _, d := range (Page{}).below(r, e, true) {
+		if len(d.diff) > 0 && !d.minor {
+			lines := lists.Map(d.diff, func(l describe.Line) string { return inert(l.String()) })
+			m.linef("  <pre>\n  %s\n  </pre>\n", strings.Join(lines, "\n  "))
+		}
 		if d.minor || d.text == "" {
 			continue
 		}
@@ -167,11 +171,6 @@ func (m *markdown) details(r review, e *describe.Entry) {
 			d.label = code(d.label)
 		}
 		m.linef("  %s- %s", when(d.level == ofValue, "  "), words.Join(": ", d.label, code(d.text)))
-		if n := len(d.diff); n > 0 {
-			lines := lists.Map(d.diff[:min(n, diffLimit)], func(l describe.Line) string { return inert(l.String()) })
-			more := when(n > diffLimit, fmt.Sprintf("and %d more lines", n-diffLimit))
-			m.linef("    <pre>\n    %s\n    </pre>", words.Join("\n    ", append(lines, more)...))
-		}
 	}
 }
 
@@ -205,7 +204,7 @@ func inertUpTo(s string, limit int) string {
 	var b strings.Builder
 	for i, r := range runes {
 		switch {
-		case unicode.IsLetter(r), unicode.IsDigit(r), r == ' ', slices.Contains([]rune("-/,()=…→‹›"), r):
+		case unicode.IsLetter(r), unicode.IsDigit(r), r == ' ', slices.Contains([]rune("-/,()=…→‹›«»"), r):
 			b.WriteRune(r)
 		case r == '.' && !strings.EqualFold(string(runes[max(0, i-3):i]), "www"): // a link without a scheme
 			b.WriteRune(r)

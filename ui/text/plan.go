@@ -175,10 +175,7 @@ func (w *page) entry(r review, e *describe.Entry, detailed bool) {
 		w.details(w.fields(it.Fields, nil)...)
 		return
 	}
-	w.details(r.reasons(e)...)
-	if detailed {
-		w.details(w.effects(r, e)...)
-	}
+	w.details(w.below(r, e, detailed)...)
 	if f := e.Followers; f != nil {
 		w.para(3, faint, w.sign("└ ", "")+f.Name+": "+f.Change)
 		folded(w, f.Entries, foldAbove, "     and %d more; show --all lists them", func(e **describe.Entry) { w.entryLine(r, *e, 5) })

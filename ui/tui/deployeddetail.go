@@ -84,8 +84,8 @@ func sectionText(sections []describe.Topic, width int) (out widget.Text) {
 		labels := section.LabelWidth(labelsWidth)
 		for _, e := range section.Entries {
 			part.Pair(dim(e.Label), labels, widget.T(role, e.Text))
-			part = append(part, diffText(e.Diff, width)...)
 		}
+		part = append(part, diffText(section.Diff, width)...)
 		out.Section(section.Title, part)
 	}
 	return out

@@ -5,8 +5,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"net/url"
-	"slices"
 	"strings"
 
 	"reclaim/engine/diff"
@@ -27,25 +25,53 @@ func title(id, typ, physical string) string {
 	return strings.TrimSpace(id + "   " + words.Noun(typ) + " " + physical)
 }
 
-func itemTitle(it *plan.Item) string {
-	return title(it.ID, it.Type, cmp.Or(it.Old, it.Physical, it.Name))
+// itemTitle ends with the place in the template, or else with the object's ID.
+func (s *planScreen) itemTitle(it *plan.Item) string {
+	if source := it.Source.String(); source != "" {
+		return title(s.names.Of(it.ID), it.Type, "  "+source)
+	}
+	return s.objectTitle(it)
 }
 
-// lead says what happens to an item. Blocked fields stand above everything else.
-func (s *planScreen) lead(it *plan.Item) widget.Text {
+func (s *planScreen) objectTitle(it *plan.Item) string {
+	return title(s.names.Of(it.ID), it.Type, cmp.Or(it.Old, it.Physical, it.Name))
+}
+
+// warnings stand above an item's diff: its blocked fields, what it destroys, and why it cannot run.
+func (s *planScreen) warnings(it *plan.Item) widget.Text {
 	var out widget.Text
 	for _, c := range describe.BlockedFields(it.Fields) {
 		out.Say(theme.Warn, "blocked "+c.Label+": "+c.Why)
 	}
-	for i, sentence := range describe.Sentences(it) {
-		out.Say(pick(i == 0, roleOf(describe.ClassOf(it)), theme.Plain), sentence)
+	above, _ := sentences(it)
+	for i, sentence := range above {
+		out.Say(pick(i == 0, roleOf(describe.ClassOf(it)), theme.Plain), s.names.In(sentence))
 	}
 	return out
 }
 
+// sentences divides what is said about an item into what stands above its diff and what below.
+func sentences(it *plan.Item) (above, below []string) {
+	all := describe.Sentences(it)
+	switch {
+	case it.Action != action.Update && it.Action != action.Replace:
+		return all, nil
+	case describe.Loss(it).Full != "":
+		return all[:1], all[1:]
+	}
+	return nil, all
+}
+
+// explanation is what follows an item's diff.
+func (s *planScreen) explanation(it *plan.Item) widget.Text {
+	_, below := sentences(it)
+	return paragraphs(s.names.In(strings.Join(below, "\n")))
+}
+
 // itemDetail describes a resource of the plan.
 func (s *planScreen) itemDetail(it *plan.Item) widget.Detail {
-	d := widget.Detail{Title: itemTitle(it), Lead: s.lead(it), Facts: changeTable(it)}
+	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Facts: changeText(it)}
+	d.Facts.Section("", s.explanation(it))
 	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
 	d.Facts.Section("LEFT ALONE", leftAlone(it))
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
@@ -76,44 +102,37 @@ func valueText(values value.Map) (out widget.Text) {
 
 // attributes are what AWS gave a resource, such as its ARN and URL, and a link to it in the console.
 func attributes(r *record.Record) []clip {
-	arn := describe.Value(r.Output["Arn"])
-	link := when(strings.HasPrefix(arn, "arn:aws:"), "https://console.aws.amazon.com/go/view?arn="+url.QueryEscape(arn))
-	return append(lists.Map(r.Output.Keys(), func(name string) clip { return clip{name, describe.Value(r.Output[name])} }), clip{"console link", link})
+	return append(lists.Map(r.Output.Keys(), func(name string) clip { return clip{name, describe.Value(r.Output[name])} }), clip{"console link", describe.ConsoleLink(r)})
 }
 
 func setByOthers(f diff.Field) bool { return f.Outside }
 func matches(f diff.Field) bool     { return f.Verdict == diff.Match }
 
-// changeTable has one line for each change, old before new.
-func changeTable(it *plan.Item) widget.Text {
-	changes, label, old := describe.Changes(it), 10, 3
-	for _, c := range changes {
-		label, old = max(label, min(len(c.Label), 20)), max(old, pick(c.Long, 0, min(len(c.Old), 14)))
+// changeText is the diff of an item. A create has only new values, so it lists its settings.
+func changeText(it *plan.Item) widget.Text {
+	changes := describe.Changes(it)
+	if it.Action != action.Create {
+		return diffText(describe.Lines(changes, false), 0)
 	}
-	var out, long widget.Text
+	column := 10
 	for _, c := range changes {
-		switch {
-		case it.Action == action.Create:
-			out.Pair(dim(c.Label), label+2, pick(c.Long, dim("… enter shows it"), plain(c.New)))
-		case c.Long:
-			long.Say(theme.Plain, c.Row)
-		default:
-			if len(out) == 0 {
-				out.Pair(dim(""), label+2, dim(fmt.Sprintf("%-*s     new", old, "now")))
-			}
-			out.Pair(dim(c.Label), label+2, plain(fmt.Sprintf("%-*s  →  %s", old, c.Old, c.New)+when(c.Drift, ", drift")))
-		}
+		column = max(column, min(len(c.Field.Path), 28))
 	}
-	long.Say(theme.Dim, when(len(long) > 0, "enter shows the diff"))
-	return append(out, long...)
+	var out widget.Text
+	for _, c := range changes {
+		out.Pair(dim(string(c.Field.Path)), column+2, pick(c.FitsOnALine(), plain(c.New), dim("… enter shows it")))
+	}
+	return out
 }
 
 func (s *planScreen) relations(it *plan.Item) widget.Text {
 	var out widget.Text
+	out.Fact("follows", some(s.names.OfEach(it.Follows)))
 	out.Fact("calls", describe.Calls(it))
 	leaves := it.Removal || it.Action == action.Delete || s.plan.Verb != plan.VerbDeploy // then the order is reversed
-	out.Fact(pick(leaves, "goes after", "needs"), some(it.DependsOn))
-	out.Fact("needed by", when(!leaves, some(s.users[it.ID])))
+	out.Fact(pick(leaves, "goes after", "needs"), some(s.names.OfEach(it.DependsOn)))
+	out.Fact("needed by", when(!leaves, some(s.names.OfEach(s.users[it.ID]))))
+	out.Fact("logical ID", when(s.names.Of(it.ID) != it.ID, it.ID))
 	return out
 }
 
@@ -136,7 +155,7 @@ func leftAlone(it *plan.Item) (out widget.Text) {
 // openItem shows everything about one resource.
 func (s *planScreen) openItem(it *plan.Item) {
 	p := s.openPage(func(p *page) widget.Detail {
-		d := widget.Detail{Title: itemTitle(it) + when(s.ticked[it], "   [x] ticked")}
+		d := widget.Detail{Title: s.itemTitle(it) + when(s.ticked[it], "   [x] ticked")}
 		if p.raw {
 			now, next := versions(it)
 			d.Facts.Section("NOW", paragraphs(cmp.Or(now, "No setting changes.")))
@@ -155,12 +174,10 @@ func (s *planScreen) openItem(it *plan.Item) {
 }
 
 func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
-	out := s.lead(it)
+	out := s.warnings(it)
 	out.Section("", choiceText(s.waysOut(it)))
-	for _, c := range describe.Changes(it) {
-		out.Section(c.Label, diffText(c.Diff(all), s.canvas.Width))
-		out.Say(theme.Dim, when(c.Drift || !c.Long, c.Why))
-	}
+	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))
+	out.Section("", s.explanation(it))
 	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))
 	out.Section("UNVERIFIED", reasons(describe.Unverified(it.Fields)))
 	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers, true))
@@ -173,6 +190,7 @@ func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
 		out.Section("", widget.Text{line(dim("… " + words.Count(len(equal), "equal setting") + ": x shows them"))})
 	}
 	out.Section("", s.relations(it))
+	out.Fact("ID in AWS", cmp.Or(it.Old, it.Physical))
 	out.Fact("type", it.Type)
 	return out
 }
@@ -188,43 +206,49 @@ func reasons(changes []describe.Change) widget.Text {
 
 // diffText draws a diff. Code stands side by side where there is room.
 func diffText(lines []describe.Line, width int) widget.Text {
-	if width < widget.ThreePanes || !slices.ContainsFunc(lines, func(l describe.Line) bool { return l.Number > 0 }) {
-		return lists.Map(lines, diffLine)
-	}
 	half := width/2 - 1
 	var out, left, right widget.Text
 	for i, l := range lines {
+		if width < widget.ThreePanes || l.Kind != describe.Code {
+			out = append(out, diffLine(l))
+			continue
+		}
 		if l.Op != delta.Added {
 			left = append(left, diffLine(l))
 		}
 		if l.Op != delta.Gone {
 			right = append(right, diffLine(l))
 		}
-		if i+1 == len(lines) || l.Op == delta.Same || lines[i+1].Op == delta.Same {
-			out, left, right = append(out, widget.Beside(left.Wrap(half-2), right.Wrap(half), half)...), nil, nil
+		if i+1 == len(lines) || l.Op == delta.Same || lines[i+1].Op == delta.Same || lines[i+1].Kind != describe.Code {
+			out = append(out, widget.Beside(left.Wrap(half-2), right.Wrap(half), half)...)
+			left = nil
+			right = nil
 		}
 	}
 	return out
 }
 
-func diffLine(l describe.Line) widget.Line {
-	sign, role := " ", theme.Plain
-	switch l.Op {
-	case delta.Added:
-		sign, role = "+", theme.Good
-	case delta.Gone:
-		sign, role = "-", theme.Bad
+var (
+	opRoles   = map[delta.Op]theme.Role{delta.Added: theme.Good, delta.Gone: theme.Bad}
+	markRoles = map[describe.Mark]theme.Role{
+		describe.Reworded: theme.Change, describe.Comes: theme.Good, describe.Goes: theme.Bad, describe.Arrow: theme.Change,
 	}
-	margin := " " + sign + when(l.Number > 0, fmt.Sprintf("%4d ", l.Number)) + " " + strings.Repeat("  ", l.Depth)
-	out := widget.Line{Spans: []widget.Span{widget.T(role, margin)}, Hang: len(margin) + 2, Stop: l.Op != delta.Same}
-	if l.Folded > 0 {
-		return out.With(dim(strings.TrimSpace(l.String()) + ": x shows them"))
+)
+
+func diffLine(l describe.Line) widget.Line {
+	role, margin := cmp.Or(opRoles[l.Op], theme.Plain), l.Sign()+l.Margin()
+	out := widget.Line{Spans: []widget.Span{widget.T(role, margin)}, Hang: min(widget.Width(margin)+2, maxHang), Stop: l.Op != delta.Same}
+	if l.Kind == describe.Folded || l.Kind == describe.Remark {
+		return out.With(dim(l.Text(describe.Piece.String)))
 	}
 	for _, p := range l.Pieces {
-		out = out.With(pick(p.Changed && len(l.Pieces) > 1, widget.T(theme.Change, "‹"+p.Text+"›"), widget.T(role, p.Text)))
+		out = out.With(widget.T(cmp.Or(markRoles[p.Mark], role), p.String()))
 	}
 	return out.With(warn(when(l.Note != "", "   "+l.Note)))
 }
+
+// maxHang leaves room for the text of a wrapped line in a narrow pane.
+const maxHang = 16
 
 // asJSON shows secrets only in their sealed form.
 func asJSON(v any) string {

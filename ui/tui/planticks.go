@@ -56,7 +56,7 @@ func (s *planScreen) toggle() {
 	}
 	switch it := items[0]; {
 	case on && needsName(it):
-		s.askName(itemTitle(it), cost(it), nameToType(it.ExistingID(), it.ID), flip)
+		s.askName(s.objectTitle(it), cost(it), nameToType(it.ExistingID(), it.ID), flip)
 	case on && len(items) > 1 && plainDelete(it):
 		s.askDeletes(items, flip)
 	default:
@@ -210,7 +210,7 @@ func (s *planScreen) replacementChoices(it *plan.Item) []choice {
 	return []choice{
 		{number: 1, name: "only change", effect: "stops if a new one is needed", chosen: !s.mayReplace[it], do: func() { allow(false) }},
 		{number: 2, name: "may replace", effect: "asks for its name", risky: true, chosen: s.mayReplace[it], do: func() {
-			s.askName(itemTitle(it), s.replacementCost(it)+when(needsName(it), " "+cost(it)), nameToType(it.ExistingID(), it.ID), func() { allow(true) })
+			s.askName(s.objectTitle(it), s.replacementCost(it)+when(needsName(it), " "+cost(it)), nameToType(it.ExistingID(), it.ID), func() { allow(true) })
 		}},
 	}
 }

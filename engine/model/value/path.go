@@ -45,6 +45,41 @@ func (p Path) Top() string {
 	return string(p)
 }
 
+// Step is one step of a Path.
+type Step struct {
+	Name  string // of a member; of an item, its identity or index
+	Field string // the member that names an item, or ""
+	// Bracketed is set for an item, and for a member whose name needs quotes.
+	Bracketed bool
+}
+
+// Steps takes the path apart.
+func (p Path) Steps() []Step {
+	var steps []Step
+	for rest := string(p); rest != ""; {
+		var step Step
+		rest, step.Bracketed = strings.CutPrefix(strings.TrimPrefix(rest, "."), "[")
+		if i := strings.IndexAny(rest, `="]`); step.Bracketed && i >= 0 && rest[i] == '=' {
+			step.Field = rest[:i]
+			rest = rest[i+1:]
+		}
+		quoted, err := strconv.QuotedPrefix(rest)
+		switch {
+		case !step.Bracketed:
+			end := strings.IndexAny(rest+".", ".[")
+			step.Name = rest[:end]
+			rest = rest[end:]
+		case err == nil && quoted[0] == '"':
+			step.Name, _ = strconv.Unquote(quoted)
+			rest = strings.TrimPrefix(rest[len(quoted):], "]")
+		default:
+			step.Name, rest, _ = strings.Cut(rest, "]")
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}
+
 // Within reports whether p is q or lies inside it.
 func (p Path) Within(q Path) bool {
 	rest, ok := strings.CutPrefix(string(p), string(q))

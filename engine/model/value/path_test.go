@@ -1,6 +1,7 @@
 package value
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -93,4 +94,12 @@ func TestPathsArePrintable(t *testing.T) {
 			t.Fatalf("%q", p)
 		}
 	})
+}
+
+func TestStepsTakeAPathApart(t *testing.T) {
+	path := Path("").Child("A").At(2).Item("Key", "a.b]").Child("x y").Child("Z")
+	want := []Step{{Name: "A"}, {Name: "2", Bracketed: true}, {Name: "a.b]", Field: "Key", Bracketed: true}, {Name: "x y", Bracketed: true}, {Name: "Z"}}
+	if got := path.Steps(); !slices.Equal(got, want) {
+		t.Errorf("%s has the steps %v", path, got)
+	}
 }

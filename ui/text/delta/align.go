@@ -37,9 +37,13 @@ func appendAligned(out []pair, a, b []string, offset pair, rounds int) []pair {
 	return out
 }
 
-// alignValues is align for values. Unknown values equal nothing, even if they wait for the same thing.
-func alignValues(a, b []value.Value) []pair {
-	return slices.DeleteFunc(align(keys(a), keys(b)), func(p pair) bool { return !same(a[p.a], b[p.b]) })
+// alignValues is align for values. A value with gaps matches the one that it was before.
+func (e Earlier) alignValues(a, b []value.Value) []pair {
+	filled := make([]value.Value, len(b))
+	for i, v := range b {
+		filled[i] = e.filled(v)
+	}
+	return slices.DeleteFunc(align(keys(a), keys(filled)), func(p pair) bool { return !same(a[p.a], filled[p.b]) })
 }
 
 func keys(list []value.Value) []string {

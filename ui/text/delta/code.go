@@ -1,26 +1,31 @@
 package delta
 
-import "reclaim/engine/model/value"
+import (
+	"strings"
 
-// IsCode reports whether two values are best compared with Lines: plain texts, at least one of several lines.
+	"reclaim/engine/model/value"
+)
+
+// IsCode reports whether two values are best compared with Lines: texts that are no documents, at least one of several lines.
 func IsCode(old, new value.Value) bool {
-	plain := func(v value.Value) bool { _, ok := v.Str(); return ok && !parsed(v).text || v.IsNil() }
-	return (isMultiline(old) || isMultiline(new)) && plain(old) && plain(new)
+	if !isMultiline(old) && !isMultiline(new) {
+		return false
+	}
+	isText := func(v value.Value) bool {
+		_, known := v.Str()
+		return known || v.IsNil() || len(v.Parts()) > 1
+	}
+	a, b := documents(old, new)
+	return isText(a) && isText(b)
 }
 
 // Lines compares two texts. It returns one node for each line, or for each pair of an old and a similar new line.
-func Lines(old, new value.Value) []Node {
-	var a, b []value.Value
-	if !old.IsNil() {
-		a = split(old).Items()
-	}
-	if !new.IsNil() {
-		b = split(new).Items()
-	}
+func (e Earlier) Lines(old, new value.Value) []Node {
+	a, b := split(old), split(new)
 	var out []Node
 	i, j := 0, 0
-	for _, p := range append(alignValues(a, b), pair{len(a), len(b)}) {
-		for ; i < p.a && j < p.b && alike(a[i], b[j]); i, j = i+1, j+1 {
+	for _, p := range append(e.alignValues(a, b), pair{len(a), len(b)}) {
+		for ; i < p.a && j < p.b && e.alike(a[i], b[j]); i, j = i+1, j+1 {
 			out = append(out, Node{Op: Changed, Old: a[i], New: b[j]})
 		}
 		for ; i < p.a; i++ {
@@ -29,19 +34,62 @@ func Lines(old, new value.Value) []Node {
 		for ; j < p.b; j++ {
 			out = append(out, Node{Op: Added, New: b[j]})
 		}
-		if i < len(a) {
-			out = append(out, Node{Old: a[i], New: b[j]})
-			i, j = i+1, j+1
+		if i == len(a) {
+			break
 		}
+		matched := Node{Old: a[i], New: b[j]}
+		if b[j].HasUnknown() {
+			matched.Op = Follows
+		}
+		out = append(out, matched)
+		i++
+		j++
 	}
 	return out
 }
 
-// Count counts the lines of each kind in a result of Lines.
+// Count counts the edited lines of each kind in a result of Lines.
 func Count(lines []Node) (added, gone, changed int) {
-	var n [Waits + 1]int
+	var n [Follows + 1]int
 	for _, l := range lines {
 		n[l.Op]++
 	}
 	return n[Added], n[Gone], n[Changed]
+}
+
+func isMultiline(v value.Value) bool {
+	parts := v.Parts()
+	for i, p := range parts {
+		if i == len(parts)-1 {
+			p.Text = strings.TrimSuffix(p.Text, "\n")
+		}
+		if strings.Contains(p.Text, "\n") {
+			return true
+		}
+	}
+	return false
+}
+
+// split returns the lines of a text. A line with a gap is an Unknown.
+func split(v value.Value) []value.Value {
+	var lines []value.Value
+	var line []value.Part
+	for _, p := range v.Parts() {
+		if p.IsGap() {
+			line = append(line, p)
+			continue
+		}
+		for text := range strings.Lines(p.Text) {
+			text, ends := strings.CutSuffix(text, "\n")
+			line = append(line, value.Part{Text: text})
+			if ends {
+				lines = append(lines, value.OfParts(line...))
+				line = nil
+			}
+		}
+	}
+	if len(line) > 0 {
+		lines = append(lines, value.OfParts(line...))
+	}
+	return lines
 }

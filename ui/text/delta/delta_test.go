@@ -28,17 +28,18 @@ func outline(nodes []Node, indent string) (out []string) {
 		if n.Item {
 			flush()
 		}
-		line := indent + [...]string{Changed: "~", Added: "+", Gone: "-", Waits: "?"}[n.Op] + " " + n.Name
+		line := indent + [...]string{Changed: "~", Added: "+", Gone: "-", Follows: "?"}[n.Op] + " " + n.Name
 		if len(n.Kids) == 0 {
 			line += " " + leaf(n)
-		} else if n.Text {
-			line += " (text)"
 		}
 		out = append(append(out, line), outline(n.Kids, indent+"  ")...)
 	}
 	flush()
 	return out
 }
+
+// betweenP compares two values of a property P.
+func betweenP(old, new value.Value) []Node { return Earlier(nil).between(Node{Name: "P"}, old, new) }
 
 func leaf(n Node) string {
 	marked := func(list []Piece) (text string) {
@@ -77,26 +78,24 @@ func TestBetweenFindsTheDifferences(t *testing.T) {
 			[]string{"~ P", "  - A \"x\" -> -", "  + C", "    +  - -> \"z\"", "  = 1"}},
 		"named items are matched by name": {
 			[]any{m{"Name": "a", "V": 1}, m{"Name": "b", "V": 2}}, []any{m{"Name": "b", "V": 3}, m{"Name": "a", "V": 1}},
-			[]string{"~ P", "  ~ Name=b", "    ~ V 2 -> 3", "    = 1", "  = 1"}},
+			[]string{"~ P", "  ~ b", "    ~ V 2 -> 3", "    = 1", "  = 1"}},
 		"unnamed items keep their order": {[]any{"a", "b", "c"}, []any{"b", "c", "d"},
 			[]string{"~ P", "  -  \"a\" -> -", "  = 2", "  +  - -> \"d\""}},
 		"the order of actions is ignored": {policyOf(table([]any{"s3:Put", "s3:Get"})), policyOf(table([]any{"s3:Get", "s3:Put", "s3:List"})),
-			[]string{"~ P", "  ~ Statement", "    ~ Sid=table", "      ~ Action", "        = 1", "        +  - -> \"s3:List\"", "        = 1",
+			[]string{"~ P", "  ~ Statement", "    ~ ", "      ~ Action", "        = 1", "        +  - -> \"s3:List\"", "        = 1",
 				"      = 3", "  = 1"}},
 		"a single statement equals a list of one": {m{"Statement": table("s3:Get")}, policyOf(table([]any{"s3:Get"})),
 			[]string{"~ P", "  + Version - -> \"2012-10-17\"", "  = 1"}},
 		"JSON text is compared by member": {`{"a":1,"b":[1,2]}`, "{ \"b\": [1, 3],\n \"a\": 1 }",
-			[]string{"~ P (text)", "  ~ b", "    = 1", "    -  2 -> -", "    +  - -> 3", "  = 1"}},
-		"multi-line text is compared by line": {"one\ntwo words here\nthree\n", "one\ntwo words there\nthree\n",
-			[]string{"~ P (text)", "  = 1", "  ~  two words <here> -> two words <there>", "  = 1"}},
+			[]string{"~ P", "  ~ b", "    = 1", "    -  2 -> -", "    +  - -> 3", "  = 1"}},
 		"the changed part of a long text is marked": {"arn:aws:iam::123456789012:role/orders", "arn:aws:iam::123456789012:role/shared-lambda",
 			[]string{"~ P arn:aws:iam::123456789012:role/<orders> -> arn:aws:iam::123456789012:role/<shared-lambda>"}},
 		"texts with nothing in common are shown whole": {"go1.x", "provided.al2023", []string{"~ P \"go1.x\" -> \"provided.al2023\""}},
 		"an object in the place of a text":             {"x", m{"A": 1}, []string{"- P \"x\" -> -", "+ P", "  + A - -> 1"}},
 		"an unknown value names its source": {m{"Role": "old"}, m{"Role": value.Wait("Role.Arn")},
-			[]string{"~ P", "  ? Role \"old\" -> (known after Role.Arn)"}},
+			[]string{"~ P", "  ~ Role \"old\" -> (known after Role.Arn)"}},
 		"a new value": {nil, m{"A": value.Wait("X.Arn"), "B": 1},
-			[]string{"+ P", "  ? A - -> (known after X.Arn)", "  + B - -> 1"}},
+			[]string{"+ P", "  + A - -> (known after X.Arn)", "  + B - -> 1"}},
 		"a number and its text are the same": {m{"A": "10", "B": true}, m{"A": 10, "B": "true"}, []string{"= 1"}},
 		"a sensitive value is hidden": {m{"A": value.Of("hunter2").AsSensitive()}, m{"A": value.Of("hunter3").AsSensitive()},
 			[]string{"~ P", "  ~ A (sensitive) -> (sensitive)"}},
@@ -108,7 +107,7 @@ func TestBetweenFindsTheDifferences(t *testing.T) {
 		"a text that only looks like JSON": {"{{name}} a", "{{name}} b", []string{"~ P {{name}} <a> -> {{name}} <b>"}},
 	} {
 		t.Run(why, func(t *testing.T) {
-			if d := cmp.Diff(c.want, outline(Between("P", value.Of(c.old), value.Of(c.new)), "")); d != "" {
+			if d := cmp.Diff(c.want, outline(betweenP(value.Of(c.old), value.Of(c.new)), "")); d != "" {
 				t.Error(d)
 			}
 		})
@@ -169,7 +168,7 @@ func TestBothSidesCanBeRebuilt(t *testing.T) {
 			want  value.Value
 		}{{Added, old}, {Gone, new}} {
 			var got value.Value
-			for _, n := range Between("", old, new) {
+			for _, n := range Earlier(nil).Between(old, new) {
 				if v, ok := sideOf(n, side.other); ok {
 					got = v
 				}
@@ -209,7 +208,7 @@ func TestLargeUnrelatedDocumentsShowEveryItem(t *testing.T) {
 	for i := range a {
 		a[i], b[i] = fmt.Sprint("a", i), fmt.Sprint("b", i)
 	}
-	rows := outline(Between("P", value.Of(a), value.Of(b)), "")
+	rows := outline(betweenP(value.Of(a), value.Of(b)), "")
 	if len(rows) != 40_001 {
 		t.Errorf("%d rows", len(rows))
 	}

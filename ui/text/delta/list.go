@@ -1,34 +1,33 @@
 package delta
 
 import (
-	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
 )
 
 // items compares two lists: by the identity of their items where they have one, else by their order.
-func items(a, b []value.Value) []Node {
+func (e Earlier) items(a, b []value.Value) []Node {
 	if key := identity(a, b); key != "" {
-		return keyed(key, a, b)
+		return e.keyed(key, a, b)
 	}
 	var out []Node
 	i, j := 0, 0
-	for _, p := range alignValues(a, b) {
-		out = append(out, pairSimilar(a[i:p.a], b[j:p.b])...)
-		out = append(out, Node{Item: true, Old: a[p.a], New: b[p.b]})
+	for _, p := range e.alignValues(a, b) {
+		out = append(out, e.pairSimilar(a[i:p.a], b[j:p.b])...)
+		out = append(out, e.between(Node{Item: true}, a[p.a], b[p.b])...)
 		i, j = p.a+1, p.b+1
 	}
-	return append(out, pairSimilar(a[i:], b[j:])...)
+	return append(out, e.pairSimilar(a[i:], b[j:])...)
 }
 
 // pairSimilar compares the items between two matches, pairing similar ones.
-func pairSimilar(a, b []value.Value) []Node {
+func (e Earlier) pairSimilar(a, b []value.Value) []Node {
 	var out []Node
 	n := min(len(a), len(b))
 	for i := range n {
-		if alike(a[i], b[i]) {
-			out = append(out, between(Node{Item: true}, a[i], b[i])...)
+		if e.alike(a[i], b[i]) {
+			out = append(out, e.between(Node{Item: true}, a[i], b[i])...)
 			continue
 		}
 		out = append(out, oneSided(Node{Item: true}, a[i], Gone), oneSided(Node{Item: true}, b[i], Added))
@@ -43,12 +42,12 @@ func pairSimilar(a, b []value.Value) []Node {
 }
 
 // alike reports whether b is probably an edit of a.
-func alike(a, b value.Value) bool {
+func (e Earlier) alike(a, b value.Value) bool {
 	if hasMembers(a) || hasMembers(b) {
 		return hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind()
 	}
 	x, okA := a.Str()
-	y, okB := b.Str()
+	y, okB := e.filled(b).Str()
 	if !okA || !okB {
 		return true
 	}
@@ -57,7 +56,7 @@ func alike(a, b value.Value) bool {
 }
 
 // keyed pairs items by identity, in the new order. Removed items come last.
-func keyed(key string, a, b []value.Value) []Node {
+func (e Earlier) keyed(key string, a, b []value.Value) []Node {
 	old := map[string]value.Value{}
 	for _, v := range a {
 		old[id(v, key)] = v
@@ -65,25 +64,32 @@ func keyed(key string, a, b []value.Value) []Node {
 	var out []Node
 	for _, v := range b {
 		name := id(v, key)
-		out = append(out, between(Node{Name: key + "=" + name, Item: true}, old[name], v)...)
+		out = append(out, e.between(namedItem(v, key), old[name], v)...)
 		delete(old, name)
 	}
 	for _, v := range a {
 		if _, gone := old[id(v, key)]; gone {
-			out = append(out, oneSided(Node{Name: key + "=" + id(v, key), Item: true}, v, Gone))
+			out = append(out, oneSided(namedItem(v, key), v, Gone))
 		}
 	}
 	return out
 }
 
+// namedItem returns the place of a list item. key is "" if the items have no identity.
+func namedItem(v value.Value, key string) Node {
+	if key == "" {
+		return Node{Item: true}
+	}
+	return Node{Item: true, Key: key, Name: id(v, key)}
+}
+
 // identity returns a member that is present and unique in the items of both lists, or "".
 func identity(a, b []value.Value) string {
-	all := slices.Concat(a, b)
 	if len(a) == 0 || len(b) == 0 {
 		return ""
 	}
-	first := []string{"Sid", "Id", "Key", "Name"}
-	for _, k := range all[0].Fields().Keys() {
+	first := []string{"Sid", "Id", "Key", "Name", "id", "key", "name"}
+	for _, k := range a[0].Fields().Keys() {
 		if strings.HasSuffix(k, "Name") || strings.HasSuffix(k, "Id") || strings.HasSuffix(k, "Key") {
 			first = append(first, k)
 		}

@@ -1,48 +1,54 @@
 package delta
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
-// isPolicy reports whether a value is an IAM policy document.
-func isPolicy(v value.Value) bool {
-	if v.Sensitive() {
-		return false
-	}
-	statements := v.Get("Statement").AsList()
-	return len(statements) > 0 && !slices.ContainsFunc(statements, func(s value.Value) bool { return !s.Get("Effect").IsSet() })
+// IsStatement reports whether a value is a statement of an IAM policy.
+func IsStatement(v value.Value) bool {
+	return !v.Sensitive() && v.Get("Effect").IsSet() && (v.Get("Action").IsSet() || v.Get("NotAction").IsSet())
 }
 
+func allStatements(v value.Value) bool {
+	statements := v.AsList()
+	return len(statements) > 0 && !v.Sensitive() && !slices.ContainsFunc(statements, func(s value.Value) bool { return !IsStatement(s) })
+}
+
+// isPolicy reports whether a value is an IAM policy document.
+func isPolicy(v value.Value) bool { return !v.Sensitive() && allStatements(v.Get("Statement")) }
+
 // normalized sorts a policy's sets and makes its statements a list. Other values stay unchanged.
-func normalized(v value.Value) value.Value {
+func (e Earlier) normalized(v value.Value) value.Value {
 	if !isPolicy(v) {
 		return v
 	}
 	var list []value.Value
 	for _, s := range v.Get("Statement").AsList() {
 		m := value.Map{}
-		for name, e := range s.Fields() {
-			if text, ok := e.Str(); name == "Sid" && ok && text == "" {
+		for name, member := range s.Fields() {
+			if text, ok := member.Str(); name == "Sid" && ok && text == "" {
 				continue
 			}
-			m[name] = element(name, e)
+			m[name] = e.element(name, member)
 		}
 		list = append(list, value.OfMap(m))
 	}
 	return value.OfMap(v.Fields().With("Statement", value.ListOf(list...)))
 }
 
-func element(name string, v value.Value) value.Value {
+func (e Earlier) element(name string, v value.Value) value.Value {
 	switch name {
 	case "Action", "NotAction", "Resource", "NotResource":
-		return set(v)
+		return e.set(v)
 	case "Principal", "NotPrincipal":
-		return each(v, set)
+		return each(v, e.set)
 	case "Condition":
-		return each(v, func(e value.Value) value.Value { return each(e, set) })
+		return each(v, func(test value.Value) value.Value { return each(test, e.set) })
 	}
 	return v
 }
@@ -58,19 +64,106 @@ func each(v value.Value, f func(value.Value) value.Value) value.Value {
 	return value.OfMap(m)
 }
 
-// set sorts a list and removes repeats. A list of one becomes its item.
-func set(v value.Value) value.Value {
+// set sorts a list and removes repeats. A list of one becomes its item. An item with gaps goes where it was before.
+func (e Earlier) set(v value.Value) value.Value {
 	if v.Sensitive() || v.Kind() == value.Object {
 		return v
 	}
 	list := slices.Clone(v.AsList())
 	slices.SortStableFunc(list, func(a, b value.Value) int {
-		x, _ := a.Str()
-		y, _ := b.Str()
+		x, _ := e.filled(a).Str()
+		y, _ := e.filled(b).Str()
 		return strings.Compare(x, y)
 	})
-	if list = slices.CompactFunc(list, same); len(list) == 1 {
+	list = slices.CompactFunc(list, same)
+	if len(list) == 1 {
 		return list[0]
 	}
 	return value.ListOf(list...)
+}
+
+// maxStatementPairs bounds the search for similar statements. A policy that AWS accepts has far fewer.
+const maxStatementPairs = 40_000
+
+// statements compares those of two policies. Their order means nothing, so each is paired with the most similar one.
+// The result has the new order, and removed statements come last.
+func (e Earlier) statements(a, b []value.Value) []Node {
+	if len(a)*len(b) > maxStatementPairs {
+		return e.items(a, b)
+	}
+	type candidate struct {
+		pair
+		score float64
+	}
+	olds := lists.Map(a, traitsOf)
+	var candidates []candidate
+	for j, statement := range b {
+		new := traitsOf(e.filled(statement))
+		for i, old := range olds {
+			if score := old.likeness(new); score > 0 {
+				candidates = append(candidates, candidate{pair{i, j}, score})
+			}
+		}
+	}
+	slices.SortStableFunc(candidates, func(x, y candidate) int { return cmp.Compare(y.score, x.score) })
+	partners := make([]value.Value, len(b))
+	taken := make([]bool, len(a))
+	for _, c := range candidates {
+		if !taken[c.a] && !partners[c.b].IsSet() {
+			taken[c.a] = true
+			partners[c.b] = a[c.a]
+		}
+	}
+	var out []Node
+	for j, statement := range b {
+		out = append(out, e.between(Node{Item: true}, partners[j], statement)...)
+	}
+	for i, statement := range a {
+		if !taken[i] {
+			out = append(out, oneSided(Node{Item: true}, statement, Gone))
+		}
+	}
+	return out
+}
+
+// traits are what makes two statements alike.
+type traits struct {
+	sid, effect      string
+	actions, targets []string // targets are resources, principals and conditions
+}
+
+func traitsOf(s value.Value) traits {
+	t := traits{sid: s.Fields().Text("Sid"), effect: s.Fields().Text("Effect")}
+	value.OfMap(s.Fields().Without("Sid", "Effect")).Walk("", func(at value.Path, v value.Value) bool {
+		text, known := v.Str()
+		switch element := at.Top(); {
+		case !known:
+		case strings.HasSuffix(element, "Action"):
+			t.actions = append(t.actions, element+" "+text)
+		default:
+			t.targets = append(t.targets, element+" "+text)
+		}
+		return true
+	})
+	return t
+}
+
+// likeness is higher the more two statements share. It is 0 if the new one should not be shown as an edit of the old one.
+func (t traits) likeness(new traits) float64 {
+	actions, targets := shared(t.actions, new.actions), shared(t.targets, new.targets)
+	sameSid := t.sid != "" && t.sid == new.sid
+	sameOwnTargets := targets == 1 && !slices.Equal(t.targets, []string{"Resource *"}) // unrelated statements share the star
+	switch {
+	case sameSid:
+		return 3
+	case t.effect == new.effect && (actions > 0 || sameOwnTargets):
+		return actions + targets
+	}
+	return 0
+}
+
+// shared is the share of all texts that both lists have, from 0 to 1.
+func shared(a, b []string) float64 {
+	common := len(lists.Filter(a, func(text string) bool { return slices.Contains(b, text) }))
+	return min(float64(common)/float64(max(len(a), len(b), 1)), 1)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func TestLinesAreCountedByKind(t *testing.T) {
-	added, gone, changed := Count(Lines(value.Of("gone\na\nsize = 1\nb"), value.Of("a\nsize = 2\nb\nnew")))
+	added, gone, changed := Count(Earlier(nil).Lines(value.Of("gone\na\nsize = 1\nb"), value.Of("a\nsize = 2\nb\nnew")))
 	if added != 1 || gone != 1 || changed != 1 {
 		t.Errorf("got +%d -%d ~%d, want 1 of each", added, gone, changed)
 	}
@@ -84,7 +84,7 @@ func TestManyChangedLinesAreFoundOneByOne(t *testing.T) {
 		fmt.Fprintf(&old, "a%d\nb%[1]d\nc%[1]d\n", i)
 		fmt.Fprintf(&new, "a%d\nb%[1]d\nnew%[1]d\nc%[1]d\n", i)
 	}
-	if added, gone, changed := Count(Lines(value.Of(old.String()), value.Of(new.String()))); added != 300 || gone+changed > 0 {
+	if added, gone, changed := Count(Earlier(nil).Lines(value.Of(old.String()), value.Of(new.String()))); added != 300 || gone+changed > 0 {
 		t.Errorf("%d added, %d gone, %d changed", added, gone, changed)
 	}
 }

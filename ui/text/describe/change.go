@@ -1,10 +1,11 @@
 package describe
 
 import (
-	"cmp"
-	"fmt"
+	"bytes"
+	"encoding/base64"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -13,7 +14,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
-	"reclaim/ui/text/delta"
 )
 
 // Change is one setting of a resource, as it is now and as it will be.
@@ -23,11 +23,10 @@ type Change struct {
 	Old, New string // None where there is no value
 	Row      string // "memory 128 → 512"
 	Why      string // why it is drift, unverified, blocked or not known yet
-	Wider    string // a sentence about what it newly allows, or ""
 	Drift    bool   // it undoes what somebody changed outside Reclaim
-	Long     bool   // Old and New do not fit on a line: show Diff
 
-	broad bool // it allows all actions, or anyone
+	steps []value.Step // of Field.Path, with names for the items that have one
+	gaps  gaps
 }
 
 // Changes lists what an item changes. For a create, these are all its settings.
@@ -35,14 +34,15 @@ func Changes(it *plan.Item) []Change {
 	if it.Action == action.Create {
 		var out []Change
 		for _, name := range it.Desired.Keys() {
-			out = append(out, ChangeOf(&diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}))
+			f := &diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}
+			out = append(out, changeOf(f, f.Path.Steps(), it.Gaps))
 		}
 		return out
 	}
 	if it.Why.Has(words.FinishesOnly) { // its fields differ only from the incomplete record
 		return nil
 	}
-	out := FieldChanges(it.Fields)
+	out := fieldChanges(it.Fields, it.Gaps)
 	for i := range out {
 		// After an interrupted write, a difference from the record may be our own.
 		if c := &out[i]; it.Status == record.Created && it.Action != action.Adopt && drifted(c.Field) {
@@ -56,14 +56,34 @@ func Changes(it *plan.Item) []Change {
 }
 
 // FieldChanges lists the fields that differ, or may differ once they are known.
-func FieldChanges(fields []diff.Field) []Change {
-	out := pick(fields, func(f *diff.Field) bool {
-		return f.Verdict == diff.Differs || f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
-	})
+func FieldChanges(fields []diff.Field) []Change { return fieldChanges(fields, nil) }
+
+func fieldChanges(fields []diff.Field, g gaps) []Change {
+	out := lists.Map(lists.Where(fields, (*diff.Field).Changes), func(f *diff.Field) Change { return changeOf(f, namedSteps(f.Path, fields), g) })
 	hasContent := slices.ContainsFunc(out, func(c Change) bool {
 		return c.Field.Path.Top() == "Code" && !isChecksum(c.Field.Path) || c.Field.Path == "Content"
 	})
 	return slices.DeleteFunc(out, func(c Change) bool { return hasContent && isChecksum(c.Field.Path) })
+}
+
+// namedSteps takes a path apart. An item of an ordered list goes by its name, if that stays: Rules[0] becomes Rules[block-bots].
+func namedSteps(path value.Path, fields []diff.Field) []value.Step {
+	steps := path.Steps()
+	named := slices.Clone(steps)
+	for i, step := range steps {
+		if !step.Bracketed || step.Field != "" {
+			continue
+		}
+		namePath := pathOf(steps[:i+1]).Child("Name")
+		at := slices.IndexFunc(fields, func(f diff.Field) bool { return f.Path == namePath && f.Verdict == diff.Match })
+		if at < 0 {
+			continue
+		}
+		if name, plain := fields[at].Desired.Str(); plain {
+			named[i] = value.Step{Name: name, Field: "Name", Bracketed: true}
+		}
+	}
+	return named
 }
 
 // Unverified lists the template's settings that no read could confirm.
@@ -78,10 +98,9 @@ func BlockedFields(fields []diff.Field) []Change {
 	return pick(fields, func(f *diff.Field) bool { return f.Verdict == diff.Blocked || f.Verdict == diff.Invalid })
 }
 
-// Diff compares the two values line by line. Unless all is set, equal parts are folded.
-func (c Change) Diff(all bool) []Line {
-	old, new := sides(c.Field)
-	return Diff(old, new, all)
+// FitsOnALine reports whether the new value is short enough for a list of settings.
+func (c Change) FitsOnALine() bool {
+	return isShort(c.New) || (c.Field.Desired.Kind() == value.Unknown && !strings.Contains(c.New, " "))
 }
 
 // Label is what people call a setting.
@@ -106,8 +125,6 @@ func PlainProperty(f *diff.Field) bool {
 	return scalar && f.Path.Top() == string(f.Path)
 }
 
-var units = map[value.Path]string{"RetentionInDays": " days"}
-
 func pick(fields []diff.Field, match func(*diff.Field) bool) []Change {
 	return lists.Map(lists.Where(fields, match), ChangeOf)
 }
@@ -117,7 +134,7 @@ func isChecksum(p value.Path) bool { return p == "CodeSha256" || p == "Sha256" |
 // sides takes the recorded value as the old one where a read does not return it.
 func sides(f *diff.Field) (old, new value.Value) {
 	old, new = f.Observed, f.Desired
-	if !IsSet(old) && (f.Verdict == diff.Changed || f.Verdict == diff.Removed) {
+	if !IsSet(old) && (f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown) {
 		old = f.Recorded
 	}
 	if f.Path == "Code" && new.Get("ZipFile").IsSet() && (old.Get("ZipFile").IsSet() || !IsSet(old)) {
@@ -126,7 +143,21 @@ func sides(f *diff.Field) (old, new value.Value) {
 	if strings.HasSuffix(string(f.Path), "]") {
 		return tagValue(old), tagValue(new)
 	}
+	// Only the record says that what was read holds no secret.
+	if strings.HasSuffix(string(f.Path), "UserData") && (IsSet(f.Recorded) || !IsSet(old)) {
+		return script(old), script(new)
+	}
 	return old, new
+}
+
+// script decodes a text from Base64. Any other value stays as it is.
+func script(v value.Value) value.Value {
+	encoded, _ := v.Str()
+	text, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil || len(text) == 0 || !utf8.Valid(text) || bytes.ContainsRune(text, 0) {
+		return v
+	}
+	return value.Of(string(text))
 }
 
 func tagValue(v value.Value) value.Value {
@@ -150,13 +181,14 @@ func drifted(f *diff.Field) bool {
 }
 
 // ChangeOf describes one field, whether it changes or not.
-func ChangeOf(f *diff.Field) Change {
+func ChangeOf(f *diff.Field) Change { return changeOf(f, f.Path.Steps(), nil) }
+
+func changeOf(f *diff.Field, steps []value.Step, g gaps) Change {
 	old, new := sides(f)
-	c := Change{Field: f, Label: Label(f.Path), Old: Value(old), New: Value(new), Why: f.Reason}
+	c := Change{Field: f, Label: Label(f.Path), Old: g.text(old), New: g.text(new), Why: f.Reason, steps: steps, gaps: g}
 	if f.Path == "RetentionInDays" && !IsSet(old) {
 		c.Old = "forever"
 	}
-	c.Long = !isChecksum(f.Path) && (isLong(old, c.Old) || isLong(new, c.New))
 	if f.Code == words.FieldMissing || f.Code == words.FieldWaits {
 		c.Why = "" // the values say that already
 	}
@@ -171,80 +203,7 @@ func ChangeOf(f *diff.Field) Change {
 	case diff.Invalid:
 		c.Row = c.Label + " has an impossible value"
 	default:
-		if !c.widen(old, new) {
-			c.Row = c.summary(old, new)
-		}
+		c.Row = c.summary()
 	}
 	return c
-}
-
-func isLong(v value.Value, text string) bool { return !isShort(text) && v.Kind() != value.Unknown }
-
-// summary is the row of a change that does not widen permissions.
-func (c *Change) summary(old, new value.Value) string {
-	unit := units[c.Field.Path]
-	_, oldScalar := old.Str()
-	_, newScalar := new.Str()
-	switch {
-	case c.Field.Verdict == diff.Unknown:
-		return c.Label + " known during the deploy"
-	case !IsSet(new):
-		return c.Label + " removed"
-	case isChecksum(c.Field.Path), c.Field.Path == "Code" && !newScalar, old.Sensitive(), new.Sensitive():
-		return c.Label + " changes"
-	case !IsSet(old) && (c.Long || !newScalar || strings.HasSuffix(c.Label, " "+c.New)):
-		return "+ " + c.Label
-	case !IsSet(old):
-		return "+ " + c.Label + "=" + c.New + unit
-	case oldScalar && newScalar && !c.Long:
-		return c.Label + " " + c.Old + " → " + c.New + unit
-	case delta.IsCode(old, new):
-		added, gone, changed := delta.Count(delta.Lines(old, new))
-		return c.Label + ": " + words.Count(max(added+changed, gone+changed, 1), "line")
-	case newScalar && strings.Contains(c.Old+c.New, " ") && !strings.HasPrefix(c.New, "{"): // a part of a sentence says nothing
-		return c.Label + " changes"
-	}
-	return c.Label + nestedSummary(changedLeaves(delta.Between("", old, new)))
-}
-
-// nestedSummary names the changes inside a list or document if they are few, and counts them otherwise.
-func nestedSummary(leaves []delta.Node) string {
-	if len(leaves) == 0 {
-		return " changes"
-	}
-	if len(leaves) > 2 {
-		return fmt.Sprintf(": %d changes", len(leaves))
-	}
-	var parts []string
-	for _, n := range leaves {
-		name, old, new := Label(value.Path(n.Name)), shorten(Value(n.Old)), shorten(Value(n.New))
-		if len(n.Kids) > 0 {
-			_, id, _ := strings.Cut(n.Name, "=")
-			name, old, new = cmp.Or(id, name, "1 item"), "", ""
-		}
-		switch n.Op {
-		case delta.Added:
-			parts = append(parts, words.Join(" ", "+", name, new))
-		case delta.Gone:
-			parts = append(parts, words.Join(" ", "-", name, old))
-		default:
-			if old == new { // the difference was cut off
-				return " changes"
-			}
-			parts = append(parts, words.Join(" ", name, old, "→", new))
-		}
-	}
-	return " " + strings.Join(parts, " ")
-}
-
-// changedLeaves counts something that comes or goes as a whole once.
-func changedLeaves(nodes []delta.Node) (out []delta.Node) {
-	for _, n := range nodes {
-		if n.Op == delta.Changed && len(n.Kids) > 0 {
-			out = append(out, changedLeaves(n.Kids)...)
-		} else if n.Op != delta.Same {
-			out = append(out, n)
-		}
-	}
-	return out
 }

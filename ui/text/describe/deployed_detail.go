@@ -21,12 +21,12 @@ type Topic struct {
 	Title   string
 	Warns   bool
 	Entries []Labelled
+	Diff    []Line
 }
 
-// Labelled is one labelled text, or only a label above others. Diff shows a change that is too long for Text.
+// Labelled is one labelled text, or only a label above others.
 type Labelled struct {
 	Label, Text string
-	Diff        []Line
 }
 
 func (s *Topic) add(label, text string) {
@@ -44,7 +44,7 @@ func (s *Topic) addList(label string, texts []string) {
 }
 
 func withEntries(sections ...Topic) []Topic {
-	return slices.DeleteFunc(sections, func(s Topic) bool { return len(s.Entries) == 0 })
+	return slices.DeleteFunc(sections, func(s Topic) bool { return len(s.Entries)+len(s.Diff) == 0 })
 }
 
 // DeployedSettings has what a read of AWS found, and then the settings and outputs in the store.
@@ -63,8 +63,8 @@ func DeployedSettings(r *app.Resource, table *names.Table, reveal bool) []Topic 
 		}
 		sections = []Topic{
 			opened,
-			changedSection("CHANGED: DEPLOYED → NOW", DriftChanges(fields)),
-			changedSection("SET OUTSIDE THE TEMPLATE", OutsideChanges(fields, reveal)),
+			changedSection("CHANGED: DEPLOYED → NOW", DriftChanges(fields), reveal),
+			changedSection("SET OUTSIDE THE TEMPLATE", OutsideChanges(fields, reveal), reveal),
 			uncomparedSection("BLOCKED", BlockedFields(fields), reveal),
 			uncomparedSection("UNVERIFIED", Unverified(fields), reveal),
 			managed,
@@ -76,16 +76,8 @@ func DeployedSettings(r *app.Resource, table *names.Table, reveal bool) []Topic 
 		valueSection("OUTPUTS", r.Outputs))...)
 }
 
-func changedSection(title string, changes []Change) Topic {
-	s := Topic{Title: title, Warns: true}
-	for _, c := range changes {
-		entry := Labelled{Label: string(c.Field.Path), Text: c.Old + " → " + c.New}
-		if c.Long {
-			entry = Labelled{Label: entry.Label, Diff: c.Diff(false)}
-		}
-		s.Entries = append(s.Entries, entry)
-	}
-	return s
+func changedSection(title string, changes []Change, all bool) Topic {
+	return Topic{Title: title, Warns: true, Diff: Lines(changes, all)}
 }
 
 func uncomparedSection(title string, changes []Change, reveal bool) Topic {

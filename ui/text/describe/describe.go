@@ -1,6 +1,7 @@
 // Package describe puts plans, findings and runs into the words that the terminal UI, the commands and Markdown share.
 //
-// For a plan, [Groups] gives the rows, [Sentences] the detail of one item and [Changes] its settings. For a recovery, [Finding] says whose
+// For a plan, [Groups] gives the rows, [Sentences] the detail of one item and [Changes] its settings, of which
+// [Lines] makes a diff. For a recovery, [Finding] says whose
 // a resource is and [Answers] what can be done. All results are plain text. They contain names and values from outside, so pass them
 // through clean.Clean before they reach a terminal.
 package describe
@@ -21,16 +22,8 @@ type Text struct {
 // None stands for a value that is not set.
 const None = "(none)"
 
-// Value is a value as text. Secrets are masked.
-func Value(v value.Value) string {
-	switch text, scalar := v.Str(); {
-	case !IsSet(v):
-		return None
-	case scalar && text != "":
-		return text
-	}
-	return v.String()
-}
+// Value is a value as text. Secrets are masked, and what is not known yet is a gap: ‹Bucket.Arn›/private/*.
+func Value(v value.Value) string { return gaps(nil).text(v) }
 
 // IsSet treats null as not set, because a stored plan writes absent values as null.
 func IsSet(v value.Value) bool { return v.IsSet() && v.Kind() != value.Null }

@@ -1,166 +1,271 @@
 package describe
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
 )
 
-// Line is one line of a diff.
-type Line struct {
-	Op     delta.Op // Same, Added or Gone
-	Number int      // of a line of code; 0 in a document
-	Depth  int
-	Folded int           // how many equal parts the line stands for; Pieces says so in words
-	Pieces []delta.Piece // the text, with the changed parts marked
-	Note   string        // "all actions"
-}
-
-// String is the line with its sign, number and indent. Changed parts stand between ‹ and ›.
-func (l Line) String() string {
-	var b strings.Builder
-	b.WriteString([...]string{delta.Same: "  ", delta.Added: "+ ", delta.Gone: "- "}[l.Op])
-	if l.Number > 0 {
-		fmt.Fprintf(&b, "%3d  ", l.Number)
-	}
-	b.WriteString(strings.Repeat("  ", l.Depth))
-	for _, p := range l.Pieces {
-		if p.Changed {
-			p.Text = "‹" + p.Text + "›"
-		}
-		b.WriteString(p.Text)
-	}
-	if l.Note != "" {
-		b.WriteString("  (" + l.Note + ")")
-	}
-	return b.String()
-}
-
 const (
-	contextLines = 3 // around a changed line of code
-	maxDepth     = 8 // deeper indents would leave no room for the text
+	contextLines = 3  // around a changed line of code
+	linesLimit   = 50 // of one change, unless all is shown
+	inlineWidth  = 60 // of an old and a new value that share a line
 )
 
-// Diff compares code line by line, policies by statement and lists by item. Unless all is set, equal parts are folded.
-func Diff(old, new value.Value, all bool) []Line {
+// Lines is the diff of some changes, edits before what follows from other resources. Documents are compared by path, policies by
+// statement, lists by item and code by line. Unless all is set, equal parts are left out and long diffs are cut.
+func Lines(changes []Change, all bool) []Line {
+	follows := func(c Change) bool { return len(c.Field.Follows) > 0 }
+	edited := slices.DeleteFunc(slices.Clone(changes), follows)
 	d := differ{all: all}
-	if delta.IsCode(old, new) {
-		d.code(delta.Lines(old, new))
-		return d.lines
+	for _, c := range append(edited, lists.Filter(changes, follows)...) {
+		d.change(c)
 	}
-	for _, n := range delta.Between("", old, new) {
-		if len(n.Kids) > 0 {
-			d.nodes(n.Kids, 0, "")
-		} else {
-			d.node(n, 0, "")
-		}
-	}
+	alignLabels(d.lines)
 	return d.lines
 }
 
+// differ collects the lines of a diff.
 type differ struct {
 	all   bool
+	gaps  gaps // of the current change
 	lines []Line
+	open  []heading // those above the last line
 }
 
-func (d *differ) code(nodes []delta.Node) {
-	changed := func(n delta.Node) bool { return n.Op != delta.Same }
-	oldNumber, newNumber := 0, 0
+// A heading stands for the start of the paths below it.
+type heading struct {
+	label    string
+	op       delta.Op
+	segments int // how many it and the headings above it stand for
+}
+
+func (d *differ) change(c Change) {
+	d.gaps = c.gaps
+	start := len(d.lines)
+	edits := c.edits(d.all)
+	var following []edit
+	if !d.all && slices.ContainsFunc(edits, edit.IsEdit) { // the edit would drown among them
+		following = lists.Filter(edits, func(e edit) bool { return !e.IsEdit() })
+		edits = lists.Filter(edits, edit.IsEdit)
+	}
+	for _, e := range edits {
+		d.edit(c.headingOf(e), e)
+	}
+	if len(edits) == 0 {
+		d.put(nil, Line{Op: delta.Changed, Label: joinSegments(segments(c.steps)), Pieces: unmarked(c.invisible())})
+	}
+	if cut := len(d.lines) - start - linesLimit; cut > 0 && !d.all {
+		d.lines = d.lines[:start+linesLimit]
+		d.open = nil
+		d.fold(1, words.Count(cut, "more line"))
+	}
+	if len(following) > 0 {
+		d.fold(1, words.Plural(len(following), "value follows ", "values follow ")+d.sources(following))
+	}
+	if c.Why != "" {
+		d.lines = append(d.lines, Line{Kind: Remark, Depth: len(d.open) + 1, Pieces: unmarked(c.Why)})
+	}
+}
+
+// invisible says what changes where both sides mean the same.
+func (c Change) invisible() string {
+	old, new := sides(c.Field)
+	if old.HasSensitive() || new.HasSensitive() || !IsSet(old) {
+		return c.Old + arrow.Text + c.New
+	}
+	return "the same content, written again"
+}
+
+// headingOf returns the heading above an edit: the item of a list that it lies in, or else the document.
+func (c Change) headingOf(e edit) []heading {
+	path, field := segments(e.place()), segments(c.steps)
+	switch {
+	case len(path) > 1 && strings.HasSuffix(path[0], "]"):
+		return []heading{{label: path[0], segments: 1}}
+	case len(path) > len(field) && len(field) > 0:
+		return []heading{{label: joinSegments(path[:len(field)]), segments: len(field)}}
+	}
+	return nil
+}
+
+func (d *differ) edit(above []heading, e edit) {
+	e = e.single()
+	path := segments(e.place())
+	rest := path
+	if len(above) > 0 {
+		rest = path[min(above[len(above)-1].segments, len(path)):]
+	}
+	label := joinSegments(rest)
+	below := func(op delta.Op) []heading {
+		if label == "" {
+			return above
+		}
+		return append(slices.Clip(above), heading{label: label, op: op, segments: len(path)})
+	}
+	switch {
+	case e.isStatement():
+		d.put(below(delta.Same), d.gaps.statementLine(e.Node, d.all))
+	case e.isRule():
+		d.put(below(delta.Same), d.pair(e.Op, "", d.gaps.rule(e.Old), d.gaps.rule(e.New))...)
+	case e.hasMembers() && e.Value().Kind() == value.List: // its items have the list's name in their labels
+		for _, item := range e.members() {
+			d.edit(above, item)
+		}
+	case e.hasMembers():
+		for _, member := range e.members() {
+			d.edit(below(e.Op), member)
+		}
+	case delta.IsCode(e.Old, e.New):
+		d.put(below(delta.Same), d.code(e.Node)...)
+	default:
+		d.put(above, d.pair(e.Op, label, d.gaps.text(e.Old), d.gaps.text(e.New))...)
+	}
+}
+
+// put adds lines below their headings. It writes those headings that the lines before did not have.
+func (d *differ) put(headings []heading, lines ...Line) {
+	shared := 0
+	for shared < min(len(headings), len(d.open)) && headings[shared] == d.open[shared] {
+		shared++
+	}
+	for depth := shared; depth < len(headings); depth++ {
+		d.lines = append(d.lines, Line{Op: headings[depth].op, Depth: depth, Label: headings[depth].label})
+	}
+	d.open = headings
+	for _, l := range lines {
+		l.Depth = len(headings)
+		d.lines = append(d.lines, l)
+	}
+}
+
+func (d *differ) fold(depth int, what string) {
+	d.lines = append(d.lines, Line{Kind: Folded, Depth: depth, Pieces: unmarked("… " + what)})
+}
+
+// sources names what the gaps of some edits come from.
+func (d *differ) sources(edits []edit) string {
+	var names []string
+	for _, e := range edits {
+		names = append(names, lists.Map(e.New.Waits(), d.gaps.owner)...)
+	}
+	slices.Sort(names)
+	return words.Some(slices.Compact(names), 3)
+}
+
+// pair shows the sides that a value has: on one line where both fit, and otherwise old above new.
+func (d *differ) pair(op delta.Op, label, old, new string) []Line {
+	inline := func(old, new string) []Line {
+		return []Line{{Op: op, Label: label, Pieces: []Piece{{Text: old}, arrow, {Text: new}}}}
+	}
+	fits := func(old, new string) bool { return utf8.RuneCountInString(old+new) <= inlineWidth }
+	shared := sharedStart(old, new, ":/")
+	switch {
+	case op == delta.Gone:
+		return []Line{{Op: op, Label: label, Pieces: unmarked(old)}}
+	case op == delta.Added || op == delta.Same:
+		return []Line{{Op: op, Label: label, Pieces: unmarked(new)}}
+	case label != "" && fits(old, new):
+		return inline(old, new)
+	case label != "" && shared > 0 && fits(old, new[shared:]):
+		return inline(old, "…"+new[shared-1:])
+	case label != "" && op == delta.Follows: // the old value is only what the gap was
+		return inline(withoutMiddle(old, max(inlineWidth-utf8.RuneCountInString(new), rowValue)), new)
+	}
+	was, is := reworded(old, new)
+	return []Line{{Op: delta.Gone, Label: label, Pieces: was}, {Op: delta.Added, Label: label, Pieces: is}}
+}
+
+// withoutMiddle shortens a text to a number of characters, and keeps both its ends.
+func withoutMiddle(text string, width int) string {
+	runes := []rune(text)
+	if len(runes) <= width {
+		return text
+	}
+	return string(runes[:width/2]) + "…" + string(runes[len(runes)-(width-1)/2:])
+}
+
+// sharedStart returns the length of what two texts start with, up to and with one of the separators. It never ends inside a gap.
+func sharedStart(old, new, separators string) int {
+	n := 0
+	for n < min(len(old), len(new)) && old[n] == new[n] {
+		n++
+	}
+	known, _, _ := strings.Cut(new[:n], "‹")
+	return strings.LastIndexAny(known, separators) + 1
+}
+
+// code compares two texts line by line. A line in which only a gap moves counts as equal, unless there is no other change.
+func (d *differ) code(n delta.Node) []Line {
+	nodes := d.gaps.earlier().Lines(n.Old, n.New)
+	shown := delta.Node.IsEdit
+	if !slices.ContainsFunc(nodes, shown) {
+		shown = func(n delta.Node) bool { return n.Op == delta.Follows }
+	}
+	if n.Op == delta.Changed && !slices.ContainsFunc(nodes, shown) {
+		return []Line{{Op: delta.Changed, Pieces: unmarked("only the newline at its end changes")}}
+	}
+	var lines []Line
+	oldNumber, newNumber, equal := 0, 0, 0
+	foldEqual := func() {
+		if equal > 0 {
+			lines = append(lines, Line{Kind: Folded, Pieces: unmarked("… " + words.Count(equal, "equal line"))})
+		}
+		equal = 0
+	}
 	for i, n := range nodes {
-		old, _ := n.Old.Str()
-		new, _ := n.New.Str()
-		was, is := pieces(n.Op, old, new)
 		if n.Op != delta.Added {
 			oldNumber++
 		}
 		if n.Op != delta.Gone {
 			newNumber++
 		}
-		if d.all || slices.ContainsFunc(nodes[max(0, i-contextLines):min(len(nodes), i+contextLines+1)], changed) {
-			d.add(n.Op, Line{Number: oldNumber, Pieces: was}, Line{Number: newNumber, Pieces: is})
-		} else {
-			d.fold(0, "line")
+		if !d.all && !slices.ContainsFunc(nodes[max(0, i-contextLines):min(len(nodes), i+contextLines+1)], shown) {
+			equal++
+			continue
+		}
+		foldEqual()
+		old := Line{Op: delta.Gone, Kind: Code, Number: oldNumber, Pieces: unmarked(d.codeText(n.Old))}
+		new := Line{Op: n.Op, Kind: Code, Number: newNumber, Pieces: unmarked(d.codeText(n.New))}
+		switch n.Op {
+		case delta.Gone:
+			lines = append(lines, old)
+		case delta.Changed:
+			new.Op = delta.Added
+			old.Pieces, new.Pieces = reworded(d.codeText(n.Old), d.codeText(n.New))
+			lines = append(lines, old, new)
+		default:
+			lines = append(lines, new)
 		}
 	}
+	foldEqual()
+	return lines
 }
 
-// statementKeys stay visible when they are equal: a changed action means nothing without its effect and resource.
-var statementKeys = []string{"Effect", "Action", "NotAction", "Resource", "NotResource", "Principal", "NotPrincipal", "Condition"}
+// codeText differs from the text of a value in that an empty line stays empty.
+func (d *differ) codeText(line value.Value) string {
+	if text, known := line.Str(); known {
+		return text
+	}
+	return d.gaps.text(line)
+}
 
-func (d *differ) nodes(nodes []delta.Node, depth int, parent string) {
-	for _, n := range nodes {
-		switch {
-		case n.Op != delta.Same || d.all || slices.Contains(statementKeys, n.Name):
-			d.node(n, depth, parent)
-		case parent == "Statement":
-			d.fold(depth, "statement")
-		case n.Item:
-			d.fold(depth, "item")
-		case n.Name != "Sid" && n.Name != "Version":
-			d.fold(depth, "setting")
+// reworded marks the changed words, unless the texts have nothing in common. A gap stands out already.
+func reworded(old, new string) (was, is []Piece) {
+	before, after := delta.Pieces(old, new)
+	if (len(before) <= 1 && len(after) <= 1) || strings.Contains(new, "‹") {
+		return unmarked(old), unmarked(new)
+	}
+	marked := func(p delta.Piece) Piece {
+		if p.Changed {
+			return Piece{Text: p.Text, Mark: Reworded}
 		}
+		return Piece{Text: p.Text}
 	}
-}
-
-func (d *differ) node(n delta.Node, depth int, parent string) {
-	if len(n.Kids) > 0 {
-		head := Line{Depth: depth, Pieces: []delta.Piece{{Text: cmp.Or(n.Name, "item")}}}
-		if n.Op == delta.Added || n.Op == delta.Gone {
-			head.Op = n.Op
-		}
-		d.lines = append(d.lines, head)
-		d.nodes(n.Kids, min(depth+1, maxDepth), n.Name)
-		return
-	}
-	if n.Op == delta.Waits && !IsSet(n.Old) {
-		n.Op = delta.Added
-	}
-	was, is := pieces(n.Op, Value(n.Old), Value(n.New))
-	if n.Name != "" {
-		name := delta.Piece{Text: n.Name + ": "}
-		was, is = slices.Insert(was, 0, name), slices.Insert(is, 0, name)
-	}
-	new := Line{Depth: depth, Pieces: is}
-	if cmp.Or(n.Name, parent) == "Action" && (delta.Permission{Action: Value(n.New)}).AllActions() {
-		new.Note = "all actions"
-	}
-	d.add(n.Op, Line{Depth: depth, Pieces: was}, new)
-}
-
-// add appends the sides that exist, old before new.
-func (d *differ) add(op delta.Op, old, new Line) {
-	if op != delta.Same {
-		old.Op, new.Op = delta.Gone, delta.Added
-	}
-	if op != delta.Same && op != delta.Added {
-		d.lines = append(d.lines, old)
-	}
-	if op != delta.Gone {
-		d.lines = append(d.lines, new)
-	}
-}
-
-// fold counts one more equal part.
-func (d *differ) fold(depth int, noun string) {
-	if n := len(d.lines); n == 0 || d.lines[n-1].Folded == 0 || d.lines[n-1].Depth != depth {
-		d.lines = append(d.lines, Line{Depth: depth, Pieces: make([]delta.Piece, 1)})
-	}
-	l := &d.lines[len(d.lines)-1]
-	l.Folded++
-	l.Pieces[0].Text = "… " + words.Count(l.Folded, "equal "+noun)
-}
-
-// pieces marks the changed words, unless the texts have nothing in common.
-func pieces(op delta.Op, old, new string) (was, is []delta.Piece) {
-	if op == delta.Changed {
-		if was, is = delta.Pieces(old, new); len(was) > 1 || len(is) > 1 {
-			return was, is
-		}
-	}
-	return []delta.Piece{{Text: old}}, []delta.Piece{{Text: new}}
+	return lists.Map(before, marked), lists.Map(after, marked)
 }

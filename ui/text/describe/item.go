@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/names"
@@ -110,7 +109,7 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 		case c.Drift:
 			urgent = append(urgent, row+", drift")
 		case slices.ContainsFunc(it.Access, opens):
-		case len(c.Field.Follows) > 0 || c.Field.Verdict == diff.Unknown:
+		case len(c.Field.Follows) > 0:
 			following = append(following, row)
 		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
 			forcing = append(forcing, row)

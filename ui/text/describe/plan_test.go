@@ -123,7 +123,7 @@ func TestNoDescriptionShowsASecret(t *testing.T) {
 		parse(t, `{"hunter2":1}`).AsSensitive()} {
 		for _, it := range []plan.Item{update("Policy", value.Of("a\nb"), v), update("Policy", v, value.Of([]string{"a"}))} {
 			c := Changes(&it)[0]
-			if all := fmt.Sprint(Row(&it), Sentences(&it), c, c.Diff(true)); strings.Contains(all, "hunter2") {
+			if all := fmt.Sprint(Row(&it), Sentences(&it), c, Lines([]Change{c}, true)); strings.Contains(all, "hunter2") {
 				t.Error(all)
 			}
 		}

@@ -1,0 +1,24 @@
+package plan
+
+import "strconv"
+
+// Source is a place in a template.
+type Source struct {
+	File string `json:"file"` // relative to the folder of the plan's template
+	Line int    `json:"line"`
+}
+
+// String returns "app.yaml:12", or "" for the zero Source.
+func (s Source) String() string {
+	if s.Line == 0 {
+		return ""
+	}
+	return s.File + ":" + strconv.Itoa(s.Line)
+}
+
+// Gap describes a value of another resource that an item's values wait for. It is only displayed.
+type Gap struct {
+	Name string `json:"name,omitempty"` // of that resource, if it is not the logical ID
+	New  bool   `json:"new,omitempty"`  // the value will be that of another object than before
+	Was  string `json:"was,omitempty"`  // the value at the item's last deploy, unless it is secret or not recorded
+}

@@ -1,0 +1,80 @@
+package planner
+
+import (
+	"cmp"
+	"path/filepath"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// annotate adds what a reader of the diffs needs: where each change is written, and what its gaps stand for. No decision rests on it.
+func (m *maker) annotate(p *plan.Plan) {
+	var table *names.Table
+	var t tracer
+	for i := range p.Items {
+		it := &p.Items[i]
+		r := m.graph.Resource(it.ID)
+		if r == nil || it.Removal || it.Action == action.Noop {
+			continue
+		}
+		if table == nil { // a plan without changes does not pay for them
+			table = p.Names()
+			t = tracer{m, wantedByID(p.Items)}
+		}
+		it.Source = m.sourceOf(it, r)
+		it.Gaps = t.gapsOf(it, table)
+	}
+}
+
+// sourceOf returns the place of the item's first edit, or else of its first change, or else of the resource.
+func (m *maker) sourceOf(it *plan.Item, r *template.Resource) plan.Source {
+	var edit, change value.Path
+	for _, f := range it.Fields {
+		if f.Changes() {
+			change = cmp.Or(change, f.Path)
+		}
+		if f.Changes() && len(f.Follows) == 0 {
+			edit = cmp.Or(edit, f.Path)
+		}
+	}
+	file, line := r.Position(cmp.Or(edit, change))
+	if relative, err := filepath.Rel(filepath.Dir(m.graph.Path), file); err == nil {
+		file = relative
+	}
+	return plan.Source{File: file, Line: line}
+}
+
+// gapsOf describes the values that the item waits for, as far as there is more to say than their references.
+func (t tracer) gapsOf(it *plan.Item, table *names.Table) map[string]plan.Gap {
+	refs := value.OfMap(it.Desired).Waits()
+	for _, f := range it.Fields {
+		refs = append(refs, f.Desired.Waits()...)
+	}
+	if len(refs) == 0 {
+		return nil
+	}
+	subject := t.subjects[it.Ref()]
+	var moved map[template.Use]movedAnswer
+	if subject != nil {
+		moved = t.movedAnswers(subject)
+	}
+	gaps := map[string]plan.Gap{}
+	for _, ref := range refs {
+		id, attr, _ := strings.Cut(ref, ".")
+		var gap plan.Gap
+		gap.New = subject != nil && t.wanted[id] != nil && t.wanted[id].BringsNew()
+		gap.Was, _ = moved[template.Use{ID: id, Attr: attr}].before.Str()
+		if name := table.Of(id); name != id {
+			gap.Name = name
+		}
+		if gap != (plan.Gap{}) {
+			gaps[ref] = gap
+		}
+	}
+	return gaps
+}

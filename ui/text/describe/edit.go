@@ -1,0 +1,149 @@
+package describe
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/ui/text/delta"
+)
+
+// An edit is a part of a change that is told as a whole: a value, a text, a statement, a rule, or something that comes or goes.
+type edit struct {
+	delta.Node
+	steps []value.Step // from the resource's properties
+}
+
+// edits takes a change apart. Equal parts are left out unless all is set.
+func (c Change) edits(all bool) []edit {
+	old, new := sides(c.Field)
+	var out []edit
+	var add func(e edit)
+	add = func(e edit) {
+		onBothSides := e.Op != delta.Added && e.Op != delta.Gone
+		switch {
+		case e.Op == delta.Same && !all:
+		case onBothSides && e.hasMembers():
+			for _, member := range e.members() {
+				add(member)
+			}
+		default:
+			out = append(out, e)
+		}
+	}
+	for _, n := range c.gaps.earlier().Between(old, new) {
+		add(edit{Node: n, steps: c.steps})
+	}
+	return out
+}
+
+// HasRules reports whether the change is about statements of a policy or rules of a security group.
+func (c Change) HasRules() bool {
+	var has func(e edit) bool
+	has = func(e edit) bool { return e.isStatement() || e.isRule() || slices.ContainsFunc(e.members(), has) }
+	return slices.ContainsFunc(c.edits(false), has)
+}
+
+// hasMembers reports whether the edit can be taken apart. A statement or a rule is not.
+func (e edit) hasMembers() bool { return len(e.Members()) > 0 && !e.isStatement() && !e.isRule() }
+
+func (e edit) isStatement() bool { return delta.IsStatement(e.Value()) && e.keepsShape() }
+
+func (e edit) isRule() bool {
+	return e.Value().Get("IpProtocol").IsSet() && !e.Value().Sensitive() && e.keepsShape()
+}
+
+// keepsShape is false for a text that takes the place of an object, or the other way round.
+func (e edit) keepsShape() bool { return len(e.Members()) > 0 }
+
+// members returns the parts of an edit. The member that names an item is left out if it says nothing but that name.
+func (e edit) members() []edit {
+	var out []edit
+	members := e.Members()
+	oldIndex, newIndex := 0, 0
+	for _, n := range members {
+		step := value.Step{Name: n.Name, Field: n.Key, Bracketed: n.Item}
+		switch {
+		case n.Item && n.Key == "" && n.Op == delta.Gone:
+			step.Name = strconv.Itoa(oldIndex)
+		case n.Item && n.Key == "":
+			step.Name = strconv.Itoa(newIndex)
+		case !n.Item && n.Name == e.last().Field && n.Op != delta.Changed && len(members) > 1:
+			continue
+		case n.Name == "Version" && n.Op == e.Op && n.Op != delta.Changed && e.Value().Get("Statement").IsSet(): // every policy has it
+			continue
+		}
+		if n.Op != delta.Added {
+			oldIndex++
+		}
+		if n.Op != delta.Gone {
+			newIndex++
+		}
+		out = append(out, edit{Node: n, steps: append(slices.Clip(e.steps), step)})
+	}
+	return out
+}
+
+func (e edit) last() value.Step {
+	if len(e.steps) == 0 {
+		return value.Step{}
+	}
+	return e.steps[len(e.steps)-1]
+}
+
+// single follows something that comes or goes down to its only value, if it has but one.
+func (e edit) single() edit {
+	for e.hasMembers() && len(e.members()) == 1 {
+		e = e.members()[0]
+	}
+	return e
+}
+
+// place returns the steps that say where the edit is. The position of a statement, a rule or a plain list item says nothing.
+func (e edit) place() []value.Step {
+	steps, last := e.steps, e.last()
+	text, _ := e.Value().Str()
+	_, notIndex := strconv.Atoi(last.Name)
+	plainItem := last.Bracketed && last.Field == "" && (notIndex == nil || last.Name == text) && !e.hasMembers()
+	if plainItem || (last.Bracketed && e.isStatement()) {
+		steps = steps[:len(steps)-1]
+	}
+	if n := len(steps); e.isStatement() && n > 1 && steps[n-1].Name == "Statement" {
+		steps = steps[:n-1]
+	}
+	return steps
+}
+
+// segments spells steps as the template does, one text for each property: "ContainerDefinitions[web]", "Image".
+// An environment variable is "env NAME" in each of its spellings, and the Value of a named pair goes by the name alone.
+func segments(steps []value.Step) []string {
+	var out []string
+	for i, step := range steps {
+		n := len(out)
+		switch {
+		case n == 0:
+			out = append(out, step.Name)
+		case step.Field != "" && slices.Contains(variableLists, out[n-1]):
+			out[n-1] = "env " + step.Name
+		case n > 1 && out[n-2] == "Environment" && out[n-1] == "Variables":
+			out = append(out[:n-2], "env "+step.Name)
+		case step.Bracketed:
+			out[n-1] += "[" + step.Name + "]"
+		case strings.EqualFold(step.Name, "Value") && steps[i-1].Field != "":
+		default:
+			out = append(out, step.Name)
+		}
+	}
+	return out
+}
+
+var variableLists = []string{"Environment", "EnvironmentVariables", "environment", "env"}
+
+// joinSegments makes a path of segments.
+func joinSegments(segments []string) string {
+	return strings.ReplaceAll(strings.Join(segments, "."), ".env ", " env ")
+}
+
+// Path is a property's path as a diff shows it: "ContainerDefinitions[web] env DB_HOST".
+func Path(path value.Path) string { return joinSegments(segments(path.Steps())) }

@@ -1,0 +1,128 @@
+package describe
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"reclaim/ui/text/delta"
+)
+
+// Line is one line of a diff.
+type Line struct {
+	Op     delta.Op
+	Kind   LineKind
+	Number int // of a line of code
+	Depth  int
+	Label  string // the property, or its path within the heading above
+	Column int    // the width that Label is padded to, so that values line up
+	Pieces []Piece
+	Note   string // "all actions"
+}
+
+// LineKind says what a line holds.
+type LineKind uint8
+
+const (
+	Setting LineKind = iota // a heading, a value, a statement or a rule
+	Code
+	Folded // says how much is left out
+	Remark // a sentence about the change above
+)
+
+// Piece is a part of a line's text.
+type Piece struct {
+	Text string
+	Mark Mark
+}
+
+// Mark says how a piece stands out.
+type Mark uint8
+
+const (
+	Unmarked Mark = iota
+	Reworded      // the words in which an old and a new line differ
+	Comes         // what a changed statement gains
+	Goes          // and what it loses
+	Arrow         // between old and new
+)
+
+var arrow = Piece{Text: " → ", Mark: Arrow}
+
+func unmarked(text string) []Piece { return []Piece{{Text: text}} }
+
+// String returns the piece with the signs of its mark, so that no colour is needed.
+func (p Piece) String() string {
+	switch p.Mark {
+	case Reworded:
+		return "«" + p.Text + "»"
+	case Comes:
+		return "+" + p.Text
+	case Goes:
+		return "-" + p.Text
+	}
+	return p.Text
+}
+
+// Spoken is String with words for signs.
+func (p Piece) Spoken() string {
+	switch p.Mark {
+	case Comes:
+		return "add " + p.Text
+	case Goes:
+		return "remove " + p.Text
+	case Arrow:
+		return " to "
+	}
+	return p.String()
+}
+
+// Sign is the line's first character.
+func (l Line) Sign() string {
+	return [...]string{delta.Same: " ", delta.Changed: "~", delta.Added: "+", delta.Gone: "-", delta.Follows: "~"}[l.Op]
+}
+
+// Margin is what stands between the sign and the text: the line's number, its indent and its label.
+func (l Line) Margin() string {
+	margin := " " + strings.Repeat("  ", l.Depth)
+	if l.Number > 0 {
+		margin += fmt.Sprintf("%3d  ", l.Number)
+	}
+	if l.Label == "" || len(l.Pieces) == 0 {
+		return margin + l.Label
+	}
+	return margin + l.Label + strings.Repeat(" ", max(l.Column-utf8.RuneCountInString(l.Label), 0)+2)
+}
+
+// Text joins the pieces and the note. write is Piece.String or Piece.Spoken.
+func (l Line) Text(write func(Piece) string) string {
+	var b strings.Builder
+	for _, p := range l.Pieces {
+		b.WriteString(write(p))
+	}
+	if l.Note != "" {
+		b.WriteString("  (" + l.Note + ")")
+	}
+	return b.String()
+}
+
+// String is the whole line.
+func (l Line) String() string { return l.Sign() + l.Margin() + l.Text(Piece.String) }
+
+// widestColumn keeps one long label from pushing the values of its neighbours to the right.
+const widestColumn = 28
+
+// alignLabels gives neighbouring values of one depth the same column.
+func alignLabels(lines []Line) {
+	for start := 0; start < len(lines); {
+		end, column := start, 0
+		for ; end < len(lines) && (lines[end].Depth == lines[start].Depth || lines[end].Kind == Remark); end++ {
+			if width := utf8.RuneCountInString(lines[end].Label); width <= widestColumn && len(lines[end].Pieces) > 0 {
+				column = max(column, width)
+			}
+		}
+		for ; start < end; start++ {
+			lines[start].Column = column
+		}
+	}
+}

@@ -1,0 +1,193 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
+)
+
+// rowValue is how many characters of a value a row has room for, beside the others.
+const rowValue = 24
+
+var units = map[value.Path]string{"RetentionInDays": " days"}
+
+// summary is the row of a change: "image 1.41.3 → 1.42.0". If a field has an edit, it leaves out what only follows other resources.
+func (c Change) summary() string {
+	old, new := sides(c.Field)
+	label, unit := rowLabel(c.steps), units[c.Field.Path]
+	_, newScalar := new.Str()
+	switch {
+	case isChecksum(c.Field.Path), c.Field.Path == "Code" && len(new.Parts()) == 0 && IsSet(new), old.Sensitive(), new.Sensitive():
+		return label + " changes"
+	case unit != "" && newScalar:
+		return label + " " + c.Old + " → " + c.New + unit
+	}
+	edits := c.edits(false)
+	if slices.ContainsFunc(edits, edit.IsEdit) {
+		edits = lists.Filter(edits, edit.IsEdit)
+	}
+	var parts []string
+	for _, e := range edits[:min(len(edits), summarized)] {
+		parts = append(parts, c.editSummary(e))
+	}
+	parts = slices.Compact(parts)
+	switch {
+	case len(parts) == 0:
+		return label + " changes"
+	case len(edits) > summarized:
+		return fmt.Sprintf("%s and %d more", strings.Join(parts, ", "), len(edits)-summarized)
+	}
+	return strings.Join(parts, ", ")
+}
+
+// summarized is how many edits of one field a row names.
+const summarized = 2
+
+func (c Change) editSummary(e edit) string {
+	isField := len(e.steps) == len(c.steps)
+	if single := e.single(); single.isStatement() || single.last().Name == "Value" || single.isRule() {
+		e = single
+	}
+	label, text := c.labelOf(e), c.gaps.brief(e.Value())
+	switch {
+	case e.isStatement():
+		return label + " " + c.gaps.statementSummary(e.Node)
+	case e.isRule() && e.Op != delta.Changed:
+		return label + " " + Line{Op: e.Op}.Sign() + " " + c.gaps.rule(e.Value())
+	case e.isRule():
+		return label + " " + c.gaps.rule(e.Old) + " → " + c.gaps.rule(e.New)
+	case e.Op == delta.Gone && isField && len(e.place()) == len(e.steps):
+		return label + " removed"
+	case e.Op == delta.Follows && delta.IsCode(e.Old, e.New):
+		return label + " gets " + c.gaps.brief(value.Wait(e.New.Waits()...))
+	case e.Op == delta.Changed && delta.IsCode(e.Old, e.New):
+		added, gone, changed := delta.Count(c.gaps.earlier().Lines(e.Old, e.New))
+		return label + ": " + words.Count(max(added+changed, gone+changed, 1), "line")
+	case e.Op == delta.Changed || e.Op == delta.Follows || len(e.place()) < len(e.steps):
+		return label + " " + c.gaps.movement(e.Node)
+	case e.Op == delta.Gone || e.hasMembers() || delta.IsCode(e.Old, e.New) || strings.HasSuffix(label, " "+text):
+		return Line{Op: e.Op}.Sign() + " " + label
+	}
+	return "+ " + label + "=" + withoutMiddle(withShortHashes(text), shortValue)
+}
+
+// labelOf names an edit in a row. Inside a document, the end of its path does: "CoolOff.Seconds".
+func (c Change) labelOf(e edit) string {
+	place, field := e.place(), c.steps
+	_, new := sides(c.Field)
+	inner := place[min(len(field), len(place)):]
+	inText := len(new.Parts()) > 0 && len(inner) > 0
+	isMember := func(s value.Step) bool { return !s.Bracketed }
+	if !e.isStatement() && (inText || len(lists.Filter(inner, isMember)) > 2) {
+		path := segments(inner)
+		return joinSegments(path[max(len(path)-2, 0):])
+	}
+	return rowLabel(place)
+}
+
+// longLabel is how many characters of a label a row has room for.
+const longLabel = 28
+
+// rowLabel is what people call a setting. While that is long, what the setting lies in is left out.
+func rowLabel(steps []value.Step) string {
+	label := words.Setting(string(pathOf(steps)))
+	for i := 1; i < len(steps) && len(label) > longLabel; i++ {
+		usersOwn := steps[i].Bracketed || steps[i-1].Name == "Variables"
+		if !usersOwn && !slices.Contains([]string{"Value", "Variables", "PolicyDocument"}, steps[i].Name) {
+			label = words.Setting(string(pathOf(steps[i:])))
+		}
+	}
+	return label
+}
+
+func pathOf(steps []value.Step) (path value.Path) {
+	for _, s := range steps {
+		index, err := strconv.Atoi(s.Name)
+		switch {
+		case s.Field != "":
+			path = path.Item(s.Field, s.Name)
+		case s.Bracketed && err == nil:
+			path = path.At(index)
+		default:
+			path = path.Child(s.Name)
+		}
+	}
+	return path
+}
+
+// movement is "old → new" with as little of each as tells them apart, or "+ new" or "- old".
+func (g gaps) movement(n delta.Node) string {
+	old, new := g.brief(n.Old), g.brief(n.New)
+	long := max(len(old), len(new)) > rowValue
+	sentence := strings.Contains(strings.TrimSpace(old), " ") && !n.New.HasUnknown()
+	switch {
+	case n.Op == delta.Added:
+		return "+ " + shorten(new)
+	case n.Op == delta.Gone:
+		return "- " + shorten(old)
+	case n.New.HasUnknown() && (long || n.Op == delta.Follows):
+		return "→ " + shortenKnown(new)
+	case sentence && !(isShort(old) && isShort(new)):
+		old, new = distinctWords(old, new)
+	case long && !sentence:
+		old, new = distinctEnds(old, new)
+	}
+	if old == new { // the difference was cut off, or is secret
+		return "changes"
+	}
+	return cmp.Or(old, `""`) + " → " + cmp.Or(new, `""`)
+}
+
+// distinctEnds leaves out the start that two ARNs, paths, images or generated names share.
+func distinctEnds(old, new string) (oldEnd, newEnd string) {
+	shared := sharedStart(old, new, ":/")
+	oldEnd = withShortHashes(old[shared:])
+	newEnd = withShortHashes(new[shared:])
+	if shared = sharedStart(oldEnd, newEnd, "-"); shared > 0 && max(len(oldEnd), len(newEnd)) > rowValue {
+		oldEnd = "…" + oldEnd[shared:]
+		newEnd = "…" + newEnd[shared:]
+	}
+	return shorten(oldEnd), shorten(newEnd)
+}
+
+// distinctWords leaves out the words that two sentences start and end with, except the last one before the difference.
+func distinctWords(old, new string) (oldPart, newPart string) {
+	a, b := strings.Fields(old), strings.Fields(new)
+	head, tail := 0, 0
+	for head < min(len(a), len(b)) && a[head] == b[head] {
+		head++
+	}
+	for tail < min(len(a), len(b))-head && a[len(a)-1-tail] == b[len(b)-1-tail] {
+		tail++
+	}
+	head = max(head-1, 0)
+	part := func(all []string) string {
+		text := strings.Join(all[head:len(all)-tail], " ")
+		if head > 0 {
+			text = "…" + text
+		}
+		if tail > 0 {
+			text += "…"
+		}
+		return withoutMiddle(text, shortValue)
+	}
+	return part(a), part(b)
+}
+
+// shortenKnown shortens the text before the first gap.
+func shortenKnown(text string) string {
+	known, rest, _ := strings.Cut(text, "‹")
+	return shorten(known) + "‹" + rest
+}
+
+var hash = regexp.MustCompile(`\b([0-9a-f]{8})[0-9a-f]{24,}\b`)
+
+func withShortHashes(text string) string { return hash.ReplaceAllString(text, "$1…") }
