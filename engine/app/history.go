@@ -45,11 +45,6 @@ func runsOf(v record.View, id record.StackID) ([]record.Execution, error) {
 	return runs, err
 }
 
-// Journal reads only the store.
-func (a *App) Journal(ctx context.Context, id record.StackID, run string) (Journal, error) {
-	return read(ctx, a, func(v record.View) (Journal, error) { return journalOf(v, id, run) })
-}
-
 func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error) {
 	stepErr := eachStep(v, id, func(step *record.Step) {
 		if step.Execution == run {
@@ -124,14 +119,14 @@ type Outputs struct {
 func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 	return read(ctx, a, func(v record.View) (Outputs, error) {
 		runs, runErr := v.Executions(id)
-		records, bad, recordErr := v.Records(id)
+		stands, recordErr := record.Stands(v, id, runs)
 		out := Outputs{Run: plan.LastWithOutputs(runs)}
 		switch err := cmp.Or(runErr, recordErr); {
 		case err != nil:
 			return out, err
 		case out.Run == nil:
 			return out, fmt.Errorf("%s has no outputs: no deploy has finished yet. Next: %s", id, a.Line("status", shortName(v, id)))
-		case len(records)+len(bad) == 0:
+		case !stands:
 			return out, fmt.Errorf("%s has no outputs: it has no resources left. Next: %s", id, a.Line("history", shortName(v, id)))
 		}
 		out.Run.Outputs = record.LastOutputs(runs)

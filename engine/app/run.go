@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/watch"
@@ -31,7 +32,7 @@ func execute[R any](ctx context.Context, a *App, w *workspace, ctl Control,
 	run func(context.Context, deploy.Env, R) (deploy.Outcome, error), request R) (Result, error) {
 	events := &watch.Recorder{Files: w.store, Failed: func(err error) { a.notify("other processes cannot watch this run: %v", err) }}
 	defer events.Close()
-	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive,
+	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive, Git: gitOf,
 		Flags: a.flags(), Ignored: w.ignores.For, Drain: ctl.Stop, Sink: watch.Tee(ctl.Sink, events)}
 	o, err := run(ctx, env, request)
 	if locked, ok := errors.AsType[*record.LockedError](err); ok {
@@ -39,6 +40,11 @@ func execute[R any](ctx context.Context, a *App, w *workspace, ctl Control,
 	}
 	o.Next = slices.Concat(o.Next, a.forgetCommands(w.stack, o.Items))
 	return Result{o, w.backup}, err
+}
+
+func gitOf(ctx context.Context, template string) record.Git {
+	commit, dirty := project.Commit(ctx, template)
+	return record.Git{Commit: commit, Dirty: dirty}
 }
 
 // backUp copies the store before a run drops records.

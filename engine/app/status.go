@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
@@ -37,6 +38,7 @@ type Status struct {
 	Moving      []record.Move // to and from other stacks, unfinished
 
 	HalfImported bool // CloudFormation has not let go yet
+	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
 	Removed      bool // its CDK app no longer has it
 
 	Template   string
@@ -160,8 +162,19 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, a.regionArgs(s.ID.Scope)...)
 	}
 	s.PlanArgs = a.replanArgs(v, s)
+	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	return nil
+}
+
+func (s *Status) leavesNothing() bool {
+	return s.Lock == nil && len(s.Counts) == 0 && len(s.Unreadable) == 0 && s.Notes == 0
+}
+
+// plannedSince reports whether a deploy of the stack was planned after a time.
+func plannedSince(v record.View, id record.StackID, at time.Time) bool {
+	p, _ := plan.Last(v, id) // "state check" reports an unreadable plan
+	return p != nil && p.Verb == plan.VerbDeploy && p.MadeAt.After(at)
 }
 
 // addRest notes what the last run of a plan has left to resume.
@@ -211,7 +224,7 @@ func (a *App) nextAfterStatus(name string, s *Status) []string {
 		return []string{a.Line(s.ResumeArgs...)}
 	case s.destroyArgs != nil:
 		return []string{a.Line(s.destroyArgs...)}
-	case s.PlanArgs != nil && !s.Removed:
+	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
 		return []string{a.Line(s.PlanArgs...)}
 	default:
 		return nil

@@ -11,12 +11,7 @@ import (
 	"reclaim/engine/watch"
 )
 
-// Events returns the events that a run has written so far. Those of old runs are deleted.
-func (a *App) Events(run string) (events []event.Envelope, err error) {
-	err = a.eachEvent(run, func(e event.Envelope) { events = append(events, e) })
-	return events, err
-}
-
+// eachEvent visits the events that a run has written so far. Those of old runs are deleted.
 func (a *App) eachEvent(run string, visit func(event.Envelope)) error {
 	st, err := a.Store()
 	if err != nil {
@@ -29,8 +24,9 @@ func (a *App) addProgress(s *Status) (err error) {
 	if s.Lock == nil {
 		return nil
 	}
-	p := watch.NewProgress()
-	if err = a.eachEvent(s.Lock.Execution, p.Add); p.Events > 0 {
+	var timeline watch.Timeline
+	err = a.eachEvent(s.Lock.Execution, timeline.Add)
+	if p := timeline.Progress(); p.Events > 0 {
 		s.Progress = p
 	}
 	return err

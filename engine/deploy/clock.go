@@ -62,7 +62,7 @@ func (t *task) sleepUntil(ctx context.Context, until time.Time, why words.Fact) 
 		return proceed
 	}
 	t.phase("wait", why.String(), until)
-	if t.env.Clock.Sleep(ctx, until.Sub(t.now())) != nil {
+	if !t.sleep(ctx, until.Sub(t.now())) {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
 	return proceed

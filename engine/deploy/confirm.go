@@ -83,7 +83,7 @@ func (s *shared) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, note,
 
 // replaceTombstone drops a tombstone and writes next, unless that is nil.
 func (s *shared) replaceTombstone(ctx context.Context, tomb, next *record.Tombstone, why words.Fact) {
-	step := s.step(record.StepPersist(tomb.ID)+":confirmed", why.String())
+	step := s.step(record.StepConfirmed(tomb.ID), why.String())
 	err := s.env.Store.Write(uncancelled(ctx, tomb.ID), s.journal.fence, func(tx record.Tx) error {
 		if err := tx.DropTombstone(*tomb, step); err != nil || next == nil {
 			return err

@@ -171,7 +171,7 @@ func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 			return proceed
 		}
 		t.phase("wait", words.RunNotVisible.With().String(), until)
-		if !t.poll(ctx, n) {
+		if !t.awaitLateRead(ctx, n) {
 			return ends(event.Uncertain, words.RunStoppedUnverified.With())
 		}
 	}

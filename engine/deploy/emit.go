@@ -40,6 +40,7 @@ func (t *task) emitCall(call, detail string, began time.Time, err error) {
 		if e, ok := errors.AsType[*resource.Error](err); ok {
 			c.Code, c.RequestID = e.Code, e.RequestID
 			c.Call = cmp.Or(e.Op, call)
+			t.refusal = e
 		}
 	}
 	t.out.emit(c)

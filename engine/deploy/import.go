@@ -80,7 +80,7 @@ func (s *shared) tagImport(ctx context.Context, records []record.Record) []ItemR
 	for _, r := range records {
 		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt, Physical: r.Physical})
 	}
-	s.out.emit(began)
+	s.announce(began, record.Names(records))
 	items := make([]ItemResult, len(records))
 	schedule.Each(ctx, len(records), s.taskLimit(), func(i int) {
 		r := &records[i]

@@ -70,7 +70,7 @@ func (t *task) refresh(ctx context.Context, in decide.Input, rec *record.Record)
 		//seed:await-deleted
 		case s.DeleteLags:
 			t.phase("wait", words.DeleteLags.With().String(), time.Time{})
-			if !t.poll(ctx, n) {
+			if !t.awaitLateRead(ctx, n) {
 				return s, context.Canceled
 			}
 		case !partial || !retries.pause(ctx, s.Look.Err):

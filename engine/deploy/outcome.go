@@ -54,6 +54,7 @@ func Join(list ...Outcome) Outcome {
 		all.Execution = cmp.Or(o.Execution, all.Execution)
 		all.Items, all.Outputs = append(all.Items, o.Items...), append(all.Outputs, o.Outputs...)
 		all.Exits, all.Next = append(all.Exits, o.Exits...), append(all.Next, o.Next...)
+		all.Cause = cmp.Or(all.Cause, o.Cause)
 		all.Emergency = cmp.Or(all.Emergency, o.Emergency)
 		for _, it := range o.Items {
 			counts[it.Result]++
@@ -93,6 +94,7 @@ func (s *shared) unfinishedDeletes() (ids []string) {
 // conclude ends a run and reports it.
 func (s *shared) conclude(ctx context.Context, o Outcome, counts map[event.Result]int) Outcome {
 	o.Exit = FirstExit(o.Exits)
+	o.Cause = event.Cause(s.problems.first())
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
 	if o.Exit == ExitStore { // the lock stays, so no other command would work
 		o.Next = append(s.renewal(), s.line("recover", s.stack.String(), "--take-lock", s.lock.Execution))
@@ -163,6 +165,7 @@ func (s *shared) unlock(ctx context.Context, o *Outcome, counts map[event.Result
 	}
 	e.Refused = e.Plan != "" && slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0 && !s.journal.wrote.Load()
 	e.Counts, e.LeftOut = map[string]int{}, int(s.leftOut.Load())
+	e.Problems = s.problems.first()
 	for r, n := range counts {
 		e.Counts[string(r)] = n
 	}

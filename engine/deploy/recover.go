@@ -78,7 +78,7 @@ func (c *recoveryRun) run(ctx context.Context) Outcome {
 		nodes = append(nodes, n)
 		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: recoverVerb, Physical: rec.Physical})
 	}
-	c.out.emit(began)
+	c.announce(began, record.Names(c.atStart.Records()))
 	schedule.Run(ctx, nodes, c.taskLimit(), func(ctx context.Context, name string) {
 		res := c.resolve(ctx, byName[name])
 		c.mu.Lock()

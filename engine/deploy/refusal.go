@@ -48,7 +48,7 @@ func (t *task) searchLeftover(ctx context.Context, rec *record.Record, refusal e
 		status := words.SearchingLeftover.With(refusal).String()
 		until := later(t.now().Add(minWait()), finding.Until)
 		t.phase("wait", status, until)
-		if t.env.Clock.Sleep(ctx, until.Sub(t.now())) != nil {
+		if !t.sleep(ctx, until.Sub(t.now())) {
 			return false, ends(event.Uncertain, words.RunStoppedWaiting.With(status))
 		}
 	}

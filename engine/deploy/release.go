@@ -37,7 +37,7 @@ func (t *task) awaitRelease(ctx context.Context, rec *record.Record) ending {
 			return proceed
 		}
 		t.phase("confirm", words.StillHeld.With(held).String(), deadline)
-		if t.env.Clock.Sleep(ctx, crash.Scale(t.backoff(n, longestPause))) != nil {
+		if !t.sleep(ctx, crash.Scale(t.backoff(n, longestPause))) {
 			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		}
 	}

@@ -29,6 +29,8 @@ type Env struct {
 	Drain <-chan struct{}
 	// Alive reports whether a lock's process still runs; Perhaps on another machine.
 	Alive func(record.Owner) resource.Tri
+	// Git tells which commit a template is of. It may be nil.
+	Git func(ctx context.Context, template string) record.Git
 	// Flags are added to suggested commands.
 	Flags command.Flags
 	// Ignored serves the runs that have no plan, and may be nil.
@@ -99,18 +101,21 @@ type ItemResult struct {
 	Action   action.Kind  `json:"action"`
 	Result   event.Result `json:"result"`
 	Physical string       `json:"physical,omitempty"`
+	Name     string       `json:"name,omitempty"` // as a person wrote it, if that is not the ID
 	Reason   string       `json:"reason,omitempty"`
+	Answer   string       `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 }
 
 // Outcome is the result of a run.
 type Outcome struct {
-	Execution string        `json:"execution"`
-	Items     []ItemResult  `json:"items"`
-	Outputs   []plan.Output `json:"outputs,omitempty"`
-	Exit      int           `json:"exit"`  // FirstExit of Exits
-	Exits     []int         `json:"exits"` // all that apply
-	Summary   string        `json:"summary"`
-	Next      []string      `json:"next,omitempty"`      // commands to run next
-	Emergency string        `json:"emergency,omitempty"` // file of S36
-	Rollback  *Outcome      `json:"rollback,omitempty"`  // after a failure
+	Execution string          `json:"execution"`
+	Items     []ItemResult    `json:"items"`
+	Outputs   []plan.Output   `json:"outputs,omitempty"`
+	Exit      int             `json:"exit"`  // FirstExit of Exits
+	Exits     []int           `json:"exits"` // all that apply
+	Summary   string          `json:"summary"`
+	Cause     *record.Problem `json:"cause,omitempty"`     // the first failure
+	Next      []string        `json:"next,omitempty"`      // commands to run next
+	Emergency string          `json:"emergency,omitempty"` // file of S36
+	Rollback  *Outcome        `json:"rollback,omitempty"`  // after a failure
 }

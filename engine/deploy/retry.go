@@ -109,13 +109,19 @@ func (r *retrier) pause(ctx context.Context, refusal error) bool {
 		r.shown = e // a repeat differs only in its request ID, and would fill the log
 	}
 	r.t.phase("wait", words.Retrying.With(r.shown).String(), r.t.now().Add(crash.Scale(d)))
-	return r.t.env.Clock.Sleep(ctx, crash.Scale(d)) == nil
+	return r.t.sleep(ctx, crash.Scale(d))
 }
 
 // countWait charges the budget with time that passed outside of pause.
 func (r *retrier) countWait(d time.Duration) { r.paused += d }
 
-// poll sleeps between two reads that wait for the service, after n earlier pauses. It returns false when the run was stopped.
+// awaitLateRead sleeps until a read that lags is tried again, after n earlier pauses. Unlike poll, it ends on an interrupt.
+func (t *task) awaitLateRead(ctx context.Context, n int) bool {
+	return t.sleep(ctx, crash.Scale(t.backoff(n, longestPoll)))
+}
+
+// poll sleeps between two reads while the service works on the task's change, after n earlier pauses.
+// It returns false when the run was stopped.
 func (t *task) poll(ctx context.Context, n int) bool {
 	return t.env.Clock.Sleep(ctx, crash.Scale(t.backoff(n, longestPoll))) == nil
 }

@@ -30,6 +30,9 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.RolledBackRun, r.Only, r.Plan.Basis
+	if r.Plan.Verb == plan.VerbDeploy && lock.Basis.Git.Commit == "" && env.Git != nil {
+		lock.Basis.Git = env.Git(ctx, lock.Template)
+	}
 	if len(r.Plan.Only) > 0 {
 		lock.Gen = r.Plan.Only[0].Gen
 	}
@@ -163,10 +166,10 @@ func (d *deployment) emitBegan() {
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
 		if it.Action != action.Noop {
-			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Physical: it.Physical})
+			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Physical: it.Physical, After: it.RunsAfter()})
 		}
 	}
-	d.out.emit(b)
+	d.announce(b, d.req.Plan.Names())
 }
 
 // runItem runs one item and keeps its result. release may be nil.

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -31,6 +32,7 @@ type shared struct {
 	out        *emitter
 	halt       *halt
 	known      *plan.Known
+	names      *names.Table // from announce on
 	records    *state.Stack // as committed
 	atStart    *state.Stack
 	decisions  *decide.Shared          // nil in a run that changes only the store
@@ -41,10 +43,12 @@ type shared struct {
 	outputSources map[string][]record.Ref
 	staleOutputs  []string
 
-	leftOut  atomic.Int64 // see record.Execution
-	siblings siblings
-	turns    sync.Map // shared object → turn
-	used     sync.Map // record.Ref → when this run last changed something that depends on it
+	leftOut      atomic.Int64 // see record.Execution
+	problems     problems
+	interruption interruption
+	siblings     siblings
+	turns        sync.Map // shared object → turn
+	used         sync.Map // record.Ref → when this run last changed something that depends on it
 }
 
 // begin reads the stack's state under the lock. g is nil in a run without a template.

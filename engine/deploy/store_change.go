@@ -32,7 +32,8 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	s := newShared(env, lock, records, 1)
-	s.out.emit(event.Began{Stack: lock.Stack, Verb: lock.Verb, Owner: lock.Owner, Epoch: lock.Epoch, Items: slices.Clone(items)})
+	s.announce(event.Began{Stack: lock.Stack, Verb: lock.Verb, Owner: lock.Owner, Epoch: lock.Epoch, Items: slices.Clone(items)},
+		record.Names(records.Records()))
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}
 	o := Outcome{Execution: lock.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}
@@ -40,9 +41,8 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 		o.Outputs = outputs
 	}
 	for _, it := range items {
-		s.out.emit(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason})
-		o.Items = append(o.Items, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action,
-			Result: end.result, Physical: it.Physical, Reason: end.reason})
+		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason}
+		o.Items = append(o.Items, s.settle(r, false))
 	}
 	return s.conclude(ctx, o, counts), nil
 }

@@ -51,17 +51,18 @@ type task struct {
 	follows    bool         // a dependency was replaced although the plan did not show that
 	replaced   bool         // this run has begun to replace the resource
 
-	afterWait    action.Kind    // the first action after a planned wait
-	editedParams []string       // params that the template changed, found after a wait
-	decidedOwner string         // the store whose tag the task first found on the object
-	acted        bool           // this run has changed the resource or its record
-	beforeUpdate *record.Record // what to go back to if no call of the update is executed
-	createdWith  value.Map      // the params of the last create, with their secrets
-	fixed        []value.Path   // fields that the service refused to change in place
-	keyReused    bool           // the read after the delete found another object at the key
-	expiring     bool           // the delete was refused as resource.Expiring
-	intact       bool           // no call of this or an earlier delete can have run
-	leftBehind   []string       // what a delete left in the account, for the result
+	afterWait    action.Kind     // the first action after a planned wait
+	editedParams []string        // params that the template changed, found after a wait
+	decidedOwner string          // the store whose tag the task first found on the object
+	acted        bool            // this run has changed the resource or its record
+	beforeUpdate *record.Record  // what to go back to if no call of the update is executed
+	createdWith  value.Map       // the params of the last create, with their secrets
+	fixed        []value.Path    // fields that the service refused to change in place
+	keyReused    bool            // the read after the delete found another object at the key
+	expiring     bool            // the delete was refused as resource.Expiring
+	intact       bool            // no call of this or an earlier delete can have run
+	leftBehind   []string        // what a delete left in the account, for the result
+	refusal      *resource.Error // the last error of a changing call
 	attempts     int
 	polls        int // reads that did not show the new object yet
 
@@ -215,7 +216,7 @@ func (t *task) end(e ending) ItemResult {
 		e.reason = strings.TrimPrefix(e.reason+"; "+note, "; ")
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
-		Result: e.result, Physical: t.planned.Physical, Reason: e.reason}
+		Result: e.result, Physical: t.planned.Physical, Reason: e.reason, Answer: t.answerIn(e.reason)}
 	switch {
 	case t.recovers:
 		r.Action = cmp.Or(t.choice, recoverVerb)
@@ -225,6 +226,5 @@ func (t *task) end(e ending) ItemResult {
 	if rec := t.record(); rec != nil && rec.Physical != "" {
 		r.Physical, r.Gen = rec.Physical, rec.Gen
 	}
-	t.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason})
-	return r
+	return t.settle(r, t.acted)
 }

@@ -37,10 +37,13 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 		until = earlier(until, t.now().Add(crash.Scale(firstPause<<t.polls)))
 		t.polls++
 	}
-	if err := t.env.Clock.Sleep(ctx, until.Sub(t.now())); err != nil {
-		return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Detail))
+	switch {
+	case t.sleep(ctx, until.Sub(t.now())):
+		return proceed
+	case s.Finding == nil && !t.acted: // no create is in doubt, and this run has sent nothing
+		return ends(event.Skipped, words.RunStoppedWaiting.With(it.Detail))
 	}
-	return proceed
+	return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Detail))
 }
 
 // awaitRequest polls a running request until it ends. A failed poll says nothing about the request.
@@ -49,7 +52,7 @@ func (t *task) awaitRequest(ctx context.Context, name string) ending {
 	status := words.RequestRunning.With(name).String()
 	t.phase("wait", status, until)
 	for pause := time.Second; ; pause = min(pause*3/2, 10*time.Second) {
-		if t.env.Clock.Sleep(ctx, crash.Scale(pause)) != nil {
+		if !t.sleep(ctx, crash.Scale(pause)) {
 			return ends(event.Uncertain, words.RunStoppedWaiting.With(status))
 		}
 		var r resource.Request

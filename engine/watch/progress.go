@@ -24,41 +24,29 @@ type Progress struct {
 type Activity struct {
 	ID    string    `json:"id"`
 	Gen   int       `json:"generation"`
+	Name  string    `json:"name,omitempty"` // see event.Item
 	Phase string    `json:"phase"`
 	Since time.Time `json:"since"`
 	Until time.Time `json:"until,omitzero"` // of a wait
 }
 
-// NewProgress returns the progress of a run without events.
-func NewProgress() *Progress {
-	return &Progress{Settled: map[event.Result]int{}, UnderWay: []Activity{}}
-}
-
-// Add counts the next event.
-func (p *Progress) Add(e event.Envelope) {
-	p.Events, p.At = e.N, e.At
-	switch ev := e.Event.(type) {
-	case event.Began:
-		p.Total, p.Waits = len(ev.Items), ev.Waits
-	case event.Phase:
-		p.setActivity(ev.ID, Activity{ev.ID, ev.Gen, ev.Phase, e.At, ev.Until})
-	case event.Settled:
-		p.setActivity(ev.ID)
-		p.Settled[ev.Result]++
-	case event.Draining:
-		p.Draining = ev.Why
-	case event.Ended:
-		p.Ended = true
+// Progress sums up the timeline.
+func (l *Timeline) Progress() *Progress {
+	p := &Progress{Total: len(l.Began.Items), Settled: map[event.Result]int{}, UnderWay: []Activity{},
+		Waits: l.Began.Waits, Events: l.events, At: l.Latest, Ended: l.Ended != nil}
+	if l.Stopping != nil {
+		p.Draining = l.Stopping.Why
 	}
-}
-
-// setActivity replaces a resource's activity, or removes it.
-func (p *Progress) setActivity(id string, to ...Activity) {
-	if i, found := slices.BinarySearchFunc(p.UnderWay, id, func(a Activity, id string) int { return cmp.Compare(a.ID, id) }); found {
-		p.UnderWay = slices.Replace(p.UnderWay, i, i+1, to...)
-	} else {
-		p.UnderWay = slices.Insert(p.UnderWay, i, to...)
+	for _, t := range l.Tasks {
+		if t.Busy() {
+			p.UnderWay = append(p.UnderWay, Activity{ID: t.ID, Gen: t.Gen, Name: t.Name, Phase: t.Phase.Phase, Since: t.PhaseSince, Until: t.Phase.Until})
+		} else if t.Result != "" {
+			p.Settled[t.Result]++
+		}
 	}
+	p.Total = max(p.Total, len(l.Tasks)) // the deletes of replaced versions are not announced
+	slices.SortStableFunc(p.UnderWay, func(a, b Activity) int { return cmp.Compare(a.ID, b.ID) })
+	return p
 }
 
 // Done counts the finished items.

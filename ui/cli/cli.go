@@ -71,6 +71,7 @@ type session struct {
 
 	in          *bufio.Scanner
 	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
+	notes       *noteWriter
 	interrupt   *interrupts
 	inputEnded  bool
 	wroteEvents bool // the --events file has a run of this command
@@ -78,7 +79,8 @@ type session struct {
 }
 
 func (a *App) newSession() *session {
-	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), interrupt: &interrupts{stderr: a.Stderr}}
+	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
+	s.interrupt = &interrupts{stderr: s.notes}
 	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: func(m string) { s.note("%s", m) },
 		Tracer: trace.New(a.Build.Version)}
 	return s
@@ -118,7 +120,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 // page returns the layout for stdout.
 func (s *session) page() text.Page {
 	color := s.Terminal.Out && !s.json && !s.plain && !s.noColor && s.Getenv("NO_COLOR") == "" && s.Getenv("TERM") != "dumb"
-	return text.Page{Width: s.Terminal.Width, Words: s.plain, Color: color, All: s.opt.all, Now: s.Clock.Now()}
+	return text.Page{Width: s.Terminal.Width, Words: s.plain, Color: color, All: s.opt.all, Names: s.names, Now: s.Clock.Now()}
 }
 
 // interactive reports whether there is somebody to ask.
@@ -126,5 +128,5 @@ func (s *session) interactive() bool { return s.Terminal.In && s.Terminal.Out &&
 
 // note writes a message to stderr.
 func (s *session) note(format string, args ...any) {
-	fmt.Fprintln(s.Stderr, "reclaim: "+strings.Join(clean.Lines(s.names.In(fmt.Sprintf(format, args...))), "\n"))
+	fmt.Fprintln(s.notes, "reclaim: "+strings.Join(clean.Lines(s.names.In(fmt.Sprintf(format, args...))), "\n"))
 }

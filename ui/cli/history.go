@@ -5,15 +5,21 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/app"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/watch"
+	"reclaim/ui/text/describe"
 )
 
 var historyCommand = spec{
 	use:     "history [STACK] [RUN]",
 	aliases: []string{"events"},
-	short:   "List a stack's runs, or the steps of one run",
-	long: `Lists who ran what and how it ended, newest first. With RUN it lists that run's
-steps and decisions. It reads only the store.` + inferredHelp,
+	short:   "List a stack's runs, or show one as a timeline",
+	long: `Lists who ran what and how it ended, newest first. With RUN it shows why that
+run failed, what took how long, what it changed, and its steps and decisions.
+It reads only the store.` + inferredHelp,
 	flags: "all",
 	run:   (*session).history,
 }
@@ -31,6 +37,7 @@ type historyEntryJSON struct {
 
 type journalJSON struct {
 	Run       historyEntryJSON  `json:"execution"`
+	Timeline  timelineJSON      `json:"timeline"`
 	Steps     []record.Step     `json:"steps"`
 	Decisions []record.Decision `json:"decisions"`
 }
@@ -70,11 +77,36 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	if i < 0 {
 		return fmt.Errorf("no run %s in %s. Next: %s", run, id, s.app.Line("history", h.Name))
 	}
-	j, err := s.app.Journal(ctx, id, run)
+	past, err := s.app.Past(ctx, h.Runs[i])
 	if err != nil {
 		return err
 	}
-	s.rep.result = journalJSON{entries[i], orEmpty(j.Steps), orEmpty(j.Decisions)}
-	s.rep.text = s.page().Execution(&h.Runs[i], h.Lock, j.Steps, j.Decisions)
+	s.rep.result = journalJSON{entries[i], timelineToJSON(&past), orEmpty(past.Steps), orEmpty(past.Decisions)}
+	s.rep.text = s.page().Run(&h.Runs[i], h.Lock, &past)
 	return nil
+}
+
+type timelineJSON struct {
+	FromJournal bool         `json:"fromJournal"` // this machine has no event file of the run
+	HasPlan     bool         `json:"hasPlan"`     // or else no resource has changes
+	Cause       *record.Ref  `json:"cause"`
+	LongestPath []record.Ref `json:"longestPath"`
+	Resources   []taskJSON   `json:"resources"`
+}
+
+type taskJSON struct {
+	*watch.Task
+	Changes []*diff.Field `json:"changes,omitempty"`
+}
+
+func timelineToJSON(past *app.Past) timelineJSON {
+	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Review: describe.ReviewOfRun(past.Plan)})
+	j := timelineJSON{FromJournal: past.Retold, HasPlan: past.Plan != nil, LongestPath: lists.Map(story.Longest, (*watch.Task).Ref)}
+	if story.Cause != nil {
+		j.Cause = new(story.Cause.Ref())
+	}
+	j.Resources = lists.Map(story.Tasks, func(t *watch.Task) taskJSON {
+		return taskJSON{t, lists.Map(story.Changed(t), func(c describe.Change) *diff.Field { return c.Field })}
+	})
+	return j
 }

@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/watch"
-	"reclaim/ui/text"
 )
 
 // A proposal is a change as the flags limit and approve it.
@@ -99,9 +98,7 @@ func (s *session) preview(p plan.Plan, reviewed bool) {
 // execute runs a change with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
 func (s *session) execute(run func(app.Control) (app.Result, error)) (app.Result, error) {
 	s.flushText()
-	pg := s.page()
-	pg.Color = pg.Color && s.Terminal.Err
-	live := text.NewLive(s.Stderr, pg)
+	live := s.showProgress()
 	defer live.Close()
 	var sink event.Sink = live
 	if s.opt.events != "" {

@@ -36,7 +36,8 @@ type stackJSON struct {
 	Template     string                `json:"template,omitempty"`
 	HalfImported bool                  `json:"halfImported,omitempty"`
 	Removed      bool                  `json:"removed,omitempty"` // from its CDK app
-	Progress     *watch.Progress       `json:"progress"`          // of the run that has the lock
+	Destroyed    bool                  `json:"destroyed,omitempty"`
+	Progress     *watch.Progress       `json:"progress"` // of the run that has the lock
 	Next         []string              `json:"next"`
 	Records      []record.Record       `json:"records,omitempty"` // only with STACK
 }
@@ -44,7 +45,8 @@ type stackJSON struct {
 func stackToJSON(s *app.Status, records []record.Record) stackJSON {
 	return stackJSON{Stack: s.ID.String(), Lock: s.Lock, Last: runToJSON(s.Last), Counts: s.Counts,
 		Uncertain: orEmpty(s.Uncertain), Refused: orEmpty(s.Refused), Notes: s.Notes, Unconfirmed: s.Unconfirmed, Unreadable: orEmpty(s.Unreadable),
-		Template: s.Template, HalfImported: s.HalfImported, Removed: s.Removed, Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
+		Template: s.Template, HalfImported: s.HalfImported, Removed: s.Removed, Destroyed: s.Destroyed,
+		Progress: s.Progress, Next: orEmpty(s.Next), Records: records}
 }
 
 func (s *session) status(ctx context.Context) error {
@@ -65,7 +67,7 @@ func (s *session) status(ctx context.Context) error {
 		location = c.URL + ", refreshed " + words.Age(s.app.Now(), c.AsOf)
 	}
 	s.printf("store %s", location)
-	s.rep.text += "\n" + s.page().Status(stacks)
+	s.rep.text += "\n" + s.page().Stacks(stacks)
 	s.rep.result = lists.Map(stacks, func(stack app.Status) stackJSON { return stackToJSON(&stack, nil) })
 	return err
 }
@@ -91,7 +93,9 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 		s.printf("%s is not locked: nothing is running.", id)
 		return nil
 	}
-	live := text.NewLive(s.Stdout, s.page())
+	pg := s.page()
+	pg.Redraws = s.mayRedraw()
+	live := text.NewLive(s.Stdout, pg)
 	defer live.Close()
 	o, err := s.app.Watch(ctx, lock.Lock, live)
 	if died, ok := errors.AsType[*watch.DiedError](err); ok {

@@ -16,12 +16,16 @@ import (
 
 func run(l *Live, events ...event.Event) {
 	for i, e := range events {
-		l.Emit(event.Envelope{N: uint64(i + 1), Execution: "e-1", Event: e})
+		l.Emit(event.Envelope{N: uint64(i + 1), At: noon, Execution: "e-1", Event: e})
 	}
 }
 
 func began(n int) event.Began {
-	return event.Began{Stack: stack, Verb: "deploy", Items: make([]event.Item, n)}
+	b := event.Began{Stack: stack, Verb: "deploy"}
+	for i := range n {
+		b.Items = append(b.Items, event.Item{ID: fmt.Sprint(i)})
+	}
+	return b
 }
 
 func TestTheLogOfASmallRun(t *testing.T) {
@@ -87,7 +91,7 @@ func TestOnlyASilentRunHasAHeartbeat(t *testing.T) {
 		l := NewLive(&out, Page{})
 		run(l, began(2))
 		time.Sleep(heartbeat - 1)
-		run(l, event.Settled{ID: "A", Result: event.Done})
+		run(l, event.Settled{ID: "0", Result: event.Done})
 		time.Sleep(2*heartbeat + 2)
 		l.Close()
 		time.Sleep(2 * heartbeat)
@@ -128,9 +132,9 @@ func TestTheLogOfALargeRunCountsSuccessesAndListsProblems(t *testing.T) {
 	for i := range 9_000 {
 		run(l, event.Settled{ID: fmt.Sprint(i), Action: "create", Result: event.Done})
 	}
-	run(l, event.Settled{ID: "Bad", Action: "create", Result: event.Failed, Reason: "denied"})
+	run(l, event.Settled{ID: "9000", Action: "create", Result: event.Failed, Reason: "denied"})
 	for i := range 900 {
-		run(l, event.Settled{ID: fmt.Sprint(i), Action: "create", Result: event.Blocked, Reason: "waits for Bad"})
+		run(l, event.Settled{ID: fmt.Sprint(9_001 + i), Action: "create", Result: event.Blocked, Reason: "waits for Bad"})
 	}
 	l.pulse()
 	l.Close()
@@ -138,7 +142,7 @@ func TestTheLogOfALargeRunCountsSuccessesAndListsProblems(t *testing.T) {
 	if n := strings.Count(got, "\n"); n > troubleLimit+10 {
 		t.Errorf("%d lines for 10,000 resources", n)
 	}
-	for _, want := range []string{"Bad: denied", `"blocked"`, "9901 of 10000", "900 blocked", "9000 done"} {
+	for _, want := range []string{"9000: denied", `"blocked"`, "9901 of 10000", "900 blocked", "9000 done"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in the log", want)
 		}

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -26,44 +27,66 @@ func (pg Page) Outcome(o *deploy.Outcome) string {
 	return w.String()
 }
 
+// outcome ends with what the reader looks for: the cause of a failure, or else the outputs.
 func (w *page) outcome(o *deploy.Outcome) {
 	byResult := map[event.Result][]deploy.ItemResult{}
 	for _, it := range o.Items {
 		byResult[it.Result] = append(byResult[it.Result], it)
 	}
+	small := len(o.Items)-len(byResult[event.Unchanged]) <= screenful
 	for _, r := range describe.ResultOrder {
-		w.results(r, byResult[r], len(o.Items)-len(byResult[event.Unchanged]))
-	}
-	if len(o.Outputs) > 0 {
-		w.outputs(o.Outputs)
-		w.blank()
+		items := byResult[r]
+		switch {
+		case w.All:
+			w.results(r, items)
+		case r == event.Skipped && (o.Cause != nil || len(items) > screenful):
+			w.skipped(items)
+		case r == event.Skipped:
+			w.results(r, items)
+		case r == event.Unchanged:
+		case small && w.AfterProgress: // the lines of the progress are still on the screen
+		case small || r != event.Done:
+			w.results(r, items)
+		}
 	}
 	t := good
 	if o.Exit != deploy.ExitDone {
 		t = bad
 	}
 	w.para(0, t, o.Summary)
+	w.facts(0, 9).toned(bad, "cause:", describe.Cause(o.Cause))
 	w.para(0, plain, labelled("run ", o.Execution))
+	if o.Cause == nil {
+		w.outputs(o.Outputs)
+	}
 }
 
 // resultFold is how many items of one result are listed before the rest is only counted; --json has all.
 const resultFold = 50
 
-// screenful is the size of run whose progress is still on the screen when it ends.
+// screenful is the size of run above which successes are only counted.
 const screenful = 20
 
-// results lists the items of one result. It skips unchanged ones, long lists of successes, and what the progress has shown, except for
-// problems that may have scrolled away.
-func (w *page) results(r event.Result, items []deploy.ItemResult, runSize int) {
-	listed := w.AfterProgress && (runSize <= screenful || resultTone(r) != bad && runSize <= liveFold)
-	if !w.All && (r == event.Unchanged || r == event.Done && len(items) > resultFold || listed) {
-		return
-	}
+func (w *page) results(r event.Result, items []deploy.ItemResult) {
 	head := "  " + fit(describe.Result(r).Row, 10)
 	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
-		w.line(resultTone(r), head, tried(it.Action, r), words.Join("  ", it.ID, it.Type, it.Physical))
-		w.para(12, plain, when(r != event.Done, it.Reason))
+		w.line(resultTone(r), head, tried(it.Action, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
+		w.para(12, plain, w.reason(r, it.Reason))
 	})
+}
+
+// reason is what a result needs in explanation. That of a failure stays as it is, because it quotes AWS.
+func (pg Page) reason(r event.Result, reason string) string {
+	if r.Fails() {
+		return reason
+	}
+	return when(r != event.Done, pg.Names.In(reason))
+}
+
+// skipped sums up in one entry what a run did not get to.
+func (w *page) skipped(items []deploy.ItemResult) {
+	names := lists.Map(items, func(it deploy.ItemResult) string { return cmp.Or(it.Name, it.ID) })
+	w.facts(2, 10).toned(warn, describe.Result(event.Skipped).Row, words.Some(names, 3))
 }
 
 var resultTones = map[event.Result]tone{event.Done: good, event.Kept: good, event.Unchanged: faint, event.Skipped: warn}

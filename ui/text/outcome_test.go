@@ -11,6 +11,7 @@ import (
 )
 
 // Successes are counted when many and not repeated after progress. Failures are repeated, since they may have scrolled away.
+// The progress leaves what was skipped to the outcome.
 func TestAnOutcomeListsProblemsAndCountsSuccesses(t *testing.T) {
 	o := &deploy.Outcome{Summary: "done", Items: []deploy.ItemResult{{ID: "Bad", Action: "blocked", Result: event.Blocked, Reason: "foreign"},
 		{ID: "Later", Result: event.Skipped}}}
@@ -23,8 +24,8 @@ func TestAnOutcomeListsProblemsAndCountsSuccesses(t *testing.T) {
 		good, later, bad int
 	}{
 		"alone":                 {Page{}, 0, 3, 1, 1},
-		"after progress":        {Page{AfterProgress: true}, 0, 0, 0, 0},
-		"more than a screenful": {Page{AfterProgress: true}, 20, 0, 0, 1},
+		"after progress":        {Page{AfterProgress: true}, 0, 0, 1, 0},
+		"more than a screenful": {Page{AfterProgress: true}, 20, 0, 1, 1},
 		"many":                  {Page{}, 60, 0, 1, 1},
 		"many, after progress that only counted": {Page{AfterProgress: true}, 60, 0, 1,
 			1},

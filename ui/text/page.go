@@ -13,19 +13,22 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"reclaim/engine/model/names"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
 )
 
 // Page says how text is laid out. The zero Page is plain, 80 columns wide and folds noise.
 type Page struct {
-	Width         int       // columns; 0 means 80
-	Color         bool      // SGR colours; every colour also has its word or symbol
-	Words         bool      // for screen readers: words instead of signs
-	All           bool      // unfold what is unchanged or filled in by the cloud
-	AfterProgress bool      // progress on the same terminal has listed what was done
-	OnlyOutputs   bool      // see app.Change
-	Now           time.Time // for ages; zero leaves ages out
+	Width         int          // columns; 0 means 80
+	Color         bool         // SGR colours; every colour also has its word or symbol
+	Words         bool         // for screen readers: words instead of signs
+	All           bool         // unfold what is unchanged or filled in by the cloud
+	Redraws       bool         // it is on a terminal, where progress may be drawn over
+	AfterProgress bool         // progress on the same terminal has listed what was done
+	OnlyOutputs   bool         // see app.Change
+	Names         *names.Table // for the reasons that a run gives; may be nil
+	Now           time.Time    // for ages; zero leaves ages out
 }
 
 func (pg Page) width() int { return max(cmp.Or(pg.Width, 80), 40) }

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -20,6 +21,6 @@ func howFar(p *watch.Progress) string {
 func underWay(p *watch.Progress, now time.Time) string {
 	return words.Some(lists.Map(p.UnderWay, func(a watch.Activity) string {
 		phase := describe.Phase(event.Phase{Phase: a.Phase}, now).Row
-		return fmt.Sprintf("%s: %s (%s)", a.ID, phase, describe.Stopwatch(now.Sub(a.Since))) + when(!a.Until.IsZero(), " until "+words.Stamp(a.Until))
+		return fmt.Sprintf("%s: %s (%s)", cmp.Or(a.Name, a.ID), phase, describe.Stopwatch(now.Sub(a.Since))) + when(!a.Until.IsZero(), " until "+words.Stamp(a.Until))
 	}), 3)
 }

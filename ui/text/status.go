@@ -15,6 +15,23 @@ import (
 	"reclaim/ui/text/describe"
 )
 
+// Stacks is Status for a whole store. It only names the stacks that were destroyed.
+func (pg Page) Stacks(stacks []app.Status) string {
+	standing := lists.Filter(stacks, func(s app.Status) bool { return !s.Destroyed })
+	if len(standing) == len(stacks) {
+		return pg.Status(stacks)
+	}
+	w := pg.open()
+	var names []string
+	for _, s := range stacks {
+		if s.Destroyed {
+			names = append(names, s.ID.Name)
+		}
+	}
+	w.para(0, faint, "Destroyed, with only their history left: "+words.Some(names, 10))
+	return strings.Join(append(lists.Map(standing, pg.stack), w.String()), "\n")
+}
+
 // Status shows each stack's lock, its uncertain resources and what to run next.
 func (pg Page) Status(stacks []app.Status) string {
 	return cmp.Or(strings.Join(lists.Map(stacks, pg.stack), "\n"), "No stacks yet; plan FILE makes one.\n")
@@ -36,6 +53,9 @@ func (pg Page) stack(s app.Status) string {
 		f.add("under way", underWay(p, w.Now))
 	}
 	f.add("last", pg.lastRun(s.Last))
+	if s.Last != nil {
+		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
+	}
 	count := func(status record.Status) string {
 		idle := status == record.Updating && s.Uncompared == s.Counts[status]
 		return fmt.Sprint(s.Counts[status], " ", cmp.Or(when(idle, describe.Uncompared), describe.Status(status)))

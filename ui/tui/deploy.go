@@ -176,9 +176,7 @@ func (s *planScreen) spellCommand() {
 func (s *planScreen) deploy(change *app.Change, approvals []deploy.Approval) {
 	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
 	r.replan = s.planner
-	for _, it := range s.selection.Ready {
-		r.asked[refKey(s.stack, it.ID, it.Gen)] = intention{s.outline.Entry(it).Sign, s.outline.Entry(it).Change}
-	}
+	r.plan = s.outline
 	for _, it := range s.itemsWhere(s.omits) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
 	}

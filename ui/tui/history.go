@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -40,8 +43,12 @@ func (s *historyScreen) tick() {
 }
 
 func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
-	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Type: describe.Who(e.Owner), Text: describe.Ended(e),
-		Data: e, Values: func() string { return e.ID + " " + e.Verb + " " + e.Template + " " + e.Result }}
+	commit := describe.Commit(e).Row
+	row := widget.Row{Key: e.ID, Mark: "✓", Name: m.ago(e.Began), Aside: widget.Aside{Role: theme.Dim, Full: commit, Short: commit},
+		Type: describe.Who(e.Owner), Text: describe.Ended(e),
+		Data: e, Values: func() string {
+			return e.ID + " " + e.Verb + " " + e.Template + " " + e.Basis.Git.Commit + " " + e.Result + problemsText(e)
+		}}
 	if e.Exit != deploy.ExitDone && e.Verb != "deploy" { // only a good ending names its verb
 		row.Text = describe.Verb(e) + " " + row.Text
 	}
@@ -55,8 +62,14 @@ func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
 	case e.Exit != deploy.ExitDone:
 		row.Mark = "!"
 	}
-	row.Text, row.Urgent = row.Text+when(total(e.Counts) > 0, ": "+describe.RunCounts(e)), row.Mark != "✓"
+	row.Text = words.Join(": ", row.Text, cmp.Or(describe.Cause(event.Cause(e.Problems)), describe.RunCounts(e)))
+	row.Urgent = row.Mark != "✓"
 	return row
+}
+
+// problemsText lets a search find a run by anything that went wrong in it.
+func problemsText(e *record.Execution) string {
+	return strings.Join(lists.Map(e.Problems, func(p record.Problem) string { return " " + p.ID + " " + p.Name + " " + p.Reason }), "")
 }
 
 func (m *model) recentRuns(h app.History) (out widget.Text) {
@@ -76,24 +89,33 @@ func (s *historyScreen) frame() widget.Frame {
 	}
 	d.Title = capital(describe.Verb(e)) + " by " + describe.Who(e.Owner)
 	d.Lead.Say(theme.Plain, capital(s.list.Current().Text)+".")
+	failed := event.Cause(e.Problems) != nil
+	d.Facts.Fact("result", when(failed, describe.RunCounts(e)))
 	d.Facts.Fact("began", s.clock(e.Began))
 	d.Facts.Fact("took", when(!e.Ended.IsZero(), fmt.Sprintf("%s, exit code %d", describe.Stopwatch(e.Ended.Sub(e.Began)), e.Exit)))
 	d.Facts.Fact("template", s.shortPath(e.Template))
+	d.Facts.Fact("commit", describe.Commit(e).Full)
 	d.Facts.Fact("only", some(e.Only))
 	d.Facts.Fact("job", e.Owner.Job)
 	d.Facts.Fact("run", e.ID)
 	d.Facts.Fact("undoes", e.Of)
-	d.Facts.Section("OUTPUTS", outputText(e.Outputs))
+	if !failed {
+		d.Facts.Section("OUTPUTS", outputText(e.Outputs))
+	}
 	return f
 }
 
-func (s *historyScreen) copies() []clip { return []clip{{"run", s.list.Current().Key}} }
+func (s *historyScreen) copies() []clip {
+	e := cmp.Or(current[*record.Execution](&s.view), &record.Execution{})
+	return []clip{{"run", e.ID}, {"commit", e.Basis.Git.Commit}, {"error", describe.Cause(event.Cause(e.Problems))}}
+}
 
 func (s *historyScreen) keys() widget.Keys {
 	e := current[*record.Execution](&s.view)
 	off := cmp.Or(s.waiting(), when(e == nil, "No run is chosen."))
 	return widget.Keys{
-		{Names: "enter", Word: "steps", Help: "every step, with its time", Off: off, Do: func() { s.openSteps(e) }},
+		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(e) }},
+		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
 		{Names: "Z B", Word: pick(e != nil && e.Of != "", "resume…", "undo creates…"), Help: "delete what it created", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, cmp.Or(e.Of, e.ID)) }},
@@ -101,8 +123,16 @@ func (s *historyScreen) keys() widget.Keys {
 	}
 }
 
+func (s *historyScreen) openRun(e *record.Execution) {
+	if st := s.home.lookup(s.stack); st.Lock.Runs(e) {
+		s.watch(st)
+		return
+	}
+	s.openPast(e, false)
+}
+
 func (s *historyScreen) openSteps(e *record.Execution) {
-	loadOver(&s.view, func(ctx context.Context) (app.Journal, error) { return s.app.Journal(ctx, s.stack, e.ID) }, func(j app.Journal) {
-		s.openPrinted("Steps", func(p text.Page) string { return p.Execution(e, s.history.Lock, j.Steps, j.Decisions) })
+	loadOver(&s.view, func(ctx context.Context) (app.Past, error) { return s.app.Past(ctx, *e) }, func(past app.Past) {
+		s.openPrinted("Steps", func(p text.Page) string { return p.Steps(e, s.history.Lock, past.Journal) })
 	})
 }

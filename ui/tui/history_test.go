@@ -3,6 +3,7 @@ package tui
 import (
 	"os"
 	"testing"
+	"time"
 
 	"reclaim/providers/awssim"
 )
@@ -18,17 +19,45 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 		for range 2 {
 			w.open("").press("X space D Y").enters("shop").finish()
 		}
-		w.open("").press("h").sees("destroyed: 1 done", "destroy failed: 1 failed", "rolled back: 1 done", "rollback failed: 1 failed",
+		w.open("").press("h").sees("destroyed: 1 done", "destroy failed: PayRole", "rolled back: 1 done", "rollback failed: CartRole",
 			"deployed: 1 done")
 	})
 }
 
-func TestAHistoryWithoutRunsOrEventsPlaysNothing(t *testing.T) {
+func TestAHistoryWithoutRunsPlaysNothing(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Pay", ""))
 		w.open("shop.yaml").press("h").refused("p").refused("enter").refused("Z")
-		w.deploy("shop.yaml", role("Pay", ""))
+	})
+}
+
+func TestAPastRunTellsItsCauseWithOrWithoutItsEventFile(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.slow(3*time.Second, "CreateLogGroup")
+		w.fault(awssim.Denied, "CreateRole", 1)
+		w.deploy("shop.yaml", logs("Reports", 7), with("DependsOn: Reports", role("Pay", "")), function("Pay", 128, "pass"))
+		story := []string{"1 failed, 1 of 3 done", "Cause", "PayRole: User:", "(AccessDenied)", ">x + PayRole", "✓ + Reports", "0:03",
+			"1 did not start"}
+		w.open("").press("h enter").sees(story...).size(120, 40).seesNo("no recording")
 		w.must(os.RemoveAll(".reclaim/events"))
-		w.open("").press("h").refused("p").press("enter").sees("PayRole")
+		u := w.open("").press("h enter").sees(story...).size(120, 40).sees("no recording")
+		u.press("y").sees("Copied: PayRole: CreateRole")
+	})
+}
+
+func TestASearchFindsARunByWhatAWSSaid(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.fault(awssim.Denied, "CreateRole", 1)
+		w.deploy("shop.yaml", role("Pay", ""))
+		w.deploy("shop.yaml", role("Pay", ""))
+		w.open("").press("h /").enters("not authorized").sees(">x")
+	})
+}
+
+func TestAPastRunShowsWhatItChanged(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("Reports", 7))
+		w.deploy("shop.yaml", logs("Reports", 30))
+		w.open("").press("h enter").sees("✓ ~ Reports", "7 → 30").seesNo("try again")
 	})
 }

@@ -34,7 +34,7 @@ func TestAnAnswerForAnOrphanIsBoundToItsFacts(t *testing.T) {
 		w.byHand("CreateLogGroup", named("/shop/job03"), nil)
 		u.press("r").sees("4 of 8 answered", "again: Job03").on("OldApi").press("3 D")
 		w.deploy("api.yaml", api("OldApi", origin), role("Api", "")) // it is wanted again
-		u.wait(time.Second).press("Y").sent().sees("NOT DONE 1")
+		u.wait(time.Second).press("Y").sent().sees("! - OldApi")
 	})
 }
 

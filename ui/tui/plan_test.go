@@ -71,7 +71,7 @@ func TestAResourceThatChangedAfterThePlanIsSkipped(t *testing.T) {
 		w.small()
 		u := w.open("shop.yaml")
 		w.retention("/shop/pay", 7)
-		u.press("D Y").sent().sees("NOT DONE 1").press("D").sees("7 → 30", "drift")
+		u.press("D Y").sent().sees("! ~ PayLogs").press("D").sees("7 → 30", "drift")
 		w.retention("/shop/pay", 5)
 		u.press("r").sees("0 of 3 ticked").press("space D Y").sent(retention)
 		u.press("esc p").refused("D")

@@ -4,9 +4,12 @@ import (
 	"context"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/watch"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
@@ -25,22 +28,24 @@ type film struct {
 
 // openPast shows how a run ended, or plays it from its start.
 func (m *model) openPast(e *record.Execution, play bool) {
-	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", m.home.lookup(e.Stack).word, e.ID))
+	st := m.home.lookup(e.Stack)
+	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", st.word, e.ID))
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
-	read := func(context.Context) ([]event.Envelope, error) { return m.app.Events(e.ID) }
-	loadOver(m.top().base(), read, func(events []event.Envelope) {
-		if play && len(events) == 0 {
-			m.tell("This run can no longer be played. enter lists its steps.")
-			return
-		}
+	r.superseded = st.Last == nil || st.Last.ID != e.ID
+	if e.Ended.IsZero() {
+		r.failure = &watch.DiedError{Execution: e.ID}
+	}
+	read := func(ctx context.Context) (app.Past, error) { return m.app.Past(ctx, *e) }
+	loadOver(m.top().base(), read, func(past app.Past) {
 		m.open(r)
-		r.film = &film{events: events, playing: play}
+		r.plan = describe.ReviewOfRun(past.Plan)
+		r.gaps = describe.Gaps(e, &past)
 		if play {
+			r.film = &film{events: past.Events, playing: true}
 			r.play()
 			return
 		}
-		r.seek(len(events))
-		r.film, r.live = nil, false
+		r.timeline = past.Timeline()
 		r.arrange()
 	})
 }
@@ -59,12 +64,13 @@ func (r *runScreen) play() {
 func (r *runScreen) seek(to int) {
 	f := r.film
 	if to = min(max(to, 1), len(f.events)); to < f.at {
-		r.tally, f.at = tally{}, 0
+		r.timeline = &watch.Timeline{}
+		f.at = 0
 	}
 	for ; f.at < to; f.at++ {
-		r.apply(f.events[f.at])
+		r.timeline.Add(f.events[f.at])
 	}
-	r.live = r.ended == nil
+	r.live = r.timeline.Ended == nil
 	r.arrange()
 }
 

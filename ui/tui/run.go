@@ -14,19 +14,23 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/watch"
+	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
 // runScreen shows a run: one of ours, one of another process, or a past one. One of ours goes on when its screen is left.
 type runScreen struct {
 	view
-	tally
-	verb    string
-	asked   map[string]intention // by task
-	leftOut map[string]bool
-	replan  planner // makes the run's plan again; nil if we do not have it
+	timeline *watch.Timeline
+	verb     string
+	plan     *describe.Review     // nil if the run has none, or it is not read yet
+	asked    map[string]intention // by task, in a run without a plan
+	leftOut  map[string]bool
+	replan   planner // makes the run's plan again; nil if we do not have it
 
 	live      bool
 	outcome   app.Result
@@ -37,8 +41,17 @@ type runScreen struct {
 	abort     context.CancelFunc // nil unless the run is ours
 	film      *film              // nil unless it is played again
 
-	parts   [partCount][]*task
-	silence time.Time // see tally.silentSince
+	superseded bool   // it is a past run, and others have followed it
+	gaps       string // what is no longer known of a past run
+
+	// See arrange.
+	story       *describe.Story
+	silence     time.Time
+	arrangedFor int
+}
+
+func refKey(stack record.StackID, id string, gen int) string {
+	return fmt.Sprintf("%s/%s/%d", stack, id, gen)
 }
 
 // intention is what the user chose for a resource.
@@ -46,13 +59,15 @@ type intention struct{ sign, text string }
 
 func (m *model) newRun(id record.StackID, verb, command string) *runScreen {
 	r := &runScreen{view: m.newView(id), verb: verb, asked: map[string]intention{}, leftOut: map[string]bool{}}
-	r.command, r.began.Stack = command, id
+	r.command = command
+	r.timeline = &watch.Timeline{Began: event.Began{Stack: id}}
+	r.arrange()
 	return r
 }
 
 // runOf returns our run on a stack, or nil.
 func (m *model) runOf(id record.StackID) *runScreen {
-	if i := slices.IndexFunc(m.runs, func(r *runScreen) bool { return r.began.Stack == id }); i >= 0 {
+	if i := slices.IndexFunc(m.runs, func(r *runScreen) bool { return r.timeline.Began.Stack == id }); i >= 0 {
 		return m.runs[i]
 	}
 	return nil
@@ -66,7 +81,10 @@ type work func(context.Context, app.Control) (app.Result, error)
 func (r *runScreen) start(work work) {
 	r.back()
 	ctx, abort := context.WithCancel(context.WithoutCancel(r.ctx))
-	r.drain, r.abort, r.cancel, r.since = make(chan struct{}), abort, func() {}, r.now()
+	r.drain = make(chan struct{})
+	r.abort = abort
+	r.cancel = func() {}
+	r.timeline.Since = r.now()
 	r.runs = append(r.runs, r)
 	r.follow(func(sink event.Sink) (app.Result, error) {
 		defer abort()
@@ -81,7 +99,13 @@ func (m *model) watch(st *stack) {
 		return
 	}
 	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
-	r.began.Owner, r.since = st.Lock.Owner, st.Lock.Since
+	r.timeline.Began.Owner = st.Lock.Owner
+	r.timeline.Since = st.Lock.Since
+	readPlan := func(ctx context.Context) (*plan.Plan, error) { return m.app.PlanOfRun(ctx, st.Lock.Plan) }
+	background(&r.view, readPlan, func(p *plan.Plan, _ error) { // without it, the rows only say less
+		r.plan = describe.ReviewOfRun(p)
+		r.arrange()
+	})
 	r.follow(func(sink event.Sink) (app.Result, error) {
 		outcome, err := m.app.Watch(r.ctx, st.Lock.Lock, sink)
 		return app.Result{Outcome: outcome}, err
@@ -112,6 +136,7 @@ func (s *stream) put(change func()) {
 func (r *runScreen) follow(work func(event.Sink) (app.Result, error)) {
 	s := &stream{ready: make(chan struct{}, 1)}
 	r.live = true
+	r.arrange()
 	r.open(r)
 	r.working.Go(func() {
 		result, err := work(s)
@@ -130,7 +155,7 @@ func (r *runScreen) listen(s *stream) {
 		s.events = nil
 		return step(func() {
 			for _, e := range events {
-				r.apply(e)
+				r.timeline.Add(e)
 			}
 			if end != nil {
 				end()
@@ -145,7 +170,7 @@ func (r *runScreen) listen(s *stream) {
 func (r *runScreen) end(result app.Result, err error) {
 	r.live, r.outcome, r.failure = false, result, err
 	for _, it := range result.Items {
-		t := r.settle(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: it.Result, Reason: it.Reason})
+		t := r.timeline.Settle(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: it.Result, Reason: it.Reason})
 		t.Type = cmp.Or(t.Type, it.Type)
 	}
 	r.list, r.unfolded = widget.List{}, false
@@ -190,7 +215,8 @@ func (r *runScreen) askStop() {
 		refusal: func() string { return when(!r.live, "It has ended. enter goes back.") },
 		other:   widget.Keys{{Names: "X", Word: "stop now", Help: "stop now", Effect: widget.Acts, Do: func() { r.stop(); r.abort() }}}}
 	q.update = func() {
-		q.rest = paragraphs(fmt.Sprintf("%d under way, %d not started. It keeps running while you read this.", len(r.parts[active]), len(r.parts[queued])))
+		q.rest = paragraphs(fmt.Sprintf("%d under way, %d not started. It keeps running while you read this.",
+			r.in(describe.StageRunning), r.in(describe.StageQueued)))
 	}
 	offer(&q.facts, "Y", "finish, stop", plain("what is under way ends normally. Nothing new is started."))
 	offer(&q.facts, "X", "stop now", warn("what is under way may stay uncertain until you recover it."))
@@ -198,27 +224,55 @@ func (r *runScreen) askStop() {
 	q.command = ""
 }
 
+func (r *runScreen) underWay() []string {
+	return lists.Map(lists.Filter(r.timeline.Tasks, (*watch.Task).Busy), (*watch.Task).Label)
+}
+
 func (r *runScreen) keys() widget.Keys {
 	next, _ := r.nextSteps()
-	return slices.Concat(r.filmKeys(), next, widget.Keys{
-		{Names: "enter", Word: "open", Help: "calls and answers of the row", Do: r.enter},
+	return slices.Concat(r.filmKeys(), next, r.failureKeys(), widget.Keys{
+		{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter},
 		{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop,
 			Off: cmp.Or(when(!r.live, "It has ended."), when(r.drain == nil, "You are only watching."))},
 		r.foldKey(when(r.live, "show all")),
 	})
 }
 
-func (r *runScreen) enter() {
-	t := current[*task](&r.view)
-	if t == nil {
-		r.zoom()
-		return
+// failureKeys work on the row of a failure.
+func (r *runScreen) failureKeys() (keys widget.Keys) {
+	t := current[*watch.Task](&r.view)
+	if t == nil || !t.Result.Fails() {
+		return nil
 	}
-	r.openPage(func(*page) widget.Detail { return r.taskDetail(t, true) }).live = true
+	if r.plan != nil && r.plan.Plan.Template.Path != "" {
+		template := r.plan.Plan.Template.Path
+		keys = append(keys, widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() { r.editTemplate(template, 0, t.ID) }})
+	}
+	return append(keys, widget.Key{Names: "y", Word: "copy the error", Help: "copy the error", Do: func() {
+		failure := t.Label() + ": " + t.Reason
+		r.do(tea.SetClipboard(clean.Clean(failure)))
+		r.tell("Copied: " + failure)
+	}})
+}
+
+func (r *runScreen) enter() {
+	if t := current[*watch.Task](&r.view); t != nil {
+		r.openPage(func(*page) widget.Detail { return r.taskDetail(t, true) }).live = true
+	} else if current[*foldedTasks](&r.view) != nil {
+		r.unfolded = true
+		r.arrange()
+	} else {
+		r.zoom()
+	}
 }
 
 func (r *runScreen) copies() []clip {
-	t := cmp.Or(current[*task](&r.view), &task{})
-	return slices.Concat(outputClips(r.outcome.Outputs), []clip{{"ID", t.Physical}, {"reason", t.reason}, {"run", r.outcome.Execution}},
+	t := cmp.Or(current[*watch.Task](&r.view), &watch.Task{})
+	var clips []clip
+	if cause := r.story.Cause; cause != nil {
+		clips = append(clips, clip{"error", cause.Label() + ": " + cause.Reason})
+	}
+	return slices.Concat(clips, outputClips(r.outputs()),
+		[]clip{{"ID", t.Physical}, {"logical ID", t.ID}, {"reason", t.Reason}, {"run", r.outcome.Execution}},
 		lists.Map(r.outcome.Next, func(command string) clip { return clip{"next", command} }))
 }

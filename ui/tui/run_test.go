@@ -13,7 +13,7 @@ import (
 func (w *world) deploying() *user {
 	w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
 	w.slow(20*time.Second, "CreateRole")
-	return w.open("shop.yaml").press("D Y").sees("RUNNING 1")
+	return w.open("shop.yaml").press("D Y").sees("* + PayRole creating")
 }
 
 func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {
@@ -33,7 +33,7 @@ func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
 
 func TestStoppingNowLeadsToRecovery(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.deploying().press("S X").finish().sees("UNCERTAIN 1").press("R D Y").finish().sent("CreateRole").sees("recovered: 1 of 1")
+		w.deploying().press("S X").finish().sees("? + PayRole").press("R D Y").finish().sent("CreateRole").sees("recovered: 1 of 1")
 	})
 }
 

@@ -50,6 +50,8 @@ type Item struct {
 	Type     string      `json:"type"`
 	Action   action.Kind `json:"action"`
 	Physical string      `json:"physical,omitempty"`
+	Name     string      `json:"name,omitempty"`  // as a person wrote it, if that is not the ID
+	After    []string    `json:"after,omitempty"` // the IDs that it waits for
 }
 
 // Phase says what the run is doing with a resource.
@@ -95,6 +97,7 @@ type Settled struct {
 	Result   Result      `json:"result"`
 	Physical string      `json:"physical,omitempty"`
 	Reason   string      `json:"reason,omitempty"` // for a person: what happened and what to do next
+	Answer   string      `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 }
 
 // Judged is a verdict reached during a run.

@@ -68,6 +68,7 @@ func appendData(b []byte, e Event) ([]byte, error) {
 		text(`,"result":`, string(e.Result))
 		optional(`,"physical":`, e.Physical)
 		optional(`,"reason":`, e.Reason)
+		optional(`,"answer":`, e.Answer)
 	default:
 		data, err := json.Marshal(e)
 		return append(b, data...), err

@@ -22,8 +22,16 @@ type Basis struct {
 	Source string `json:"source,omitempty"`
 	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
 	AsOf string `json:"asOf,omitempty"`
+	// Git is the commit that the template was deployed from. It is no part of a plan, whose fingerprint must not depend on it.
+	Git Git `json:"git,omitzero"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
+}
+
+// Git is the state of a git work tree.
+type Git struct {
+	Commit string `json:"commit"`
+	Dirty  bool   `json:"dirty,omitempty"` // it had changes that were not committed
 }
 
 // CDK is what a deploy of a CDK app's stack leaves for later commands.

@@ -33,10 +33,25 @@ func HasExports(v View, id StackID) (bool, error) {
 	return slices.ContainsFunc(LastOutputs(runs), func(o Output) bool { return o.Export != "" }), err
 }
 
-// hasRecords reports whether anything of a stack is recorded.
-func hasRecords(v View, id StackID) (bool, error) {
+// Stands reports whether a stack's outputs and imports are in force: it has records, or it was deployed without any resource.
+func Stands(v View, id StackID, runs []Execution) (bool, error) {
 	records, bad, err := v.Records(id)
-	return len(records)+len(bad) > 0, err
+	return len(records)+len(bad) > 0 || DeployedLast(runs), err
+}
+
+// DeployedLast reports whether the last run that changed anything was a complete deploy.
+func DeployedLast(runs []Execution) bool {
+	for i := range slices.Backward(runs) {
+		if e := &runs[i]; !e.Refused && !e.Ended.IsZero() {
+			return e.completed("deploy")
+		}
+	}
+	return false
+}
+
+// DestroyedLast reports whether the last run was a complete destroy.
+func DestroyedLast(runs []Execution) bool {
+	return len(runs) > 0 && runs[len(runs)-1].completed("destroy")
 }
 
 // OutputOf returns an output of a stack as its last deploy left it.
@@ -50,7 +65,7 @@ func OutputOf(v View, id StackID, name string) (Output, bool, error) {
 	if i < 0 {
 		return Output{}, false, nil
 	}
-	ok, err := hasRecords(v, id)
+	ok, err := Stands(v, id, runs)
 	return outputs[i], ok, err
 }
 
@@ -81,7 +96,7 @@ func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 		if len(outputs) == 0 {
 			return nil
 		}
-		ok, err := hasRecords(v, id)
+		ok, err := Stands(v, id, runs)
 		for _, o := range outputs {
 			if ok {
 				out[o.Export] = Exported{o, id, lastKnown(runs, o)}
@@ -109,7 +124,7 @@ func Importers(v View, sc resource.Scope) (map[string][]StackID, error) {
 		if err != nil {
 			return err
 		}
-		ok, err := hasRecords(v, id)
+		ok, err := Stands(v, id, runs)
 		for _, name := range names {
 			if (ok || held) && !slices.Contains(out[name], id) {
 				out[name] = append(out[name], id)

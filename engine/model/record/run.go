@@ -64,12 +64,25 @@ type Execution struct {
 	Counts map[string]int `json:"counts,omitempty"`
 	// LeftOut is how many of the blocked items could have run, but were not approved.
 	LeftOut int `json:"leftOut,omitempty"`
+	// Problems are the first resources that the run could not finish, failures before the others.
+	Problems []Problem `json:"problems,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
 	// OutputSources has, by the name of an output, the versions of resources that it is made of. It is nil where an older version wrote Outputs.
 	OutputSources map[string][]Ref `json:"outputSources,omitzero"`
 	// StaleOutputs names the outputs of an earlier run that this one has ended. Until it finishes, that is all it may end.
 	StaleOutputs []string `json:"staleOutputs,omitempty"`
+}
+
+// Problem is how a run ended for a resource that it began or was refused. The store keeps it, because event files are local and pruned.
+type Problem struct {
+	ID     string    `json:"id"`
+	Gen    int       `json:"gen"`
+	Name   string    `json:"name,omitempty"` // as a person wrote it, if that is not the ID
+	Result string    `json:"result"`
+	Reason string    `json:"reason"`
+	Answer string    `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
+	At     time.Time `json:"at"`
 }
 
 // completed reports whether a run succeeded and covered the whole stack.

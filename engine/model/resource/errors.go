@@ -93,6 +93,14 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
+// Answer is the service's own sentence with its code, such as "Rate exceeded (Throttling)". It is "" if the service did not answer.
+func (e *Error) Answer() string {
+	if e.Code == "" || e.Err == nil {
+		return ""
+	}
+	return strings.TrimSuffix(e.Err.Error(), " (request "+e.RequestID+")") + " (" + e.Code + ")"
+}
+
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 

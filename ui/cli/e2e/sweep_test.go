@@ -88,7 +88,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.key("1", "6 of 6")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
 	s.confirms()
-	s.shows("5 of 6 done", "NOT DONE 1")
+	s.shows("5 of 6 done", ">! ")
 	w.wantsOrphans()
 	if w.changes() != asked || exists(w.path("sums")) || !exists(w.path("out/page.html")) {
 		t.Errorf("%d changing calls were sent, or the wrong file was deleted", w.changes()-asked)

@@ -3,7 +3,9 @@ package describe
 import (
 	"fmt"
 	"maps"
+	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -53,4 +55,26 @@ func Unfinished(e *record.Execution) string {
 		return e.Verb + " left " + words.Count(e.LeftOut+count(e, event.Skipped), "resource")
 	}
 	return e.Verb + " " + Ended(e)
+}
+
+// Gaps says what is no longer known of a past run, or "".
+func Gaps(e *record.Execution, past *app.Past) string {
+	var gaps []string
+	if past.Retold && len(past.Steps) > 0 {
+		gaps = append(gaps, "This machine has no recording of the run. The times are those of its writes to the journal.")
+	}
+	if past.Plan == nil && e.Plan != "" {
+		gaps = append(gaps, "The store no longer keeps its plan, which had the old and new values.")
+	}
+	return strings.Join(gaps, " ")
+}
+
+// Commit names the git commit of a run, or is "". The row has a * if the work tree had changes.
+func Commit(e *record.Execution) Text {
+	git := e.Basis.Git
+	short := git.Commit[:min(len(git.Commit), 8)]
+	if git.Dirty {
+		return Text{short + "*", git.Commit + ", with changes that were not committed"}
+	}
+	return Text{short, git.Commit}
 }

@@ -30,12 +30,15 @@ type Frame struct {
 	Status       Span // first line, right
 	Title, Count string
 
+	Banner Detail // its title and lead stand above the list
 	List   *List
 	Detail Detail
 	Side   func() Detail // a third pane on wide screens; may be nil
 	// ListFirst gives the list the width and height that its rows want, and the details what is left.
 	ListFirst bool
-	Asking    bool // the detail has a text field, so it must be in view
+	// Wide says that the rows use any width. Only the widest terminals have the detail beside them.
+	Wide   bool
+	Asking bool // the detail has a text field, so it must be in view
 
 	Pager  *Pager
 	Text   Text
@@ -71,7 +74,7 @@ func (c Canvas) Draw(f Frame) string {
 		message = message[:min(len(message), 4)]
 	}
 	height := c.Height - 2 - len(message)
-	out := []string{c.header(f), fill(c.body(f, height), height)}
+	out := []string{c.header(f), fill(c.bannerAndBody(f, height), height)}
 	for _, l := range message {
 		out = append(out, c.rule(l, "", c.Width))
 	}
@@ -117,6 +120,9 @@ func (c Canvas) panes(f Frame) (list int, panes []Detail) {
 	if c.Width < TwoPanes {
 		return c.Width, nil
 	}
+	if f.Wide && (c.Width >= ThreePanes || c.Height >= detailHeight) {
+		return c.besideWide(f)
+	}
 	two, three := min(c.Width*23/40, 110), max(c.Width*39/100, 69)
 	hasThird := c.Width >= ThreePanes && f.Side != nil
 	if f.ListFirst {
@@ -132,6 +138,18 @@ func (c Canvas) panes(f Frame) (list int, panes []Detail) {
 		return three, []Detail{f.Detail, f.Side()}
 	}
 	return two, []Detail{f.Detail}
+}
+
+// besideWide is panes for a list that is Wide. What would be a third pane goes below the detail's facts.
+func (c Canvas) besideWide(f Frame) (list int, panes []Detail) {
+	if c.Width < ThreePanes {
+		return c.Width, nil
+	}
+	if f.Side != nil {
+		side := f.Side()
+		f.Detail.Facts.Section(strings.ToUpper(side.Title), side.Facts)
+	}
+	return c.Width * 2 / 3, []Detail{f.Detail}
 }
 
 // stacked draws the detail below the list.
@@ -222,4 +240,4 @@ func Bar(done, total, width int) Span {
 
 // ASCII replaces the signs of a drawn frame, cell for cell, for terminals that lack them.
 var ASCII = strings.NewReplacer("─", "-", "│", "|", "┬", "+", "✓", "v", "→", ">", "←", "<", "…", "~", "‹", "<", "›", ">",
-	"█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`", "≠", "~")
+	"«", "[", "»", "]", "█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`", "≠", "~")

@@ -27,6 +27,7 @@ type List struct {
 	wanted   int     // the width that all rows would like
 
 	width, height int
+	pushedDown    int   // lines of a banner above it
 	drawn         []int // for each line in view, its index into visible, or noRow
 }
 
@@ -122,6 +123,13 @@ func (l *List) place(at, dir int) {
 // Pin keeps the cursor on its row when others appear above it.
 func (l *List) Pin() { l.moved = len(l.rows) > 0 }
 
+// StartAt puts the cursor on the first row that matches, unless the user has moved it.
+func (l *List) StartAt(match func(*Row) bool) {
+	if i := slices.IndexFunc(l.visible, func(i int) bool { return match(&l.rows[i]) }); i >= 0 && !l.moved {
+		l.at = i
+	}
+}
+
 // Move moves the cursor by n rows.
 func (l *List) Move(n int) {
 	l.Pin()
@@ -158,7 +166,7 @@ func (l *List) Next() bool { return l.Seek(1, func(r *Row) bool { return r.Urgen
 
 // Click moves the cursor to the row at a cell of the screen. It reports whether the cursor was there already.
 func (l *List) Click(x, y int) (again bool) {
-	line := y - linesAboveList
+	line := y - linesAboveList - l.pushedDown
 	if x >= l.width || line < 0 || line >= len(l.drawn) || l.drawn[line] == noRow {
 		return false
 	}
@@ -186,8 +194,7 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 			out.Gap()
 			l.drawn = append(l.drawn, noRow)
 		}
-		heading := &l.rows[l.visible[at]]
-		out = append(out, Spread(L(T(heading.Role, " "+heading.Name)), T(theme.Dim, heading.Note), width-1))
+		out = append(out, l.line(at, width))
 		l.drawn = append(l.drawn, noRow)
 	}
 	if len(l.rows) == 0 && l.filter != "" {
@@ -210,6 +217,12 @@ func (l *List) scroll() {
 
 func (l *List) line(at, width int) Line {
 	i := l.visible[at]
+	switch r := &l.rows[i]; {
+	case r.Draw != nil:
+		return r.Draw(width, at == l.at)
+	case r.isHeading():
+		return Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)
+	}
 	out := l.columns.draw(l.fresh(i), l.branch(i), width)
 	if at == l.at {
 		return L(Cell(theme.Selected, ">"+out.String()[1:], width))

@@ -13,10 +13,12 @@ type Row struct {
 	Mark       string
 	Name, Type string
 	Text       string
-	Wide       bool                 // the text also takes the column of types
-	Note       string               // in a column after the text: a heading's hint, or a row's answer
-	Aside      Aside                // at the right edge
-	Draw       func(width int) Line // replaces all that comes after the name; may be nil
+	Wide       bool   // the text also takes the column of types
+	Note       string // in a column after the text: a heading's hint, or a row's answer
+	Aside      Aside  // at the right edge
+
+	// Draw draws the whole line, in place of the columns. It may be nil.
+	Draw func(width int, selected bool) Line
 
 	// Depth makes a tree of the rows. A row is a fold if the next one is deeper.
 	Depth int
@@ -106,15 +108,12 @@ func (c *columns) draw(r *Row, branch string, width int) Line {
 	name, kind := c.share(r, width)
 	out := L(T(r.Role, " "+r.Mark+" "), T(theme.Dim, branch))
 	name -= Width(branch)
-	if r.Note == "" && r.Draw == nil { // a long name takes two fifths of the line, or what its own row can spare
+	if r.Note == "" { // a long name takes two fifths of the line, or what its own row can spare
 		spare := width - 1 - out.Width() - columnGap - padded(kind) - Width(r.Text) - padded(Width(r.Aside.Short))
 		name = max(name, min(Width(r.Name), max(spare, width*2/5-Width(branch))))
 	}
 	name = max(name, 1)
 	out = out.With(Cell(theme.Plain, CutMiddle(r.Name, name), name+columnGap))
-	if r.Draw != nil {
-		return out.With(r.Draw(width - 1 - out.Width()).Spans...)
-	}
 	if kind > 0 {
 		out = out.With(Cell(theme.Dim, Cut(r.Type, kind), kind+columnGap))
 	}

@@ -1,0 +1,80 @@
+package deploy
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+)
+
+// Limits for the problems in a run's summary, which every command reads.
+const (
+	maxProblems      = 20
+	maxProblemLength = 2000 // bytes of one text
+)
+
+// problems collects what a run could not finish, in the order of their ends.
+type problems struct {
+	mu                        sync.Mutex
+	failed, uncertain, others []record.Problem
+}
+
+func (p *problems) add(problem record.Problem) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch event.Result(problem.Result) {
+	case event.Failed:
+		p.failed = append(p.failed, problem)
+	case event.Uncertain:
+		p.uncertain = append(p.uncertain, problem)
+	default:
+		p.others = append(p.others, problem)
+	}
+}
+
+// first returns those that the summary keeps.
+func (p *problems) first() []record.Problem {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	all := slices.Concat(p.failed, p.uncertain, p.others)
+	return all[:min(len(all), maxProblems)]
+}
+
+// announce emits a run's first event, with the names of its items.
+func (s *shared) announce(began event.Began, table *names.Table) {
+	s.names = table
+	for i := range began.Items {
+		began.Items[i].Name = s.names.IfOther(began.Items[i].ID)
+	}
+	s.out.emit(began)
+}
+
+// settle names and reports the result of one item. acted says whether the run has changed the resource or its record.
+func (s *shared) settle(r ItemResult, acted bool) ItemResult {
+	r.Name = s.names.IfOther(r.ID)
+	neverBegan := r.Result == event.Skipped && !acted
+	if !r.Result.Succeeded() && !neverBegan {
+		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
+			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC()})
+	}
+	s.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason, Answer: r.Answer})
+	return r
+}
+
+func bounded(text string) string {
+	if len(text) <= maxProblemLength {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxProblemLength], "") + "…"
+}
+
+// answerIn returns AWS's last refusal if the reason quotes it. A refusal that a retry overcame is not why the task ended.
+func (t *task) answerIn(reason string) string {
+	if t.refusal == nil || t.refusal.Err == nil || !strings.Contains(reason, t.refusal.Err.Error()) {
+		return ""
+	}
+	return t.refusal.Answer()
+}

@@ -1,0 +1,234 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/watch"
+	"reclaim/engine/words"
+)
+
+// Stage is how far a run has got with one resource.
+type Stage int
+
+// Those up to StageDone are what the run set out to do, and those before StageRunning need the user.
+const (
+	StageFailed Stage = iota
+	StageUncertain
+	StageRefused // blocked or stale
+	StageStopped // begun, and then skipped
+	StageRunning
+	StageQueued
+	StageDone
+	StageLeftOut
+	StageUnchanged
+	stageCount
+)
+
+var stageMarks = [stageCount]string{
+	StageFailed: "x", StageUncertain: "?", StageRefused: "!", StageStopped: "!", StageRunning: "*",
+	StageQueued: ".", StageDone: "✓", StageLeftOut: ".", StageUnchanged: "=",
+}
+
+// Mark is the sign of a stage.
+func (s Stage) Mark() string { return stageMarks[s] }
+
+// Run is a run to be told: one that goes on, has just ended or is long past.
+type Run struct {
+	*watch.Timeline
+	Live    bool
+	Now     time.Time              // while it is live
+	Review  *Review                // of its plan; nil if it had none, or that is gone
+	LeftOut func(*watch.Task) bool // the user's own choice, which is no problem; may be nil
+}
+
+// ReviewOfRun is NewReview for a plan that may be nil.
+func ReviewOfRun(p *plan.Plan) *Review {
+	if p == nil {
+		return nil
+	}
+	return NewReview(p)
+}
+
+// Story is a run as the UI and the commands show it: its cause, its tasks by stage, and its longest path.
+type Story struct {
+	Run
+	Cause   *watch.Task // the first failure, or nil
+	Longest []*watch.Task
+	Took    time.Duration
+
+	stages [stageCount][]*watch.Task
+}
+
+// Tell makes the story of a run as it stands now.
+func Tell(run Run) *Story {
+	s := &Story{Run: run, Cause: run.Cause()}
+	if !run.Live {
+		s.Now = run.Latest
+		s.Longest = run.LongestPath()
+	}
+	s.Took = max(s.Now.Sub(run.Since), 0)
+	for _, t := range run.Tasks {
+		stage := s.StageOf(t)
+		s.stages[stage] = append(s.stages[stage], t)
+	}
+	return s
+}
+
+// StageOf returns the stage of one of the story's tasks.
+func (s *Story) StageOf(t *watch.Task) Stage {
+	switch {
+	case t.Result == event.Failed:
+		return StageFailed
+	case t.Result == event.Uncertain:
+		return StageUncertain
+	case t.Result == event.Done || t.Result == event.Kept:
+		return StageDone
+	case s.LeftOut != nil && s.LeftOut(t):
+		return StageLeftOut
+	case t.Result == event.Blocked || t.Result == event.Stale:
+		return StageRefused
+	case t.Action == action.Noop:
+		return StageUnchanged
+	case t.Result == event.Unchanged:
+		return StageDone
+	case t.Busy() && s.Live:
+		return StageRunning
+	case t.Busy():
+		return StageUncertain
+	case !t.Started.IsZero():
+		return StageStopped
+	}
+	return StageQueued
+}
+
+// In returns the tasks of a stage, in plan order.
+func (s *Story) In(stage Stage) []*watch.Task { return s.stages[stage] }
+
+// UpTo counts the tasks of all stages up to and including last.
+func (s *Story) UpTo(last Stage) (n int) {
+	for _, tasks := range s.stages[:last+1] {
+		n += len(tasks)
+	}
+	return n
+}
+
+// HowFar says "34 of 62".
+func (s *Story) HowFar() string {
+	return fmt.Sprintf("%d of %d", len(s.In(StageDone)), s.UpTo(StageDone))
+}
+
+// TookOf is how long a task has run.
+func (s *Story) TookOf(t *watch.Task) time.Duration {
+	if t.Started.IsZero() {
+		return 0
+	}
+	return cmp.Or(t.Ended, s.Now).Sub(t.Started)
+}
+
+// Reason is the whole of why a task ended as it did.
+func (s *Story) Reason(t *watch.Task) string {
+	if s.Review == nil || t.Result.Fails() { // a failure quotes AWS
+		return cmp.Or(t.Reason, Result(t.Result).Full)
+	}
+	return cmp.Or(s.Review.Names.In(t.Reason), Result(t.Result).Full)
+}
+
+// Failure names a resource with AWS's own sentence, or else with the reason.
+func Failure(t *watch.Task) string {
+	return Cause(&record.Problem{ID: t.ID, Name: t.Name, Result: string(t.Result), Reason: t.Reason, Answer: t.Answer})
+}
+
+// Cause is Failure for a run's summary. It is "" for nil.
+func Cause(p *record.Problem) string {
+	if p == nil {
+		return ""
+	}
+	return cmp.Or(p.Name, p.ID) + ": " + cmp.Or(p.Answer, p.Reason, Result(event.Result(p.Result)).Full)
+}
+
+// pathShown is how many names of the longest path are listed. The others took the least time.
+const pathShown = 6
+
+// Path names the longest path, unless the run was too short or too small to have one worth knowing.
+func (s *Story) Path() string {
+	if !s.hasPath() {
+		return ""
+	}
+	slowest := slices.SortedStableFunc(slices.Values(s.Longest), func(a, b *watch.Task) int { return cmp.Compare(s.TookOf(b), s.TookOf(a)) })
+	slowest = slowest[:min(len(slowest), pathShown)]
+	steps := lists.Map(s.Longest, func(t *watch.Task) string {
+		if !slices.Contains(slowest, t) {
+			return "…"
+		}
+		return t.Label() + " " + Stopwatch(s.TookOf(t))
+	})
+	return strings.Join(slices.Compact(steps), " → ")
+}
+
+func (s *Story) hasPath() bool {
+	return len(s.Longest) > 0 && s.Took >= time.Second && s.UpTo(StageDone) > 1
+}
+
+// entry returns what the plan's review said of a task, or nil.
+func (s *Story) entry(t *watch.Task) *Entry {
+	if s.Review == nil {
+		return nil
+	}
+	it := s.Review.find(t.ID, t.Gen)
+	if it == nil { // the delete of a replaced version is no item
+		return nil
+	}
+	return s.Review.Entry(it)
+}
+
+// Sign is the sign of a task's action.
+func (s *Story) Sign(t *watch.Task) string {
+	if e := s.entry(t); e != nil && e.Items[0].Action == t.Action {
+		return e.Sign
+	}
+	return Sign(&plan.Item{Action: t.Action})
+}
+
+// Says tells in a few words where a task stands, or once it is done what it has changed.
+func (s *Story) Says(t *watch.Task) string {
+	switch stage := s.StageOf(t); {
+	case stage == StageRunning && t.Phase.Phase == "wait":
+		return Phase(t.Phase, s.Now).Row + ": " + t.Phase.Detail
+	case stage == StageRunning:
+		return Phase(t.Phase, s.Now).Row
+	case t.Busy():
+		return "was under way"
+	case stage == StageLeftOut:
+		return "listed again next time"
+	case t.Result != "" && !t.Result.Succeeded():
+		return cmp.Or(t.Answer, s.Reason(t))
+	case t.Result == event.Unchanged, t.Result == event.Kept:
+		return Result(t.Result).Row
+	}
+	if e := s.entry(t); e != nil && t.Action != action.Create {
+		return e.Change
+	}
+	if t.Action == action.Delete && s.Review != nil {
+		return "the old " + words.Noun(t.Type)
+	}
+	return words.Noun(t.Type)
+}
+
+// Changed lists the settings that a task has changed, old and new. A new resource has none.
+// The values are the plan's, so secrets are masked, and what only the run could tell stays unknown.
+func (s *Story) Changed(t *watch.Task) []Change {
+	e := s.entry(t)
+	if e == nil || t.Action == action.Create || t.Result != event.Done {
+		return nil
+	}
+	return e.changes
+}

@@ -1,0 +1,73 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"reclaim/engine/watch"
+	"reclaim/engine/words"
+	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
+)
+
+// The progress on a terminal: a bar, and the resources that have been under way longest.
+const (
+	redrawEvery  = 200 * time.Millisecond
+	progressBar  = 20 // cells
+	runningShown = 5
+)
+
+// redraw replaces the progress in one write, so that it does not flicker. It leaves the cursor at the end of its last line.
+func (l *Live) redraw() {
+	if l.timeline.Since.IsZero() || l.timeline.Ended != nil { // before a run, builds of assets have the terminal
+		return
+	}
+	lines := l.progressLines(describe.Tell(describe.Run{Timeline: l.timeline, Live: true, Now: time.Now()}))
+	for i, line := range lines {
+		lines[i] = ansi.Truncate(clean.Clean(line), l.page.width()-3, "…") // a line that wraps, also by an echoed ^C, would not be erased
+	}
+	io.WriteString(l.w, l.eraser()+strings.Join(lines, "\n"))
+	l.drawn = len(lines)
+}
+
+func (l *Live) progressLines(story *describe.Story) []string {
+	filled := progressBar * len(story.In(describe.StageDone)) / max(story.UpTo(describe.StageDone), 1)
+	failed := len(story.In(describe.StageFailed))
+	lines := []string{"  " + words.Join("  ", strings.Repeat("█", filled)+strings.Repeat("░", progressBar-filled),
+		story.HowFar()+" done"+when(failed > 0, fmt.Sprintf(", %d failed", failed)), describe.Stopwatch(story.Took))}
+
+	running := slices.SortedStableFunc(slices.Values(story.In(describe.StageRunning)),
+		func(a, b *watch.Task) int { return a.Started.Compare(b.Started) })
+	shown := running[:min(len(running), runningShown)]
+	name := 0
+	for _, t := range shown {
+		name = max(name, min(ansi.StringWidth(t.Label()), l.page.width()/2))
+	}
+	for _, t := range shown {
+		lines = append(lines, fmt.Sprintf("  %5s  %s  %s", describe.Stopwatch(story.TookOf(t)), cellKeepingEnd(t.Label(), name), story.Says(t)))
+	}
+	if more := len(running) - len(shown); more > 0 {
+		lines = append(lines, fmt.Sprintf("         and %d more", more))
+	}
+	return lines
+}
+
+// erase takes the progress off the terminal, until the next redraw.
+func (l *Live) erase() {
+	if l.drawn > 0 {
+		io.WriteString(l.w, l.eraser())
+		l.drawn = 0
+	}
+}
+
+func (l *Live) eraser() string {
+	if l.drawn == 0 {
+		return ""
+	}
+	return "\r" + when(l.drawn > 1, ansi.CursorUp(l.drawn-1)) + ansi.EraseScreenBelow
+}

@@ -1,0 +1,154 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"reclaim/engine/watch"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+var stageRoles = map[describe.Stage]theme.Role{
+	describe.StageFailed: theme.Bad, describe.StageUncertain: theme.Warn, describe.StageRefused: theme.Warn, describe.StageStopped: theme.Warn,
+	describe.StageLeftOut: theme.Dim, describe.StageUnchanged: theme.Dim,
+}
+
+// foldedTasks is the data of a row that stands for several tasks.
+type foldedTasks []*watch.Task
+
+// arrange tells the run's story anew, and lists its timeline.
+func (r *runScreen) arrange() {
+	run := describe.Run{Timeline: r.timeline, Live: r.live, Now: r.now(), Review: r.plan}
+	if r.film != nil {
+		run.Now = r.timeline.Latest
+	}
+	if len(r.leftOut) > 0 {
+		run.LeftOut = func(t *watch.Task) bool { return r.leftOut[keyOf(t)] }
+	}
+	r.story = describe.Tell(run)
+	r.silence = r.timeline.SilentSince()
+	r.arrangedFor = r.room()
+
+	rows := r.timelineRows(r.story.Rows(r.arrangedFor))
+	if len(r.timeline.Warnings) > 0 {
+		rows = append(rows, widget.Heading(theme.Warn, fmt.Sprint("WARNINGS ", len(r.timeline.Warnings)), ""))
+	}
+	for _, w := range r.timeline.Warnings {
+		text := words.Join(": ", r.timeline.Label(w.ID), w.Text)
+		rows = append(rows, widget.Row{Key: text, Mark: "!   ", Name: "warning", Text: text, Data: text})
+	}
+	r.list.Set(rows)
+	r.list.StartAt(func(row *widget.Row) bool { return row.Data == r.focus() })
+}
+
+// focus is the task that the cursor stands on until the user moves it, or nil.
+func (r *runScreen) focus() *watch.Task {
+	for stage := describe.StageFailed; stage <= describe.StageRunning; stage++ {
+		if tasks := r.story.In(stage); len(tasks) > 0 {
+			return cmp.Or(r.story.Cause, tasks[0])
+		}
+	}
+	return nil
+}
+
+// room is how many rows of the timeline fit above the detail, or 0 if nothing may be folded.
+func (r *runScreen) room() int {
+	if r.showsAll() {
+		return 0
+	}
+	const frameLines, causeLines = 5, 3
+	height := r.canvas.Height - frameLines
+	if r.timeline.Cause() != nil {
+		height -= causeLines
+	}
+	return max(height*3/5, 4)
+}
+
+func keyOf(t *watch.Task) string { return refKey(t.Stack, t.ID, t.Gen) }
+
+// timelineRows returns the ruler and the rows below it.
+func (r *runScreen) timelineRows(timeline []describe.TimelineRow) []widget.Row {
+	if len(timeline) == 0 {
+		return nil
+	}
+	layout := &timelineLayout{story: r.story}
+	rows := []widget.Row{{Draw: layout.ruler}}
+	for i := range timeline {
+		entry := &timeline[i]
+		row := r.rowOf(entry)
+		layout.name = max(layout.name, len(row.Name))
+		layout.text = max(layout.text, len(row.Text))
+		row.Draw = func(width int, selected bool) widget.Line { return layout.draw(&row, entry, width, selected) }
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
+	mark := entry.Stage.Mark()
+	row := widget.Row{Role: stageRoles[entry.Stage], Name: entry.Name, Urgent: entry.Stage < describe.StageRunning}
+	t := entry.Task
+	if t == nil {
+		row.Key = fmt.Sprint("folded ", entry.Stage)
+		row.Mark = mark + "   "
+		row.Text = "x shows them"
+		row.Data = new(foldedTasks(entry.Folded))
+		return row
+	}
+	row.Key = keyOf(t)
+	row.Text = r.story.Says(t)
+	row.Data = t
+	row.Values = func() string { return strings.Join([]string{t.ID, t.Type, t.Physical, t.Reason}, " ") }
+	asked := r.asked[row.Key]
+	if entry.Stage == describe.StageDone || (entry.Stage == describe.StageQueued && t.Result == "") {
+		row.Text = cmp.Or(asked.text, row.Text)
+	}
+	if entry.Stage == describe.StageRunning && r.silent() {
+		mark = "?"
+		row.Text = "sent, no answer yet"
+	}
+	row.Mark = fmt.Sprintf("%s %-2s", mark, cmp.Or(asked.sign, r.story.Sign(t)))
+	return row
+}
+
+// timelineLayout draws the lines of one timeline in the same columns.
+type timelineLayout struct {
+	story      *describe.Story
+	name, text int // the longest of each
+}
+
+func (l *timelineLayout) columns(width int) describe.Columns {
+	return describe.TimelineColumns(width-2, l.name, l.text)
+}
+
+func (l *timelineLayout) ruler(width int, _ bool) widget.Line {
+	c := l.columns(width)
+	var legend string
+	if l.story.Path() != "" && c.Bar > 0 {
+		legend = " " + describe.PathCell + " longest path"
+	}
+	return line(widget.Cell(theme.Dim, legend, 1+c.BeforeBar()), dim(l.story.Ruler(c.Bar)))
+}
+
+// draw leaves the bar out of the selection, which would invert it.
+func (l *timelineLayout) draw(row *widget.Row, entry *describe.TimelineRow, width int, selected bool) widget.Line {
+	c := l.columns(width)
+	text := row.Role
+	if entry.Task == nil {
+		text = theme.Dim
+	}
+	out := line(widget.T(row.Role, " "+row.Mark+" "), widget.Cell(theme.Plain, widget.CutMiddle(row.Name, c.Name), c.Name+2),
+		widget.Cell(text, row.Text, c.Text), plain(" "))
+	if selected {
+		out = line(widget.T(theme.Selected, ">"+out.String()[1:]))
+	}
+	bar := cmp.Or(row.Role, theme.Dim)
+	if row.Role == theme.Plain && (entry.OnPath || entry.Stage == describe.StageRunning) {
+		bar = theme.Info
+	}
+	return out.With(plain(" "), widget.T(bar, l.story.Bar(entry, c.Bar)), dim(fmt.Sprintf("%*s", describe.DurationWidth, entry.Took())))
+}
