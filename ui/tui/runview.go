@@ -153,9 +153,9 @@ func (r *runScreen) foldedText() widget.Text {
 	return paragraphs(some(lists.Map(*tasks, (*watch.Task).Label)))
 }
 
-// taskDetail says how a task stands, what it has changed and what it has sent. Only a whole page has room for diffs and request IDs.
+// taskDetail says how a task stands, what it has changed and what it has sent. Only a whole page has room for request IDs.
 func (r *runScreen) taskDetail(t *watch.Task, whole bool) widget.Detail {
-	d := widget.Detail{Title: title(t.Label(), t.Type, t.Physical), Facts: r.changedText(t, whole)}
+	d := widget.Detail{Title: title(t.Label(), t.Type, t.Physical), Facts: r.changedText(t)}
 	now := cmp.Or(r.story.Reason(t), "Not started yet.")
 	if t.Busy() {
 		now = describe.Phase(t.Phase, r.story.Now).Full
@@ -169,18 +169,8 @@ func (r *runScreen) taskDetail(t *watch.Task, whole bool) widget.Detail {
 }
 
 // changedText has the old and new values of what a task has changed.
-func (r *runScreen) changedText(t *watch.Task, whole bool) (out widget.Text) {
-	for _, c := range r.story.Changed(t) {
-		switch {
-		case whole:
-			out.Section(c.Label, diffText(c.Diff(false), r.canvas.Width))
-		case c.Long:
-			out.Say(theme.Plain, c.Row)
-		default:
-			out.Fact(c.Label, c.Old+"  →  "+c.New)
-		}
-	}
-	return out
+func (r *runScreen) changedText(t *watch.Task) widget.Text {
+	return lists.Map(describe.Lines(r.story.Changed(t), false), diffLine)
 }
 
 func (r *runScreen) logText(log []event.Envelope, names, requestIDs bool) (out widget.Text) {
@@ -222,7 +212,7 @@ func (r *runScreen) endDetail(t *watch.Task) widget.Detail {
 	d.Facts.Fact("saved in", r.outcome.Emergency)
 	d.Facts.Section("", r.foldedText())
 	if t != nil {
-		d.Facts.Section("", r.changedText(t, false))
+		d.Facts.Section("", r.changedText(t))
 	}
 	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outputs()))
 	if len(r.story.Longest) > 1 {
