@@ -82,7 +82,7 @@ func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *reso
 // DeleteOf builds the request to delete the record's object as it was read.
 func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
-	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent,
+	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
 		Snapshot: s.takesSnapshot()}
 	//seed:delete-identity
 	if obs != nil && (d.Expect.IsZero() || obs.Identity.IsZero()) { // earlier releases recorded IDs that are made of a name

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -54,7 +55,7 @@ func (s Subject) Loss() string { return plan.LossText(s.lost()) }
 
 func (s Subject) lost() (out words.Facts) {
 	switch schema, obs := s.recordedSchema(), s.Look.Obs; {
-	case !schema.DataBearing:
+	case !schema.DataBearing, s.Superseded():
 	case obs != nil && obs.Holds != "":
 		out = append(out, words.LosesCountedData.With(schema.Data, obs.Holds))
 	default:
@@ -64,6 +65,11 @@ func (s Subject) lost() (out words.Facts) {
 		out = append(out, words.LosesInside.With(strings.Join(s.keptChildren, "; "), len(s.keptChildren)))
 	}
 	return out
+}
+
+// Disposable reports whether all that is destroyed with the object was declared throwaway. A child that should stay never is.
+func (s Subject) Disposable() bool {
+	return s.Record != nil && state.Disposable(s.Record) && len(s.keptChildren) == 0
 }
 
 // guardDelete adds the approvals for destroying data (S25) and for giving up a presumed object (S19).

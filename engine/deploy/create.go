@@ -89,6 +89,7 @@ func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 		CreatedBy: t.lock.Execution,
 	}
 	s.Annotate(r)
+	r.Throwaway = t.lock.Basis.Throwaway && t.atStart.MayBeThrowaway() // the plan may be from before another first deploy
 	r.Intent = t.newIntent(s)
 	r.Intent.Replaces = t.deletedGen
 	r.Intent.DeleteFirst = t.deletedGen > 0 || len(t.planned.DeletesFirst) > 0 // so no rollback takes away the only one

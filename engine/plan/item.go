@@ -68,6 +68,11 @@ type Item struct {
 
 	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
 	Follows []string `json:"follows,omitempty"`
+	// Superseded is set if what the item deletes, or may replace, is a revision whose place a newer one takes.
+	Superseded bool `json:"superseded,omitempty"`
+	// Disposable is set on a removal whose loss the declaration of a throwaway stack covers.
+	Disposable bool `json:"disposable,omitempty"`
+
 	// MayFollow names the attributes that an update waits for, if it has no edit of its own. The run skips it if they stay.
 	MayFollow []string `json:"mayFollow,omitempty"`
 	// Managed are the paths that something else moves. The run leaves them alone unless the template edits them.

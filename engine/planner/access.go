@@ -105,7 +105,7 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 		for _, r := range m.state.Generations(used) {
 			add(used, value.Of(r.Physical))
 			for _, attribute := range identifiers {
-				v, _ := m.recordedFact(&r, attribute)
+				v, _ := decide.RecordedFact(m.env.Cloud, &r, attribute)
 				add(used, v)
 			}
 		}
@@ -115,15 +115,6 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 
 // identifiers are the attributes that stand for a resource as a whole. The empty one is Ref.
 var identifiers = []string{"", "Arn"}
-
-// recordedFact returns what Ref or GetAtt gave at the last deploy.
-func (m *maker) recordedFact(r *record.Record, attribute string) (value.Value, bool) {
-	p, ok := m.env.Cloud.Provider(r.Type)
-	if !ok {
-		return value.Value{}, false
-	}
-	return plan.FactOf(p.Schema(), r.Params, plan.Readable(r.Output), attribute)
-}
 
 // withoutUnknowns writes a text in the place of each value that is not known yet.
 func (m *maker) withoutUnknowns(params value.Map) value.Map {
@@ -150,11 +141,9 @@ func (m *maker) withoutUnknowns(params value.Map) value.Map {
 // that the last deploy knew keeps its value.
 func (m *maker) standIn(awaited string) string {
 	id, attribute, _ := strings.Cut(awaited, ".")
-	if r := m.state.Current(id); r != nil {
-		v, _ := m.recordedFact(r, attribute)
-		if text, ok := v.Str(); ok {
-			return text
-		}
+	deployed, _ := decide.RecordedFact(m.env.Cloud, m.state.Current(id), attribute)
+	if text, ok := deployed.Str(); ok {
+		return text
 	}
 	r := m.graph.Resource(id)
 	if r == nil { // such as an export of a stack that is not deployed yet

@@ -35,6 +35,8 @@ type Options struct {
 	NamedByFile bool
 	// StoreDir is the store's folder, by which a template is recognized in another checkout.
 	StoreDir string
+	// Throwaway declares the stack throwaway. Only its first deploy can.
+	Throwaway bool
 	// Notes are added to Plan.Notes.
 	Notes []string
 	// Selected is copied into the plan.
@@ -121,6 +123,9 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 		return nil, err
 	}
 	m.opts = o
+	if o.Throwaway && !m.state.MayBeThrowaway() { // nobody has agreed to lose the data that it has (S25)
+		return nil, words.ThrowawayTooLate.With(stack.Name)
+	}
 	// An unusable record may claim what a search finds, and stops a deploy anyway.
 	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 {
 		m.inventory, m.unsearched = l.Inventory(ctx, stack.String()), map[string]bool{}
@@ -156,6 +161,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.suggestMoves(items)
 	blockDependents(items)
 	m.groupChanges(items)
+	m.relateAccess(items)
 	m.traceCauses(ctx, items)
 	m.markServants(items)
 	return items, nil
@@ -174,6 +180,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
 	p.Selected, p.Template.Assets = o.Selected, o.Assets
 	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
+	p.Basis.Throwaway = m.throwaway()
 	if first := p.Awaits(); first != "" {
 		p.Note(words.PlanAwaits.With(first))
 	}
@@ -245,6 +252,9 @@ func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 		items[i].Construct = m.constructOf(&items[i])
 	}
 	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
+	if m.throwaway() {
+		p.Note(words.IsThrowaway.With(m.stack.Name))
+	}
 	for _, b := range m.state.Bad {
 		p.Note(words.BadRecord.With(b.Key, b.Reason))
 	}
@@ -265,6 +275,8 @@ func (m *maker) constructOf(it *plan.Item) string {
 	}
 	return ""
 }
+
+func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }
 
 func finish(p *plan.Plan) (*plan.Plan, error) {
 	var err error

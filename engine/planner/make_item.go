@@ -37,7 +37,6 @@ func (m *maker) templateItems(ctx context.Context, decide func(context.Context, 
 			m.writes[id] = true
 		}
 	})
-	m.relateAccess(items)
 	return items
 }
 
@@ -96,6 +95,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.orderAfterSiblings(&it, s.Provider.Schema())
 	m.inheritBlock(&it)
 	m.foreseeReplacement(&it, *s)
+	it.Superseded = (it.Action == action.Replace || it.MayBeReplaced()) && s.Superseded()
 	noteNotKept(&it, s.Provider.Schema())
 	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)

@@ -102,6 +102,8 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	}
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
+	it.Superseded = it.MayUse(plan.GrantDelete) && s.Superseded()
+	it.Disposable = s.Disposable()
 	m.findLostAccess(&it, r, p.Schema())
 	m.keepSubject(&it, &s)
 	return &it, nil

@@ -24,6 +24,8 @@ type Basis struct {
 	AsOf string `json:"asOf,omitempty"`
 	// Git is the commit that the template was deployed from. It is no part of a plan, whose fingerprint must not depend on it.
 	Git Git `json:"git,omitzero"`
+	// Throwaway is set on the deploys of a stack that its first one has declared throwaway (S25).
+	Throwaway bool `json:"throwaway,omitempty"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
 }

@@ -137,6 +137,7 @@ func (s *scanner) record(r *Record) {
 	r.RolledBack = s.has("rolledBack") && s.boolean()
 	r.ToDelete = s.has("toDelete") && s.boolean()
 	r.DeleteRefused = s.has("deleteRefused") && s.boolean()
+	r.Throwaway = s.has("throwaway") && s.boolean()
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running}, member{"construct", &r.Construct})
 	if s.has("movedFrom") {
 		s.bad = json.Unmarshal([]byte(s.nested()), &r.MovedFrom) != nil || s.bad

@@ -67,6 +67,7 @@ func (p *printer) record(r *Record) {
 	p.flag("rolledBack", r.RolledBack)
 	p.flag("toDelete", r.ToDelete)
 	p.flag("deleteRefused", r.DeleteRefused)
+	p.flag("throwaway", r.Throwaway)
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
 	p.optional("construct", r.Construct)

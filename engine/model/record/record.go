@@ -134,6 +134,8 @@ type Record struct {
 	ToDelete bool `json:"toDelete,omitempty"`
 	// DeleteRefused is set while the status is Deleting, if every call of the delete was certainly not run (S10).
 	DeleteRefused bool `json:"deleteRefused,omitempty"`
+	// Throwaway is set if a deploy of a throwaway stack sent the create. Nothing else sets it (S25).
+	Throwaway bool `json:"throwaway,omitempty"`
 	// Note is free text. No run writes it, but an imported store may have it.
 	Note string `json:"note,omitempty"`
 	// Running names a create request that no run has waited for yet (--no-wait).

@@ -117,6 +117,8 @@ type Schema struct {
 
 	// Revision is set if the object is an immutable version of something else, which every release supersedes (S25).
 	Revision bool `json:",omitempty"`
+	// RevisionOf names the param that says of what. It may be empty.
+	RevisionOf string `json:",omitempty"`
 
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`

@@ -71,7 +71,6 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	tag(t, s)
 	s.Handovers = handover.Of(t.Name)
 	s.Exposure = exposed.Rules(s)
-	s.Revision = revision.Is(t.Name)
 	s.Exclusive = exclusivesOf(t, s)
 	s.HeldBy = heldBy[t.Name]
 	s.Data, s.Address = dataOf(t.Name), addresses[t.Name]
@@ -79,6 +78,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.RefOf = q.refOf
 	s.Undeletable = q.undeletable
 	s.FreedLate = slices.Contains(freedLate, t.Name)
+	revision.Describe(s)
 	snapshot.Describe(s)
 	return s
 }

@@ -35,7 +35,7 @@ func Define(name string, service api.Service, schema func() *resource.Schema, op
 			table.describe()
 		}
 		s.Exposure = exposed.Rules(s)
-		s.Revision = revision.Is(name)
+		revision.Describe(s)
 		return s
 	})
 	Types[name] = Definition{service, shared, func(c *api.Client) resource.Provider { return open(c, shared()) }}

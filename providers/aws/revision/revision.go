@@ -3,17 +3,18 @@
 // The source is AWS's resource schemas: what such an object is a version of cannot be changed in place.
 package revision
 
-import "slices"
+import "reclaim/engine/model/resource"
 
-var types = []string{
-	"AWS::ApiGateway::Deployment",
-	"AWS::ApiGatewayV2::Deployment",
-	"AWS::AutoScaling::LaunchConfiguration",
-	"AWS::ECS::TaskDefinition",
-	"AWS::Lambda::LayerVersion",
-	"AWS::Lambda::Version",
-	"AWS::StepFunctions::StateMachineVersion",
+// of has each type's property that says what it is a version of. Nothing ties two launch configurations together.
+var of = map[string]string{
+	"AWS::ApiGateway::Deployment":             "RestApiId",
+	"AWS::ApiGatewayV2::Deployment":           "ApiId",
+	"AWS::AutoScaling::LaunchConfiguration":   "",
+	"AWS::ECS::TaskDefinition":                "Family",
+	"AWS::Lambda::LayerVersion":               "LayerName",
+	"AWS::Lambda::Version":                    "FunctionName",
+	"AWS::StepFunctions::StateMachineVersion": "StateMachineArn",
 }
 
-// Is reports whether the objects of a type are revisions.
-func Is(typ string) bool { return slices.Contains(types, typ) }
+// Describe marks the schema of a revision.
+func Describe(s *resource.Schema) { s.RevisionOf, s.Revision = of[s.Type] }

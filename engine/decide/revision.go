@@ -1,0 +1,52 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// Superseded reports whether the record's object is a revision, and the template has a newer one of the same thing.
+// Deleting it then loses no data, because every release does so (S25).
+func (s Subject) Superseded() bool {
+	schema := s.recordedSchema()
+	graph := s.shared.graph
+	if !schema.Revision || s.Record == nil || graph == nil {
+		return false
+	}
+	if r := graph.Resource(s.ID); r != nil {
+		return r.Type == schema.Type
+	}
+	// The CDK and SAM give each revision a logical ID of its own.
+	return slices.ContainsFunc(graph.Resources, func(r *template.Resource) bool { return r.Type == schema.Type && s.precedes(r, schema) })
+}
+
+// precedes reports whether the record's object is an older revision of what r is a revision of.
+func (s Subject) precedes(r *template.Resource, schema *resource.Schema) bool {
+	if made := s.shared.atStart.Current(r.ID); made != nil && !made.AckedAt.IsZero() && made.AckedAt.Before(s.Record.AckedAt) {
+		return false
+	}
+	of := s.Record.Params[schema.RevisionOf]
+	return of.IsSet() && value.Equal(of, s.Sealer.Seal(r.Sketch(s.shared.deployedFact)[schema.RevisionOf]))
+}
+
+// deployedFact is a template.Facts with the values of the last deploy, which a plan and its run agree on.
+func (sh *Shared) deployedFact(id, attribute string) (value.Value, bool) {
+	return RecordedFact(sh.env.Cloud, sh.atStart.Current(id), attribute)
+}
+
+// RecordedFact returns what Ref or GetAtt gives for a record, which may be nil.
+func RecordedFact(cloud resource.Cloud, r *record.Record, attribute string) (value.Value, bool) {
+	if r == nil {
+		return value.Value{}, false
+	}
+	p, ok := cloud.Provider(r.Type)
+	if !ok {
+		return value.Value{}, false
+	}
+	return plan.FactOf(p.Schema(), r.Params, plan.Readable(r.Output), attribute)
+}

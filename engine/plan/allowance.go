@@ -1,0 +1,96 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/names"
+)
+
+// An Allowance approves deletes and replacements by their kind, so that one fixed line fits every release.
+// It never covers a loss of data, or the delete of what may only have moved (S25).
+type Allowance struct {
+	Revisions bool // see Item.Superseded
+	// Deletes and Replaces are patterns; see names.Table.Matcher. One of Replaces may end in =delete-first.
+	Deletes, Replaces []string
+}
+
+// RevisionsFlag sets Allowance.Revisions.
+const RevisionsFlag = "--allow-revisions"
+
+// Grants returns the approvals that the allowance gives, by logical ID.
+func (a Allowance) Grants(p *Plan) map[string][]Grant {
+	if !a.Revisions && len(a.Deletes)+len(a.Replaces) == 0 {
+		return nil
+	}
+	offer := a.offers(p)
+	given := map[string][]Grant{}
+	withheld := map[string][]Grant{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, g := range []Grant{GrantDelete, GrantReplace, GrantDeleteFirst} {
+			switch {
+			case !it.CanRun() || !it.MayUse(g):
+			case offer(it, g):
+				given[it.ID] = append(given[it.ID], g)
+			default:
+				withheld[it.ID] = append(withheld[it.ID], g)
+			}
+		}
+	}
+	// An approval counts for every version of a logical ID, so it must fit each of them.
+	for id, grants := range given {
+		given[id] = slices.DeleteFunc(grants, func(g Grant) bool { return slices.Contains(withheld[id], g) })
+	}
+	return given
+}
+
+// offers returns a test for whether the allowance has an approval for an item.
+func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
+	table := p.Names()
+	var replaces, firsts []string
+	for _, entry := range a.Replaces {
+		pattern, first := strings.CutSuffix(entry, "="+string(DeleteFirst))
+		replaces = append(replaces, pattern)
+		if first {
+			firsts = append(firsts, pattern)
+		}
+	}
+	mayDelete := anyFits(table, a.Deletes)
+	mayReplace := anyFits(table, replaces)
+	mayDeleteFirst := anyFits(table, firsts)
+	find := p.Finder()
+	return func(it *Item, g Grant) bool {
+		if slices.Contains(it.Needs, GrantDataLoss) || slices.Contains(it.MayNeed, GrantDataLoss) || len(it.LooksMoved) > 0 {
+			return false
+		}
+		revision := a.Revisions && it.Superseded
+		switch g {
+		case GrantDelete:
+			endsReplacement := !find(it.ID, 0).Removal
+			return revision || mayDelete(it) || (endsReplacement && mayReplace(it))
+		case GrantReplace:
+			return revision || mayReplace(it)
+		}
+		return mayDeleteFirst(it)
+	}
+}
+
+// anyFits returns a test for whether one of the patterns fits the object that an item removes.
+func anyFits(table *names.Table, patterns []string) func(*Item) bool {
+	var matchers []func(id, typ string) bool
+	for _, pattern := range patterns {
+		matchers = append(matchers, table.Matcher(pattern))
+	}
+	return func(it *Item) bool {
+		return slices.ContainsFunc(matchers, func(fits func(id, typ string) bool) bool { return fits(it.ID, cmp.Or(it.OldType, it.Type)) })
+	}
+}
+
+// Routine reports whether a person approves the item without a question of its own: it is an ordinary change, or puts a superseded
+// revision away. Without a person, the latter takes RevisionsFlag.
+func (i *Item) Routine() bool {
+	beyond := func(g Grant) bool { return g != GrantChange && g != GrantReplace && g != GrantDelete }
+	return i.NeedsOnlyYes() || (i.CanRun() && i.Superseded && !slices.ContainsFunc(i.Needs, beyond))
+}
