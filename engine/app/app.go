@@ -71,7 +71,8 @@ type Options struct {
 	Parallel         int           // concurrent calls
 	Transform        bool          // plans may expand macros through CloudFormation
 	IgnoreProtection bool          // destroy stacks that have termination protection
-	Throwaway        bool          // suggested destroys use --throwaway
+	Throwaway        bool          // this is "destroy --throwaway"
+	Declare          string        // a pattern for the names of the stacks that plans declare throwaway
 	// IgnoreCloudFormation plans a new stack although CloudFormation has one of its name.
 	IgnoreCloudFormation bool
 	// Timeouts replace the deadlines of types.

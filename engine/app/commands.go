@@ -35,7 +35,7 @@ func (a *App) flags() command.Flags {
 // requestArgs repeat a request in the same folder, after "plan" or "deploy".
 func (a *App) requestArgs(t *target, bound value.Map, takeOver map[string]string) []string {
 	args := slices.Concat(t.args, command.Each("--parameters", t.params.GivenArgs(bound, filepath.Clean)),
-		command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.cloudFormationArgs(t.expansions))
+		command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.cloudFormationArgs(t.expansions), a.declareArgs())
 	if a.Parallel != 0 && a.Parallel != plan.DefaultParallel {
 		args = append(args, "--parallel", strconv.Itoa(a.Parallel))
 	}
@@ -95,7 +95,7 @@ func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
 	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
 		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(p.TakeOvers()), command.Each("--move", p.MoveValues()),
-		command.Each("--only", p.Selected), a.regionArgs(p.Stack.Scope), a.cloudFormationArgs(p.Template.Expansions))
+		command.Each("--only", p.Selected), a.regionArgs(p.Stack.Scope), a.cloudFormationArgs(p.Template.Expansions), declaredArgs(p))
 }
 
 // verbArgs run a plan that has no template.
@@ -135,8 +135,8 @@ func (a *App) applyArgs(c *Change, file string) []string {
 func (a *App) lineAllowing(args []string, p *plan.Plan) string {
 	given := deploy.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
-	if a.Throwaway { // it covers no data (S25)
-		given.GiveAll(p, plan.GrantDelete)
+	if a.Throwaway {
+		given.GiveThrowaway(p)
 	}
 	return strings.TrimSpace(a.Line(args...) + " " + given.MissingFlags(p))
 }

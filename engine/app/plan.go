@@ -96,6 +96,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 		return nil, err
 	}
 	o.Notes = append(o.Notes, unmatched...)
+	a.addThrowawayOptions(&o, w.stack)
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, "This plan changes only "+ShortList(o.Selected)+", and what must change first.")
 	}
@@ -175,7 +176,7 @@ func (a *App) replanDeploy(ctx context.Context, c *Change, more map[string]strin
 	maps.Copy(takeOver, more)
 	moves = append(p.MoveValues(), moves...)
 	return a.planTemplate(ctx, w, t, moves, planner.Options{Adopt: takeOver, Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept,
-		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected})
+		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected, Throwaway: p.Basis.Throwaway})
 }
 
 // relist drops the parameters that an earlier plan took from reclaim.yaml, which may have been edited since.

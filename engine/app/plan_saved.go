@@ -82,7 +82,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if was := p.Basis.CDK.Stack; was != "" && was != t.cdkBasis().Stack {
 		return nil, Blocked("%w", words.AssemblyMoved.With(t.file, was))
 	}
-	if err := cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.CheckUnlocked(ctx, w.stack)); err != nil {
+	if err := cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.checkDeclared(p), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return nil, err
 	}
 	if r.TakeOver, err = takeOversByID(w.graph, r.TakeOver); err != nil {

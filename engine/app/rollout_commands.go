@@ -59,7 +59,7 @@ func (a *App) rolloutArgs(r *Rollout) []string {
 		r.each("--parameters", func(s *Step) []string { return s.Change.Plan.Template.Given }),
 		r.each("--reset-parameter", func(s *Step) []string { return s.Change.Plan.Template.Reset }),
 		r.each("--only", func(s *Step) []string { return s.Only }),
-		command.Each("--move", r.selection.moves), a.cloudFormationArgs(expansions), a.protectionArgs())
+		command.Each("--move", r.selection.moves), a.cloudFormationArgs(expansions), a.protectionArgs(), a.declareArgs())
 }
 
 func (c *Change) conceals(text string) bool {

@@ -61,6 +61,7 @@ type Member struct {
 	Only    []string    // its share of SelectRequest.Only
 	Saved   *plan.Plan  // set if it comes from a plan file
 
+	id       record.StackID            // set if it was found in the store
 	needs    []string                  // paths of the members that go first
 	template func() *template.Template // nil if it is Saved, and returns nil for a broken file
 	names    *names.Table              // of that template; made on first use
@@ -245,9 +246,9 @@ func (a *App) distribute(ctx context.Context, s *Selection, r SelectRequest) err
 }
 
 // ByStack sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
-// An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
+// A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
 func (a *App) ByStack(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
-	has := func(m *Member, v string) bool { return v == "*" || a.hasResource(ctx, m, nameOf(v)) }
+	has := func(m *Member, v string) bool { return names.IsPattern(nameOf(v)) || a.hasResource(ctx, m, nameOf(v)) }
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
 		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), nameOf(v)) })
 	}
@@ -271,7 +272,7 @@ func (s *Selection) byStack(flag string, values []string, shared bool, tests ...
 		switch {
 		case len(owners) == 0: // its VALUE may be a secret
 			return nil, fmt.Errorf("%s %s fits none of the stacks: %s", flag, nameOf(v), ShortList(Paths(s.Members)))
-		case len(owners) > 1 && !shared && v != "*":
+		case len(owners) > 1 && !shared && !names.IsPattern(nameOf(v)):
 			return nil, fmt.Errorf("%s %s fits several stacks: %s. Write STACK:%[2]s", flag, v, ShortList(Paths(owners)))
 		}
 		for _, m := range owners {
@@ -349,6 +350,9 @@ func (a *App) templateNames(m *Member) *names.Table {
 
 // recorded returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
 func (a *App) recorded(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
+	if !m.id.IsZero() {
+		return m.id, true, nil
+	}
 	ids, err := a.StackIDs(ctx)
 	if err != nil {
 		return id, false, err

@@ -147,7 +147,7 @@ func (m *maker) standIn(awaited string) string {
 	}
 	r := m.graph.Resource(id)
 	if r == nil { // such as an export of a stack that is not deployed yet
-		return exposure.Mention(awaited)
+		return exposure.Awaited(awaited)
 	}
 	if slices.Contains(identifiers, attribute) || attribute == r.Schema.Ref || strings.HasSuffix(attribute, "Id") {
 		return exposure.Mention(id)

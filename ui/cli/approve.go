@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -15,15 +16,23 @@ import (
 	"reclaim/engine/words"
 )
 
-// approve asks for the grants that the flags do not give. It fails if nothing would run.
+// approve asks for the grants that the flags do not give. It fails if nothing would run, or only a part where all must.
 func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
-	err := s.checkUnattended(s.opt.yes, p.Stack.Scope, app.MissingFlags(g, p))
+	whole, err := s.allOrNothing(p)
+	if err == nil {
+		err = s.checkUnattended(s.opt.yes, p.Stack.Scope, howToAllow(p, g))
+	}
+	if err == nil && whole {
+		err = checkNoneBlocked(p)
+	}
 	if err == nil && !s.opt.yes {
 		err = s.askGrants(ctx, p, g)
 	}
-	switch missing := app.MissingFlags(g, p); {
+	switch missing := howToAllow(p, g); {
 	case err != nil:
 		return err
+	case whole && (s.opt.yes || g.CoversAny(p)):
+		return checkAllApproved(p, g)
 	case g.CoversAny(p) && !g.OnlyLetsGo(p):
 		if missing != "" {
 			s.flushText()
@@ -39,13 +48,14 @@ func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) er
 	}
 }
 
-// askGrants asks once for ordinary changes, once for deletions, and then for each other risk by itself.
+// askGrants asks once for routine changes, once for other deletions, and then for each other risk by itself.
 func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
-	for _, grant := range asked {
-		if err := s.askForAll(ctx, p, g, grant); err != nil {
-			return err
-		}
+	if err := s.askForRoutine(ctx, p, g); err != nil {
+		return err
+	}
+	if err := s.askForDeletes(ctx, p, g); err != nil {
+		return err
 	}
 	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim,
 		plan.GrantPresumed, plan.GrantDataLoss} {
@@ -66,38 +76,70 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 	return nil
 }
 
-func (s *session) askForAll(ctx context.Context, p *plan.Plan, g deploy.Grants, grant plan.Grant) error {
-	items := g.Lacking(p, grant)
-	ids := lists.Map(items, func(it *plan.Item) string { return s.names.Typed(it.ID) })
-	n := len(ids)
-	if n == 0 {
+func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+	covered := s.coveredByYes(p, g)
+	items := lists.Where(p.Items, func(it *plan.Item) bool {
+		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered[it.ID][need] })
+	})
+	if len(items) == 0 {
 		return nil
 	}
-	slices.Sort(ids)
-	ids = slices.Compact(ids)
-	question, all := fmt.Sprintf("Apply %s?", words.Count(n, "change")), "yes"
+	changes := words.Count(len(items), "change")
+	listed := app.ShortList(s.typedNames(items))
+	risky := func(it *plan.Item) bool {
+		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g[it.ID][need] && !covered[it.ID][need] })
+	}
+	question := fmt.Sprintf("Apply %s?", changes)
 	switch {
-	case grant == plan.GrantDelete:
-		question, all = fmt.Sprintf("Delete %s (%s)? This cannot be undone.", words.Count(n, "resource"), app.ShortList(ids)), ids[0]
 	case !slices.ContainsFunc(items, func(it *plan.Item) bool { return it.Action != action.Retain }):
-		question = fmt.Sprintf("Stop managing %s? This deletes nothing.", app.ShortList(ids))
-	case g.MissingFlags(p) != "":
-		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", words.Count(n, "change"), app.ShortList(ids))
+		question = fmt.Sprintf("Stop managing %s? This deletes nothing.", listed)
+	case p.Any(risky):
+		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", changes, listed)
 	}
-	if n > 1 && (s.plain || grant == plan.GrantDelete) { // typing the number shows that the user knows how many
-		all = strconv.Itoa(n)
+	all := "yes"
+	if len(items) > 1 && s.plain { // typing the number shows that the user knows how many
+		all = strconv.Itoa(len(items))
 	}
-	picked, err := s.confirmSome(ctx, question, all, ids)
+	picked, err := s.pickItems(ctx, question, all, items)
+	for _, it := range picked {
+		g.Give(it.ID, slices.Collect(maps.Keys(covered[it.ID]))...)
+	}
+	return err
+}
+
+func (s *session) askForDeletes(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+	items := g.Lacking(p, plan.GrantDelete)
+	if len(items) == 0 {
+		return nil
+	}
+	typed := s.typedNames(items)
+	question := fmt.Sprintf("Delete %s (%s)? This cannot be undone.", words.Count(len(items), "resource"), app.ShortList(typed))
+	all := typed[0]
+	if len(items) > 1 {
+		all = strconv.Itoa(len(items))
+	}
+	picked, err := s.pickItems(ctx, question, all, items)
+	for _, it := range picked {
+		g.Give(it.ID, plan.GrantDelete)
+	}
+	return err
+}
+
+// typedNames returns the names by which the user picks items, sorted.
+func (s *session) typedNames(items []*plan.Item) []string {
+	typed := lists.Map(items, func(it *plan.Item) string { return s.names.Typed(it.ID) })
+	slices.Sort(typed)
+	return slices.Compact(typed)
+}
+
+// pickItems asks a question that the user answers with all, or with some names.
+func (s *session) pickItems(ctx context.Context, question, all string, items []*plan.Item) ([]*plan.Item, error) {
+	picked, err := s.confirmSome(ctx, question, all, s.typedNames(items))
 	chosen := map[string]bool{}
 	for _, name := range picked {
 		chosen[name] = true
 	}
-	for _, it := range items {
-		if chosen[s.names.Typed(it.ID)] {
-			g.Give(it.ID, grant)
-		}
-	}
-	return err
+	return lists.Filter(items, func(it *plan.Item) bool { return chosen[s.names.Typed(it.ID)] }), err
 }
 
 func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {

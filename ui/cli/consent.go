@@ -18,9 +18,11 @@ import (
 
 // consent is what the flags allow. --yes covers creates, updates and safe recovery (S19); the rest has its own flags.
 type consent struct {
-	yes, force                                                 bool
+	yes, force, revisions, allOrNothing                        bool
 	allow                                                      string // the name that requireName needs
 	replaces, deletes, losses, probablyYours, decide, takeOver []string
+
+	standing deploy.Grants // what reclaim.yaml approves of the plan at hand, if the user says yes
 }
 
 // grants checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
@@ -34,6 +36,9 @@ func (c *consent) grants(p *plan.Plan) (deploy.Grants, error) {
 			switch {
 			case id == "*" && grant == plan.GrantDelete:
 				g.GiveAll(p, grant)
+			case isPattern(id) && grant == plan.GrantDelete: // see giveByKind
+			case isPattern(id):
+				return fmt.Errorf("%s %s: this takes the name of each resource, and no pattern", grant.Flag(), id)
 			case p.Item(id, 0) == nil:
 				return p.NoSuchItem(grant.Flag(), id)
 			default:
@@ -60,6 +65,7 @@ func (c *consent) giveReplacements(p *plan.Plan, g deploy.Grants) error {
 	replaces, err := idValues("--allow-replace", c.replaces)
 	for id, order := range replaces {
 		switch {
+		case isPattern(id): // see giveByKind
 		case p.Item(id, 0) == nil:
 			return p.NoSuchItem("--allow-replace", id)
 		case order == "":
@@ -99,7 +105,7 @@ func (s *session) dropSpentApprovals(ctx context.Context, p *plan.Plan) {
 	removed := sync.OnceValue(func() *names.Table { return s.app.RemovedNames(ctx, p.Stack) })
 	for _, ids := range []*[]string{&s.opt.deletes, &s.opt.losses, &s.opt.probablyYours} {
 		*ids = lists.Filter(*ids, func(id string) bool {
-			spent := id != "*" && present().Lookup(id) == nil && (s.app.Throwaway || removed().Lookup(id) != nil)
+			spent := !isPattern(id) && present().Lookup(id) == nil && (s.app.Throwaway || removed().Lookup(id) != nil)
 			if spent {
 				s.note("%v", p.NoSuchItem("skipping the approval of", id))
 			}
@@ -167,5 +173,5 @@ func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
 			}
 		}
 	}
-	return given, nil
+	return given, s.giveByKind(p, given)
 }

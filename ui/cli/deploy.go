@@ -19,7 +19,9 @@ var deployCommand = spec{
 --scope. Ctrl-C lets running calls finish; a second Ctrl-C stops at once.
 
 --yes allows creates, updates and safe recovery. Each delete, replacement,
-take-over and loss of data needs its own flag.
+take-over and loss of data needs its own flag. A pipeline adds --allow-revisions
+and --all-or-nothing once. Those, and approvals by pattern, can also stand in
+reclaim.yaml.
 
 A parameter comes from --parameters, else from $RECLAIM_PARAM_Name, else from
 reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
@@ -31,10 +33,11 @@ If the stack was last deployed from another file, --yes needs --stack too.` + ap
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
   reclaim deploy orders.yaml --allow-replace Table --allow-data-loss Table
+  reclaim deploy --allow-revisions --allow-delete 'Api/*' --all-or-nothing
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
   reclaim deploy orders.yaml --resume`,
-	flags: planFlags + deleteFlags + "allow-replace allow-probably-yours decide plan strict on-failure resume take-lock " +
-		"no-wait full-wait timeout",
+	flags: planFlags + deleteFlags + "allow-replace allow-revisions allow-probably-yours all-or-nothing decide plan strict " +
+		"on-failure resume take-lock no-wait full-wait timeout",
 	flagHelp: flagHelp{"decide": "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]"},
 	anyArgs:  true,
 	writes:   true,
@@ -43,6 +46,7 @@ If the stack was last deployed from another file, --yes needs --stack too.` + ap
 
 func (s *session) deploy(ctx context.Context) error {
 	o := &s.opt
+	s.app.Declare = o.throwaway
 	if err := oneOf("--on-failure", o.onFailure, "stop", "rollback"); err != nil {
 		return err
 	}
@@ -76,6 +80,9 @@ func (s *session) deployStack(ctx context.Context) error {
 	c, err := s.planDeploy(ctx)
 	if err == nil {
 		err = s.checkSameFile(c.Plan)
+	}
+	if err == nil && s.opt.plan != "" {
+		err = s.checkNotOvertaken(ctx, c.Plan)
 	}
 	if err != nil {
 		return err

@@ -21,18 +21,25 @@ needs no template. It reads each resource first, and leaves it alone if it is
 not the recorded one. Data is deleted only with --allow-data-loss ID.
 
 "destroy --throwaway NAME@ACCOUNT/REGION" stands for --yes, --scope and
---allow-delete '*'.
+--allow-delete '*'. If the stack's first deploy had --throwaway, it also covers
+the data of what the stack created. With * in NAME it destroys all such stacks.
 
 A stack that this store never deployed is removed together with its plans. If
 its last plan found that another store deployed it, the exit code is 4.` + appHelp,
-	flags:    deleteFlags + "allow-probably-yours only throwaway context ignore-protection full-wait timeout resume take-lock",
-	flagHelp: flagHelp{"resume": "take a dead run's lock, then destroy"},
-	anyArgs:  true,
-	writes:   true,
-	run:      (*session).destroy,
+	flags: deleteFlags + "allow-probably-yours all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
+	flagHelp: flagHelp{
+		"resume":    "take a dead run's lock, then destroy",
+		"throwaway": "destroy `STACK`, or all throwaway stacks that fit a pattern, without asking",
+	},
+	anyArgs: true,
+	writes:  true,
+	run:     (*session).destroy,
 }
 
 func (s *session) destroy(ctx context.Context) error {
+	if len(s.args) == 0 && strings.Contains(s.opt.throwaway, "*") {
+		return s.destroyThrowaways(ctx)
+	}
 	if len(s.args) == 0 && s.opt.throwaway != "" {
 		return s.destroyStack(ctx, s.opt.throwaway)
 	}
@@ -54,12 +61,42 @@ func (s *session) destroy(ctx context.Context) error {
 
 // destroyApp destroys the recorded ones among an app's stacks, last first.
 func (s *session) destroyApp(ctx context.Context, sel *selection) error {
-	if s.opt.throwaway != "" {
-		return errors.New("--throwaway names one stack, and takes no app")
+	if s.opt.throwaway != "" && !s.app.Throwaway {
+		return errors.New("--throwaway takes no app. Give it a pattern for the names of the stacks, such as 'pr-7-*'")
 	}
 	return s.changeApp(ctx, sel, func(todo *app.Selection) (*app.Rollout, error) {
 		return s.resuming(ctx, false, func() (*app.Rollout, error) { return s.app.PlanDestroyAll(ctx, todo) })
 	})
+}
+
+// approveThrowaway sets what --throwaway stands for.
+func (s *session) approveThrowaway() {
+	_, scope, _ := strings.Cut(s.opt.throwaway, "@")
+	s.app.Scope = cmp.Or(s.app.Scope, scope)
+	s.app.Throwaway = true
+	s.opt.yes = true
+}
+
+// destroyThrowaways destroys the stacks that fit a pattern and were declared throwaway.
+func (s *session) destroyThrowaways(ctx context.Context) error {
+	if len(s.opt.Only) > 0 {
+		return errors.New("--only needs one stack, and --throwaway has a pattern")
+	}
+	s.approveThrowaway()
+	selected, err := s.app.SelectThrowaway(ctx, s.opt.throwaway)
+	if err != nil {
+		return err
+	}
+	if len(selected.Members) == 0 {
+		s.printf("No throwaway stack that fits %s is left.", s.opt.throwaway)
+		s.rep.result = stacksJSON{Stacks: []replyJSON{}}
+		return nil
+	}
+	sel, err := s.shareFlags(ctx, selected)
+	if err != nil {
+		return err
+	}
+	return s.destroyApp(ctx, sel)
 }
 
 func (s *session) destroyStack(ctx context.Context, typed string) error {
@@ -74,9 +111,7 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 		if name != typed {
 			return fmt.Errorf("--throwaway names %s, not %s. Nothing was changed", name, typed)
 		}
-		_, scope, _ := strings.Cut(name, "@")
-		s.app.Scope, s.app.Throwaway = cmp.Or(s.app.Scope, scope), true
-		s.opt.yes, s.opt.deletes = true, []string{"*"}
+		s.approveThrowaway()
 	}
 	if err := s.resume(ctx, s.app.CheckUnlocked(ctx, id), false); err != nil {
 		return err

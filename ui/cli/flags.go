@@ -43,7 +43,7 @@ type options struct {
 // Flags that several commands share.
 const (
 	templateFlags = "stack parameters template-file "
-	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only ignore-cloudformation "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only ignore-cloudformation throwaway "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
 )
@@ -80,8 +80,9 @@ func (s *session) flagSet() *pflag.FlagSet {
 	// What is allowed.
 	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
 	f.StringVar(&s.app.Scope, "scope", "", "fail unless calls go to `ACCOUNT/REGION`; required without a terminal")
-	f.StringSliceVar(&o.deletes, "allow-delete", nil, "allow deleting `ID`, or '*' for all; does not cover data")
-	f.StringSliceVar(&o.replaces, "allow-replace", nil, "allow replacing `ID`; ID=delete-first also allows downtime")
+	f.StringSliceVar(&o.deletes, "allow-delete", nil, "allow deleting `ID`, or all that fit a type or a pattern with *; does not cover data")
+	f.StringSliceVar(&o.replaces, "allow-replace", nil, "allow replacing `ID`, a type or a pattern; ID=delete-first also allows downtime")
+	f.BoolVar(&o.revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
 	f.StringSliceVar(&o.losses, "allow-data-loss", nil, "allow losing the data of `ID`")
 	f.StringSliceVar(&o.probablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
@@ -89,7 +90,8 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
 	f.StringArrayVar(&o.moves, "move", nil, "keep a renamed resource: `OLD=NEW`, detected or none")
 	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
-	f.StringVar(&o.throwaway, "throwaway", "", "destroy `STACK` without asking; data must still be named")
+	f.StringVar(&o.throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
+	f.BoolVar(&o.allOrNothing, "all-or-nothing", false, "send nothing unless every change is approved and none is blocked")
 	f.BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
 	f.BoolVar(&s.app.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation has a stack of this name")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")

@@ -44,6 +44,7 @@ type planJSON struct {
 }
 
 func (s *session) plan(ctx context.Context) error {
+	s.app.Declare = s.opt.throwaway
 	if s.opt.markdown && s.json {
 		return errors.New("use --markdown or --json, not both")
 	}

@@ -72,6 +72,9 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 	if err := s.checkScopes(r); err != nil {
 		return nil, err
 	}
+	if err := s.checkAllPlanned(ctx, r); err != nil {
+		return nil, err
+	}
 	if err := s.app.CheckAssets(ctx, r); err != nil {
 		return nil, err
 	}
@@ -109,10 +112,12 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 // approveRollout shows all plans as one list and asks once. It is the last point before anything of an app is sent.
 func (s *session) approveRollout(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (map[*app.Step]*proposal, error) {
 	proposals := map[*app.Step]*proposal{}
+	standing := map[*app.Step]deploy.Grants{}
 	var parts plan.Bundle
 	for _, step := range r.Planned() {
 		err := s.withFlagsOf(sel, step.Member, func() (err error) {
 			proposals[step], err = s.propose(ctx, step.Change)
+			standing[step] = s.opt.standing
 			return err
 		})
 		if err != nil {
@@ -125,9 +130,13 @@ func (s *session) approveRollout(ctx context.Context, sel *selection, r *app.Rol
 		return proposals, nil
 	}
 	grants := deploy.Grants{}
+	s.opt.standing = deploy.Grants{}
 	for i, step := range r.Planned() {
 		for id, given := range proposals[step].grants {
 			grants[parts.Qualify(parts[i], id)] = given
+		}
+		for id, given := range standing[step] {
+			s.opt.standing[parts.Qualify(parts[i], id)] = given
 		}
 	}
 	s.previewRollout(ctx, r, proposals, reviewed)

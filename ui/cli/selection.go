@@ -81,6 +81,11 @@ func (s *session) selectApp(ctx context.Context, r app.SelectRequest) (*selectio
 	if err != nil {
 		return nil, err
 	}
+	return s.shareFlags(ctx, selected)
+}
+
+// shareFlags gives each selected stack the approvals that are meant for it.
+func (s *session) shareFlags(ctx context.Context, selected *app.Selection) (_ *selection, err error) {
 	byFlag := map[string]map[*app.Member][]string{}
 	given := s.opt.approvals()
 	for _, flag := range slices.Sorted(maps.Keys(given)) {

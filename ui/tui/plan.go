@@ -49,7 +49,7 @@ func (s *planScreen) tick() {
 				s.arrange()
 			}
 		})
-	wouldBeLost := func(it *plan.Item) bool { return (s.ticked[it] && !it.NeedsOnlyYes()) || s.mayReplace[it] }
+	wouldBeLost := func(it *plan.Item) bool { return (s.ticked[it] && !it.Routine()) || s.mayReplace[it] }
 	if s.refreshDue(r.due) && len(s.itemsWhere(wouldBeLost)) == 0 {
 		s.refresh()
 	}
@@ -154,7 +154,7 @@ func (s *planScreen) detail() (d widget.Detail) {
 	if wait := s.selection.Waits[it]; wait.For != "" {
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(dim(s.whyWaits(it, wait)))})
 	}
-	if it.NeedsOnlyYes() && !s.ticked[it] {
+	if it.Routine() && !s.ticked[it] {
 		why := pick(s.was[it] != "", "this is not the change that you ticked", "you left it out, or it changed after you ticked it")
 		d.Lead = append(widget.Text{line(warn("Not ticked: " + why + ". space ticks it."))}, d.Lead...)
 	}

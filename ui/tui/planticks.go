@@ -24,7 +24,7 @@ func needsOnly(it *plan.Item, grants ...plan.Grant) bool {
 }
 
 func plainDelete(it *plan.Item) bool {
-	return !it.NeedsOnlyYes() && needsOnly(it, plan.GrantChange, plan.GrantDelete)
+	return !it.Routine() && needsOnly(it, plan.GrantChange, plan.GrantDelete)
 }
 
 // needsName is true for lost data, for what may be a stranger's, and for any grant that is added later.
@@ -103,7 +103,7 @@ func (s *planScreen) tickAll() {
 		}
 		return items
 	}
-	deletes, harmless := inView(plainDelete), inView((*plan.Item).NeedsOnlyYes)
+	deletes, harmless := inView(plainDelete), inView((*plan.Item).Routine)
 	switch {
 	case len(deletes) > 0 && (plainDelete(s.item()) || s.plan.Verb != plan.VerbDeploy):
 		s.askDeletes(deletes, func() { s.setTicks(deletes, true) })
@@ -126,7 +126,7 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
 func (s *planScreen) saveTicks() {
-	p, unticked := s.plan, lists.Map(s.itemsWhere(func(it *plan.Item) bool { return it.NeedsOnlyYes() && !s.ticked[it] }), itemID)
+	p, unticked := s.plan, lists.Map(s.itemsWhere(func(it *plan.Item) bool { return it.Routine() && !s.ticked[it] }), itemID)
 	before, done := s.saved, make(chan struct{})
 	s.saved = done
 	var err error
@@ -156,7 +156,7 @@ func (s *planScreen) carryTicks(old *review) {
 		case !sameChange(before, it):
 			s.ticked[it], lost = false, append(lost, it)
 			s.was[it] = pick(before.CanRun(), old.outline.Entry(before).Change, "unchanged")
-		case old.ticked[before] && !it.NeedsOnlyYes():
+		case old.ticked[before] && !it.Routine():
 			lost = append(lost, it)
 		default:
 			s.ticked[it] = old.ticked[before]

@@ -85,7 +85,7 @@ func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.
 	for i := range p.Items {
 		it := &p.Items[i]
 		_, leftOut := slices.BinarySearch(unticked, it.ID)
-		r.ticked[it] = it.NeedsOnlyYes() && !leftOut
+		r.ticked[it] = it.Routine() && !leftOut
 		for _, id := range it.DependsOn {
 			if id != it.ID {
 				r.users[id] = append(r.users[id], it.ID)

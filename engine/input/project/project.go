@@ -29,11 +29,14 @@ const FileName = "reclaim.yaml"
 type File struct {
 	Path      string // absolute
 	Stacks    map[string]Stack
-	AppStacks map[string]Stack // entries without a template, which give a role to a stack of a CDK app
+	AppStacks map[string]Stack // entries without a template, which give a role or approvals to a stack of a CDK app
 	Store     string           // a URL, an absolute path, or ""
 	Transform bool             // macros may be expanded through CloudFormation
 	Moved     []string         // as --move takes them
+	// AllOrNothing forbids a deploy or destroy to run a part of its plan.
+	AllOrNothing bool
 
+	allow   Allow   // of every stack
 	ignores Ignores // of every stack
 	source  []byte
 }
@@ -48,6 +51,7 @@ type Stack struct {
 
 	scope   string // ACCOUNT/REGION[+ENDPOINT], "local", or "" for any
 	scopeAt template.Problem
+	allow   Allow
 	ignores Ignores
 }
 

@@ -59,7 +59,10 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		r.fail(doc, "", hint, "the file is empty")
 		return
 	}
-	r.members(doc.Content[0], "", []string{"stacks", "store", "transform", "ignore", "moved"}, func(section string, _, v *yaml.Node) {
+	sections := []string{"stacks", "store", "transform", "ignore", "moved", "allow", allOrNothingKey}
+	hasSettings := false
+	r.members(doc.Content[0], "", sections, func(section string, _, v *yaml.Node) {
+		hasSettings = hasSettings || section != "stacks"
 		switch section {
 		case "stacks":
 			r.members(v, section, nil, func(name string, key, v *yaml.Node) {
@@ -73,6 +76,10 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 			f.Store = r.store(v)
 		case "ignore":
 			f.ignores = r.ignores(v, section, true)
+		case "allow":
+			f.allow = r.allow(v, section)
+		case allOrNothingKey:
+			f.AllOrNothing = r.boolean(v, section)
 		case "moved":
 			f.Moved = r.moved(v)
 		case "transform":
@@ -81,7 +88,6 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 			}
 		}
 	})
-	hasSettings := f.Transform || f.Store != "" || len(f.ignores) > 0 || len(f.Moved) > 0
 	if len(r.problems) == 0 && len(f.Stacks)+len(f.AppStacks) == 0 && !hasSettings {
 		r.fail(doc.Content[0], "", hint, "it lists no stacks")
 	}
@@ -139,7 +145,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 		return out
 	}
-	r.members(n, where, []string{"template", "scope", "profile", "role", "parameters", "ignore"}, func(key string, _, v *yaml.Node) {
+	r.members(n, where, []string{"template", "scope", "profile", "role", "parameters", "ignore", "allow"}, func(key string, _, v *yaml.Node) {
 		switch in := where + "." + key; key {
 		case "template":
 			out.Template = r.text(v, in)
@@ -154,6 +160,8 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			out.Profile = r.text(v, in)
 		case "ignore":
 			out.ignores = r.ignores(v, in, false)
+		case "allow":
+			out.allow = r.allow(v, in)
 		case "role":
 			out.Role = v.Value
 			if !IsRole(out.Role) {
@@ -163,7 +171,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
 		}
 	})
-	ofCDKApp := out.Role != "" && len(out.Parameters) == 0
+	ofCDKApp := (out.Role != "" || !out.allow.isZero()) && len(out.Parameters) == 0
 	if out.Template != "" {
 		out.Template = r.absolute(out.Template)
 	} else if n.Kind == yaml.MappingNode && !ofCDKApp {

@@ -8,6 +8,11 @@ import (
 // Mention is how a text names a resource of the stack.
 func Mention(id string) string { return "${" + id + "}" }
 
+// Awaited is the text for a value from outside the stack that is not known yet.
+func Awaited(source string) string { return awaitedMark + source + "›" }
+
+const awaitedMark = "‹"
+
 // mention does not match a policy variable, such as ${aws:username} or ${*}.
 var mention = regexp.MustCompile(`\$\{[^${}:*?\s]+\}`)
 

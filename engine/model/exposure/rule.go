@@ -104,7 +104,9 @@ const secret = "(secret)"
 var hashedSecret = regexp.MustCompile(`\(secret [^)]*\)`)
 
 // hidden reports whether a text stands for a value that cannot be seen.
-func hidden(text string) bool { return hashedSecret.MatchString(text) || mention.MatchString(text) }
+func hidden(text string) bool {
+	return hashedSecret.MatchString(text) || mention.MatchString(text) || strings.Contains(text, awaitedMark)
+}
 
 func withoutHashes(c Change) Change {
 	strip := func(text string) string { return hashedSecret.ReplaceAllString(text, secret) }

@@ -23,6 +23,10 @@ import (
 // TestScripts runs testdata/scripts. rebuild.txtar tests S59.
 func TestScripts(t *testing.T) {
 	t.Parallel()
+	releases, err := filepath.Abs("../../../testdata/library/out")
+	if err != nil {
+		t.Fatal(err)
+	}
 	testscript.Run(t, testscript.Params{
 		Dir:                 "../../../testdata/scripts",
 		RequireExplicitExec: true,
@@ -31,6 +35,7 @@ func TestScripts(t *testing.T) {
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
 			env.Setenv("MACHINE", store.MachineID())
+			env.Setenv("LIBRARY", releases)
 			env.Defer(takeTurn())
 			cloud, err := startCloud("sim-script")
 			if err == nil {

@@ -38,6 +38,7 @@ func (c Class) Title() string {
 }
 
 // ClassOf returns the class of an item. One that needs an approval of its own goes by that approval, whatever else it does.
+// A superseded revision is as ordinary as an update.
 func ClassOf(it *plan.Item) Class { return classOf(it, rowChanges(it)) }
 
 func classOf(it *plan.Item, changes []Change) Class {
@@ -48,10 +49,18 @@ func classOf(it *plan.Item, changes []Change) Class {
 		return Blocked
 	case slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
+	case it.Superseded && it.Routine():
+		return routineClass(it, changes)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
 	case !it.NeedsOnlyYes():
 		return TakesOver
+	}
+	return routineClass(it, changes)
+}
+
+func routineClass(it *plan.Item, changes []Change) Class {
+	switch {
 	case it.OpensAccess():
 		return OpensAccess
 	case it.Why.Has(words.DeletedOutside) || slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):

@@ -1,0 +1,131 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// declares reports whether the user declares a stack throwaway.
+func (a *App) declares(stack record.StackID) bool {
+	pattern, _, _ := strings.Cut(a.Declare, "@") // as destroy takes it
+	return a.Declare != "" && names.Glob(pattern)(stack.Name)
+}
+
+func (a *App) addThrowawayOptions(o *planner.Options, stack record.StackID) {
+	if a.declares(stack) {
+		o.Throwaway = true
+	} else if a.Declare != "" {
+		o.Notes = append(o.Notes, words.ThrowawayMisses.With(a.Declare, stack.Name).String())
+	}
+}
+
+// checkDeclared refuses a declaration that comes after the review of a saved plan.
+func (a *App) checkDeclared(p *plan.Plan) error {
+	if a.declares(p.Stack) && !p.Basis.Throwaway {
+		return fmt.Errorf("--throwaway cannot change a saved plan. Next: %s", a.Line(append(a.planArgs(p), a.declareArgs()...)...))
+	}
+	return nil
+}
+
+// declareArgs repeat the declaration in a suggested command, since no later deploy could make up for it.
+func (a *App) declareArgs() []string { return command.Optional("--throwaway", a.Declare) }
+
+// declaredArgs is declareArgs for a command that makes a plan again.
+func declaredArgs(p *plan.Plan) []string {
+	if !p.Basis.Throwaway {
+		return nil
+	}
+	return []string{"--throwaway", p.Stack.Name}
+}
+
+// SelectThrowaway selects the stacks that were declared throwaway and fit NAME[@ACCOUNT/REGION,…], where NAME is a pattern.
+// The selection has no members if all that fit are destroyed already, or were not declared.
+func (a *App) SelectThrowaway(ctx context.Context, typed string) (*Selection, error) {
+	ids, err := a.StackIDs(ctx)
+	if err != nil {
+		return nil, err
+	}
+	pattern, scopes, _ := strings.Cut(typed, "@")
+	fits := names.Glob(pattern)
+	ids = lists.Filter(ids, func(id record.StackID) bool { return fits(id.Name) && inScopes(id, cmp.Or(scopes, a.Scope)) })
+	if len(ids) == 0 {
+		return nil, fmt.Errorf("no stack in the store fits %s. Next: %s", typed, a.Line("status"))
+	}
+	var declared []record.StackID
+	for _, id := range ids {
+		found, err := a.Records(ctx, id)
+		switch {
+		case err != nil:
+			return nil, err
+		case state.New(found.Records, nil).Throwaway():
+			declared = append(declared, id)
+		case len(found.Records) > 0:
+			a.notify("%s was not declared throwaway, or has nothing left that was, so it stays", id.Name)
+		}
+	}
+	ordered, err := a.exportersFirst(ctx, declared)
+	return &Selection{Members: recordedMembers(ordered), args: []string{"--throwaway", typed}}, err
+}
+
+// inScopes reports whether a stack is in one of a list of scopes. The empty list has all.
+func inScopes(id record.StackID, scopes string) bool {
+	return scopes == "" || slices.ContainsFunc(strings.Split(scopes, ","), func(typed string) bool { return project.ScopeMatches(typed, id.Scope) })
+}
+
+// exportersFirst orders stacks by what their deploys have imported.
+func (a *App) exportersFirst(ctx context.Context, ids []record.StackID) ([]record.StackID, error) {
+	imports := map[record.StackID][]string{}
+	for _, id := range ids {
+		runs, err := a.runs(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		for _, answer := range record.Used(runs) {
+			imports[id] = append(imports[id], answer.From)
+		}
+	}
+	var ordered []record.StackID
+	seen := map[record.StackID]bool{}
+	var add func(record.StackID)
+	add = func(id record.StackID) {
+		if seen[id] {
+			return
+		}
+		seen[id] = true
+		for _, other := range ids {
+			if slices.Contains(imports[id], other.Name) {
+				add(other)
+			}
+		}
+		ordered = append(ordered, id)
+	}
+	for _, id := range ids {
+		add(id)
+	}
+	return ordered, nil
+}
+
+// recordedMembers are stacks that no app names. Namesakes in several regions go by their whole IDs.
+func recordedMembers(ids []record.StackID) []*Member {
+	return lists.Map(ids, func(id record.StackID) *Member {
+		m := &Member{Path: id.Name, Name: id.Name, id: id, template: func() *template.Template { return nil }}
+		if slices.ContainsFunc(ids, func(other record.StackID) bool { return other != id && other.Name == id.Name }) {
+			m.Path = id.String()
+		}
+		return m
+	})
+}

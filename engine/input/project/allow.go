@@ -1,0 +1,86 @@
+package project
+
+import (
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/input/template"
+)
+
+// Allow has the standing approvals under allow:.
+type Allow struct {
+	Revisions         bool
+	Deletes, Replaces []Pattern
+}
+
+func (a Allow) isZero() bool { return !a.Revisions && len(a.Deletes)+len(a.Replaces) == 0 }
+
+// Pattern is one entry of a list under allow:.
+type Pattern struct {
+	Text string
+	At   template.Problem // its position
+}
+
+// Allowed returns the standing approvals of a stack: those at the top of the file, and its own.
+func (f File) Allowed(stack string) Allow {
+	own := f.Entry(stack).allow
+	return Allow{
+		Revisions: f.allow.Revisions || own.Revisions,
+		Deletes:   slices.Concat(f.allow.Deletes, own.Deletes),
+		Replaces:  slices.Concat(f.allow.Replaces, own.Replaces),
+	}
+}
+
+func (r *reader) allow(n *yaml.Node, where string) Allow {
+	var allow Allow
+	r.members(n, where, []string{"revisions", "delete", "replace", "data-loss"}, func(name string, key, v *yaml.Node) {
+		switch in := where + "." + name; name {
+		case "revisions":
+			allow.Revisions = r.boolean(v, in)
+		case "delete":
+			allow.Deletes = r.patterns(v, in)
+		case "replace":
+			allow.Replaces = r.patterns(v, in)
+		case "data-loss":
+			r.fail(key, where, "Give --allow-data-loss NAME to the one deploy that needs it", "a loss of data cannot be approved in advance")
+		}
+	})
+	return allow
+}
+
+// patterns reads one pattern or a list of them.
+func (r *reader) patterns(n *yaml.Node, where string) []Pattern {
+	nodes := []*yaml.Node{n}
+	if n.Kind == yaml.SequenceNode {
+		nodes = n.Content
+	}
+	var patterns []Pattern
+	for _, node := range nodes {
+		if node.Kind != yaml.ScalarNode || node.Tag == "!!null" || strings.TrimSpace(node.Value) == "" {
+			r.fail(node, where, "Write a type or a path, such as AWS::Lambda::Permission or Api/*", "expected a pattern, found %s", describe(node))
+			continue
+		}
+		patterns = append(patterns, Pattern{node.Value, r.place(node, where)})
+	}
+	return patterns
+}
+
+func (r *reader) boolean(n *yaml.Node, where string) bool {
+	if n.Tag != "!!bool" {
+		r.fail(n, where, "Write true or false", "found %s", describe(n))
+	}
+	return strings.EqualFold(n.Value, "true")
+}
+
+const allOrNothingKey = "all-or-nothing"
+
+// FindAllOrNothing is like Find for File.AllOrNothing. A broken file that cannot have the setting is no error: a typo must not stop a destroy.
+func FindAllOrNothing(dir string) (bool, error) {
+	f, err := Find(dir)
+	if f.Path != "" && len(f.source) <= maxBytes && !strings.Contains(string(template.AsUTF8(f.source)), allOrNothingKey) {
+		return false, nil
+	}
+	return f.AllOrNothing, err
+}
