@@ -202,7 +202,7 @@ func TestLineModeShowsEveryPage(t *testing.T) {
 		typed []string
 		says  []string
 	}{
-		"the plan, one resource of it": {[]string{"1", "1", "2", "Page", "b"}, []string{"create", "Std::FS::File", "Logical ID: "}},
+		"the plan, one resource of it": {[]string{"1", "1", "2", "Page", "b"}, []string{"create", "Std::FS::File", "Name or logical ID: "}},
 		"no such resource":             {[]string{"1", "1", "2", "Pages", "b"}, []string{"Pages"}},
 		"recover":                      {[]string{"1", "2"}, []string{"lock: none"}},
 		"orphans":                      {[]string{"1", "3"}, []string{"No orphans"}},
