@@ -98,7 +98,7 @@ var rules = map[string][]string{
 	"engine/enginetest/network":       nil,
 	"engine/enginetest/stacks":        {"..."},
 	"engine/enginetest/rig":           {"..."},
-	"engine/enginetest/moves":         nil,
+	"engine/enginetest/values":        nil,
 	"engine/enginetest/library":       {"..."},
 	"engine/enginetest/releases":      nil,
 	"engine/enginetest/usedaccount":   nil,

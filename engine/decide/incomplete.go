@@ -34,7 +34,7 @@ func (s Subject) missingTags(obs *resource.Observation) resource.Tags {
 	r := s.Record
 	halfMade := r != nil && r.Incomplete != "" && r.Intent != nil && obs.Owner[resource.TagNonce] != r.Intent.Nonce
 	switch {
-	case !halfMade && !s.justMoved(), !s.canRetag(obs):
+	case !halfMade && !s.tagsOutdated(obs), !s.canRetag(obs):
 		return nil
 	case halfMade:
 		return recovery.Marks(s.stores[0], s.Stack, s.ID, r.Intent.Nonce)

@@ -2,6 +2,7 @@ package decide
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -10,6 +11,17 @@ import (
 
 // justMoved reports whether the record has moved, and no update has finished since. Its object then has the former address in its tags.
 func (s Subject) justMoved() bool { return s.Record != nil && s.Record.TagsBehind }
+
+// tagsOutdated reports whether a moved object needs its new tags: for the first time, or because that write was lost.
+func (s Subject) tagsOutdated(obs *resource.Observation) bool {
+	if s.Record == nil || len(s.Record.MovedFrom) == 0 || obs == nil {
+		return false
+	}
+	stack, _, _ := strings.Cut(obs.Owner[resource.TagStack], "@")
+	tagged := record.Address{Stack: stack, ID: obs.Owner[resource.TagResource]}
+	lost := tagged != s.Record.Address() && s.Record.WasAt(tagged) && !s.inWindow()
+	return s.justMoved() || lost
+}
 
 // whereFrom says that the resource has moved.
 func (s Subject) whereFrom() words.Fact {

@@ -69,13 +69,14 @@ func blockedEdits(fields []diff.Field) (paths []string) {
 func (s Subject) chooseAction(it *plan.Item, calls []string) {
 	n, unknown := count(it.Fields, diff.Differs)+count(it.Fields, diff.Changed)+count(it.Fields, diff.Removed), count(it.Fields, diff.Unknown)
 	var changes words.Facts
-	if n > 0 || (unknown == 0 && !s.justMoved()) {
+	moved := s.tagsOutdated(s.Look.Obs)
+	if n > 0 || (unknown == 0 && !moved) {
 		changes = append(changes, words.ChangesSettings.With(words.Plural(n, "setting", "settings")))
 	}
 	if unknown > 0 {
 		changes = append(changes, words.KnownLater.With(words.Plural(unknown, "setting", "settings")))
 	}
-	if s.justMoved() {
+	if moved {
 		changes = append(changes, s.whereFrom())
 	}
 	recordOnly := s.recordOnly(it)
@@ -86,9 +87,9 @@ func (s Subject) chooseAction(it *plan.Item, calls []string) {
 		}
 	case len(calls) > 0 || unknown > 0:
 		it.Act(action.Update, plan.GrantChange, changes...)
-		if moved := s.changedByOthers(); len(moved) > 0 {
+		if changed := s.changedByOthers(); len(changed) > 0 {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
-			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(moved)))
+			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(changed)))
 		}
 	case s.justMoved():
 		it.Act(action.Update, plan.GrantChange, s.whereFrom())

@@ -3,6 +3,7 @@ package move_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -156,6 +157,23 @@ func TestTagsFollowAfterAFailedDeploy(t *testing.T) {
 		if tags := w.cloud.State().Roles[0].Tags; tags[resource.TagResource] != "Worker" {
 			w.Errorf("its tags are %v", tags)
 		}
+	})
+}
+
+// S67
+func TestTagsThatWereLostAreSentAgain(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", role("Role"))
+		w.deploy("api")
+		w.write("api", role("Worker"))
+		w.deploy("api", "detected")
+		w.must(w.cloud.Do(awssim.Action{Op: "TagRole", Params: map[string]any{"RoleName": w.record("api", "Worker").Physical},
+			Tags: map[string]string{resource.TagResource: "Role"}}))
+		time.Sleep(time.Hour)
+		if it := w.plan("api").Plan.Item("Worker", 0); it.Action != action.Update || !it.Why.Has(words.MovedHere) {
+			w.Errorf("the plan says %s: %s", it.Action, it.Detail)
+		}
+		w.deploy("api")
 	})
 }
 

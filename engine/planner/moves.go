@@ -103,8 +103,13 @@ func (m *maker) noteMoves(p *plan.Plan) {
 	}
 	for i := range p.Items {
 		it := &p.Items[i]
-		if r := m.state.Current(it.ID); r != nil && r.TagsBehind && !it.Removal {
-			it.MovedFrom = r.LastAddress()
+		r := m.state.Current(it.ID)
+		if r == nil || !r.TagsBehind || it.Removal {
+			continue
+		}
+		it.MovedFrom = r.LastAddress()
+		if it.Action == action.Replace {
+			it.Also(words.MovedAndReplaced.With(it.MovedFrom.In(m.stack.Name)))
 		}
 	}
 }

@@ -3,6 +3,7 @@ package words
 // Resources that get another logical ID or another stack.
 var (
 	MovedHere        = defineRow("move.moved", "was %1", "It was %1, and is kept. Its record moves, and its tags follow.")
+	MovedAndReplaced = define("move.moved-and-replaced", "It was %1, and the move alone would have kept it.")
 	MaybeRenamedTo   = defineRow("move.maybe-to", "renamed to %1?", "%1 has the same type and settings. To keep this one as %1, deploy with %2")
 	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 has the same type and settings. To keep that one, deploy with %2")
 	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")

@@ -12,6 +12,9 @@
 // are set, changed or dropped, resources are added, referred to, removed or renamed, exports come and go, or an earlier template
 // comes back. The catalog has the types and their values. To cover another type, add it there.
 //
+// In half of the steps the user keeps what was renamed, with --move. Now and then all resources move to another stack, in a deploy
+// that is killed. One story in eight has a team store.
+//
 // A third of the deploys meet a mishap: a kill, a refused or unanswered call, a write that is ignored, reads that lag, an approval that
 // is not given, or a stranger's change. The user then recovers, and either repeats the command or goes on to the next edit.
 //

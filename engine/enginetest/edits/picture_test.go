@@ -41,7 +41,8 @@ func objectsOf(state awssim.State, records []record.Record) []object {
 		o := &objects[i]
 		o.owner = taggedOwner(o.fields)
 		for _, r := range records {
-			if (o.owner == "" || o.owner == r.ID) && o.isAt(r.Physical) {
+			formerID := slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return r.TagsBehind && d.From.ID == o.owner })
+			if (o.owner == "" || o.owner == r.ID || formerID) && o.isAt(r.Physical) {
 				o.owner = r.ID
 				o.recorded = true
 			}

@@ -48,14 +48,26 @@ func play(t *testing.T, s story) (failed *failure, log string) {
 }
 
 func (pl *player) play(s story) {
+	if s[0].team {
+		pl.useTeamStore()
+	}
 	for i, step := range s {
 		pl.note("step %d", i+1)
+		if step.changesStack {
+			pl.changeStack(step.mishap)
+			continue
+		}
+		moved := func() {}
+		if step.moves {
+			moved = pl.askForMoves(step.template)
+		}
 		meddled := pl.meddle(step.mishap)
 		grants := pl.deploy(step.template, step.mishap, nil, meddled)
 		if step.repeated {
 			pl.note("step %d again", i+1)
 			pl.deploy(step.template, mishap{}, grants, nil)
 		}
+		moved()
 	}
 	pl.note("destroy")
 	pl.deploy(nil, mishap{}, nil, nil)
@@ -168,7 +180,7 @@ func (pl *player) checkDeployed(t template, before []object) {
 	pl.checkNextPlanIsEmpty(p, t)
 	pl.checkNoDrift(p)
 
-	got := pictureOf(objects, must(p.Outputs(p.ctx, pl.stack)).Run.Outputs, t).whole()
+	got := pictureOf(objects, pl.outputs(p), t).whole()
 	want := freshPicture(t).whole()
 	if !slices.Equal(got, want) {
 		fail("the cloud differs from a fresh deploy", "only after the edits:\n%sonly in the fresh deploy:\n%s",
@@ -194,7 +206,7 @@ func freshPicture(t template) picture {
 		fail("a fresh deploy failed", "%s", w.log.String())
 	}
 	time.Sleep(rest)
-	fresh := pictureOf(w.objects(p), must(p.Outputs(p.ctx, w.stack)).Run.Outputs, t)
+	fresh := pictureOf(w.objects(p), w.outputs(p), t)
 	freshPictures.Store(t.String(), fresh)
 	return fresh
 }

@@ -34,7 +34,8 @@ func (pl *player) checkRetained(before, after []object, t template) {
 		if len(known) == 0 || len(known[0].uses(immutable)) > 0 {
 			continue
 		}
-		retained := known[0].policies == retainAlways || (known[0].policies == retainOnDelete && t.find(o.owner) == nil && len(pl.tried) <= 2)
+		removed := t.find(o.owner) == nil && !pl.asksToMove(o.owner)
+		retained := known[0].policies == retainAlways || (known[0].policies == retainOnDelete && removed && len(pl.tried) <= 2)
 		if retained && !o.isAmong(after) {
 			fail("a retained object was deleted", "%s of %s", o.id, o.owner)
 		}

@@ -33,7 +33,7 @@ func shrink(t *testing.T, s story, failed failure) story {
 }
 
 func (s story) valid() bool {
-	return len(s) > 0 && !slices.ContainsFunc(s, func(step step) bool { return !step.template.valid() })
+	return len(s) > 0 && !s[0].changesStack && !slices.ContainsFunc(s, func(step step) bool { return !step.template.valid() })
 }
 
 func fewerSteps(s story) iter.Seq[story] {
@@ -50,7 +50,9 @@ func fewerMishaps(s story) iter.Seq[story] {
 	return func(yield func(story) bool) {
 		for i := range s {
 			simpler := slices.Clone(s)
-			simpler[i] = step{template: s[i].template}
+			simpler[i].mishap = mishap{}
+			simpler[i].repeated = false
+			simpler[i].team = false
 			if !yield(simpler) {
 				return
 			}
@@ -107,7 +109,7 @@ func fewerSettings(s story) iter.Seq[story] {
 			}
 			for _, change := range changes {
 				simpler := s.edited(func(t template) template {
-					if r := t.find(first.id); r != nil {
+					if r := t.numbered(first.number); r != nil {
 						change(r)
 					}
 					return t

@@ -19,6 +19,12 @@ type step struct {
 	mishap   mishap
 	// repeated makes the user deploy again after a mishap. Otherwise the next step starts from what the mishap left.
 	repeated bool
+	// moves makes the user ask to keep what has another logical ID now.
+	moves bool
+	// changesStack makes this step move the resources of the step before to another stack, and deploy nothing else.
+	changesStack bool
+	// team, in the first step, gives the story a team store.
+	team bool
 }
 
 // String shows the first template whole, and then each edit.
@@ -31,6 +37,15 @@ func (s story) String() string {
 		}
 		if step.repeated {
 			out.WriteString(", and the deploy is repeated")
+		}
+		if step.moves {
+			out.WriteString(", with --move")
+		}
+		if step.changesStack {
+			out.WriteString(", moving to the other stack")
+		}
+		if step.team {
+			out.WriteString(", in a team store")
 		}
 		text := step.template.String()
 		if i > 0 {
@@ -61,14 +76,17 @@ func (about subject) drawStory(t *rapid.T) story {
 	for range rapid.IntRange(1, 3).Draw(t, "resources") {
 		a.addAny()
 	}
-	s := story{{template: a.template}}
+	s := story{{template: a.template, team: a.oneIn(8)}}
 	for range rapid.IntRange(2, 5).Draw(t, "steps") {
+		if a.oneIn(12) {
+			s = append(s, step{template: a.template, changesStack: true, mishap: drawMishap(t, []mishapKind{killed})})
+		}
 		a.earlier = append(a.earlier, a.template)
 		a.template = a.template.clone()
 		for range rapid.IntRange(1, 3).Draw(t, "edits") {
 			a.edit()
 		}
-		next := step{template: a.template}
+		next := step{template: a.template, moves: a.oneIn(2)}
 		if a.oneIn(3) {
 			next.mishap = drawMishap(t, about.mishaps)
 			next.repeated = a.oneIn(2)
@@ -103,7 +121,7 @@ func upTo(n int) []int {
 
 func (a *author) edit() {
 	pick(a.t, []func(){
-		a.change, a.change, a.change, a.replace, a.replace, a.drop, a.addAny, a.remove, a.rename, a.export, a.goBack,
+		a.change, a.change, a.change, a.replace, a.replace, a.drop, a.addAny, a.remove, a.rename, a.rename, a.export, a.goBack,
 	})()
 }
 

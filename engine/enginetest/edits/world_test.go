@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -25,7 +26,14 @@ type world struct {
 	cloud   *awssim.Server
 	handler *handler
 	stack   record.StackID // known from the first plan on
+	name    string         // of that stack
 	log     strings.Builder
+
+	team      bool // the store is a team's
+	processes int  // how many have started
+
+	moves      []string // the values of --move for the next plans
+	otherStack otherStack
 }
 
 // rest is longer than every delay of the cloud.
@@ -34,6 +42,7 @@ const rest = time.Hour
 func newWorld() *world {
 	w := &world{
 		dir:     must(os.MkdirTemp("", "edits-")),
+		name:    firstStack,
 		cloud:   must(awssim.New(awssim.Config{ID: "sim-edits"})),
 		handler: &handler{things: map[string]object{}},
 	}
@@ -43,7 +52,20 @@ func newWorld() *world {
 
 func (w *world) close() { check(errors.Join(w.cloud.Close(), os.RemoveAll(w.dir))) }
 
-func (w *world) start() *process { return start(w.dir, w.cloud) }
+func (w *world) start() *process {
+	w.processes++
+	p := start(w.dir, w.cloud)
+	if w.team {
+		p.joinTeam(w.teamPlace())
+	}
+	return p
+}
+
+func (w *world) write(name, text string) (path string) {
+	path = filepath.Join(w.dir, name)
+	check(os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
 
 func (w *world) note(format string, args ...any) { fmt.Fprintf(&w.log, format+"\n", args...) }
 
@@ -52,15 +74,13 @@ func (w *world) plan(p *process, t template) *app.Change {
 	if t == nil {
 		return must(p.PlanDestroy(p.ctx, w.stack))
 	}
-	change := must(w.planText(p, "shop", t.String()))
+	change := must(w.planText(p, w.name, t.String(), w.moves...))
 	w.stack = change.Plan.Stack
 	return change
 }
 
-func (w *world) planText(p *process, stack, text string) (*app.Change, error) {
-	file := filepath.Join(w.dir, stack+".yaml")
-	check(os.WriteFile(file, []byte(text), 0o600))
-	return p.Plan(p.ctx, app.PlanRequest{Target: file})
+func (w *world) planText(p *process, stack, text string, moves ...string) (*app.Change, error) {
+	return p.Plan(p.ctx, app.PlanRequest{Target: w.write(stack+".yaml", text), Moves: moves})
 }
 
 // apply runs a plan, and notes the changing calls and the result.
@@ -77,15 +97,15 @@ func (w *world) apply(p *process, change *app.Change, request app.ApplyRequest) 
 	return result
 }
 
-// recover does what a user does after a run that stopped: take the lock, keep what is certain, and retry a create that left nothing.
-func (w *world) recover() app.Result {
+// recoverStack does what a user does after a run that stopped: take the lock, keep what is certain, and retry a create that left nothing.
+func (w *world) recoverStack(stack record.StackID) app.Result {
 	p := w.start()
 	defer p.end()
-	status := must(p.Status(p.ctx, w.stack))
-	if status.Lock == nil && len(status.Uncertain) == 0 {
+	status := must(p.Status(p.ctx, stack))
+	if status.Lock == nil && len(status.Uncertain)+len(status.Moving) == 0 {
 		return app.Result{}
 	}
-	request := deploy.RecoverRequest{Stack: w.stack, Auto: true}
+	request := deploy.RecoverRequest{Stack: stack, Auto: true}
 	if status.Lock != nil {
 		request.TakeLock = status.Lock.Execution
 	}
@@ -98,14 +118,14 @@ func (w *world) recover() app.Result {
 		})
 	}
 	if slices.ContainsFunc(result.Items, func(item deploy.ItemResult) bool { return lacksSecret(item.ID) }) {
-		w.decide(p, deploy.RecoverRequest{Stack: w.stack}, action.Abandon, lacksSecret)
+		w.decide(p, deploy.RecoverRequest{Stack: stack}, action.Abandon, lacksSecret)
 	}
 	return result
 }
 
 // decide runs a recovery with one choice for the chosen resources whose creates stay uncertain.
 func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.Kind, chosen func(id string) bool) app.Result {
-	for _, finding := range must(p.Findings(p.ctx, w.stack, true)) {
+	for _, finding := range must(p.Findings(p.ctx, request.Stack, true)) {
 		w.note("  finding: %s: %s", finding.ID, finding.Summary)
 		for _, option := range finding.Offered {
 			if finding.Verdict == verdict.Uncertain && option.Choice == choice && chosen(finding.ID) {
@@ -123,6 +143,14 @@ func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.
 
 func (w *world) objects(p *process) []object {
 	return append(objectsOf(w.cloud.State(), must(p.Records(p.ctx, w.stack)).Records), w.handler.objects()...)
+}
+
+// outputs is nil for a stack whose first deploy was killed after its last change, if no later one had anything to store.
+func (w *world) outputs(p *process) []record.Output {
+	if plan.LastWithOutputs(must(p.History(p.ctx, w.stack)).Runs) == nil {
+		return nil
+	}
+	return must(p.Outputs(p.ctx, w.stack)).Run.Outputs
 }
 
 func (w *world) notePlan(change *app.Change) {
