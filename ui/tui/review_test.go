@@ -18,7 +18,7 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
 			"Catalog all rows lost", "false → true", "Waitlist all items lost", "CatalogFirewall + in tcp 5432 from EVERYONE", "+ dynamodb:*",
-			"Search/Task replaced", "604800")
+			"Search/Task replaced: image 2.7.0 → 2.8.0", "Overdue Grace.Seconds 259200 → 604800")
 	})
 }
 

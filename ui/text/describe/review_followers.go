@@ -70,7 +70,7 @@ func mayBeFolded(e *Entry) bool {
 	return e.Class == Ordinary || e.Class == OpensAccess
 }
 
-// whatFollows counts followers by type, with the settings that the cause reaches: "4 functions get env DB_HOST, 1 new table".
+// whatFollows counts followers by type, with the settings that the cause reaches: "4 functions (env DB_HOST), 1 new table".
 func (r *Review) whatFollows(followers []*Entry, isCause func(id string) bool) string {
 	type effect struct {
 		typ, settings string
@@ -81,7 +81,11 @@ func (r *Review) whatFollows(followers []*Entry, isCause func(id string) bool) s
 		it := e.Items[0]
 		reached := lists.Filter(e.changes, func(c Change) bool { return slices.ContainsFunc(c.Field.Follows, inPlan) })
 		labels := slices.Compact(lists.Map(reached, func(c Change) string { return c.Label }))
-		return effect{it.Type, words.Some(labels, 1), it.Intended() == action.Create}
+		settings := strings.Join(labels, "")
+		if len(labels) > 1 {
+			settings = words.Count(len(labels), "setting")
+		}
+		return effect{it.Type, settings, it.Intended() == action.Create}
 	}
 	groups := lists.GroupBy(followers, effectOf)
 	slices.SortStableFunc(groups, func(a, b []*Entry) int { return cmp.Compare(len(b), len(a)) })
