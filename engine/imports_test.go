@@ -86,7 +86,7 @@ var rules = map[string][]string{
 	"store/s3test":    {"engine/enginetest/testtool"},
 	"store/storetest": {"engine/model/record", "engine/model/resource", "engine/model/value"},
 
-	"ui/text/delta": {"engine/model/value"},
+	"ui/text/delta": {"engine/model/value", "engine/support/lists"},
 	"ui/cli/...":    {"engine/...", "ui/..."},
 	"ui/text/...":   {"engine/...", "ui/text/..."},
 	"ui/tui/...":    {"engine/...", "ui/text/...", "ui/tui/..."},
@@ -122,7 +122,7 @@ var others = map[string][]string{
 	"go.etcd.io/bbolt/...":   {"store/..."},
 	"github.com/spf13/...":   {"ui/cli/..."},
 	"charm.land/...":         {"ui/..."},
-	"go.yaml.in/yaml/v3/...": {"engine/input/cfn", "engine/input/template", "engine/input/project", "engine/enginetest/stacks"},
+	"go.yaml.in/yaml/v3/...": {"engine/input/cfn", "engine/input/template", "engine/input/project", "engine/enginetest/stacks", "ui/text/delta"},
 	"charm.land/bubbles/...": {"ui/tui/..."},
 }
 
