@@ -21,11 +21,11 @@ var public = map[string][]exposure.Rule{
 	"AWS::S3::AccessPoint":            {publicAccessBlock},
 	"AWS::S3::MultiRegionAccessPoint": {publicAccessBlock},
 
-	"AWS::Lambda::Url":                {signIn("sign-in for the URL", "AuthType", "")},
-	"AWS::ApiGateway::Method":         {signIn("authorisation", "AuthorizationType", "HttpMethod")},
-	"AWS::ApiGatewayV2::Route":        {signIn("authorisation", "AuthorizationType", "RouteKey")},
-	"AWS::VpcLattice::Service":        {signIn("authorisation", "AuthType", "")},
-	"AWS::VpcLattice::ServiceNetwork": {signIn("authorisation", "AuthType", "")},
+	"AWS::Lambda::Url":                {signIn("sign-in for the URL", "AuthType")},
+	"AWS::ApiGateway::Method":         {authorisation("HttpMethod", isPreflight)},
+	"AWS::ApiGatewayV2::Route":        {authorisation("RouteKey", isPreflightOrMessage)},
+	"AWS::VpcLattice::Service":        {signIn("authorisation", "AuthType")},
+	"AWS::VpcLattice::ServiceNetwork": {signIn("authorisation", "AuthType")},
 	"AWS::AppSync::GraphQLApi": {exposure.Switch{Area: exposure.Public, Name: "authorisation", Path: "AuthenticationType",
 		Open: []string{"API_KEY"}, OnCreate: exposure.Listed}},
 	"AWS::Cognito::IdentityPool": {publicIf("guest access", "AllowUnauthenticatedIdentities", exposure.Flagged)},
@@ -58,13 +58,24 @@ func publicIf(name, path string, onCreate exposure.Notice) exposure.Switch {
 	return exposure.Switch{Area: exposure.Public, Name: name, Path: path, Default: "false", Open: on, OnCreate: onCreate}
 }
 
-// signIn reads how callers prove who they are. route is the property that names the method or route, if there is one.
-func signIn(name, path, route string) exposure.Switch {
-	// A browser sends its preflight request without credentials, and a WebSocket is authorised only when it connects.
-	neverSignsIn := func(params value.Map) bool {
-		key := params.Text(route)
-		return strings.HasPrefix(key, "OPTIONS") || key == "$disconnect"
-	}
-	return exposure.Switch{Area: exposure.Public, Name: name, Path: path, Default: "NONE", Open: none, OnCreate: exposure.Flagged,
-		Unless: neverSignsIn, Note: route}
+// signIn reads how callers prove who they are.
+func signIn(name, path string) exposure.Switch {
+	return exposure.Switch{Area: exposure.Public, Name: name, Path: path, Default: "NONE", Open: none, OnCreate: exposure.Flagged}
+}
+
+// authorisation is signIn for a method or route, which the property key names.
+func authorisation(key string, cannotHaveOne func(key string) bool) exposure.Switch {
+	rule := signIn("authorisation", "AuthorizationType")
+	rule.Note = key
+	rule.Unless = func(params value.Map) bool { return cannotHaveOne(params.Text(key)) }
+	return rule
+}
+
+// isPreflight reports whether a method or route takes the request that a browser sends without credentials.
+func isPreflight(key string) bool { return key == "OPTIONS" || strings.HasPrefix(key, "OPTIONS ") }
+
+// isPreflightOrMessage also finds the routes of a WebSocket API, which authorises only $connect. Those of an HTTP API have a path.
+func isPreflightOrMessage(key string) bool {
+	ofWebSocket := key != "" && key != "$connect" && key != "$default" && !strings.Contains(key, " /")
+	return isPreflight(key) || ofWebSocket
 }
