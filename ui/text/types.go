@@ -60,7 +60,7 @@ func (pg Page) Type(s *resource.Schema) string {
 	}
 	f.add("tags", cmp.Or(tagStyle(s), "none"))
 	f.addf("delay", "a new one can take %s to show", s.Window)
-	f.add("data", when(s.DataBearing, s.Data+": deleted only with --allow-data-loss"))
+	f.add("data", when(s.DataBearing, s.Data+": deleted only with --allow-data-loss"+when(s.Revision, ", unless a newer one supersedes it")))
 	f.addf("timeouts", "call %s, ready %s, delete %s", s.Deadlines.Call, s.Deadlines.Settle, s.Deadlines.Delete)
 	w.section(plain, "properties")
 	w.typeFields(s.Params, nil)
