@@ -28,7 +28,7 @@ var storedCodes = map[string]string{
 	"model/event/event.go Result": `Done=done; Unchanged=unchanged; Failed=failed; Uncertain=uncertain; Blocked=blocked; Stale=stale;
 		Skipped=skipped; Kept=kept`,
 	"plan/approval.go Grant": `GrantChange=change; GrantReplace=replace; GrantDeleteFirst=delete-first; GrantDelete=delete;
-		GrantDataLoss=data-loss; GrantAdopt=adopt; GrantReclaim=reclaim; GrantPresumed=presumed`,
+		GrantDataLoss=data-loss; GrantAdopt=adopt; GrantReclaim=reclaim; GrantPresumed=presumed; GrantOverwrite=overwrite`,
 	"diff/field.go Verdict": `Match=match; Differs=differs; Unknown=unknown; Unverified=unverified; Changed=changed; Removed=removed;
 		Blocked=blocked; Invalid=invalid`,
 }

@@ -101,6 +101,7 @@ var rules = map[string][]string{
 	"engine/enginetest/values":        nil,
 	"engine/enginetest/library":       {"..."},
 	"engine/enginetest/releases":      nil,
+	"engine/enginetest/wayback":       nil,
 	"engine/enginetest/usedaccount":   nil,
 	"engine/enginetest/explore/...":   {"..."},
 }

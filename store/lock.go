@@ -63,8 +63,12 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 		if err := errors.Join(t.recordStart(h), t.pinKey(h.Stack, keys)); err != nil {
 			return err
 		}
+		if err := t.putSource(h.Stack, record.Source{Digest: h.Basis.Source, Packed: h.Source}); err != nil {
+			return err
+		}
 		return t.put(bucketLocks, stackKey(h.Stack), h)
 	}})
+	h.Source = nil
 	if err == nil && s.team != nil {
 		err = s.team.confirmLock(ctx, h)
 	}

@@ -2,7 +2,6 @@ package store
 
 import (
 	"bytes"
-	"errors"
 	"slices"
 	"strings"
 
@@ -25,12 +24,14 @@ func (v *view) predates(bucket string) bool {
 	return bucket == bucketSources && v.tx.Bucket([]byte(bucket)) == nil
 }
 
-// PutSource stores a source of the fence's stack, and removes those that are no longer needed.
-func (t *tx) PutSource(s record.Source) error {
-	if s.Digest == "" || len(s.Packed) == 0 {
-		return errors.New("write source: it needs a digest and content")
+// putSource stores the source of a run that has just begun, and removes those that are no longer needed.
+func (t *tx) putSource(stack record.StackID, s record.Source) error {
+	if len(s.Packed) == 0 {
+		return nil
 	}
-	stack := t.fence.Stack
+	if stored, _ := t.value(bucketSources, sourceKey(stack, s.Digest)); stored != nil { // a damaged one is written again
+		return nil
+	}
 	runs, err := t.Executions(stack)
 	if err != nil {
 		return err

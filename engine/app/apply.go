@@ -22,6 +22,7 @@ type ApplyRequest struct {
 	Strict    bool              // recover nothing automatically
 	// RollbackOnFailure deletes what the run created if a resource fails. Resources with data must be in AllowDataLoss.
 	RollbackOnFailure bool
+	UndoUpdates       bool // that rollback also takes plain updates back
 	AllowDataLoss     []string
 	NoWait, FullWait  bool // see resource.Wait
 }
@@ -62,7 +63,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		request.NoWait = func(typ string) bool { return a.Types.Wait(typ).Skippable }
 	}
 	if r.RollbackOnFailure {
-		request.OnFailure = &deploy.OnFailure{AllowDataLoss: r.AllowDataLoss,
+		request.OnFailure = &deploy.OnFailure{AllowDataLoss: r.AllowDataLoss, UndoUpdates: r.UndoUpdates, Plan: a.rollbackAfter(c, r.UndoUpdates),
 			Before: func(ctx context.Context) error { return w.backUp(ctx, "rollback") }}
 	}
 	result, err := execute(ctx, a, w, ctl, deploy.Run, request)
@@ -98,6 +99,8 @@ func (a *App) Bind(ctx context.Context, c *Change) (*Change, error) {
 		return c, nil
 	case c.Plan.Verb == plan.VerbDeploy:
 		return a.Reopen(ctx, c.Plan, PlanRequest{})
+	case c.Plan.HasTemplate():
+		return a.reopenStored(ctx, c.Plan, PlanRequest{})
 	}
 	w, err := a.connect(ctx, c.Plan.Stack)
 	return &Change{Plan: c.Plan, workspace: w}, err

@@ -11,7 +11,10 @@ import (
 	"reclaim/engine/words"
 )
 
-func (w *workspace) hasAssets() bool { return w.graph != nil && len(w.graph.Assets) > 0 }
+// hasAssets reports whether there may be something to upload. A stored source has only the places of its uploads.
+func (w *workspace) hasAssets() bool {
+	return w.graph != nil && len(w.graph.Assets) > 0 && !w.graph.Stored()
+}
 
 // missingAssets returns what a deploy would upload.
 func (w *workspace) missingAssets(ctx context.Context) ([]asset.Asset, error) {

@@ -80,6 +80,9 @@ func (a *App) regionArgs(scope resource.Scope) []string {
 
 // sourceArgs name a plan's template and parameters. They leave out what reclaim.yaml provides.
 func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
+	if p.Basis.AsOf != "" {
+		return []string{"--as-of", p.Basis.AsOf}, p.Template.Given
+	}
 	p = a.inThisCheckout(p)
 	if listed, _ := a.listed(p.Stack.Name); listed.Template == p.Template.Path {
 		return []string{p.Stack.Name}, p.Template.Given
@@ -101,7 +104,7 @@ func (a *App) planArgs(p *plan.Plan) []string {
 // verbArgs run a plan that has no template.
 func (a *App) verbArgs(p *plan.Plan) []string {
 	if p.Verb == plan.VerbRollback {
-		return []string{"rollback", p.RolledBackRun}
+		return append(deploy.RollbackArgs(p.RolledBackRun, p.HasTemplate()), command.Each("--parameters", p.Template.Given)...)
 	}
 	args := []string{string(p.Verb), p.Stack.String()}
 	if a.Throwaway {
@@ -153,6 +156,9 @@ func (a *App) NextAfterPlan(ctx context.Context, c *Change, file string) []strin
 	}
 	if part.HasChanges() || c.OnlyOutputs {
 		next = append(next, a.lineAllowing(a.applyArgs(c, file), part))
+	}
+	if part.LeavesUpdates {
+		next = append(next, a.Line(deploy.RollbackArgs(part.RolledBackRun, true)...))
 	}
 	return next
 }

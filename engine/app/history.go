@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"reclaim/engine/model/record"
@@ -60,14 +61,23 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 func (a *App) RemovedIDs(ctx context.Context, id record.StackID) map[string]bool {
 	removed, _ := read(ctx, a, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
-		stepErr := eachStep(v, id, func(step *record.Step) { ids[step.ID] = step.ID != "" })
+		rolledBack := map[string]bool{} // an older version of these may stay
+		runs, runErr := v.Executions(id)
+		stepErr := eachStep(v, id, func(step *record.Step) {
+			ids[step.ID] = step.ID != ""
+			isRollback := func(e record.Execution) bool { return e.ID == step.Execution && e.Of != "" }
+			if step.Name == record.StepDropped(step.ID) && slices.ContainsFunc(runs, isRollback) {
+				rolledBack[step.ID] = true
+			}
+		})
 		records, _, err := v.Records(id)
-		if err := cmp.Or(stepErr, err); err != nil {
+		if err := cmp.Or(runErr, stepErr, err); err != nil {
 			return nil, err
 		}
 		for i := range records {
 			delete(ids, records[i].ID)
 		}
+		maps.Copy(ids, rolledBack)
 		return ids, nil
 	})
 	return removed

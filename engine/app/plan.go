@@ -25,6 +25,7 @@ type PlanRequest struct {
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
 	Moves        []string          // the values of --move
 	Only         []string          // limit the plan to these resources and their dependencies
+	AsOf         string            // a run whose stored templates and parameters take the place of Target
 	FailIfLocked bool              // return a *LockedError instead of planning
 	CDK          *assembly.Stack   // in place of Target and Stack
 	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
@@ -47,6 +48,9 @@ type Change struct {
 
 // Plan plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
 func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
+	if r.AsOf != "" {
+		return a.planAsOf(ctx, r)
+	}
 	t, err := a.resolveTarget(ctx, r)
 	if err != nil {
 		return nil, err
@@ -135,7 +139,7 @@ func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 	case p.Verb == plan.VerbDestroy:
 		return a.PlanDestroy(ctx, p.Stack)
 	case p.Verb == plan.VerbRollback:
-		return a.PlanRollback(ctx, p.Stack, p.RolledBackRun)
+		return a.PlanRollback(ctx, RollbackRequest{Stack: p.Stack, Run: p.RolledBackRun, UndoUpdates: p.HasTemplate()})
 	default:
 		return a.ReplanTakingOver(ctx, c, nil)
 	}
@@ -148,6 +152,9 @@ func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]s
 
 // replanDeploy makes a deploy's plan again, with more take-overs and moves.
 func (a *App) replanDeploy(ctx context.Context, c *Change, more map[string]string, moves []string) (*Change, error) {
+	if c.Plan.Basis.AsOf != "" {
+		return a.replanAsOf(ctx, c, more, moves)
+	}
 	p, set := c.Plan, c.Plan.SetParameters()
 	t, err := a.targetOfPlan(ctx, p, set)
 	if err == nil {
@@ -214,10 +221,11 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	if err != nil {
 		return nil, err
 	}
-	if last == nil || last.Verb != plan.VerbDeploy {
+	if last == nil || !last.HasTemplate() {
 		return nil, fmt.Errorf("this stack has no known template. Next: %s", a.Line("plan", "FILE", "--stack", id.Name))
 	}
 	last.Selected = nil
+	last.UseFiles()
 	last.Moves = nil
 	return a.Replan(ctx, &Change{Plan: a.inThisCheckout(last)})
 }
@@ -229,7 +237,7 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) 
 		return nil, err
 	}
 	if e := status.Unfinished; e != nil {
-		return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of}})
+		return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}})
 	}
 	return a.PlanStack(ctx, id)
 }
@@ -250,18 +258,6 @@ func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.E
 	})
 	if err != nil {
 		return nil, err
-	}
-	return c, c.save(ctx)
-}
-
-// PlanRollback plans to delete what one run created. It saves the plan unless it is empty.
-func (a *App) PlanRollback(ctx context.Context, id record.StackID, run string) (*Change, error) {
-	if err := a.CheckUnlocked(ctx, id); err != nil {
-		return nil, err
-	}
-	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) { return planner.MakeRollback(ctx, env, id, run) })
-	if err != nil || len(c.Plan.Items) == 0 {
-		return c, err
 	}
 	return c, c.save(ctx)
 }

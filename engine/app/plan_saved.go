@@ -60,6 +60,9 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if p.Verb != plan.VerbDeploy {
 		return nil, fmt.Errorf("plan %s is for a %s. Next: %s", words.Short(p.Fingerprint), p.Verb, a.Line(a.verbArgs(p)...))
 	}
+	if p.Basis.AsOf != "" {
+		return a.reopenStored(ctx, p, r)
+	}
 	p, err := a.relocated(ctx, p)
 	if err != nil {
 		return nil, err

@@ -201,6 +201,7 @@ func (a *App) replanArgs(v record.View, s *Status) []string {
 	if err != nil || p == nil || p.Template.Path != s.Template {
 		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
 	}
+	p.UseFiles()
 	s.Template = a.inThisCheckout(p).Template.Path
 	p.Template.Reset, p.Selected = nil, nil // these were for that run only
 	p.Moves = nil

@@ -20,7 +20,7 @@ Resources:
 		w.apply(0, w.plan(content))
 		c := w.plan(content, "More=yes")
 		id, run := c.Plan.Stack, w.apply(0, c).Execution
-		w.apply(0, must(w.PlanRollback(w.ctx, id, run)), plan.GrantDelete)
+		w.apply(0, must(w.PlanRollback(w.ctx, RollbackRequest{Stack: id, Run: run})), plan.GrantDelete)
 		if args := must(w.Status(w.ctx, id)).PlanArgs; args == nil || slices.Contains(args, "More=yes") {
 			t.Errorf("status suggests %q", args)
 		}

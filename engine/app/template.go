@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/planner"
 	"reclaim/engine/words"
@@ -102,7 +103,13 @@ func (a *App) checkTemplate(ctx context.Context, t *target) (*template.Graph, er
 	if err == nil {
 		return graph, nil
 	}
-	if _, storeErr := a.openStore(StoreOptions{AsItIs: true}); storeErr != nil {
+	// An older store is migrated only if its parameters may be all that the template lacks.
+	mayLack := slices.ContainsFunc(t.template.Parameters(), func(p template.Parameter) bool { return t.params.MayKeep(p) && !p.Default.IsSet() })
+	_, storeErr := a.openStore(StoreOptions{AsItIs: !mayLack})
+	if mayLack && errors.Is(storeErr, record.ErrOlder) {
+		return nil, storeErr
+	}
+	if storeErr != nil {
 		return nil, err
 	}
 	for _, id := range a.named(ctx, t.name) { // only AWS can tell which one is meant

@@ -32,6 +32,8 @@ func Decide(s Subject) plan.Item {
 	default:
 		s.decideExisting(&it)
 	}
+	s.limitToReturn(&it)
+	s.blockIfWithheld(&it)
 	s.blockIfLost(&it)
 	s.blockSecretName(&it)
 	s.blockIfParent(&it)

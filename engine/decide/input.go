@@ -43,6 +43,8 @@ type Shared struct {
 	parents     *state.ParentIndex // of atStart
 	parentReads sync.Map           // by *record.Record; see checkParents
 	memo        *resource.Memo     // nil if searches must be thorough
+	target      string             // see GoBack
+	undone      []string
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.
@@ -92,6 +94,7 @@ type RunState struct {
 	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
 	FoundGone      []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
 	ReturnsTo      int                // the replaced generation that the plan goes back to, or 0
+	Restores       bool               // a rollback is about to make the record current again
 	Replaced       bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed        []resource.Managed // as the plan has found them
 	TypedID        string             // what the user typed for an unfinished create; it is read too
@@ -122,9 +125,13 @@ func (sh *Shared) NewInput(r Request) Input {
 	}
 	if r.Goal != nil {
 		s.want(r.Goal)
+		s.keepDeployedSecrets()
+	}
+	if r.Run != nil && r.Run.Restores && s.Record != nil && s.Record.Restorable() {
+		s.Record.Restore()
 	}
 	if r.Rollback != nil && s.Record != nil {
-		s.Undo = undoOf(r.Rollback.Execution, s.Record, sh.records)
+		s.Undo = sh.undoOf(r.Rollback.Execution, s.Record)
 		s.Undo.UsedBy = r.Rollback.UsedBy
 	}
 	return Input{s}

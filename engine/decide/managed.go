@@ -21,7 +21,8 @@ func (s Subject) findManaged() []resource.Managed {
 	if s.run != nil && s.shared.graph != nil {
 		return s.run.Managed
 	}
-	return slices.Concat(s.handedOver(), s.ignored())
+	managed := slices.Concat(s.handedOver(), s.ignored())
+	return append(managed, s.otherDrift(managed)...)
 }
 
 func (s Subject) ignored() []resource.Managed {

@@ -19,6 +19,7 @@ type Undo struct {
 	Execution   string
 	UsedBy      string         // a resource that stays and refers to it, "" for none
 	Later       int            // a later generation that is recorded, 0 for none
+	NeedsOld    bool           // it may go only if Old can stand for the resource
 	Old         *record.Record // the generation that it replaced; nil where none did, or that is gone
 	OldLook     Look           // at Old's object
 	OldProvider resource.Provider
@@ -63,7 +64,7 @@ func (s Subject) decideRollback(it *plan.Item) {
 		it.Block(verdict.NotRolledBack, words.NewerOneExists.With())
 		return
 	}
-	if in := r.Made(); (in.Replaces > 0 || in.DeleteFirst) && !s.canRestore(it) {
+	if u.NeedsOld && !s.canRestore(it) {
 		return
 	}
 	if obs := s.Look.Obs; s.Finding == nil && obs != nil && !s.Record.Identity.Differs(obs.Identity) && s.blockIfUnmarked(it, obs) {
@@ -98,6 +99,9 @@ func (s Subject) canRestore(it *plan.Item) bool {
 		it.Block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployEarlier.With())
 		return false
 	}
+	if s.IsCustom() && u.Old.Current() { // nothing can read it, and its handler has answered with that ID
+		return true
+	}
 	old := s.about(u.Old, u.OldProvider, u.OldLook)
 	switch obs := u.OldLook.Obs; {
 	case u.Old.Status == record.Deleting:
@@ -129,7 +133,7 @@ func (s Subject) adaptToRollback(it *plan.Item) {
 	if it.Action == action.Delete && s.Finding == nil && len(it.Calls) > 0 {
 		it.Explain(words.CreatedByRun.With(s.Undo.Execution))
 	}
-	if old := s.Undo.Old; old != nil && (it.Action == action.Delete || it.Action == action.Retain) {
+	if old := s.Undo.Old; old != nil && !s.shared.goesBack() && (it.Action == action.Delete || it.Action == action.Retain) {
 		it.OldFate = words.OldOneRestored.With(old.Physical).String()
 	}
 }
@@ -138,6 +142,7 @@ func (s Subject) adaptToRollback(it *plan.Item) {
 func undoOf(execution string, r *record.Record, records *state.Stack) *Undo {
 	u := &Undo{Execution: execution}
 	made := r.Made()
+	u.NeedsOld = made != nil && (made.Replaces > 0 || made.DeleteFirst)
 	for _, other := range records.Generations(r.ID) {
 		if made != nil && made.Replaces == other.Gen && other.Gen != r.Gen {
 			u.Old = &other

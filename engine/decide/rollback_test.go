@@ -28,6 +28,7 @@ func replacing(changes ...func(*Subject)) Subject {
 	old := recorded(named).Record
 	old.Gen, old.Status, old.Physical = 1, record.Retired, "orders-old"
 	return rolledBack(named, append([]func(*Subject){func(s *Subject) {
+		s.Undo.NeedsOld = true
 		s.Record.Intent.Replaces = 1
 		s.Record.Identity, s.Look.Obs.Identity = resource.Identity{UniqueID: "U2"}, resource.Identity{UniqueID: "U2"}
 		s.Undo.Old, s.Undo.OldProvider, s.Undo.OldLook = old, s.Provider, Look{Obs: fakes.Observation(), At: now}

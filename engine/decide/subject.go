@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -47,6 +48,8 @@ type Subject struct {
 	construct  string   // its path in a CDK app, or ""
 	template   string   // its path; "" in a recovery
 	absentDeps []string // dependencies without a record that do not exist (S38)
+
+	withheld []template.Withheld // the secrets that a stored source lacks; see keepDeployedSecrets
 
 	current bool            // Record is the current generation of its ID; see Shared.staysCurrent
 	retired []record.Record // generations that were replaced and are not removed yet

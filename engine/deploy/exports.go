@@ -31,7 +31,7 @@ type storedOutputs struct {
 
 // guardExports runs before the first change. It refuses a run whose imports have gone, or that would end an export which is in use.
 func (d *deployment) guardExports(ctx context.Context) error {
-	if err := d.readOutputs(ctx); err != nil {
+	if err := d.readHistory(ctx); err != nil {
 		return fmt.Errorf("read the outputs of %s: %w", d.stack, err)
 	}
 	if err := planner.RecheckImports(record.LatestOfAll(ctx), d.env.forPlan(), d.req.Plan); err != nil {
@@ -72,9 +72,12 @@ func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.R
 	return exports, err
 }
 
-func (d *deployment) readOutputs(ctx context.Context) error {
+// readHistory reads what earlier runs have left: their outputs, and a deploy to return to.
+func (d *deployment) readHistory(ctx context.Context) error {
 	return d.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(d.stack)
+		good := record.CompleteBefore(runs, len(runs))
+		d.canGoBack = good >= 0 && runs[good].Basis.Source != ""
 		d.stored.list = record.LastOutputs(runs)
 		if len(d.stored.list) == 0 {
 			return err
@@ -133,7 +136,7 @@ func (d *deployment) doomed() map[record.Ref]bool {
 func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 	p := d.req.Plan
 	losesSource := slices.ContainsFunc(d.stored.sources[o.Name], func(ref record.Ref) bool { return doomed[ref] })
-	if p.Verb != plan.VerbDeploy {
+	if !p.HasTemplate() {
 		wholeStack := p.Verb == plan.VerbDestroy && len(d.req.Only) == 0
 		return losesSource || wholeStack
 	}

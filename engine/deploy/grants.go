@@ -65,7 +65,7 @@ func (g Grants) CoversAny(p *plan.Plan) bool { return p.Any(g.Covers) }
 // OnlyLetsGo reports whether a destroy or rollback would drop its retained resources although none of its deletes is approved.
 func (g Grants) OnlyLetsGo(p *plan.Plan) bool {
 	deletes := func(it *plan.Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
-	return p.Verb != plan.VerbDeploy && p.Any(deletes) && p.Any(func(it *plan.Item) bool { return it.Action == action.Retain }) &&
+	return !p.HasTemplate() && p.Any(deletes) && p.Any(func(it *plan.Item) bool { return it.Action == action.Retain }) &&
 		!p.Any(func(it *plan.Item) bool { return deletes(it) && g.Covers(it) })
 }
 

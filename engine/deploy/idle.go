@@ -18,8 +18,11 @@ import (
 // NeedsRun reports whether a plan without changes must run all the same: to store outputs or construct paths, or to confirm
 // earlier deletes (S21).
 func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
-	if p.Verb == plan.VerbRollback || !p.Unchanged() {
+	if !p.Unchanged() {
 		return false, nil
+	}
+	if p.Verb == plan.VerbRollback {
+		return endsRollback(v, p)
 	}
 	notes, err := v.Tombstones(p.Stack)
 	if err != nil || slices.ContainsFunc(notes, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
@@ -31,11 +34,27 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	return p.OutputsDiffer(v)
 }
 
+// endsRollback reports whether a rollback without changes must still store its target's outputs and parameters.
+func endsRollback(v record.View, p *plan.Plan) (bool, error) {
+	if !p.HasTemplate() {
+		return false, nil
+	}
+	runs, err := v.Executions(p.Stack)
+	if err != nil {
+		return false, err
+	}
+	last := runs[len(runs)-1]
+	return last.Of == "" || !last.Complete() || last.Basis.AsOf != p.Basis.AsOf, nil
+}
+
 // NoChanges returns the outcome of a plan in which nothing can run.
 func NoChanges(p *plan.Plan) Outcome {
 	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes."}
 	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
 		o.Exits, o.Summary = []int{}, "Nothing to roll back: the stack has nothing that "+p.RolledBackRun+" created."
+	}
+	if p.Verb == plan.VerbRollback && p.HasTemplate() {
+		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."
 	}
 	for i := range p.Items {
 		it := &p.Items[i]

@@ -28,6 +28,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 	lock := env.newLock(p.Stack, record.VerbImport)
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template, lock.Basis = p.Template.Path, p.Basis
+	env.addSource(&lock, im.Graph)
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err

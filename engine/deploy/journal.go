@@ -111,7 +111,7 @@ func (j *journal) cache(c change, written *record.Record) {
 		return
 	}
 	j.records.Put(written)
-	if written.Status == record.Retired {
+	if written.Status == record.Retired && !written.RolledBack { // the removal of one that is rolled back is an item
 		j.mu.Lock()
 		defer j.mu.Unlock()
 		j.retired[written.ID] = written.Gen

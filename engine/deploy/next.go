@@ -40,8 +40,11 @@ func (s *shared) nextCommands(codes []int, counts map[event.Result]int, uncertai
 			out = append(out, s.line(args...))
 		}
 	}
-	if s.lock.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.journal.createdAny() {
+	if s.lock.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack() {
 		out = append(out, s.rollbackLine())
+	}
+	if s.leavesUpdates {
+		out = append(out, s.line(RollbackArgs(s.lock.Of, true)...))
 	}
 	return out
 }
@@ -53,7 +56,7 @@ func ResumeArgs(run record.Execution, stack string) []string {
 	case run.Verb == record.VerbImport || run.Verb == record.VerbLetGo:
 		return []string{"import", "--from-cloudformation", run.Stack.Name}
 	case run.Of != "":
-		return append([]string{"rollback", run.Of}, only...)
+		return append(RollbackArgs(run.Of, run.Basis.AsOf != ""), only...)
 	case run.Gen > 0 && len(run.Only) > 1: // never a destroy: other generations may be the live ones
 		return []string{"orphans", "--check", "--stack", stack}
 	case run.Gen > 0:
@@ -68,4 +71,19 @@ func ResumeArgs(run record.Execution, stack string) []string {
 // line formats a command to suggest.
 func (s *shared) line(args ...string) string { return s.env.Flags.Line(args...) }
 
-func (s *shared) rollbackLine() string { return s.line("rollback", s.lock.Execution) }
+// RollbackArgs returns the arguments that roll a run back.
+func RollbackArgs(run string, undoUpdates bool) []string {
+	if undoUpdates {
+		return []string{"rollback", run, "--undo-updates"}
+	}
+	return []string{"rollback", run}
+}
+
+// canRollBack reports whether a rollback of the run would have anything to do.
+func (s *shared) canRollBack() bool {
+	return s.journal.createdAny() || (s.canGoBack && s.journal.wrote.Load())
+}
+
+func (s *shared) rollbackLine() string {
+	return s.line(RollbackArgs(s.lock.Execution, !s.journal.createdAny())...)
+}

@@ -46,6 +46,7 @@ func (t *task) runState() *decide.RunState {
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
 		DeletesFirst:   t.inTheWay,
 		ReturnsTo:      t.planned.ReturnsTo,
+		Restores:       t.planned.Restores > 0,
 		Replaced:       t.makesWay && t.allowed != nil,
 	}
 	if t.deployment != nil {

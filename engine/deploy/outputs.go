@@ -88,7 +88,11 @@ func (d *deployment) partialOutputs(outputs []plan.Output, unresolved []template
 }
 
 // outputsAfter resolves the outputs again, without the resources that a rollback deleted.
+// One that has a template has outputs of its own.
 func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
+	if rollback.Outputs != nil {
+		return rollback.Outputs
+	}
 	for _, it := range rollback.Items {
 		if it.Result == event.Done {
 			d.known.Forget(it.ID)

@@ -135,6 +135,9 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	t := &task{shared: c.shared, planned: item, recovers: true, auto: c.req.Auto, decision: c.decision(rec),
 		allowed:  []action.Kind{action.Create, action.Update, action.Reclaim, action.Adopt},
 		dataLoss: slices.Contains(c.req.AllowDataLoss, rec.ID)}
+	if rec.RolledBack { // nobody wants its object any more
+		t.allowed = []action.Kind{action.Reclaim}
+	}
 	p, ok := c.env.Cloud.Provider(rec.Type)
 	if !ok {
 		return t.end(ends(event.Blocked, words.RunUnknownType.With(rec.Type)))

@@ -176,6 +176,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 	t, err := d.newTask(removal)
 	t.allowed = []action.Kind{action.Delete, action.Retain}
 	t.grants = d.grants(it)
+	t.undo = "" // also in a rollback, it goes as a replaced version
 	return t, err
 }
 

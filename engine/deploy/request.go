@@ -77,6 +77,9 @@ func (r *Request) splits() bool { return r.Picked || len(r.Only) > 0 }
 // OnFailure rolls a run back if one of its resources fails.
 type OnFailure struct {
 	AllowDataLoss []string // IDs whose data the rollback may destroy (S25)
+	UndoUpdates   bool     // Plan may return to the last complete deploy
+	// Plan plans the rollback of a run, and returns its graph if it has one. If it is nil, the rollback only removes what the run created.
+	Plan func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error)
 	// Before runs before the first delete. An error cancels the rollback.
 	Before func(context.Context) error
 }

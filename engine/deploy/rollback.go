@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -34,9 +36,11 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 	return t.save(ctx, rec, words.RunRolledBack.With(with[0].rec.Gen).String(), with...)
 }
 
-// needsRollback reports whether a failed resource, and nothing else, ended a run that created something.
+// needsRollback reports whether a failed resource, and nothing else, ended a run that has something to undo.
 func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
-	if !slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed }) || !d.journal.createdAny() {
+	failed := slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed })
+	undoable := d.journal.createdAny() || (d.req.OnFailure.UndoUpdates && d.canRollBack())
+	if !failed || !undoable {
 		return false
 	}
 	if ctx.Err() != nil || d.halt.stopped() != nil || d.halt.draining() != whyFailed {
@@ -46,20 +50,18 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	return true
 }
 
-// rollBack rolls a run back under a new lock. The run's approval covers the deletes, but not a loss of data (S25).
+// rollBack rolls a run back under a new lock. The run's approval covers deletes and plain updates, but not a loss of data (S25).
 func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome {
-	penv := env.forPlan()
-	penv.Parallel = r.Parallel
-	p, err := planner.MakeRollback(ctx, penv, r.Plan.Stack, execution)
+	p, graph, err := planRollback(ctx, env, r, execution)
 	if err == nil {
 		err = plan.Save(ctx, env.Store, p)
 	}
 	if err != nil {
 		return rollbackFailed(env, execution, err)
 	}
-	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict}
+	req := Request{Plan: p, Graph: graph, Parallel: r.Parallel, Strict: r.Strict}
 	for i := range p.Items {
-		if it := &p.Items[i]; it.CanRun() && r.OnFailure.covers(it) {
+		if it := &p.Items[i]; it.CanRun() && r.OnFailure.covers(it) && !movesBack(p, it) {
 			req.Approvals = append(req.Approvals, Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
@@ -73,6 +75,23 @@ func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome
 		return rollbackFailed(env, execution, err)
 	}
 	return o
+}
+
+func planRollback(ctx context.Context, env Env, r Request, execution string) (*plan.Plan, *template.Graph, error) {
+	if r.OnFailure.Plan != nil {
+		return r.OnFailure.Plan(ctx, execution)
+	}
+	planEnv := env.forPlan()
+	planEnv.Parallel = r.Parallel
+	p, err := planner.MakeRollback(ctx, planEnv, r.Plan.Stack, execution)
+	return p, nil, err
+}
+
+// movesBack reports whether an item takes back a replacement whose new object is in use. Only a person can weigh what it has by now.
+func movesBack(p *plan.Plan, it *plan.Item) bool {
+	return it.Restores > 0 && p.Any(func(user *plan.Item) bool {
+		return !user.Removal && user.Restores == 0 && user.Action != action.Noop && slices.Contains(user.DependsOn, it.ID)
+	})
 }
 
 // covers reports whether an item of the rollback may run.

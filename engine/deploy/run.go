@@ -30,12 +30,13 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template, lock.Plan, lock.Of, lock.Only, lock.Basis = r.Plan.Template.Path, r.Plan.Fingerprint, r.Plan.RolledBackRun, r.Only, r.Plan.Basis
-	if r.Plan.Verb == plan.VerbDeploy && lock.Basis.Git.Commit == "" && env.Git != nil {
+	if r.Plan.Verb == plan.VerbDeploy && lock.Basis.Git.Commit == "" && lock.Basis.AsOf == "" && env.Git != nil {
 		lock.Basis.Git = env.Git(ctx, lock.Template)
 	}
 	if len(r.Plan.Only) > 0 {
 		lock.Gen = r.Plan.Only[0].Gen
 	}
+	env.addSource(&lock, r.Graph)
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
@@ -50,8 +51,13 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	sh.journal.wrote.Store(moved)
 	sh.resumeArgs, sh.atStart.Only = r.NextArgs, r.Plan.Only
+	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone)
+	sh.leavesUpdates = r.Plan.LeavesUpdates
 	d := newDeployment(sh, r)
 	if err := d.guardExports(ctx); err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
+	if err := d.dropOrdering(ctx); err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	o := d.run(ctx)
@@ -216,6 +222,9 @@ func (d *deployment) whyNotStart(t *task) ending {
 	case len(it.Needs) > 0 && !slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return slices.Contains(t.grants, g) }):
 		d.leftOut.Add(1)
 		return notApproved(it, it.Needs)
+	case slices.Contains(t.lacking(it.Needs), plan.GrantOverwrite): // only a plan asks for it
+		d.leftOut.Add(1)
+		return notApproved(it, t.lacking(it.Needs))
 	case it.Removal && d.unfinished != "":
 		return ends(event.Skipped, it.WhyHeld(d.unfinished))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // it may have needed fewer approvals than its plan asked for
@@ -312,6 +321,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 		t.gen, t.undo = it.Gen, d.req.Plan.RolledBackRun
 		return t, nil
 	}
+	t.gen = it.Restores
 	t.wanted = d.source(it)
 	return t, nil
 }

@@ -127,7 +127,7 @@ func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 		}
 	}
 	if !slices.ContainsFunc(p.Notes, func(n string) bool {
-		return testtool.Says(n, words.StaysChanged.With("File"))
+		return testtool.Says(n, words.StaysWithoutFlag.With("File"))
 	}) {
 		t.Errorf("the notes say nothing of File: %q", p.Notes)
 	}

@@ -31,7 +31,7 @@ type task struct {
 	planned    *plan.Item
 	provider   resource.Provider
 	wanted     *source // nil: to be removed
-	gen        int     // of the record to remove; 0: the current one
+	gen        int     // of the record to remove or restore; 0: the current one
 	grants     []plan.Grant
 	newName    string
 	adopt      *string
@@ -146,6 +146,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 	}
 	if end := t.permit(&it); end.ended() {
 		return end
+	}
+	if t.mustRestore(&it) {
+		return t.restoreOld(ctx, &s)
 	}
 	if len(t.inTheWay) > 0 && it.CanRun() && it.Action != action.Wait {
 		return t.makeWay(ctx)

@@ -27,7 +27,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if err != nil {
 		return failed(err)
 	}
-	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() {
+	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() && !s.FromSource() {
 		return ends(event.Done, words.RunFinishNeedsSecrets.With())
 	}
 	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
@@ -71,6 +71,9 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 	}
 	change := s.Change(obs, u.written)
 	change.Desired = u.resolved
+	if s.FromSource() {
+		change.Desired = s.WithoutHashes(u.resolved)
+	}
 	u.calls, u.withheld, err = decide.SyncCalls(t.provider, change, it.Fields)
 
 	isWithheld := func(param string) bool { return slices.Contains(u.withheld, param) }

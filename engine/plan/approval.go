@@ -20,6 +20,7 @@ const (
 	GrantAdopt       Grant = "adopt"        // --take-over ID
 	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim, where S19 does not make it automatic
 	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
+	GrantOverwrite   Grant = "overwrite"    // --allow-overwrite ID: a rollback writes over a value that somebody has set since (S24)
 )
 
 // grantFlags is the one table of which flag gives which approval.
@@ -30,6 +31,7 @@ var grantFlags = map[Grant]string{
 	GrantDelete:      "--allow-delete",
 	GrantDataLoss:    "--allow-data-loss",
 	GrantPresumed:    "--allow-probably-yours",
+	GrantOverwrite:   "--allow-overwrite",
 	GrantAdopt:       "--take-over",
 	GrantReclaim:     "--decide",
 }

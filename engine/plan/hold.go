@@ -62,7 +62,7 @@ func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
 			stopped = append(stopped, it)
 		}
 	}
-	if len(stopped) == 0 || p.Verb != VerbDeploy {
+	if len(stopped) == 0 || !p.HasTemplate() {
 		return nil
 	}
 	held := map[*Item]string{}

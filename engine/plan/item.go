@@ -99,6 +99,10 @@ type Item struct {
 	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`
+	// Restores is the replaced generation that a rollback makes current again. The newer one's removal is an item of its own.
+	Restores int `json:"restores,omitempty"`
+	// OnlyOrders lists the versions that stay although a rollback removes this one, since they only waited for it and use nothing of it.
+	OnlyOrders []record.Ref `json:"onlyOrders,omitempty"`
 	// MovedFrom is the resource's former address, if this plan moves it or finishes its move.
 	MovedFrom record.Address `json:"movedFrom,omitzero"`
 	// MovesTo is set on the item of a resource that goes to another stack.

@@ -20,7 +20,7 @@ type Verb string
 const (
 	VerbDeploy  Verb = "deploy"
 	VerbDestroy Verb = "destroy"
-	// VerbRollback removes what one execution made (S24).
+	// VerbRollback returns to an earlier deploy, or only removes what one execution made (S24).
 	VerbRollback Verb = "rollback"
 )
 
@@ -32,6 +32,10 @@ type Plan struct {
 	StoreID       string         `json:"storeId"`
 	Verb          Verb           `json:"verb"`
 	RolledBackRun string         `json:"of,omitempty"` // of a rollback: the execution
+	// Undone are all runs that a rollback undoes by returning to the deploy Basis.AsOf.
+	Undone []string `json:"undone,omitempty"`
+	// LeavesUpdates is set for a rollback that only removes, if one that returns to the earlier deploy would undo more.
+	LeavesUpdates bool `json:"leavesUpdates,omitempty"`
 	// Only limits a removal to these generations. Empty means the whole stack.
 	Only     []record.Ref `json:"only,omitempty"`
 	MadeAt   time.Time    `json:"madeAt"`
@@ -87,6 +91,15 @@ type TemplateRef struct {
 
 // Output is one stack output.
 type Output = record.Output
+
+// HasTemplate reports whether the plan leads to a template's resources and outputs. Other plans only remove.
+func (p *Plan) HasTemplate() bool { return p.Verb == VerbDeploy || p.Basis.AsOf != "" }
+
+// UseFiles turns the plan of a stored source into a pattern for planning its template's files as they are now.
+func (p *Plan) UseFiles() {
+	p.Verb = VerbDeploy
+	p.Basis.AsOf = ""
+}
 
 // Limits returns the IDs that the plan is limited to, or nil for the whole stack.
 func (p *Plan) Limits() []string {

@@ -36,7 +36,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	}
 	p.Basis.Template = besideStore(m.opts.StoreDir, p.Template.Path)
 	changes := slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Action != action.Noop })
-	if changes && len(m.state.Records()) > 0 && last != nil && last.Template != "" && !sameTemplate(last, p.Template.Path, m.opts.StoreDir) {
+	if changes && m.opts.Stored == nil && len(m.state.Records()) > 0 && last != nil && last.Template != "" && !sameTemplate(last, p.Template.Path, m.opts.StoreDir) {
 		p.Note(words.OtherTemplate.With(m.stack.Name, last.Template))
 		if m.opts.NamedByFile {
 			p.Template.Displaces = last.Template

@@ -1,7 +1,8 @@
 // Package planner plans a whole stack: a deploy, a destroy or a rollback. It also finds drift, and prepares imports and rebuilds.
 //
 // Start at [Make]. It asks package decide about each resource in dependency order, and then makes the checks that compare items.
-// [MakeDestroy] and [MakeRollback] work from records alone. The package changes no resource and no record.
+// [MakeBack] does the same for a stored source. [MakeDestroy] and [MakeRollback] work from records alone.
+// The package changes no resource and no record.
 package planner
 
 import (
@@ -48,6 +49,8 @@ type Options struct {
 	// App and Origins become TemplateRef's.
 	App     *plan.AppRef
 	Origins map[string]plan.Origin
+	// Stored is set if the graph is from an earlier run's source.
+	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 	// Move is what the user says about moves.
@@ -66,6 +69,7 @@ type maker struct {
 	known     *plan.Known
 	graph     *template.Graph
 	undo      *rollback // of a rollback; nil otherwise
+	back      *back     // of one that returns to an earlier deploy
 
 	moves      move.Choice
 	departures []plan.Item // of the resources that go to other stacks
@@ -188,6 +192,9 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		return nil, err
 	}
 	m.annotate(p)
+	if o.Stored != nil {
+		o.Stored.describe(p)
+	}
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteMoves(p)
 	m.noteSearches(p)
@@ -230,6 +237,9 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 func (m *maker) use(records *state.Stack) {
 	m.state = records
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
+	if m.back != nil {
+		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone))
+	}
 	m.byText = sync.OnceValue(records.ByText)
 }
 

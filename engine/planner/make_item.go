@@ -91,6 +91,10 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	if err != nil {
 		return plan.Item{}, err
 	}
+	if m.back != nil {
+		m.fitToRollback(ctx, &it, s)
+	}
+	m.blockIfAssetGone(ctx, &it, s)
 	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
 	m.orderAfterSiblings(&it, s.Provider.Schema())
 	m.inheritBlock(&it)

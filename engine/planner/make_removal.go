@@ -62,6 +62,9 @@ func (m *maker) unwanted() []*record.Record {
 			out = append(out, r)
 		}
 	}
+	if m.back != nil {
+		return m.createdSince(out)
+	}
 	return out
 }
 
@@ -81,6 +84,9 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 			out = append(out, *it)
 		}
 	}
+	if m.undo != nil {
+		keepUsed(out)
+	}
 	return afterDependents(out, m.userTest())
 }
 
@@ -93,8 +99,11 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	}
 	request := decide.Request{ID: r.ID, Gen: r.Gen, Provider: p}
 	waitsFor := it.DependsOn
+	var users undoneUsers
 	if m.undo != nil {
-		request.Rollback, waitsFor = m.undo.usersOf(m.state, r)
+		users = m.usersInRollback(r)
+		request.Rollback = &decide.Rollback{Execution: m.undo.execution, UsedBy: users.staying}
+		waitsFor = users.first
 	}
 	s, err := decide.Observe(ctx, m.decisions.NewInput(request))
 	if err != nil {
@@ -102,6 +111,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	}
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
+	it.OnlyOrders = users.onlyOrder
 	it.Superseded = it.MayUse(plan.GrantDelete) && s.Superseded()
 	it.Disposable = s.Disposable()
 	m.findLostAccess(&it, r, p.Schema())

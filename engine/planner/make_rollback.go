@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -21,6 +22,7 @@ import (
 type rollback struct {
 	execution string
 	made      map[record.Ref]bool
+	onlyNoted map[string]bool // see onlyNotedSince
 }
 
 // add notes and reports whether the run created a record.
@@ -29,34 +31,71 @@ func (b *rollback) add(r *record.Record) bool {
 	return b.made[r.Ref()]
 }
 
-// usersOf says what uses a record: something that stays, or dependents that the same run created. Those are deleted first.
-func (b *rollback) usersOf(records *state.Stack, r *record.Record) (_ *decide.Rollback, dependents []string) {
-	undo := &decide.Rollback{Execution: b.execution}
-	for _, user := range records.Users(r.Ref()) {
-		if b.made[user] {
-			dependents = append(dependents, user.ID)
-		} else {
-			undo.UsedBy = user.ID
+// undoneUsers are the resources that depend on a version which a rollback removes.
+type undoneUsers struct {
+	first     []string     // those that the rollback deletes or updates before
+	onlyOrder []record.Ref // those that stay, and use nothing of it
+	staying   string       // one that stays and may use it
+}
+
+func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
+	for _, user := range m.state.Users(r.Ref()) {
+		switch {
+		case m.undo.made[user], m.inTemplate(user.ID) && m.state.IsCurrent(user):
+			users.first = append(users.first, user.ID)
+		case m.onlyWaitsFor(m.state.Generation(user), r):
+			users.onlyOrder = append(users.onlyOrder, user)
+		default:
+			users.staying = user.ID
 		}
 	}
-	return undo, slices.Compact(dependents)
+	if m.inTemplate(r.ID) {
+		users.first = append(users.first, r.ID) // the version that is current again
+	}
+	users.first = slices.Compact(users.first)
+	return users
+}
+
+// onlyWaitsFor reports whether a dependent's object is older than a version, and was not changed since. It cannot be using that version
+// then. A DependsOn on a nested stack makes such dependents for each resource that the stack gains.
+func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
+	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !state.RefersTo(user, r)
+}
+
+// onlyNotedSince returns the IDs whose records a run has rewritten without any call, and that no later run has touched.
+func onlyNotedSince(steps []record.Step, execution string) map[string]bool {
+	noted := map[string]bool{}
+	for _, s := range steps {
+		_, seen := noted[s.ID]
+		justNoted := s.Execution == execution && s.Name == record.StepPersist(s.ID)
+		noted[s.ID] = justNoted && !seen
+	}
+	return noted
 }
 
 // MakeRollback plans to remove what a run created, newest first, from records and journal alone. It restores only replaced generations
 // (S23, S24).
 func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, execution string) (*plan.Plan, error) {
+	way, err := FindWayBack(ctx, env, stack, execution)
+	if err != nil {
+		return nil, err
+	}
+	return MakeUndoCreates(ctx, env, stack, way, nil)
+}
+
+// MakeUndoCreates is MakeRollback for a caller that has looked for the way back. notes are added to the plan's.
+func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, way WayBack, notes []string) (*plan.Plan, error) {
 	m, err := newMaker(ctx, env, stack, nil)
 	if err != nil {
 		return nil, err
 	}
-	if err := canUndo(ctx, env, stack, execution); err != nil {
-		return nil, err
-	}
-	steps, err := stepsOf(ctx, env.Store, stack, execution)
+	execution := way.Run
+	since, err := stepsOf(ctx, env.Store, stack, way.since...)
 	if err != nil {
 		return nil, err
 	}
-	m.undo = &rollback{execution, map[record.Ref]bool{}}
+	steps := lists.Filter(since, func(s record.Step) bool { return s.Execution == execution })
+	m.undo = &rollback{execution: execution, made: map[record.Ref]bool{}, onlyNoted: onlyNotedSince(since, execution)}
 	var made []*record.Record
 	for i := range m.state.Records() {
 		if r := &m.state.Records()[i]; m.undo.add(r) {
@@ -73,38 +112,33 @@ func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, exe
 			return nil, err
 		}
 	}
-	keepUsed(items)
 	blockDependents(items)
 	p := m.newPlan(plan.VerbRollback, items)
 	p.RolledBackRun = execution
-	p.Notes = append(p.Notes, m.undo.notUndone(m.state, steps)...)
+	staying := m.undo.notUndone(m.state, steps, items)
+	if way.HasSource() && len(staying[words.StaysChanged]) > 0 {
+		p.LeavesUpdates = true
+		staying[words.StaysWithoutFlag] = staying[words.StaysChanged]
+		delete(staying, words.StaysChanged)
+		for i := range p.Items { // the flag is the better way back
+			if it := &p.Items[i]; it.Why.Has(words.BackByForgetting) {
+				it.Explain(it.Why.Without(words.BackByForgetting)...)
+			}
+		}
+	}
+	p.Notes = append(p.Notes, notes...)
+	for _, why := range slices.Sorted(maps.Keys(staying)) {
+		p.Note(why.With(strings.Join(staying[why], ", "), execution))
+	}
 	return finish(p)
 }
 
-// canUndo refuses unknown runs, destroys and rollbacks.
-func canUndo(ctx context.Context, env decide.Env, stack record.StackID, execution string) error {
-	var all []record.Execution
-	err := env.Store.Read(ctx, func(v record.View) (err error) { all, err = v.Executions(stack); return err })
-	if err != nil {
-		return fmt.Errorf("read the history of %s: %w", stack, err)
-	}
-	i := slices.IndexFunc(all, func(e record.Execution) bool { return e.ID == execution })
-	switch {
-	case i < 0:
-		return words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
-	case all[i].Verb == string(plan.VerbDestroy):
-		return words.RollbackOfDestroy.With(execution, env.Flags.Line("destroy", stack.String()))
-	case all[i].Of != "":
-		return words.RollbackOfRollback.With(execution, env.Flags.Line("rollback", all[i].Of))
-	}
-	return nil
-}
-
-func stepsOf(ctx context.Context, st record.Store, stack record.StackID, execution string) ([]record.Step, error) {
+// stepsOf returns the journal of some runs.
+func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executions ...string) ([]record.Step, error) {
 	var out []record.Step
 	err := st.Read(ctx, func(v record.View) error {
 		all, err := v.Steps(stack, 0, 0)
-		out = slices.DeleteFunc(all, func(s record.Step) bool { return s.Execution != execution })
+		out = slices.DeleteFunc(all, func(s record.Step) bool { return !slices.Contains(executions, s.Execution) })
 		return err
 	})
 	if err != nil {
@@ -133,14 +167,20 @@ func keepUsed(items []plan.Item) {
 	}
 	for i := range items {
 		it := &items[i]
-		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return kept[id] }); j >= 0 && it.CanRun() {
+		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return kept[id] && id != it.ID }); j >= 0 && it.CanRun() {
 			it.Block(verdict.StillUsed, words.StillUsed.With(it.DependsOn[j]))
 		}
 	}
 }
 
-// notUndone returns notes about the run's changes that a rollback does not undo.
-func (b *rollback) notUndone(records *state.Stack, steps []record.Step) []string {
+// notUndone returns the IDs whose changes by the run stay, by the reason.
+func (b *rollback) notUndone(records *state.Stack, steps []record.Step, items []plan.Item) map[words.Code][]string {
+	ordersOnly := map[string]bool{}
+	for i := range items {
+		for _, user := range items[i].OnlyOrders {
+			ordersOnly[user.ID] = true
+		}
+	}
 	what, recorded := map[string]words.Code{}, map[record.Ref]bool{}
 	ids := map[string]bool{}
 	for i := range records.Records() {
@@ -154,7 +194,7 @@ func (b *rollback) notUndone(records *state.Stack, steps []record.Step) []string
 	}
 	for _, s := range steps {
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
-		case what[s.ID] != "" || b.made[ref]:
+		case what[s.ID] != "" || b.made[ref] || ordersOnly[s.ID]:
 		case strings.HasSuffix(s.Name, ":dropped") && !ids[s.ID]:
 			what[s.ID] = words.StaysDeleted
 		case recorded[ref] && (s.Name == record.StepPersist(s.ID) || strings.HasPrefix(s.Name, "call:")):
@@ -165,9 +205,5 @@ func (b *rollback) notUndone(records *state.Stack, steps []record.Step) []string
 	for _, id := range slices.Sorted(maps.Keys(what)) {
 		by[what[id]] = append(by[what[id]], id)
 	}
-	var notes []string
-	for _, why := range slices.Sorted(maps.Keys(by)) {
-		notes = append(notes, why.With(strings.Join(by[why], ", "), b.execution).String())
-	}
-	return notes
+	return by
 }

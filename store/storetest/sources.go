@@ -50,11 +50,9 @@ func (f *fixture) deployWith(execution, digest, packed string, exit int) {
 	f.Helper()
 	wanted := lock(orders, execution)
 	wanted.Basis.Source = digest
+	wanted.Source = []byte(packed)
 	h, err := f.s.Acquire(ctx, wanted)
 	f.must(err)
-	f.must(f.s.Write(ctx, h.Fence(), func(tx record.Tx) error {
-		return tx.PutSource(record.Source{Digest: digest, Packed: []byte(packed)})
-	}))
 	run := h.Begun()
 	run.Ended = now.Add(1)
 	run.Exit = exit

@@ -58,7 +58,7 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 		return err
 	}
 	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim,
-		plan.GrantPresumed, plan.GrantDataLoss} {
+		plan.GrantPresumed, plan.GrantOverwrite, plan.GrantDataLoss} {
 		for _, it := range g.Lacking(p, grant) {
 			if slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g[it.ID][need] }) {
 				continue // the user has already refused this resource
@@ -153,6 +153,8 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 		return fmt.Sprintf("Take over %s? Nothing proves that it is yours.", name)
 	case plan.GrantReclaim:
 		return fmt.Sprintf("Reclaim %s? %s", name, table.In(it.Detail))
+	case plan.GrantOverwrite:
+		return fmt.Sprintf("Somebody has changed %s since the deploy. Overwrite that?", name)
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:

@@ -18,9 +18,9 @@ import (
 
 // consent is what the flags allow. --yes covers creates, updates and safe recovery (S19); the rest has its own flags.
 type consent struct {
-	yes, force, revisions, allOrNothing                        bool
-	allow                                                      string // the name that requireName needs
-	replaces, deletes, losses, probablyYours, decide, takeOver []string
+	yes, force, revisions, allOrNothing                                    bool
+	allow                                                                  string // the name that requireName needs
+	replaces, deletes, losses, probablyYours, overwrites, decide, takeOver []string
 
 	standing deploy.Grants // what reclaim.yaml approves of the plan at hand, if the user says yes
 }
@@ -55,7 +55,7 @@ func (c *consent) grants(p *plan.Plan) (deploy.Grants, error) {
 		}
 		g.Give(id, grant)
 	}
-	err = cmp.Or(err, give(plan.GrantDataLoss, c.losses), give(plan.GrantPresumed, c.probablyYours),
+	err = cmp.Or(err, give(plan.GrantDataLoss, c.losses), give(plan.GrantPresumed, c.probablyYours), give(plan.GrantOverwrite, c.overwrites),
 		give(plan.GrantDelete, c.deletes), c.giveReplacements(p, g), c.giveReclaims(p, g))
 	g.FinishReplacements(p)
 	return g, err

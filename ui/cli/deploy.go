@@ -37,7 +37,7 @@ If the stack was last deployed from another file, --yes needs --stack too.` + ap
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
   reclaim deploy orders.yaml --resume`,
 	flags: planFlags + deleteFlags + "allow-replace allow-revisions allow-probably-yours all-or-nothing decide plan strict " +
-		"on-failure resume take-lock no-wait full-wait timeout",
+		"on-failure undo-updates resume take-lock no-wait full-wait timeout",
 	flagHelp: flagHelp{"decide": "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]"},
 	anyArgs:  true,
 	writes:   true,
@@ -52,6 +52,12 @@ func (s *session) deploy(ctx context.Context) error {
 	}
 	if o.RollbackOnFailure = o.onFailure == "rollback"; o.NoWait && (o.FullWait || o.RollbackOnFailure) {
 		return errors.New("--no-wait cannot be combined with --full-wait or --on-failure rollback")
+	}
+	if o.UndoUpdates && !o.RollbackOnFailure {
+		return errors.New("--undo-updates needs --on-failure rollback")
+	}
+	if err := s.useUndoSetting(); err != nil {
+		return err
 	}
 	sel, err := s.findApp(ctx, appUse{saved: true})
 	switch {
@@ -133,6 +139,8 @@ func (s *session) checkFlagsOfSavedPlan(next string) error {
 	switch {
 	case len(s.opt.moves) > 0:
 		return errors.New("--move cannot change a saved plan: give it to plan")
+	case s.opt.asOf != "":
+		return errors.New("--as-of cannot change a saved plan: give it to plan")
 	case len(s.opt.reset) > 0:
 		return errors.New("--reset-parameter cannot change a saved plan: give it to plan")
 	case s.opt.resume || s.opt.takeLock != "":

@@ -23,7 +23,7 @@ type options struct {
 	orphans app.OrphanQuery
 	member  *app.Member // the stack of an app that these options are for
 
-	file, stack, plan, cloudFormation                  string
+	file, stack, plan, asOf, cloudFormation            string
 	parameters, reset, context, attributes, allowDrift []string
 	moves                                              []string
 	exclusively, resume, dryRun, keepStack             bool
@@ -43,7 +43,7 @@ type options struct {
 // Flags that several commands share.
 const (
 	templateFlags = "stack parameters template-file "
-	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only ignore-cloudformation throwaway "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only ignore-cloudformation throwaway as-of "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
 )
@@ -75,6 +75,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVarP(&o.exclusively, "exclusively", "e", false, "leave out the CDK stacks that the named ones depend on")
 	f.BoolVar(&s.app.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
 	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before it")
+	f.StringVar(&o.asOf, "as-of", "", "use the stored templates and parameters of `RUN`")
 	f.StringVar(&o.plan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 
 	// What is allowed.
@@ -85,6 +86,8 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
 	f.StringSliceVar(&o.losses, "allow-data-loss", nil, "allow losing the data of `ID`")
 	f.StringSliceVar(&o.probablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
+	f.StringSliceVar(&o.overwrites, "allow-overwrite", nil, "allow rolling `ID` back over a value that somebody has set since")
+	f.BoolVar(&o.UndoUpdates, "undo-updates", false, "let the rollback undo updates too")
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")

@@ -1,24 +1,40 @@
 package cli
 
-import "context"
+import (
+	"context"
+
+	"reclaim/engine/app"
+)
 
 var rollbackCommand = spec{
 	use:   "rollback RUN",
-	short: "Delete what one run created",
-	long: `Deletes the resources that a run created, newest first. It skips those that were
-taken over, are only probably yours, or are still in use. If the run replaced a
-resource, the old one becomes current again; this fails if the old one is gone.
+	short: "Return to the last good deploy before a run",
+	long: `Returns the stack to the last complete deploy before RUN, as a plan that you
+review: old values go back, replaced resources become current again, and what
+was created since is deleted. It creates nothing. For a resource that is gone,
+use "deploy --as-of RUN".
 
-It does not undo updates or deletes. For those, deploy the earlier template.
+With --yes, or without a terminal, it only deletes what RUN created, unless you
+add --undo-updates or write "undo-updates: true" in reclaim.yaml.
+
+No secret is stored. If a change needs one, give its earlier value again.
 
 If a rollback is cut off, run it again. "reclaim history STACK" lists the runs.`,
-	flags:    deleteFlags + "only resume take-lock",
-	flagHelp: flagHelp{"resume": "take a dead run's lock, then roll back"},
-	writes:   true,
-	run:      (*session).rollback,
+	example: `  reclaim rollback e-5c6b32bd
+  reclaim rollback e-5c6b32bd --undo-updates --yes --scope 123456789012/eu-west-1`,
+	flags: deleteFlags + "undo-updates allow-overwrite allow-replace parameters only resume take-lock",
+	flagHelp: flagHelp{
+		"resume":     "take a dead run's lock, then roll back",
+		"parameters": "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
+	},
+	writes: true,
+	run:    (*session).rollback,
 }
 
 func (s *session) rollback(ctx context.Context) error {
+	if err := s.useUndoSetting(); err != nil {
+		return err
+	}
 	id, err := s.app.FindRun(ctx, s.arg(0))
 	if err == nil {
 		err = s.resume(ctx, s.app.CheckUnlocked(ctx, id), false)
@@ -26,9 +42,18 @@ func (s *session) rollback(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c, err := s.app.PlanRollback(ctx, id, s.arg(0))
+	reviewed := s.interactive() && !s.opt.yes
+	r := app.RollbackRequest{Stack: id, Run: s.arg(0), UndoUpdates: s.opt.UndoUpdates || reviewed, Parameters: s.opt.parameters}
+	c, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.PlanRollback(ctx, r) })
 	if err != nil {
 		return err
 	}
 	return s.apply(ctx, c, false)
+}
+
+// useUndoSetting lets reclaim.yaml stand in for --undo-updates.
+func (s *session) useUndoSetting() error {
+	always, err := s.app.UndoesUpdates()
+	s.opt.UndoUpdates = s.opt.UndoUpdates || always
+	return err
 }

@@ -172,7 +172,7 @@ func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals 
 		p := proposals[step]
 		if s.opt.RollbackOnFailure && p.part.HasChanges() {
 			s.printf("\nin %s:", step.Path)
-			s.rep.text += s.page().OnFailure(p.part, s.Types.Data, p.request.AllowDataLoss)
+			s.rep.text += s.page().OnFailure(p.part, s.Types.Data, p.request.AllowDataLoss, p.request.UndoUpdates)
 		}
 		if warning := s.app.CredentialsWarning(ctx, p.change, p.grants.Approvals(p.part)); warning != "" {
 			warnings = append(warnings, warning)

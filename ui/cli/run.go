@@ -90,7 +90,7 @@ func (s *session) preview(p plan.Plan, reviewed bool) {
 		s.rep.text += s.page().Plan(&p, nil)
 	}
 	if s.opt.RollbackOnFailure {
-		s.rep.text += s.page().OnFailure(&p, s.Types.Data, s.opt.losses)
+		s.rep.text += s.page().OnFailure(&p, s.Types.Data, s.opt.losses, s.opt.UndoUpdates)
 	}
 	s.rep.text += "\n"
 }

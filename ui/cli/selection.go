@@ -69,6 +69,9 @@ func (s *session) selectRequest(use appUse) (r app.SelectRequest, ok bool, err e
 
 // findApp selects the stacks that the arguments name. It returns nil if they mean one template.
 func (s *session) findApp(ctx context.Context, use appUse) (*selection, error) {
+	if s.opt.asOf != "" && s.opt.plan == "" { // the run names its stack
+		return nil, nil
+	}
 	r, ok, err := s.selectRequest(use)
 	if !ok {
 		return nil, err

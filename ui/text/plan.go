@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -206,15 +207,18 @@ func (pg Page) total(r review) string {
 }
 
 // OnFailure previews an automatic rollback. dataOf names a type's data, or "". losses are the IDs whose data may be deleted.
-func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []string) string {
+func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []string, undoesUpdates bool) string {
 	var deleted, kept []string
 	creates := func(it *plan.Item) bool {
 		return it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
 	}
 	for _, it := range lists.Where(p.Items, creates) {
-		if data := dataOf(it.Type); data != "" && !slices.Contains(losses, it.ID) {
+		switch data := dataOf(it.Type); {
+		case it.PolicyDelete == record.PolicyRetain:
+			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
+		case data != "" && !slices.Contains(losses, it.ID):
 			kept = append(kept, it.ID+" (has "+data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
-		} else {
+		default:
 			deleted = append(deleted, it.ID)
 		}
 	}
@@ -223,7 +227,10 @@ func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []
 	w.facts(2, 10).add("deleted", strings.Join(deleted, ", "))
 	w.facts(2, 10).add("kept", strings.Join(kept, ", "))
 	w.para(2, plain, when(len(deleted)+len(kept) == 0, "nothing: this plan creates nothing"))
-	w.para(2, plain, "A rollback deletes what this run has created, newest first, and goes back to replaced resources that still exist. "+
-		"It does not undo updates or deletions.")
+	updates := "Updates stay, unless you add --undo-updates."
+	if undoesUpdates {
+		updates = "It also undoes the updates since the last complete deploy, unless that needs an approval of its own."
+	}
+	w.para(2, plain, "A rollback deletes what this run has created, newest first, and goes back to replaced resources that nothing has left yet. "+updates)
 	return w.String()
 }

@@ -117,7 +117,7 @@ func (s *historyScreen) keys() widget.Keys {
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(e) }},
 		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
-		{Names: "Z B", Word: pick(e != nil && e.Of != "", "resume…", "undo creates…"), Help: "delete what it created", Effect: widget.Acts,
+		{Names: "Z B", Word: pick(e != nil && e.Of != "", "resume…", "roll back…"), Help: "plan the way back", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, cmp.Or(e.Of, e.ID)) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},
 	}

@@ -219,7 +219,7 @@ func (s *planScreen) keys() widget.Keys {
 		s.refreshKey(s.refresh),
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
-		{Names: "B", Word: when(s.plan.Verb != plan.VerbDeploy, "tick deletes"), Help: "tick all of its kind",
+		{Names: "B", Word: when(!s.plan.HasTemplate(), "tick deletes"), Help: "tick all of its kind",
 			Effect: widget.Chooses, Off: wait, Do: s.tickAll},
 		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait,
 			Do: func() { s.setTicks(s.itemsWhere((*plan.Item).CanRun), false) }},

@@ -129,7 +129,7 @@ func (s *planScreen) relations(it *plan.Item) widget.Text {
 	var out widget.Text
 	out.Fact("follows", some(s.names.OfEach(it.Follows)))
 	out.Fact("calls", describe.Calls(it))
-	leaves := it.Removal || it.Action == action.Delete || s.plan.Verb != plan.VerbDeploy // then the order is reversed
+	leaves := it.Removal || it.Action == action.Delete || !s.plan.HasTemplate() // then the order is reversed
 	out.Fact(pick(leaves, "goes after", "needs"), some(s.names.OfEach(it.DependsOn)))
 	out.Fact("needed by", when(!leaves, some(s.names.OfEach(s.users[it.ID]))))
 	out.Fact("logical ID", when(s.names.Of(it.ID) != it.ID, it.ID))

@@ -39,7 +39,9 @@ func (m *model) openDestroy(id record.StackID) {
 }
 
 func (m *model) openRollback(id record.StackID, run string) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanRollback(ctx, id, run) })
+	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
+		return m.app.PlanRollback(ctx, app.RollbackRequest{Stack: id, Run: run, UndoUpdates: true})
+	})
 }
 
 // openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.

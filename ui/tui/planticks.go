@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -89,6 +90,9 @@ func (s *planScreen) askDeletes(deletes []*plan.Item, tick func()) {
 // cost says what a typed name consents to.
 func cost(it *plan.Item) string {
 	sentences := append(describe.Sentences(it), it.Detail)
+	if slices.Contains(it.Needs, plan.GrantOverwrite) {
+		return strings.Join(describe.Sentences(it), " ")
+	}
 	return sentences[0] + when(slices.Contains(it.Needs, plan.GrantPresumed), " It is only probably yours: there is no proof.")
 }
 
@@ -105,7 +109,7 @@ func (s *planScreen) tickAll() {
 	}
 	deletes, harmless := inView(plainDelete), inView((*plan.Item).Routine)
 	switch {
-	case len(deletes) > 0 && (plainDelete(s.item()) || s.plan.Verb != plan.VerbDeploy):
+	case len(deletes) > 0 && (plainDelete(s.item()) || !s.plan.HasTemplate()):
 		s.askDeletes(deletes, func() { s.setTicks(deletes, true) })
 	case len(harmless) == 0:
 		s.tell("All ordinary rows are ticked. space ticks the others, one by one.")

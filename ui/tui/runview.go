@@ -260,7 +260,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	created := func(t *watch.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
 	if r.outcome.Execution != "" && slices.ContainsFunc(tried, created) {
-		add("Z", "undo creates", "plans to delete what this deploy created; other changes stay", func() { r.openRollback(r.stack, r.outcome.Execution) })
+		add("Z", "roll back", "plans the way back to the last complete deploy", func() { r.openRollback(r.stack, r.outcome.Execution) })
 	}
 	return keys, offers
 }

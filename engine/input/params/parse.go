@@ -174,3 +174,6 @@ func Readable(stored value.Map) map[string]string {
 	}
 	return out
 }
+
+// Variable is the name of the environment variable that sets a parameter.
+func Variable(name string) string { return envPrefix + name }

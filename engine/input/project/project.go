@@ -27,12 +27,13 @@ const FileName = "reclaim.yaml"
 
 // File is a reclaim.yaml. The zero value stands for a project without one.
 type File struct {
-	Path      string // absolute
-	Stacks    map[string]Stack
-	AppStacks map[string]Stack // entries without a template, which give a role or approvals to a stack of a CDK app
-	Store     string           // a URL, an absolute path, or ""
-	Transform bool             // macros may be expanded through CloudFormation
-	Moved     []string         // as --move takes them
+	Path        string // absolute
+	Stacks      map[string]Stack
+	AppStacks   map[string]Stack // entries without a template, which give a role or approvals to a stack of a CDK app
+	Store       string           // a URL, an absolute path, or ""
+	UndoUpdates bool             // every rollback also undoes updates
+	Transform   bool             // macros may be expanded through CloudFormation
+	Moved       []string         // as --move takes them
 	// AllOrNothing forbids a deploy or destroy to run a part of its plan.
 	AllOrNothing bool
 

@@ -59,7 +59,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		r.fail(doc, "", hint, "the file is empty")
 		return
 	}
-	sections := []string{"stacks", "store", "transform", "ignore", "moved", "allow", allOrNothingKey}
+	sections := []string{"stacks", "store", "transform", "undo-updates", "ignore", "moved", "allow", allOrNothingKey}
 	hasSettings := false
 	r.members(doc.Content[0], "", sections, func(section string, _, v *yaml.Node) {
 		hasSettings = hasSettings || section != "stacks"
@@ -82,6 +82,10 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 			f.AllOrNothing = r.boolean(v, section)
 		case "moved":
 			f.Moved = r.moved(v)
+		case "undo-updates":
+			if v.Tag != "!!bool" || v.Decode(&f.UndoUpdates) != nil {
+				r.fail(v, section, "Write true or false", "found %s", describe(v))
+			}
 		case "transform":
 			if f.Transform = v.Value == "cloudformation"; !f.Transform {
 				r.fail(v, section, "Write "+transformLine, "found %s", describe(v))

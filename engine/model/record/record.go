@@ -181,9 +181,24 @@ func (r *Record) Current() bool { return r.Status != Retired && !r.RolledBack }
 
 // Restore makes a replaced record current again, in the state in which it was replaced.
 func (r *Record) Restore() {
+	r.RolledBack = false
+	r.DeleteRefused = false
 	r.Status = Created
 	if r.Pending != nil || r.InFlight != nil {
 		r.Status = Updating
+	}
+}
+
+// Restorable reports whether a replaced version is surely still whole: no delete was tried, or all of it was refused.
+func (r *Record) Restorable() bool {
+	return r.Status == Retired || (r.Status == Deleting && r.DeleteRefused)
+}
+
+// RollBack marks a version whose predecessor is current again. A finished one counts as replaced, so a later deploy can return to it.
+func (r *Record) RollBack() {
+	r.RolledBack = true
+	if r.Status == Created || r.Status == Updating {
+		r.Status = Retired
 	}
 }
 

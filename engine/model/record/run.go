@@ -27,6 +27,8 @@ type Lock struct {
 	Only      []string  `json:"only,omitempty"`     // IDs that the run was limited to, to say what to run next; nil for all
 	Gen       int       `json:"gen,omitempty"`      // of Only[0], if the run removes single generations
 	Basis     Basis     `json:"basis,omitzero"`
+	// Source is the Source.Packed that Basis names. It is only handed to Store.Acquire, which keeps it apart from the lock.
+	Source []byte `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Lock `json:"taken,omitempty"`
 }

@@ -26,6 +26,24 @@ func KeptSources(runs []Execution) []string {
 	return digests
 }
 
+// CompleteBefore returns the index of the last complete run before runs[at] that was not rolled back by then.
+// It is -1 if there is none, or if the stack was destroyed since.
+func CompleteBefore(runs []Execution, at int) int {
+	undone := map[string]bool{}
+	for i, e := range slices.Backward(runs) {
+		switch {
+		case e.completed("destroy"):
+			return -1
+		case i >= at:
+		case e.Complete() && !undone[e.ID]:
+			return i
+		case e.completed("rollback"):
+			undone[e.Of] = true
+		}
+	}
+	return -1
+}
+
 // Complete reports whether a run left the whole stack as its template says: a deploy, an import, or a rollback to one of these.
 func (e *Execution) Complete() bool {
 	return e.completed("deploy") || e.completed(VerbImport) || e.wentBack()

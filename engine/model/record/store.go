@@ -114,8 +114,6 @@ type Tx interface {
 	PutStep(Step) (uint64, error)
 	PutDecision(Decision) error
 	PutExecution(Execution) error
-	// PutSource stores a source, and removes the stack's others except its KeptSources.
-	PutSource(Source) error
 }
 
 // Store keeps records durably. Package store implements it, and storetest is its conformance suite.
@@ -127,7 +125,8 @@ type Store interface {
 	// concurrent callers may share one commit; f may run more than once and must be free of other effects.
 	Write(ctx context.Context, fence Fence, f func(Tx) error) error
 
-	// Acquire locks the stack and returns the lock with its epoch, or *LockedError.
+	// Acquire locks the stack and returns the lock with its epoch, or *LockedError. The same transaction stores the lock's Source,
+	// and removes the stack's others except its KeptSources.
 	Acquire(ctx context.Context, h Lock) (Lock, error)
 	// Take replaces the lock of run from with h, and raises the epoch.
 	Take(ctx context.Context, from string, h Lock) (Lock, error)

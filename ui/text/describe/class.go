@@ -53,6 +53,8 @@ func classOf(it *plan.Item, changes []Change) Class {
 		return routineClass(it, changes)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
+	case slices.Contains(it.Needs, plan.GrantOverwrite):
+		return UndoesDrift
 	case !it.NeedsOnlyYes():
 		return TakesOver
 	}

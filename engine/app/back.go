@@ -1,0 +1,114 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// RollbackRequest names a run to roll back.
+type RollbackRequest struct {
+	Stack record.StackID
+	Run   string
+	// UndoUpdates returns to the last complete deploy before the run. Otherwise the rollback only removes what the run created.
+	UndoUpdates bool
+	Parameters  []string // the secrets of that deploy: NAME=VALUE or file://FILE
+}
+
+// PlanRollback plans to roll a run back. It saves the plan unless it is empty.
+func (a *App) PlanRollback(ctx context.Context, r RollbackRequest) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.CheckUnlocked(ctx, r.Stack); err != nil {
+		return nil, err
+	}
+	w, err := a.connect(ctx, r.Stack)
+	if err != nil {
+		return nil, err
+	}
+	a.cleanUpMacros(ctx, w)
+	c, err := a.planRollback(ctx, w, r, secrets{typed: given})
+	if err != nil || len(c.Plan.Items) == 0 {
+		return c, err
+	}
+	return c, c.save(ctx)
+}
+
+// planRollback binds w to the source that the rollback returns to, if it has one.
+func (a *App) planRollback(ctx context.Context, w *workspace, r RollbackRequest, known secrets) (*Change, error) {
+	env := a.planEnv(w)
+	way, err := planner.FindWayBack(ctx, env, w.stack, r.Run)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	var notes []string
+	if r.UndoUpdates && way.Target != nil {
+		c, err := a.planBack(ctx, w, way, known)
+		lacking, ok := errors.AsType[noSourceError](err)
+		if !ok {
+			return c, err
+		}
+		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, r.Run).String()}
+		way.Target = nil
+	}
+	p, err := planner.MakeUndoCreates(ctx, env, w.stack, way, notes)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	return &Change{Plan: p, workspace: w}, nil
+}
+
+func (a *App) planBack(ctx context.Context, w *workspace, way planner.WayBack, known secrets) (*Change, error) {
+	s, err := a.loadStored(ctx, w, way.Target)
+	if err != nil {
+		return nil, err
+	}
+	for name := range known.typed {
+		if !s.withholds(name) {
+			return nil, words.NotASecret.With(name)
+		}
+	}
+	a.giveSecrets(w, s, known)
+	for _, name := range slices.Sorted(maps.Keys(known.typed)) {
+		s.params.Given = append(s.params.Given, command.Secret(name))
+	}
+	if err := a.bindStored(ctx, w, s, way.Target.Basis); err != nil {
+		return nil, err
+	}
+	p, err := planner.MakeBack(ctx, a.planEnv(w), w.graph, w.stack, way, s.options(w))
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	return &Change{Plan: p, workspace: w, params: s.params.Values}, nil
+}
+
+// rollbackAfter returns what plans the rollback of a change's run, if that fails. The run's own secrets serve where they are the old ones.
+func (a *App) rollbackAfter(c *Change, undoUpdates bool) func(context.Context, string) (*plan.Plan, *template.Graph, error) {
+	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
+		w := *c.workspace
+		w.graph = nil
+		back, err := a.planRollback(ctx, &w, RollbackRequest{Run: run, UndoUpdates: undoUpdates}, secrets{inMemory: c.params})
+		if err != nil {
+			return nil, nil, err
+		}
+		return back.Plan, w.graph, nil
+	}
+}
+
+// UndoesUpdates reports whether reclaim.yaml lets every rollback undo updates.
+func (a *App) UndoesUpdates() (bool, error) {
+	file, err := a.Project()
+	return file.UndoUpdates, err
+}

@@ -1,0 +1,285 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// A stored target has its template and parameters from an earlier run, instead of files and flags.
+type stored struct {
+	target
+	run      *record.Execution
+	source   *template.Source
+	withheld value.Map // the hashes of its secret parameters, also of defaults
+	notes    []string
+	app      *plan.AppRef // nil unless the run's plan names a CDK app
+}
+
+// noSourceError says why a run's source cannot be used.
+type noSourceError struct{ error }
+
+// secrets are values that may be those of an earlier deploy.
+type secrets struct {
+	typed    map[string]string // a wrong one gets a note
+	inMemory map[string]string
+}
+
+// loadStored reads a run's source and parameters.
+func (a *App) loadStored(ctx context.Context, w *workspace, run *record.Execution) (*stored, error) {
+	if run.Basis.Source == "" {
+		return nil, noSourceError{words.SourceNone.With()}
+	}
+	s := &stored{run: run, target: target{file: run.Template, name: w.stack.Name, region: w.stack.Scope.Region}}
+	var packed []byte
+	err := w.store.Read(ctx, func(v record.View) (err error) {
+		if p, _ := plan.Load(v, run.Plan); p != nil { // without it, the path stays that of the machine that deployed
+			here := a.inThisCheckout(p).Template
+			s.file = here.Path
+			s.app = here.App
+		}
+		packed, err = v.Source(w.stack, run.Basis.Source)
+		return err
+	})
+	switch {
+	case errors.Is(err, record.ErrDamaged):
+		return nil, noSourceError{err}
+	case err != nil:
+		return nil, err
+	case packed == nil:
+		return nil, noSourceError{words.SourcePruned.With(record.KeptDeploys)}
+	}
+	if s.source, err = template.Unpack(packed, w.sealer); err != nil {
+		return nil, noSourceError{err}
+	}
+	if s.template, err = s.source.Parse(s.file); err != nil {
+		return nil, noSourceError{err}
+	}
+	return s, a.useParameters(ctx, w, s, run.Basis)
+}
+
+// useParameters gives a stored target the parameters of a basis.
+func (a *App) useParameters(ctx context.Context, w *workspace, s *stored, basis record.Basis) error {
+	set, err := a.decrypted(ctx, w.stack, basis.Parameters, basis)
+	s.params.Values = params.Readable(set)
+	s.withheld = value.Map{}
+	for _, p := range s.template.Parameters() {
+		if hash := cmp.Or(set[p.Name].Kind(), p.Default.Kind()); hash != value.Hash {
+			continue
+		}
+		s.withheld[p.Name] = p.Default
+		if set[p.Name].IsSet() {
+			s.withheld[p.Name] = set[p.Name]
+		}
+	}
+	return err
+}
+
+func (s *stored) withholds(name string) bool { return s.withheld[name].IsSet() }
+
+// giveSecrets fills in the withheld parameters whose values are known. Only the value of that time counts, whatever its origin.
+func (a *App) giveSecrets(w *workspace, s *stored, known secrets) {
+	listed, _ := a.listed(s.name) // the workspace has read the file
+	for _, p := range s.template.Parameters() {
+		if !s.withholds(p.Name) {
+			continue
+		}
+		supplied, _ := a.supplied.Load(a.parameterKey(&s.target, p.Name))
+		answered, _ := supplied.(string)
+		candidates := []string{known.typed[p.Name], known.inMemory[p.Name], a.Getenv(params.Variable(p.Name)), listed.Parameters[p.Name], answered}
+		i := slices.IndexFunc(candidates, func(text string) bool { return p.Hashes(text, s.withheld[p.Name], w.sealer) })
+		if i >= 0 {
+			s.params.Values[p.Name] = candidates[i]
+		} else if known.typed[p.Name] != "" {
+			s.notes = append(s.notes, words.SecretNotTheOld.With(p.Name, s.run.ID).String())
+		}
+	}
+}
+
+// bindStored gives the workspace its graph. basis has the answers to its lookups, so that no latest image or zone moves.
+func (a *App) bindStored(ctx context.Context, w *workspace, s *stored, basis record.Basis) (err error) {
+	in := a.binding(&s.target, w.stack.Scope)
+	in.Source = s.source
+	in.Withheld = s.withheld
+	w.graph, err = planner.Bind(ctx, a.planEnv(w), s.template, in, w.stack, &basis)
+	if a.fetchSchemas(ctx, &s.target, a.Types.outdated(err)) { // this machine has never seen one of the types
+		w.graph, err = planner.Bind(ctx, a.planEnv(w), s.template, in, w.stack, &basis)
+	}
+	if err == nil {
+		a.showToTracer(ctx, w)
+		return nil
+	}
+	fact, _ := errors.AsType[words.Fact](err)
+	for _, p := range s.template.Parameters() {
+		if fact.Code == words.SecretDecides && fact.Args[0] == p.Name {
+			return ParameterError{err, p, a.parameterKey(&s.target, p.Name)}
+		}
+	}
+	return err
+}
+
+// options are those of a plan of the stored target.
+func (s *stored) options(w *workspace) planner.Options {
+	set := slices.Concat(slices.Collect(maps.Keys(s.params.Values)), s.run.Basis.Parameters.Keys())
+	return planner.Options{Set: set, Notes: s.notes, App: s.app, Given: s.params.GivenArgs(w.graph.Parameters, absolute),
+		Stored: &planner.Stored{Run: s.run, MissingAsset: w.missingUpload}}
+}
+
+// missingUpload is planner.Stored.MissingAsset.
+func (w *workspace) missingUpload(ctx context.Context, texts []string) (string, error) {
+	for _, upload := range w.assets() {
+		if !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, upload.Key) }) {
+			continue
+		}
+		if published, err := w.cloud.Publisher().Published(ctx, upload); err != nil || !published {
+			return upload.Store + "/" + upload.Key, err
+		}
+	}
+	return "", nil
+}
+
+// planAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
+func (a *App) planAsOf(ctx context.Context, r PlanRequest) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	w, s, err := a.openAsOf(ctx, r.AsOf)
+	if err != nil {
+		return nil, err
+	}
+	if named := cmp.Or(r.Target, r.Stack); named != "" && !w.stack.Matches(named) {
+		return nil, fmt.Errorf("--as-of takes no template: %s is a run of stack %s, not of %s", r.AsOf, w.stack.Name, named)
+	}
+	if len(r.Reset) > 0 {
+		return nil, errors.New("--as-of keeps that run's parameters. To change one, give its value with --parameters")
+	}
+	if r.FailIfLocked {
+		if err := a.CheckUnlocked(ctx, w.stack); err != nil {
+			return nil, err
+		}
+	}
+	a.giveSecrets(w, s, secrets{})
+	maps.Copy(s.params.Values, given)
+	s.params.Given = r.Parameters
+	basis, err := a.basisAsOf(ctx, s.run)
+	if err == nil {
+		err = a.bindStored(ctx, w, s, basis)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if r.TakeOver, err = takeOversByID(w.graph, r.TakeOver); err != nil {
+		return nil, err
+	}
+	o := s.options(w)
+	o.Adopt = r.TakeOver
+	o.Selected = r.Only
+	a.addThrowawayOptions(&o, w.stack)
+	if err := a.addMoveOptions(&o, w, &s.target, r.Moves); err != nil {
+		return nil, err
+	}
+	p, err := planner.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	if _, err := p.Select(nil); err != nil {
+		return nil, err
+	}
+	c := &Change{Plan: p, OnlyOutputs: a.OnlyOutputs(ctx, p), workspace: w, params: s.params.Values, takeOver: r.TakeOver}
+	c.args = slices.Concat([]string{"--as-of", r.AsOf}, command.Each("--parameters", s.params.GivenArgs(w.graph.Parameters, filepath.Clean)),
+		takeOverArgs(r.TakeOver), command.Each("--only", r.Only), command.Each("--move", r.Moves))
+	return c, c.save(ctx)
+}
+
+// openAsOf opens the stack of a run, and loads that run's source.
+func (a *App) openAsOf(ctx context.Context, id string) (*workspace, *stored, error) {
+	stack, err := a.FindRun(ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	w, err := a.connect(ctx, stack)
+	if err != nil {
+		return nil, nil, err
+	}
+	runs, err := a.runs(ctx, stack)
+	if err != nil {
+		return nil, nil, err
+	}
+	run := &runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })]
+	s, err := a.loadStored(ctx, w, run)
+	if lacking, ok := errors.AsType[noSourceError](err); ok {
+		err = words.SourceUnusable.With(id, lacking, a.Line("history", a.ShortName(ctx, stack)))
+	}
+	return w, s, err
+}
+
+// basisAsOf returns a run's basis for a new deploy. What other stacks export is asked again, since their old values may name nothing.
+func (a *App) basisAsOf(ctx context.Context, run *record.Execution) (record.Basis, error) {
+	runs, err := a.runs(ctx, run.Stack)
+	basis := run.Basis
+	basis.StackID = cmp.Or(record.StackIDOf(runs), basis.StackID)
+	basis.Answers = slices.DeleteFunc(slices.Clone(basis.Answers), func(a resource.Answered) bool {
+		return a.Kind == resource.LookupExport || a.Kind == resource.LookupOutput
+	})
+	return basis, err
+}
+
+// reopenStored binds a saved plan of a stored source.
+func (a *App) reopenStored(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	w, s, err := a.openAsOf(ctx, p.Basis.AsOf)
+	if err == nil {
+		err = a.useParameters(ctx, w, s, p.Basis)
+	}
+	if err != nil {
+		return nil, err
+	}
+	a.giveSecrets(w, s, secrets{})
+	maps.Copy(s.params.Values, given)
+	if err := a.bindStored(ctx, w, s, p.Basis); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(a.checkPlanFits(p, w, &s.target), a.checkIgnored(p, w), a.checkDeclared(p), a.CheckUnlocked(ctx, w.stack)); err != nil {
+		return nil, err
+	}
+	if r.TakeOver, err = takeOversByID(w.graph, r.TakeOver); err != nil {
+		return nil, err
+	}
+	_, err = planner.Overtaken(ctx, a.planEnv(w), p) // the answers are meant to be old
+	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: r.TakeOver}, err
+}
+
+// replanAsOf makes a deploy of a stored source again.
+func (a *App) replanAsOf(ctx context.Context, c *Change, more map[string]string, moves []string) (*Change, error) {
+	takeOver := c.Plan.TakeOvers()
+	maps.Copy(takeOver, more)
+	r := PlanRequest{AsOf: c.Plan.Basis.AsOf, TakeOver: takeOver, Only: c.Plan.Selected, Moves: append(c.Plan.MoveValues(), moves...)}
+	for _, arg := range c.Plan.Template.Given {
+		name, _, _ := strings.Cut(arg, "=")
+		if text, known := c.params[name]; known {
+			r.Parameters = append(r.Parameters, name+"="+text)
+		} else if !command.IsSecret(arg) {
+			r.Parameters = append(r.Parameters, arg)
+		}
+	}
+	return a.planAsOf(ctx, r)
+}

@@ -1,0 +1,124 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// A rollback to an earlier deploy decides as a deploy of that template would, with the further refusals in this file (S24).
+
+// GoBack makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it before the first one.
+func (sh *Shared) GoBack(target string, undone []string) {
+	sh.target = target
+	sh.undone = undone
+}
+
+func (sh *Shared) goesBack() bool { return len(sh.undone) > 0 }
+
+// MadeByUndone reports whether a run that is being undone has created a record's object.
+func (sh *Shared) MadeByUndone(r *record.Record) bool {
+	made := r.Made()
+	return made != nil && slices.Contains(sh.undone, made.Maker())
+}
+
+// undoOf returns the Undo of a version that a rollback removes, without UsedBy. With a target, that comes after the rest has gone back.
+// Another version must then stand for a resource that the target has.
+func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
+	if !sh.goesBack() {
+		return undoOf(execution, r, sh.records)
+	}
+	u := &Undo{Execution: execution, NeedsOld: sh.inTemplate(r.ID)}
+	if sh.MadeByUndone(r) {
+		u.Execution = r.Made().Maker()
+	}
+	if current := sh.records.Current(r.ID); u.NeedsOld && current.Gen != r.Gen {
+		u.Old = current
+	}
+	return u
+}
+
+// otherDrift returns the paths that have drifted although the undone runs did not edit them. A rollback leaves those alone.
+func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
+	if !s.shared.goesBack() || s.Record == nil || s.Look.Obs == nil || s.oldProvider != nil || s.IsCustom() {
+		return nil
+	}
+	s.managed = managed
+	for _, f := range s.compare(s.Look.Obs).Fields {
+		if f.Verdict == diff.Differs && !f.Edited && value.Equal(f.Desired, f.Recorded) {
+			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
+		}
+	}
+	return drifted
+}
+
+// limitToReturn blocks what a rollback never does: it creates nothing, and takes nothing over.
+func (s Subject) limitToReturn(it *plan.Item) {
+	if !s.shared.goesBack() || !s.Wanted {
+		return
+	}
+	instead := words.BackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))
+	switch {
+	case it.Action == action.Replace && it.ReturnsTo == 0:
+		it.Lose()
+		it.OldFate = ""
+		it.Block(verdict.NotRolledBack, words.BackOldOneGone.With(), instead)
+	case it.Action == action.Create, it.Action == action.Adopt:
+		it.Block(verdict.NotRolledBack, words.BackGone.With(), instead)
+	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):
+		it.Block(verdict.NotRolledBack, words.BackOldOneGoing.With(), instead)
+	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:
+		it.Also(words.BackKeepsNewOne.With())
+	}
+	if len(it.Calls) > 0 && value.OfMap(s.Desired).HasReference() {
+		it.Also(words.BackReadsSecrets.With())
+	}
+}
+
+// replacesTarget reports whether the subject's object is a replacement that the undone runs made, and whose predecessor stays replaced.
+func (s Subject) replacesTarget() bool {
+	return s.Record != nil && !s.IsCustom() && s.shared.MadeByUndone(s.Record) && s.Record.Made().Replaces > 0
+}
+
+// ChangedSince returns the fields that an item would write although their values are neither what was last deployed, nor what an
+// unfinished write was sending. Somebody may have set them to repair something.
+func (s Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
+	r := s.Record
+	if r == nil || s.Look.Obs == nil || s.IsCustom() || r.DeleteBegun() { // our own delete may have stripped it
+		return nil
+	}
+	notDeployed := s.notShowing(r.Params)
+	notSent := notDeployed
+	if r.Pending != nil {
+		notSent = s.notShowing(r.Pending)
+	}
+	for _, f := range it.Fields {
+		if f.Changes() && !f.Immutable && overlaps(f.Path, notDeployed) && overlaps(f.Path, notSent) {
+			fields = append(fields, f)
+		}
+	}
+	return fields
+}
+
+// notShowing lists the places in which the read differs from params, also those that params do not set.
+func (s Subject) notShowing(params value.Map) []value.Path {
+	paths := s.differingFrom(params, s.Look.Obs)
+	if s.Record.Echo == nil {
+		return paths
+	}
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Record.Params, Recorded: s.Record.Params, Observed: s.Look.Obs,
+		Sealer: s.Sealer, Echo: s.Record.Echo, Deployed: true}
+	for _, f := range diff.Compare(in).Fields {
+		if f.Outside && f.Path == value.Path(f.Path.Top()) && !params[f.Path.Top()].IsSet() {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths
+}

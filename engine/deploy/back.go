@@ -1,0 +1,71 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// addSource lets a lock store what its run's graph was read from, so that a later rollback can return to it.
+// Without the key that would encrypt it, nothing is stored.
+func (e Env) addSource(lock *record.Lock, g *template.Graph) {
+	if g != nil && e.Sealer.HasKey() {
+		lock.Basis.Source, lock.Source = g.Source(e.Sealer).Pack(e.Sealer)
+	}
+}
+
+// A rollback takes a replacement back in three steps: the old version becomes current, its dependents are updated, and the clean-up
+// removes the new one (S23). Only the first is special.
+
+// mustRestore reports whether a task has just found the replaced version that its plan goes back to, and that is not current yet.
+func (t *task) mustRestore(it *plan.Item) bool {
+	found := it.Action == action.Noop || it.Action == action.Update
+	return t.planned.Restores > 0 && found && !t.records.IsCurrent(record.Ref{ID: it.ID, Gen: t.planned.Restores})
+}
+
+// restoreOld makes the subject's version current, and all newer ones rolled back, in one transaction.
+func (t *task) restoreOld(ctx context.Context, s *decide.Subject) ending {
+	old := s.Record
+	why := words.RunRolledBack.With(old.Gen).String()
+	var newer []change
+	for _, r := range t.records.Generations(old.ID) {
+		if r.Gen > old.Gen {
+			r.RollBack()
+			newer = append(newer, change{rec: &r, step: record.StepRetired(r.ID, r.Gen), why: why})
+		}
+	}
+	t.acted = true
+	return t.save(ctx, old, why, newer...)
+}
+
+// dropOrdering takes the versions that a rollback is going to remove out of the dependencies of resources that only waited for them.
+func (d *deployment) dropOrdering(ctx context.Context) error {
+	users := map[record.Ref]*record.Record{}
+	var changes []change
+	for i := range d.part.Items {
+		it := &d.part.Items[i]
+		if !it.CanRun() || !d.approved(it) {
+			continue
+		}
+		for _, ref := range it.OnlyOrders {
+			if users[ref] == nil {
+				users[ref] = d.records.Generation(ref)
+				if users[ref] == nil {
+					continue
+				}
+				changes = append(changes, change{rec: users[ref], step: record.StepPersist(ref.ID), why: words.BackOnlyOrders.With().String()})
+			}
+			users[ref].DependsOn = slices.DeleteFunc(users[ref].DependsOn, func(d record.Ref) bool { return d == it.Ref() })
+		}
+	}
+	if len(changes) == 0 {
+		return nil
+	}
+	return d.journal.commit(ctx, changes...)
+}

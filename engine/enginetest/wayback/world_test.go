@@ -1,0 +1,159 @@
+package wayback
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/library"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+func TestMain(m *testing.M) { rig.Main(m) }
+
+type world struct{ *library.World }
+
+func inWorld(t *testing.T, test func(w world)) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) { test(world{library.New(t)}) })
+}
+
+func (w world) must(err error) {
+	w.Helper()
+	if err != nil {
+		w.Fatal(err)
+	}
+}
+
+// failsAfter is a resource that AWS refuses once the others have changed.
+func failsAfter(ids string) string {
+	return "\n  Bad: {Type: AWS::Logs::LogGroup, DependsOn: [" + ids + "], Properties: {KmsKeyId: nonsense}}"
+}
+
+func (w world) write(name, text string) string {
+	w.Helper()
+	path := filepath.Join(w.Dir, name)
+	w.must(os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
+func (w world) plan(template string, parameters ...string) *app.Change {
+	w.Helper()
+	change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: w.write("web.yaml", template), Parameters: parameters})
+	w.must(err)
+	return change
+}
+
+// run runs a request, lets the cloud come to rest, and wants an exit code.
+func (w world) run(change *app.Change, r app.ApplyRequest, exit int) app.Result {
+	w.Helper()
+	result, err := w.App.Apply(w.Context(), change, r, app.Control{})
+	w.must(err)
+	if result.Exit != exit {
+		w.Fatalf("exit %d, want %d: %s\n%+v", result.Exit, exit, result.Summary, result.Items)
+	}
+	time.Sleep(time.Hour)
+	return result
+}
+
+// apply runs a plan with its own approvals, and returns the run.
+func (w world) apply(change *app.Change, exit int) string {
+	w.Helper()
+	return w.run(change, rig.Approved(change), exit).Execution
+}
+
+func (w world) deploy(template string, parameters ...string) string {
+	w.Helper()
+	return w.apply(w.plan(template, parameters...), deploy.ExitDone)
+}
+
+func (w world) fail(template string, parameters ...string) string {
+	w.Helper()
+	return w.apply(w.plan(template, parameters...), deploy.ExitError)
+}
+
+func (w world) tryRollback(run string, secrets ...string) (*app.Change, error) {
+	w.Helper()
+	stack, err := w.App.FindRun(w.Context(), run)
+	w.must(err)
+	return w.App.PlanRollback(w.Context(), app.RollbackRequest{Stack: stack, Run: run, UndoUpdates: true, Parameters: secrets})
+}
+
+func (w world) planRollback(run string, secrets ...string) *app.Change {
+	w.Helper()
+	change, err := w.tryRollback(run, secrets...)
+	w.must(err)
+	return change
+}
+
+func (w world) rollBack(run string, secrets ...string) {
+	w.Helper()
+	w.apply(w.planRollback(run, secrets...), deploy.ExitDone)
+}
+
+// wantNothingToDo checks that a plan changes neither a resource nor an output.
+func (w world) wantNothingToDo(change *app.Change) {
+	w.Helper()
+	for _, it := range change.Plan.Items {
+		if it.Action != action.Noop {
+			w.Errorf("the plan says %s %s: %s", it.Action, it.ID, it.Detail)
+		}
+	}
+	if change.OnlyOutputs {
+		w.Error("the plan changes outputs")
+	}
+}
+
+// wantItem returns the item of a resource that stays in the stack. It must have the action, and each code among its reasons.
+func (w world) wantItem(change *app.Change, id string, want action.Kind, why ...words.Code) *plan.Item {
+	w.Helper()
+	i := slices.IndexFunc(change.Plan.Items, func(it plan.Item) bool { return it.ID == id })
+	if i < 0 {
+		w.Fatalf("the plan has no %s", id)
+	}
+	it := &change.Plan.Items[i]
+	if it.Action != want || slices.ContainsFunc(why, func(code words.Code) bool { return !it.Why.Has(code) }) {
+		w.Fatalf("the plan says %s %s, want %s %v: %s", it.Action, id, want, why, it.Detail)
+	}
+	return it
+}
+
+// objects returns what the cloud has of a type that it serves by a model.
+func (w world) objects(typ string) (found []*awssim.Resource) {
+	for _, r := range w.Cloud.State().Resources {
+		if r.Type == typ && r.GoneAt.IsZero() {
+			found = append(found, r)
+		}
+	}
+	return found
+}
+
+// setOutside changes a property of the only object of a type, as a stranger does.
+func (w world) setOutside(typ, property string, to any) {
+	w.Helper()
+	patch, err := json.Marshal([]any{map[string]any{"op": "add", "path": "/" + property, "value": to}})
+	w.must(err)
+	w.must(w.Cloud.Do(awssim.Action{Op: "UpdateResource",
+		Params: map[string]any{"TypeName": typ, "Identifier": w.objects(typ)[0].ID, "PatchDocument": string(patch)}}))
+	time.Sleep(time.Hour)
+}
+
+// sentSince lists the changing operations after the first n requests.
+func (w world) sentSince(n int) (operations []string) {
+	for _, request := range w.Cloud.LogAfter(n) {
+		if request.Changing {
+			operations = append(operations, request.Operation)
+		}
+	}
+	return operations
+}

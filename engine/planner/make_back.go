@@ -1,0 +1,235 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// WayBack says where the rollback of a run leads.
+type WayBack struct {
+	Run    string
+	Target *record.Execution  // the last complete deploy before it; nil if there is none
+	Undone []record.Execution // all runs after Target
+	since  []string           // Run, and the runs after it
+}
+
+// FindWayBack refuses a run that cannot be rolled back.
+func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, execution string) (WayBack, error) {
+	var all []record.Execution
+	err := env.Store.Read(ctx, func(v record.View) (err error) { all, err = v.Executions(stack); return err })
+	if err != nil {
+		return WayBack{}, fmt.Errorf("read the history of %s: %w", stack, err)
+	}
+	i := slices.IndexFunc(all, func(e record.Execution) bool { return e.ID == execution })
+	switch {
+	case i < 0:
+		return WayBack{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
+	case all[i].Verb == string(plan.VerbDestroy):
+		return WayBack{}, words.RollbackOfDestroy.With(execution, env.Flags.Line("destroy", stack.String()))
+	case all[i].Of != "":
+		return WayBack{}, words.RollbackOfRollback.With(execution, env.Flags.Line("rollback", all[i].Of))
+	}
+	way := WayBack{Run: execution, since: runIDs(all[i:])}
+	if at := record.CompleteBefore(all, i); at >= 0 {
+		way.Target = &all[at]
+		way.Undone = all[at+1:]
+	}
+	return way, nil
+}
+
+// HasSource reports whether the target's deploy stored its source.
+func (w WayBack) HasSource() bool { return w.Target != nil && w.Target.Basis.Source != "" }
+
+func runIDs(runs []record.Execution) []string {
+	return lists.Map(runs, func(e record.Execution) string { return e.ID })
+}
+
+// back is the state of planning a rollback to an earlier deploy.
+type back struct {
+	WayBack
+	touched  map[string]bool // the IDs in the journal of the undone runs
+	restores map[string]int  // by ID: the replaced version that becomes current again
+}
+
+// MakeBack plans a rollback to way.Target, whose stored source g is. It is a deploy of that source which changes only what the undone
+// runs touched, creates nothing, and removes only what they created (S23, S24).
+func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, way WayBack, o Options) (*plan.Plan, error) {
+	m, err := newTemplateMaker(ctx, env, g, stack, o)
+	if err != nil {
+		return nil, err
+	}
+	undone := runIDs(way.Undone)
+	steps, err := stepsOf(ctx, env.Store, stack, undone...)
+	if err != nil {
+		return nil, err
+	}
+	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}}
+	for _, s := range steps {
+		m.back.touched[s.ID] = true
+	}
+	m.decisions.GoBack(way.Target.ID, undone)
+	if err := m.assumeMovedBack(ctx, undone); err != nil {
+		return nil, err
+	}
+	m.assumeRestored()
+	m.undo = &rollback{execution: way.Run, made: map[record.Ref]bool{}}
+	p, err := m.planDeploy(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := RecheckImports(ctx, env, p); err != nil {
+		return nil, err
+	}
+	p.Verb = plan.VerbRollback
+	p.RolledBackRun = way.Run
+	p.Undone = undone
+	m.noteWayBack(p)
+	return finish(p)
+}
+
+// assumeMovedBack reverses the moves that the undone runs made within the stack. A resource whose old ID another one has by now stays.
+func (m *maker) assumeMovedBack(ctx context.Context, undone []string) error {
+	moves := move.Back(m.state.Records(), func(run string) bool { return slices.Contains(undone, run) })
+	for {
+		occupied := func(mv record.Move) bool {
+			vacated := slices.ContainsFunc(moves, func(other record.Move) bool { return other.From == mv.To })
+			return m.state.Current(mv.To.ID) != nil && !vacated
+		}
+		i := slices.IndexFunc(moves, occupied)
+		if i < 0 {
+			break
+		}
+		moves = slices.Delete(moves, i, i+1)
+	}
+	for _, mv := range moves {
+		m.back.touched[mv.To.ID] = true
+	}
+	m.moves.Moves = moves
+	return m.assumeMoved(ctx, moves)
+}
+
+// assumeRestored lets the plan go by the records as they will be once the replaced versions are current again.
+// Dependents are then planned with the old objects' values.
+func (m *maker) assumeRestored() {
+	for _, r := range m.graph.Resources {
+		versions := m.state.Generations(r.ID)
+		i := slices.IndexFunc(versions, func(v record.Record) bool { return !m.decisions.MadeByUndone(&v) })
+		if i < 1 || !versions[i].Restorable() || versions[i].Type != r.Type {
+			continue
+		}
+		if versions[i].Custom != nil { // only its handler can go back to an ID
+			continue
+		}
+		for _, newer := range versions[:i] {
+			newer.RollBack()
+			m.state.Put(&newer)
+		}
+		versions[i].Restore()
+		m.state.Put(&versions[i])
+		m.back.restores[r.ID] = versions[i].Gen
+	}
+	m.use(m.state) // the indexes go by the current versions
+}
+
+// createdSince keeps the unwanted records that the undone runs created. All others stay, such as what was taken over.
+func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
+	made := lists.Filter(unwanted, m.decisions.MadeByUndone)
+	for _, r := range made {
+		m.undo.made[r.Ref()] = true
+	}
+	return made
+}
+
+// fitToRollback adapts the item of a resource that the target has.
+func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
+	if r := s.Record; r != nil && !m.back.touched[it.ID] && !follows && it.Action != action.Noop {
+		*it = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
+			Construct: it.Construct, DependsOn: it.DependsOn, Action: action.Noop}
+		it.Explain(words.BackUntouched.With())
+		return
+	}
+	if it.Action == action.Update {
+		m.guardRepairs(ctx, it, s)
+	}
+	if gen := m.back.restores[it.ID]; gen > 0 && it.Action != action.Blocked {
+		it.Restores = gen
+		why := it.Why
+		if it.Action == action.Noop {
+			it.Act(action.Update, plan.GrantChange)
+			why = nil
+		}
+		it.Explain(words.BackCurrentAgain.With(it.Physical))
+		it.Also(why...)
+	}
+}
+
+// guardRepairs asks for an approval by name before a value goes back that the undone runs did not write.
+func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	for _, f := range s.ChangedSince(it) {
+		if !m.plannedEarlier(ctx, it.ID, f) {
+			it.Need(plan.GrantOverwrite)
+			it.Also(words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed)))
+		}
+	}
+}
+
+// plannedEarlier reports whether the plan of an undone run explains a field's value. A record remembers only its last unfinished write,
+// but several runs may have failed at it. What an earlier rollback was to write back without asking counts too.
+func (m *maker) plannedEarlier(ctx context.Context, id string, now diff.Field) (found bool) {
+	m.fail(m.env.Store.Read(ctx, func(v record.View) error {
+		for _, run := range m.back.Undone {
+			p, _ := plan.Load(v, run.Plan) // one that is pruned or unreadable explains nothing
+			if p == nil {
+				continue
+			}
+			found = found || p.Any(func(it *plan.Item) bool { return it.ID == id && explains(p, it, now) })
+		}
+		return nil
+	}))
+	return found
+}
+
+func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
+	foundOurs := p.Verb == plan.VerbRollback && it.CanRun() && !slices.Contains(it.Needs, plan.GrantOverwrite)
+	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		sent := f.Desired.IsSet() && value.Equal(f.Desired, now.Observed)
+		return f.Path == now.Path && f.Changes() && (sent || (foundOurs && value.Equal(f.Observed, now.Observed)))
+	})
+}
+
+// noteWayBack names the other deploys that are undone, and what stays.
+func (m *maker) noteWayBack(p *plan.Plan) {
+	var others []string
+	for _, run := range m.back.Undone {
+		if run.Verb == string(plan.VerbDeploy) && run.ID != m.back.Run && !run.Refused {
+			others = append(others, run.ID)
+		}
+	}
+	p.Note(words.BackTo.With(m.back.Target.ID, words.Stamp(m.back.Target.Ended)))
+	if len(others) > 0 {
+		p.Note(words.BackUndoesMore.With(strings.Join(others, ", ")))
+	}
+	var staying []string
+	for _, r := range m.state.Records() {
+		if !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] {
+			staying = append(staying, r.ID)
+		}
+	}
+	if len(staying) > 0 {
+		p.Note(words.BackNotCreated.With(strings.Join(slices.Compact(staying), ", ")))
+	}
+}
