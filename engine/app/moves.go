@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
@@ -22,48 +24,84 @@ func (a *App) addMoveOptions(o *planner.Options, w *workspace, t *target, flags 
 	if err != nil {
 		return err
 	}
-	o.Neighbours = func(ctx context.Context) (planner.Neighbours, error) { return a.neighbours(ctx, w, t) }
-	o.Move, err = move.ParseRequest(flags, file.Moved)
+	request, err := move.ParseRequest(flags, file.Moved)
+	o.Move = request
+	o.Neighbours = func(ctx context.Context) (planner.Neighbours, error) { return a.neighbours(ctx, w, t, request.Pairs) }
 	return err
 }
 
 // neighbours returns the other stacks of a CDK app, or of reclaim.yaml.
-func (a *App) neighbours(ctx context.Context, w *workspace, own *target) (n planner.Neighbours, _ error) {
-	add := func(t *target, s move.Stack, scopeErr error) {
-		s.ID = record.StackID{Name: t.name, Scope: w.stack.Scope}
-		switch {
-		case scopeErr != nil:
-			n.Elsewhere = append(n.Elsewhere, t.name, cmp.Or(s.Path, t.name))
-		case s.ID == w.stack:
-			n.Own = s
-		default:
-			if s.Graph = a.bindNeighbour(ctx, w, t); s.Graph != nil {
-				n.Stacks = append(n.Stacks, s)
-			}
-		}
-	}
+func (a *App) neighbours(ctx context.Context, w *workspace, own *target, pairs []move.Pair) (planner.Neighbours, error) {
+	n := &neighbourhood{app: a, workspace: w}
 	if own.cdk != nil {
-		for _, s := range own.cdk.Assembly.Stacks {
-			t := &target{file: s.Template, name: s.Name, cdk: s, params: params.Set{Values: map[string]string{}, KeepLast: true}}
-			add(t, move.Stack{Path: s.Path, Stage: path.Dir(s.Path)}, s.CheckScope(w.stack.Scope))
-		}
-		return n, nil
+		n.addAssembly(ctx, own.cdk)
+		n.addFormer(ctx, own.cdk.Assembly, pairs)
+		return n.Neighbours, nil
 	}
 	file, err := a.Project()
-	if file.Stacks[own.name].Template != absolute(own.file) {
-		return n, err
+	if file.Stacks[own.name].Template == absolute(own.file) {
+		n.addListed(ctx, file, own.name)
 	}
+	return n.Neighbours, err
+}
+
+// neighbourhood collects the neighbours of the workspace's stack.
+type neighbourhood struct {
+	planner.Neighbours
+	app       *App
+	workspace *workspace
+}
+
+func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
+	scope := n.workspace.stack.Scope
+	for _, s := range own.Assembly.Stacks {
+		t := &target{file: s.Template, name: s.Name, cdk: s, params: params.Set{Values: map[string]string{}, KeepLast: true}}
+		n.add(ctx, t, move.Stack{Path: s.Path, Stage: path.Dir(s.Path)}, s.CheckScope(scope) == nil)
+	}
+}
+
+// addFormer adds the stacks that have left an app, and so want none of their resources. They count only if the user names them:
+// an app that is run with another context has other stacks too, and those are other environments.
+func (n *neighbourhood) addFormer(ctx context.Context, all *assembly.Assembly, pairs []move.Pair) {
+	for _, p := range pairs {
+		id := record.StackID{Name: p.Old.Stack, Scope: n.workspace.stack.Scope}
+		if id.Name == "" || all.Has(id.Name) || slices.ContainsFunc(n.Stacks, func(s move.Stack) bool { return s.ID == id }) {
+			continue
+		}
+		last, _ := n.app.lastDeploy(ctx, id) // the plan reports an unreadable store
+		if assembly.Root(last.Template) == all.Dir {
+			n.Stacks = append(n.Stacks, move.Stack{ID: id, Graph: &template.Graph{}, Stage: n.Own.Stage})
+		}
+	}
+}
+
+func (n *neighbourhood) addListed(ctx context.Context, file project.File, own string) {
 	for _, name := range file.Names() {
 		listed := file.Stacks[name]
 		t := &target{file: listed.Template, name: name,
 			params: params.Set{Values: map[string]string{}, Listed: listed.Parameters, KeepLast: len(listed.Parameters) == 0}}
 		var stage string
-		if name != own.name && listed.Template == absolute(own.file) { // another environment
+		if name != own && listed.Template == file.Stacks[own].Template { // another environment
 			stage = name
 		}
-		add(t, move.Stack{Stage: stage}, listed.CheckScope(w.stack.Scope))
+		n.add(ctx, t, move.Stack{Stage: stage}, listed.CheckScope(n.workspace.stack.Scope) == nil)
 	}
-	return n, nil
+}
+
+func (n *neighbourhood) add(ctx context.Context, t *target, s move.Stack, inScope bool) {
+	s.ID = record.StackID{Name: t.name, Scope: n.workspace.stack.Scope}
+	if inScope && s.ID == n.workspace.stack {
+		n.Own = s
+		return
+	}
+	if inScope {
+		s.Graph = n.app.bindNeighbour(ctx, n.workspace, t)
+	}
+	if s.Graph == nil {
+		n.Elsewhere = append(n.Elsewhere, t.name, cmp.Or(s.Path, t.name))
+		return
+	}
+	n.Stacks = append(n.Stacks, s)
 }
 
 // bindNeighbour binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
@@ -114,7 +152,7 @@ func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
 			looksMoved = true
 			if s.Certain && !named[s.Move] {
 				named[s.Move] = true
-				moves = append(moves, s.Move)
+				moves = append(moves, s.Typed)
 			}
 		}
 	}
@@ -122,27 +160,16 @@ func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
 		return []string{"--move", plan.MoveDetected}, true
 	}
 	for _, m := range moves {
-		args = append(args, "--move", typedMove(m, plans))
+		value := m.String()
+		if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; !stackIsClear && !m.BetweenStacks() {
+			value = m.From.Stack + ":" + value
+		}
+		args = append(args, "--move", value)
 	}
 	return args, looksMoved
 }
 
 const maxNamedMoves = 5
-
-// typedMove writes a move with the names that the plans show.
-func typedMove(m record.Move, plans []*plan.Plan) string {
-	for _, p := range plans {
-		for _, at := range []*record.Address{&m.From, &m.To} {
-			if at.Stack == p.Stack.Name {
-				at.ID = p.Names().Typed(at.ID)
-			}
-		}
-	}
-	if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; stackIsClear || m.BetweenStacks() {
-		return m.String()
-	}
-	return m.From.String() + "=" + m.To.ID
-}
 
 // moveCommands returns the deploy that keeps what looks moved in a part of a change. There is none if only the user can choose.
 func (a *App) moveCommands(c *Change, part *plan.Plan) (lines []string, looksMoved bool) {

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -17,10 +18,22 @@ type Choice struct {
 	Moves   []record.Move // to carry out
 	Matches []Match       // what still looks moved after them
 	Notes   words.Facts
+
+	chooser *chooser
+}
+
+// Typed returns a move as a user would type it, with names in place of generated logical IDs.
+func (c Choice) Typed(m record.Move) record.Move {
+	if c.chooser == nil { // nothing was chosen, as in an import
+		return m
+	}
+	m.From.ID = c.chooser.stack(m.From.Stack).recorded().Typed(m.From.ID)
+	m.To.ID = c.chooser.stack(m.To.Stack).declared().Typed(m.To.ID)
+	return m
 }
 
 // Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
-// elsewhere names the app's stacks in other scopes: a pair that is meant for one of them is passed over.
+// elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
 	c := newChooser(stacks, r.Pairs)
 	for _, p := range r.Pairs {
@@ -36,7 +49,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		matches = newDetector(env, c.stacksAfterMoves()).detect(ctx)
 	}
 	own := stacks[0].ID.Name
-	choice := Choice{Notes: c.notes}
+	choice := Choice{Notes: c.notes, chooser: c}
 	for _, m := range matches {
 		if r.Detected && m.Certain() {
 			c.moves = append(c.moves, c.records.pinned(m.Old[0], m.New[0]))
@@ -220,13 +233,7 @@ func (s *namedStack) recorded() *names.Table {
 
 func (s *namedStack) declared() *names.Table {
 	if s.templateNames == nil {
-		s.templateNames = names.New(func(yield func(id, construct string) bool) {
-			for _, r := range s.Graph.Resources {
-				if !yield(r.ID, r.Construct()) {
-					return
-				}
-			}
-		})
+		s.templateNames = plan.TemplateNames(s.Graph)
 	}
 	return s.templateNames
 }

@@ -115,7 +115,7 @@ func newDetector(env Env, stacks []Stack) *detector {
 			d.current[r.Address()] = r
 			p, known := env.Cloud.Provider(r.Type)
 			hasObject := !r.Refused() && !r.DeleteBegun()
-			if s.Graph.Resource(r.ID) == nil && known && hasObject && keepsItsObject(p.Schema()) {
+			if s.Graph.Resource(r.ID) == nil && known && hasObject && KeepsItsObject(p.Schema()) {
 				d.removed = append(d.removed, removedSide(r, p.Schema(), s.Stage))
 				d.types[r.Type] = true
 			}
@@ -124,8 +124,8 @@ func newDetector(env Env, stacks []Stack) *detector {
 	return d
 }
 
-// keepsItsObject is false for the types whose new logical ID is how a template asks for a new object.
-func keepsItsObject(schema *resource.Schema) bool {
+// KeepsItsObject is false for the types whose new logical ID is how a template asks for a new object.
+func KeepsItsObject(schema *resource.Schema) bool {
 	return !schema.Revision && !resource.IsCustom(schema.Type)
 }
 

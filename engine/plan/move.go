@@ -5,6 +5,8 @@ import "reclaim/engine/model/record"
 // Suggestion is a move that nobody has asked for, although the plan looks like one.
 type Suggestion struct {
 	record.Move
+	// Typed is the move with the names that a user would type.
+	Typed record.Move `json:"typed"`
 	// Certain is set if each of the two resources fits only the other.
 	Certain bool `json:"certain,omitempty"`
 }

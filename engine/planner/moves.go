@@ -62,15 +62,18 @@ func departure(r *record.Record, to record.Address) plan.Item {
 // neighbours loads other templates only if something can have moved, which in most plans nothing has.
 func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	asked := slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.Standing })
-	loses := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool { return !m.inTemplate(r.ID) })
+	loses := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
+		p, known := m.env.Cloud.Provider(r.Type)
+		return !m.inTemplate(r.ID) && known && move.KeepsItsObject(p.Schema())
+	})
 	typesElsewhere := map[string]bool{}
 	for i := range m.state.Others {
 		typesElsewhere[m.state.Others[i].Type] = true
 	}
 	mayGain := slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool {
-		return typesElsewhere[r.Type] && m.state.Current(r.ID) == nil
+		return typesElsewhere[r.Type] && m.state.Current(r.ID) == nil && move.KeepsItsObject(r.Schema)
 	})
-	if m.opts.Neighbours == nil || !(asked || loses || mayGain) {
+	if m.opts.Neighbours == nil || (!asked && !loses && !mayGain) {
 		return Neighbours{}, nil
 	}
 	return m.opts.Neighbours(ctx)
@@ -156,9 +159,9 @@ func (m *maker) suggest(it *plan.Item, match move.Match, olds, news []record.Add
 	var flags []string
 	for _, from := range olds[:min(len(olds), maxSuggestions)] {
 		for _, to := range news[:min(len(news), maxSuggestions)] {
-			s := plan.Suggestion{Move: record.Move{From: from, To: to}, Certain: match.Certain()}
-			it.LooksMoved = append(it.LooksMoved, s)
-			flags = append(flags, moveFlag(s.Move))
+			mv := record.Move{From: from, To: to}
+			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{Move: mv, Typed: m.moves.Typed(mv), Certain: match.Certain()})
+			flags = append(flags, m.moveFlag(mv))
 		}
 	}
 	switch {
@@ -175,7 +178,9 @@ func (m *maker) suggest(it *plan.Item, match move.Match, olds, news []record.Add
 	}
 }
 
-func moveFlag(mv record.Move) string { return command.Shell("--move", mv.String()) }
+func (m *maker) moveFlag(mv record.Move) string {
+	return command.Shell("--move", m.moves.Typed(mv).String())
+}
 
 // hasData reports whether deleting a resource of this stack or another would lose data.
 func (m *maker) hasData(at record.Address) bool {
@@ -219,7 +224,7 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 		it := &items[i]
 		losesData := it.Action == action.Delete && !m.inTemplate(it.ID) && slices.Contains(it.Needs, plan.GrantDataLoss)
 		if ids := added[it.Type]; losesData && unexplained(it) && len(ids) == 1 && !resource.IsCustom(it.Type) {
-			it.Also(words.MoveIfRenamed.With(ids[0], moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
+			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
 		}
 	}
 }
@@ -233,7 +238,7 @@ func (m *maker) blockMovedAway(items map[record.Address]*plan.Item) {
 			if it == nil || it.Type != r.Type || m.state.Current(it.ID) != nil {
 				continue
 			}
-			back := moveFlag(record.Move{From: r.Address(), To: d.From})
+			back := command.Shell("--move", record.Move{From: r.Address(), To: d.From}.String())
 			it.Block(verdict.ClaimedTwice, words.MovedAway.With(r.Address(), d.Execution, back), words.NotAMove.With())
 		}
 	}

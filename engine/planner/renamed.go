@@ -49,7 +49,7 @@ func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
 			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)
 		})
 		m.moves.Matches = append(m.moves.Matches, move.Match{Old: []record.Address{mv.From}, New: []record.Address{mv.To}, SameKey: true})
-		return words.KeepByMoving.With(moveFlag(mv))
+		return words.KeepByMoving.With(m.moveFlag(mv))
 	}
 	forget := m.env.Flags.Line("state", "forget", m.stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))
 	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.GrantAdopt, to.ID, from.Physical))

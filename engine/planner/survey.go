@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
@@ -29,8 +30,9 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 	m.decisions.SearchThoroughly()
 	sv := &plan.Survey{Stack: stack}
 	proven := plan.NewKnown() // the objects that outputs may use
+	var tagged sync.Map       // see findUnderOtherNames
 	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (plan.Item, error) {
-		return m.surveyResource(ctx, sv, proven, r)
+		return m.surveyResource(ctx, sv, proven, &tagged, r)
 	})
 	if m.err != nil {
 		return nil, m.err
@@ -49,12 +51,12 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 }
 
 // surveyResource is planResource with a wider search. It adds the result to sv.
-func (m *maker) surveyResource(ctx context.Context, sv *plan.Survey, proven *plan.Known, r *template.Resource) (plan.Item, error) {
+func (m *maker) surveyResource(ctx context.Context, sv *plan.Survey, proven *plan.Known, tagged *sync.Map, r *template.Resource) (plan.Item, error) {
 	s, err := m.observe(ctx, r)
 	if err != nil {
 		return plan.Item{}, err
 	}
-	if err := m.findUnderOtherNames(ctx, s); err != nil {
+	if err := m.findUnderOtherNames(ctx, s, tagged); err != nil {
 		return plan.Item{}, err
 	}
 	it, err := m.makeItem(ctx, s)

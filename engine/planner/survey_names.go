@@ -2,9 +2,12 @@ package planner
 
 import (
 	"context"
+	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/resource"
@@ -16,7 +19,18 @@ const cfnNameKept = 16
 
 // findUnderOtherNames searches a survey's inventory for a resource whose name the template does not give:
 // CloudFormation generated it, or it came from the lost AWS::StackId or from a custom resource. Only tags prove a find (S59).
-func (m *maker) findUnderOtherNames(ctx context.Context, s *decide.Subject) error {
+//
+// A moved resource has a name from its former address, so in the end every name counts that may have been generated. tagged keeps
+// the logical ID of each object that was read, by type and name, so that one resource after another does not read them all.
+func (m *maker) findUnderOtherNames(ctx context.Context, s *decide.Subject, tagged *sync.Map) error {
+	if err := m.findAmong(ctx, s, resembles, tagged); err != nil || !s.Generated {
+		return err
+	}
+	return m.findAmong(ctx, s, mayBeGenerated, tagged)
+}
+
+// findAmong reads the listed objects whose names are likely, unless the subject's is found already.
+func (m *maker) findAmong(ctx context.Context, s *decide.Subject, likely func(*decide.Subject, string) bool, tagged *sync.Map) error {
 	if m.inventory == nil || s.Look.Err != nil {
 		return nil
 	}
@@ -27,7 +41,11 @@ func (m *maker) findUnderOtherNames(ctx context.Context, s *decide.Subject) erro
 	}
 	var found decide.Look
 	listed, failure := m.inventory(schema.Type)
-	for _, name := range namesIn(s, listed, resembles) {
+	for _, name := range namesIn(s, listed, likely) {
+		object := schema.Type + " " + name
+		if id, read := tagged.Load(object); read && id != s.ID {
+			continue
+		}
 		at, err := decide.Observe(ctx, s.AsNamed(param, name))
 		if err != nil {
 			return err
@@ -38,6 +56,9 @@ func (m *maker) findUnderOtherNames(ctx context.Context, s *decide.Subject) erro
 		obs := at.Look.Object()
 		if obs != nil && obs.Owner == nil {
 			failure = words.OwnerUnreadable.With()
+		}
+		if obs != nil && obs.Owner != nil {
+			tagged.Store(object, obs.Owner[resource.TagResource])
 		}
 		if obs != nil && s.OwnTags(obs.Owner) && !slices.ContainsFunc(decide.KeysOf(found.Ours), obs.Key.Equal) {
 			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
@@ -90,6 +111,14 @@ func namesIn(s *decide.Subject, listed []resource.Listed, likely func(s *decide.
 func resembles(s *decide.Subject, name string) bool {
 	start := func(text string) string { return strings.ToLower(text[:min(len(text), cfnNameKept)]) }
 	return strings.HasPrefix(name, start(s.Stack.Name)) && strings.Contains(name, start(path.Base(s.ID)))
+}
+
+// generatedEnd matches the random part of a name that Reclaim has generated.
+var generatedEnd = regexp.MustCompile(fmt.Sprintf(`-[0-9a-f]{%d}$`, decide.NameDigits))
+
+// mayBeGenerated reports whether Reclaim may have generated a name for any resource, or CloudFormation for one of this stack.
+func mayBeGenerated(s *decide.Subject, name string) bool {
+	return generatedEnd.MatchString(name) || strings.HasPrefix(name, strings.ToLower(s.Stack.Name)+"-")
 }
 
 // namedByCloudFormation narrows resembles to STACK-ID-RANDOM, so that a plan of "shop" does not read the roles of "shop-test".

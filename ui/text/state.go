@@ -66,6 +66,8 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	f.addf("revision", "%d (step %d)", r.Rev, r.Seq)
 	f.add("updated", when(!r.UpdatedAt.IsZero(), words.Stamp(r.UpdatedAt)))
 	f.add("made by", r.CreatedBy)
+	departure := func(d record.Departure) string { return fmt.Sprintf("%s (%s)", d.From.In(r.Stack.Name), d.Execution) }
+	f.add("moved from", words.Join(", ", lists.Map(r.MovedFrom, departure)...))
 	version := func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", table.Of(d.ID), d.Gen) }
 	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, version)...))
 	f.add("on delete", r.DeletionPolicy)
