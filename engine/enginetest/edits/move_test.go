@@ -78,7 +78,10 @@ func (pl *player) changeStack(m mishap) {
 	if len(pl.tried) != 1 {
 		return
 	}
-	t, source := pl.tried[0], pl.stack
+	t, source := pl.tried[0].clone(), pl.stack
+	for i := range t {
+		t[i].exported = false // the source has these names until it is destroyed
+	}
 	pl.name = map[string]string{firstStack: secondStack, secondStack: firstStack}[source.Name]
 	pl.note("move to %s", pl.name)
 	pl.write("reclaim.yaml", "stacks: {shop: {template: shop.yaml}, store: {template: store.yaml}}")
@@ -100,6 +103,10 @@ func (pl *player) changeStack(m mishap) {
 		fail("a move between stacks did not keep the objects", "%v became %v", lists.Map(before, physical), lists.Map(after, physical))
 	}
 	check(os.Remove(filepath.Join(pl.dir, "reclaim.yaml")))
+
+	p := pl.start()
+	defer p.end()
+	pl.apply(p, must(p.PlanDestroy(p.ctx, source)), app.ApplyRequest{})
 }
 
 // otherStack is the source of a move between stacks, which a recovery has to see to as well.
