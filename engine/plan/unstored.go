@@ -2,7 +2,6 @@ package plan
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -45,7 +44,11 @@ func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
 
 // OnlyOutputsChange reports whether a deploy would change no resource, but an output or export.
 func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
-	return p.outputsAreFinal() && !slices.EqualFunc(cmp.Or(LastWithOutputs(runs), &record.Execution{}).Outputs, p.Outputs, sameOutput)
+	var stored []record.Output
+	if last := LastWithOutputs(runs); last != nil && !record.DestroyedLast(runs) {
+		stored = last.Outputs
+	}
+	return p.outputsAreFinal() && !slices.EqualFunc(stored, p.Outputs, sameOutput)
 }
 
 func (p *Plan) outputsAreFinal() bool {

@@ -17,7 +17,7 @@ const (
 	HintNoValue             = "AWS::NoValue can only leave out a property or list item"
 	HintAddMapping          = "Add it to Mappings"
 	HintOutputCondition     = "Give the output a condition"
-	HintRemove              = "Remove it"
+	HintRemove              = "Remove" // and the property's name, since the reason may have named another one
 	HintReadOnly            = "AWS assigns it. Read it with Fn::GetAtt"
 	HintOtherName           = "Choose another name"
 	HintList                = "Write a list"

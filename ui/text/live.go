@@ -22,8 +22,8 @@ const troubleLimit = 50
 // heartbeat is how often the log of a silent run reports its progress.
 const heartbeat = 10 * time.Second
 
-// passing refusals get no line as calls: the wait or the failure that follows has their whole text.
-var passing = []resource.Kind{resource.NotReady, resource.Busy, resource.Cooldown}
+// explained refusals get no line as calls: the wait or the failure that follows has their whole text.
+var explained = []resource.Kind{resource.NotReady, resource.Busy, resource.Cooldown, resource.Rejected, resource.AccessDenied}
 
 // Live is an event.Sink that writes one line for each thing that matters. How far the run is shows below these lines if the page
 // may be redrawn, and otherwise in a heartbeat.
@@ -104,9 +104,9 @@ func (l *Live) Emit(e event.Envelope) {
 	name := l.timeline.Label
 	switch ev := e.Event.(type) {
 	case event.Began:
-		l.print(bold, fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Count(len(ev.Items), "resource"), e.Execution))
+		l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Count(len(ev.Items), "resource"), e.Execution))
 		if !ev.Waits.IsZero() {
-			l.print(warn, "  waiting "+howLong(e.At, ev.Waits)+": a last request of the earlier run could still reach AWS")
+			l.paragraph(warn, "  ", "waiting "+howLong(e.At, ev.Waits)+": a last request of the earlier run could still reach AWS")
 		}
 	case event.Phase:
 		brief := l.page.Redraws && ev.Until.Sub(e.At) < heartbeat // the progress shows it
@@ -114,7 +114,7 @@ func (l *Live) Emit(e event.Envelope) {
 			l.entry(warn, "wait", words.Join(" ", name(ev.ID), howLong(e.At, ev.Until))+": "+ev.Detail)
 		}
 	case event.Called:
-		if ev.Outcome != "ok" && !slices.Contains(passing, resource.Kind(ev.Outcome)) && l.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
+		if ev.Outcome != "ok" && !slices.Contains(explained, resource.Kind(ev.Outcome)) && l.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
 			l.entry(warn, "call", fmt.Sprintf("%s %s: %s %s", name(ev.ID), ev.Call, ev.Outcome, ev.Code))
 		}
 	case event.Judged:
@@ -164,16 +164,21 @@ func (l *Live) first(about ...string) bool {
 func (l *Live) entry(t tone, kind, text string) {
 	switch l.printed[kind]++; {
 	case l.printed[kind] <= troubleLimit:
-		head, lines := "  "+fit(kind, 11), []string{text}
-		if l.page.Width > 0 { // a terminal would break words; a log keeps one line an entry
-			lines = wrap(clean.Clean(text), l.page.width()-len(head))
-		}
-		for _, line := range lines {
-			l.print(t, head+line)
-			head = strings.Repeat(" ", len(head))
-		}
+		l.paragraph(t, "  "+fit(kind, 11), text)
 	case l.printed[kind] == troubleLimit+1:
 		l.print(warn, fmt.Sprintf("  more       further %q lines are left out", kind))
+	}
+}
+
+// paragraph wraps text for a terminal, which would break words. A log keeps it on one line.
+func (l *Live) paragraph(t tone, head, text string) {
+	lines := []string{text}
+	if l.page.Width > 0 {
+		lines = wrap(clean.Clean(text), l.page.width()-len(head))
+	}
+	for _, line := range lines {
+		l.print(t, head+line)
+		head = strings.Repeat(" ", len(head))
 	}
 }
 

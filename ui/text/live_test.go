@@ -2,6 +2,8 @@ package text
 
 import (
 	"fmt"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -147,4 +149,64 @@ func TestTheLogOfALargeRunCountsSuccessesAndListsProblems(t *testing.T) {
 			t.Errorf("no %q in the log", want)
 		}
 	}
+}
+
+func TestAWaitSaysWhatForAndHowLong(t *testing.T) {
+	var out strings.Builder
+	l := NewLive(&out, Page{})
+	run(l, event.Phase{ID: "Fn", Phase: "wait", Detail: "A request could still arrive.", Until: noon.Add(2 * time.Minute)})
+	l.Close()
+	if got := out.String(); !strings.Contains(got, "Fn for up to 2m, until ") || !strings.Contains(got, "A request could still arrive.") {
+		t.Errorf("got %q", got)
+	}
+}
+
+// erasing is all that the progress does to a terminal: to the first column, some lines up, and clear the rest.
+var erasing = regexp.MustCompile(`\r(\x1b\[(\d*)A)?\x1b\[J`)
+
+// onScreen returns what stays on a terminal of some output.
+func onScreen(output string) string {
+	for m := erasing.FindStringSubmatchIndex(output); m != nil; m = erasing.FindStringSubmatchIndex(output) {
+		erased := 1
+		if m[2] >= 0 {
+			up, _ := strconv.Atoi(output[m[4]:m[5]])
+			erased += max(up, 1)
+		}
+		lines := strings.SplitAfter(output[:m[0]], "\n")
+		output = strings.Join(lines[:len(lines)-erased], "") + output[m[1]:]
+	}
+	return output
+}
+
+func TestATerminalShowsProgressInPlaceAndKeepsOnlyWhatMatters(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		l := NewLive(&out, Page{Width: 80, Redraws: true})
+		screen := func() string {
+			l.mu.Lock()
+			defer l.mu.Unlock()
+			return onScreen(out.String())
+		}
+		emit := func(e event.Event) { l.Emit(event.Envelope{At: time.Now(), Execution: "e-1", Event: e}) }
+		emit(began(72))
+		for i := range 72 {
+			emit(event.Phase{ID: fmt.Sprint(i), Phase: "create"})
+		}
+		for i := range 60 {
+			emit(event.Settled{ID: fmt.Sprint(i), Result: event.Done})
+			time.Sleep(time.Second)
+		}
+		fmt.Fprintln(l, "a note")
+		time.Sleep(time.Second)
+		got := screen()
+		if !strings.Contains(got, "60 of 72 done") || !strings.Contains(got, "60  creating") || strings.Count(got, "\n") != 3+runningShown {
+			t.Errorf("during the run:\n%s", got)
+		}
+		emit(event.Ended{})
+		time.Sleep(time.Second)
+		l.Close()
+		if got := screen(); !strings.HasSuffix(got, "72 resources, run e-1\na note\n") {
+			t.Errorf("after the run:\n%s", got)
+		}
+	})
 }

@@ -44,7 +44,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 		case r == event.Skipped:
 			w.results(r, items)
 		case r == event.Unchanged:
-		case small && w.AfterProgress: // the lines of the progress are still on the screen
+		case w.AfterProgress && (small || resultTone(r) == bad): // the progress has listed them
 		case small || r != event.Done:
 			w.results(r, items)
 		}

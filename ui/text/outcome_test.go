@@ -1,16 +1,20 @@
 package text
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/ui/text/describe"
 )
 
-// Successes are counted when many and not repeated after progress. Failures are repeated, since they may have scrolled away.
+// Successes are counted when many and not repeated after progress. Nor are problems.
 // The progress leaves what was skipped to the outcome.
 func TestAnOutcomeListsProblemsAndCountsSuccesses(t *testing.T) {
 	o := &deploy.Outcome{Summary: "done", Items: []deploy.ItemResult{{ID: "Bad", Action: "blocked", Result: event.Blocked, Reason: "foreign"},
@@ -23,13 +27,12 @@ func TestAnOutcomeListsProblemsAndCountsSuccesses(t *testing.T) {
 		more             int
 		good, later, bad int
 	}{
-		"alone":                 {Page{}, 0, 3, 1, 1},
-		"after progress":        {Page{AfterProgress: true}, 0, 0, 1, 0},
-		"more than a screenful": {Page{AfterProgress: true}, 20, 0, 1, 1},
-		"many":                  {Page{}, 60, 0, 1, 1},
-		"many, after progress that only counted": {Page{AfterProgress: true}, 60, 0, 1,
-			1},
-		"all": {Page{All: true}, 60, 63, 1, 1},
+		"alone":                                  {Page{}, 0, 3, 1, 1},
+		"after progress":                         {Page{AfterProgress: true}, 0, 0, 1, 0},
+		"more than a screenful":                  {Page{AfterProgress: true}, 20, 0, 1, 0},
+		"many":                                   {Page{}, 60, 0, 1, 1},
+		"many, after progress that only counted": {Page{AfterProgress: true}, 60, 0, 1, 0},
+		"all":                                    {Page{All: true}, 60, 63, 1, 1},
 	} {
 		items := o.Items
 		for range c.more {
@@ -55,5 +58,20 @@ func TestResultRowsLineUpAndNameOneResult(t *testing.T) {
 	}
 	if got := row(action.Blocked, event.Skipped); strings.Contains(got, "blocked") {
 		t.Errorf("two results in one row: %q", got)
+	}
+}
+
+func TestAFailedRunEndsWithItsCauseAndNoOutputs(t *testing.T) {
+	o := &deploy.Outcome{Summary: "1 failed", Outputs: []plan.Output{{Name: "Url", Value: value.Of("https://example.test")}}}
+	if got := (Page{}).Outcome(o); !strings.HasSuffix(got, "https://example.test\n") {
+		t.Errorf("a run without a failure does not end with its outputs:\n%s", got)
+	}
+	o.Cause = &record.Problem{ID: "OrdersA1B2C3D4", Name: "Orders", Result: "failed", Answer: "Too many (LimitExceeded)"}
+	for i := range 30 {
+		o.Items = append(o.Items, deploy.ItemResult{ID: fmt.Sprint("Later", i), Result: event.Skipped, Reason: "It waits."})
+	}
+	want := "  skipped   Later0, Later1, Later2 and 27 more\n1 failed\ncause:   Orders: Too many (LimitExceeded)\n"
+	if got := (Page{}).Outcome(o); got != want {
+		t.Errorf("got\n%s", got)
 	}
 }

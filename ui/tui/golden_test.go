@@ -16,7 +16,7 @@ import (
 )
 
 // manuals show screens, as text after a comment that names one or as a link to an SVG.
-var manuals = []string{"README.md", "docs/guide.md", "docs/resources.md", "docs/review.md"}
+var manuals = []string{"README.md", "docs/guide.md", "docs/resources.md", "docs/review.md", "docs/runs.md"}
 
 // picture compares the screen with testdata/screens and the manuals, and tries it at other sizes. RECLAIM_GOLDEN=1 writes the files.
 func (u *user) picture(name string, moreSizes ...[2]int) *user {

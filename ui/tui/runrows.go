@@ -17,6 +17,8 @@ var stageRoles = map[describe.Stage]theme.Role{
 	describe.StageLeftOut: theme.Dim, describe.StageUnchanged: theme.Dim,
 }
 
+const unfoldHint = "x shows them"
+
 // foldedTasks is the data of a row that stands for several tasks.
 type foldedTasks []*watch.Task
 
@@ -60,12 +62,12 @@ func (r *runScreen) room() int {
 	if r.showsAll() {
 		return 0
 	}
-	const frameLines, causeLines = 5, 3
+	const frameLines, causeLines, detailLines, rulerLines = 3, 3, 9, 1
 	height := r.canvas.Height - frameLines
 	if r.timeline.Cause() != nil {
 		height -= causeLines
 	}
-	return max(height*3/5, 4)
+	return max(min(height*3/5, height-detailLines)-rulerLines, 4)
 }
 
 func keyOf(t *watch.Task) string { return refKey(t.Stack, t.ID, t.Gen) }
@@ -75,13 +77,15 @@ func (r *runScreen) timelineRows(timeline []describe.TimelineRow) []widget.Row {
 	if len(timeline) == 0 {
 		return nil
 	}
-	layout := &timelineLayout{story: r.story}
+	layout := &timelineLayout{story: r.story, text: len(unfoldHint)}
 	rows := []widget.Row{{Draw: layout.ruler}}
 	for i := range timeline {
 		entry := &timeline[i]
 		row := r.rowOf(entry)
 		layout.name = max(layout.name, len(row.Name))
-		layout.text = max(layout.text, len(row.Text))
+		if entry.Task == nil || entry.Task != r.story.Cause { // that stands on top in full
+			layout.text = max(layout.text, len(row.Text))
+		}
 		row.Draw = func(width int, selected bool) widget.Line { return layout.draw(&row, entry, width, selected) }
 		rows = append(rows, row)
 	}
@@ -95,7 +99,7 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 	if t == nil {
 		row.Key = fmt.Sprint("folded ", entry.Stage)
 		row.Mark = mark + "   "
-		row.Text = "x shows them"
+		row.Text = unfoldHint
 		row.Data = new(foldedTasks(entry.Folded))
 		return row
 	}

@@ -85,7 +85,7 @@ func (e *evaluation) param(s *resource.Schema, n *node) *resource.Field {
 	}
 	at := n.atKey()
 	if reason, ok := s.Unsupported[n.key]; ok {
-		e.fail(at, words.HintRemove, words.UnsupportedProperty.With(n.key, s.Type, reason))
+		e.fail(at, words.HintRemove+" "+n.key, words.UnsupportedProperty.With(n.key, s.Type, reason))
 		return nil
 	}
 	hint := didYouMean(n.key, slices.Concat(fieldNames(s.Params), slices.Collect(maps.Keys(s.Unsupported))))

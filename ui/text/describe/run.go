@@ -76,6 +76,8 @@ func Counts[Code ~string](counts map[Code]int) string {
 var verbs = map[string]struct{ doing, done string }{
 	"deploy": {"deploying", "deployed"}, "destroy": {"destroying", "destroyed"}, "rollback": {"rolling back", "rolled back"},
 	"recover": {"recovering", "recovered"}, "import": {"importing", "imported"}, "clean-up": {"cleaning up", "cleaned up"},
+	"forget": {"forgetting", "forgotten"}, "restore": {"restoring", "restored"}, "accept": {"accepting drift", "drift accepted"},
+	"move": {"moving", "moved"}, record.VerbRebuild: {"rebuilding", "rebuilt"}, record.VerbLetGo: {"taking over", "taken over"},
 }
 
 // Doing is the word for a run that is under way.
@@ -94,7 +96,7 @@ var endings = map[int]string{
 func Ending(verb string, exit int) string {
 	if exit == deploy.ExitDone {
 		verb, what, _ := strings.Cut(verb, " of ") // see Verb
-		return words.Join(" ", cmp.Or(verbs[verb].done, "done"), what)
+		return words.Join(" ", cmp.Or(verbs[verb].done, "finished"), what)
 	}
 	return cmp.Or(endings[exit], "failed")
 }

@@ -76,7 +76,11 @@ func Tell(run Run) *Story {
 		s.Longest = run.LongestPath()
 	}
 	s.Took = max(s.Now.Sub(run.Since), 0)
-	for _, t := range run.Tasks {
+	tasks := run.Tasks
+	if run.Began.Verb == "recover" { // in the order of the recovery's own list
+		tasks = slices.SortedStableFunc(slices.Values(tasks), func(a, b *watch.Task) int { return cmp.Compare(a.ID, b.ID) })
+	}
+	for _, t := range tasks {
 		stage := s.StageOf(t)
 		s.stages[stage] = append(s.stages[stage], t)
 	}

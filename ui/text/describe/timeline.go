@@ -58,6 +58,9 @@ func (s *Story) Rows(room int) []TimelineRow {
 		done, others = s.worthARow(done, free-1, onPath)
 		if len(others) > 0 {
 			folded := TimelineRow{Stage: StageDone, Folded: others, Name: words.Count(len(others), "other")}
+			if len(done) == 0 {
+				folded.Name = fmt.Sprint(len(others), " done")
+			}
 			s.span(&folded, others...)
 			rest = slices.Insert(rest, 0, folded)
 		}
@@ -79,19 +82,21 @@ func (s *Story) foldName(stage Stage, n int) string {
 	return fmt.Sprint(n, " did not start")
 }
 
-// worthARow picks up to n of the finished tasks: first those that decided how long the run took, then changes to what existed, and then
-// the slowest. While the run goes on they are the latest, as in a log.
+// worthARow picks up to n of the finished tasks. While the run goes on they are the latest, as in a log. Afterwards they are those that
+// decided how long it took, then changes to what existed, and then the slow ones.
 func (s *Story) worthARow(done []*watch.Task, n int, onPath map[*watch.Task]bool) (picked, others []*watch.Task) {
+	const dull = 3
 	rank := func(t *watch.Task) int {
+		slow := s.TookOf(t) > s.Took/10
 		switch {
-		case onPath[t] && s.TookOf(t) >= s.Took/20:
+		case s.Live, onPath[t] && slow:
 			return 0
 		case t.Action != action.Create:
 			return 1
-		case onPath[t]:
+		case onPath[t] || slow:
 			return 2
 		}
-		return 3
+		return dull
 	}
 	ranked := slices.SortedStableFunc(slices.Values(done), func(a, b *watch.Task) int {
 		if s.Live {
@@ -100,6 +105,9 @@ func (s *Story) worthARow(done []*watch.Task, n int, onPath map[*watch.Task]bool
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(s.TookOf(b), s.TookOf(a)))
 	})
 	n = max(n, 0)
+	for n > 0 && rank(ranked[n-1]) == dull {
+		n--
+	}
 	return ranked[:n], ranked[n:]
 }
 
@@ -199,7 +207,7 @@ func TimelineColumns(width, name, text int) Columns {
 		c.Text = room
 		return c
 	}
-	c.Text = min(text, room-max(shortestBar, room*35/100))
+	c.Text = min(text, room-max(shortestBar, room*45/100))
 	c.Bar = room - c.Text
 	return c
 }

@@ -46,7 +46,7 @@ func docClusterSchema(s *resource.Schema) {
 	s.Data = "documents and automatic backups"
 	s.Address = "its endpoint"
 	s.Losses = []resource.Loss{{Param: "BackupRetentionPeriod", What: "older backups", When: resource.Shorter}}
-	refuse(s, "global clusters are not supported yet; leave it out", "GlobalClusterIdentifier")
+	refuse(s, "Reclaim cannot join global clusters yet", "GlobalClusterIdentifier")
 	keeps := []string{"DBClusterParameterGroupName", "EngineVersion", "MasterUserPassword", "MasterUserSecretKmsKeyId", "PreferredBackupWindow",
 		"PreferredMaintenanceWindow", rotatePassword, "ServerlessV2ScalingConfiguration", "VpcSecurityGroupIds"}
 	inPlace(s, keeps...)

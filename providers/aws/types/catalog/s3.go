@@ -38,7 +38,7 @@ func bucketSchema(s *resource.Schema) {
 	s.Doc, s.Identity = "A bucket of objects. Its name is unique across all accounts. Only an empty bucket can be deleted.", resource.Upsert
 	s.Serial, s.Losses = perBucket, []resource.Loss{{Param: "LifecycleConfiguration", What: "objects that the new lifecycle rules expire",
 		When: expiresMore}}
-	refuse(s, "it is not supported yet; leave it out", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix",
+	refuse(s, "Reclaim cannot set it yet", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix",
 		"BucketNamespace")
 	defaults(s, map[string]any{"AccessControl": "Private", "ObjectLockEnabled": false,
 		"PublicAccessBlockConfiguration": value.OfMap(publicAccess(true)),

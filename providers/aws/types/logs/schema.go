@@ -23,9 +23,9 @@ func groupSchema() *resource.Schema {
 		Outputs:  []resource.Output{{Name: "Arn", Doc: `ARN of the group, ending in ":*", as GetAtt gives it.`}},
 		Name:     &resource.NameRule{Param: "LogGroupName", Max: 512},
 		Unsupported: map[string]string{
-			"BearerTokenAuthenticationEnabled": "not supported yet; leave it out",
-			"FieldIndexPolicies":               "index policies are not supported yet; leave it out",
-			"ResourcePolicyDocument":           "resource policies are not supported yet; leave it out",
+			"BearerTokenAuthenticationEnabled": "Reclaim cannot set it yet",
+			"FieldIndexPolicies":               "Reclaim cannot set index policies yet",
+			"ResourcePolicyDocument":           "Reclaim cannot set resource policies yet",
 		},
 		Tags:   resource.TagList,
 		Data:   "log events",

@@ -1,0 +1,32 @@
+package tui
+
+import (
+	"testing"
+	"time"
+
+	"reclaim/providers/awssim"
+)
+
+// S33: the wait itself stays, and the next run repeats it.
+func TestAStopEndsTheWaitForADeadRunsUpdate(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("Reports", 7))
+		w.write("shop.yaml", logs("Reports", 30))
+		w.kill("shop.yaml", "PutRetentionPolicy")
+		w.open("").press("R D Y").finish()
+		w.write("shop.yaml", logs("Reports", 60))
+		for range 2 {
+			u := w.open("shop.yaml").press("D Y").sees("Reports waits 0:", "earlier run")
+			u.press("ctrl+c").wait(time.Second).sees("stopped: 0 of 1").sent()
+		}
+	})
+}
+
+func TestAStopEndsTheWaitForALostCreate(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", api("Api", origin))
+		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
+		u := w.open("shop.yaml").press("D Y").sees("Api waits")
+		u.press("ctrl+c").wait(time.Second).sees("uncertain: 0 of 1", "R recover")
+	})
+}
