@@ -88,6 +88,11 @@ func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.It
 			return end
 		}
 		return t.deleteFound(ctx, s)
+	case action.Replace:
+		if end := t.choose(f, d.Physical); end.ended() {
+			return end
+		}
+		return cmp.Or(t.replaceFound(ctx, s), replan)
 	default:
 		return ends(event.Uncertain, words.RunLeftAlone.With(f.Summary))
 	}

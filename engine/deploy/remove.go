@@ -180,8 +180,16 @@ func (t *task) abandon(ctx context.Context, s *decide.Subject, d *record.Decisio
 	return t.dropRecord(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)
 }
 
-// deleteFound deletes the candidate that the user chose. It records the object first, so that a crash does not lose it.
+// deleteFound deletes the candidate that the user chose.
 func (t *task) deleteFound(ctx context.Context, s *decide.Subject) ending {
+	if end := t.recordFound(ctx, s); end.ended() {
+		return end
+	}
+	return t.deleteAndDrop(ctx, s, t.tombstone(s.Record, "deleted as decided", ""), "deleted as decided")
+}
+
+// recordFound records the chosen candidate before it is deleted, so that a crash does not lose it.
+func (t *task) recordFound(ctx context.Context, s *decide.Subject) ending {
 	c := chosen(s.Finding)
 	if c == nil {
 		return ends(event.Blocked, words.RunNothingToDelete.With())
@@ -196,5 +204,5 @@ func (t *task) deleteFound(ctx context.Context, s *decide.Subject) ending {
 		return end
 	}
 	s.Look.Obs = c.Observation
-	return t.deleteAndDrop(ctx, s, t.tombstone(rec, "deleted as decided", ""), "deleted as decided")
+	return proceed
 }

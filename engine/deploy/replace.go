@@ -127,11 +127,7 @@ func (t *task) nextGeneration(ctx context.Context, s *decide.Subject, it *plan.I
 // replaceDeleteFirst deletes first. One transaction drops the old record and writes the new one (S22).
 func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	old := s.Record
-	visible := windowEnd(old, t.provider.Schema())
-	if _, end := t.sendDelete(ctx, s); end.ended() {
-		return end
-	}
-	if end := t.confirmGone(ctx, old, visible); end.ended() {
+	if end := t.deleteFirst(ctx, s); end.ended() {
 		return end
 	}
 	_, unlock := t.siblings.lock(t.provider.Schema(), s.Desired)
@@ -142,6 +138,15 @@ func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *pl
 	}
 	next.Intent.DeleteFirst, next.Intent.Replaces = true, old.Gen
 	return t.send(ctx, s, next, t.dropChange(old, words.RunDeletedFirst.With(it.Gen).String()))
+}
+
+// deleteFirst deletes the object and waits until its successor can be created. It keeps the record.
+func (t *task) deleteFirst(ctx context.Context, s *decide.Subject) ending {
+	visible := windowEnd(s.Record, t.provider.Schema())
+	if _, end := t.sendDelete(ctx, s); end.ended() {
+		return end
+	}
+	return t.confirmGone(ctx, s.Record, visible)
 }
 
 // replaceInstead records that the service refused an update in place. The replacement needs its own approval.

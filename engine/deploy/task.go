@@ -141,7 +141,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if s.Custom != nil {
 		return t.custom(ctx, &s, &it)
 	}
-	if end := t.applyVerdict(ctx, &s, &it); end.ended() {
+	if end := t.applyVerdict(ctx, &s, &it); end != proceed {
 		return end
 	}
 	if end := t.permit(&it); end.ended() {

@@ -44,6 +44,9 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	case !ok:
 		it.Set(verdict.ReadFailed, words.TypeUnknown.With(r.Type))
 		return it
+	case r.Refused():
+		it.Set(verdict.DriftUnfinished, words.DriftRefused.With())
+		return it
 	case recovery.NeedsVerdict(r, p.Schema()):
 		it.Set(verdict.DriftUnfinished, words.DriftUnfinished.With())
 		return it

@@ -93,8 +93,10 @@ type Finding struct {
 	// Auto is set if deploy and `recover --yes` may apply Default without asking (S19).
 	Auto bool `json:"auto"`
 	// Default is the table's default; "" when it is blocked or must be chosen.
-	Default    action.Kind `json:"default,omitempty"`
-	Offered    []Option    `json:"offered"` // default first
+	Default action.Kind `json:"default,omitempty"`
+	Offered []Option    `json:"offered"` // default first
+	// NoReplace says why "replace" is not offered, although the object is ours.
+	NoReplace  string      `json:"noReplace,omitempty"`
 	Candidates []Candidate `json:"candidates,omitempty"`
 	Namesakes  []Candidate `json:"namesakes,omitempty"` // listed, not judged
 	Lines      []Line      `json:"evidence"`
@@ -106,6 +108,8 @@ type Finding struct {
 	Incomplete string        `json:"incomplete,omitempty"`
 	Facts      string        `json:"facts"` // SHA-256 of the facts used (S17)
 	Looks      []record.Look `json:"looks"`
+	// NeverRan is set if the service refused every try of the create, so that nothing about it is uncertain.
+	NeverRan bool `json:"neverRan,omitempty"`
 	// Refused is set if the service says that the last request failed, and the reads show that it left nothing.
 	Refused bool `json:"-"`
 	// Answer is that of a custom resource's handler; nil while there is none.

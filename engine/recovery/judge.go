@@ -70,14 +70,19 @@ func Judge(e Evidence) Finding {
 			break
 		}
 	}
+	q.noteTakenName(&f)
+	f.NeverRan = r.Refused()
 	f.Refused = q.answer.failed() && q.readSucceeded() && len(q.remaining) == 0 && !slices.ContainsFunc(q.intent.Attempts, notRejected)
 	unexplained := slices.Contains([]verdict.Kind{verdict.Uncertain, verdict.Unknown, verdict.Unreadable, verdict.Unproven}, f.Verdict)
 	if said := q.lastFailure(); said != "" && unexplained {
 		f.explain(append(f.Why, words.CreateEndedWith.With(said))...)
 	}
-	if f.Default == action.Later {
+	switch {
+	case f.Default == action.Later:
 		f.Offered = append([]Option{later()}, f.Offered...)
-	} else {
+	case f.NeverRan:
+		f.Offered = append(f.Offered, offer(action.Later, words.StaysUncreated))
+	default:
 		f.Offered = append(f.Offered, later())
 	}
 	return f

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
@@ -25,16 +26,39 @@ func enterID() Option { return offer(action.EnterID, words.TypesID) }
 func recheck() Option { return offer(action.Recheck, words.ChecksAgain) }
 func later() Option   { return offer(action.Later, words.StaysUncertain) }
 
-// keepOptions offers to reclaim an object, and also to replace it if the diff requires that (S16).
-func (q *inquiry) keepOptions(o *object) []Option {
+// reclaimOption records an object as ours, and finishes what the request asked for (S16).
+func (q *inquiry) reclaimOption(o *object) Option {
 	reclaim := Option{Choice: action.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
-	out := []Option{reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))}
-	if len(immutableChanges(o.fields)) > 0 {
-		replace := Option{Choice: action.Replace, Physical: o.physical, Call: q.schema.CreateCall() + ", then " + q.schema.DeleteCall(),
-			Loss: q.loss(o)}
-		out = append(out, replace.then(words.KeepsThenReplaces.With(o.physical)))
+	return reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))
+}
+
+// offerReplace offers to delete an object and send its request again, or says why that cannot be done. It asks for what a delete does.
+func (q *inquiry) offerReplace(f *Finding, o *object, typed string) {
+	switch {
+	case q.Record.Intent == nil:
+		f.NoReplace = words.NoReplaceRequest.With().String()
+	case value.OfMap(q.intent.Params).HasHash():
+		f.NoReplace = words.NoReplaceSecrets.With().String()
+	case q.schema.Undeletable:
+		f.NoReplace = words.NoReplaceDelete.With().String()
+	default:
+		deletion := q.deleteOption(o, typed)
+		replace := Option{Choice: action.Replace, Physical: o.physical, Call: deletion.Call + ", then " + q.schema.CreateCall(),
+			Loss: deletion.Loss, Typed: deletion.Typed, Data: deletion.Data}
+		f.Offered = append(f.Offered, replace.then(words.ReplacesIt.With(replace.Loss)))
 	}
-	return out
+}
+
+// noteTakenName says of "let it go" that the object that stays is in the way of the next create. A generated name is made anew.
+func (q *inquiry) noteTakenName(f *Finding) {
+	if q.schema.Identity == resource.Assigned || q.intent.Name != "" || len(q.objects) == 0 {
+		return
+	}
+	for i, o := range f.Offered {
+		if o.Choice == action.Abandon {
+			f.Offered[i] = o.then(words.NeedsOtherName.With())
+		}
+	}
 }
 
 // keepCall is what the run that reclaims an object sends to it.
@@ -87,7 +111,7 @@ func immutableChanges(fields []diff.Field) []value.Path {
 func (q *inquiry) chooseFrom(objects []*object) []Option {
 	var out []Option
 	for _, o := range objects {
-		out = append(out, q.keepOptions(o)...)
+		out = append(out, q.reclaimOption(o))
 	}
 	return append(out, abandon())
 }

@@ -16,7 +16,7 @@ func TestAReclaimNamesTheUpdateThatFollowsIt(t *testing.T) {
 	q := &inquiry{schema: &resource.Schema{}}
 	for verdict, want := range map[diff.Verdict]string{diff.Match: "none", diff.Invalid: "none", diff.Differs: "an update",
 		diff.Changed: "an update"} {
-		if got := q.keepOptions(&object{fields: []diff.Field{{Verdict: verdict}}})[0].Call; got != want {
+		if got := q.reclaimOption(&object{fields: []diff.Field{{Verdict: verdict}}}).Call; got != want {
 			t.Errorf("a field that is %s: call %q, want %q", verdict, got, want)
 		}
 	}
@@ -67,9 +67,6 @@ func TestAReclaimShowsItsEffect(t *testing.T) {
 		if o, ok := f.Option(action.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {
 			t.Errorf("offered %v, follows %q, want %q", ok, o.Follows, follows)
 		}
-		if _, replace := f.Option(action.Replace, "orders"); replace != (len(moved) == 2) {
-			t.Errorf("%s: replace is offered: %v", follows, replace)
-		}
 	}
 }
 
@@ -80,5 +77,39 @@ func TestARetrySaysThatItNeedsSecrets(t *testing.T) {
 	o, _ := f.Option(action.Retry, "")
 	if !o.Effect.Has(words.NeedsSecrets) {
 		t.Errorf("follows: %s", o.Follows)
+	}
+}
+
+func TestReplaceAsksForWhatADeleteDoes(t *testing.T) {
+	s := *classes["Named taggable"]
+	s.DataBearing = true
+	s.Data = "items"
+	f := Judge(evidence(t, &s, one(ourNonce)))
+	if o, ok := f.Option(action.Replace, "orders"); !ok || o.Data != "items" || o.Typed != "orders" || f.NoReplace != "" {
+		t.Errorf("offered %v: %+v", ok, o)
+	}
+	f = Judge(evidence(t, &s, one(otherStore)))
+	if _, ok := f.Option(action.Replace, ""); ok {
+		t.Error("it offers to replace a stranger's object")
+	}
+}
+
+func TestReplaceIsNotOfferedForARequestWithSecrets(t *testing.T) {
+	e := evidence(t, classes["Named taggable"], one(ourNonce))
+	e.Record.Intent.Params = e.Sealer.SealMap(value.Map{"Name": value.Of("orders"), "Size": value.Of(1).AsSensitive()})
+	f := Judge(e)
+	if _, ok := f.Option(action.Replace, ""); ok || f.NoReplace != words.NoReplaceSecrets.With().String() {
+		t.Errorf("offered %v, and says %q", ok, f.NoReplace)
+	}
+}
+
+func TestLettingGoNeedsAnotherNameOnlyIfTheTemplateHasOne(t *testing.T) {
+	for generated, want := range map[string]bool{"": true, "orders": false} {
+		e := evidence(t, classes["Named taggable"], one(ourNonce))
+		e.Record.Intent.Name = generated
+		f := Judge(e)
+		if o, _ := f.Option(action.Abandon, ""); o.Effect.Has(words.NeedsOtherName) != want {
+			t.Errorf("with the generated name %q: %s", generated, o.Follows)
+		}
 	}
 }

@@ -45,6 +45,9 @@ type Orphan struct {
 	Tombstone *record.Tombstone `json:"-"` // one of both
 }
 
+// Refused reports whether the orphan is only the record of a create that the service refused.
+func (o *Orphan) Refused() bool { return o.Record != nil && o.Record.Refused() }
+
 // Named has the logical IDs of a stack's template.
 type Named struct {
 	IDs    map[string]bool
@@ -154,6 +157,8 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 		return other.Gen > r.Gen && !other.Uncertain() && !other.RolledBack
 	})
 	switch {
+	case r.Refused():
+		o.Kind, o.Why = OrphanUnfinished, words.OrphanRefused.With().String()
 	case r.Uncertain():
 		o.Kind, o.Why = OrphanUnfinished, unfinished[r.Status].With().String()
 	case r.Status == record.Deleting && r.DeleteRefused:

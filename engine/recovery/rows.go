@@ -100,7 +100,8 @@ func (q *inquiry) reportOurs(f *Finding) {
 		f.explain(words.RequestMadeIt.With())
 	}
 	f.Auto, f.Default = true, action.Reclaim
-	f.Offered = append(q.keepOptions(o), q.deleteOption(o, ""), abandon())
+	f.Offered = []Option{q.reclaimOption(o), q.deleteOption(o, ""), abandon()}
+	q.offerReplace(f, o, "")
 }
 
 // reportHalfMade leaves the choice to the user: only its name and timing tie the object to our create.
@@ -108,22 +109,27 @@ func (q *inquiry) reportHalfMade(f *Finding) {
 	o := q.doubted[0]
 	f.Physical, f.Incomplete = o.physical, q.answer.why()
 	f.explain(words.HalfMadeReview.With(f.Incomplete))
-	f.Offered = append(q.keepOptions(o), q.deleteOption(o, o.physical), abandon())
+	f.Offered = []Option{q.reclaimOption(o), q.deleteOption(o, o.physical), abandon()}
+	q.offerReplace(f, o, o.physical)
 }
 
 func (q *inquiry) reportCopied(f *Finding) {
 	f.explain(words.SeveralWithTag.With(len(q.proven), words.Nouns(len(q.proven), q.Record.Type)))
 	f.Offered = q.chooseFrom(q.proven)
+	f.NoReplace = words.NoReplaceSeveral.With().String()
 }
 
 func (q *inquiry) reportOtherAttempt(f *Finding) {
-	if len(q.tagged) == 1 {
-		f.Physical = q.tagged[0].physical
-		f.explain(words.YoursFromBefore.With())
-	} else {
-		f.explain(words.SeveralFromBefore.With(len(q.tagged)))
-	}
 	f.Offered = q.chooseFrom(q.tagged)
+	if len(q.tagged) > 1 {
+		f.explain(words.SeveralFromBefore.With(len(q.tagged)))
+		f.NoReplace = words.NoReplaceSeveral.With().String()
+		return
+	}
+	o := q.tagged[0]
+	f.Physical = o.physical
+	f.explain(words.YoursFromBefore.With())
+	q.offerReplace(f, o, o.physical)
 }
 
 func (q *inquiry) reportPresumed(f *Finding) {
@@ -131,7 +137,8 @@ func (q *inquiry) reportPresumed(f *Finding) {
 	f.Physical = o.physical
 	f.explain(words.ProbablyYours.With())
 	f.Auto, f.Default = true, action.Reclaim
-	f.Offered = append(q.keepOptions(o), abandon(), q.deleteOption(o, o.physical))
+	f.Offered = []Option{q.reclaimOption(o), abandon(), q.deleteOption(o, o.physical)}
+	q.offerReplace(f, o, o.physical)
 }
 
 // reportEarly waits, because rows 5 and 6 need all candidates to be visible. Waiting sends nothing.

@@ -60,8 +60,8 @@ var keyed = []string{"Named", "Upsert", "natural key"}
 
 const (
 	unknown   = "0 unknown | - | look abandon later"
-	ours      = "2 ours | reclaim auto | reclaim delete abandon later"
-	presumed  = "5 presumed ours | reclaim auto | reclaim abandon delete! later"
+	ours      = "2 ours | reclaim auto | reclaim delete abandon replace later"
+	presumed  = "5 presumed ours | reclaim auto | reclaim abandon delete! replace! later"
 	unproven  = "7 unproven | - | adopt! look abandon later"
 	refused   = "8 not created | retry auto | retry abandon later"
 	waiting   = "10 not visible yet | wait auto | wait look later"
@@ -126,18 +126,18 @@ var verdicts = map[string]verdictCase{
 	"2: our nonce beside a ruled-out object": {[]string{"Assigned taggable", "Token"}, nil,
 		change(one(ourNonce), two(ourTags, older)), ours},
 	"2: our nonce on an object that needs replacing": {taggable, nil, change(one(ourNonce, reshaped)),
-		"2 ours | reclaim auto | reclaim replace delete abandon later"},
+		"2 ours | reclaim auto | reclaim delete abandon replace later"},
 	"2: an acknowledged object with the recorded ID is known": {[]string{"Named taggable"}, nil, change(acknowledged, one(older), recordedID), ours},
 	"3: our nonce on two": {taggable, nil, change(one(ourNonce), two(ourNonce)),
 		"3 ambiguous | - | reclaim reclaim abandon later"},
 	"4: our tags, no nonce": {taggable, nil, change(one(ourTags)),
-		"4 ours, other attempt | - | reclaim abandon later"},
+		"4 ours, other attempt | - | reclaim abandon replace! later"},
 	"4: our tags, another nonce": {taggable, nil, change(one(ourTags, tags(resource.TagNonce, "other"))),
-		"4 ours, other attempt | - | reclaim abandon later"},
+		"4 ours, other attempt | - | reclaim abandon replace! later"},
 	"4: our tags on two": {[]string{"Assigned taggable", "Token"}, nil, change(one(ourTags), two(ourTags)),
 		"4 ours, other attempt | - | reclaim reclaim abandon later"},
 	"4: the nonce of an earlier intent, however old": {taggable, nil, change(former, one(tags(resource.TagNonce, "former"), older)),
-		"4 ours, other attempt | - | reclaim abandon later"},
+		"4 ours, other attempt | - | reclaim abandon replace! later"},
 	"5: untaggable, absent before, sent, equal, alone": {[]string{"untaggable"}, nil, change(one()), presumed},
 	"5: acknowledged": {[]string{"untaggable"}, []string{"Named"}, change(acknowledged, one()), presumed},
 	"6: two equal objects": {[]string{"Assigned untaggable"}, nil, change(one(), two()),
@@ -204,7 +204,7 @@ var verdicts = map[string]verdictCase{
 	"2: half made under a generated name": {[]string{"Ticket by name"}, nil,
 		change(requestStatus(resource.RequestFailed, firstKey), one(resized), generated), ours},
 	"4h: half made under a name that others can use": {[]string{"Ticket by name"}, nil,
-		change(requestStatus(resource.RequestFailed, firstKey), one()), "4h half made | - | reclaim delete! abandon later"},
+		change(requestStatus(resource.RequestFailed, firstKey), one()), "4h half made | - | reclaim delete! abandon replace! later"},
 	"c: the failed request's object was there before": {[]string{"Ticket by name"}, nil,
 		change(requestStatus(resource.RequestFailed, firstKey), one(), seen("X1")), "c foreign | - | adopt! abandon look later"},
 	"7: the request failed because the object exists": {[]string{"Ticket by name"}, nil,

@@ -2,6 +2,7 @@ package words
 
 // How a resource differs from its record, or from what a plan saw.
 var (
+	DriftRefused     = define("drift.refused", "AWS refused to create it. The next deploy tries again.")
 	DriftUnfinished  = define("drift.unfinished", "Its create is uncertain. Recover it first.")
 	DriftNoID        = define("drift.no-id", "The store does not know its ID.")
 	DriftUnread      = define("drift.unread", "It could not be read: %1.")

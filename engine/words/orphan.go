@@ -2,6 +2,7 @@ package words
 
 // Why something is an orphan, and what a check of it found.
 var (
+	OrphanRefused       = define("orphan.refused", "AWS refused to create this, so it made nothing. The next deploy tries again.")
 	OrphanUncertain     = define("orphan.uncertain", "A deploy stopped while it created this.")
 	OrphanHalfTakenOver = define("orphan.half-taken-over", "A deploy stopped while it took this over.")
 	OrphanDeleteRefused = define("orphan.delete-refused", "AWS refused to delete it.")

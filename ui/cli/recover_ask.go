@@ -7,13 +7,11 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/recovery"
-	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 )
@@ -25,9 +23,9 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 	if len(e.findings) == 0 {
 		s.rep.text = s.page().Findings(e.stack, e.lock, nil, nil)
 	} else {
-		s.printf("Recover %s. AWS gave no answer for %s.", e.stack, words.Count(len(e.findings), "resource"))
+		s.printf("Recover %s: %s.", e.stack, describe.Unresolved(e.findings))
 	}
-	var answers []string
+	var answers []describe.Answered
 	for i := range e.findings {
 		f := &e.findings[i]
 		option, err := s.askFinding(ctx, f, i+1, len(e.findings))
@@ -38,7 +36,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 			continue
 		}
 		r.Decide = append(r.Decide, s.app.Decision(f, *option))
-		answers = append(answers, f.Label()+"="+text.Choice(option.Choice, option.Physical))
+		answers = append(answers, describe.Answered{Finding: f, Option: *option})
 		if err := s.askDataLoss(ctx, f.ID, option, r); err != nil {
 			return err
 		}
@@ -46,7 +44,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 	return s.confirmRecovery(ctx, e, r, answers)
 }
 
-func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest, answers []string) error {
+func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest, answers []describe.Answered) error {
 	undecided := app.WithExit(deploy.ExitUncertain, errUndecided)
 	if len(answers) == 0 && len(e.findings) > 0 {
 		return undecided
@@ -61,7 +59,8 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 	if len(answers) == 0 {
 		return s.require(ctx, "Nothing is uncertain. Release the lock?", "yes", undecided)
 	}
-	return s.require(ctx, "Nothing was sent yet. Apply these answers? "+strings.Join(answers, "; "), "yes", undecided)
+	s.rep.text += s.page().Answers(answers)
+	return s.require(ctx, "Nothing was sent yet. Apply these answers?", "yes", undecided)
 }
 
 // askFinding repeats its question until it gets a valid answer. It returns nil for "later".
@@ -114,11 +113,6 @@ func (s *session) confirmChoice(ctx context.Context, f *recovery.Finding, choice
 	o, err := findOption(f, choice, physical)
 	if err != nil {
 		return nil, fmt.Errorf("type the number of an answer. %w", err)
-	}
-	if choice == action.Replace { // keeping and replacing are approved separately (S16)
-		if yes, err := s.confirm(ctx, fmt.Sprintf("1 of 2: keep %s as %s first?", o.Physical, f.Label()), "yes"); !yes {
-			return nil, err
-		}
 	}
 	if o.Typed != "" || choice == action.Replace || choice == action.Delete || choice == action.Adopt {
 		question := fmt.Sprintf("%s: %s. %s", f.Label(), text.Choice(choice, o.Physical), describe.Option(f, o).Full)

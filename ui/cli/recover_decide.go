@@ -103,6 +103,8 @@ func findOption(f *recovery.Finding, choice action.Kind, physical string) (recov
 	option, offered := f.Option(choice, physical)
 	another := func(o recovery.Option) bool { return o.Choice == choice && o.Physical != option.Physical }
 	switch {
+	case !offered && choice == action.Replace && f.NoReplace != "":
+		return option, app.Blocked("%s: %s Choose from: %s", f.ID, f.NoReplace, offeredChoices(f))
 	case !offered:
 		return option, app.Blocked("%s: %s is not offered. Choose from: %s",
 			f.ID, text.Choice(choice, physical), cmp.Or(offeredChoices(f), "later"))

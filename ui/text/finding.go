@@ -90,6 +90,7 @@ func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	for _, o := range f.Offered {
 		w.option(f, o)
 	}
+	w.para(2, faint, f.NoReplace)
 	return w.String()
 }
 
@@ -109,7 +110,17 @@ func (pg Page) Question(f *recovery.Finding, n, total int, inFull bool) string {
 	for _, a := range describe.Answers(f) {
 		w.linef("  %d. %s. %s", a.Key, a.Row, when(!inFull, a.Full))
 	}
+	w.para(2, faint, when(!inFull, f.NoReplace))
 	w.linef("  e shows the evidence, r checks again, q stops.")
+	return w.String()
+}
+
+// Answers lists what a recovery is about to do.
+func (pg Page) Answers(answers []describe.Answered) string {
+	w := pg.open()
+	w.table(0, lists.Map(describe.AnswerLines(answers), func(l describe.AnswerLine) []string {
+		return []string{w.sign(fit(l.Sign, 3), "") + l.Verb, l.Name, l.Note}
+	}))
 	return w.String()
 }
 
@@ -157,7 +168,6 @@ func (w *page) option(f *recovery.Finding, o recovery.Option) {
 		w.line(bold, "  "+typed)
 	}
 	w.para(4, plain, words.Join(" ", describe.Option(f, o).Full,
-		when(o.Choice == action.Replace, "Deletes "+o.Loss+"."),
 		when(o.Call != recovery.NoCall, "Calls: "+o.Call+"."),
 		labelled("Asks you to type: ", o.Typed)))
 }

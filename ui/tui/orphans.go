@@ -102,6 +102,8 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.Row, t.Full = "still used by "+users, "Still used by "+users+". Deploy the stack first."
 	}
 	switch {
+	case o.Refused():
+		t.group = gone
 	case o.Kind == recovery.OrphanUnfinished:
 		t.group = unfinished
 	case copied(o):
@@ -216,7 +218,7 @@ func (s *orphansScreen) askCleanUp() {
 		return
 	}
 	answers := lists.Map(decided, func(t *topic) app.Answer { return app.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice} })
-	q := s.question("Clean up "+words.Count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
+	q, _ := s.question("Clean up "+words.Count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
 		func(ctx context.Context, ctl app.Control) (app.Result, error) {
 			return s.app.CleanUp(ctx, answers, ctl)
 		})

@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/ui/tui/widget"
@@ -21,8 +22,9 @@ type question struct {
 	typed       string        // must be typed after Y; "" for nothing
 	refusal     func() string // why the answer cannot be yes at the moment
 	yes         func()
-	other       widget.Keys // further answers
-	update      func()      // called before each frame; may be nil
+	other       widget.Keys   // further answers
+	buttons     []widget.Span // of those that offer has added
+	update      func()        // called before each frame; may be nil
 	shown       time.Time
 }
 
@@ -31,6 +33,12 @@ func (m *model) confirm(q *question) {
 	q.overlay = m.newOverlay(widget.NewPager())
 	q.modal, q.command = true, q.below.base().command
 	m.open(q)
+}
+
+// offer adds another way to say yes, with its own button.
+func (q *question) offer(name, label string, yes func()) {
+	q.other = append(q.other, widget.Key{Names: name, Help: strings.ToLower(label), Effect: widget.Acts, Do: yes})
+	q.buttons = append(q.buttons, plain("   [ "), key(name), plain(" "+label+" ]"))
 }
 
 func (q *question) frame() widget.Frame {
@@ -43,7 +51,7 @@ func (q *question) frame() widget.Frame {
 	f := q.titled(q.title)
 	f.Text = slices.Concat(q.dangers, pick(q.brief == nil || q.unfolded || q.fits(), q.rest, q.brief))
 	f.Text.Section("", q.facts)
-	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]"))
+	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]")).With(q.buttons...)
 	if why := q.refusal(); why != "" {
 		buttons = line(warn(why))
 	}

@@ -15,7 +15,6 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -32,7 +31,7 @@ var recoveryHeadings = []widget.Row{
 	widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"), widget.Heading(theme.Strong, "CERTAIN", "answered from the start"),
 }
 
-var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "+-", action.Abandon: ".", action.Wait: "?"}
+var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
 
 func (m *model) openRecovery(id record.StackID, first string) {
 	s := &recoveryScreen{first: first}
@@ -96,8 +95,6 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 	case action.EnterID:
 		a.alias, a.instead = "E", s.askID
 		return a
-	case action.Abandon:
-		a.Full += when(f.Class != resource.Assigned && len(f.Candidates) > 0, " Your template then needs another name.")
 	}
 	a.sign = cmp.Or(answerSigns[o.Choice], pick(a.section == sendsCalls, "~", "="))
 	a.typed = when(o.Typed+o.Data != "" || a.section == deletes || o.Choice == action.Adopt, nameToType(cmp.Or(o.Typed, o.Physical), f.Names.Typed(f.ID)))
@@ -126,7 +123,7 @@ func (s *recoveryScreen) askID() {
 
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
-	f.Title = pick(len(s.topics) == 0, "Recover", words.Count(len(s.topics), "uncertain resource"))
+	f.Title = cmp.Or(describe.Unresolved(lists.Map(s.topics, func(t *topic) recovery.Finding { return *t.finding })), "Recover")
 	f.Place = place(s.stack.Name, plain("recover"), s.scope())
 	d := &f.Detail
 	switch _, t := s.selected(); {
@@ -138,6 +135,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 	case t.finding != nil:
 		left := t.finding.Until.Sub(s.now())
 		d.Lead.Say(theme.Info, when(left > 0, "Checks again by itself in "+describe.Countdown(left)+"."))
+		d.Choices.Say(theme.Dim, when(len(t.finding.Candidates) == 1, t.finding.NoReplace))
 		d.Facts = s.candidates(t.finding)
 		if s.canvas.Width < widget.ThreePanes {
 			d.Facts = append(d.Facts, evidence(t.finding, false, recovery.Against, recovery.Missing)...)
@@ -193,36 +191,4 @@ func (s *recoveryScreen) commandLine() string {
 	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeLock),
 		command.Each("--decide", lists.Map(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss),
 		pick(onlyLock, []string{"--yes"}, nil), app.ScopeArgs(s.stack.Scope))...)
-}
-
-func (s *recoveryScreen) askRecover() {
-	request, st := s.request(), s.home.lookup(s.stack)
-	if len(request.Decide) == 0 && st.Lock == nil {
-		s.tell(pick(len(s.topics) == 0, "Nothing to recover in "+s.stack.Name+".", "Nothing is answered. Choose with a number."))
-		return
-	}
-	q := s.question("Recover "+s.stack.Name+"?   "+words.Count(len(request.Decide), "answer"), func(t *topic) string { return t.chosen.Row },
-		func(ctx context.Context, ctl app.Control) (app.Result, error) {
-			return s.app.Recover(ctx, request, ctl)
-		})
-	if len(request.Decide) == 0 {
-		q.title, q.verb = "Release the lock of "+s.stack.Name+"?", "release"
-	}
-	q.refusal = func() string {
-		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeLock, "The lock changed meanwhile. Go back and press r."))
-	}
-	var later widget.Text
-	for _, t := range lists.Filter(s.topics, func(t *topic) bool { return !t.decided() }) {
-		entry(&later, theme.Plain, "?", t.name, "stays uncertain")
-	}
-	titled(&q.rest, theme.Strong, "LATER", len(later), later)
-	if st.Lock != nil {
-		q.facts.Fact("first", "takes the lock from "+describe.Who(st.Lock.Owner)+", and waits until no request of that run can still arrive")
-	}
-	if st.Lock != nil && !st.lockedBy(resource.No) {
-		q.dangers = slices.Insert(q.dangers, 0, line(bad(st.lock().Full+" If it still runs, two runs change one stack.")))
-		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
-	}
-	q.facts.Fact("then", "checks each one again; what has changed by then is left alone")
-	s.confirm(q)
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -35,8 +36,8 @@ func TestDeletingInARecoveryIsTyped(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
-		u := w.open("").press("enter 3").enters("yes").press("esc D").seesNo("DELETES")
-		u.press("esc 3").enters("shop-orders").press("D").sees("DELETES 1").sent().press("Y").sent("DeleteTable")
+		u := w.open("").press("enter 3").enters("yes").press("esc D").seesNo("LOST")
+		u.press("esc 3").enters("shop-orders").press("D").sees("delete", "ALL ITEMS LOST").sent().press("Y").sent("DeleteTable")
 	})
 }
 
@@ -97,5 +98,35 @@ func TestALockWithNothingUncertainCanBeReleased(t *testing.T) {
 		time.Sleep(time.Hour)
 		w.open("").sees("died").press("R D").asked(true).press("Y").sent()
 		w.open("shop.yaml").press("D").asked(true)
+	})
+}
+
+func TestReplacingInARecoveryDeletesAndCreates(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("orders.yaml", table("Orders", "id"))
+		w.kill("orders.yaml", "CreateTable")
+		u := w.open("").press("enter 4").enters("shop-orders").press("D").sees("-+ replace", "ALL ITEMS LOST").sent()
+		u.press("Y").finish().sent("DeleteTable", "CreateTable").sees("recovered")
+	})
+}
+
+func TestTheLastQuestionFitsOneScreenForFifteenAnswers(t *testing.T) {
+	inWorld(t, func(w *world) {
+		names := many(15, func(n string) string { return "TranscriptionMediaDownloadTaskDefinitionExecution" + n })
+		w.write("orders.yaml", lists.Map(names, func(name string) string { return role(name, "") })...)
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.NotExecutedUnanswered, Times: -1})
+		w.kill("orders.yaml")
+		time.Sleep(time.Hour)
+		u := w.open("").size(80, 24).press("enter D").sees("15 answers", "Go back")
+		u.sees(lists.Map(names, func(name string) string { return name[len(name)-30:] })...)
+		u.press("x").sees("There cannot be two")
+	})
+}
+
+func TestARecoveryCanGoOnToThePlanOfTheRest(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("orders.yaml", role("Orders", ""), function("Orders", 128, "pass"))
+		w.kill("orders.yaml", "CreateRole")
+		w.open("").press("enter D").sees("then plan the rest").press("P").finish().sees("Plan", "function").sent()
 	})
 }

@@ -31,6 +31,7 @@ type runScreen struct {
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool
 	replan   planner // makes the run's plan again; nil if we do not have it
+	then     func()  // opens the screen that follows a success; may be nil
 
 	live      bool
 	outcome   app.Result
@@ -184,9 +185,13 @@ func (r *runScreen) end(result app.Result, err error) {
 	if !slices.Contains(r.screens, screen(r)) {
 		r.tell(r.name() + ": " + r.ending().Text + when(err != nil, fmt.Sprint(": ", err))) // the history lacks a run that never began
 	}
-	if r.leaving {
+	switch onTop := r.screens[len(r.screens)-1] == screen(r); {
+	case r.leaving:
 		r.leave()
-	} else if r.verb == verbRecover {
+	case r.then != nil && r.succeeded() && onTop:
+		r.close(r)
+		r.then()
+	case r.verb == verbRecover:
 		load(&r.view, "reading the store", func(ctx context.Context) (app.Counts, error) { return r.app.Counts(ctx, r.stack) },
 			func(c app.Counts) { r.missing = c.Missing })
 	}

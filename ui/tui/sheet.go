@@ -248,7 +248,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 }
 
 // question lists the answers, deletes first. On yes, a run of work takes the place of the sheet.
-func (s *sheet) question(title string, explain func(*topic) string, work work) *question {
+func (s *sheet) question(title string, explain func(*topic) string, work work) (*question, *runScreen) {
 	s.command = s.sameAs()
 	q, run := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}, s.newRun(s.stack, s.verb, s.command)
 	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsNotes} {
@@ -269,7 +269,7 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) *
 		delete(s.answers, s.stack)
 		run.start(work)
 	}
-	return q
+	return q, run
 }
 
 // nameClips offers a resource's name for copying, and its logical ID if that is another text.

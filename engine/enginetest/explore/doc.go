@@ -25,7 +25,7 @@
 //   - A delete may also be accepted and not executed, or go to another account, or the service creates the object again.
 //   - A read is denied, unanswered, malformed, or sent to another account.
 //   - Before any call, a stranger creates, copies, changes, deletes, replaces or retags the object, or adds a member.
-//   - The user picks another answer, reverts the template, rolls back, destroys without recovering, or returns after tokens expire.
+//   - The user picks another answer, such as "replace", reverts the template, rolls back, destroys without recovering, or returns after tokens expire.
 //
 // # Checks
 //

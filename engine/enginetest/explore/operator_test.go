@@ -128,7 +128,7 @@ func (x *run) runRecovery(p *process) {
 		if o, ok := x.decide(p, &f); ok {
 			r.Decide = append(r.Decide, record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict,
 				Choice: o.Choice, Physical: o.Physical, Who: "ops", At: x.clock.now, Looks: f.Looks})
-			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == action.Delete})
+			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == action.Delete || o.Choice == action.Replace})
 			d := &p.decided[len(p.decided)-1]
 			for _, r := range x.state().Records() {
 				if r.ID == f.ID && r.Gen == f.Gen {
@@ -159,7 +159,7 @@ func (x *run) runRecovery(p *process) {
 // decide returns the user's decision: the sensible option, unless the schedule picks another.
 func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool {
-		return slices.Contains([]action.Kind{action.Recheck, action.EnterID, action.Later, action.Adopt, action.Replace, action.Wait}, o.Choice)
+		return slices.Contains([]action.Kind{action.Recheck, action.EnterID, action.Later, action.Adopt, action.Wait}, o.Choice)
 	})
 	x.note("%s: %s %d: row %s, %s", p.name, f.ID, f.Gen, f.Row, f.Verdict)
 	if o := x.liveObject(f.ID); o != nil && o.typ == f.Type && o.last().shown.After(x.clock.now) &&
@@ -178,7 +178,7 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 		return recovery.Option{}, false
 	}
 	rank := func(c action.Kind) int {
-		return slices.Index([]action.Kind{action.Abandon, action.Delete, action.Retry, action.Continue, action.Reclaim}, c)
+		return slices.Index([]action.Kind{action.Replace, action.Abandon, action.Delete, action.Retry, action.Continue, action.Reclaim}, c)
 	}
 	slices.SortStableFunc(options, func(a, b recovery.Option) int { return rank(b.Choice) - rank(a.Choice) })
 	var others []string

@@ -70,7 +70,7 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 		t.Errorf("%d changing calls were sent before anything was confirmed", w.changes()-asked)
 	}
 	s.command(w.status().Lock.Execution)
-	s.shows("CheckoutLogs=let-go", "type yes")
+	s.shows("let go, CheckoutLogs, nothing is deleted", "type yes")
 	s.command("yes")
 	text = s.shows("\nrun e-", "lock       none")
 	if on := strings.TrimSpace(s.must("display-message", "-p", "#{alternate_on}#{cursor_flag}")); on != "01" {

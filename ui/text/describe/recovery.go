@@ -82,7 +82,7 @@ func risk(f *recovery.Finding, o recovery.Option) int {
 	if f.Auto && o.Choice == f.Default {
 		return -2
 	}
-	return slices.Index([]action.Kind{action.Abandon, action.Retry, action.Adopt, action.Replace, action.Delete, action.Later}, o.Choice)
+	return slices.Index([]action.Kind{action.Abandon, action.Retry, action.Adopt, action.Delete, action.Replace, action.Later}, o.Choice)
 }
 
 // Option says what one option does. Among several candidates it names its own by number.
@@ -125,6 +125,9 @@ var sightRows = map[verdict.Kind]string{
 // Orphan says why something is an orphan, and what a check found. seen is nil before the check.
 func Orphan(o *recovery.Orphan, seen *recovery.Sighting) Text {
 	t := Text{cmp.Or(orphanRows[o.Kind], string(o.Kind)), o.Why}
+	if o.Refused() {
+		t.Row = "create refused"
+	}
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained {
 		t.Row = words.WhyDropped(record.WhyRetained)
 	}

@@ -1,0 +1,124 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// askRecover is the last question of a recovery. It has one line for each answer that changes something, and x spells all of them out.
+func (s *recoveryScreen) askRecover() {
+	request, st := s.request(), s.home.lookup(s.stack)
+	if len(request.Decide) == 0 && st.Lock == nil {
+		s.tell(pick(len(s.topics) == 0, "Nothing to recover in "+s.stack.Name+".", "Nothing is answered. Choose with a number."))
+		return
+	}
+	q, run := s.question("Recover "+s.stack.Name+"?   "+words.Count(len(request.Decide), "answer"), func(t *topic) string { return t.chosen.Row },
+		func(ctx context.Context, ctl app.Control) (app.Result, error) {
+			return s.app.Recover(ctx, request, ctl)
+		})
+	if len(request.Decide) == 0 {
+		q.title = "Release the lock of " + s.stack.Name + "?"
+		q.verb = "release"
+	}
+	q.refusal = func() string {
+		return cmp.Or(s.whyNotNow(), when(s.lockedRun() != request.TakeLock, "The lock changed meanwhile. Go back and press r."))
+	}
+	var lockWarning widget.Text
+	if st.Lock != nil && !st.lockedBy(resource.No) {
+		lockWarning = widget.Text{line(bad(st.lock().Full + " If it still runs, two runs change one stack."))}
+		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
+	}
+	dangers, rest := q.dangers, slices.Concat(q.rest, s.laterText(), s.stepsText())
+	q.update = func() {
+		q.dangers, q.rest = dangers, rest
+		if !q.unfolded {
+			q.dangers, q.rest = s.answerLines()
+		}
+		q.dangers = slices.Concat(lockWarning, q.dangers)
+	}
+	if st.PlanArgs != nil && st.ResumeArgs == nil {
+		q.offer("P", capital(q.verb)+", then plan the rest", func() {
+			run.then = func() {
+				s.openPlan(s.stack, func(ctx context.Context) (*app.Change, error) { return s.app.PlanStack(ctx, s.stack) })
+			}
+			q.yes()
+		})
+	}
+	s.confirm(q)
+}
+
+// The columns of an answer's line. Its name gets the room that they leave.
+const verbColumn, noteColumn = 15, 22
+
+// answerLines returns the lines of the answers that can hurt, and those of all others. No line wraps.
+func (s *recoveryScreen) answerLines() (dangers, rest widget.Text) {
+	lines := describe.AnswerLines(lists.Map(s.decided(), func(t *topic) describe.Answered {
+		return describe.Answered{Finding: t.finding, Option: t.chosen.Option}
+	}))
+	if later := lists.Map(s.undecided(), topicName); len(later) > 0 {
+		name := pick(len(later) == 1, later[0], words.Count(len(later), "resource"))
+		lines = append(lines, describe.AnswerLine{Sign: "?", Verb: "later", Name: name, Note: "left as it is"})
+	}
+	room, nameColumn := s.canvas.Width-2, 0
+	for _, l := range lines {
+		nameColumn = max(nameColumn, min(widget.Width(l.Name), room-verbColumn-noteColumn-2))
+	}
+	for _, l := range lines {
+		text := fmt.Sprintf("%-*s%-*s  %s", verbColumn, fmt.Sprintf("%-2s %s", l.Sign, l.Verb), nameColumn, endOf(l.Name, nameColumn), l.Note)
+		if l.Risky {
+			dangers = append(dangers, line(bad(startOf(text, room))))
+		} else {
+			rest = append(rest, line(plain(startOf(text, room))))
+		}
+	}
+	locked := when(s.lockedRun() != "", "First takes the lock. ")
+	return dangers, append(rest, line(dim(locked+"x says in full what happens.")))
+}
+
+// endOf shortens a name to its end, where construct paths differ.
+func endOf(text string, width int) string {
+	if runes := []rune(text); len(runes) > width && width > 0 {
+		return "…" + string(runes[len(runes)-width+1:])
+	}
+	return text
+}
+
+func startOf(text string, width int) string {
+	if runes := []rune(text); len(runes) > width && width > 0 {
+		return string(runes[:width-1]) + "…"
+	}
+	return text
+}
+
+func (s *recoveryScreen) undecided() []*topic {
+	return lists.Filter(s.topics, func(t *topic) bool { return !t.decided() })
+}
+
+func (s *recoveryScreen) laterText() (out widget.Text) {
+	var later widget.Text
+	for _, t := range s.undecided() {
+		entry(&later, theme.Plain, "?", t.name, pick(t.finding.NeverRan, "is not created", "stays uncertain"))
+	}
+	titled(&out, theme.Strong, "LATER", len(later), later)
+	return out
+}
+
+// stepsText says what the run does before it applies the answers.
+func (s *recoveryScreen) stepsText() widget.Text {
+	out := widget.Text{{}}
+	if lock := s.home.lookup(s.stack).Lock; lock != nil {
+		out.Fact("first", "takes the lock from "+describe.Who(lock.Owner)+", and waits until no request of that run can still arrive")
+	}
+	out.Fact("then", "checks each one again; what has changed by then is left alone")
+	return out
+}
