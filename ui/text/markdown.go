@@ -127,7 +127,7 @@ func markdownCounts(r review) string {
 	headline := when(r.Size.Changes > 0, words.Join("; ", "**"+r.Size.String()+"**", r.sends())+"\n\n")
 	return headline + words.Join(" · ",
 		when(losses > 0, "**"+words.Plural(losses, "loses", "lose")+" data**"),
-		when(opens > 0, "**"+words.Plural(opens, "opens", "open")+" access**"),
+		when(opens > 0, "**"+words.Plural(opens, "opens access or drops", "open access or drop")+" a protection**"),
 		cmp.Or(strings.Join(actions, " · "), "No resources."),
 		when(outside > 0, "**"+OutsideCount(outside)+"**"),
 		when(unverified > 0, fmt.Sprint(unverified, " unverified")))

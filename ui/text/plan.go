@@ -136,43 +136,44 @@ func mayBeCut(s describe.Section) bool {
 	return s.Class == describe.Ordinary || s.Class == describe.Blocked
 }
 
-// rowsOf returns the entries that a page gives a row of their own: a construct is followed by its resources.
-func rowsOf(s describe.Section) (rows []*describe.Entry) {
-	for _, e := range s.Entries {
-		rows = append(rows, e)
-		if e.Kind == describe.OneConstruct {
-			rows = append(rows, e.Resources()...)
-		}
-	}
-	return rows
-}
-
 var classTones = map[describe.Class]tone{describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint}
 
 func (w *page) planSection(r review, s describe.Section) {
 	w.section(cmp.Or(classTones[s.Class], warn), fmt.Sprint(s.Class.Title(), " ", s.Count))
-	rows := rowsOf(s)
-	detailed := len(rows) <= detailedRows || w.All || s.Class == describe.LosesData
-	for i, e := range rows {
+	detailed := len(s.Entries) <= detailedRows || w.All || s.Class == describe.LosesData
+	for i, e := range s.Entries {
 		if i == foldAbove && !w.All && mayBeCut(s) {
-			rest := lists.Filter(rows[i:], func(e *describe.Entry) bool { return e.Kind != describe.OneConstruct })
-			w.linef("and %d more; show --all lists them", countItems(rest))
+			w.linef("and %d more; show --all lists them", countItems(s.Entries[i:]))
 			return
 		}
-		if i > 0 && (detailed || e.Kind == describe.OneConstruct) && s.Class != describe.Unchanged {
+		if i > 0 && detailed && s.Class != describe.Unchanged {
 			w.blank()
 		}
-		w.entry(r, e, detailed)
+		if e.Kind == describe.OneConstruct {
+			w.construct(r, e)
+		} else {
+			w.entry(r, e, detailed)
+		}
+	}
+}
+
+// construct writes a construct's row, and then its resources: in a large plan one line for each.
+func (w *page) construct(r review, e *describe.Entry) {
+	w.entryLine(r, e, 0)
+	for _, part := range e.Resources() {
+		if r.Size.Changes > detailedRows {
+			w.entryLine(r, part, 3)
+		} else {
+			w.blank()
+			w.entry(r, part, true)
+		}
 	}
 }
 
 // entry writes a row with its details, and then one line for each change that follows from it.
 func (w *page) entry(r review, e *describe.Entry, detailed bool) {
 	w.entryLine(r, e, 0)
-	switch it := e.Items[0]; {
-	case e.Kind == describe.OneConstruct:
-		return
-	case it.Action == action.Noop:
+	if it := e.Items[0]; it.Action == action.Noop {
 		w.details(w.fields(it.Fields, nil)...)
 		return
 	}

@@ -41,13 +41,14 @@ var classStyles = [describe.Unchanged + 1]struct {
 	role theme.Role
 	hint string
 }{
-	describe.LosesData:   {theme.Bad, "each asks for its name"},
-	describe.OpensAccess: {theme.Warn, "ticked from the start; a shows all"},
-	describe.Deletes:     {theme.Bad, "tick them yourself"},
-	describe.Blocked:     {theme.Warn, "the rest can go ahead"},
-	describe.TakesOver:   {theme.Warn, "tick them yourself"},
-	describe.UndoesDrift: {theme.Warn, "ticked from the start"},
-	describe.Ordinary:    {theme.Plain, "ticked from the start"},
+	describe.LosesData:       {theme.Bad, "each asks for its name"},
+	describe.OpensAccess:     {theme.Warn, "ticked from the start; a shows all"},
+	describe.DropsProtection: {theme.Warn, "ticked from the start; a shows all"},
+	describe.Deletes:         {theme.Bad, "tick them yourself"},
+	describe.Blocked:         {theme.Warn, "the rest can go ahead"},
+	describe.TakesOver:       {theme.Warn, "tick them yourself"},
+	describe.UndoesDrift:     {theme.Warn, "ticked from the start"},
+	describe.Ordinary:        {theme.Plain, "ticked from the start"},
 }
 
 func roleOf(c describe.Class) theme.Role { return classStyles[c].role }

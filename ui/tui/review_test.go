@@ -77,7 +77,7 @@ func TestABlockedRowKeepsItsSignAndItsChange(t *testing.T) {
 		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
 		w.deploy("shop.yaml", table("Stock", "id"))
 		w.write("shop.yaml", logs("AuditLogs", 14), with("DependsOn: AuditLogs", table("Stock", "sku")))
-		w.open("shop.yaml").size(160, 40).sees("! -+ Stock table all items lost: key id → sku", "waits for AuditLogs",
+		w.open("shop.yaml").size(200, 40).sees("! -+ Stock table all items lost: key id → sku", "waits for AuditLogs",
 			"! + AuditLogs log group new: /shop/audit the name is taken")
 	})
 }

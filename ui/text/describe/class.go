@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -15,7 +16,8 @@ type Class int
 const (
 	LosesData Class = iota
 	OpensAccess
-	Deletes // or replaces
+	DropsProtection // such as encryption or backups, and opens nothing
+	Deletes         // or replaces
 	Blocked
 	TakesOver // needs any other approval of its own
 	UndoesDrift
@@ -26,14 +28,15 @@ const (
 // Title is the heading of the class.
 func (c Class) Title() string {
 	return [...]string{
-		LosesData:   "LOSES DATA",
-		OpensAccess: "OPENS ACCESS",
-		Deletes:     "DELETES OR REPLACES",
-		Blocked:     "BLOCKED",
-		TakesOver:   "TAKES OVER",
-		UndoesDrift: "UNDOES WHAT SOMEBODY CHANGED",
-		Ordinary:    "ORDINARY",
-		Unchanged:   "DOES NOT CHANGE",
+		LosesData:       "LOSES DATA",
+		OpensAccess:     "OPENS ACCESS",
+		DropsProtection: "DROPS A PROTECTION",
+		Deletes:         "DELETES OR REPLACES",
+		Blocked:         "BLOCKED",
+		TakesOver:       "TAKES OVER",
+		UndoesDrift:     "UNDOES WHAT SOMEBODY CHANGED",
+		Ordinary:        "ORDINARY",
+		Unchanged:       "DOES NOT CHANGE",
 	}[c]
 }
 
@@ -62,9 +65,12 @@ func classOf(it *plan.Item, changes []Change) Class {
 }
 
 func routineClass(it *plan.Item, changes []Change) Class {
+	letsIn := func(c exposure.Change) bool { return c.Opens() && c.Area != exposure.Protection }
 	switch {
-	case it.OpensAccess():
+	case slices.ContainsFunc(it.Access, letsIn):
 		return OpensAccess
+	case it.OpensAccess():
+		return DropsProtection
 	case it.Why.Has(words.DeletedOutside) || slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):
 		return UndoesDrift
 	}

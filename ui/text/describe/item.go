@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -68,8 +69,7 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 	case action.Noop:
 		return cmp.Or(name, "does not change")
 	case action.Create:
-		parts := []string{why, words.Join(", ", edits, gist(it, mainParams, partParams), chosenName(it))}
-		return cmp.Or(words.Join(": ", slices.Compact(parts)...), "new")
+		return createRow(it, edits, names)
 	case action.Delete:
 		if loss != "" {
 			return words.Join("; ", loss, why)
@@ -84,12 +84,23 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 	return cmp.Or(words.Join(": ", cmp.Or(loss, why), edits), otherwise)
 }
 
+// createRow has why a resource is created, what it opens, its main settings and its name.
+func createRow(it *plan.Item, opens string, names *names.Table) string {
+	var why string
+	if it.Action != action.Blocked {
+		why = names.In(it.Why.Without(words.AssignedIDOf).Row())
+	}
+	facts := slices.Compact([]string{opens, gist(it, mainParams, partParams), chosenName(it)})
+	return cmp.Or(words.Join(": ", why, words.Join(", ", facts...)), "new")
+}
+
 // chosenName is the name that the template gives a new resource. One that was generated only repeats the logical ID.
 func chosenName(it *plan.Item) string {
 	if it.Name != "" {
 		return ""
 	}
-	return cmp.Or(it.Physical, it.Desired.Text("Name"))
+	natural := lists.Filter(it.Why, func(f words.Fact) bool { return f.Code == words.AssignedIDOf })
+	return cmp.Or(it.Physical, words.Facts(natural).Row(), it.Desired.Text("Name"))
 }
 
 // whyBlocked says in a few words why an item is blocked.
@@ -117,7 +128,19 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 			edited = append(edited, row)
 		}
 	}
-	return words.Some(slices.Concat(forcing, urgent, edited, following), 2)
+	return someWithin(slices.Concat(forcing, urgent, edited, following), rowLength)
+}
+
+// rowLength is the length up to which a row names further changes.
+const rowLength = 90
+
+// someWithin lists as many texts as fit in a length, but at least two, and counts the rest.
+func someWithin(texts []string, length int) string {
+	shown := 2
+	for shown < len(texts) && len(strings.Join(texts[:shown+1], ", ")) <= length {
+		shown++
+	}
+	return words.Some(texts, shown)
 }
 
 // Sentences say what an item does and why. A loss comes first.

@@ -55,11 +55,11 @@ func replaceByFolds(entries, folds []*Entry) (out []*Entry) {
 // foldConstructs folds the creates of each construct, and its deletes. What loses data or is blocked keeps its own row.
 func (r *Review) foldConstructs(entries []*Entry) []*Entry {
 	isCreate := func(e *Entry) bool {
-		return e.Items[0].Action == action.Create && (e.Class == Ordinary || e.Class == OpensAccess)
+		return e.Items[0].Action == action.Create && e.Class != UndoesDrift && e.Items[0].NeedsOnlyYes()
 	}
 	isDelete := func(e *Entry) bool {
 		it := e.Items[0]
-		return it.Action == action.Delete && it.Loss == "" && slices.Equal(it.Needs, []plan.Grant{plan.GrantDelete})
+		return e.Class == Deletes && it.Action == action.Delete && it.Loss == "" && slices.Equal(it.Needs, []plan.Grant{plan.GrantDelete})
 	}
 	var folds []*Entry
 	for _, matches := range []func(*Entry) bool{isCreate, isDelete} {
@@ -89,7 +89,7 @@ func (r *Review) constructEntry(c Construct[*Entry]) *Entry {
 func (r *Review) constructSummary(parts []*Entry) string {
 	var opened, main string
 	for _, e := range parts {
-		if e.Class == OpensAccess && opened == "" {
+		if opened == "" {
 			opened = AccessRow(e.Items[0], r.Names.Of)
 		}
 		if main == "" {

@@ -1,0 +1,81 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// edited is an update with a value of its own, which follows from the given causes.
+func edited(id string, follows ...string) plan.Item {
+	it := update("Size", value.Of(1), value.Of(id))
+	it.ID = id
+	it.Follows = follows
+	return it
+}
+
+// outline has one word for each heading and row of a review, and the followers in brackets.
+func outline(items ...plan.Item) string {
+	var out []string
+	for _, s := range NewReview(&plan.Plan{Verb: plan.VerbDeploy, Items: items}).Sections {
+		out = append(out, s.Class.Title()+":")
+		for _, e := range s.Entries {
+			out = append(out, e.Name)
+			if e.Followers == nil {
+				continue
+			}
+			for _, follower := range e.Followers.Entries {
+				out = append(out, "("+follower.Name+")")
+			}
+		}
+	}
+	return strings.Join(out, " ")
+}
+
+func TestAConsequenceIsFoldedUnlessItNeedsAttention(t *testing.T) {
+	losing := func(it plan.Item) plan.Item {
+		it.Action = action.Replace
+		it.Needs = []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}
+		return it
+	}
+	opening := func(it plan.Item, c exposure.Change) plan.Item {
+		c.Effect = exposure.Wider
+		it.Access = []exposure.Change{c}
+		return it
+	}
+	for want, items := range map[string][]plan.Item{
+		"ORDINARY: A (B) (C)":               {edited("A"), edited("B", "A"), edited("C", "B")},
+		"LOSES DATA: B (C) ORDINARY: A":     {edited("A"), losing(edited("B")), edited("C", "A", "B")},
+		"LOSES DATA: B ORDINARY: A":         {edited("A"), losing(edited("B", "A"))},
+		"ORDINARY: A (B)":                   {edited("A"), opening(edited("B", "A"), exposure.Change{})},
+		"OPENS ACCESS: B ORDINARY: A":       {edited("A"), opening(edited("B", "A"), exposure.Change{Broad: true})},
+		"DROPS A PROTECTION: B ORDINARY: A": {edited("A"), opening(edited("B", "A"), exposure.Change{Area: exposure.Protection})},
+		"ORDINARY: B":                       {edited("B", "NotSelected")},
+	} {
+		if got := outline(items...); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
+
+func TestConstructsMakeNoFoldOfASinglePart(t *testing.T) {
+	var got []string
+	var walk func(nodes []Construct[string], indent string)
+	walk = func(nodes []Construct[string], indent string) {
+		for _, n := range nodes {
+			got = append(got, indent+n.Label)
+			walk(n.Parts, indent+"  ")
+		}
+	}
+	paths := []string{"Fn/Role", "Fn", "Fn/Role/Policy", "Api/v1/GET", "Api/v1/PUT", "Logs/Group", "Twice", "Twice"}
+	walk(Constructs(paths, func(path string) string { return path }), "")
+	want := []string{"Fn", "  (itself)", "  Role", "    (itself)", "    Policy", "Api/v1", "  GET", "  PUT", "Logs/Group", "Twice", "Twice"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
