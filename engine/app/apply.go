@@ -67,7 +67,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 			Before: func(ctx context.Context) error { return w.backUp(ctx, "rollback") }}
 	}
 	result, err := execute(ctx, a, w, ctl, deploy.Run, request)
-	a.refineRetry(c, &result.Outcome, &request, part, grants)
+	a.refineRetry(ctx, c, &result.Outcome, &request, part, grants)
 	return result, err
 }
 

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
@@ -141,6 +142,31 @@ func (a *App) ReplanMoving(ctx context.Context, c *Change, values ...string) (*C
 	return a.replanDeploy(ctx, c, nil, values)
 }
 
+// withOpenSuggestions returns a plan without the suggestions that a run has overtaken, by creating the new resource or removing the old.
+// If the store cannot be read they all stay, since none of them deletes anything.
+func (a *App) withOpenSuggestions(ctx context.Context, p *plan.Plan) *plan.Plan {
+	moves := lists.Map(p.Suggestions(), func(s plan.Suggestion) record.Move { return s.Move })
+	if len(moves) == 0 {
+		return p
+	}
+	recorded := map[record.Address]bool{}
+	for _, stack := range move.Stacks(p.Stack.Scope, moves) {
+		state, err := a.Records(ctx, stack)
+		if err != nil {
+			return p
+		}
+		for i := range state.Records {
+			recorded[state.Records[i].Address()] = true
+		}
+	}
+	open := p.Filter(func(*plan.Item) bool { return true })
+	for i := range open.Items {
+		it := &open.Items[i]
+		it.LooksMoved = lists.Filter(it.LooksMoved, func(s plan.Suggestion) bool { return recorded[s.From] && !recorded[s.To] })
+	}
+	return open
+}
+
 // moveArgs returns the flags that keep what certainly looks moved in some plans. looksMoved is also set if several resources fit.
 //
 // A suggested command has these flags in place of all approvals. Most of those belong to the move, and one would delete the resource.
@@ -148,7 +174,7 @@ func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
 	var moves []record.Move
 	named := map[record.Move]bool{}
 	for _, p := range plans {
-		for _, s := range p.OpenSuggestions() {
+		for _, s := range p.Suggestions() {
 			looksMoved = true
 			if s.Certain && !named[s.Move] {
 				named[s.Move] = true

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"context"
 	"slices"
 	"strconv"
 
@@ -28,13 +29,13 @@ func (a *App) retryArgs(c *Change, only []string) []string {
 }
 
 // refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
-func (a *App) refineRetry(c *Change, o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
+func (a *App) refineRetry(ctx context.Context, c *Change, o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
 	i := slices.Index(o.Next, a.Line(r.NextArgs...))
 	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
 		return
 	}
 	left := remaining(part, o)
-	if moves, looksMoved := a.moveCommands(c, left); looksMoved { // the missing approvals would delete it
+	if moves, looksMoved := a.moveCommands(c, a.withOpenSuggestions(ctx, left)); looksMoved { // the missing approvals would delete it
 		o.Next = slices.Replace(o.Next, i, i+1, moves...)
 		return
 	}
@@ -71,14 +72,6 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 	left := p.Filter(func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
 	left.Template.Reset, left.Selected = nil, nil // these were for that run only
 	left.Moves = nil
-	for _, result := range o.Items {
-		if result.Result != event.Failed && result.Result != event.Uncertain {
-			continue
-		}
-		if it := left.Item(result.ID, 0); it != nil { // it has a record now, so nothing can move there
-			it.LooksMoved = nil
-		}
-	}
 	return left
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // NextAfterRollout is NextAfterPlan for all stacks.
@@ -20,15 +21,16 @@ func (a *App) NextAfterRollout(ctx context.Context, r *Rollout, file string) []s
 	moves, looksMoved := moveArgs(plansOf(r.Planned())...)
 	onlyUserCanChoose := looksMoved && len(moves) == 0
 	if (changes || looksMoved) && !onlyUserCanChoose && r.Err() == nil {
-		next = append(next, a.RolloutCommand(r, file))
+		next = append(next, a.RolloutCommand(ctx, r, file))
 	}
 	return next
 }
 
 // RolloutCommand returns the command that runs a rollout, with the approvals that its plans need.
 // file is where its plans were written, or "".
-func (a *App) RolloutCommand(r *Rollout, file string) string {
-	if moves, looksMoved := moveArgs(plansOf(r.Planned())...); looksMoved { // a saved plan cannot get more moves
+func (a *App) RolloutCommand(ctx context.Context, r *Rollout, file string) string {
+	plans := lists.Map(r.Planned(), func(s *Step) *plan.Plan { return a.withOpenSuggestions(ctx, s.Change.Plan) })
+	if moves, looksMoved := moveArgs(plans...); looksMoved { // a saved plan cannot get more moves
 		return a.Line(slices.Concat([]string{"deploy"}, a.rolloutArgs(r), moves)...)
 	}
 	merged := r.Selected().Merged()

@@ -2,14 +2,17 @@ package move_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/move"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -256,6 +259,28 @@ func TestPlansOfBothStacksThatWereMadeBeforehandRunInEitherOrder(t *testing.T) {
 	}
 }
 
+// S63, S67
+func TestOnceTheNewResourceExistsNoMoveIsSuggested(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", role("Role"))
+		w.write("data", logs("Audit"))
+		w.deploy("api")
+		w.write("api", logs("Trail"))
+		w.write("data", logs("Audit"), role("Role"))
+		source := w.plan("api")
+		w.wantSuggested(source, "api:Role=data:Role")
+		w.deploy("data")
+
+		grants := deploy.Grants{}
+		grants.GiveAll(source.Plan, plan.GrantChange)
+		result, err := w.app.Apply(w.Context(), source, app.ApplyRequest{Approvals: grants.Approvals(source.Plan)}, app.Control{})
+		w.must(err)
+		if len(result.Next) != 1 || !strings.HasSuffix(result.Next[0], "--allow-delete Role") {
+			w.Errorf("next is %q", result.Next)
+		}
+	})
+}
+
 // S67, S68
 func TestAnotherEnvironmentIsNoSourceOfMoves(t *testing.T) {
 	inWorld(t, func(w *world) {
@@ -268,5 +293,35 @@ func TestAnotherEnvironmentIsNoSourceOfMoves(t *testing.T) {
 		w.wantSuggested(w.plan("prod"))
 		w.deploy("prod")
 		w.record("dev", "Audit")
+	})
+}
+
+// S24, S68
+func TestARollbackOfEitherStackLeavesWhatHasMovedBetweenThem(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", logs("Audit"), parameter("Name", "one"))
+		w.write("data", parameter("Name", "one"))
+		w.deploy("api")
+		w.deploy("data")
+		w.write("api", parameter("Name", "two"))
+		w.write("data", logs("Audit"), parameter("Name", "two"))
+		for _, stack := range []string{"api", "data"} {
+			w.deploy(stack, "detected")
+		}
+		for _, stack := range []string{"api", "data"} {
+			id := w.record(stack, "Name").Stack
+			status, err := w.app.Status(w.Context(), id)
+			w.must(err)
+			change, err := w.app.PlanRollback(w.Context(), app.RollbackRequest{Stack: id, Run: status.Last.ID, UndoUpdates: true})
+			w.must(err)
+			_, err = w.run(change)
+			w.must(err)
+			if value := w.record(stack, "Name").Params.Text("Value"); value != "one" {
+				w.Errorf("%s is not rolled back: %s", stack, value)
+			}
+		}
+		if groups := w.cloud.State().LogGroups; len(groups) != 1 || groups[0].Name != w.record("data", "Audit").Physical {
+			w.Errorf("the cloud has %v", groups)
+		}
 	})
 }

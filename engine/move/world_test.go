@@ -101,7 +101,7 @@ func (w *world) deploy(stack string, moves ...string) {
 func (w *world) wantSuggested(change *app.Change, want ...string) {
 	w.Helper()
 	var got []string
-	for _, s := range change.Plan.OpenSuggestions() {
+	for _, s := range change.Plan.Suggestions() {
 		if s.Certain {
 			got = append(got, s.String())
 		} else {

@@ -11,22 +11,19 @@ type Suggestion struct {
 	Certain bool `json:"certain,omitempty"`
 }
 
-// OpenSuggestions returns the suggestions that can still be followed, each once. In what is left of a plan after a run,
-// a new resource may have been created, and then nothing can move there.
-func (p *Plan) OpenSuggestions() []Suggestion {
-	var open []Suggestion
+// Suggestions returns those of all items, each once.
+func (p *Plan) Suggestions() []Suggestion {
+	var all []Suggestion
 	seen := map[record.Move]bool{}
 	for i := range p.Items {
-		it := &p.Items[i]
-		for _, s := range it.LooksMoved {
-			namedByTarget := it.Removal && !s.BetweenStacks()
-			if !namedByTarget && !seen[s.Move] {
+		for _, s := range p.Items[i].LooksMoved {
+			if !seen[s.Move] {
 				seen[s.Move] = true
-				open = append(open, s)
+				all = append(all, s)
 			}
 		}
 	}
-	return open
+	return all
 }
 
 // MoveValues returns the values of --move that make the plan again.

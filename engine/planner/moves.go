@@ -206,7 +206,7 @@ func (m *maker) protectData(match move.Match, ours []*plan.Item) {
 		case withinStack && it.CanRun() && it.Group == "":
 			it.Group = ours[0].ID
 		case !withinStack && (emptyOne || wantedElsewhere):
-			it.Block(verdict.ClaimedTwice, it.Why[len(it.Why)-1], words.NotAMove.With())
+			it.Block(verdict.ClaimedTwice, words.NotAMove.With(), it.Why[len(it.Why)-1])
 		}
 	}
 }
@@ -239,7 +239,7 @@ func (m *maker) blockMovedAway(items map[record.Address]*plan.Item) {
 				continue
 			}
 			back := command.Shell("--move", record.Move{From: r.Address(), To: d.From}.String())
-			it.Block(verdict.ClaimedTwice, words.MovedAway.With(r.Address(), d.Execution, back), words.NotAMove.With())
+			it.Block(verdict.ClaimedTwice, words.MovedAway.With(r.Address(), d.Execution, back))
 		}
 	}
 }

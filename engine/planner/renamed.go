@@ -43,7 +43,8 @@ func (m *maker) blockRename(from, to *plan.Item) {
 // keepRenamed says how to keep an object under its new logical ID. It suggests the move, which detection misses if the name
 // comes from a take-over or from a read. A move cannot change the type, as two types for one kind of object would need.
 func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
-	if from.Type == to.Type && !m.inTemplate(from.ID) && m.state.Current(to.ID) == nil {
+	mayMove := from.Type == to.Type && !m.inTemplate(from.ID) && m.state.Current(to.ID) == nil
+	if mayMove && m.back == nil {
 		mv := record.Move{From: m.address(from.ID), To: m.address(to.ID)}
 		m.moves.Matches = slices.DeleteFunc(m.moves.Matches, func(other move.Match) bool {
 			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)

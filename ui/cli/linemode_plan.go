@@ -74,7 +74,15 @@ func (s *session) planMenu(c *app.Change) menu {
 			s.printf("This plan was applied by run %s. Refresh to plan again.", run.ID)
 			return entries, nil
 		}
-		return append(entries, entry{"deploy: asks first", apply}), cmp.Or(err, s.reportSince(ctx, c.Plan))
+		entries = append(entries, entry{"deploy: asks first", apply})
+		for _, suggested := range part.Suggestions() {
+			entries = append(entries, entry{"keep it: move " + suggested.Typed.String(), func(ctx context.Context) error {
+				fresh, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.ReplanMoving(ctx, c, suggested.String()) })
+				c = cmp.Or(fresh, c)
+				return err
+			}})
+		}
+		return entries, cmp.Or(err, s.reportSince(ctx, c.Plan))
 	}
 }
 

@@ -103,7 +103,7 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 		}
 		exit := s.forStack(sel, step.Member, func() error { return s.runStep(ctx, step, proposals[step]) })
 		if exit != deploy.ExitDone && i+1 < len(r.Steps) {
-			return nil, s.stopRollout(sel, r, exit, r.Steps[i+1])
+			return nil, s.stopRollout(ctx, sel, r, exit, r.Steps[i+1])
 		}
 	}
 	return nil, nil
@@ -206,9 +206,9 @@ func (s *session) runStep(ctx context.Context, step *app.Step, p *proposal) erro
 }
 
 // stopRollout names the stacks that did not start, and the command that goes on.
-func (s *session) stopRollout(sel *selection, r *app.Rollout, exit int, next *app.Step) error {
+func (s *session) stopRollout(ctx context.Context, sel *selection, r *app.Rollout, exit int, next *app.Step) error {
 	if sel.File == "" { // a saved plan is stale by now
-		sel.result.Next = []string{s.app.RolloutCommand(r, "")}
+		sel.result.Next = []string{s.app.RolloutCommand(ctx, r, "")}
 		s.printf("for the whole app: %s", sel.result.Next[0])
 	}
 	return notStarted(exit, r.Rest(next).Members)

@@ -55,14 +55,17 @@ func TestAMoveIsKilledAtEveryPoint(t *testing.T) {
 	}
 }
 
-func (w *simWorld) killMove(sc moveScenario) {
-	deployAll := append([]string{"deploy", "reclaim.yaml"}, w.consent()...)
+// prepareMove deploys both stacks and edits them. It returns the command that moves, and what the cloud has.
+func (w *simWorld) prepareMove(sc moveScenario) (command []string, before []object) {
+	w.t.Helper()
 	w.writeStacks(withRole, onlyLogs)
-	w.exits(0, deployAll...)
-	before := w.cloud.objects(w.t)
+	w.exits(0, append([]string{"deploy", "reclaim.yaml"}, w.consent()...)...)
 	w.writeStacks(sc.orders, sc.data)
+	return append([]string{"deploy", sc.to.Stack, "--move", "detected"}, w.consent()...), w.cloud.objects(w.t)
+}
 
-	command := append([]string{"deploy", sc.to.Stack, "--move", "detected"}, w.consent()...)
+func (w *simWorld) killMove(sc moveScenario) {
+	command, before := w.prepareMove(sc)
 	kills := 0
 	w.killAtPoints("", command, func(point string) {
 		w.t.Log("killed at", point)
@@ -76,6 +79,29 @@ func (w *simWorld) killMove(sc moveScenario) {
 		w.exits(0, "state", "check")
 		w.wantMoved(sc.to, before)
 	})
+}
+
+// S68: once the locks are gone, only the notes keep a deploy from creating a second role, or from deleting what the first one needs.
+func TestAStackIsNotPlannedInTheMiddleOfAMove(t *testing.T) {
+	t.Parallel()
+	w := newSimWorld(t)
+	sc := moveScenarios["between stacks"]
+	command, before := w.prepareMove(sc)
+	w.killAt("after-commit@-#2", command)
+	for _, name := range []string{"orders", "data"} {
+		w.exits(0, "lock", "clear", w.lockOf(name))
+	}
+	for _, name := range []string{"orders", "data"} {
+		for _, verb := range []string{"deploy", "destroy"} {
+			if a := w.exits(4, append([]string{verb, name}, w.consent()...)...); !strings.Contains(a.text, "reclaim recover "+name) {
+				t.Error(a.text)
+			}
+		}
+	}
+	w.exits(3, "recover", "orders")
+	w.exits(0, append([]string{"recover", "orders"}, w.consent()...)...)
+	w.exits(0, append([]string{"deploy", "data"}, w.consent()...)...)
+	w.wantMoved(sc.to, before)
 }
 
 func (w *world) writeStacks(orders, data string) {
