@@ -165,7 +165,7 @@ func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals 
 	if reviewed {
 		s.rep.text += s.page().RolloutHead(shown)
 	} else {
-		s.rep.text += s.page().Rollout(shown, nil)
+		s.rep.text += s.previewPage().Rollout(shown, nil)
 	}
 	var warnings []string
 	for _, step := range r.Planned() {

@@ -87,7 +87,7 @@ func (s *session) preview(p plan.Plan, reviewed bool) {
 	if reviewed {
 		s.rep.text += s.page().PlanHead(&p)
 	} else {
-		s.rep.text += s.page().Plan(&p, nil)
+		s.rep.text += s.previewPage().Plan(&p, nil)
 	}
 	if s.opt.RollbackOnFailure {
 		s.rep.text += s.page().OnFailure(&p, s.Types.Data, s.opt.losses, s.opt.UndoUpdates)

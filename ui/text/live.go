@@ -106,7 +106,7 @@ func (l *Live) Emit(e event.Envelope) {
 	case event.Began:
 		l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Count(len(ev.Items), "resource"), e.Execution))
 		if !ev.Waits.IsZero() {
-			l.paragraph(warn, "  ", "waiting "+howLong(e.At, ev.Waits)+": a last request of the earlier run could still reach AWS")
+			l.paragraph(warn, "  ", words.Join(" ", "waiting", howLong(e.At, ev.Waits))+": a last request of the earlier run could still reach AWS")
 		}
 	case event.Phase:
 		brief := l.page.Redraws && ev.Until.Sub(e.At) < heartbeat // the progress shows it
@@ -144,12 +144,12 @@ func (l *Live) lists(r event.Result) bool {
 	return resultTone(r) == bad || len(l.timeline.Began.Items) <= screenful
 }
 
-// howLong says "for up to 1m58s, until 18:58:42 UTC". It is "" for a wait without a fixed end.
+// howLong says "for up to 1m58s, until 18:58:42 UTC". It is "" for a wait without a fixed end, or the pause before a first retry.
 func howLong(now, until time.Time) string {
-	if until.IsZero() {
+	if until.Sub(now) < time.Second {
 		return ""
 	}
-	return "for up to " + words.Span(max(until.Sub(now), time.Second)) + ", until " + words.Clock(until)
+	return "for up to " + words.Span(until.Sub(now)) + ", until " + words.Clock(until)
 }
 
 // first reports whether a line is new. Repeats show only in the progress.

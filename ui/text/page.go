@@ -24,6 +24,7 @@ type Page struct {
 	Color         bool         // SGR colours; every colour also has its word or symbol
 	Words         bool         // for screen readers: words instead of signs
 	All           bool         // unfold what is unchanged or filled in by the cloud
+	Brief         bool         // it is the preview of a run, which leaves the settings of many new resources to "show"
 	Redraws       bool         // it is on a terminal, where progress may be drawn over
 	AfterProgress bool         // progress on the same terminal has listed what was done
 	OnlyOutputs   bool         // see app.Change

@@ -146,6 +146,10 @@ func (w *page) planSection(r review, s describe.Section) {
 			w.linef("and %d more; show --all lists them", countItems(s.Entries[i:]))
 			return
 		}
+		if w.sumsUp(r, e) {
+			w.entryLine(r, e, 0)
+			continue
+		}
 		if i > 0 && detailed && s.Class != describe.Unchanged {
 			w.blank()
 		}
@@ -168,6 +172,14 @@ func (w *page) construct(r review, e *describe.Entry) {
 			w.entry(r, part, true)
 		}
 	}
+}
+
+// sumsUp reports whether an entry gets only its own line: in a brief page of a large plan, one that does nothing but create.
+func (w *page) sumsUp(r review, e *describe.Entry) bool {
+	needsMore := func(it *plan.Item) bool {
+		return it.Action != action.Create || it.Finding != nil || len(it.DeletesFirst) > 0 || len(describe.Reasons(it)) > 0
+	}
+	return w.Brief && !w.All && r.Size.Changes > screenful && e.Followers == nil && !slices.ContainsFunc(e.Items, needsMore)
 }
 
 // entry writes a row with its details, and then one line for each change that follows from it.

@@ -210,11 +210,11 @@ func (r *runScreen) endDetail(t *watch.Task) widget.Detail {
 	}
 	d.Lead.Say(theme.Plain, when(r.missing > 0, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+"."))
 	d.Facts.Fact("saved in", r.outcome.Emergency)
+	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outputs()))
 	d.Facts.Section("", r.foldedText())
 	if t != nil {
 		d.Facts.Section("", r.changedText(t))
 	}
-	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outputs()))
 	if len(r.story.Longest) > 1 {
 		d.Facts.Section("LONGEST PATH", paragraphs(r.story.Path()))
 	}

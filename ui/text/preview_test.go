@@ -1,0 +1,33 @@
+package text
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+func TestThePreviewOfALargeRunLeavesOutOnlyTheSettingsOfCreates(t *testing.T) {
+	p := &plan.Plan{Items: []plan.Item{{ID: "Taken", Type: "AWS::S3::Bucket", Action: action.Blocked, Detail: "somebody else has it"}}}
+	add := func(n int) {
+		for range n {
+			id := fmt.Sprint("New", len(p.Items))
+			p.Items = append(p.Items, plan.Item{ID: id, Type: "AWS::Test::" + id, Action: action.Create, Desired: value.Map{"Colour": value.Of(id)}})
+		}
+	}
+	add(3)
+	if got := (Page{Brief: true}).Plan(p, nil); got != (Page{}).Plan(p, nil) {
+		t.Errorf("a small preview differs from its plan:\n%s", got)
+	}
+	add(screenful)
+	got := Page{Brief: true}.Plan(p, nil)
+	if strings.Contains(got, "Colour") || !strings.Contains(got, "New23") || !strings.Contains(got, "somebody else has it") {
+		t.Errorf("a large preview:\n%s", got)
+	}
+	if got := (Page{}).Plan(p, nil); !strings.Contains(got, "Colour") {
+		t.Errorf("the plan itself has no settings:\n%s", got)
+	}
+}
