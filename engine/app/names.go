@@ -26,7 +26,7 @@ func (s State) Names() *names.Table {
 			}
 		}
 		for i := range s.Notes {
-			if !yield(s.Notes[i].ID, "") {
+			if !yield(s.Notes[i].ID, s.Notes[i].Construct) {
 				return
 			}
 		}

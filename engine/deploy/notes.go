@@ -11,7 +11,7 @@ import (
 // tombstone returns what must remain of a record so that its object can still be found (S18).
 func (s *shared) tombstone(rec *record.Record, why, note string) *record.Tombstone {
 	tomb := &record.Tombstone{Stack: s.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
-		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC(),
+		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC(), Construct: rec.Construct,
 		DeletionPolicy: rec.DeletionPolicy, UpdateReplacePolicy: rec.UpdateReplacePolicy}
 	if s.env.Cloud == nil { // a rebuild has none
 		return tomb

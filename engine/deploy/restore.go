@@ -74,7 +74,7 @@ func (s *shared) findTombstoned(ctx context.Context, tomb *record.Tombstone) (*r
 		gen = s.records.LastGen(tomb.ID) + 1
 	}
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
-		TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
+		Construct: tomb.Construct, TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
 	s.attachProven(rec, p.Schema(), seen.Object, tomb)
 	if now := s.records.Current(tomb.ID); now != nil && (now.Status != record.Retired || tomb.Why == record.WhyLate) {
 		rec.Status = record.Retired

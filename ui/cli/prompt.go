@@ -90,6 +90,9 @@ func (s *session) confirm(ctx context.Context, question, want string) (bool, err
 func (s *session) askFor(ctx context.Context, question, want, effect string) (string, error) {
 	instruction := fmt.Sprintf("\n  type %s %s: ", clean.Clean(want), effect)
 	line, err := s.ask(ctx, clean.Clean(question)+instruction)
+	if s.names.Typed(line) == want { // a logical ID counts as its name
+		return want, err
+	}
 	if typed := strings.ToLower(line); line != want && (typed == strings.ToLower(want) || typed == "y" || typed == "yes") {
 		return s.ask(ctx, fmt.Sprintf("  %s does not count here.", clean.Clean(line))+instruction)
 	}
@@ -112,8 +115,9 @@ func (s *session) confirmSome(ctx context.Context, question, all string, ids []s
 		return nil, nil
 	}
 	picked := strings.FieldsFunc(line, func(r rune) bool { return r == ',' || r == ' ' })
-	for _, id := range picked {
-		if !slices.Contains(ids, id) {
+	for i, id := range picked {
+		picked[i] = s.names.Typed(id)
+		if !slices.Contains(ids, picked[i]) {
 			fmt.Fprintf(s.Stderr, "  %s is not in the list; all are skipped\n", clean.Clean(id))
 			return nil, nil
 		}

@@ -59,12 +59,17 @@ func Checkout(t testing.TB, dir string, r Release) string {
 	return out
 }
 
-// Bootstrap makes the bucket for the app's assets in a simulated cloud with the default account and region.
+// Bootstrap does what the app needs of `cdk bootstrap`, in a simulated cloud with the default account and region.
 func Bootstrap(t testing.TB, cloud *awssim.Server) {
 	t.Helper()
 	must(t, cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{
 		"TypeName":     "AWS::S3::Bucket",
 		"DesiredState": `{"BucketName": "cdk-hnb659fds-assets-123456789012-eu-west-1"}`,
+	}}))
+	must(t, cloud.Do(awssim.Action{Op: "PutParameter", Params: map[string]any{
+		"Name":  "/cdk-bootstrap/hnb659fds/version",
+		"Type":  "String",
+		"Value": "30",
 	}}))
 	time.Sleep(time.Minute)
 }

@@ -26,6 +26,9 @@ type Tombstone struct {
 	At       time.Time         `json:"at"`
 	Seq      uint64            `json:"seq"`
 
+	// Construct is the record's path in a CDK app, so that the note has the same name.
+	Construct string `json:"construct,omitempty"`
+
 	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
 	Params    value.Map `json:"params,omitempty"` // sealed
 	DependsOn []Ref     `json:"dependsOn,omitempty"`
