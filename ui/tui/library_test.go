@@ -1,11 +1,13 @@
 package tui
 
 import (
+	"context"
 	"encoding/json"
 	"time"
 
 	"reclaim/engine/app"
 	"reclaim/engine/enginetest/library"
+	"reclaim/providers/awssim"
 )
 
 // release checks out a release of the CDK app in testdata/library.
@@ -65,4 +67,21 @@ func (w *world) tamper() {
 // openLibrary opens the plan of the release that is checked out.
 func (w *world) openLibrary() *user {
 	return w.openWith(&app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+}
+
+// crashLibrary kills the first deploy of some of the app's resources while their creates are under way. The role's never reaches AWS,
+// and somebody then makes the log group by hand.
+func (w *world) crashLibrary() {
+	library.Bootstrap(w, w.cloud)
+	w.release(library.First)
+	a := w.as("ci")
+	only := []string{"Loans", "Notices", "Overdue/Role", "Search/Logs"}
+	change, err := a.Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack, Only: only})
+	w.must(err)
+	logs := change.Plan.Item(change.Plan.Names().Lookup("Search/Logs")[0], 0)
+	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: time.Hour,
+		Then: []awssim.Action{{Op: "CreateLogGroup", Params: named(logs.Name), Tags: auditTeam}}})
+	w.fault(awssim.NotExecutedUnanswered, "CreateRole", 1)
+	w.killRun(func(ctx context.Context) func() { return w.apply(ctx, a, change) }, "CreateTable", "CreateTopic")
+	time.Sleep(12 * time.Minute)
 }

@@ -55,5 +55,5 @@ func (s *planScreen) tickReplacing(old *plan.Item, both []*plan.Item) {
 		tick()
 		return
 	}
-	s.askName(s.objectTitle(old), cost(old), nameToType(old.ExistingID(), old.ID), tick)
+	s.askName(s.objectTitle(old), cost(old), nameToConfirm(s.names, old.ID, old.ExistingID()), tick)
 }

@@ -28,3 +28,11 @@ func TestScreensOfARelease(t *testing.T) {
 		u.press("D").picture("deploy-question", tiny)
 	})
 }
+
+func TestScreensOfAKilledRelease(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crashLibrary()
+		u := w.open("").sees("Overdue/Role").press("enter").picture("recovery-app").sees("Search/Logs")
+		u.press("y").sees("logical ID")
+	})
+}
