@@ -181,11 +181,12 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 		args = slices.Concat(args, []string{"--yes"}, ScopeArgs(p.Stack.Scope))
 		return strings.TrimSpace(a.Line(args...) + " " + deploy.Grants{}.MissingFlags(&plan.Plan{Items: items}))
 	}
+	table := p.Names()
 	var only, removals []string
 	var risky []plan.Item
 	for _, approval := range approvals {
 		it := *find(approval.ID, approval.Gen)
-		it.Needs, only = approval.Grants, append(only, it.ID)
+		it.Needs, only = approval.Grants, append(only, table.Typed(it.ID))
 		if len(p.Only) > 0 {
 			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, action.Delete), it))
 		} else if it.Approvals(nil) != nil {

@@ -136,7 +136,7 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {
-			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, idsOf(g)))
+			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, append(plan.TemplateNames(g).All(), idsOf(g)...)))
 		}
 	}
 	return m, nil

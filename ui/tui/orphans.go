@@ -135,7 +135,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a := &answer{alias: row.alias, sign: row.sign, section: row.section}
 		a.Key, a.Text, a.Option = row.number, s.effect(o, row.to), recovery.Option{Choice: row.to, Physical: o.Name()}
 		// Another copy of the store may manage what is known only by a note.
-		a.typed = when(row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)), nameToType(o.Name(), o.Names.Typed(o.ID)))
+		a.typed = when(row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)), nameToConfirm(o.Names, o.ID, o.Name()))
 		out = append(out, a)
 	}
 	return out
@@ -200,9 +200,9 @@ func (s *orphansScreen) keys() widget.Keys {
 func (s *orphansScreen) commandLine() string {
 	lines := lists.Map(s.decided(), func(t *topic) string {
 		o, to, stack := t.orphan, t.chosen.Option.Choice, s.home.lookup(t.orphan.Stack).word
-		args := []string{"orphans", "resolve", stack, o.ID, string(to), "--gen", strconv.Itoa(o.Gen), "--yes"}
+		args := []string{"orphans", "resolve", stack, o.Names.Typed(o.ID), string(to), "--gen", strconv.Itoa(o.Gen), "--yes"}
 		if d, ok := o.Decision(to, &o.Seen); ok {
-			args = []string{"recover", stack, "--decide", decision(d)}
+			args = []string{"recover", stack, "--decide", decision(d, o.Names)}
 		} else if to == action.Delete {
 			args = append(args, o.Removal.Approvals(nil)...)
 		}

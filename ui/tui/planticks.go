@@ -57,7 +57,7 @@ func (s *planScreen) toggle() {
 	}
 	switch it := items[0]; {
 	case on && needsName(it):
-		s.askName(s.objectTitle(it), cost(it), nameToType(it.ExistingID(), it.ID), flip)
+		s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), flip)
 	case on && len(items) > 1 && plainDelete(it):
 		s.askDeletes(items, flip)
 	default:
@@ -214,7 +214,7 @@ func (s *planScreen) replacementChoices(it *plan.Item) []choice {
 	return []choice{
 		{number: 1, name: "only change", effect: "stops if a new one is needed", chosen: !s.mayReplace[it], do: func() { allow(false) }},
 		{number: 2, name: "may replace", effect: "asks for its name", risky: true, chosen: s.mayReplace[it], do: func() {
-			s.askName(s.objectTitle(it), s.replacementCost(it)+when(needsName(it), " "+cost(it)), nameToType(it.ExistingID(), it.ID), func() { allow(true) })
+			s.askName(s.objectTitle(it), s.replacementCost(it)+when(needsName(it), " "+cost(it)), nameToConfirm(s.names, it.ID, it.ExistingID()), func() { allow(true) })
 		}},
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
@@ -182,13 +183,18 @@ func (s *recoveryScreen) request() deploy.RecoverRequest {
 }
 
 // decision spells a decision as --decide takes it.
-func decision(d record.Decision) string {
-	return d.ID + "=" + text.Choice(d.Choice, d.Physical)
+func decision(d record.Decision, table *names.Table) string {
+	return table.Typed(d.ID) + "=" + text.Choice(d.Choice, d.Physical)
 }
 
 func (s *recoveryScreen) commandLine() string {
 	r, onlyLock := s.request(), len(s.topics) == 0 // with topics, --yes would answer those that were left for later
+	var table *names.Table
+	if !onlyLock {
+		table = s.topics[0].finding.Names
+	}
+	decisions := lists.Map(r.Decide, func(d record.Decision) string { return decision(d, table) })
 	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeLock),
-		command.Each("--decide", lists.Map(r.Decide, decision)), command.Each("--allow-data-loss", r.AllowDataLoss),
+		command.Each("--decide", decisions), command.Each("--allow-data-loss", lists.Map(r.AllowDataLoss, table.Typed)),
 		pick(onlyLock, []string{"--yes"}, nil), app.ScopeArgs(s.stack.Scope))...)
 }

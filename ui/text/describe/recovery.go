@@ -16,7 +16,7 @@ import (
 
 // Finding says whose the resource of an uncertain create is.
 func Finding(f *recovery.Finding) Text {
-	return Text{cmp.Or(f.Why.Row(), Verdict(f.Verdict)), f.Summary}
+	return Text{cmp.Or(f.Why.Row(), Verdict(f.Verdict)), f.Names.In(f.Summary)}
 }
 
 // Verdict is the word for a verdict.
@@ -87,7 +87,7 @@ func risk(f *recovery.Finding, o recovery.Option) int {
 
 // Option says what one option does. Among several candidates it names its own by number.
 func Option(f *recovery.Finding, o recovery.Option) Text {
-	t := Text{cmp.Or(o.Effect.Row(), Choice(o.Choice)), o.Follows}
+	t := Text{cmp.Or(o.Effect.Row(), Choice(o.Choice)), f.Names.In(o.Follows)}
 	if len(f.Candidates) < 2 {
 		return t
 	}
