@@ -27,7 +27,8 @@ type App struct {
 	// Tracer is the one that the requests' contexts carry. It may be nil.
 	Tracer *trace.Tracer
 
-	supplied sync.Map // parameterKey → value
+	samProfiles sync.Map // stack name → the profile in its samconfig.toml
+	supplied    sync.Map // parameterKey → value
 
 	notifying  sync.Mutex
 	warnedOfCI sync.Once

@@ -35,11 +35,15 @@ func (a *App) flags() command.Flags {
 // requestArgs repeat a request in the same folder, after "plan" or "deploy".
 func (a *App) requestArgs(t *target, bound value.Map, takeOver map[string]string) []string {
 	args := slices.Concat(t.args, command.Each("--parameters", t.params.GivenArgs(bound, filepath.Clean)),
-		command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.cloudFormationArgs(t.expansions), a.declareArgs())
+		settingArgs(t.tagArgs, t.configEnv()), command.Each("--reset-parameter", t.params.Reset), takeOverArgs(takeOver), a.cloudFormationArgs(t.expansions), a.declareArgs())
 	if a.Parallel != 0 && a.Parallel != plan.DefaultParallel {
 		args = append(args, "--parallel", strconv.Itoa(a.Parallel))
 	}
 	return args
+}
+
+func settingArgs(tags []string, configEnv string) []string {
+	return append(command.Each("--tags", tags), command.Optional("--config-env", configEnv)...)
 }
 
 func takeOverArgs(takeOver map[string]string) []string {
@@ -78,7 +82,7 @@ func (a *App) regionArgs(scope resource.Scope) []string {
 	return []string{"--region", scope.Region}
 }
 
-// sourceArgs name a plan's template and parameters. They leave out what reclaim.yaml provides.
+// sourceArgs name a plan's template and parameters. They leave out what reclaim.yaml or samconfig.toml provides.
 func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 	if p.Basis.AsOf != "" {
 		return []string{"--as-of", p.Basis.AsOf}, p.Template.Given
@@ -90,13 +94,16 @@ func (a *App) sourceArgs(p *plan.Plan) (source, params []string) {
 	if ref := appOf(p); ref != nil {
 		return appArgs(ref), p.Template.Given
 	}
+	if p.Template.ConfigEnv != "" {
+		return []string{p.Template.Path, "--stack", p.Stack.Name}, p.Template.Given
+	}
 	return fileArgs(p.Template.Path, p.Stack.Name), slices.Concat(p.Template.Listed, p.Template.Given)
 }
 
 // planArgs make a deploy plan again, from any folder.
 func (a *App) planArgs(p *plan.Plan) []string {
 	source, params := a.sourceArgs(p)
-	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params),
+	return slices.Concat([]string{"plan"}, source, command.Each("--parameters", params), settingArgs(p.Template.Tags, p.Template.ConfigEnv),
 		command.Each("--reset-parameter", p.Template.Reset), takeOverArgs(p.TakeOvers()), command.Each("--move", p.MoveValues()),
 		command.Each("--only", p.Selected), a.regionArgs(p.Stack.Scope), a.cloudFormationArgs(p.Template.Expansions), declaredArgs(p))
 }

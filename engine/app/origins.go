@@ -37,6 +37,8 @@ func (t *target) originOf(name string) plan.Origin {
 		return plan.FromEnvironment
 	case isListed && t.cdk != nil && t.cdk.Parameters[name] == listed:
 		return plan.FromCDKApp
+	case isListed && t.sam != nil && t.sam.Parameters[name] == listed:
+		return plan.FromSAMConfig
 	case isListed:
 		return plan.FromProject
 	}

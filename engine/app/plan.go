@@ -21,6 +21,8 @@ type PlanRequest struct {
 	Target       string            // a template file or a stack in reclaim.yaml; "" means the only one there is
 	Stack        string            // default: the file's name without its extension
 	Parameters   []string          // NAME=VALUE or file://FILE
+	Tags         []string          // the values of --tags; without any, the last deploy's stay
+	ConfigEnv    string            // the environment of samconfig.toml
 	Reset        []string          // parameters that go back to their defaults
 	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
 	Moves        []string          // the values of --move
@@ -110,6 +112,13 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	o.Notes, o.Assets, o.Expansions, o.CDK = slices.Concat(o.Notes, uploads, w.leftOutNotes()), hashes, t.expansions, t.cdkBasis()
 	o.App = t.appRef(w.graph)
 	o.Origins = t.origins()
+	o.ConfigEnv = t.configEnv()
+	o.GivenTags = t.tagArgs
+	o.Tags = t.storedTags()
+	o.CDK.HasAssets = t.hasBootstrapAssets()
+	for _, note := range slices.Concat(t.notes, a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
+		o.Notes = append(o.Notes, note.String())
+	}
 	if !a.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
@@ -186,9 +195,9 @@ func (a *App) replanDeploy(ctx context.Context, c *Change, more map[string]strin
 		Reset: ref.Reset, NamedByFile: ref.Displaces != "", Selected: p.Selected, Throwaway: p.Basis.Throwaway})
 }
 
-// relist drops the parameters that an earlier plan took from reclaim.yaml, which may have been edited since.
+// relist drops the parameters that an earlier plan took from reclaim.yaml or samconfig.toml, which may have been edited since.
 func (t *target) relist(ref plan.TemplateRef) plan.TemplateRef {
-	if len(t.params.Listed) == 0 { // then omitted parameters keep their values
+	if len(t.params.Listed) == 0 && t.sam == nil { // then omitted parameters keep their values
 		return ref
 	}
 	for _, arg := range ref.Listed {

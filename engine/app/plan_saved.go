@@ -122,7 +122,7 @@ func (a *App) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Ma
 	if listed.Template == t.file {
 		t.params.Listed = listed.Parameters // may have the secrets
 	}
-	return t, err
+	return t, cmp.Or(err, t.giveTags(p.Template.Tags), a.rejoinSAMConfig(t, p.Template))
 }
 
 func (a *App) stalePlan(p *plan.Plan, format string, args ...any) error {

@@ -93,3 +93,14 @@ func asItRan(p *plan.Plan, template string) *plan.Plan {
 	}
 	return movedPlan(p, from, to)
 }
+
+// withItsApp makes a plan of an app's finished output name the app, for a command that is run later, when that output is old.
+func withItsApp(p *plan.Plan) *plan.Plan {
+	ref := p.Template.App
+	if ref == nil || assembly.IsApp(ref.Dir) || !assembly.IsApp(filepath.Dir(ref.Dir)) {
+		return p
+	}
+	later := *p
+	later.Template.App = &plan.AppRef{Dir: filepath.Dir(ref.Dir), Stack: ref.Stack, HasNeeds: ref.HasNeeds}
+	return &later
+}

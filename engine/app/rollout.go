@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
@@ -39,7 +40,9 @@ type Step struct {
 // UnplannedError lists the steps that could not be planned.
 type UnplannedError struct{ Steps []*Step }
 
-func (e *UnplannedError) Error() string { return errors.Join(e.Unwrap()...).Error() }
+func (e *UnplannedError) Error() string {
+	return strings.Join(lists.Map(e.Steps, func(s *Step) string { return s.Path + ": " + s.Err.Error() }), "\n")
+}
 
 // Unwrap returns the error of each step.
 func (e *UnplannedError) Unwrap() []error {
@@ -113,8 +116,8 @@ func plansOf(steps []*Step) (plans plan.Earlier) {
 }
 
 // CheckAssets finds a missing bucket for assets, or a missing docker, in any stack before the first is changed (S51).
-func (a *App) CheckAssets(ctx context.Context, r *Rollout) error {
-	for _, step := range r.Planned() {
+func (a *App) CheckAssets(ctx context.Context, steps []*Step) error {
+	for _, step := range steps {
 		if w := step.Change.workspace; w != nil {
 			if _, err := w.missingAssets(ctx); err != nil {
 				return err
@@ -163,4 +166,9 @@ func (r *Rollout) Selected() plan.Bundle {
 		}
 	}
 	return bundle
+}
+
+// ReplanCommand returns the command that plans a rollout again. It does no I/O.
+func (a *App) ReplanCommand(r *Rollout) string {
+	return a.Line(append([]string{"plan"}, a.rolloutArgs(r)...)...)
 }

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
 
@@ -32,6 +33,7 @@ type SelectRequest struct {
 	Alone       bool     // like Exclusively, for a command that has no such flag
 	Exclusively bool     // leave out the CDK stacks that the named ones depend on
 	Context     []string // KEY=VALUE, for a CDK app
+	Tags        []string // the values of --tags, for every stack
 	Offline     bool     // run a CDK app without an account
 	Unattended  bool     // nobody will see the plans before they run
 	NamesOnly   bool     // accept an assembly that must not be deployed
@@ -95,6 +97,18 @@ func Paths(members []*Member) []string {
 	return lists.Map(members, func(m *Member) string { return m.Path })
 }
 
+// Keeping returns the request with the take-overs and moves that the user has chosen for one stack's plan.
+func (r SelectRequest) Keeping(path string, p *plan.Plan) SelectRequest {
+	takeOver := map[string]string{}
+	maps.Copy(takeOver, r.TakeOver)
+	for id, physical := range p.TakeOvers() {
+		takeOver[plan.Qualified(path, id)] = physical
+	}
+	r.TakeOver = takeOver
+	r.Moves = slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.Moves, p.MoveValues()))))
+	return r
+}
+
 // NamesApp reports whether a request means an app rather than one template, without running anything.
 func (a *App) NamesApp(r SelectRequest) bool {
 	file, _ := a.Project() // planning reports its problems
@@ -144,6 +158,7 @@ func (a *App) Select(ctx context.Context, r SelectRequest) (*Selection, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.args = slices.Concat(s.args, command.Each("--tags", r.Tags))
 	return s, a.distribute(ctx, s, r)
 }
 
@@ -226,6 +241,7 @@ func (a *App) distribute(ctx context.Context, s *Selection, r SelectRequest) err
 	for _, m := range s.Members {
 		m.Request.Parameters = given[m]
 		m.Request.Reset = reset[m]
+		m.Request.Tags = r.Tags
 		m.Request.Moves = r.Moves
 		m.Only = only[m]
 		m.Request.TakeOver = map[string]string{}

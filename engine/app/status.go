@@ -193,15 +193,21 @@ func (s *Status) addRest(r *record.Execution, name string) {
 func (a *App) replanArgs(v record.View, s *Status) []string {
 	if s.Template == "" {
 		if p, err := plan.Last(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
-			return a.planArgs(p)
+			return a.planArgs(withItsApp(p))
 		}
 		return nil
 	}
 	p, err := plan.Load(v, s.fingerprint)
-	if err != nil || p == nil || p.Template.Path != s.Template {
-		return slices.Concat([]string{"plan"}, fileArgs(s.Template, s.ID.Name), a.regionArgs(s.ID.Scope))
+	p = asItRan(p, s.Template)
+	if err != nil || p == nil || p.Template.Path != s.Template { // the store keeps only the newest plans
+		runs, _ := v.Executions(s.ID) // the caller has read them
+		p = &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: s.Template}}
+		if last := record.LastDeploy(runs); last != nil {
+			p.Basis.CDK = last.Basis.CDK
+		}
+		return a.planArgs(p)
 	}
-	p.UseFiles()
+	p = withItsApp(p)
 	s.Template = a.inThisCheckout(p).Template.Path
 	p.Template.Reset, p.Selected = nil, nil // these were for that run only
 	p.Moves = nil

@@ -169,6 +169,9 @@ func (a *App) planAsOf(ctx context.Context, r PlanRequest) (*Change, error) {
 	if len(r.Reset) > 0 {
 		return nil, errors.New("--as-of keeps that run's parameters. To change one, give its value with --parameters")
 	}
+	if len(r.Tags) > 0 || r.ConfigEnv != "" {
+		return nil, errors.New("--as-of keeps that run's settings, and takes neither --tags nor --config-env")
+	}
 	if r.FailIfLocked {
 		if err := a.CheckUnlocked(ctx, w.stack); err != nil {
 			return nil, err

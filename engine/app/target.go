@@ -11,12 +11,14 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.
@@ -30,7 +32,11 @@ func (a *App) Project() (project.File, error) {
 
 func (a *App) listed(stack string) (project.Stack, error) {
 	file, err := a.Project()
-	return file.Entry(stack), err
+	entry := file.Entry(stack)
+	if profile, ok := a.samProfiles.Load(stack); ok && entry.Profile == "" {
+		entry.Profile = profile.(string)
+	}
+	return entry, err
 }
 
 // Templates lists what can be planned in the current folder. It needs no store.
@@ -57,16 +63,42 @@ type target struct {
 	lastOrigins map[string]plan.Origin // of the parameters that it inherits from that plan
 	basis       *record.Basis          // set when a saved plan is applied
 
+	givenTags  map[string]string // of --tags; nil without that flag
+	tagArgs    []string          // the same, as typed
+	listedTags map[string]string // of reclaim.yaml
+	keptTags   map[string]string // of the last deploy
+
+	sam   *samconfig.Config // nil unless one is used
+	notes words.Facts       // for the plan
+
 	cdk        *assembly.Stack // nil for a plain template
 	earlier    plan.Earlier
 	expansions map[string][]byte
 }
 
-// resolveTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
+// resolveTarget finds a request's template and stack, and the settings that come with them.
 func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error) {
-	values, parseErr := params.Parse(r.Parameters)
 	file, err := a.Project()
-	if err := cmp.Or(parseErr, err); err != nil {
+	if err == nil && r.ConfigEnv != "" && r.Target == "" && len(file.Stacks) == 0 {
+		r.Target, err = a.templateOfConfig(r.ConfigEnv)
+	}
+	if err != nil {
+		return nil, err
+	}
+	t, err := a.findTarget(ctx, r, file)
+	if err == nil {
+		err = a.joinSAMConfig(ctx, t, r, file)
+	}
+	if err == nil {
+		err = t.giveTags(r.Tags)
+	}
+	return t, err
+}
+
+// findTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
+func (a *App) findTarget(ctx context.Context, r PlanRequest, file project.File) (*target, error) {
+	values, err := params.Parse(r.Parameters)
+	if err != nil {
 		return nil, err
 	}
 	t := &target{params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.Earlier}
@@ -98,9 +130,18 @@ func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error)
 	if !r.inApp {
 		a.notify("using stack %s from %s", listed.Name, file.Path)
 	}
-	t.file, t.name, t.args, t.namedByFile = listed.Template, listed.Name, []string{listed.Name}, false
-	t.params.Listed, t.params.KeepLast = listed.Parameters, len(listed.Parameters) == 0
+	t.resolveListed(listed)
 	return t, nil
+}
+
+// resolveListed points t at a stack of reclaim.yaml.
+func (t *target) resolveListed(listed project.Stack) {
+	t.file = listed.Template
+	t.name = listed.Name
+	t.args = []string{listed.Name}
+	t.namedByFile = false
+	t.params.Listed = listed.Parameters
+	t.params.KeepLast = len(listed.Parameters) == 0
 }
 
 // resolveFile points t at a template file.

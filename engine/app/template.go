@@ -22,6 +22,12 @@ func (a *App) loadTemplate(t *target) (err error) {
 	if t.template, err = template.ParseFile(absolute(t.file)); t.template == nil {
 		return err
 	}
+	file, err := a.Project()
+	if err != nil {
+		return err
+	}
+	t.listedTags = file.Tags(t.name)
+	t.listSAMParameters()
 	variables, err := t.params.Merge(t.template.Parameters(), a.Getenv)
 	if len(variables) > 0 {
 		a.notify("using %s from the environment", ShortList(variables))
@@ -79,7 +85,7 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 	if err != nil {
 		return nil, err
 	}
-	if w, err = a.openNamed(ctx, t.name, t.region, a.typesOf(t)); err != nil {
+	if w, err = a.openNamed(ctx, t.name, t.fallbackRegion(), a.typesOf(t)); err != nil {
 		return nil, err
 	}
 	w.graph, w.earlier = graph, t.earlier
@@ -133,9 +139,10 @@ func (a *App) offlineBinding(t *target) template.Binding {
 
 func (a *App) binding(t *target, scope resource.Scope) template.Binding {
 	in := template.Binding{Stack: t.name, Scope: scope, Parameters: t.params.Values,
-		Schemas: a.Types.Lookup, Known: a.Types.Names, Refused: a.Types.Refused}
+		Schemas: a.Types.Lookup, Known: a.Types.Names, Refused: a.Types.Refused, Tags: t.tags()}
 	if t.cdk != nil {
-		in.Tags, in.Assets, in.MayBeEmpty = t.cdk.Tags, t.cdk.Assets, true
+		in.Assets = t.cdk.Assets
+		in.MayBeEmpty = true
 	}
 	return in
 }
@@ -162,7 +169,11 @@ func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 	if err := cmp.Or(err, t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); err != nil {
 		return err
 	}
-	if w.graph != nil && w.graph.Scope == w.stack.Scope && len(w.graph.Lookups)+len(t.params.Kept) == 0 {
+	keepsTags, err := a.keepTags(ctx, w.stack, t)
+	if err != nil {
+		return err
+	}
+	if w.graph != nil && w.graph.Scope == w.stack.Scope && !keepsTags && len(w.graph.Lookups)+len(t.params.Kept) == 0 {
 		return nil
 	}
 	in := a.binding(t, w.stack.Scope)

@@ -77,6 +77,10 @@ type TemplateRef struct {
 	Reset []string `json:"reset,omitempty"`
 	// Origins says where the value of each parameter came from.
 	Origins map[string]Origin `json:"origins,omitempty"`
+	// Tags are the values of --tags.
+	Tags []string `json:"tags,omitempty"`
+	// ConfigEnv is the environment of samconfig.toml that was used, or "".
+	ConfigEnv string `json:"configEnv,omitempty"`
 	// App is nil unless the template is of a CDK app.
 	App *AppRef `json:"app,omitempty"`
 	// Displaces is the stack's previous template, if only an equal file name ties this one to the stack.

@@ -15,6 +15,7 @@ const (
 	FromCommandLine Origin = "command-line" // also a file that it names, or an answer to a question
 	FromEnvironment Origin = "environment"
 	FromProject     Origin = "reclaim.yaml"
+	FromSAMConfig   Origin = "samconfig.toml"
 	FromCDKApp      Origin = "cdk-app"
 	FromLastDeploy  Origin = "last-deploy"
 	FromDefault     Origin = "default"

@@ -46,9 +46,12 @@ type Options struct {
 	Expansions map[string][]byte
 	Assets     map[string]string
 	CDK        record.CDK
-	// App and Origins become TemplateRef's.
-	App     *plan.AppRef
-	Origins map[string]plan.Origin
+	// App, Origins, GivenTags and ConfigEnv become TemplateRef's, and Tags Basis's.
+	GivenTags []string
+	ConfigEnv string
+	Tags      map[string]string
+	App       *plan.AppRef
+	Origins   map[string]plan.Origin
 	// Stored is set if the graph is from an earlier run's source.
 	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
@@ -180,11 +183,12 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	}
 	p := m.newPlan(plan.VerbDeploy, items)
 	p.Template = plan.TemplateRef{Path: g.Path, SHA256: g.SHA256, Parameters: env.Sealer.SealMap(g.Parameters),
-		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset, App: o.App, Origins: o.Origins}
+		Given: o.Given, Listed: o.Listed, Kept: o.Kept, Reset: o.Reset, App: o.App, Origins: o.Origins, Tags: o.GivenTags, ConfigEnv: o.ConfigEnv}
 	p.Basis, p.Notes = basis(env, g), append(p.Notes, o.Notes...)
 	p.Selected, p.Template.Assets = o.Selected, o.Assets
 	p.Template.Sources, p.Template.Expansions, p.Basis.CDK = g.Sources, o.Expansions, o.CDK
 	p.Basis.Throwaway = m.throwaway()
+	p.Basis.Tags = o.Tags
 	if first := p.Awaits(); first != "" {
 		p.Note(words.PlanAwaits.With(first))
 	}

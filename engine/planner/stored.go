@@ -30,6 +30,7 @@ func (st *Stored) describe(p *plan.Plan) {
 	p.Basis.Template = was.Template
 	p.Basis.CDK = was.CDK
 	p.Basis.Git = was.Git
+	p.Basis.Tags = was.Tags
 }
 
 // blockIfAssetGone blocks a change that would send an upload which no longer exists. No store keeps a copy of one (S51).

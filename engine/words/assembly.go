@@ -46,6 +46,9 @@ var (
 	AssetBootstrap = define("asset.no-bootstrap", "the assets go to %1, which does not exist. Create it, or run: cdk bootstrap aws://%2/%3")
 	AssetNoDocker  = define("asset.no-docker",
 		"the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
+	AssetsCollectable = define("asset.collectable", "cdk gc knows only CloudFormation's stacks, so it would delete assets that are in use here. "+
+		"Do not run it in this account and region, or bootstrap this app with a qualifier and toolkit stack of its own.")
+	StackReadsNew     = define("assembly.reads-new", "%1 reads values that have only now been deployed, so it needs a new plan")
 	AssetChanged      = define("asset.changed", "%1 changed after the plan was made. Plan again")
 	AssetStale        = define("asset.stale", "the plan is stale: the asset %1 has changed. Restore it, or plan again")
 	AssetLinkLoop     = define("asset.link-loop", "%1 links to a folder that contains it")

@@ -34,7 +34,7 @@ var (
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished", "CloudFormation still manages this stack too. Finish the import before you deploy: %1")
 	ImportStackTags  = define("import.stack-tags",
-		"The stack's tags (%1) stay on its resources. Add them to the template, or they show as drift.")
+		"The stack's tags (%1) stay on its resources. Add them under tags: in reclaim.yaml, or they show as drift.")
 	ImportUnchecked = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 )
 

@@ -63,6 +63,24 @@ func doubleDashes(args []string) []string {
 	return args
 }
 
+// repeatTagsFlag lets one --tags take several values, as in sam and the aws CLI. The parser would leave them among the arguments,
+// where they could not be told from further values of --parameters.
+func repeatTagsFlag(args []string) (out []string) {
+	afterTag := false
+	for i, arg := range args {
+		if arg == "--" {
+			return append(out, args[i:]...)
+		}
+		further := afterTag && strings.Contains(arg, "=") && !strings.HasPrefix(arg, "-")
+		if further {
+			out = append(out, "--tags")
+		}
+		out = append(out, arg)
+		afterTag = further || strings.HasPrefix(arg, "--tags=") || (i > 0 && args[i-1] == "--tags")
+	}
+	return out
+}
+
 var (
 	nextSAMKey = regexp.MustCompile(`\s+(ParameterKey=\w+,)`)
 	samPair    = regexp.MustCompile(`([A-Za-z0-9]+)=("(?:\\.|[^"\\])*"|'[^']*'|[^\s"']*)`)

@@ -97,7 +97,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	go s.interrupt.listen(ctx, signals, cancel)
 
 	var help strings.Builder
-	s.typed = doubleDashes(args)
+	s.typed = repeatTagsFlag(doubleDashes(args))
 	root := s.root()
 	root.SetArgs(s.typed)
 	root.SetOut(&help)

@@ -143,6 +143,8 @@ func (s *session) checkFlagsOfSavedPlan(next string) error {
 		return errors.New("--as-of cannot change a saved plan: give it to plan")
 	case len(s.opt.reset) > 0:
 		return errors.New("--reset-parameter cannot change a saved plan: give it to plan")
+	case len(s.opt.tags) > 0 || s.opt.configEnv != "":
+		return errors.New("--tags and --config-env cannot change a saved plan: give them to plan")
 	case s.opt.resume || s.opt.takeLock != "":
 		return fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
 			"Recover first, then plan and review again. Next: %s", next)

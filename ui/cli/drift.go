@@ -21,10 +21,11 @@ drift.
 --accept records the values that somebody set outside the template. They are
 reported again only when they change. What the template sets stays drift.
 
-Exits 3 if resources are uncertain, and 4 if one could not be read.` + inferredHelp,
-	flags:    "detailed-exitcode all accept parallel",
+Exits 3 if resources are uncertain, and 4 if one could not be read.` + inferredHelp + deployedAppHelp,
+	flags:    "detailed-exitcode all accept parallel context",
 	flagHelp: flagHelp{"detailed-exitcode": "exit 2 if there is drift"},
-	run:      onInferredStack((*session).drift),
+	anyArgs:  true,
+	run:      onStackOrApp(1, (*session).drift),
 }
 
 type driftJSON struct {

@@ -26,6 +26,8 @@ type options struct {
 	file, stack, plan, asOf, cloudFormation            string
 	parameters, reset, context, attributes, allowDrift []string
 	moves                                              []string
+	tags                                               []string
+	configEnv                                          string
 	exclusively, resume, dryRun, keepStack             bool
 	onFailure, takeLock, throwaway, events             string
 
@@ -42,7 +44,7 @@ type options struct {
 
 // Flags that several commands share.
 const (
-	templateFlags = "stack parameters template-file "
+	templateFlags = "stack parameters template-file tags config-env "
 	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only ignore-cloudformation throwaway as-of "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
@@ -70,6 +72,8 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVarP(&o.file, "template-file", "t", "", "")
 	f.Lookup("template-file").Hidden = true
 	f.StringArrayVar(&o.parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON")
+	f.StringArrayVar(&o.tags, "tags", nil, "tag the stack's resources: one or more `KEY=VALUE`, kept until the next --tags")
+	f.StringVar(&o.configEnv, "config-env", "", "take stack name, region, parameters and tags from `ENV` in samconfig.toml")
 	f.StringSliceVar(&o.reset, "reset-parameter", nil, "set parameter `NAME` back to its default")
 	f.StringArrayVarP(&o.context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")
 	f.BoolVarP(&o.exclusively, "exclusively", "e", false, "leave out the CDK stacks that the named ones depend on")

@@ -44,7 +44,6 @@ var flagHints = []hint{
 	{"save-plan", "Use plan --out FILE"},
 	{"scope", "Leave it out: only commands that change resources take it"},
 	{"skip-preview", "Leave it out: --yes deploys without asking"},
-	{"tags", "Set Tags on the resources in the template"},
 	{"var-file", `Use --parameters file://FILE, with JSON such as {"Name": "value"}`},
 	{"yes", "Leave it out: this command does not take it"},
 }

@@ -23,12 +23,16 @@ type (
 // These end one menu, and all menus.
 var errBack, errQuit = errors.New("back"), errors.New("quit")
 
-// lineMode starts with the plan of r, if there is one. Without a terminal it prints the status.
-func (s *session) lineMode(ctx context.Context, r *app.PlanRequest) (err error) {
+// lineMode starts with the plans of whole, or else with that of r. Both may be nil.
+// Without a terminal it prints the status.
+func (s *session) lineMode(ctx context.Context, r *app.PlanRequest, whole *app.SelectRequest) (err error) {
 	if !s.interactive() {
 		return s.status(ctx)
 	}
-	if s.opt = (options{}); r != nil {
+	s.opt = options{}
+	if whole != nil {
+		err = s.openApp(*whole)(ctx)
+	} else if r != nil {
 		err = s.openTemplate(*r)(ctx)
 	}
 	if err == nil {

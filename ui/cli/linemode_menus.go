@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app"
+	"reclaim/engine/input/project"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -58,7 +59,10 @@ func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) 
 	if len(templates) == 0 {
 		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
-	for _, t := range templates {
+	for _, whole := range project.Apps(templates) {
+		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openApp(app.SelectRequest{Args: []string{whole.Path}})})
+	}
+	for _, t := range lists.Filter(templates, func(t project.Template) bool { return !t.IsApp() }) {
 		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), words.Count(t.Resources, "resource"))
 		entries = append(entries, entry{label, s.openTemplate(app.PlanRequest{Target: t.Path, Stack: t.Stack})})
 	}

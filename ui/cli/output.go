@@ -20,7 +20,9 @@ var outputCommand = spec{
 	use:   "output [STACK] [NAME]",
 	short: "Show a stack's outputs",
 	long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
-scripts. It reads only the store, which never has values derived from secrets.` + inferredHelp,
+scripts. It reads only the store, which never has values derived from secrets.` + inferredHelp + deployedAppHelp,
+	flags:     "context",
+	anyArgs:   true,
 	completes: "STACK OUTPUT",
 	run:       (*session).output,
 }
@@ -45,7 +47,7 @@ func (s *session) output(ctx context.Context) error {
 			s.args = []string{only.String(), s.arg(0)}
 		}
 	}
-	return onInferredStack((*session).stackOutput)(s, ctx)
+	return onStackOrApp(2, (*session).stackOutput)(s, ctx)
 }
 
 func (s *session) stackOutput(ctx context.Context, id record.StackID) error {

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 var planCommand = spec{
@@ -121,7 +122,7 @@ func stackFile(file, path string) string {
 // reportRollout prints the plans of several stacks. file is where they are written, or "".
 func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Rollout, file string) {
 	sel.result.Next = s.app.NextAfterRollout(ctx, r, file)
-	shown := rolloutOf(r, r.Selected())
+	shown := describe.RolloutOf(r, r.Selected())
 	if s.opt.markdown {
 		s.rep.text += s.page().RolloutMarkdown(shown, sel.result.Next, s.showAllCommand)
 	} else if !s.json {

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -75,7 +76,7 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 	if err := s.checkAllPlanned(ctx, r); err != nil {
 		return nil, err
 	}
-	if err := s.app.CheckAssets(ctx, r); err != nil {
+	if err := s.app.CheckAssets(ctx, r.Planned()); err != nil {
 		return nil, err
 	}
 	if only := r.Steps[0]; len(r.Steps) == 1 && !only.OnlyPlanned {
@@ -98,7 +99,7 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 		case err != nil:
 			return nil, err
 		case outdated:
-			s.note("%s reads values that have only now been deployed, so it is planned now", step.Path)
+			s.note("%s", words.StackReadsNew.With(step.Path))
 			return r.Rest(step), nil
 		}
 		exit := s.forStack(sel, step.Member, func() error { return s.runStep(ctx, step, proposals[step]) })
@@ -161,7 +162,7 @@ func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals 
 		part.Outputs = nil // each run ends with them
 		parts = append(parts, plan.Entry{Path: step.Path, Plan: &part})
 	}
-	shown := rolloutOf(r, parts)
+	shown := describe.RolloutOf(r, parts)
 	if reviewed {
 		s.rep.text += s.page().RolloutHead(shown)
 	} else {
@@ -238,20 +239,4 @@ func (s *session) checkScopes(r *app.Rollout) error {
 		return noTerminal("--yes --scope " + list)
 	}
 	return nil
-}
-
-// rolloutOf describes a rollout with the given parts of its plans.
-func rolloutOf(r *app.Rollout, shown plan.Bundle) describe.Rollout {
-	d := describe.Rollout{Plans: shown, OnlyOutputs: map[string]bool{}}
-	for _, step := range r.Steps {
-		switch {
-		case step.Deferred:
-			d.Deferred = append(d.Deferred, step.Path)
-		case step.Change == nil:
-			d.Failed = append(d.Failed, step.Path)
-		case step.Change.OnlyOutputs:
-			d.OnlyOutputs[step.Path] = true
-		}
-	}
-	return d
 }

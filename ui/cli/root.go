@@ -33,12 +33,13 @@ var rootCommand = spec{
 It records each request before it sends it, so a killed deploy can be recovered.
 
 "reclaim" alone opens the terminal UI, and "reclaim FILE" a template's plan.
+For an app, name its folder, cdk.json or reclaim.yaml.
 
 STACK is NAME or NAME@ACCOUNT/REGION. If several stacks have one name, --region
 and --scope choose; without them, the one that has resources is meant.
 
 ` + exitHelp,
-	flags:       templateFlags + "theme ignore-cloudformation",
+	flags:       templateFlags + "context theme ignore-cloudformation",
 	writes:      true,
 	run:         (*session).ui,
 	subcommands: []spec{hiddenAs("hold", lockCommand), hiddenAs("force-unlock RUN", lockClearCommand)},
@@ -77,6 +78,11 @@ func (s *session) ui(ctx context.Context) error {
 	if r.Target+r.Stack != "" || len(r.Parameters) > 0 {
 		first = &r
 	}
+	var whole *app.SelectRequest
+	if selected, isApp, appErr := s.selectRequest(appUse{}); first != nil && r.Stack == "" && (isApp || appErr != nil) {
+		whole = &selected
+		err = appErr
+	}
 	switch {
 	case err != nil:
 		return err
@@ -85,14 +91,14 @@ func (s *session) ui(ctx context.Context) error {
 	case first != nil && !s.interactive():
 		return fmt.Errorf("the UI needs a terminal. Next: %s", s.app.Line("plan", cmp.Or(r.Target, r.Stack, "FILE")))
 	case s.plain:
-		return s.lineMode(ctx, first)
+		return s.lineMode(ctx, first, whole)
 	}
 	in, _ := s.Stdin.(*os.File)
 	out, _ := s.Stdout.(*os.File)
 	if !s.interactive() || in == nil || out == nil {
 		return tui.ErrNoTerminal
 	}
-	o := tui.Options{Plan: first, AfterDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
+	o := tui.Options{Plan: first, App: whole, AfterDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
 	if self, err := os.Executable(); err == nil {
 		o.Demo = func() *exec.Cmd { return exec.Command(self, "demo") }
 	}

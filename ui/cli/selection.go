@@ -48,7 +48,7 @@ type appUse struct {
 func (s *session) selectRequest(use appUse) (r app.SelectRequest, ok bool, err error) {
 	o := s.opt
 	assigns := func(arg string) bool { return strings.ContainsAny(arg, "=:") }
-	r = app.SelectRequest{Stack: o.stack, Exclusively: o.exclusively, Alone: use.exclusively, Context: o.context,
+	r = app.SelectRequest{Stack: o.stack, Exclusively: o.exclusively, Alone: use.exclusively, Context: o.context, Tags: o.tags,
 		Unattended: o.yes, Offline: use.offline, NamesOnly: use.namesOnly, Reset: o.reset, Only: o.Only}
 	r.Args, r.Parameters = splitParameters(s.args, o.parameters, assigns)
 	if len(r.Args) == 0 && o.plan != "" {
@@ -58,6 +58,9 @@ func (s *session) selectRequest(use appUse) (r app.SelectRequest, ok bool, err e
 	namesOnePlan := o.plan != "" && !saved
 	if o.file != "" || namesOnePlan || (saved && !use.saved) || !s.app.NamesApp(r) {
 		return r, false, nil
+	}
+	if o.configEnv != "" {
+		return r, false, app.ErrConfigOfApp
 	}
 	if slices.Contains(lists.Map(r.Parameters, assigns), false) {
 		return r, false, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
@@ -154,6 +157,8 @@ func (s *session) endStacks(sel *selection) {
 		s.flushText()
 		s.rep = sel.merged
 		s.rep.result = sel.result
+		sel.merged = reply{}
+		sel.result = stacksJSON{}
 	}
 }
 

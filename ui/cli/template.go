@@ -17,7 +17,7 @@ func (o *options) request(args []string) (app.PlanRequest, error) {
 		return o.member.Request, nil
 	}
 	takeOver, err := idValues("--take-over", o.takeOver)
-	r := app.PlanRequest{Parameters: o.parameters, Reset: o.reset, TakeOver: takeOver, AsOf: o.asOf, Moves: o.moves}
+	r := app.PlanRequest{Parameters: o.parameters, Tags: o.tags, ConfigEnv: o.configEnv, Reset: o.reset, TakeOver: takeOver, AsOf: o.asOf, Moves: o.moves}
 	if o.file != "" {
 		args = append(slices.Clip(args), strings.TrimPrefix(o.file, "file://"))
 	}

@@ -24,13 +24,18 @@ func (s *planScreen) verb() string {
 }
 
 func (s *planScreen) whyNoDeploy() string {
+	return cmp.Or(s.waiting(), s.whyOutdated(),
+		when(s.outline.Size.Runnable() == 0 && !s.onlyOutputs, "Nothing in this plan can run. r plans again."))
+}
+
+// whyOutdated says what has happened since the plan that keeps it from running.
+func (s *planScreen) whyOutdated() string {
 	locked := s.home.lookup(s.stack).whyLocked()
 	ran := slices.ContainsFunc(s.since.Runs, func(e record.Execution) bool { return e.Plan == s.plan.Fingerprint })
-	return cmp.Or(s.waiting(),
+	return cmp.Or(
 		when(locked != "", locked+" Your ticks stay."),
 		when(s.since.Edited, s.shortPath(s.plan.Template.Path)+" was edited: r plans again."),
-		when(ran, "This plan has run already. r plans again."),
-		when(s.outline.Size.Runnable() == 0 && !s.onlyOutputs, "Nothing in this plan can run. r plans again."))
+		when(ran, "This plan has run already. r plans again."))
 }
 
 // askDeploy lists all that would be sent, whatever the filter shows.
@@ -45,7 +50,10 @@ func (s *planScreen) askDeploy() {
 	}
 	change, approvals, stale := s.change, lists.Map(s.selection.Ready, s.approval), len(s.stale)
 	q := s.question()
-	q.yes = func() { s.deploy(change, approvals) }
+	q.yes = func() {
+		run, apply := s.prepareRun(change, approvals)
+		run.start(apply)
+	}
 	q.refusal = func() string {
 		return cmp.Or(s.whyNoDeploy(), when(len(s.stale) != stale, "Somebody deployed meanwhile. enter shows what changed."))
 	}
@@ -64,9 +72,7 @@ func (s *planScreen) question() *question {
 		title: fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.selection.Ready), words.Count(s.outline.Size.Runnable(), "change"))}
 	q.title += counted(", %d more blocked", s.outline.Size.Blocked)
 	lines, items := s.entries()
-	harmless := len(lines[describe.LosesData])+len(lines[describe.Deletes]) == 0 &&
-		!slices.ContainsFunc(s.selection.Ready, func(it *plan.Item) bool { return it.Action == action.Delete })
-	q.dangers.Say(theme.Plain, when(harmless, "Deletes and replaces no resource."))
+	q.dangers.Say(theme.Plain, when(s.harmless(), "Deletes and replaces no resource."))
 	q.dangers = append(q.dangers, s.splitWarning()...)
 	for c := range describe.Unchanged {
 		if brief := append(byType(items[c]), line(dim("    x lists them"))); c == describe.Ordinary && len(brief) < len(lines[c]) {
@@ -83,6 +89,14 @@ func (s *planScreen) question() *question {
 	destroys := s.plan.Verb == plan.VerbDestroy && len(s.plan.Only) == 0
 	q.typed = when(destroys || len(removed) == len(s.plan.Items) && s.plan.Verb != plan.VerbRollback, s.stack.Name)
 	return q
+}
+
+// harmless reports whether what would be sent deletes and replaces nothing.
+func (r *review) harmless() bool {
+	return !slices.ContainsFunc(r.selection.Ready, func(it *plan.Item) bool {
+		class := r.outline.Entry(it).Class
+		return class == describe.LosesData || class == describe.Deletes || it.Action == action.Delete || r.mayReplace[it]
+	})
 }
 
 // entries lists what would be sent, by class. What needed a tick of its own also has its name in AWS.
@@ -173,14 +187,15 @@ func (s *planScreen) spellCommand() {
 	}
 }
 
-func (s *planScreen) deploy(change *app.Change, approvals []deploy.Approval) {
+// prepareRun returns the screen and the work of a run that sends what is ticked.
+func (s *planScreen) prepareRun(change *app.Change, approvals []deploy.Approval) (*runScreen, work) {
 	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
 	r.replan = s.planner
 	r.plan = s.outline
 	for _, it := range s.itemsWhere(s.omits) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
 	}
-	r.start(func(ctx context.Context, ctl app.Control) (app.Result, error) {
+	return r, func(ctx context.Context, ctl app.Control) (app.Result, error) {
 		return s.app.Apply(ctx, change, app.ApplyRequest{Approvals: approvals, Picked: true}, ctl)
-	})
+	}
 }

@@ -32,6 +32,7 @@ type planScreen struct {
 	planner   planner
 	sincePoll poller
 	listing   listing
+	whole     *appScreen // set if the plan is one of several, which that screen lists and plans together
 }
 
 func (s *planScreen) tick() {
@@ -39,7 +40,16 @@ func (s *planScreen) tick() {
 	if r == nil || s.busy != "" {
 		return
 	}
-	poll(&s.view, &s.sincePoll, func(ctx context.Context) (app.Since, error) { return s.app.ChangedSince(ctx, r.plan) },
+	s.pollSince(r, &s.sincePoll)
+	wouldBeLost := func(it *plan.Item) bool { return (s.ticked[it] && !it.Routine()) || s.mayReplace[it] }
+	if s.refreshDue(r.due) && len(s.itemsWhere(wouldBeLost)) == 0 {
+		s.refresh()
+	}
+}
+
+// pollSince keeps a review up to date with what others deploy.
+func (s *planScreen) pollSince(r *review, pace *poller) {
+	poll(&s.view, pace, func(ctx context.Context) (app.Since, error) { return s.app.ChangedSince(ctx, r.plan) },
 		func(since app.Since, err error) {
 			if err != nil { // the run checks every resource again anyway
 				return
@@ -49,34 +59,44 @@ func (s *planScreen) tick() {
 				s.arrange()
 			}
 		})
-	wouldBeLost := func(it *plan.Item) bool { return (s.ticked[it] && !it.Routine()) || s.mayReplace[it] }
-	if s.refreshDue(r.due) && len(s.itemsWhere(wouldBeLost)) == 0 {
-		s.refresh()
-	}
 }
 
 func (s *planScreen) arrange() {
+	if s.whole != nil {
+		s.whole.arrange()
+		return
+	}
 	if s.review == nil {
 		return
 	}
 	s.ticksChanged()
 	size := s.outline.Size
 	s.listing.unchanged = s.showsAll() || size.Changes == 0
-	rows := s.rows(s.listing)
-	for _, note := range s.notes() {
-		rows = append(rows, widget.Row{Key: note, Mark: "    i ", Name: "note", Text: note, Data: note})
-	}
+	rows := append(s.rows(s.listing), noteRows("note", s.notes())...)
 	if size.Unchanged > 0 && !s.listing.unchanged {
-		rows = append(rows, widget.Heading(theme.Dim, "    =  "+words.Plural(size.Unchanged, "does not change", "do not change"), "x shows them"))
+		rows = append(rows, unchangedRow(size.Unchanged))
 	}
 	s.list.Refresh = refreshPlanRow
 	s.list.Set(rows)
 }
 
+func noteRows(name string, notes []string) []widget.Row {
+	return lists.Map(notes, func(note string) widget.Row {
+		return widget.Row{Key: note, Mark: "    i ", Name: name, Text: note, Data: note}
+	})
+}
+
+func unchangedRow(n int) widget.Row {
+	return widget.Heading(theme.Dim, "    =  "+words.Plural(n, "does not change", "do not change"), "x shows them")
+}
+
 // ticksChanged updates all that follows from the ticks, except for the rows.
 func (s *planScreen) ticksChanged() {
 	s.sortOut()
-	s.command, s.preview = "", nil
+	if s.whole != nil { // no one command has the ticks of several stacks
+		return
+	}
+	s.command = ""
 	if len(s.plan.Items) < largePlan {
 		s.spellCommand()
 	} else {
@@ -84,10 +104,11 @@ func (s *planScreen) ticksChanged() {
 	}
 }
 
-// notes name files relative to the working folder.
-func (s *planScreen) notes() []string {
-	relative := strings.NewReplacer(" "+s.folder+"/", " ")
-	return lists.Map(s.plan.Notes, func(note string) string { return s.names.In(relative.Replace(note)) })
+func (s *planScreen) notes() []string { return lists.Map(s.plan.Notes, s.noteText) }
+
+// noteText names files relative to the working folder.
+func (s *planScreen) noteText(note string) string {
+	return s.names.In(strings.ReplaceAll(note, " "+s.folder+"/", " "))
 }
 
 func (s *planScreen) frame() widget.Frame {

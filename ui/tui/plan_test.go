@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/app"
 	"reclaim/providers/awssim"
 )
 
@@ -154,14 +155,14 @@ func TestAPossibleReplacementNeedsItsOwnConsent(t *testing.T) {
 	}
 }
 
-func TestACDKAppWithSeveralStacksOffersThem(t *testing.T) {
+func TestACDKAppWithSeveralStacksIsOneList(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("app/out/Base.yaml", role("Base", ""))
 		w.write("app/out/Front.yaml", role("Front", ""))
 		const stack = `{"type": "aws:cloudformation:stack", "environment": "aws://unknown-account/unknown-region", "properties": {"templateFile": `
 		manifest := `{"version": "36.0.0", "artifacts": {"Base": ` + stack + `"Base.yaml"}}, "Front": ` + stack + `"Front.yaml"}}}}`
 		w.must(os.WriteFile("app/out/manifest.json", []byte(manifest), 0o600))
-		w.open("app/out").on("Front").press("enter").sees("FrontRole", "1 of 1 ticked")
+		w.start(Options{App: &app.SelectRequest{Args: []string{"app/out"}}}).sees("== Base", "== Front", "FrontRole", "2 of 2 ticked")
 	})
 }
 

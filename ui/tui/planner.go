@@ -49,9 +49,19 @@ func (m *model) openRest(id record.StackID) {
 	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanRest(ctx, id) })
 }
 
-func (s *planScreen) refresh() { s.replan(s.planner) }
+func (s *planScreen) refresh() {
+	if s.whole != nil {
+		s.whole.refresh()
+		return
+	}
+	s.replan(s.planner)
+}
 
 func (s *planScreen) replan(makePlan planner) {
+	if s.whole != nil {
+		s.whole.replanAfter(makePlan)
+		return
+	}
 	saved := s.saved
 	load(&s.view, "planning", func(ctx context.Context) (*review, error) {
 		c, err := makePlan(ctx)
@@ -92,15 +102,10 @@ func (consentError) Error() string {
 }
 
 func (s *planScreen) askConsent(consent consentError) {
-	makePlan := s.planner
 	q := &question{title: "Expand the macros?", verb: "allow", refusal: s.waiting, dangers: paragraphs(consent.question)}
 	q.yes = func() {
-		s.replan(func(ctx context.Context) (*app.Change, error) {
-			if err := s.app.AllowTransform(); err != nil {
-				return nil, err
-			}
-			return makePlan(ctx)
-		})
+		allow := func(context.Context) (struct{}, error) { return struct{}{}, s.app.AllowTransform() }
+		load(&s.view, "saving your consent", allow, func(struct{}) { s.refresh() })
 	}
 	s.confirm(q)
 }

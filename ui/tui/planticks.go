@@ -101,7 +101,7 @@ func (s *planScreen) tickAll() {
 	inView := func(match func(*plan.Item) bool) (items []*plan.Item) {
 		for _, row := range s.list.Rows() {
 			r, ok := row.Data.(*planRow)
-			if ok && r.Kind == describe.OneResource && match(r.Items[0]) && !s.ticked[r.Items[0]] {
+			if ok && r.review == s.review && r.Kind == describe.OneResource && match(r.Items[0]) && !s.ticked[r.Items[0]] {
 				items = append(items, r.Items[0])
 			}
 		}

@@ -118,6 +118,7 @@ func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 func (r *review) sortOut() {
 	r.selection = r.plan.Approve(r.wanted, func(it *plan.Item) bool { return r.chosen[it] })
 	r.revision++
+	r.preview = nil
 }
 
 func (r *review) wanted(it *plan.Item) bool { return r.ticked[it] && r.stale[it.ID] == nil }

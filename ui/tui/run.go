@@ -32,6 +32,7 @@ type runScreen struct {
 	leftOut  map[string]bool
 	replan   planner // makes the run's plan again; nil if we do not have it
 	then     func()  // opens the screen that follows a success; may be nil
+	series   *series // nil unless it is one of the runs of an app
 
 	live      bool
 	outcome   app.Result
@@ -77,10 +78,15 @@ func (m *model) runOf(id record.StackID) *runScreen {
 // work is what a run does.
 type work func(context.Context, app.Control) (app.Result, error)
 
-// start is the only place where the UI changes resources. The run replaces the screen on top, whose choices are used up.
-// A signal does not cancel the run; model.leave lets it finish.
+// start launches the run in place of the screen on top, whose choices are used up.
 func (r *runScreen) start(work work) {
 	r.back()
+	r.open(r)
+	r.launch(work)
+}
+
+// launch is the only place where the UI changes resources. A signal does not cancel the run; model.leave lets it finish.
+func (r *runScreen) launch(work work) {
 	ctx, abort := context.WithCancel(context.WithoutCancel(r.ctx))
 	r.drain = make(chan struct{})
 	r.abort = abort
@@ -107,6 +113,7 @@ func (m *model) watch(st *stack) {
 		r.plan = describe.ReviewOfRun(p)
 		r.arrange()
 	})
+	r.open(r)
 	r.follow(func(sink event.Sink) (app.Result, error) {
 		outcome, err := m.app.Watch(r.ctx, st.Lock.Lock, sink)
 		return app.Result{Outcome: outcome}, err
@@ -138,7 +145,6 @@ func (r *runScreen) follow(work func(event.Sink) (app.Result, error)) {
 	s := &stream{ready: make(chan struct{}, 1)}
 	r.live = true
 	r.arrange()
-	r.open(r)
 	r.working.Go(func() {
 		result, err := work(s)
 		s.put(func() { s.end = func() { r.end(result, err) } })
@@ -185,6 +191,7 @@ func (r *runScreen) end(result app.Result, err error) {
 	if !slices.Contains(r.screens, screen(r)) {
 		r.tell(r.name() + ": " + r.ending().Text + when(err != nil, fmt.Sprint(": ", err))) // the history lacks a run that never began
 	}
+	r.series.goOn(r)
 	switch onTop := r.screens[len(r.screens)-1] == screen(r); {
 	case r.leaving:
 		r.leave()

@@ -53,7 +53,7 @@ func (r *runScreen) frame() widget.Frame {
 	if r.arrangedFor != r.room() { // the terminal has another size
 		r.arrange()
 	}
-	f := widget.Frame{Title: capital(r.verb) + ": timeline", Detail: r.detail(), Wide: true,
+	f := widget.Frame{Title: capital(r.verb) + ": timeline", Count: r.series.position(r), Detail: r.detail(), Wide: true,
 		Status: dim(when(!r.live, "took ") + describe.Stopwatch(r.story.Took))}
 	if cause := r.story.Cause; cause != nil {
 		f.Banner.Title = "Cause"
@@ -209,6 +209,7 @@ func (r *runScreen) endDetail(t *watch.Task) widget.Detail {
 		d.Lead.Say(theme.Plain, "All done."+when(len(r.leftOut) > 0, " The next plan lists what you left out."))
 	}
 	d.Lead.Say(theme.Plain, when(r.missing > 0, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+"."))
+	d.Facts = append(d.Facts, r.series.others(r)...)
 	d.Facts.Fact("saved in", r.outcome.Emergency)
 	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outputs()))
 	d.Facts.Section("", r.foldedText())
@@ -239,7 +240,8 @@ func (r *runScreen) outputs() []record.Output {
 
 // nextSteps are the ways to go on after a run.
 func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
-	if r.live || r.film != nil || r.superseded || r.stack.IsZero() || (r.succeeded() && r.verb != verbRecover) {
+	finished := r.succeeded() && r.verb != verbRecover && len(r.series.left()) == 0
+	if r.live || r.film != nil || r.superseded || r.stack.IsZero() || finished {
 		return nil, nil
 	}
 	add := func(name, word, effect string, open func()) {
@@ -256,11 +258,23 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 		return keys, offers
 	}
 	add("D", pick(r.verb == verbRecover, "plan the rest", "try again"), "shows what is left, and asks before it sends anything",
-		pick(r.replan == nil, func() { r.openRest(r.stack) }, func() { r.openPlan(r.stack, r.replan) }))
+		r.planAgain)
 	created := func(t *watch.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
 	if r.outcome.Execution != "" && slices.ContainsFunc(tried, created) {
 		add("Z", "roll back", "plans the way back to the last complete deploy", func() { r.openRollback(r.stack, r.outcome.Execution) })
 	}
 	return keys, offers
+}
+
+// planAgain opens the plan of what the run has left to do.
+func (r *runScreen) planAgain() {
+	switch {
+	case r.series != nil:
+		r.series.again()
+	case r.replan != nil:
+		r.openPlan(r.stack, r.replan)
+	default:
+		r.openRest(r.stack)
+	}
 }

@@ -32,8 +32,7 @@ type stacksScreen struct {
 	extras    map[record.StackID]stackExtra
 	templates []project.Template
 	snapshot  snapshot
-	extrasOf  string             // the revision that extras were read at
-	offered   []project.Template // the stacks of the CDK app that was named; they replace the templates of the folder
+	extrasOf  string // the revision that extras were read at
 	byAge     bool
 
 	stackPoll, extraPoll poller
@@ -45,8 +44,8 @@ type stackExtra struct {
 	history app.History
 }
 
-func (m *model) openStacks(o Options, offered []project.Template) {
-	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o, offered: offered}
+func (m *model) openStacks(o Options) {
+	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o}
 	m.open(m.home)
 	m.home.refresh()
 }
@@ -64,7 +63,8 @@ func (s *stacksScreen) refresh() {
 	s.snapshot.revision, s.extrasOf = "", ""
 	s.tick()
 	background(&s.view, s.app.Templates, func(found []project.Template, err error) {
-		if s.templates = pick(s.offered != nil, s.offered, found); err != nil {
+		s.templates = found
+		if err != nil {
 			s.tell(err.Error())
 		}
 		s.arrange()
@@ -166,9 +166,9 @@ func (s *stacksScreen) enter() {
 	case *stack:
 		s.enterStack(row)
 	case project.Template:
-		request := *pick(s.offered != nil, s.options.Plan, &app.PlanRequest{})
-		request.Target, request.Stack = row.Path, row.Stack
-		s.openTemplate(request)
+		s.openTemplate(app.PlanRequest{Target: row.Path, Stack: row.Stack})
+	case project.App:
+		s.openApp(app.SelectRequest{Args: []string{row.Path}})
 	case func() *exec.Cmd:
 		s.do(s.exec(row(), func(err error) tea.Msg {
 			return step(func() { s.tell(when(err != nil, "The demo failed. To see why, run: "+s.app.Line("demo"))) })

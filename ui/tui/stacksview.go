@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -64,12 +65,23 @@ func (s *stacksScreen) arrange() {
 			Text: when(st.word != st.ID.Name, where(st.ID)+": ") + s.summary(st), Urgent: st.state() <= elsewhere,
 			Values: func() string { return st.ID.String() + " " + st.Template + " " + stateStyles[st.state()].group }})
 	}
-	s.list.Set(append(rows, s.starters()...))
+	s.list.Set(slices.Concat(rows, s.appRows(), s.starters()))
+}
+
+// appRows offer to plan all stacks of the folder's app.
+func (s *stacksScreen) appRows() (rows []widget.Row) {
+	for _, app := range project.Apps(s.templates) {
+		rows = append(rows, widget.Row{Key: "app " + app.Path, Mark: "*", Name: app.Path, Text: "plan all its stacks as one", Data: app})
+	}
+	if rows == nil {
+		return nil
+	}
+	return append([]widget.Row{widget.Heading(theme.Strong, "THE APP IN THIS FOLDER", "")}, rows...)
 }
 
 // starters are the templates that have no stack yet, and the demo for somebody without any stack.
 func (s *stacksScreen) starters() (rows []widget.Row) {
-	for _, t := range s.templates {
+	for _, t := range lists.Filter(s.templates, func(t project.Template) bool { return !t.IsApp() }) {
 		path := filepath.Join(s.folder, t.Path)
 		if slices.ContainsFunc(s.stacks, func(st *stack) bool {
 			return st.ID.Name == t.Stack || t.Stack == "" && (st.Template == path || slices.Contains(st.PlanArgs, path))

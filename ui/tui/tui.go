@@ -22,19 +22,18 @@ import (
 	"golang.org/x/term"
 
 	"reclaim/engine/app"
-	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
-	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
 // Options say how the UI starts.
 type Options struct {
-	Plan      *app.PlanRequest // opens this plan at once; may be nil
-	AfterDemo bool             // the first screen tells what the demo did
-	Demo      func() *exec.Cmd // runs the demo; may be nil
-	Theme     string           // auto, dark, light, none or a file; "" is auto
+	Plan      *app.PlanRequest   // opens this plan at once; may be nil
+	App       *app.SelectRequest // opens the plans of these stacks instead; may be nil
+	AfterDemo bool               // the first screen tells what the demo did
+	Demo      func() *exec.Cmd   // runs the demo; may be nil
+	Theme     string             // auto, dark, light, none or a file; "" is auto
 	NoColor   bool
 	In, Out   *os.File
 }
@@ -114,15 +113,10 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		canvas: widget.Canvas{Theme: &th, Width: 80, Height: 24}, spinner: spinner.New(),
 		answers: map[record.StackID][]*topic{}, exec: tea.ExecProcess, saved: make(chan struct{})}
 	close(m.saved)
-	if o.Plan != nil && o.Plan.Stack == "" {
-		if stacks := project.AssemblyStacks(o.Plan.Target); len(stacks) > 1 {
-			m.openStacks(o, stacks)
-			m.tell(o.Plan.Target + " has " + words.Count(len(stacks), "stack") + ". Choose one.")
-			return m, nil
-		}
-	}
-	m.openStacks(o, nil)
-	if o.Plan != nil {
+	m.openStacks(o)
+	if o.App != nil {
+		m.openApp(*o.App)
+	} else if o.Plan != nil {
 		m.openTemplate(*o.Plan)
 	}
 	return m, nil

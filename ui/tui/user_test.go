@@ -34,7 +34,12 @@ func (w *world) open(file string) *user {
 }
 
 func (w *world) openWith(plan *app.PlanRequest) *user {
-	o := Options{Theme: "dark", Plan: plan, Demo: func() *exec.Cmd { return exec.Command("true") }}
+	return w.start(Options{Plan: plan})
+}
+
+func (w *world) start(o Options) *user {
+	o.Theme = "dark"
+	o.Demo = func() *exec.Cmd { return exec.Command("true") }
 	m, err := newModel(w.Context(), w.as("dev"), o)
 	w.must(err)
 	u := &user{world: w, m: m, messages: make(chan tea.Msg), before: len(w.cloud.Log())}

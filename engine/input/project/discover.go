@@ -22,6 +22,35 @@ type Template struct {
 	Local     bool // it needs no AWS account
 }
 
+// IsApp reports whether it stands for a CDK app that has never run, so that its stacks are not known.
+func (t Template) IsApp() bool { return t.Path == cdkFile && t.Stack == "" }
+
+// App is a source of several stacks: a reclaim.yaml, a cdk.json or an assembly.
+type App struct{ Path string }
+
+// Apps returns the apps that some templates of one folder belong to, unless they have only one stack.
+func Apps(templates []Template) (apps []App) {
+	stacks := map[App]int{}
+	for _, t := range templates {
+		app := App{FileName}
+		if t.Path == cdkFile || t.Path == cdkOutput {
+			app.Path = t.Path
+		}
+		if t.Stack != "" {
+			stacks[app]++
+		}
+		if t.IsApp() || (t.Stack != "" && stacks[app] == 2) {
+			apps = append(apps, app)
+		}
+	}
+	return apps
+}
+
+const (
+	cdkFile   = "cdk.json"
+	cdkOutput = "cdk.out"
+)
+
 // maxScanned is the size of the largest file that Templates reads.
 const maxScanned = 8 << 20
 
@@ -61,18 +90,15 @@ func IsSource(path string) bool {
 
 // cdkTemplates lists the stacks of a folder's app as of its last run, or else the app itself.
 func cdkTemplates(dir string) []Template {
-	out := filepath.Join(dir, "cdk.out")
+	out := filepath.Join(dir, cdkOutput)
 	if !assembly.IsApp(dir) {
-		return assemblyStacks(out, "cdk.out")
+		return assemblyStacks(out, cdkOutput)
 	}
-	if found := assemblyStacks(out, "cdk.json"); found != nil {
+	if found := assemblyStacks(out, cdkFile); found != nil {
 		return found
 	}
-	return []Template{{Path: "cdk.json"}}
+	return []Template{{Path: cdkFile}}
 }
-
-// AssemblyStacks lists the stacks of a synthesized CDK app. It returns nil for any other path.
-func AssemblyStacks(dir string) []Template { return assemblyStacks(dir, dir) }
 
 func assemblyStacks(dir, source string) (found []Template) {
 	all, err := assembly.Read(dir)
@@ -122,7 +148,7 @@ func (f File) FindCDK(args []string) (dir string, stacks []string, ok bool) {
 	switch {
 	case f.Stacks[first].Name != "":
 		return "", nil, false
-	case filepath.Base(first) == "cdk.json":
+	case filepath.Base(first) == cdkFile:
 		return filepath.Dir(first), args[1:], true
 	case assembly.IsApp(first) || isFile(filepath.Join(first, "manifest.json")):
 		return first, args[1:], true

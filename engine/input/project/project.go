@@ -29,7 +29,7 @@ const FileName = "reclaim.yaml"
 type File struct {
 	Path        string // absolute
 	Stacks      map[string]Stack
-	AppStacks   map[string]Stack // entries without a template, which give a role or approvals to a stack of a CDK app
+	AppStacks   map[string]Stack // entries without a template, which give a role, tags or approvals to a stack of a CDK app
 	Store       string           // a URL, an absolute path, or ""
 	UndoUpdates bool             // every rollback also undoes updates
 	Transform   bool             // macros may be expanded through CloudFormation
@@ -37,8 +37,9 @@ type File struct {
 	// AllOrNothing forbids a deploy or destroy to run a part of its plan.
 	AllOrNothing bool
 
-	allow   Allow   // of every stack
-	ignores Ignores // of every stack
+	allow   Allow             // of every stack
+	ignores Ignores           // of every stack
+	tags    map[string]string // of every stack
 	source  []byte
 }
 
@@ -52,6 +53,7 @@ type Stack struct {
 
 	scope   string // ACCOUNT/REGION[+ENDPOINT], "local", or "" for any
 	scopeAt template.Problem
+	tags    map[string]string
 	allow   Allow
 	ignores Ignores
 }

@@ -59,7 +59,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		r.fail(doc, "", hint, "the file is empty")
 		return
 	}
-	sections := []string{"stacks", "store", "transform", "undo-updates", "ignore", "moved", "allow", allOrNothingKey}
+	sections := []string{"stacks", "store", "transform", "tags", "undo-updates", "ignore", "moved", "allow", allOrNothingKey}
 	hasSettings := false
 	r.members(doc.Content[0], "", sections, func(section string, _, v *yaml.Node) {
 		hasSettings = hasSettings || section != "stacks"
@@ -86,6 +86,8 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 			if v.Tag != "!!bool" || v.Decode(&f.UndoUpdates) != nil {
 				r.fail(v, section, "Write true or false", "found %s", describe(v))
 			}
+		case "tags":
+			f.tags = r.tags(v, section)
 		case "transform":
 			if f.Transform = v.Value == "cloudformation"; !f.Transform {
 				r.fail(v, section, "Write "+transformLine, "found %s", describe(v))
@@ -149,7 +151,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 		return out
 	}
-	r.members(n, where, []string{"template", "scope", "profile", "role", "parameters", "ignore", "allow"}, func(key string, _, v *yaml.Node) {
+	r.members(n, where, []string{"template", "scope", "profile", "role", "parameters", "tags", "ignore", "allow"}, func(key string, _, v *yaml.Node) {
 		switch in := where + "." + key; key {
 		case "template":
 			out.Template = r.text(v, in)
@@ -166,6 +168,8 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			out.ignores = r.ignores(v, in, false)
 		case "allow":
 			out.allow = r.allow(v, in)
+		case "tags":
+			out.tags = r.tags(v, in)
 		case "role":
 			out.Role = v.Value
 			if !IsRole(out.Role) {
@@ -175,7 +179,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
 		}
 	})
-	ofCDKApp := (out.Role != "" || !out.allow.isZero()) && len(out.Parameters) == 0
+	ofCDKApp := (out.Role != "" || len(out.tags) > 0 || !out.allow.isZero()) && len(out.Parameters) == 0
 	if out.Template != "" {
 		out.Template = r.absolute(out.Template)
 	} else if n.Kind == yaml.MappingNode && !ofCDKApp {

@@ -26,6 +26,8 @@ type Basis struct {
 	Git Git `json:"git,omitzero"`
 	// Throwaway is set on the deploys of a stack that its first one has declared throwaway (S25).
 	Throwaway bool `json:"throwaway,omitempty"`
+	// Tags are the stack's tags that a deploy keeps unless it is given others: those of --tags and of samconfig.toml.
+	Tags map[string]string `json:"tags,omitempty"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
 }
@@ -41,6 +43,7 @@ type CDK struct {
 	Stack     string `json:"stack,omitempty"`     // the name that the app gave it
 	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
 	Protected bool   `json:"protected,omitempty"` // against destroy
+	HasAssets bool   `json:"hasAssets,omitempty"` // in a bucket or repository of cdk bootstrap
 }
 
 // LastDeploy returns the newest deploy that was not rolled back, however it ended; nil where the stack was destroyed since.

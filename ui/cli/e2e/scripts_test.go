@@ -165,7 +165,7 @@ func hasMode(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 // nextLine is a command to run next.
-var nextLine = regexp.MustCompile("(?m)^next: +(reclaim .*)$")
+var nextLine = regexp.MustCompile("(?m)^(?:next:|  next) +(reclaim .*)$")
 
 // follows [FROM→TO] [WORDS] runs the first "next:" command on stdout, with FROM replaced by TO and WORDS appended.
 func followsNext(ts *testscript.TestScript, neg bool, args []string) {

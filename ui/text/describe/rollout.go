@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -15,6 +16,22 @@ type Rollout struct {
 	OnlyOutputs map[string]bool // by path: no resource changes, but an output does
 	Deferred    []string        // stacks that can be planned only once the others are deployed
 	Failed      []string        // stacks that could not be planned
+}
+
+// RolloutOf describes a rollout with the given parts of its plans.
+func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
+	d := Rollout{Plans: shown, OnlyOutputs: map[string]bool{}}
+	for _, step := range r.Steps {
+		switch {
+		case step.Deferred:
+			d.Deferred = append(d.Deferred, step.Path)
+		case step.Change == nil:
+			d.Failed = append(d.Failed, step.Path)
+		case step.Change.OnlyOutputs:
+			d.OnlyOutputs[step.Path] = true
+		}
+	}
+	return d
 }
 
 // Count says how many stacks it has.
@@ -64,6 +81,7 @@ var parameterOrigins = []struct {
 	{plan.FromCommandLine, "given"},
 	{plan.FromEnvironment, "from the environment"},
 	{plan.FromProject, "from reclaim.yaml"},
+	{plan.FromSAMConfig, "from samconfig.toml"},
 	{plan.FromCDKApp, "from the CDK app"},
 	{plan.FromLastDeploy, "as last deployed"},
 	{plan.FromDefault, "default"},

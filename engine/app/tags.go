@@ -1,0 +1,65 @@
+package app
+
+import (
+	"context"
+	"maps"
+
+	"reclaim/engine/input/params"
+	"reclaim/engine/model/record"
+)
+
+// giveTags takes the values of --tags.
+func (t *target) giveTags(args []string) (err error) {
+	if len(args) > 0 {
+		t.tagArgs = args
+		t.givenTags, err = params.ParseTags(args)
+	}
+	return err
+}
+
+// ownTags are those of a stack's tags that outlast their source: a deploy that gives none keeps them. It is nil if none are given.
+func (t *target) ownTags() map[string]string {
+	if t.sam == nil || t.sam.Tags == nil {
+		return t.givenTags
+	}
+	tags := maps.Clone(t.sam.Tags)
+	maps.DeleteFunc(tags, func(key, _ string) bool { return t.listedTags[key] != "" })
+	maps.Copy(tags, t.givenTags)
+	return tags
+}
+
+// keepTags gives a target the last deploy's own tags unless it has new ones, and reports whether there were any.
+func (a *App) keepTags(ctx context.Context, id record.StackID, t *target) (bool, error) {
+	if t.ownTags() != nil {
+		return false, nil
+	}
+	if t.basis != nil {
+		t.keptTags = t.basis.Tags
+		return len(t.keptTags) > 0, nil
+	}
+	runs, err := a.runs(ctx, id)
+	if last := record.LastWithParameters(runs); last != nil {
+		t.keptTags = last.Basis.Tags
+	}
+	return len(t.keptTags) > 0, err
+}
+
+// storedTags are what the next deploy keeps.
+func (t *target) storedTags() map[string]string {
+	if own := t.ownTags(); own != nil {
+		return own
+	}
+	return t.keptTags
+}
+
+// tags merges a stack's tags, weakest source first.
+func (t *target) tags() map[string]string {
+	tags := map[string]string{}
+	if t.cdk != nil {
+		maps.Copy(tags, t.cdk.Tags)
+	}
+	maps.Copy(tags, t.keptTags)
+	maps.Copy(tags, t.listedTags)
+	maps.Copy(tags, t.ownTags())
+	return tags
+}

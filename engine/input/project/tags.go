@@ -1,0 +1,28 @@
+package project
+
+import (
+	"maps"
+
+	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/input/params"
+)
+
+// Tags returns the tags that the file gives a stack, also one that it does not list. The stack's own win over those of every stack.
+func (f File) Tags(stack string) map[string]string {
+	tags := map[string]string{}
+	maps.Copy(tags, f.tags)
+	maps.Copy(tags, f.Entry(stack).tags)
+	return tags
+}
+
+func (r *reader) tags(n *yaml.Node, where string) map[string]string {
+	tags := map[string]string{}
+	r.members(n, where, nil, func(name string, key, v *yaml.Node) {
+		tags[name] = r.text(v, where+"."+name)
+		if err := params.CheckTags(map[string]string{name: tags[name]}); err != nil {
+			r.fail(key, where, "", "%v", err)
+		}
+	})
+	return tags
+}

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/record"
+)
+
+const deployedAppHelp = `
+
+For all stacks of an app, name its folder, cdk.out or reclaim.yaml. In its
+folder you can leave that out.`
+
+// readsStack is a command that reads one recorded stack.
+type readsStack = func(*session, context.Context, record.StackID) error
+
+// findDeployedApp is findApp for a command that needs no template. It returns nil if the arguments fit one recorded stack,
+// which spares running the app. maxArgs is how many arguments the command takes with one stack.
+func (s *session) findDeployedApp(ctx context.Context, maxArgs int) (*selection, error) {
+	_, notOne := s.app.InferStack(ctx, s.arg(0))
+	if (notOne == nil && len(s.args) <= maxArgs) || slices.Contains(s.args, "") {
+		return nil, nil
+	}
+	return s.findApp(ctx, appUse{exclusively: true, namesOnly: true})
+}
+
+// onStackOrApp is onInferredStack for a command that also takes an app. It then reads each stack that is deployed.
+func onStackOrApp(maxArgs int, read readsStack) body {
+	return func(s *session, ctx context.Context) error {
+		sel, err := s.findDeployedApp(ctx, maxArgs)
+		if err != nil {
+			return err
+		}
+		if sel != nil {
+			return s.readEach(ctx, sel, read)
+		}
+		if err := s.checkArgs(s.cmd); err != nil {
+			return err
+		}
+		return onInferredStack(read)(s, ctx)
+	}
+}
+
+func (s *session) readEach(ctx context.Context, sel *selection, read readsStack) error {
+	ids, err := s.app.KeepDeployed(ctx, sel.Selection)
+	if err != nil {
+		return err
+	}
+	if len(ids) == 0 {
+		return fmt.Errorf("none of these stacks is deployed. Next: %s", s.app.Line("status"))
+	}
+	s.args = nil // they have named the app
+	return s.eachStack(ctx, sel, func(ctx context.Context) error {
+		id := ids[s.opt.member]
+		s.rep.stack = id.String()
+		return read(s, ctx, id)
+	})
+}

@@ -1,0 +1,88 @@
+package tui
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"reclaim/engine/app"
+	"reclaim/providers/awssim"
+)
+
+// twoStacks writes a project in which api imports from data. Both have a resource called Logs.
+func (w *world) twoStacks() {
+	for file, text := range map[string]string{
+		"reclaim.yaml": "stacks: {api: {template: api.yaml, parameters: {Days: 7}}, data: {template: data.yaml}}",
+		"data.yaml": `
+Resources:
+  Events: {Type: AWS::SNS::Topic}
+  ` + logs("Logs", 7) + `
+Outputs: {Events: {Value: !Ref Events, Export: {Name: events}}}`,
+		"api.yaml": `
+Parameters: {Days: {Type: Number}}
+Resources:
+  Logs:
+    Type: AWS::Logs::LogGroup
+    Properties: {LogGroupName: /api, RetentionInDays: !Ref Days, Tags: [{Key: events, Value: !ImportValue events}]}`,
+	} {
+		w.must(os.WriteFile(file, []byte(text), 0o600))
+	}
+}
+
+func (w *world) openApp() *user {
+	return w.start(Options{App: &app.SelectRequest{Args: []string{"reclaim.yaml"}}})
+}
+
+func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		u := w.open("").on("reclaim.yaml").press("enter").settle()
+		u.sees("== data", "== api", "3 of 3 ticked", "api: Days=7 (from reclaim.yaml)")
+		u.press("D").settle().sees("Deploy 2 stacks?", "3 of 3 changes").sent()
+		u.press("Y").finish().sees("stack 2 of 2", "data: done").sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
+			"CreateLogGroup", "PutRetentionPolicy")
+		w.openApp().sees("Nothing to change: 3 resources")
+	})
+}
+
+func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		u := w.openApp().on("Logs").press("space").sees("2 of 3 ticked") // the first is that of data
+		u.press("r").settle().sees("2 of 3 ticked").press("D").settle().press("Y").finish()
+		if groups := w.cloud.State().LogGroups; len(groups) != 1 || groups[0].Name != "/api" {
+			w.Errorf("log groups: %v, want only that of api", groups)
+		}
+	})
+}
+
+func TestAnImporterIsNotSentWithoutItsExporter(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().on("Logs").press("space").on("Events").press("space D").sees("needs values from data").sent()
+	})
+}
+
+func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.fault(awssim.Denied, "CreateTopic", 1)
+		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("stack 1 of 2", "not started", "api")
+		u.press("D").settle().sees("== data", "== api").press("D").settle().press("Y").finish().sees("stack 2 of 2", "All done")
+	})
+}
+
+func TestScreensOfAnApp(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.open("").picture("app-start")
+		w.openApp().press("D").settle().press("Y").finish()
+		for file, edit := range map[string][2]string{"data.yaml": {"/shop/", "/shop/data"}, "reclaim.yaml": {"Days: 7", "Days: 30"}} {
+			text, err := os.ReadFile(file)
+			w.must(err)
+			w.must(os.WriteFile(file, []byte(strings.Replace(string(text), edit[0], edit[1], 1)), 0o600))
+		}
+		u := w.openApp().picture("app", wide)
+		u.press("space").enters("/shop/").press("D").settle().picture("app-question")
+	})
+}

@@ -1,0 +1,204 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// sending returns the stacks that D would run. One without changes runs if its outputs get a value from another that does.
+func (s *appScreen) sending() (stacks []*appStack) {
+	for _, st := range s.stacks {
+		awaited := slices.ContainsFunc(stacks, func(other *appStack) bool { return other.plan.Stack.Name == st.plan.Awaits() })
+		if len(st.selection.Ready) > 0 || st.onlyOutputs || (awaited && st.plan.Unchanged()) {
+			stacks = append(stacks, st)
+		}
+	}
+	return stacks
+}
+
+func (s *appScreen) whyNoDeploy() string {
+	why := cmp.Or(s.waiting(), when(s.size().Runnable() == 0 && len(s.sending()) == 0, "Nothing in these plans can run. r plans again."))
+	sending := s.sending()
+	s.forEach(func(st *appStack) {
+		if !slices.Contains(sending, st) {
+			return
+		}
+		from := st.plan.Awaits()
+		exporterRuns := slices.ContainsFunc(sending, func(other *appStack) bool { return other.plan.Stack.Name == from })
+		own := cmp.Or(s.whyOutdated(), when(from != "" && !exporterRuns, "It needs values from "+from+". Tick that too, or untick this stack."))
+		why = cmp.Or(why, when(own != "", st.path()+": "+own))
+	})
+	return why
+}
+
+// askDeploy asks once for all stacks.
+func (s *appScreen) askDeploy() {
+	sending := s.sending()
+	if len(sending) == 0 {
+		s.tell("Nothing can be sent. space ticks a row, B all ordinary ones of a stack.")
+		return
+	}
+	stale := s.staleCount()
+	q := s.question(sending)
+	q.yes = func() { s.deploy(sending) }
+	q.refusal = func() string {
+		return cmp.Or(s.whyNoDeploy(), when(s.staleCount() != stale, "Somebody deployed meanwhile. enter shows what changed."))
+	}
+	s.confirm(q)
+	checks := lists.Map(sending, func(st *appStack) func(context.Context) string {
+		approvals := lists.Map(st.selection.Ready, st.approval)
+		return func(ctx context.Context) string { return s.app.CredentialsWarning(ctx, st.change, approvals) }
+	})
+	load(&q.view, "checking your credentials", func(ctx context.Context) (warning string, _ error) {
+		for _, check := range checks {
+			warning = cmp.Or(warning, check(ctx))
+		}
+		return warning, s.app.CheckAssets(ctx, lists.Map(sending, func(st *appStack) *app.Step { return st.step }))
+	}, func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
+	refusal := q.refusal
+	q.refusal = func() string {
+		return cmp.Or(refusal(), when(q.err != nil, "Nothing can be sent until that is mended."))
+	}
+}
+
+func (s *appScreen) staleCount() (n int) {
+	for _, st := range s.stacks {
+		n += len(st.stale)
+	}
+	return n
+}
+
+// question joins the questions of the stacks: all their dangers, and then all the rest.
+func (s *appScreen) question(sending []*appStack) *question {
+	q := &question{verb: "deploy"}
+	ready := 0
+	var emptied []string
+	s.forEach(func(st *appStack) {
+		if !slices.Contains(sending, st) {
+			q.facts.Section(when(st.outline.Size.Changes > 0, st.path()), st.leftOut())
+			return
+		}
+		own := s.planScreen.question()
+		ready += len(st.selection.Ready)
+		if !st.harmless() || len(st.split()) > 0 || len(own.dangers) > 1 {
+			q.dangers.Section("== "+st.path(), own.dangers)
+		}
+		q.rest.Section("== "+st.path(), own.rest)
+		q.brief = append(q.brief, sectioned("== "+st.path(), pick(own.brief != nil, own.brief, own.rest))...)
+		q.facts.Section(st.path(), st.leftOut())
+		if own.typed != "" && len(st.plan.Items) > 0 {
+			emptied = append(emptied, own.typed)
+		}
+	})
+	if !slices.ContainsFunc(sending, func(st *appStack) bool { return !st.harmless() }) {
+		q.dangers = append(paragraphs("Deletes and replaces no resource."), q.dangers...)
+	}
+	size := s.size()
+	q.title = fmt.Sprintf("Deploy %s?   %d of %s", words.Count(len(sending), "stack"), ready, words.Count(size.Runnable(), "change")) +
+		counted(", %d more blocked", size.Blocked)
+	q.typed = strings.Join(emptied, " ")
+	s.addCircumstances(&q.facts, sending)
+	return q
+}
+
+func sectioned(title string, text widget.Text) (out widget.Text) {
+	out.Section(title, text)
+	return out
+}
+
+func (s *appScreen) addCircumstances(out *widget.Text, sending []*appStack) {
+	out.Fact("order", strings.Join(lists.Map(sending, (*appStack).path), ", ")+"; it stops after a stack that fails")
+	for _, same := range lists.GroupBy(sending, func(st *appStack) string { return st.plan.Stack.Scope.String() }) {
+		out.Fact("where", same[0].plan.Stack.Scope.String()+when(len(same) < len(sending), ": "+some(lists.Map(same, (*appStack).path))))
+	}
+	for _, line := range s.overview.Parameters() {
+		out.Fact("parameters", line)
+	}
+	for _, note := range s.overview.Notes() {
+		out.Fact("note", note)
+	}
+	for _, st := range sending {
+		for _, note := range s.overview.OwnNotes(st.plan) {
+			out.Fact("note", st.path()+": "+st.names.In(note))
+		}
+	}
+	out.Fact("if killed", "everything sent is written down; the next start shows it")
+}
+
+// A series is the runs of an app's stacks. Each starts when the one before it has succeeded.
+type series struct {
+	runs     []seriesRun
+	at       int      // the run that has started last
+	deferred []string // stacks that had no plan yet
+	again    func()   // plans the app again
+}
+
+type seriesRun struct {
+	path   string
+	screen *runScreen
+	work   work
+}
+
+func (s *appScreen) deploy(sending []*appStack) {
+	all := &series{deferred: s.overview.Deferred, again: func() { s.openApp(s.request) }}
+	for _, st := range sending {
+		s.turnTo(st)
+		screen, apply := s.prepareRun(st.change, lists.Map(st.selection.Ready, st.approval))
+		screen.series = all
+		all.runs = append(all.runs, seriesRun{st.path(), screen, func(ctx context.Context, ctl app.Control) (app.Result, error) {
+			if outdated, err := s.app.NeedsNewPlan(ctx, st.step); outdated || err != nil {
+				return app.Result{}, cmp.Or[error](err, words.StackReadsNew.With(st.path()))
+			}
+			return apply(ctx, ctl)
+		}})
+	}
+	all.runs[0].screen.start(all.runs[0].work)
+}
+
+// goOn starts the next run after one has ended. It takes that one's place on the screen, unless the user has moved on.
+func (s *series) goOn(ended *runScreen) {
+	if s == nil || s.at+1 == len(s.runs) || !ended.succeeded() || ended.stopAsked || ended.leaving {
+		return
+	}
+	s.at++
+	if next := s.runs[s.at]; ended.top() == screen(ended) {
+		next.screen.start(next.work)
+	} else {
+		next.screen.launch(next.work)
+	}
+}
+
+// left names the stacks that have not started.
+func (s *series) left() []string {
+	if s == nil {
+		return nil
+	}
+	return slices.Concat(lists.Map(s.runs[s.at+1:], func(r seriesRun) string { return r.path }), s.deferred)
+}
+
+// position says where a run stands in its series, or is "".
+func (s *series) position(of *runScreen) string {
+	if s == nil || len(s.runs) == 1 {
+		return ""
+	}
+	return fmt.Sprintf("stack %d of %d", 1+slices.IndexFunc(s.runs, func(r seriesRun) bool { return r.screen == of }), len(s.runs))
+}
+
+// others says what became of the other stacks, after the last run that started.
+func (s *series) others(of *runScreen) (out widget.Text) {
+	if s == nil || s.runs[s.at].screen != of {
+		return nil
+	}
+	out.Fact("before it", when(s.at > 0, some(lists.Map(s.runs[:s.at], func(r seriesRun) string { return r.path }))+": done"))
+	out.Fact("not started", some(s.left()))
+	return out
+}
