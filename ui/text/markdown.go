@@ -119,7 +119,12 @@ func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n
 // markdownCounts summarizes the plan, dangers first.
 func markdownCounts(r review) string {
 	p := r.Plan
-	losses, opens := len(lists.Where(p.Items, losesData)), len(lists.Where(p.Items, (*plan.Item).OpensAccess))
+	losses, opens := len(lists.Where(p.Items, losesData)), 0
+	for _, s := range r.Sections {
+		if s.Class == describe.OpensAccess {
+			opens = s.Count
+		}
+	}
 	outside, unverified := p.CountOutside(), len(unverifiedItems(p))
 	actions := countActions(p, func(a action.Kind, count string) string {
 		return cmp.Or(when(a == action.Noop, count), "**"+count+"**")
@@ -127,7 +132,7 @@ func markdownCounts(r review) string {
 	headline := when(r.Size.Changes > 0, words.Join("; ", "**"+r.Size.String()+"**", r.sends())+"\n\n")
 	return headline + words.Join(" · ",
 		when(losses > 0, "**"+words.Plural(losses, "loses", "lose")+" data**"),
-		when(opens > 0, "**"+words.Plural(opens, "opens access or drops", "open access or drop")+" a protection**"),
+		when(opens > 0, "**"+words.Plural(opens, "opens", "open")+" access**"),
 		cmp.Or(strings.Join(actions, " · "), "No resources."),
 		when(outside > 0, "**"+OutsideCount(outside)+"**"),
 		when(unverified > 0, fmt.Sprint(unverified, " unverified")))

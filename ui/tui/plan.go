@@ -209,7 +209,7 @@ func (s *planScreen) copies() []clip {
 		return nil
 	}
 	it := s.item()
-	out := slices.Concat([]clip{{"name", it.ID}, {"ID", it.Physical}},
+	out := slices.Concat(nameClips(s.nameOf(it), it.ID), []clip{{"ID", it.Physical}},
 		attributes(s.recordOf(it)), outputClips(s.plan.Outputs))
 	for _, f := range it.Fields {
 		out = append(out, clip{string(f.Path), when(f.Observed.IsSet() && !describe.MayBeSecret(&f), describe.Value(f.Observed))})
