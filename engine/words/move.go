@@ -36,7 +36,7 @@ var (
 	RunMoved         = define("run.moved", "moved from %1 to %2")
 	RunMoveFollowed  = define("run.move-followed", "a dependency has moved")
 	RunMoveBegun     = define("run.move-begun", "about to move from %1 to %2")
-	RunMoves         = define("run.moves", "moved %1")
+	RunMoves         = define("run.moves", "%1")
 	RunMoveRecovered = define("run.move-recovered", "ended an interrupted move, in a recovery of %1")
 	RunMoveUndone    = define("run.move-undone", "the move from %1 to %2 was not yet decided, so it is undone")
 )

@@ -12,17 +12,17 @@ import (
 
 // moveChoices are the answers for a removal or a new resource that looks moved. Where several fit, each has its own number.
 func (s *planScreen) moveChoices(it *plan.Item) []choice {
-	names, noun := s.plan.Names(), words.Noun(it.Type)
+	noun := words.Noun(it.Type)
 	var choices []choice
 	for _, m := range it.LooksMoved {
 		c := choice{number: len(choices) + 1, name: "it is a rename", effect: "keeps the " + noun + "; only its record moves",
-			do: func() { s.replanMoving(m.String()) }}
+			do: func() { s.replanMoving(m.From.String() + "=" + m.To.String()) }}
 		if m.BetweenStacks() {
 			c.name = "it has moved"
 		}
 		if !m.Certain {
 			c.name = "keep it"
-			c.effect = names.In(m.From.In(s.stack.Name) + " becomes " + m.To.In(s.stack.Name))
+			c.effect = m.Typed.From.In(s.stack.Name) + " becomes " + m.Typed.To.In(s.stack.Name)
 		}
 		choices = append(choices, c)
 	}
