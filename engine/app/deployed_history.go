@@ -48,7 +48,7 @@ func (a *App) Histories(ctx context.Context, id record.StackID) (map[string][]To
 // withStep adds a step of a run to a resource's history, which has the oldest touch first.
 func withStep(history []Touch, step *record.Step, run *record.Execution) []Touch {
 	// These only keep the books on what another touch shows.
-	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepPersist(step.ID)+":confirmed" {
+	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepConfirmed(step.ID) {
 		return history
 	}
 	i := slices.IndexFunc(history, func(t Touch) bool { return t.Run == step.Execution && t.Gen == step.Gen })

@@ -68,8 +68,8 @@ func (u *user) golden(file, got string) {
 	u.Helper()
 	path := filepath.Join(root, file)
 	want, err := os.ReadFile(path)
-	if err == nil && string(want) != got {
-		got = withRandomOf(string(want), got, u.generated())
+	if err == nil && (string(want) == got || samePicture(string(want), got, u.generated())) {
+		return
 	}
 	if os.Getenv("RECLAIM_GOLDEN") == "1" {
 		u.must(os.WriteFile(path, []byte(got), 0o644))

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,15 +40,11 @@ func (w *world) generatedFor(id record.StackID) string {
 	return asJSON(state) + asJSON(last)
 }
 
-// withRandomOf returns a screen with the random words of an earlier picture, in each line that differs from it in nothing else.
-func withRandomOf(earlier, screen, generated string) string {
-	was, lines := strings.Split(earlier, "\n"), strings.Split(screen, "\n")
-	for i := range min(len(was), len(lines)) {
-		if differsAtRandom(was[i], lines[i], generated) {
-			lines[i] = was[i]
-		}
-	}
-	return strings.Join(lines, "\n")
+// samePicture reports whether a screen differs from an earlier picture only in random words.
+func samePicture(earlier, screen, generated string) bool {
+	return slices.EqualFunc(strings.Split(earlier, "\n"), strings.Split(screen, "\n"), func(was, line string) bool {
+		return was == line || differsAtRandom(was, line, generated)
+	})
 }
 
 func differsAtRandom(was, line, generated string) bool {
@@ -60,12 +57,25 @@ func differsAtRandom(was, line, generated string) bool {
 		if old == word || !strings.Contains(generated, word) {
 			continue
 		}
-		ofAnotherRun := len(word) >= shortestRandom && !strings.Contains(generated, old)
-		if ofAnotherRun || isFragment(line[:at[0]], line[at[1]:]) {
+		ofAnotherRun := len(word) >= shortestRandom && !strings.Contains(generated, old) &&
+			(unreadable.MatchString(old) || unreadable.MatchString(word))
+		fragment := isFragment(line[:at[0]], line[at[1]:]) && isEndOfRandom(word, generated)
+		if ofAnotherRun || fragment {
 			copy(patched[at[0]:], old)
 		}
 	}
 	return string(patched) == was
+}
+
+// unreadable matches what is no word of a language: it has a digit, or capitals all over.
+var unreadable = regexp.MustCompile(`[0-9]|([A-Z].*){3}`)
+
+// isEndOfRandom reports whether a longer random word begins or ends with a text.
+func isEndOfRandom(text, generated string) bool {
+	return slices.ContainsFunc(alphanumeric.FindAllString(generated, -1), func(whole string) bool {
+		isEnd := strings.HasPrefix(whole, text) || strings.HasSuffix(whole, text)
+		return isEnd && len(whole) > max(len(text), shortestRandom) && (unreadable.MatchString(whole) || len(text) < shortestRandom)
+	})
 }
 
 // A word is a fragment if it continues a name up to a cut or the edge of its pane, or if a name continues from there.
@@ -83,7 +93,7 @@ func isFragment(before, after string) bool {
 }
 
 func TestAPictureMayDifferOnlyInWhatIsRandom(t *testing.T) {
-	const generated = `{"id": "sg-582b868d14", "Timeout": 600, "Handler": 3}`
+	const generated = `{"id": "sg-582b868d14", "Timeout": 600, "Handler": 3, "needs": "create"}`
 	for _, c := range []struct {
 		was, line string
 		same      bool
@@ -93,6 +103,8 @@ func TestAPictureMayDifferOnlyInWhatIsRandom(t *testing.T) {
 		{"│   4e", "│   14", true},
 		{"group sg-0a1b2c3d4e shut", "group sg-582b868d14 open", false},
 		{"Handler 600", "Timeout 600", false},
+		{"<text>calls</text>", "<text>needs</text>", false},
+		{"x update y", "x create y", false},
 		{"4 resources", "3 resources", false},
 	} {
 		if got := differsAtRandom(c.was, c.line, generated); got != c.same {
