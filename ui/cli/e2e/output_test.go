@@ -69,6 +69,7 @@ func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
 		{"status"}, {"status", "checkout"}, {"recover", "checkout"}, {"plan", "checkout.yaml"},
 		{"show"}, {"state", "list"}, {"state", "show", "CheckoutRole"},
 		{"state", "show", "CheckoutLogs"}, {"recover", "checkout", "--decide", "CheckoutLogs=adopt:" + hostile, "--scope", scope},
+		{"resources", "checkout", "--check"}, {"resources", "checkout", "--all"}, {"resources", "checkout", hostile},
 		{"drift", "checkout"}, {"drift", "checkout", "--all"}, {"output", "checkout"}, {"output", "checkout", hostile}, {"history", "checkout"},
 		{"history", "checkout", hostile}, {"rollback", hostile},
 		{"status", hostile}, {"deploy", hostile}, {"state", "show", hostile}, {hostile},

@@ -13,6 +13,7 @@ var reads = map[string][][]string{
 	"completion fish": {{}}, "completion powershell": {{}}, "help": {{"deploy"}}, "man": {{}, {"lock", "show"}},
 	"status": {{}, {"checkout"}}, "show": {{}}, "lock show": {{}, {"checkout"}}, "state list": {{}, {"checkout"}}, "state show": {{"CheckoutRole"}},
 	"history": {{"checkout"}}, "output": {{"checkout"}}, "drift": {{"checkout"}},
+	"resources":   {{"checkout"}, {"checkout", "--check"}, {"checkout", "CheckoutRole"}},
 	"state check": {{}}, "state export": {{}},
 	"recover": {{"checkout"}}, // read-only without a terminal or decisions
 }

@@ -282,6 +282,7 @@ func (w *secretWorld) runs() (ids []string) {
 
 func (w *secretWorld) looksAtEverything() {
 	commands := [][]string{{"status"}, {"output", "app"}, {"drift", "app"}, {"orphans"}, {"state", "list"}, {"state", "export"},
+		{"resources", "app", "--check"}, {"resources", "app", "--check", "--all"},
 		{"state", "show", "app", "Handler"}, {"resources", "app"}, {"resources", "app", "Handler"}}
 	for _, run := range w.runs() {
 		commands = append(commands, []string{"history", "app", run})
