@@ -35,6 +35,9 @@ func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
 	if pg.OnlyOutputs {
 		m.linef("\n**%s**", onlyOutputs)
 	}
+	if parameters := describe.Parameters(p); parameters != "" {
+		m.linef("\nparameters: %s", code(parameters))
+	}
 	m.body(r)
 	m.next(next)
 	m.linef("\nplan %s, made %s", code(words.Short(p.Fingerprint)), inert(words.Stamp(p.MadeAt)))

@@ -84,6 +84,7 @@ func (pg Page) PlanHead(p *plan.Plan) string {
 	if p.Template.Path != "" {
 		w.linef("template %s  sha256 %s", p.Template.Path, words.Short(p.Template.SHA256))
 	}
+	w.facts(0, 11).add("parameters", describe.Parameters(p))
 	counts := countActions(p, func(a action.Kind, count string) string {
 		hint := when(a == action.Noop && !w.All, " (show --all lists them)")
 		return w.paint(actionTones[a], w.sign(describe.Sign(&plan.Item{Action: a})+" ", "")+count+hint)

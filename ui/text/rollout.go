@@ -97,6 +97,10 @@ func (pg Page) RolloutMarkdown(r describe.Rollout, next []string, all func(*plan
 	for n, i := range changed {
 		e, left := r.Plans[i], len(changed)-n
 		room := markdownBytes - markdownTail - m.b.Len()
+		if room < stackOverhead {
+			m.linef("\n%s did not fit here, from %s on: plan without --markdown lists them.", words.Count(left, "more stack"), code(e.Path))
+			break
+		}
 		m.reserved = room - room/left + stackOverhead
 		m.all = all(e.Plan)
 		m.linef("\n---\n\n### %s\n\n%s\n\n%s", code(e.Path), code(e.Plan.Stack.String()), markdownCounts(reviews[i]))

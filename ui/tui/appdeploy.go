@@ -51,9 +51,11 @@ func (s *appScreen) askDeploy() {
 	q := s.question(sending)
 	q.yes = func() { s.deploy(sending) }
 	q.refusal = func() string {
-		return cmp.Or(s.whyNoDeploy(), when(s.staleCount() != stale, "Somebody deployed meanwhile. enter shows what changed."))
+		return cmp.Or(s.whyNoDeploy(), when(s.staleCount() != stale, "Somebody deployed meanwhile. enter shows what changed."),
+			when(q.err != nil, "Nothing can be sent until that is mended."))
 	}
 	s.confirm(q)
+	q.command = "" // no one command has the ticks of several stacks
 	checks := lists.Map(sending, func(st *appStack) func(context.Context) string {
 		approvals := lists.Map(st.selection.Ready, st.approval)
 		return func(ctx context.Context) string { return s.app.CredentialsWarning(ctx, st.change, approvals) }
@@ -64,10 +66,6 @@ func (s *appScreen) askDeploy() {
 		}
 		return warning, s.app.CheckAssets(ctx, lists.Map(sending, func(st *appStack) *app.Step { return st.step }))
 	}, func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
-	refusal := q.refusal
-	q.refusal = func() string {
-		return cmp.Or(refusal(), when(q.err != nil, "Nothing can be sent until that is mended."))
-	}
 }
 
 func (s *appScreen) staleCount() (n int) {
@@ -89,11 +87,11 @@ func (s *appScreen) question(sending []*appStack) *question {
 		}
 		own := s.planScreen.question()
 		ready += len(st.selection.Ready)
-		if !st.harmless() || len(st.split()) > 0 || len(own.dangers) > 1 {
+		if onlyReassures := st.harmless() && len(own.dangers) == 1; !onlyReassures {
 			q.dangers.Section("== "+st.path(), own.dangers)
 		}
 		q.rest.Section("== "+st.path(), own.rest)
-		q.brief = append(q.brief, sectioned("== "+st.path(), pick(own.brief != nil, own.brief, own.rest))...)
+		q.brief.Section("== "+st.path(), pick(own.brief != nil, own.brief, own.rest))
 		q.facts.Section(st.path(), st.leftOut())
 		if own.typed != "" && len(st.plan.Items) > 0 {
 			emptied = append(emptied, own.typed)
@@ -108,11 +106,6 @@ func (s *appScreen) question(sending []*appStack) *question {
 	q.typed = strings.Join(emptied, " ")
 	s.addCircumstances(&q.facts, sending)
 	return q
-}
-
-func sectioned(title string, text widget.Text) (out widget.Text) {
-	out.Section(title, text)
-	return out
 }
 
 func (s *appScreen) addCircumstances(out *widget.Text, sending []*appStack) {
@@ -152,7 +145,9 @@ func (s *appScreen) deploy(sending []*appStack) {
 	all := &series{deferred: s.overview.Deferred, again: func() { s.openApp(s.request) }}
 	for _, st := range sending {
 		s.turnTo(st)
-		screen, apply := s.prepareRun(st.change, lists.Map(st.selection.Ready, st.approval))
+		approvals := lists.Map(st.selection.Ready, st.approval)
+		screen, apply := s.prepareRun(st.change, approvals)
+		screen.command = s.app.ApplyCommand(st.change, approvals)
 		screen.series = all
 		all.runs = append(all.runs, seriesRun{st.path(), screen, func(ctx context.Context, ctl app.Control) (app.Result, error) {
 			if outdated, err := s.app.NeedsNewPlan(ctx, st.step); outdated || err != nil {

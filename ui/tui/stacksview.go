@@ -136,6 +136,10 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		d.Facts.Fact("profile", when(!row.Local, cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE"))))
 		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
+	case project.App:
+		d.Facts.Say(theme.Plain, "enter compares all stacks of "+row.Path+" with AWS and shows one list. It changes no resource.")
+		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
+		return d, s.app.Line("plan", row.Path)
 	case func() *exec.Cmd:
 		d.Facts.Say(theme.Plain, "enter kills a real deploy half way, and lets you recover it. "+
 			"It needs no AWS account, and creates the folder reclaim-demo.")
