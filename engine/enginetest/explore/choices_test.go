@@ -14,6 +14,8 @@ type choices struct {
 	taken  []choice
 	lost   string // where a replay diverged
 	quiet  bool   // no faults for now
+	// given are parts of the names of faults that belong to the scenario. Each happens once, in this order, where it is first possible.
+	given []string
 }
 
 // choice is one decision: option which of n.
@@ -33,6 +35,14 @@ func (c *choices) free(where string, n int) int {
 
 // fault returns the fault that happens here, or "".
 func (c *choices) fault(where string, options ...string) string {
+	if len(c.given) > 0 {
+		at := slices.IndexFunc(options, func(option string) bool { return strings.Contains(option, c.given[0]) })
+		if at < 0 {
+			return "" // the schedule's own faults come after these
+		}
+		c.given = c.given[1:]
+		return options[at]
+	}
 	if c.quiet || c.budget == 0 || len(options) == 0 {
 		return ""
 	}

@@ -11,6 +11,7 @@
 // # Schedules
 //
 // A scenario is one change of up to three resources: a create, update, replacement, removal, destroy, rollback or outdated plan.
+// Some start with a killed create whose recovery is answered with "replace", so that their faults meet each step of that.
 // Random ones have up to six resources and six faults. Nine fake types cover each way to identify an object, and each result of a
 // repeated create.
 //

@@ -189,7 +189,7 @@ func (x *run) normalize(text string) string {
 
 // quick selects the default scenarios: each type, command and shape once.
 const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|" +
-	"Assigned/(create|destroy|stale)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
+	"Assigned/(create|destroy|stale|made again)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
 
 // Runs every schedule with at most -faults faults, simplest first. With -for, deeper levels are sampled evenly from all scenarios.
 func TestEverySchedule(t *testing.T) {

@@ -107,6 +107,7 @@ type decided struct {
 	on      string // what was there
 	void    bool   // a later read showed other facts
 	looked  bool
+	unfound bool         // no search showed an object, so one without our tags is no fact of the decision
 	at      resource.Key // the recorded key, if known
 	sent    value.Map    // what the create set
 }
@@ -130,6 +131,7 @@ func (x *run) runRecovery(p *process) {
 				Choice: o.Choice, Physical: o.Physical, Who: "ops", At: x.clock.now, Looks: f.Looks})
 			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == action.Delete || o.Choice == action.Replace})
 			d := &p.decided[len(p.decided)-1]
+			d.unfound = f.Verdict == verdict.Uncertain
 			for _, r := range x.state().Records() {
 				if r.ID == f.ID && r.Gen == f.Gen {
 					d.at = r.Key
@@ -233,7 +235,7 @@ func (x *run) facts(d *decided) string {
 		v := o.seen(x.clock.now)
 		switch {
 		case v == nil || o.typ != d.typ,
-			(d.typ == typeAssigned || d.typ == typeKey) && v.tags[resource.TagResource] != d.id && o.forID != d.id,
+			(d.typ == typeAssigned || d.typ == typeKey) && v.tags[resource.TagResource] != d.id && (o.forID != d.id || d.unfound),
 			schemas[d.typ].KeyByParams() && !o.key().Equal(d.at),
 			d.typ == typeChild && v.params["Note"] != d.sent.Text("Note"): // only its params identify a child
 			continue

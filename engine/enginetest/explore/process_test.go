@@ -45,6 +45,9 @@ func place(typ string, key resource.Key) string {
 	return fmt.Sprint(typ, key)
 }
 
+// searchFor names what the search for one nonce covers.
+func searchFor(nonce string) string { return "nonce " + nonce }
+
 // lastRead returns the newest change that the process's reads of an object could show.
 func (p *process) lastRead(typ string, key resource.Key) int {
 	return max(p.readAt[typ], p.readAt[place(typ, key)])

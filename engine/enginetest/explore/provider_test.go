@@ -96,6 +96,7 @@ func (b finder) Find(_ context.Context, q resource.Query) ([]resource.Candidate,
 		return nil, err
 	}
 	x := b.p.x
+	b.p.readAt[searchFor(q.Nonce)] = x.cloud.n
 	var out []resource.Candidate
 	for _, o := range slices.Backward(x.cloud.objects) { // so that a copy is listed before its original
 		v := o.seen(x.clock.now)

@@ -268,12 +268,20 @@ func (x *run) countWithNonce(p *process, id string, gen int) (n int) {
 	for _, r := range x.state().Records() {
 		for _, o := range x.cloud.objects {
 			if v := o.seen(x.clock.now); v != nil && r.ID == id && r.Gen == gen && r.Intent != nil &&
-				v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastRead(o.typ, o.key()) && schemas[r.Type].Taggable() {
+				v.tags[resource.TagNonce] == r.Intent.Nonce && v.n <= p.lastReadOfNonce(o, r.Intent.Nonce) && schemas[r.Type].Taggable() {
 				n++
 			}
 		}
 	}
 	return n
+}
+
+// lastReadOfNonce is lastRead without the later searches for other nonces, such as a note's, which cannot show the object.
+func (p *process) lastReadOfNonce(o *object, nonce string) int {
+	if at, searched := p.readAt[searchFor(nonce)]; searched {
+		return max(at, p.readAt[place(o.typ, o.key())])
+	}
+	return p.lastRead(o.typ, o.key())
 }
 
 func (x *run) planEnv(p *process) decide.Env {

@@ -19,6 +19,8 @@ type scenario struct {
 	from, to stack // a nil from is a first deploy; a nil to is a destroy
 	// verb is "deploy", "destroy", "rollback", "stale" (another deploy overtakes the plan) or "back" (the template is reverted).
 	verb string
+	// given are faults that every schedule starts with; see choices.
+	given []string
 }
 
 func one(id, typ string, params map[string]string) res { return res{id: id, typ: typ, params: params} }
@@ -27,6 +29,13 @@ func one(id, typ string, params map[string]string) res { return res{id: id, typ:
 func (r res) with(params map[string]string) res {
 	r.params = maps.Clone(r.params)
 	maps.Copy(r.params, params)
+	return r
+}
+
+// without returns the resource without a param.
+func (r res) without(param string) res {
+	r.params = maps.Clone(r.params)
+	delete(r.params, param)
 	return r
 }
 
@@ -62,7 +71,9 @@ var each = []struct {
 // scenarios returns every type with every command, then small stacks with dependencies.
 func scenarios() []scenario {
 	var out []scenario
-	add := func(name, verb string, from, to stack) { out = append(out, scenario{name, from, to, verb}) }
+	add := func(name, verb string, from, to stack) {
+		out = append(out, scenario{name: name, from: from, to: to, verb: verb})
+	}
 	for _, e := range each {
 		r := e.r
 		name := r.id
@@ -78,6 +89,13 @@ func scenarios() []scenario {
 		add(name+"/rollback of a create", "rollback", nil, stack{r})
 		add(name+"/stale plan", "stale", stack{r}, stack{r.with(other)})
 	}
+	// Every fault of these schedules meets the recovery's "replace", or what follows it.
+	killedThenReplaced := []string{"it is executed, and the process dies", ": " + string(action.Replace)}
+	for _, r := range []res{made.without("Secret"), jobs, keyed, assigned, natural} {
+		out = append(out, scenario{name: r.id + "/made again by a recovery", to: stack{r}, verb: "deploy", given: killedThenReplaced})
+	}
+	out = append(out, scenario{name: "Assigned/successor made again by a recovery", from: stack{assigned}, to: stack{assigned.with(kind)},
+		verb: "deploy", given: killedThenReplaced})
 	add("Natural/lossy update", "deploy", stack{natural}, stack{natural.with(map[string]string{"Note": "shorter"})})
 	add("Named/back to the name it had", "back", stack{named}, stack{named.with(map[string]string{"Name": "refunds"})})
 	add("Upsert/back to the name it had", "back", stack{upsert}, stack{upsert.with(map[string]string{"Name": "hourly"})})
@@ -137,6 +155,12 @@ func (s *scenario) prepare() (*world, error) {
 // play runs one schedule. It stops early at a state that seen has met before.
 func (s *scenario) play(x *run, seen func(at string) bool) {
 	x.text = s.to
+	x.given = s.given
+	defer func() {
+		if len(x.given) > 0 {
+			x.broken("the scenario never came to %q", x.given[0])
+		}
+	}()
 	end := s.to
 	if s.verb == "rollback" {
 		end = s.from
@@ -162,6 +186,9 @@ func (s *scenario) play(x *run, seen func(at string) bool) {
 		x.apply(p, x.makePlan(p, verb))
 		x.first = p.execution
 	})
+	if len(x.given) > 0 { // the recovery must find the object, or it only waits
+		x.elapse()
+	}
 	if x.stop(seen, "run") {
 		return
 	}
