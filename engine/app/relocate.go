@@ -28,7 +28,7 @@ func (a *App) relocated(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
 			return here, nil // and stale
 		}
 		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
-		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) {
+		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && isInside(project.Root(absolute(".")), ref.Dir) {
 			_, err := a.synthesize(ctx, relative(ref.Dir), SelectRequest{Context: ref.Context})
 			return here, err
 		}

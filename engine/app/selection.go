@@ -373,7 +373,9 @@ func (a *App) recorded(ctx context.Context, m *Member) (id record.StackID, ok bo
 	if err != nil {
 		return id, false, err
 	}
-	if local := (record.StackID{Name: m.Name, Scope: a.localScope()}); m.Request.CDK == nil && slices.Contains(ids, local) {
+	local := record.StackID{Name: m.Name, Scope: a.localScope()}
+	inCloud := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == m.Name && !id.Scope.IsLocal() })
+	if m.Request.CDK == nil && !inCloud && slices.Contains(ids, local) { // as for a deploy, one in a cloud comes first
 		return local, true, nil
 	}
 	if _, id, err = a.locate(ctx, m.Name, m.region(), a.Types.anyCloudType()); err != nil {

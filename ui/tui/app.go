@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"context"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -231,8 +232,13 @@ func (st *appStack) summary() string {
 	return "no changes"
 }
 
-// name is the app as the user named it.
-func (s *appScreen) name() string { return cmp.Or(strings.Join(s.request.Args, " "), "the app") }
+// name is the app as the user named it, with the working folder's name for ".".
+func (s *appScreen) name() string {
+	if named := strings.Join(s.request.Args, " "); named != "." && named != "" {
+		return named
+	}
+	return filepath.Base(s.folder)
+}
 
 func (s *appScreen) frame() widget.Frame {
 	s.focus()
