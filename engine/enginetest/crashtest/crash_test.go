@@ -45,6 +45,8 @@ type scenario struct {
 	name   string
 	before []string // templates deployed first, by name
 	stuck  string   // template deployed after them, whose Settings cannot move because a stranger's file is in the way
+	failed string   // template deployed after them, whose last resource fails
+	team   bool     // the store is a team's
 	verb   string   // template to deploy, "destroy", or "rollback" of the last deploy
 	// faults leave an uncertain create, for scenarios that kill a recover.
 	faults []awssim.Fault
@@ -58,6 +60,8 @@ var scenarios = []scenario{
 	{name: "destroy", before: []string{"first"}, verb: "destroy", kill: "destroy"},
 	{name: "rollback", before: []string{"first"}, verb: "rollback", kill: "rollback"},
 	{name: "rollback of a replacement", before: []string{"first"}, stuck: "moved", verb: "rollback", kill: "rollback"},
+	{name: "way back", before: []string{"first"}, failed: "failing", verb: "rollback", kill: "rollback"},
+	{name: "way back in a team", before: []string{"first"}, failed: "failing", team: true, verb: "rollback", kill: "rollback"},
 	{name: "recover", verb: "first", kill: "recover", faults: []awssim.Fault{
 		{Operation: "CreateRole", Kind: awssim.ExecutedUnanswered},
 		{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered},
@@ -69,11 +73,18 @@ var scenarios = []scenario{
 func (w *simWorld) prepare(sc scenario) {
 	const simWindow = 600 * time.Millisecond // 30 s at the world's scale
 	w.t.Helper()
+	if sc.team {
+		w.shareStore()
+	}
 	for _, name := range sc.before {
 		w.exits(0, w.verb(name)...)
 	}
 	if sc.stuck != "" {
 		w.stick(sc.stuck)
+	}
+	if sc.failed != "" {
+		w.exits(1, w.verb(sc.failed)...)
+		w.undoUpdates = true
 	}
 	if sc.kill == "recover" {
 		w.strand(sc)

@@ -65,6 +65,8 @@ type world struct {
 	parallel string
 	texts    map[string]string
 	team     string // URL of a team store, or ""
+
+	undoUpdates bool // its rollbacks return to the last complete deploy
 }
 
 // newWorld prepares the folder; the caller sets the cloud.
@@ -110,11 +112,20 @@ func templates(t *testing.T) map[string]string {
 			"ThrottlingBurstLimit: 100", "ThrottlingBurstLimit: 200")...),
 		"replaced":          change(first, replaced...),
 		"moved":             change(first, moved...),
+		"failing":           change(first, append(moved, "Timeout: 10", "Timeout: 20", "Outputs:\n", failingResource+"Outputs:\n")...),
 		"first for moto":    forMoto,
 		"updated for moto":  change(forMoto, updated...),
 		"replaced for moto": change(forMoto, replaced...),
 	}
 }
+
+// failingResource is refused once the role is replaced, and the function has moved to the new one.
+const failingResource = `  Refused:
+    Type: AWS::Logs::LogGroup
+    DependsOn: [OrdersFn, OrdersTracing]
+    Properties: {KmsKeyId: nonsense}
+
+`
 
 // authorizerOf is the part of a template that makes the authorizer.
 func authorizerOf(t *testing.T, text string) string {
@@ -205,7 +216,7 @@ func (w *world) verb(name string) []string {
 		return append([]string{"destroy", stack}, args...)
 	}
 	w.use(name)
-	if name == "moved" {
+	if name == "moved" || name == "failing" {
 		args = append(args, "--allow-replace", "OrdersRole", "--allow-replace", "OrdersTracing")
 	}
 	if name == "replaced" {

@@ -3,6 +3,7 @@
 package crashtest
 
 import (
+	"os"
 	"time"
 
 	"reclaim/engine/model/record"
@@ -36,7 +37,18 @@ func (w *world) rollbackArgs(execution string) []string {
 			args = append(args, "--allow-data-loss", r.ID)
 		}
 	}
+	if w.undoUpdates {
+		args = append(args, "--undo-updates")
+	}
 	return args
+}
+
+// shareStore gives the world a team's store. Its bucket is a folder of the world, so that it is saved and restored with it.
+func (w *world) shareStore() {
+	w.t.Helper()
+	must(w.t, os.Mkdir(w.path("bucket"), 0o700))
+	w.team = "file://" + w.path("bucket")
+	w.exits(0, "store", "init", "--yes")
 }
 
 // stick replaces the role while the function's update fails, so the old role stays.
@@ -53,9 +65,21 @@ func (w *simWorld) stick(name string) {
 func (w *world) finishRollback(sc scenario) {
 	w.t.Helper()
 	w.rerun("rollback")
+	if sc.failed != "" {
+		w.wantAsDeployed(sc.before[len(sc.before)-1])
+		return
+	}
 	if sc.stuck == "" {
 		w.wantEnd("rollback")
 		return
 	}
 	w.finish(sc.before[len(sc.before)-1]) // the function's update, which was refused, is still on its record
+}
+
+// wantAsDeployed checks that a template has nothing to change, not even an output, and that each resource exists once.
+func (w *world) wantAsDeployed(name string) {
+	w.t.Helper()
+	w.use(name)
+	w.exits(0, "plan", "orders.yaml", "--detailed-exitcode")
+	w.wantOnce()
 }

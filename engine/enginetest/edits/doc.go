@@ -4,6 +4,7 @@
 //	-run Random -rapid.seed 7 -rapid.checks 1000   other stories, and more of them; `make explore` does that
 //	-run Random -kinds 'Queue|Alarm'               stories about some kinds of resources
 //	-run Random -mishaps 'killed|lost'             stories with some kinds of mishaps
+//	-run Random -rollbacks 1                       stories in which every step is rolled back
 //	-run Every/Function/Environment                each value of one property
 //
 // # Stories
@@ -18,6 +19,8 @@
 // A third of the deploys meet a mishap: a kill, a refused or unanswered call, a write that is ignored, reads that lag, an approval that
 // is not given, or a stranger's change. The user then recovers, and either repeats the command or goes on to the next edit.
 //
+// A sixth of the deploys are then rolled back. Most of those were stopped first. Half of the rollbacks are stopped too, and repeated.
+//
 // # Checks
 //
 //   - The plan is blocked, or deletes first, only if a new object needs a value that an old one has. It replaces only what an edit
@@ -29,6 +32,8 @@
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
 //   - While a resource is held back, no other moves away from an object that both were to leave.
 //   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
+//   - A rollback creates nothing, and deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt.
+//     Afterwards the cloud is that of the earlier deploy, apart from the resources that its plan has named.
 //   - The destroy leaves only what is retained.
 //
 // A failure prints the simplest story that fails in the same way, with each plan, changing call and result.

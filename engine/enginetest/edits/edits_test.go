@@ -20,6 +20,7 @@ import (
 var (
 	onlyKinds   = flag.String("kinds", ".", "regular expression of the kinds of resources in the random stories")
 	onlyMishaps = flag.String("mishaps", ".", "regular expression of the mishaps in the random stories")
+	rollbacks   = flag.Int("rollbacks", 6, "one in this many steps of the random stories is rolled back")
 )
 
 func TestMain(m *testing.M) {
@@ -55,6 +56,8 @@ func chosenSubject(t *testing.T) subject {
 	about := subject{
 		kinds:   lists.Filter(catalog, func(k *kind) bool { return kinds.MatchString(k.name) }),
 		mishaps: lists.Filter(usualMishaps, func(m mishapKind) bool { return mishaps.MatchString(string(m)) }),
+
+		rollbackEvery: *rollbacks,
 	}
 	if len(about.kinds) == 0 || len(about.mishaps) == 0 {
 		t.Fatal("-kinds or -mishaps matches nothing")

@@ -24,6 +24,8 @@ type player struct {
 	tried []template
 	// all has every template so far.
 	all []template
+	// good is the last complete deploy, to which a rollback returns. It is nil if the story does not know it.
+	good *goodDeploy
 }
 
 // play returns how a story failed, or nil, and what happened in it.
@@ -54,9 +56,11 @@ func (pl *player) play(s story) {
 	for i, step := range s {
 		pl.note("step %d", i+1)
 		if step.changesStack {
+			pl.good = nil
 			pl.changeStack(step.mishap)
 			continue
 		}
+		good, earlierRuns := pl.good, len(pl.runs())
 		moved := func() {}
 		if step.moves {
 			moved = pl.askForMoves(step.template)
@@ -68,6 +72,10 @@ func (pl *player) play(s story) {
 			pl.deploy(step.template, mishap{}, grants, nil)
 		}
 		moved()
+		if step.rollback != nil && good != nil && len(pl.runs()) > earlierRuns {
+			pl.note("step %d is rolled back", i+1)
+			pl.rollBack(pl.runs()[earlierRuns].ID, good, *step.rollback)
+		}
 	}
 	pl.note("destroy")
 	pl.deploy(nil, mishap{}, nil, nil)
@@ -104,11 +112,15 @@ func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *me
 
 	switch {
 	case m.kind == ignored && p.struck():
+		pl.good = nil
 		return nil // Whatever the run said, the next one has to send it again. That may need another approval.
 	case result.Exit == deploy.ExitDone:
 		pl.unmeddle(meddled)
 		pl.checkDeployed(t, before)
 		pl.tried = []template{t}
+		if result.Execution != "" { // a plan without changes makes no run
+			pl.rememberGood(t)
+		}
 	case m.harmless():
 		fail("the plan's approvals did not deploy it", "%s", result.Summary)
 	default:

@@ -15,7 +15,7 @@ func shrink(t *testing.T, s story, failed failure) story {
 	}
 	for shrunk := true; shrunk; {
 		shrunk = false
-		for _, simplify := range []func(story) iter.Seq[story]{fewerSteps, fewerMishaps, fewerResources, fewerSettings} {
+		for _, simplify := range []func(story) iter.Seq[story]{fewerSteps, fewerRollbacks, fewerMishaps, fewerResources, fewerSettings} {
 			for progress := true; progress; {
 				progress = false
 				for simpler := range simplify(s) {
@@ -55,6 +55,21 @@ func fewerMishaps(s story) iter.Seq[story] {
 			simpler[i].team = false
 			if !yield(simpler) {
 				return
+			}
+		}
+	}
+}
+
+// fewerRollbacks drops a rollback, or its mishap.
+func fewerRollbacks(s story) iter.Seq[story] {
+	return func(yield func(story) bool) {
+		for i := range s {
+			for _, rollback := range []*mishap{nil, {}} {
+				simpler := slices.Clone(s)
+				simpler[i].rollback = rollback
+				if s[i].rollback != nil && !yield(simpler) {
+					return
+				}
 			}
 		}
 	}

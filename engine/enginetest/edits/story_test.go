@@ -23,6 +23,8 @@ type step struct {
 	moves bool
 	// changesStack makes this step move the resources of the step before to another stack, and deploy nothing else.
 	changesStack bool
+	// rollback is set if the user then goes back to the last complete deploy. It has the mishap of that rollback.
+	rollback *mishap
 	// team, in the first step, gives the story a team store.
 	team bool
 }
@@ -47,6 +49,7 @@ func (s story) String() string {
 		if step.team {
 			out.WriteString(", in a team store")
 		}
+		out.WriteString(step.aboutRollback())
 		text := step.template.String()
 		if i > 0 {
 			text = udiff.Unified("before", "after", s[i-1].template.String(), text)
@@ -69,6 +72,8 @@ type author struct {
 type subject struct {
 	kinds   []*kind // and those that they refer to
 	mishaps []mishapKind
+	// rollbackEvery is the number of steps for each one that is rolled back.
+	rollbackEvery int
 }
 
 func (about subject) drawStory(t *rapid.T) story {
@@ -90,6 +95,9 @@ func (about subject) drawStory(t *rapid.T) story {
 		if a.oneIn(3) {
 			next.mishap = drawMishap(t, about.mishaps)
 			next.repeated = a.oneIn(2)
+		}
+		if a.oneIn(about.rollbackEvery) {
+			a.addRollback(&next)
 		}
 		s = append(s, next)
 	}

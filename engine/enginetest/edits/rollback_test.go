@@ -1,0 +1,178 @@
+package edits
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// stopping are the mishaps that end a run early.
+var stopping = []mishapKind{killed, killed, denied, requestLost, answerLost}
+
+// addRollback lets the user roll a step back. That is most telling after a deploy that stopped, when the old objects are still there.
+func (a *author) addRollback(s *step) {
+	if s.mishap == (mishap{}) && !a.oneIn(4) {
+		s.mishap = drawMishap(a.t, stopping)
+	}
+	s.repeated = s.repeated && a.oneIn(3)
+	s.rollback = &mishap{}
+	if a.oneIn(2) {
+		*s.rollback = drawMishap(a.t, stopping)
+	}
+}
+
+func (s step) aboutRollback() string {
+	switch {
+	case s.rollback == nil:
+		return ""
+	case *s.rollback == (mishap{}):
+		return ", then rolled back"
+	}
+	return fmt.Sprintf(", then rolled back: %s", *s.rollback)
+}
+
+// A goodDeploy is a template that was deployed whole, with the objects that the stack then had.
+type goodDeploy struct {
+	template template
+	objects  []object
+}
+
+func (pl *player) rememberGood(t template) {
+	p := pl.start()
+	defer p.end()
+	pl.good = &goodDeploy{t, slices.DeleteFunc(pl.objects(p), func(o object) bool { return !o.recorded })}
+}
+
+// lostAmong returns the objects of the deploy that a list lacks. One that was made again under its name is another one.
+func (g *goodDeploy) lostAmong(objects []object) []object {
+	return slices.DeleteFunc(slices.Clone(g.objects), func(o object) bool { return slices.ContainsFunc(objects, o.isSame) })
+}
+
+func (o object) isSame(other object) bool { return o.id == other.id && o.madeBy == other.madeBy }
+
+// runs returns the stack's runs, oldest first.
+func (w *world) runs() (runs []record.Execution) {
+	if w.stack.IsZero() {
+		return nil
+	}
+	p := w.start()
+	defer p.end()
+	check(must(p.Store()).Read(p.ctx, func(v record.View) (err error) {
+		runs, err = v.Executions(w.stack)
+		return err
+	}))
+	return runs
+}
+
+// rollBack returns to the good deploy before a run. After a mishap, the user recovers and repeats the command.
+func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
+	pl.tried = append(pl.tried, good.template)
+	pl.all = append(pl.all, good.template)
+	p := pl.start()
+	defer p.end()
+	change := must(p.PlanRollback(p.ctx, app.RollbackRequest{Stack: pl.stack, Run: run, UndoUpdates: true}))
+	pl.notePlan(change)
+	before := pl.objects(p)
+	checkRollbackPlan(change.Plan, good, before, must(p.Records(p.ctx, pl.stack)).Records)
+
+	p.expect(m)
+	result := pl.apply(p, change, app.ApplyRequest{Approvals: grantsFor(change).Approvals(change.Plan)})
+	p.end()
+	time.Sleep(rest)
+	pl.checkOnlyWentBack(good, before)
+
+	switch {
+	case m != (mishap{}):
+		pl.recover()
+		pl.note("the rollback again")
+		pl.rollBack(run, good, mishap{})
+	case change.Plan.CountBlocked() > 0 || keepsWhatItDidNotCreate(change.Plan):
+		pl.checkRestWentBack(change.Plan, result, good.template)
+	case result.Exit != deploy.ExitDone:
+		fail("the plan's approvals did not roll it back", "%s", result.Summary)
+	default:
+		pl.checkDeployed(good.template, before)
+		pl.tried = []template{good.template}
+		pl.rememberGood(good.template)
+	}
+}
+
+func checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []record.Record) {
+	if !p.HasTemplate() {
+		fail("the rollback has no source", "%v", p.Notes)
+	}
+	if p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) }) {
+		fail("a rollback takes a deployed value for a stranger's", "nobody has changed anything")
+	}
+	// A resource that is retained, or that has no object of its own in the cloud, is lost without a trace there.
+	mayBeLost := func(r resource) bool {
+		hasObject := slices.ContainsFunc(good.objects, func(o object) bool { return o.owner == r.id })
+		return r.policies != "" || !hasObject
+	}
+	retains := p.Any(func(it *plan.Item) bool { return it.Action == action.Retain })
+	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool { return r.DeleteBegun() || r.Origin == record.Presumed })
+	mayBlock := retains || inDoubt || len(good.lostAmong(now)) > 0 || slices.ContainsFunc(good.template, mayBeLost)
+	if p.CountBlocked() > 0 && !mayBlock {
+		fail("the rollback is blocked", "all objects of the earlier deploy are still there")
+	}
+}
+
+func keepsWhatItDidNotCreate(p *plan.Plan) bool {
+	return slices.ContainsFunc(p.Notes, func(note string) bool { return testtool.Says(note, words.BackNotCreated.With()) })
+}
+
+// checkOnlyWentBack checks that a rollback has neither made an object, nor deleted one of the good deploy (S24).
+func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
+	p := pl.start()
+	defer p.end()
+	after := pl.objects(p)
+	if lost := good.lostAmong(after); len(lost) > len(good.lostAmong(before)) {
+		fail("a rollback deleted what the earlier deploy had", "%s of %s", lost[0].id, lost[0].owner)
+	}
+	for _, o := range after {
+		byHandler := slices.ContainsFunc(pl.handler.objects(), o.isSame) // it may answer an Update with a new object
+		if !slices.ContainsFunc(before, o.isSame) && !byHandler {
+			fail("a rollback created something", "%s of %s", o.id, o.owner)
+		}
+	}
+}
+
+// checkRestWentBack checks the resources that have nothing to do with those that a rollback could not take back.
+func (pl *player) checkRestWentBack(planned *plan.Plan, result app.Result, t template) {
+	left := map[string]bool{}
+	for _, item := range result.Items {
+		switch item.Result {
+		case event.Blocked, event.Skipped:
+			left[item.ID] = true
+		case event.Failed, event.Stale, event.Uncertain:
+			fail("the plan's approvals did not roll it back", "%s: %s", item.ID, item.Reason)
+		}
+	}
+	// An object also shows what its users have added to it, and a reference to an object that is gone has no symbol.
+	touchesLeft := func(r resource) bool {
+		usedByLeft := planned.Any(func(it *plan.Item) bool {
+			users := versions(pl.all, it.ID)
+			return left[it.ID] && slices.ContainsFunc(users, func(user resource) bool { return slices.Contains(user.uses(0), r.id) })
+		})
+		return left[r.id] || usedByLeft || slices.ContainsFunc(r.uses(0), func(id string) bool { return left[id] })
+	}
+	p := pl.start()
+	defer p.end()
+	missing := freshPicture(t).settings.minus(pictureOf(pl.objects(p), nil, t).settings)
+	for _, line := range missing {
+		owner, _, _ := strings.Cut(line, ".")
+		if r := t.find(owner); r != nil && !touchesLeft(*r) {
+			fail("a rollback left what it did not name", "the cloud lacks %s", line)
+		}
+	}
+}
