@@ -69,7 +69,11 @@ func (s Subject) limitToReturn(it *plan.Item) {
 	case it.Action == action.Replace && it.ReturnsTo == 0:
 		it.Lose()
 		it.OldFate = ""
-		it.Block(verdict.NotRolledBack, words.BackOldOneGone.With(), instead)
+		why := words.BackWouldReplace.With(words.Settings(it.Cause))
+		if s.replacesTarget() {
+			why = words.BackOldOneGone.With()
+		}
+		it.Block(verdict.NotRolledBack, why, instead)
 	case it.Action == action.Create, it.Action == action.Adopt:
 		it.Block(verdict.NotRolledBack, words.BackGone.With(), instead)
 	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):

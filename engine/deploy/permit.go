@@ -83,6 +83,9 @@ func (t *task) permitUnplanned(it *plan.Item) ending {
 	if slices.Contains(t.allowed, it.Action) && (it.Action != action.Create || it.Finding != nil) && !doubted {
 		return proceed
 	}
+	if it.Action == action.Create && it.Finding != nil {
+		return ends(event.Done, words.BackNotRetried.With())
+	}
 	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
 }
 

@@ -135,8 +135,9 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	t := &task{shared: c.shared, planned: item, recovers: true, auto: c.req.Auto, decision: c.decision(rec),
 		allowed:  []action.Kind{action.Create, action.Update, action.Reclaim, action.Adopt},
 		dataLoss: slices.Contains(c.req.AllowDataLoss, rec.ID)}
-	if rec.RolledBack { // nobody wants its object any more
-		t.allowed = []action.Kind{action.Reclaim}
+	afterRollback := rec.RolledBack || (c.lock.Taken != nil && c.lock.Taken.Of != "")
+	if afterRollback && t.decision == nil { // a retry would make what the rollback is to remove (S11)
+		t.allowed = slices.DeleteFunc(t.allowed, func(a action.Kind) bool { return a == action.Create })
 	}
 	p, ok := c.env.Cloud.Provider(rec.Type)
 	if !ok {

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -60,8 +61,9 @@ func runIDs(runs []record.Execution) []string {
 // back is the state of planning a rollback to an earlier deploy.
 type back struct {
 	WayBack
-	touched  map[string]bool // the IDs in the journal of the undone runs
-	restores map[string]int  // by ID: the replaced version that becomes current again
+	touched   map[string]bool   // the IDs in the journal of the undone runs
+	restores  map[string]int    // by ID: the replaced version that becomes current again
+	displaced map[string]string // by ID: where its earlier object is now, if that cannot move back
 }
 
 // MakeBack plans a rollback to way.Target, whose stored source g is. It is a deploy of that source which changes only what the undone
@@ -76,7 +78,7 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	if err != nil {
 		return nil, err
 	}
-	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}}
+	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}, displaced: map[string]string{}}
 	for _, s := range steps {
 		m.back.touched[s.ID] = true
 	}
@@ -112,6 +114,7 @@ func (m *maker) assumeMovedBack(ctx context.Context, undone []string) error {
 		if i < 0 {
 			break
 		}
+		m.back.displaced[moves[i].To.ID] = moves[i].From.ID
 		moves = slices.Delete(moves, i, i+1)
 	}
 	for _, mv := range moves {
@@ -155,6 +158,10 @@ func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
 
 // fitToRollback adapts the item of a resource that the target has.
 func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	if now := m.back.displaced[it.ID]; now != "" {
+		it.Block(verdict.NotRolledBack, words.BackIDTaken.With(now))
+		return
+	}
 	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
 	if r := s.Record; r != nil && !m.back.touched[it.ID] && !follows && it.Action != action.Noop {
 		*it = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,

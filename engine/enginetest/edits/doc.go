@@ -32,8 +32,9 @@
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
 //   - While a resource is held back, no other moves away from an object that both were to leave.
 //   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
-//   - A rollback creates nothing, and deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt.
-//     Afterwards the cloud is that of the earlier deploy, apart from the resources that its plan has named.
+//   - A rollback creates nothing, and deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt,
+//     or if it would need a secret or a new object. Afterwards the cloud is that of the earlier deploy,
+//     apart from the resources that its plan has named.
 //   - The destroy leaves only what is retained.
 //
 // A failure prints the simplest story that fails in the same way, with each plan, changing call and result.

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -121,7 +122,13 @@ func checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []r
 	}
 	retains := p.Any(func(it *plan.Item) bool { return it.Action == action.Retain })
 	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool { return r.DeleteBegun() || r.Origin == record.Presumed })
-	mayBlock := retains || inDoubt || len(good.lostAmong(now)) > 0 || slices.ContainsFunc(good.template, mayBeLost)
+	knownLimit := p.Any(func(it *plan.Item) bool {
+		dropsImmutable := it.Why.Has(words.BackWouldReplace) && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+			return f.Replaces() && !f.Desired.IsSet() // it was set to what the object had anyway, and the default is not known
+		})
+		return dropsImmutable || it.Why.Has(words.SecretNotStored) || it.Why.Has(words.BackIDTaken)
+	})
+	mayBlock := knownLimit || retains || inDoubt || len(good.lostAmong(now)) > 0 || slices.ContainsFunc(good.template, mayBeLost)
 	if p.CountBlocked() > 0 && !mayBlock {
 		fail("the rollback is blocked", "all objects of the earlier deploy are still there")
 	}

@@ -2,9 +2,13 @@ package releases
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
+	"reclaim/engine/app"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
+	"reclaim/engine/words"
 	"reclaim/store"
 )
 
@@ -37,6 +41,27 @@ func TestATeamStoreIsUpgradedOnlyWhenAsked(t *testing.T) {
 		}
 		if upgraded, err := store.Upgrade(p.Context(), p.place, true, nil); !upgraded || err != nil {
 			p.Errorf("upgraded despite the lock: %v, %v", upgraded, err)
+		}
+	})
+}
+
+func TestARollbackReturnsOnlyToADeployOfThisVersion(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		rollBackLast := func() *app.Change {
+			status, err := p.app.Status(p.Context(), p.stack("shop"))
+			must(p.T, err)
+			change, err := p.app.PlanRollback(p.Context(), app.RollbackRequest{Stack: status.ID, Run: status.Last.ID, UndoUpdates: true})
+			must(p.T, err)
+			return change
+		}
+		p.deploy(p.planShop("3"))
+		saysWhy := func(note string) bool { return testtool.Says(note, words.SourceNone.With()) }
+		if planned := rollBackLast().Plan; planned.HasTemplate() || !slices.ContainsFunc(planned.Notes, saysWhy) {
+			p.Errorf("it returns to %q, with the notes %q", planned.Basis.AsOf, planned.Notes)
+		}
+		p.deploy(p.planShop("4"))
+		if planned := rollBackLast().Plan; !planned.HasTemplate() {
+			p.Errorf("it has no source: %q", planned.Notes)
 		}
 	})
 }

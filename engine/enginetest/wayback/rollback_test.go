@@ -320,3 +320,19 @@ func TestAMoveIsReversedAndItsObjectStays(t *testing.T) { // S24
 		})
 	}
 }
+
+func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
+	inWorld(t, func(w world) {
+		const moved = "Resources:\n  Moved: {Type: AWS::SQS::Queue}"
+		w.deploy("Resources:\n  Jobs: {Type: AWS::SQS::Queue}")
+		change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: w.write("web.yaml", moved), Moves: []string{"Jobs=Moved"}})
+		w.must(err)
+		run := w.apply(change, deploy.ExitDone)
+		w.deploy(moved + "\n  Jobs: {Type: AWS::SQS::Queue}")
+		back := w.planRollback(run)
+		w.wantItem(back, "Jobs", action.Blocked, words.BackIDTaken)
+		if back.Plan.HasChanges() {
+			w.Errorf("something can run: %+v", back.Plan.Items)
+		}
+	})
+}
