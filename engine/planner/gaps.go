@@ -26,7 +26,9 @@ func (m *maker) annotate(p *plan.Plan) {
 			table = p.Names()
 			t = tracer{m, wantedByID(p.Items)}
 		}
-		it.Source = m.sourceOf(it, r)
+		if !m.graph.Stored() { // a stored source is not the file, and has lost its lines
+			it.Source = m.sourceOf(it, r)
+		}
 		it.Gaps = t.gapsOf(it, table)
 	}
 }

@@ -54,6 +54,14 @@ func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
 	})
 }
 
+func TestARollbackFromTheHistoryUndoesAnUpdate(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 30))
+		w.deploy("shop.yaml", logs("PayLogs", 7))
+		w.open("").press("h Z").sees("7 → 30").sees("--undo-updates").sent().press("D Y").sent("PutRetentionPolicy")
+	})
+}
+
 func TestThePaletteDoesNotStopARunThatHasEnded(t *testing.T) {
 	inWorld(t, func(w *world) { w.deploying().press("esc :").finish().enters("stop deploy").asked(false) })
 }

@@ -28,7 +28,7 @@ func (r *Review) foldFollowers(entries []*Entry) (rest []*Entry) {
 		cause.Followers = newFold(Consequences, "follow "+cause.Key, list)
 		cause.Followers.Name = words.Plural(len(list), "follows", "follow")
 		cause.Followers.Label = cause.Followers.Name
-		cause.Followers.Change = r.whatFollows(list, func(id string) bool { return under[r.Entry(r.find(id, 0))] == cause })
+		cause.Followers.Change = r.whatFollows(list, func(id string) bool { return under[r.Entry(r.cause(id))] == cause })
 		cause.Followers.Sign = ""
 		r.nameSuccessor(cause, list)
 		for _, e := range list {
@@ -47,7 +47,7 @@ func (r *Review) shownUnder(e *Entry, under map[*Entry]*Entry) *Entry {
 	under[e] = e
 	var causes []*Entry
 	for _, id := range e.Items[0].Follows {
-		if cause := r.find(id, 0); cause != nil {
+		if cause := r.cause(id); cause != nil {
 			causes = append(causes, r.shownUnder(r.Entry(cause), under))
 		}
 	}
@@ -55,6 +55,20 @@ func (r *Review) shownUnder(e *Entry, under map[*Entry]*Entry) *Entry {
 		under[e] = slices.MinFunc(causes, func(a, b *Entry) int { return cmp.Compare(a.Class, b.Class) })
 	}
 	return under[e]
+}
+
+// cause returns the item that the followers of a resource follow. In a rollback, that is the old version and not the newest.
+func (r *Review) cause(id string) *plan.Item {
+	newest := r.find(id, 0)
+	if newest == nil || !newest.Removal {
+		return newest
+	}
+	for gen := newest.Gen - 1; gen > 0; gen-- {
+		if old := r.find(id, gen); old != nil && old.Restores > 0 {
+			return old
+		}
+	}
+	return newest
 }
 
 // mayBeFolded reports whether a consequence needs no attention of its own. A permission that moves to a successor is no news unless it is broad.
