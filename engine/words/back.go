@@ -6,7 +6,7 @@ var (
 	BackUndoesMore   = define("back.undoes-more", "this also undoes %1")
 	BackNotCreated   = define("back.not-created", "%1: kept, because the runs that are undone did not create it")
 	BackNoSource     = define("back.no-source", "the stack cannot go back to %1, because %2. This only removes what %3 created")
-	BackCurrentAgain = defineRow("back.current-again", "the old one is current again", "The old one, %1, is current again.")
+	BackCurrentAgain = defineRow("back.current-again", "current again", "The old one, %1, is current again.")
 	BackUntouched    = define("back.untouched", "The runs that are undone did not touch it, so it stays as it is.")
 	BackLeavesDrift  = define("back.leaves-drift", "others (a rollback leaves drift alone)")
 	BackThirdValue   = defineRow("back.third-value", "%1 was changed outside",
