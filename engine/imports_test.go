@@ -63,6 +63,10 @@ var rules = map[string][]string{
 		"engine/decide", "engine/move", "engine/plan", "engine/state", "engine/recovery", "engine/diff", "engine/input/template", "engine/input/cfn",
 		"engine/model/...", "engine/support/...", "engine/words",
 	},
+	"engine/inspect": {
+		"engine/planner", "engine/decide", "engine/plan", "engine/diff", "engine/input/template", "engine/input/cfn",
+		"engine/model/...", "engine/support/...", "engine/words",
+	},
 	"engine/deploy": {
 		"engine/planner", "engine/decide", "engine/move", "engine/state", "engine/support/lists", "engine/support/trace",
 		"engine/input/cfn", "engine/model/value", "engine/model/resource", "engine/model/record", "engine/input/template", "engine/diff", "engine/recovery",

@@ -22,6 +22,12 @@ func (c *Cloud) Macros() macro.Service { return cloudformation.Open(c.aws) }
 // CloudFormation returns the service from which stacks are taken over.
 func (c *Cloud) CloudFormation() cfn.Service { return cloudformation.Open(c.aws) }
 
+// ReadOnly makes the cloud refuse all but reads from now on, and returns what reads CloudFormation's stacks.
+func (c *Cloud) ReadOnly() cfn.Reader {
+	c.aws.ForbidWrites()
+	return cloudformation.Open(c.aws)
+}
+
 // InCloudFormation reports whether CloudFormation has deployed a stack. One at another endpoint is in another scope (S1).
 func (c *Cloud) InCloudFormation(ctx context.Context, stack string) (bool, error) {
 	if !c.aws.SharesEndpoint(cloudformation.Service.ID) {

@@ -32,6 +32,8 @@ type Cloud interface {
 	Publisher() asset.Publisher
 	Macros() macro.Service
 	CloudFormation() cfn.Service
+	// ReadOnly makes the cloud refuse all but reads from now on.
+	ReadOnly() cfn.Reader
 	InCloudFormation(ctx context.Context, stack string) (bool, error)
 }
 

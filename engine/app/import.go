@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
+	"reclaim/engine/inspect"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -97,7 +98,8 @@ func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Import{Stack: w.stack, workspace: w, service: w.cloud.CloudFormation()}, a.CheckUnlocked(ctx, w.stack)
+	service := inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
+	return &Import{Stack: w.stack, workspace: w, service: service}, a.CheckUnlocked(ctx, w.stack)
 }
 
 // alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.

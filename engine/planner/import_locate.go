@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -16,24 +17,44 @@ import (
 	"reclaim/engine/words"
 )
 
-const cfnStackTag = "aws:cloudformation:stack-id"
-
-// locate finds a resource by the ID that CloudFormation lists. That is what Ref gives, which may be a key, a part of one, or neither.
+// locate finds a resource of the stack, and refuses the import without it.
 func (im *importer) locate(ctx context.Context, p resource.Provider, id string, res decide.Resolved) (*resource.Observation, error) {
 	_, listed := im.source(id)
-	schema, params := p.Schema(), res.Desired
+	found := Locate(ctx, resource.Reader{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}, listed.Physical, res)
+	switch {
+	case found.Object != nil:
+		return found.Object, nil
+	case found.Err != nil:
+		return nil, fmt.Errorf("read %s (%s): %w", id, listed.Physical, found.Err)
+	}
+	return nil, words.ImportNotFound.With(id, p.Schema().Type, listed.Physical)
+}
+
+// Located is the result of Locate.
+type Located struct {
+	Object *resource.Observation // nil if it was not found
+	Gone   bool                  // a read at its very key found nothing. A guess or a search never proves that (S12)
+	Err    error                 // the first read that failed, if there is no Object
+}
+
+// Locate finds a resource by the ID that CloudFormation lists. That is what Ref gives, which may be a key, a part of one, or neither.
+func Locate(ctx context.Context, from resource.Reader, physical string, res decide.Resolved) Located {
+	schema := from.Provider.Schema()
+	params := res.Desired
 	if res.Generated {
 		params = params.Without(schema.Name.Param)
 	}
 	// Policies, routes and the like are found by their properties alone: CloudFormation makes their IDs up.
 	_, keyed := schema.KeyOf(params, "")
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
-	from := resource.Reader{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}
 	var failure error
+	sawAny := false
 	only := func(keys []resource.Key) (found *resource.Observation) {
 		for _, key := range keys {
 			a := from.Read(ctx, key)
-			if failure = cmp.Or(failure, a.Err); len(a.Found) > 0 && (madeUp || hasID(schema, &a.Found[0].Observation, listed.Physical)) {
+			failure = cmp.Or(failure, a.Err)
+			sawAny = sawAny || len(a.Found) > 0
+			if len(a.Found) > 0 && (madeUp || hasID(schema, &a.Found[0].Observation, physical)) {
 				if found != nil && !found.Key.Equal(a.Found[0].Key) {
 					return nil
 				}
@@ -42,11 +63,14 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 		}
 		return found
 	}
-	obs := only(guessKeys(schema, params, listed.Physical))
+	guesses := guessKeys(schema, params, physical)
+	obs := only(guesses)
+	keyIsKnown := keyed || (len(guesses) > 0 && slices.Contains(schema.Key, schema.Ref))
+	gone := keyIsKnown && !sawAny && failure == nil
 	if res.Generated {
-		params = params.With(schema.Name.Param, value.Of(lastPart(listed.Physical)))
+		params = params.With(schema.Name.Param, value.Of(lastPart(physical)))
 	}
-	for _, part := range []string{listed.Physical, ""} {
+	for _, part := range []string{physical, ""} {
 		if obs == nil && !keyed {
 			a := from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params, Part: part})
 			failure = cmp.Or(failure, a.Err, a.Partial.Unwrap())
@@ -54,12 +78,9 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 		}
 	}
 	if obs != nil {
-		return obs, nil
+		return Located{Object: obs}
 	}
-	if failure != nil {
-		return nil, fmt.Errorf("read %s (%s): %w", id, listed.Physical, failure)
-	}
-	return nil, words.ImportNotFound.With(id, schema.Type, listed.Physical)
+	return Located{Gone: gone, Err: failure}
 }
 
 // guessKeys returns the keys that a physical ID may stand for.
@@ -97,7 +118,7 @@ func hasID(schema *resource.Schema, o *resource.Observation, physical string) bo
 func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *resource.Observation) error {
 	stack, _ := im.source(rec.ID)
 	by, err := record.ClaimantIn(ctx, im.env.Store, rec.Claim)
-	switch tagged, store := obs.Owner[cfnStackTag], obs.Owner[resource.TagStore]; {
+	switch tagged, store := obs.Owner[cfn.StackTag], obs.Owner[resource.TagStore]; {
 	case by != nil && by.Stack != rec.Stack:
 		return words.ImportOwned.With(rec.ID, rec.Physical, by.Stack)
 	case tagged != "" && tagged != stack.ID:

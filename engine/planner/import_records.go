@@ -64,7 +64,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	if err != nil {
 		return rec, err
 	}
-	params := asDeployed(r.Schema, res, obs)
+	params := AsDeployed(r.Schema, res, obs)
 	output := r.Schema.Conceal(obs.Output, params)
 	im.known.Set(r.ID, r.Schema, params, output)
 	rec.SetKey(r.Schema, obs.Key)
@@ -74,8 +74,8 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	return rec, im.checkOwner(ctx, &rec, obs)
 }
 
-// asDeployed gives params CloudFormation's generated name. It drops a hash that differs: CloudFormation zips inline code its own way.
-func asDeployed(schema *resource.Schema, res decide.Resolved, obs *resource.Observation) value.Map {
+// AsDeployed gives params CloudFormation's generated name. It drops a hash that differs: CloudFormation zips inline code its own way.
+func AsDeployed(schema *resource.Schema, res decide.Resolved, obs *resource.Observation) value.Map {
 	params := res.Desired
 	if res.Generated {
 		name := schema.Name.Param

@@ -25,6 +25,11 @@ func stackOperations() []operation {
 		{"GetTemplate", stack, (*Server).getTemplate},
 		{"UpdateTerminationProtection", stack, on((*Server).stack, (*Server).protectStack)},
 		{"DeleteStack", stack, (*Server).deleteStack},
+		{"ListStacks", nil, (*Server).listStacks},
+		{"DescribeStackEvents", stack, on((*Server).stack, (*Server).describeStackEvents)},
+		{"DescribeStackResources", []string{"PhysicalResourceId"}, (*Server).describeStackResources},
+		{"ListChangeSets", stack, on((*Server).stack, (*Server).listChangeSets)},
+		{"DescribeEvents", []string{"ChangeSetName"}, (*Server).describeEvents},
 		{"ListExports", nil, (*Server).listExports},
 		{"ListImports", []string{"ExportName"}, (*Server).listImports},
 		{"DescribeType", []string{"TypeName"}, (*Server).describeType},
@@ -122,7 +127,7 @@ func (s *Server) listStackResources(c *call, r *Resource) (any, *failure) {
 	for _, id := range ids {
 		made := asObject(all[id])
 		summaries = append(summaries, tree{"LogicalResourceId": id, "PhysicalResourceId": made["Ref"], "ResourceType": made["Type"],
-			"ResourceStatus": "CREATE_COMPLETE", "LastUpdatedTimestamp": r.CreatedAt.UTC().Format(time.RFC3339)})
+			"ResourceStatus": orText(made["Status"], "CREATE_COMPLETE"), "LastUpdatedTimestamp": r.CreatedAt.UTC().Format(time.RFC3339)})
 	}
 	return withNextToken(tree{"StackResourceSummaries": summaries}, next), nil
 }
@@ -142,11 +147,15 @@ func (s *Server) getTemplate(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	body := models.Text(r.Model, "TemplateBody")
 	if c.str("TemplateStage") == "Original" {
-		return tree{"TemplateBody": r.Parts["Original"]}, nil
+		body = models.Text(r.Parts, "Original")
 	}
-	return tree{"TemplateBody": r.Model["TemplateBody"]}, nil
+	return tree{"TemplateBody": nonASCII().ReplaceAllString(body, "?")}, nil
 }
+
+// nonASCII matches what GetTemplate loses, as the CDK's mangleLikeCloudFormation has it.
+var nonASCII = pattern(`[^\x00-\x7f]`)
 
 func (s *Server) protectStack(c *call, r *Resource) (any, *failure) {
 	r.Parts = merged(r.Parts, map[string]any{"Protected": models.Text(c.params, "EnableTerminationProtection")})

@@ -21,8 +21,11 @@ var demoCommand = spec{
 opens the UI. You find a role that is yours, an API that exists twice, and a log
 group that somebody else created. Without a terminal it prints what to try next.
 
+With --inspect you find a CloudFormation stack whose rollback has failed.
+
 Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
-	run: (*session).demo,
+	flags: "inspect",
+	run:   (*session).demo,
 }
 
 // demoStack is the template that the demo deploys.
@@ -43,6 +46,9 @@ func (s *session) demo(ctx context.Context) (err error) {
 		return fmt.Errorf("prepare the demo: %w", err)
 	}
 	defer func() { err = errors.Join(err, d.cloud.Close()) }()
+	if s.opt.demoInspect {
+		return s.demoInspect(d)
+	}
 	story, err := d.crash(ctx)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
@@ -56,12 +62,33 @@ func (s *session) demo(ctx context.Context) (err error) {
 	if err != nil {
 		return fmt.Errorf("status of the demo: %w", err)
 	}
+	s.printStory(story)
+	s.rep.text += "\nWhat the store knows, without asking the cloud:\n\n" + string(status) + "\nGo on with:" + d.nextSteps()
+	return nil
+}
+
+// stuckStack is the CloudFormation stack that the demo inspects.
+const stuckStack = "shop"
+
+func (s *session) demoInspect(d *demoRun) error {
+	story, err := d.cloud.Stick(stuckStack)
+	if err != nil {
+		return fmt.Errorf("prepare the demo: %w", err)
+	}
+	inspect := d.command("inspect", stuckStack, fmt.Sprint("--plain=", s.plain), fmt.Sprint("--no-color=", s.noColor))
+	s.printStory(story)
+	s.rep.text += "\n"
+	s.flushText()
+	err = s.runChild(inspect)
+	s.rep.text = "\nTo come back:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + " inspect " + stuckStack + "\n"
+	return cmp.Or(err, s.print())
+}
+
+func (s *session) printStory(story []string) {
 	s.printf("What happened:")
 	for i, line := range story {
 		s.rep.text += s.page().Wrap(fmt.Sprintf("  %d. %s\n", i+1, line))
 	}
-	s.rep.text += "\nWhat the store knows, without asking the cloud:\n\n" + string(status) + "\nGo on with:" + d.nextSteps()
-	return nil
 }
 
 // freeFolder adds a number to a name that is taken.
@@ -116,15 +143,25 @@ func (d *demoRun) command(args ...string) *exec.Cmd {
 	return cmd
 }
 
-// nextSteps lists commands to try. Each one restarts the simulated cloud.
-func (d *demoRun) nextSteps() string {
-	self := d.self
-	if found, _ := exec.LookPath("reclaim"); found == self {
-		self = "reclaim"
+// program is how a shell finds this program.
+func (d *demoRun) program() string {
+	if found, _ := exec.LookPath("reclaim"); found == d.self {
+		return "reclaim"
 	}
-	inSim := command.Shell(self, "sim", "--state", "cloud.json", "--", self)
+	return d.self
+}
+
+// inSim begins a command that restarts the simulated cloud.
+func (d *demoRun) inSim() string {
+	return command.Shell(d.program(), "sim", "--state", "cloud.json", "--", d.program())
+}
+
+// nextSteps lists commands to try.
+func (d *demoRun) nextSteps() string {
+	inSim := d.inSim()
 	return "\n\n  cd " + command.Quote(d.dir) +
 		"\n\nthe UI:\n  " + inSim +
 		"\n\nthe evidence, as text:\n  " + inSim + " recover checkout" +
-		"\n\nwhat a deploy would do now:\n  " + inSim + " plan " + demoStack + "\n"
+		"\n\nwhat a deploy would do now:\n  " + inSim + " plan " + demoStack +
+		"\n\nanother story, of a stack that is stuck in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
 }

@@ -34,10 +34,11 @@ type options struct {
 	all, accept, detailedExit, markdown, changes, follow, check, waits bool
 	out, format, theme                                                 string
 
-	planOnly         bool
-	gen              int
-	note, printOnly  bool
-	from, why, until string
+	inspectOrphans, demoInspect bool
+	planOnly                    bool
+	gen                         int
+	note, printOnly             bool
+	from, why, until            string
 
 	sim SimOptions
 }
@@ -135,6 +136,10 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringSliceVar(&o.allowDrift, "allow-drift", nil, "take `ID` over although the next deploy updates it")
 	f.BoolVar(&o.dryRun, "dry-run", false, "only save the template and show the review")
 	f.BoolVar(&o.keepStack, "keep-stack", false, "leave CloudFormation's stack until the next import")
+
+	// inspect
+	f.BoolVar(&o.inspectOrphans, "orphans", false, "list what CloudFormation let go of, and still exists")
+	f.BoolVar(&o.demoInspect, "inspect", false, "practise on a stuck CloudFormation stack instead")
 
 	// orphans
 	f.StringVar(&o.orphans.File, "file", "", "compare with the template `FILE` instead of the last plan")

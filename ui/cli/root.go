@@ -63,7 +63,8 @@ func (s *session) root() *cobra.Command {
 	group("Every day:", validateCommand, planCommand, showCommand, deployCommand, statusCommand, resourcesCommand, outputCommand,
 		driftCommand, historyCommand, destroyCommand)
 	group("When a run went wrong:", recoverCommand, rollbackCommand, lockCommand, orphansCommand)
-	group("More:", importCommand, graphCommand, policyCommand,
+	group("For stacks in CloudFormation:", inspectCommand, importCommand)
+	group("More:", graphCommand, policyCommand,
 		stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")

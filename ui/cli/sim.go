@@ -20,6 +20,8 @@ type Sim interface {
 	Command(name string, args ...string) *exec.Cmd
 	// Crash runs the demo's deploy, kills it halfway, and says what happened.
 	Crash(ctx context.Context, deploy *exec.Cmd) (story []string, err error)
+	// Stick leaves a CloudFormation stack in a failed rollback, and says what happened.
+	Stick(stack string) (story []string, err error)
 	Close() error
 }
 

@@ -48,7 +48,7 @@ func (m *model) activeKeys() widget.Keys {
 	if m.canvas.Short() && v.pager == nil { // the detail, with the choices, is not in view
 		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: v.zoom}}
 	}
-	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), readKeys(v), m.placeKeys(s), m.processKeys())
+	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), readKeys(v), m.placeKeys(s), m.wayKeys(), m.processKeys())
 }
 
 // moveKeys leave to a text field the keys that type or edit.
@@ -96,8 +96,11 @@ func readKeys(v *view) widget.Keys {
 	return append(keys, widget.Key{Names: "y", Word: "copy", Help: "copy command, name or ID", Do: v.openCopy})
 }
 
-// placeKeys lead to other screens.
+// placeKeys lead to the other screens of the store.
 func (m *model) placeKeys(s screen) widget.Keys {
+	if m.inspecting {
+		return nil
+	}
 	id, first := s.subject(), len(m.screens) == 1
 	st := m.home.lookup(id)
 	none := when(id.IsZero(), "Choose a stack first.")
@@ -111,6 +114,13 @@ func (m *model) placeKeys(s screen) widget.Keys {
 			Off: cmp.Or(none, when(st.Lock == nil && m.runOf(id) == nil, "Nobody is deploying "+id.Name+". h shows what ran."))},
 		{Names: "o", Word: when(first, "orphans"), Help: "orphans of all stacks", Do: m.openOrphans},
 		{Names: "t", Help: "types for templates", Do: m.openTypes},
+	}
+}
+
+// wayKeys lead back, and to the lists of keys.
+func (m *model) wayKeys() widget.Keys {
+	first := len(m.screens) == 1
+	return widget.Keys{
 		{Names: "esc", Word: "back", Help: "one step back", Off: when(first, "This is the first screen. q quits."), Do: m.back},
 		{Names: "q", Word: when(first, "quit"), Help: "back, or quit", Do: m.quit},
 		{Names: ":", Word: "commands", Help: "commands, stacks and rows", Do: m.openPalette},

@@ -49,6 +49,8 @@ type model struct {
 	notice      string
 	noticeUntil time.Time
 
+	inspecting bool // the screens are about CloudFormation, and no store is open
+
 	leaving bool  // quit when the last run has ended
 	result  error // of Run
 }

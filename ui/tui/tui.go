@@ -31,6 +31,7 @@ import (
 type Options struct {
 	Plan      *app.PlanRequest   // opens this plan at once; may be nil
 	App       *app.SelectRequest // opens the plans of these stacks instead; may be nil
+	Inspect   *Inspect           // shows CloudFormation's stacks in place of the store's; may be nil
 	AfterDemo bool               // the first screen tells what the demo did
 	Demo      func() *exec.Cmd   // runs the demo; may be nil
 	Theme     string             // auto, dark, light, none or a file; "" is auto
@@ -113,6 +114,10 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		canvas: widget.Canvas{Theme: &th, Width: 80, Height: 24}, spinner: spinner.New(),
 		answers: map[record.StackID][]*topic{}, exec: tea.ExecProcess, saved: make(chan struct{})}
 	close(m.saved)
+	if o.Inspect != nil {
+		m.startInspecting(*o.Inspect)
+		return m, nil
+	}
 	m.openStacks(o)
 	if o.App != nil {
 		m.openApp(*o.App)

@@ -19,10 +19,12 @@ const NestedType = "AWS::CloudFormation::Stack"
 
 // Stack is a stack as CloudFormation describes it.
 type Stack struct {
-	ID, Name, ParentID        string
+	ID, Name                  string
+	ParentID, RootID          string // of a nested stack
 	Status, Reason            string
 	Protected                 bool
 	Parameters, Outputs, Tags map[string]string
+	Resolved                  map[string]string // by parameter: what SSM had at the last deploy
 	Exports                   []string
 
 	// Inspect fills in the rest.
@@ -96,6 +98,9 @@ func (s *Stack) Stable() bool {
 	return slices.Contains([]string{"CREATE_COMPLETE", "UPDATE_COMPLETE", "UPDATE_ROLLBACK_COMPLETE", "IMPORT_COMPLETE",
 		"IMPORT_ROLLBACK_COMPLETE"}, s.Status)
 }
+
+// Deleted reports whether only the stack's history is left.
+func (s *Stack) Deleted() bool { return s.Status == "DELETE_COMPLETE" }
 
 // Busy reports whether CloudFormation is working on the stack.
 func (s *Stack) Busy() bool { return strings.HasSuffix(s.Status, "_IN_PROGRESS") }

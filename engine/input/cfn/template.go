@@ -65,6 +65,11 @@ func (s *Stack) edit(edits map[string]func(*yaml.Node)) ([]byte, error) {
 		}
 		edit(own(child(root, "Resources"), id))
 	}
+	return s.encode(root)
+}
+
+// encode writes a template in the format of the stack's own.
+func (s *Stack) encode(root *yaml.Node) (_ []byte, err error) {
 	var out bytes.Buffer
 	if s.IsJSON() {
 		err = json.Indent(&out, append(appendJSON(nil, root), '\n'), "", " ")

@@ -16,6 +16,15 @@ var _ cfn.Service = (*Client)(nil)
 
 // Describe implements cfn.Service.
 func (c *Client) Describe(ctx context.Context, stack string) (*cfn.Stack, error) {
+	s, err := c.Find(ctx, stack)
+	if s == nil || s.Deleted() {
+		return nil, err
+	}
+	return s, nil
+}
+
+// Find implements cfn.Reader.
+func (c *Client) Find(ctx context.Context, stack string) (*cfn.Stack, error) {
 	out, err := c.Call(ctx, "DescribeStacks", map[string]any{"StackName": stack})
 	if err != nil {
 		return nil, session.SkipGone(err)
@@ -24,17 +33,18 @@ func (c *Client) Describe(ctx context.Context, stack string) (*cfn.Stack, error)
 	if len(found) != 1 {
 		return nil, session.Invalid("DescribeStacks", "the answer is not about one stack")
 	}
-	m := found[0].Fields()
-	if m.Text("StackStatus") == "DELETE_COMPLETE" {
-		return nil, nil
-	}
+	return stackOf(found[0].Fields()), nil
+}
+
+func stackOf(m value.Map) *cfn.Stack {
 	return &cfn.Stack{
+		RootID: m.Text("RootId"), Resolved: pairs(m["Parameters"], "ParameterKey", "ResolvedValue"),
 		ID: m.Text("StackId"), Name: m.Text("StackName"), ParentID: m.Text("ParentId"), Status: m.Text("StackStatus"),
 		Reason: m.Text("StackStatusReason"), Protected: m["EnableTerminationProtection"].IsTrue(),
 		Parameters: pairs(m["Parameters"], "ParameterKey", "ParameterValue"), Tags: pairs(m["Tags"], "Key", "Value"),
 		Outputs: pairs(m["Outputs"], "OutputKey", "OutputValue"),
 		Exports: slices.Sorted(maps.Keys(pairs(m["Outputs"], "ExportName", "OutputValue"))),
-	}, nil
+	}
 }
 
 // Deployed reports whether a stack exists and keeps resources. It does not retry, since a deploy can go on without the answer.
@@ -65,29 +75,46 @@ func (c *Client) list(ctx context.Context, operation, member string, request map
 	return all, page, err
 }
 
-// Inspect implements cfn.Service. DescribeStackResources would stop at 100 resources without saying so.
-func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) error {
-	listed, _, err := c.list(ctx, "ListStackResources", "StackResourceSummaries", map[string]any{"StackName": s.ID})
-	if err != nil {
+// Inspect implements cfn.Service.
+func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) (err error) {
+	if s.Resources, err = c.Resources(ctx, s.ID); err != nil {
 		return err
 	}
-	s.Resources, s.Importers = map[string]cfn.Resource{}, map[string][]string{}
-	for _, item := range listed {
-		m := item.Fields()
-		s.Resources[m.Text("LogicalResourceId")] = cfn.Resource{Type: m.Text("ResourceType"), Physical: m.Text("PhysicalResourceId"),
-			Status: m.Text("ResourceStatus")}
-	}
+	s.Importers = map[string][]string{}
 	for _, export := range s.Exports {
-		if s.Importers[export], err = c.importers(ctx, export); err != nil {
+		if s.Importers[export], err = c.Importers(ctx, export); err != nil {
 			return err
 		}
 	}
-	out, err := c.Call(ctx, "GetTemplate", map[string]any{"StackName": s.ID, "TemplateStage": "Processed"})
-	s.Template = []byte(out.Text("TemplateBody"))
+	s.Template, err = c.Template(ctx, s.ID)
 	return err
 }
 
-func (c *Client) importers(ctx context.Context, export string) ([]string, error) {
+// Resources implements cfn.Reader. DescribeStackResources would stop at 100 resources without saying so.
+func (c *Client) Resources(ctx context.Context, id string) (map[string]cfn.Resource, error) {
+	listed, _, err := c.list(ctx, "ListStackResources", "StackResourceSummaries", map[string]any{"StackName": id})
+	if err != nil {
+		return nil, err
+	}
+	resources := map[string]cfn.Resource{}
+	for _, item := range listed {
+		resources[item.Fields().Text("LogicalResourceId")] = resourceOf(item.Fields())
+	}
+	return resources, nil
+}
+
+func resourceOf(m value.Map) cfn.Resource {
+	return cfn.Resource{Type: m.Text("ResourceType"), Physical: m.Text("PhysicalResourceId"), Status: m.Text("ResourceStatus")}
+}
+
+// Template implements cfn.Reader.
+func (c *Client) Template(ctx context.Context, id string) ([]byte, error) {
+	out, err := c.Call(ctx, "GetTemplate", map[string]any{"StackName": id, "TemplateStage": "Processed"})
+	return []byte(out.Text("TemplateBody")), err
+}
+
+// Importers implements cfn.Reader.
+func (c *Client) Importers(ctx context.Context, export string) ([]string, error) {
 	all, _, err := c.list(ctx, "ListImports", "Imports", map[string]any{"ExportName": export})
 	// An export without importers is an error that has no code of its own.
 	if session.Typed(err).Code == "ValidationError" && strings.Contains(err.Error(), "is not imported") {

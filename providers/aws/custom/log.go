@@ -40,8 +40,7 @@ func (c *Client) Log(ctx context.Context, token, bucket string, since time.Time,
 		return "", nil, nil
 	}
 	// If this fails, the default group is still worth a try.
-	config, _, _ := api.Open(c.session, lambda).Call(ctx, api.Request{Operation: "GetFunctionConfiguration", Method: http.MethodGet,
-		Path: functionPath(token) + "/configuration"})
+	config, _ := c.configuration(ctx, token)
 	group = cmp.Or(config["LoggingConfig"].Fields().Text("LogGroup"), "/aws/lambda/"+strings.Split(target.Resource, ":")[1])
 	query := value.Map{"logGroupName": value.Of(group), "startTime": value.Of(since.Add(-clockSkew).UnixMilli())}
 	var events []value.Value
@@ -64,8 +63,26 @@ func (c *Client) Log(ctx context.Context, token, bucket string, since time.Time,
 	return group, lines, nil
 }
 
+// Gone reports whether a token names a function of which Lambda says that it does not exist.
+func (c *Client) Gone(ctx context.Context, token string) bool {
+	if target, err := parseToken(token); err != nil || target.Service != "lambda" {
+		return false
+	}
+	_, err := c.configuration(ctx, token)
+	return session.Gone(err)
+}
+
+func (c *Client) configuration(ctx context.Context, token string) (value.Map, error) {
+	config, _, err := api.Open(c.session, lambda).Call(ctx, api.Request{Operation: "GetFunctionConfiguration", Method: http.MethodGet,
+		Path: functionPath(token) + "/configuration"})
+	return config, err
+}
+
 // noSecrets reports whether no custom resource that uses a bucket has secrets.
 func (c *Client) noSecrets(ctx context.Context, bucket string) bool {
+	if bucket == "" { // the request is not Reclaim's, so nothing is known of the others
+		return false
+	}
 	found := 0
 	err := c.s3.Versions(ctx, bucket, secrets, func(page []s3.Version) error {
 		found += len(page)

@@ -23,6 +23,8 @@ import (
 type Service struct {
 	codes map[string]resource.Kind // the service's own error codes, before the common ones
 	renew func() string            // what renews the credentials
+
+	readOnly *atomic.Bool // see Session.ForbidWrites
 }
 
 // Reply is a response's metadata.
@@ -35,6 +37,9 @@ type Reply struct {
 
 // Call runs send, which sends the operation with the context that it is given, and classifies its error. ctx limits the time, retries included.
 func (s *Service) Call(ctx context.Context, operation string, send func(context.Context) error) (Reply, error) {
+	if err := s.permit(operation); err != nil {
+		return Reply{}, err
+	}
 	w := &watch{}
 	err := send(context.WithValue(middleware.WithOperationName(ctx, operation), watchKey{}, w))
 	w.mu.Lock()

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -49,6 +50,7 @@ type Session struct {
 	stsCalls *Service
 	clock    *Clock
 	tracer   *trace.Tracer
+	readOnly *atomic.Bool // shared with the sessions that derive from this one
 
 	mu        sync.Mutex
 	endpoints map[string]string // service name to the host of its endpoint, or "" if it is AWS's own
@@ -70,7 +72,7 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 		cfg.HTTPClient = &http.Client{Transport: c.Transport}
 	}
 	cfg.Retryer = func() aws.Retryer { return newRetryer(cfg.RetryMode, cfg.RetryMaxAttempts) }
-	s := &Session{cfg: cfg, clock: &Clock{}, tracer: trace.From(ctx), endpoints: map[string]string{}}
+	s := &Session{cfg: cfg, clock: &Clock{}, tracer: trace.From(ctx), readOnly: new(atomic.Bool), endpoints: map[string]string{}}
 	s.creds = newCredentials(c, cfg)
 	s.cfg.Credentials = s.creds
 	// The SDK sets its socket timeouts only on a client that is not wrapped, so let it build one first.
@@ -98,7 +100,7 @@ func (s *Session) Service(name string, endpoint *string, codes map[string]resour
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.endpoints[name] = customHost(endpoint)
-	return &Service{codes: codes, renew: s.creds.renew}
+	return &Service{codes: codes, renew: s.creds.renew, readOnly: s.readOnly}
 }
 
 // Verify returns the scope that calls go to. It asks STS again whenever the credentials change (S2).

@@ -1,0 +1,81 @@
+package cfn
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// Mangle returns a text as GetTemplate shows it, with ? in place of each character outside ASCII. The CDK's mangleLikeCloudFormation
+// does the same.
+func Mangle(text string) string {
+	return strings.Map(func(r rune) rune {
+		if r > unicode.MaxASCII {
+			return '?'
+		}
+		return r
+	}, text)
+}
+
+// Unmangle puts back the characters that GetTemplate has lost, where texts that were read show them. texts are by logical ID.
+// It leaves a template alone that it cannot parse, or in which it finds nothing.
+func (s *Stack) Unmangle(texts map[string][]string) (err error) {
+	root, parseErr := parse(s.Template)
+	if parseErr != nil {
+		return nil
+	}
+	all := slices.Concat(slices.Collect(maps.Values(texts))...)
+	changed := unmangle(child(root, "Mappings"), all)
+	changed = unmangle(child(root, "Outputs"), slices.Collect(maps.Values(s.Outputs))) || changed
+	for id, own := range texts {
+		changed = unmangle(child(child(child(root, "Resources"), id), "Properties"), own) || changed
+	}
+	if changed {
+		s.Template, err = s.encode(root)
+	}
+	return err
+}
+
+// literalPart matches what stands between the variables of a Fn::Sub, and the names of those, which have no ?.
+var literalPart = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[^${}]+`) })
+
+func unmangle(n *yaml.Node, texts []string) (changed bool) {
+	if n == nil {
+		return false
+	}
+	for _, item := range n.Content {
+		changed = unmangle(item, texts) || changed
+	}
+	if n.Kind != yaml.ScalarNode || !strings.Contains(n.Value, "?") {
+		return changed
+	}
+	mangled := n.Value
+	n.Value = literalPart().ReplaceAllStringFunc(mangled, func(part string) string { return original(part, texts) })
+	return n.Value != mangled
+}
+
+// original returns what the texts have wherever they show as part. If they have several such things, or none, it returns part.
+func original(part string, texts []string) string {
+	if !strings.Contains(part, "?") {
+		return part
+	}
+	found := map[string]bool{}
+	for _, text := range texts {
+		runes := []rune(text)
+		shown := Mangle(text) // one byte for each rune
+		for i := range shown {
+			if strings.HasPrefix(shown[i:], part) {
+				found[string(runes[i:i+len(part)])] = true
+			}
+		}
+	}
+	if len(found) != 1 {
+		return part
+	}
+	return slices.Collect(maps.Keys(found))[0]
+}

@@ -1,0 +1,121 @@
+package inspect
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// mask is what CloudFormation shows in place of a NoEcho value.
+const mask = "****"
+
+// remoteFolder makes a template count as one from S3, which may not touch this machine's files.
+const remoteFolder = "s3://cloudformation/"
+
+// bindAll binds each template by itself and without a call, for names and dependencies.
+func (in *Inspection) bindAll() {
+	constructs := map[string]string{}
+	for _, s := range in.stacks {
+		s.graph, s.unbound = s.bind(in.env, in.Scope, nil)
+		for id := range s.Resources {
+			constructs[s.Path+id] = ""
+		}
+		for _, e := range s.operation.newest(byResource) {
+			constructs[s.Path+e.LogicalID] = ""
+		}
+		for _, r := range s.declared() {
+			constructs[s.Path+r.ID] = r.Construct()
+		}
+	}
+	in.names = names.New(maps.All(constructs))
+}
+
+// declared returns the template's resources, if it is bound.
+func (s *stack) declared() []*template.Resource {
+	if s.graph == nil {
+		return nil
+	}
+	return s.graph.Resources
+}
+
+// bind uses the stack's own parameters. Those that CloudFormation hides become sensitive unknowns (S32).
+func (s *stack) bind(env Env, scope resource.Scope, answers map[resource.Lookup]resource.Answer) (*template.Graph, error) {
+	t, err := template.Parse(remoteFolder+s.Name, s.Template)
+	if t == nil {
+		return nil, err
+	}
+	in := template.Binding{Stack: s.Name, StackID: s.ID, Scope: scope, Schemas: env.Schemas, MayBeEmpty: true, MayLackParameters: true,
+		Parameters: map[string]string{}, Withheld: value.Map{}, Answers: map[resource.Lookup]resource.Answer{}}
+	maps.Copy(in.Answers, answers)
+	for _, p := range t.Parameters() {
+		text, listed := s.Parameters[p.Name]
+		switch {
+		case p.NoEcho && !p.Default.IsSet():
+		case p.NoEcho || strings.Contains(text, mask): // the default must not stand in for it
+			in.Withheld[p.Name] = value.HashOf("hidden")
+		case listed:
+			in.Parameters[p.Name] = text
+			if resolved := s.Resolved[p.Name]; resolved != "" { // SSM may have changed since
+				in.Answers[resource.Lookup{Kind: resource.LookupParameter, Name: text}] = resource.Answer{Value: value.Of(resolved)}
+			}
+		}
+	}
+	return t.Bind(in)
+}
+
+// answerLookups binds again with exports and zones. Dynamic references stay unknown, and so does all if a read fails.
+func (s *stack) answerLookups(ctx context.Context, env Env, scope resource.Scope) {
+	cloud, ok := env.Cloud.(resource.Answerer)
+	if !ok || s.graph == nil {
+		return
+	}
+	questions := lists.Filter(s.graph.Lookups, func(q resource.Lookup) bool {
+		return q.Kind == resource.LookupExport || q.Kind == resource.LookupZones
+	})
+	if len(questions) == 0 {
+		return
+	}
+	answers, err := cloud.Answer(ctx, questions)
+	if err != nil {
+		return
+	}
+	if graph, err := s.bind(env, scope, answers); err == nil {
+		s.graph = graph
+	}
+}
+
+// mayHaveSecrets reports whether a value that is unknown here may be a secret.
+func (s *stack) mayHaveSecrets() bool {
+	hidden := func(text string) bool { return strings.Contains(text, mask) || strings.Contains(text, "{{resolve:") }
+	return strings.Contains(string(s.Template), "{{resolve:") || slices.ContainsFunc(slices.Collect(maps.Values(s.Parameters)), hidden)
+}
+
+// eventParams reads an event's properties, or returns nil. Events have every scalar as a text, so a template of one resource fits
+// them to the schema. What it refuses stays as it is: that may be just why the update failed.
+func eventParams(env Env, typ, properties string) value.Map {
+	parsed, err := value.ParseJSON([]byte(properties))
+	if err != nil || parsed.Kind() != value.Object {
+		return nil
+	}
+	params := parsed.Fields()
+	source, _ := json.Marshal(map[string]any{"Resources": map[string]any{"R": map[string]any{"Type": typ, "Properties": json.RawMessage(properties)}}})
+	if t, _ := template.Parse(remoteFolder+"event", source); t != nil {
+		if g, err := t.Bind(template.Binding{Schemas: env.Schemas}); err == nil && g.Resource("R") != nil {
+			params = g.Resource("R").Sketch(func(string, string) (value.Value, bool) { return value.Value{}, false })
+		}
+	}
+	return value.OfMap(params).Rewrite(func(v value.Value) value.Value {
+		if text := v.Reveal(); v.Kind() == value.Unknown || strings.Contains(text, mask) || strings.Contains(text, "{{resolve:") {
+			return value.Wait().AsSensitive()
+		}
+		return v
+	}).Fields()
+}

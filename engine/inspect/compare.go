@@ -1,0 +1,173 @@
+package inspect
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// State says how a resource stands to what CloudFormation believes.
+type State string
+
+const (
+	AsBefore  State = "as-before" // as the template says, where nothing else was tried
+	AsTried   State = "as-tried"
+	Differs   State = "differs" // from both
+	Gone      State = "gone"
+	InTheWay  State = "in-the-way" // another object has the name that the template gives it
+	Unchecked State = "unchecked"
+)
+
+// Field is one setting on which before, tried and now do not agree.
+type Field struct {
+	Path   value.Path  `json:"path"`
+	Before value.Value `json:"before"`
+	Tried  value.Value `json:"tried"`
+	Now    value.Value `json:"now"`
+	// Unverified is set if no read tells what it is now.
+	Unverified bool `json:"unverified,omitempty"`
+
+	notBefore, notTried bool // the read contradicts that side
+}
+
+// Gap is a setting that could not be compared.
+type Gap struct {
+	Path    value.Path `json:"path"`
+	Blocked bool       `json:"blocked,omitempty"` // its read was denied
+	Reason  string     `json:"reason,omitempty"`
+}
+
+// sides are the two sets of params that an object is compared with.
+type sides struct {
+	schema        *resource.Schema
+	before, tried value.Map // tried is nil unless a failed operation's events have it
+	sealer        value.Sealer
+	// hides reports whether a param's values may not be shown.
+	hides func(param string) bool
+}
+
+// compare fills in a resource's fields, and its state if there is an object.
+func (c sides) compare(r *Resource, obs *resource.Observation) {
+	before := c.fields(c.before, obs)
+	tried := c.fields(c.tried, obs)
+	var paths []value.Path
+	for _, side := range []map[value.Path]diff.Field{before, tried} {
+		for path := range side {
+			paths = append(paths, path)
+		}
+	}
+	slices.Sort(paths)
+	for _, path := range slices.Compact(paths) {
+		b, t := before[path], tried[path]
+		f := c.field(path, b, t)
+		if f.Unverified && obs != nil {
+			unread := cmp.Or(b.Verdict, t.Verdict)
+			r.Gaps = append(r.Gaps, Gap{Path: path, Blocked: unread == diff.Blocked, Reason: gapReason(b, t)})
+		}
+		wasEdited := c.tried != nil && !value.Equal(asTexts(b.Desired), asTexts(t.Desired)) && !b.Desired.HasUnknown()
+		if f.notBefore || wasEdited {
+			r.Fields = append(r.Fields, c.concealed(f))
+		}
+	}
+	if obs != nil {
+		c.judge(r)
+	}
+}
+
+// asTexts spells numbers and booleans as events do.
+func asTexts(v value.Value) value.Value {
+	return v.Rewrite(func(e value.Value) value.Value {
+		if e.IsScalar() {
+			return value.Of(e.Reveal())
+		}
+		return e
+	})
+}
+
+// fields compares what a side sets. What only the service or others have set is no concern of CloudFormation's.
+func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Path]diff.Field {
+	fields := map[value.Path]diff.Field{}
+	if params == nil {
+		return fields
+	}
+	in := diff.Input{Schema: c.schema, Desired: params, Recorded: c.sealer.SealMap(params), Observed: obs, Sealer: c.sealer}
+	for _, f := range diff.Compare(in).Fields {
+		if f.By != diff.ByConfig || f.Desired.IsNil() {
+			continue
+		}
+		switch {
+		case obs == nil:
+			f.Verdict = diff.Unverified
+		case f.Verdict == diff.Differs && cfn.Mangle(f.Observed.String()) == f.Desired.String() && !f.Desired.HasSensitive():
+			f.Verdict = diff.Unverified
+			f.Reason = words.InspectMangled.With().String()
+		}
+		fields[f.Path] = f
+	}
+	return fields
+}
+
+// field joins the comparisons of one place. A side that does not set it has a zero diff.Field.
+func (c sides) field(path value.Path, b, t diff.Field) Field {
+	f := Field{Path: path, Before: b.Desired, Tried: t.Desired, Now: b.Observed, notBefore: b.Verdict == diff.Differs, notTried: t.Verdict == diff.Differs}
+	if !f.Now.IsSet() {
+		f.Now = t.Observed
+	}
+	switch {
+	case b.Verdict == "":
+		f.notBefore = t.Verdict == diff.Match && !c.isDefault(t)
+	case t.Verdict == "":
+		f.notTried = b.Verdict == diff.Match && !c.isDefault(b)
+	}
+	f.Unverified = !compared(b) && !compared(t)
+	return f
+}
+
+func compared(f diff.Field) bool { return f.Verdict == diff.Match || f.Verdict == diff.Differs }
+
+// isDefault reports whether a read would show the field's value even if nobody had set it.
+func (c sides) isDefault(f diff.Field) bool {
+	param := c.schema.Param(string(f.Path))
+	return param != nil && value.Equal(param.Default, f.Desired)
+}
+
+func gapReason(b, t diff.Field) string {
+	if cmp.Or(b.Verdict, t.Verdict) == diff.Unknown {
+		return "its value in the template is not known"
+	}
+	return cmp.Or(b.Reason, t.Reason)
+}
+
+// concealed hides all three values if one may be a secret: the read can reveal what CloudFormation masks (S32).
+func (c sides) concealed(f Field) Field {
+	if f.Unverified {
+		f.Now = value.Value{}
+	}
+	if c.hides(f.Path.Top()) {
+		for _, v := range []*value.Value{&f.Before, &f.Tried, &f.Now} {
+			*v = value.Of(mask).AsSensitive()
+		}
+	}
+	return f
+}
+
+func (c sides) judge(r *Resource) {
+	has := func(match func(Field) bool) bool { return slices.ContainsFunc(r.Fields, match) }
+	notBefore := has(func(f Field) bool { return f.notBefore })
+	notTried := c.tried == nil || has(func(f Field) bool { return f.notTried })
+	switch {
+	case notBefore && notTried:
+		r.State = Differs
+	case notBefore:
+		r.State = AsTried
+	case !notTried && has(func(f Field) bool { return f.Unverified }):
+		r.uncheck(words.InspectCannotTell)
+	default:
+		r.State = AsBefore
+	}
+}

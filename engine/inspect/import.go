@@ -1,0 +1,69 @@
+package inspect
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// ImportOutlook says whether an import would take a stack, as far as reads without a store can tell.
+type ImportOutlook struct {
+	Obstacles []Remark `json:"obstacles"`
+	Needs     []Remark `json:"needs,omitempty"` // what the user must give it
+}
+
+func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
+	o := &ImportOutlook{Obstacles: []Remark{}}
+	refuse := func(code words.Code, args ...any) { o.Obstacles = append(o.Obstacles, remark(code, args...)) }
+	allRead := true
+	for _, s := range in.stacks {
+		if s.Deleted() {
+			continue
+		}
+		if refusal, ok := errors.AsType[words.Fact](s.Check()); ok {
+			o.Obstacles = append(o.Obstacles, Remark{Code: refusal.Code, Text: refusal.String()})
+		}
+		allRead = allRead && s.Resources != nil && len(s.Template) > 0
+		if s.unbound != nil && len(s.Template) > 0 {
+			refuse(words.InspectUnbound, s.Name, firstProblem(s.unbound))
+		}
+		for _, r := range s.declared() {
+			attributes := func(attr string) bool { return attr != resource.CustomRef }
+			if api, _, isPart := strings.Cut(r.ID, "/"); isPart {
+				refuse(words.ImportOpenAPI, s.Path+api)
+			} else if resource.IsCustom(r.Type) && slices.ContainsFunc(s.graph.UsedAttributes(r.ID), attributes) {
+				o.Needs = append(o.Needs, remark(words.InspectImportAttr, s.Path+r.ID))
+			}
+		}
+	}
+	var drifted []string
+	for _, r := range found.Resources {
+		switch {
+		case r.State == Differs || r.State == AsTried:
+			drifted = append(drifted, r.ID)
+		case r.State == Gone:
+			refuse(words.ImportNotFound, r.ID, r.Type, r.Physical)
+		case r.notFound:
+			allRead = false
+		}
+	}
+	if len(drifted) > 0 {
+		refuse(words.ImportDiffers, strings.Join(drifted, ", "))
+	}
+	if !allRead {
+		refuse(words.InspectImportUnsure)
+	}
+	if t, _ := template.Parse(remoteFolder, in.top().Template); t != nil {
+		for _, p := range t.Parameters() {
+			if p.NoEcho {
+				o.Needs = append(o.Needs, remark(words.ImportNoEcho, p.Name))
+			}
+		}
+	}
+	o.Obstacles = slices.Compact(o.Obstacles)
+	return o
+}

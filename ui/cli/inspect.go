@@ -1,0 +1,106 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/project"
+	"reclaim/engine/inspect"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui"
+)
+
+var inspectCommand = spec{
+	use:   "inspect [STACK]",
+	short: "Explain a stack that stays in CloudFormation",
+	long: `Says why a CloudFormation stack is stuck, what really exists, and which command
+CloudFormation will accept. A healthy stack shows its drift. Without a STACK,
+it lists the region's stacks that are in trouble.
+
+It needs no store and cannot write: it prints commands, and runs none.
+STACK is a name, or the ID of a stack that may be deleted already.
+On a terminal it opens a screen. Pipe it, or add --plain, for text.`,
+	example: `  reclaim inspect
+  reclaim inspect shop
+  reclaim inspect --orphans --region eu-west-1`,
+	flags:     "orphans all parallel theme",
+	flagHelp:  flagHelp{"all": "also list what is healthy"},
+	completes: "NAME",
+	run:       (*session).inspect,
+}
+
+type inspectionJSON struct {
+	inspect.Diagnosis
+	Findings *inspect.Findings `json:"findings"`
+}
+
+func (s *session) inspect(ctx context.Context) error {
+	name := s.arg(0)
+	if len(s.args) > 0 && !project.ValidStackName(cfn.NameOf(name)) {
+		return fmt.Errorf("%q is not the name or ID of a CloudFormation stack. To list them: %s", name, s.app.Line("inspect", "--all"))
+	}
+	env, err := s.app.Inspector(ctx)
+	if err != nil {
+		return err
+	}
+	if s.interactive() && !s.plain {
+		in, _ := s.Stdin.(*os.File)
+		out, _ := s.Stdout.(*os.File)
+		err := tui.Run(ctx, s.app, tui.Options{Inspect: &tui.Inspect{Env: env, Stack: name, Orphans: s.opt.inspectOrphans},
+			Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out})
+		if !errors.Is(err, tui.ErrNoTerminal) {
+			return err
+		}
+	}
+	switch {
+	case s.opt.inspectOrphans:
+		return s.inspectOrphans(ctx, env, name)
+	case name == "":
+		return s.inspectRegion(ctx, env)
+	}
+	return s.inspectStack(ctx, env, name)
+}
+
+// inspectStack prints the cause and the command at once, since the reads of the resources take longer.
+func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string) error {
+	in, err := inspect.Diagnose(ctx, env, name)
+	if err != nil {
+		return err
+	}
+	s.rep.text = s.page().InspectHead(in.Stack, in.Status, in.Scope) + s.page().Chapters(describe.Diagnosis(&in.Diagnosis))
+	s.flushText()
+	found, err := in.Check(ctx)
+	if err != nil {
+		return err
+	}
+	s.rep.result = inspectionJSON{in.Diagnosis, found}
+	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.DryImportLine(in.Stack)))
+	return nil
+}
+
+func (s *session) inspectRegion(ctx context.Context, env inspect.Env) error {
+	overview, err := inspect.List(ctx, env)
+	if err != nil {
+		return err
+	}
+	s.rep.result = overview
+	s.rep.text = s.page().InspectHead("stacks", "", overview.Scope) + s.page().Chapters(describe.StackOverview(overview))
+	if len(overview.Troubled) > 0 {
+		s.rep.text += "\n"
+		s.printf("next: %s", s.app.Line("inspect", overview.Troubled[0].Stack))
+	}
+	return nil
+}
+
+func (s *session) inspectOrphans(ctx context.Context, env inspect.Env, name string) error {
+	search, err := inspect.Orphans(ctx, env, name)
+	if err != nil {
+		return err
+	}
+	s.rep.result = search
+	s.rep.text = s.page().InspectHead("orphans", "", search.Scope) + s.page().Chapters(describe.OrphanSearch(search, env.Now()))
+	return nil
+}
