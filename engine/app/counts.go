@@ -40,16 +40,28 @@ func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 			c.Blocked, c.BlockedAt = runs[0].Counts[string(event.Blocked)], runs[0].Ended
 		}
 		if named != nil {
-			for i := range records {
-				if !records[i].Uncertain() {
-					delete(named.IDs, records[i].ID)
-				}
-			}
-			c.Missing = len(named.IDs)
+			c.Missing = countMissing(last, records)
 		}
 		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))
 		return c, cmp.Or(runErr, recordErr, orphanErr)
 	})
+}
+
+// countMissing counts the resources that a plan wants and that do not exist for certain.
+func countMissing(p *plan.Plan, records []record.Record) int {
+	missing := map[string]bool{}
+	for i := range p.Items {
+		// What the plan moves exists, under its old ID or its new one.
+		if it := &p.Items[i]; !it.Removal && it.MovedFrom.ID == "" {
+			missing[it.ID] = true
+		}
+	}
+	for i := range records {
+		if !records[i].Uncertain() {
+			delete(missing, records[i].ID)
+		}
+	}
+	return len(missing)
 }
 
 func (c *Counts) countPlan(p *plan.Plan, pending bool) {

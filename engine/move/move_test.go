@@ -325,3 +325,23 @@ func TestARollbackOfEitherStackLeavesWhatHasMovedBetweenThem(t *testing.T) {
 		}
 	})
 }
+
+func TestAMovedResourceIsNeverCountedAsMissing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", logs("Audit"))
+		w.deploy("api")
+		stack := w.record("api", "Audit").Stack
+		wantNoneMissing := func(when string) {
+			counts, err := w.app.Counts(w.Context(), stack)
+			w.must(err)
+			if counts.Missing != 0 {
+				w.Errorf("%s the move, %d resources count as not created", when, counts.Missing)
+			}
+		}
+		w.write("api", logs("Trail"))
+		change := w.plan("api", "detected")
+		wantNoneMissing("before")
+		w.succeed(change)
+		wantNoneMissing("after")
+	})
+}
