@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
@@ -25,7 +26,9 @@ func (s Subject) tagsOutdated(obs *resource.Observation) bool {
 
 // whereFrom says that the resource has moved.
 func (s Subject) whereFrom() words.Fact {
-	return words.MovedHere.With(s.Record.LastAddress().In(s.Stack.Name))
+	from := s.Record.LastAddress()
+	from.ID = names.Former(from.ID, s.ID)
+	return words.MovedHere.With(from.In(s.Stack.Name))
 }
 
 // hideMoved removes from a search the objects that still have this resource's tags, although they have moved to another address.

@@ -27,9 +27,7 @@ func (c Choice) Typed(m record.Move) record.Move {
 	if c.chooser == nil { // nothing was chosen, as in an import
 		return m
 	}
-	m.From.ID = c.chooser.stack(m.From.Stack).recorded().Typed(m.From.ID)
-	m.To.ID = c.chooser.stack(m.To.Stack).declared().Typed(m.To.ID)
-	return m
+	return c.chooser.typed(m)
 }
 
 // Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
@@ -78,6 +76,12 @@ func newChooser(stacks []Stack, pairs []Pair) *chooser {
 	return c
 }
 
+func (c *chooser) typed(m record.Move) record.Move {
+	m.From.ID = c.stack(m.From.Stack).recorded().Typed(m.From.ID)
+	m.To.ID = c.stack(m.To.Stack).declared().Typed(m.To.ID)
+	return m
+}
+
 func (c *chooser) stacksAfterMoves() []Stack {
 	stacks := lists.Map(c.stacks, func(s *namedStack) Stack { return s.Stack })
 	if len(c.moves) == 0 {
@@ -112,6 +116,9 @@ func (c *chooser) add(p Pair) error {
 	switch {
 	case len(inside) > 0:
 		return c.accept(p, inside)
+	case p.Standing && len(news) == 0:
+		c.noteMissingTarget(p, olds)
+		return nil
 	case p.Standing && p.Old.Stack == "": // it must not pair one environment's resource with another's
 		return nil
 	case len(between) > 1:
@@ -122,6 +129,21 @@ func (c *chooser) add(p Pair) error {
 		return nil
 	}
 	return c.explainUnmatched(p, news)
+}
+
+// noteMissingTarget warns of an entry of reclaim.yaml that leads nowhere, if the plan therefore removes what the entry should keep.
+// It is no error, since a later release may have dropped the resource.
+func (c *chooser) noteMissingTarget(p Pair, olds []record.Address) {
+	own := c.stacks[0]
+	removed := slices.ContainsFunc(olds, func(at record.Address) bool {
+		return at.Stack == own.ID.Name && own.Graph.Resource(at.ID) == nil
+	})
+	targets := c.named(p.New.Stack)
+	if !removed || len(targets) == 0 {
+		return
+	}
+	hint := template.DidYouMean(p.New.Resource, targets[0].declared().All())
+	c.notes = append(c.notes, words.MoveNoStandingTarget.With(p, p.New.Resource, hint))
 }
 
 // targets finds the new resource of a pair. Entries of reclaim.yaml may form a chain, for an environment that has missed a rename.
@@ -200,13 +222,13 @@ func (c *chooser) stack(name string) *namedStack {
 
 // check refuses the moves that do not fit the records or the templates.
 func (c *chooser) check(moves []record.Move) error {
-	if err := c.records.check(moves); err != nil {
+	if err := c.records.check(moves, c.typed); err != nil {
 		return err
 	}
 	for _, m := range moves {
 		was, is := c.records.newest(m.From).Type, c.stack(m.To.Stack).Graph.Resource(m.To.ID).Type
 		if was != is {
-			return words.MoveOtherType.With(m, was, is)
+			return words.MoveOtherType.With(c.typed(m), was, is)
 		}
 		if !m.BetweenStacks() {
 			continue

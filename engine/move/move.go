@@ -99,21 +99,21 @@ func (x index) pinned(from, to record.Address) record.Move {
 	return record.Move{From: from, To: to, Gen: r.Gen, Physical: r.Physical}
 }
 
-// check refuses moves that would lose track of an object.
-func (x index) check(moves []record.Move) error {
+// check refuses moves that would lose track of an object. shown returns a move as the refusal names it.
+func (x index) check(moves []record.Move, shown func(record.Move) record.Move) error {
 	for i, m := range moves {
 		for _, other := range moves[:i] {
 			if other.From == m.From || other.To == m.To {
-				return words.MoveTwice.With(other, m)
+				return words.MoveTwice.With(shown(other), shown(m))
 			}
 		}
 		if slices.ContainsFunc(x[m.From], unfinished) {
-			return words.MoveUnfinished.With(m, m.From.ID)
+			return words.MoveUnfinished.With(shown(m), shown(m).From.ID)
 		}
 		// Moves between stacks come first and one pair of stacks at a time, so they cannot wait for another move.
 		_, vacated := destination(moves, m.To)
 		if x[m.To] != nil && (!vacated || m.BetweenStacks()) {
-			return words.MoveOccupied.With(m, m.To.ID)
+			return words.MoveOccupied.With(shown(m), shown(m).To.ID)
 		}
 	}
 	return nil
@@ -141,7 +141,7 @@ func Pending(v record.View, scope resource.Scope, moves []record.Move) ([]record
 			return nil, words.MoveStale.With(m, m.From.ID)
 		}
 	}
-	return pending, records.check(pending)
+	return pending, records.check(pending, func(m record.Move) record.Move { return m })
 }
 
 // Stacks returns the stacks that moves change, by name.

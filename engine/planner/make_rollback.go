@@ -127,8 +127,9 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		}
 	}
 	p.Notes = append(p.Notes, notes...)
+	recorded := record.Names(m.state.Records()) // the plan has no item for what stays, so it cannot name that later
 	for _, why := range slices.Sorted(maps.Keys(staying)) {
-		p.Note(why.With(strings.Join(staying[why], ", "), execution))
+		p.Note(why.With(strings.Join(recorded.OfEach(staying[why]), ", "), execution))
 	}
 	return finish(p)
 }

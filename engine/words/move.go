@@ -16,6 +16,8 @@ var (
 	MovesOut       = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
 	MoveNotApplied = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
 
+	MoveNoStandingTarget = define("move.no-standing-target", "moved: in reclaim.yaml has %1, which moves nothing: the template has no resource %2%3")
+
 	MoveSyntax      = define("move.syntax", "%1 is no move. Write OLD=NEW, or STACK:OLD=STACK:NEW between stacks")
 	MoveNoStack     = define("move.no-stack", "move %1: %2 is not among the stacks of this app, account and region whose templates can be read")
 	MoveNoRecord    = define("move.no-record", "move %1: nothing is deployed as %2%3")

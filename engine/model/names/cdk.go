@@ -3,6 +3,7 @@ package names
 import (
 	"crypto/md5"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -56,6 +57,11 @@ func withoutHashes(id string) string {
 		levels[i] = level
 	}
 	return strings.Join(levels, "/")
+}
+
+// Former names a resource by the logical ID that it had before the one it has now. Its path of that time is not known.
+func Former(was, is string) string {
+	return New(maps.All(map[string]string{was: "", is: ""})).Of(was)
 }
 
 // stackPaths returns the stack's own path in its app, with a final slash. Records may show several, if the stack has moved.

@@ -111,3 +111,15 @@ func TestWhatATypedWordMeans(t *testing.T) {
 		t.Error("an approval for Backup would count for Backup20240101")
 	}
 }
+
+func TestAFormerNameDiffersFromThePresentOne(t *testing.T) {
+	for _, c := range []struct{ was, is, want string }{
+		{"CartsEE95721F", "Baskets1D2D12C8", "Carts"},
+		{"CartsEE95721F", "Carts1D2D12C8", "CartsEE95721F"},
+		{"Backup20240101", "Backup", "Backup20240101"},
+	} {
+		if got := Former(c.was, c.is); got != c.want {
+			t.Errorf("%s, which is %s now, is called %s, want %s", c.was, c.is, got, c.want)
+		}
+	}
+}
