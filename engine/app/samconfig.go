@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 
@@ -31,6 +33,9 @@ func (a *App) templateOfConfig(env string) (string, error) {
 		return "", err
 	}
 	file := relative(c.DefaultTemplate())
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // it would be taken for the name of a stack
+		return "", words.ConfigNoTemplate.With(relative(path), file)
+	}
 	a.notify("using %s, as sam would", file)
 	return file, nil
 }

@@ -102,7 +102,11 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 // members visits the entries of a map. If known is set, it refuses other keys.
 func (r *reader) members(n *yaml.Node, where string, known []string, visit func(name string, key, v *yaml.Node)) {
 	if n.Kind != yaml.MappingNode {
-		r.fail(n, where, "Write a map", "%s must be a map, found %s", cmp.Or(where, "the file"), describe(n))
+		hint := "Write lines of NAME: VALUE"
+		if known != nil {
+			hint += ", such as for " + known[0]
+		}
+		r.fail(n, where, hint, "expected a map, found %s", describe(n))
 		return
 	}
 	seen := map[string]bool{}

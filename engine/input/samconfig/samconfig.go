@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/pelletier/go-toml/v2"
 
@@ -119,6 +120,7 @@ func (c *Config) take(settings map[string]any) error {
 			c.Profile, err = text(v)
 		case "template", "template_file":
 			c.Template, err = text(v)
+			c.Template = strings.ReplaceAll(c.Template, `\`, "/") // the file may have been written on Windows
 			if c.Template != "" && !filepath.IsAbs(c.Template) {
 				c.Template = filepath.Join(filepath.Dir(c.Path), c.Template)
 			}
