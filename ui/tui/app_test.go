@@ -45,6 +45,14 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 	})
 }
 
+func TestTheQuestionForAnAppOfOneStackHasNoHeadingsAndNoOrder(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {data: {template: data.yaml}}"), 0o600))
+		w.openApp().press("D").settle().sees("Deploy data?", "2 of 2 changes").seesNo("== data", "stops after")
+	})
+}
+
 func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()

@@ -87,11 +87,12 @@ func (s *appScreen) question(sending []*appStack) *question {
 		}
 		own := s.planScreen.question()
 		ready += len(st.selection.Ready)
+		heading := when(len(s.stacks) > 1, "== "+st.path())
 		if onlyReassures := st.harmless() && len(own.dangers) == 1; !onlyReassures {
-			q.dangers.Section("== "+st.path(), own.dangers)
+			q.dangers.Section(heading, own.dangers)
 		}
-		q.rest.Section("== "+st.path(), own.rest)
-		q.brief.Section("== "+st.path(), pick(own.brief != nil, own.brief, own.rest))
+		q.rest.Section(heading, own.rest)
+		q.brief.Section(heading, pick(own.brief != nil, own.brief, own.rest))
 		q.facts.Section(st.path(), st.leftOut())
 		if own.typed != "" && len(st.plan.Items) > 0 {
 			emptied = append(emptied, own.typed)
@@ -101,7 +102,11 @@ func (s *appScreen) question(sending []*appStack) *question {
 		q.dangers = append(paragraphs("Deletes and replaces no resource."), q.dangers...)
 	}
 	size := s.size()
-	q.title = fmt.Sprintf("Deploy %s?   %d of %s", words.Count(len(sending), "stack"), ready, words.Count(size.Runnable(), "change")) +
+	subject := words.Count(len(sending), "stack")
+	if len(s.stacks) == 1 {
+		subject = s.stacks[0].path()
+	}
+	q.title = fmt.Sprintf("Deploy %s?   %d of %s", subject, ready, words.Count(size.Runnable(), "change")) +
 		counted(", %d more blocked", size.Blocked)
 	q.typed = strings.Join(emptied, " ")
 	s.addCircumstances(&q.facts, sending)
@@ -109,7 +114,9 @@ func (s *appScreen) question(sending []*appStack) *question {
 }
 
 func (s *appScreen) addCircumstances(out *widget.Text, sending []*appStack) {
-	out.Fact("order", strings.Join(lists.Map(sending, (*appStack).path), ", ")+"; it stops after a stack that fails")
+	if len(s.stacks) > 1 {
+		out.Fact("order", strings.Join(lists.Map(sending, (*appStack).path), ", ")+"; it stops after a stack that fails")
+	}
 	for _, same := range lists.GroupBy(sending, func(st *appStack) string { return st.plan.Stack.Scope.String() }) {
 		out.Fact("where", same[0].plan.Stack.Scope.String()+when(len(same) < len(sending), ": "+some(lists.Map(same, (*appStack).path))))
 	}
