@@ -10,7 +10,10 @@ import (
 func Calls(it *plan.Item) string {
 	var calls []string
 	for _, call := range it.Calls {
-		if property, ok := strings.CutPrefix(call, "later "); ok {
+		switch property, later := strings.CutPrefix(call, "later "); {
+		case later && len(calls) == 0:
+			call = "those that set its " + property
+		case later:
 			call = "then calls to set its " + property
 		}
 		calls = append(calls, call)
