@@ -201,7 +201,8 @@ func (c Columns) BeforeBar() int { return markWidth + c.Name + c.Text + 2*column
 // TimelineColumns shares a line among the longest name, the longest text and the bars. The name is cut last.
 func TimelineColumns(width, name, text int) Columns {
 	room := width - markWidth - DurationWidth - 2*columnGap
-	c := Columns{Name: min(name, room*45/100)}
+	const usualName = 16 // fits on the narrowest screen
+	c := Columns{Name: min(name, max(room*45/100, usualName), room)}
 	room -= c.Name
 	if room < 2*shortestBar {
 		c.Text = room
