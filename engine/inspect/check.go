@@ -15,7 +15,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -72,10 +71,16 @@ func (in *Inspection) Check(ctx context.Context) (*Findings, error) {
 	return found, ctx.Err()
 }
 
+// olderEvents limits how far a check goes back before the last operation. Pages come one by one, and an old stack has hundreds.
+const olderEvents = 2000
+
 // prepare reads what only the check needs of a stack.
 func (in *Inspection) prepare(ctx context.Context, s *stack) (notes []Remark) {
-	if err := s.readAllEvents(ctx, in.env.Stacks); err != nil {
+	enough := func(cfn.Event) bool { return len(s.events) >= len(s.operation)+olderEvents }
+	if err := s.readEvents(ctx, in.env.Stacks, enough); err != nil {
 		notes = append(notes, notRead("the older events of "+s.Name, err))
+	} else if !s.readAll {
+		notes = append(notes, remark(words.InspectOlderUnread, s.Name, words.Stamp(s.events[0].At)))
 	}
 	s.answerLookups(ctx, in.env, in.Scope)
 	if s.unbound != nil && len(s.Template) > 0 {
@@ -201,207 +206,4 @@ func (c *checker) resolve(ctx context.Context, p resource.Provider, id string) d
 		}
 	}
 	return decide.Resolved{}
-}
-
-func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause Cause) {
-	from, ok := reader(c.env, c.Scope, r.Type)
-	if !ok {
-		r.uncheck(words.InspectNoReader)
-		return
-	}
-	schema := from.Provider.Schema()
-	res := c.resolve(ctx, from.Provider, id)
-	before, tried := c.fromEvents(id, r.Type)
-	wanted := res
-	if wanted.Desired == nil {
-		wanted.Desired = before
-	}
-	need := resource.NeedOf(ctx)
-	need.Obstacles = cause.Kind == DeleteFailed
-	found := locate(resource.Needing(ctx, need), from, r.Physical, wanted)
-	declared := res.Desired
-	if found.Object != nil && declared != nil {
-		declared = planner.AsDeployed(schema, res, found.Object)
-		c.known.Set(id, schema, declared, schema.Conceal(found.Object.Output, declared))
-	}
-	if res.Generated { // the events lack the name, which is no difference
-		declared = declared.Without(schema.Name.Param)
-	}
-	compared := sides{schema: schema, before: before, tried: tried, sealer: c.sealer, hides: c.hider(declared, before, tried)}
-	if before == nil {
-		compared.before = declared
-	}
-	r.HasTried = tried != nil
-	switch {
-	case found.Object == nil && !found.Gone:
-		r.Remarks = append(r.Remarks, whyNotFound(found))
-		r.State = Unchecked
-		r.notFound = true
-		compared.compare(r, nil)
-	case found.Gone:
-		r.State = Gone
-		compared.compare(r, nil)
-	case compared.before == nil:
-		r.uncheck(words.InspectNoSettings)
-	default:
-		compared.compare(r, found.Object)
-	}
-	if updating := strings.HasPrefix(c.stack.Status, "UPDATE_") && !c.stack.Stable(); updating && before == nil && len(r.Fields) > 0 {
-		r.Remarks = append(r.Remarks, unconfirmed(words.InspectWhichOne))
-	}
-	switch cause.Kind {
-	case RollbackFailed:
-		r.explainSkip()
-	case DeleteFailed:
-		r.explainDelete(from.Provider, found.Object)
-	}
-}
-
-// fromEvents returns a resource's params before an update that did not succeed, and as that tried them. Either may be nil.
-func (c *checker) fromEvents(id, typ string) (before, tried value.Map) {
-	if succeeded(c.top().Stack) {
-		return nil, nil
-	}
-	forward, _ := c.stack.operation.aroundRollback()
-	update := forward.of(id).last(func(e cfn.Event) bool { return strings.HasPrefix(e.Status, "UPDATE_") && e.Properties != "" })
-	if tried = eventParams(c.env, typ, update.Properties); tried == nil {
-		return nil, nil
-	}
-	earlier := c.stack.events[:len(c.stack.events)-len(c.stack.operation)]
-	completed := earlier.of(id).last(func(e cfn.Event) bool { return strings.HasSuffix(e.Status, "_COMPLETE") && e.Properties != "" })
-	return eventParams(c.env, typ, completed.Properties), tried
-}
-
-// hider hides a whole param if any side has a secret in it, because the read may have that secret at another place of a list.
-// Without the template's params nothing says where the secrets are.
-func (c *checker) hider(declared, before, tried value.Map) func(param string) bool {
-	return func(param string) bool {
-		secret := declared[param].HasSecret() || before[param].HasSecret() || tried[param].HasSecret()
-		return declared == nil || secret || (declared[param].HasUnknown() && c.stack.mayHaveSecrets())
-	}
-}
-
-// reader returns false for a type that cannot be read in the cloud.
-func reader(env Env, scope resource.Scope, typ string) (resource.Reader, bool) {
-	p, ok := env.Cloud.Provider(typ)
-	return resource.Reader{Cloud: env.Cloud, Provider: p, Scope: scope}, ok && !p.Schema().Local && !resource.IsCustom(typ)
-}
-
-// locate does not trust a name that the physical ID lacks: it may be that of a failed replacement, or have a ? for another character.
-func locate(ctx context.Context, from resource.Reader, physical string, res decide.Resolved) planner.Located {
-	rule := from.Provider.Schema().Name
-	if rule != nil && !res.Desired[rule.Param].IsSet() {
-		res.Generated = true
-	}
-	found := planner.Locate(ctx, from, physical, res)
-	if found.Object != nil || rule == nil || res.Generated {
-		return found
-	}
-	if name, known := res.Desired[rule.Param].Str(); known && strings.Contains(physical, name) {
-		return found
-	}
-	res.Generated = true
-	return planner.Locate(ctx, from, physical, res)
-}
-
-func whyNotFound(found planner.Located) Remark {
-	if found.Err != nil {
-		return remark(words.InspectUnreadable, found.Err)
-	}
-	return remark(words.InspectNotFound)
-}
-
-// explainSkip says what a skip of the resource would leave to repair.
-func (r *Resource) explainSkip() {
-	switch r.State {
-	case AsBefore:
-		r.say(words.InspectSkipSafe)
-	case Gone:
-		r.say(words.InspectSkipGone)
-	case AsTried, Differs:
-		wrong := lists.Filter(r.Fields, func(f Field) bool { return f.notBefore })
-		r.say(words.InspectSkipDiffers, strings.Join(lists.Map(wrong, func(f Field) string { return string(f.Path) }), ", "))
-	}
-}
-
-// explainDelete says whether a delete would still fail, by the checks that Reclaim makes before its own (S42).
-func (r *Resource) explainDelete(p resource.Provider, obs *resource.Observation) {
-	if r.State == Gone {
-		r.say(words.InspectDeleteGone)
-	}
-	if obs == nil {
-		return
-	}
-	blockers := lists.Map(obs.Obstacles, func(o resource.Obstacle) error { return o.Err })
-	// Unmake only plans calls, and sends none.
-	if _, err := p.Unmake(resource.Delete{Key: obs.Key, Expect: obs.Identity, Recorded: obs.Params, Consent: true}, obs); err != nil {
-		blockers = append(blockers, err)
-	}
-	for _, why := range slices.Compact(lists.Map(blockers, error.Error)) {
-		r.say(words.InspectBlocked, why)
-	}
-	if len(blockers) == 0 {
-		r.say(words.InspectNoBlocker)
-	}
-}
-
-// createFailed reports whether the next deploy creates the stack's resources again.
-func (in *Inspection) createFailed() bool {
-	return slices.Contains([]string{"CREATE_FAILED", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"}, in.top().Status)
-}
-
-// checkName reports whether an object has the name that the template fixes for a resource that is still to be created.
-func (c *checker) checkName(ctx context.Context, r *Resource, id string) bool {
-	declared := c.declaration(id)
-	if declared == nil || !c.createFailed() || !c.fixesName(id) {
-		return false
-	}
-	from, ok := reader(c.env, c.Scope, declared.Type)
-	if !ok {
-		return false
-	}
-	params := declared.Sketch(c.facts)
-	name := params[declared.Schema.Name.Param]
-	r.Type = declared.Type
-	r.Physical = ""
-	var read resource.ReadResult
-	if key, keyed := declared.Schema.KeyOf(params, ""); keyed {
-		read = from.Read(ctx, key)
-	} else if place := declared.Schema.Place(params); place[declared.Schema.Name.Param] != "" && !name.HasUnknown() {
-		read = from.Find(ctx, resource.Query{Key: place, Like: params})
-	}
-	switch {
-	case read.Err != nil:
-		r.uncheck(words.InspectUnreadable, read.Err)
-	case len(read.Found) > 0:
-		r.State = InTheWay
-		r.Physical = declared.Schema.Physical(read.Found[0].Key)
-		r.say(words.InspectInTheWay, r.Physical)
-	}
-	return r.State != ""
-}
-
-// fixesName reports whether the template names a resource that CloudFormation would otherwise name.
-func (c *checker) fixesName(id string) bool {
-	r := c.declaration(id)
-	return r != nil && r.Schema.Name != nil && r.Sketch(c.facts)[r.Schema.Name.Param].IsSet()
-}
-
-// leftovers returns the stack's candidates for orphans, and says of a failed create's whether they block the next one.
-func (c *checker) leftovers() []Orphan {
-	candidates := c.stack.candidates()
-	for i := range candidates {
-		o := &candidates[i]
-		o.Name = c.names.Of(o.ID)
-		id := strings.TrimPrefix(o.ID, c.stack.Path)
-		switch {
-		case !c.createFailed() || c.declaration(id) == nil:
-		case c.fixesName(id):
-			o.Collides = true
-			o.Remarks = append(o.Remarks, remark(words.InspectCollides))
-		case c.declaration(id).Schema.Name != nil:
-			o.Remarks = append(o.Remarks, remark(words.InspectOnlyCosts))
-		}
-	}
-	return candidates
 }

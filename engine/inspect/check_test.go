@@ -199,6 +199,21 @@ func TestOrphansAreOnlyWhatIsStillThereAndNobodys(t *testing.T) {
 	})
 }
 
+func TestACheckSaysHowFarBackItWent(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(group("Old"), group("A")))
+		w.happens(". UPDATE_IN_PROGRESS", "Old DELETE_FAILED denied", ". UPDATE_COMPLETE")
+		for range 800 {
+			w.happens(". UPDATE_IN_PROGRESS", "A UPDATE_COMPLETE", ". UPDATE_COMPLETE")
+		}
+		_, found := w.inspect()
+		w.says(found.Notes, words.InspectOlderUnread)
+		search, err := inspect.Orphans(w.Context(), w.env(), "shop")
+		w.must(err)
+		w.equal("orphans", lists.Map(search.Orphans, func(o inspect.Orphan) string { return o.ID }), "Old")
+	})
+}
+
 func TestTheOutlookAgreesWithImport(t *testing.T) {
 	for name, c := range map[string]struct {
 		change   func(*world)

@@ -61,6 +61,26 @@ func TestOnlyWhatFailedInTheRollbackIsSkipped(t *testing.T) {
 	})
 }
 
+func TestANestedStackItselfIsSkippedOnlyIfItIsDeleted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(nested("Alive", 1), nested("Deleted", 2)), resources(group("A")), resources(group("B")))
+		w.happens("Deleted/ DELETE_COMPLETE", ". UPDATE_IN_PROGRESS", ". UPDATE_ROLLBACK_IN_PROGRESS", "Alive UPDATE_IN_PROGRESS",
+			"Deleted UPDATE_IN_PROGRESS", "Alive UPDATE_FAILED denied", "Deleted UPDATE_FAILED does not exist", ". UPDATE_ROLLBACK_FAILED")
+		in, _ := w.inspect()
+		w.commands(in, "continue-update-rollback --stack-name shop", "continue-update-rollback --stack-name shop --resources-to-skip Deleted")
+	})
+}
+
+func TestANestedStackThatTheRollbackDeletedStillHasTheCause(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(nested("Data", 1)), resources(group("A")))
+		w.happens(". CREATE_IN_PROGRESS", "Data/ CREATE_IN_PROGRESS", "Data/A CREATE_FAILED bad", "Data CREATE_FAILED Embedded stack",
+			". ROLLBACK_IN_PROGRESS", "Data/ DELETE_IN_PROGRESS", "Data/ DELETE_COMPLETE", "Data DELETE_COMPLETE", ". ROLLBACK_COMPLETE")
+		w.cloud.AddFault(awssim.Fault{Operation: "ListStackResources", Kind: awssim.Denied, Times: -1}) // only the events name it
+		w.causes(w.diagnose("shop"), "failed Data/A")
+	})
+}
+
 func TestEachStatusGetsItsOwnCommand(t *testing.T) {
 	for name, c := range map[string]struct{ events, causes, commands []string }{
 		"healthy": {events: []string{". CREATE_IN_PROGRESS", "A CREATE_COMPLETE", ". CREATE_COMPLETE"}},

@@ -68,7 +68,7 @@ func Orphans(ctx context.Context, env Env, name string) (*Search, error) {
 	schedule.Each(ctx, len(all), stacksAtOnce, func(i int) {
 		s := &stack{Stack: all[i]}
 		stacks[i] = s
-		s.noteUnread("the events", s.readAllEvents(ctx, env.Stacks))
+		s.noteUnread("the events", s.readEvents(ctx, env.Stacks, func(cfn.Event) bool { return false }))
 		if !s.Deleted() && slices.ContainsFunc(s.events, leavesObject) {
 			resources, err := env.Stacks.Resources(ctx, s.ID)
 			s.Resources = resources

@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -125,7 +124,7 @@ func (in *Inspection) readTop(ctx context.Context, top *cfn.Stack) ([]Cause, err
 	return in.refusals(ctx, sets), nil
 }
 
-// movedOn returns the top stack anew if its events are ahead of its status, and else nil.
+// movedOn reads the top stack again if its events are ahead of its status, and else nil.
 func (in *Inspection) movedOn(ctx context.Context) *cfn.Stack {
 	top := in.top()
 	if newest := top.events.last(ofStack); newest.Status == "" || newest.Status == top.Status {
@@ -227,10 +226,6 @@ func (s *stack) readEvents(ctx context.Context, from cfn.Reader, enough func(cfn
 	return nil
 }
 
-func (s *stack) readAllEvents(ctx context.Context, from cfn.Reader) error {
-	return s.readEvents(ctx, from, func(cfn.Event) bool { return false })
-}
-
 func (s *stack) noteUnread(what string, err error) {
 	if err != nil {
 		s.unread = append(s.unread, notRead(what+" of "+s.Name, err))
@@ -249,49 +244,4 @@ func (in *Inspection) byID(id string) *stack {
 
 func (in *Inspection) subject(s *stack, id string, r cfn.Resource) Subject {
 	return Subject{ID: s.Path + id, Name: in.names.Of(s.Path + id), Type: r.Type, Physical: r.Physical}
-}
-
-// Overview lists the region's stacks that are in trouble.
-type Overview struct {
-	Scope    resource.Scope `json:"scope"`
-	Troubled []Summary      `json:"troubled"`
-	Healthy  []Summary      `json:"healthy"`
-}
-
-// Summary is one top stack.
-type Summary struct {
-	Stack  string `json:"stack"`
-	ID     string `json:"stackId"`
-	Status string `json:"status"`
-	Reason string `json:"reason,omitempty"`
-}
-
-// List sorts the region's top stacks into those that are stuck, busy or rolled back, and the rest.
-func List(ctx context.Context, env Env) (*Overview, error) {
-	scope, err := env.Cloud.Verify(ctx)
-	if err != nil {
-		return nil, err
-	}
-	all, err := env.Stacks.Stacks(ctx)
-	if err != nil {
-		return nil, err
-	}
-	slices.SortFunc(all, func(a, b *cfn.Stack) int { return cmp.Compare(a.Name, b.Name) })
-	o := &Overview{Scope: scope, Troubled: []Summary{}, Healthy: []Summary{}}
-	for _, s := range all {
-		summary := Summary{Stack: s.Name, ID: s.ID, Status: s.Status, Reason: s.Reason}
-		switch {
-		case s.Deleted() || s.ParentID != "":
-		case succeeded(s):
-			o.Healthy = append(o.Healthy, summary)
-		default:
-			o.Troubled = append(o.Troubled, summary)
-		}
-	}
-	return o, nil
-}
-
-// succeeded reports whether a stack's status is that of an operation that reached its goal.
-func succeeded(s *cfn.Stack) bool {
-	return slices.Contains([]string{"CREATE_COMPLETE", "UPDATE_COMPLETE", "IMPORT_COMPLETE", "DELETE_COMPLETE"}, s.Status)
 }

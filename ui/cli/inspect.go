@@ -52,6 +52,7 @@ func (s *session) inspect(ctx context.Context) error {
 		err := tui.Run(ctx, s.app, tui.Options{Inspect: &tui.Inspect{Env: env, Stack: name, Orphans: s.opt.inspectOrphans},
 			Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out})
 		if !errors.Is(err, tui.ErrNoTerminal) {
+			s.rep.codes = append(s.rep.codes, s.interrupt.Code())
 			return err
 		}
 	}

@@ -122,7 +122,7 @@ func (s *inspectScreen) selected() describe.Point {
 		return p
 	}
 	now := describe.ResourcePoint(s.found[i])
-	p.Sentences = append([]string{"Now: " + now.Text + "."}, now.Sentences...)
+	p.Sentences = append([]string{"As read now: " + now.Text + "."}, now.Sentences...)
 	p.Table = now.Table
 	p.Log = now.Log
 	return p

@@ -66,14 +66,13 @@ func foldedChapter(title string, points []Point) []Chapter {
 
 // RemarkText is a remark as a sentence. One that rests on an unconfirmed belief says so.
 func RemarkText(r inspect.Remark) string {
-	text := r.Text
 	switch {
 	case r.Unconfirmed:
-		return text + " (not confirmed on AWS)."
-	case strings.Contains(text, "https://"): // a full stop would be copied with the link
-		return text
+		return r.Text + " (not confirmed on AWS)."
+	case strings.Contains(r.Text, "https://"): // a full stop would be copied with the link
+		return r.Text
 	}
-	return strings.TrimSuffix(text, ".") + "."
+	return strings.TrimSuffix(r.Text, ".") + "."
 }
 
 func notesChapter(notes []inspect.Remark) []Chapter {
@@ -224,13 +223,19 @@ func importPoints(o *inspect.ImportOutlook, line string) []Point {
 		return nil
 	}
 	p := Point{Key: "import", Sign: "=", Text: "Nothing was found that would stop an import. To be sure:", Command: line,
-		Sentences: lists.Map(slices.Concat(o.Obstacles, o.Needs), RemarkText)}
+		Sentences: lists.Map(slices.Concat(o.Obstacles, o.Needs), refusalText)}
 	if len(o.Obstacles) > 0 {
 		p.Sign = "!"
 		p.Text = "An import would not take this stack as it is."
 		p.Command = ""
 	}
 	return []Point{p}
+}
+
+// refusalText makes a sentence of what an import would say as an error.
+func refusalText(r inspect.Remark) string {
+	text := RemarkText(r)
+	return strings.ToUpper(text[:1]) + text[1:]
 }
 
 var presences = map[inspect.Presence]string{inspect.Exists: "still there", inspect.Probably: "probably still there",

@@ -1,0 +1,179 @@
+package inspect
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// checkObject reads the object of a resource that CloudFormation believes in, and compares it.
+func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause Cause) {
+	from, ok := reader(c.env, c.Scope, r.Type)
+	if !ok {
+		r.uncheck(words.InspectNoReader)
+		return
+	}
+	schema := from.Provider.Schema()
+	res := c.resolve(ctx, from.Provider, id)
+	before, tried := c.fromEvents(id, r.Type)
+	sought := res
+	if before != nil { // the template may be that of the failed update, with another key
+		sought = decide.Resolved{Desired: before}
+	}
+	need := resource.NeedOf(ctx)
+	need.Obstacles = cause.Kind == DeleteFailed
+	found := locate(resource.Needing(ctx, need), from, r.Physical, sought)
+
+	declared := c.declaredParams(id, schema, res, found.Object, tried != nil)
+	compared := sides{schema: schema, before: before, tried: tried, sealer: c.sealer, hides: c.hider(declared, before, tried)}
+	if before == nil {
+		compared.before = declared
+	}
+	r.HasTried = tried != nil
+	r.take(found, compared)
+	updateIsOpen := strings.HasPrefix(c.stack.Status, "UPDATE_") && !c.stack.Stable()
+	if updateIsOpen && before == nil && len(r.Fields) > 0 {
+		r.Remarks = append(r.Remarks, unconfirmed(words.InspectWhichOne))
+	}
+	switch cause.Kind {
+	case RollbackFailed:
+		r.explainSkip()
+	case DeleteFailed:
+		r.explainDelete(from.Provider, found.Object)
+	}
+}
+
+// declaredParams makes an object known to its dependents. It returns the template's params without a generated name, and beside an event's
+// also without those that Reclaim derives: an event has neither, and that is no difference.
+func (c *checker) declaredParams(id string, schema *resource.Schema, res decide.Resolved, obs *resource.Observation, besideEvent bool) value.Map {
+	params := res.Desired
+	if params == nil {
+		return nil
+	}
+	if obs != nil {
+		params = planner.AsDeployed(schema, res, obs)
+		c.known.Set(id, schema, params, schema.Conceal(obs.Output, params))
+	}
+	if res.Generated {
+		params = params.Without(schema.Name.Param)
+	}
+	if besideEvent {
+		params = params.Without(slices.Collect(maps.Keys(schema.Derived))...)
+	}
+	return params
+}
+
+// take sets the state and the fields from a search.
+func (r *Resource) take(found planner.Located, compared sides) {
+	switch {
+	case found.Gone:
+		r.State = Gone
+		compared.compare(r, nil)
+	case found.Object == nil:
+		r.State = Unchecked
+		r.Remarks = append(r.Remarks, whyNotFound(found))
+		r.notFound = true
+		compared.compare(r, nil)
+	case compared.before == nil:
+		r.uncheck(words.InspectNoSettings)
+	default:
+		compared.compare(r, found.Object)
+	}
+}
+
+// fromEvents returns a resource's params before an update that did not succeed, and as that tried them. Either may be nil.
+func (c *checker) fromEvents(id, typ string) (before, tried value.Map) {
+	if succeeded(c.top().Stack) {
+		return nil, nil
+	}
+	forward, _ := c.stack.operation.aroundRollback()
+	update := forward.of(id).last(func(e cfn.Event) bool { return strings.HasPrefix(e.Status, "UPDATE_") && e.Properties != "" })
+	if tried = eventParams(c.env, typ, update.Properties); tried == nil {
+		return nil, nil
+	}
+	earlier := c.stack.events[:len(c.stack.events)-len(c.stack.operation)]
+	completed := earlier.of(id).last(func(e cfn.Event) bool { return strings.HasSuffix(e.Status, "_COMPLETE") && e.Properties != "" })
+	return eventParams(c.env, typ, completed.Properties), tried
+}
+
+// hider hides a whole param if any side has a secret in it, because the read may have that secret at another place of a list.
+// Without the template's params nothing says where the secrets are.
+func (c *checker) hider(declared, before, tried value.Map) func(param string) bool {
+	return func(param string) bool {
+		secret := declared[param].HasSecret() || before[param].HasSecret() || tried[param].HasSecret()
+		return declared == nil || secret || (declared[param].HasUnknown() && c.stack.mayHaveSecrets())
+	}
+}
+
+// reader returns false for a type that cannot be read in the cloud.
+func reader(env Env, scope resource.Scope, typ string) (resource.Reader, bool) {
+	p, ok := env.Cloud.Provider(typ)
+	return resource.Reader{Cloud: env.Cloud, Provider: p, Scope: scope}, ok && !p.Schema().Local && !resource.IsCustom(typ)
+}
+
+// locate does not trust a name that the physical ID lacks: it may be that of a failed replacement, or have a ? for another character.
+func locate(ctx context.Context, from resource.Reader, physical string, res decide.Resolved) planner.Located {
+	rule := from.Provider.Schema().Name
+	if rule != nil && !res.Desired[rule.Param].IsSet() {
+		res.Generated = true
+	}
+	found := planner.Locate(ctx, from, physical, res)
+	if found.Object != nil || rule == nil || res.Generated {
+		return found
+	}
+	if name, known := res.Desired[rule.Param].Str(); known && strings.Contains(physical, name) {
+		return found
+	}
+	res.Generated = true
+	return planner.Locate(ctx, from, physical, res)
+}
+
+func whyNotFound(found planner.Located) Remark {
+	if found.Err != nil {
+		return remark(words.InspectUnreadable, found.Err)
+	}
+	return remark(words.InspectNotFound)
+}
+
+// explainSkip says what a skip of the resource would leave to repair.
+func (r *Resource) explainSkip() {
+	switch r.State {
+	case AsBefore:
+		r.say(words.InspectSkipSafe)
+	case Gone:
+		r.say(words.InspectSkipGone)
+	case AsTried, Differs:
+		wrong := lists.Filter(r.Fields, func(f Field) bool { return f.notBefore })
+		r.say(words.InspectSkipDiffers, strings.Join(lists.Map(wrong, func(f Field) string { return string(f.Path) }), ", "))
+	}
+}
+
+// explainDelete says whether a delete would still fail, by the checks that Reclaim makes before its own (S42).
+func (r *Resource) explainDelete(p resource.Provider, obs *resource.Observation) {
+	if r.State == Gone {
+		r.say(words.InspectDeleteGone)
+	}
+	if obs == nil {
+		return
+	}
+	blockers := lists.Map(obs.Obstacles, func(o resource.Obstacle) error { return o.Err })
+	// Unmake only plans calls, and sends none.
+	if _, err := p.Unmake(resource.Delete{Key: obs.Key, Expect: obs.Identity, Recorded: obs.Params, Consent: true}, obs); err != nil {
+		blockers = append(blockers, err)
+	}
+	for _, why := range slices.Compact(lists.Map(blockers, error.Error)) {
+		r.say(words.InspectBlocked, why)
+	}
+	if len(blockers) == 0 {
+		r.say(words.InspectNoBlocker)
+	}
+}
