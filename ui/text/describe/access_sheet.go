@@ -68,7 +68,7 @@ func Access(p *plan.Plan, nameOf func(id string) string) AccessSheet {
 		}
 	}
 	for _, a := range accessAreas {
-		if lines := byArea[a.area]; len(lines) > 0 {
+		if lines := joinLookalikes(byArea[a.area]); len(lines) > 0 {
 			slices.SortStableFunc(lines, func(a, b AccessLine) int {
 				return cmp.Or(cmp.Compare(a.rank(), b.rank()), strings.Compare(a.Subject, b.Subject))
 			})
@@ -83,6 +83,27 @@ func Access(p *plan.Plan, nameOf func(id string) string) AccessSheet {
 	}
 	sheet.Counts = strings.Join(parts, ", ")
 	return sheet
+}
+
+// joinLookalikes makes one line of those that differ only in their details, such as a function's permissions for each route of an API.
+func joinLookalikes(lines []AccessLine) []AccessLine {
+	look := func(l AccessLine) string {
+		return fmt.Sprintf("%d %q", l.rank(), []string{l.Sign, l.Subject, l.What, l.Reach, l.Note})
+	}
+	return lists.Map(lists.GroupBy(lines, look), func(same []AccessLine) AccessLine {
+		joined := same[0]
+		for _, l := range same[1:] {
+			for _, detail := range l.Details {
+				if !slices.Contains(joined.Details, detail) {
+					joined.Details = append(joined.Details, detail)
+				}
+			}
+		}
+		if len(same) > 1 {
+			joined.Note = words.Join(" ", joined.Note, fmt.Sprintf("(%d rules)", len(same)))
+		}
+		return joined
+	})
 }
 
 var effectWords = map[exposure.Effect]string{
