@@ -50,6 +50,9 @@ func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Mana
 	if !s.shared.goesBack() || s.Record == nil || s.Look.Obs == nil || s.oldProvider != nil || s.IsCustom() {
 		return nil
 	}
+	if s.mayHaveDroppedAll() {
+		return nil
+	}
 	s.managed = managed
 	for _, f := range s.compare(s.Look.Obs).Fields {
 		if f.Verdict == diff.Differs && !f.Edited && value.Equal(f.Desired, f.Recorded) {
@@ -57,6 +60,11 @@ func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Mana
 		}
 	}
 	return drifted
+}
+
+// mayHaveDroppedAll reports whether an unfinished write may have been that of a template without properties, which leaves nothing pending.
+func (s Subject) mayHaveDroppedAll() bool {
+	return s.Record.Status == record.Updating && len(s.Record.Pending) == 0
 }
 
 // limitToReturn blocks what a rollback never does: it creates nothing, and takes nothing over.
@@ -95,7 +103,10 @@ func (s Subject) replacesTarget() bool {
 // unfinished write was sending. Somebody may have set them to repair something.
 func (s Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	r := s.Record
-	if r == nil || s.Look.Obs == nil || s.IsCustom() || r.DeleteBegun() { // our own delete may have stripped it
+	if r == nil || s.Look.Obs == nil || s.IsCustom() {
+		return nil
+	}
+	if r.DeleteBegun() || s.mayHaveDroppedAll() { // our own calls may have stripped it
 		return nil
 	}
 	notDeployed := s.notShowing(r.Params)
@@ -111,16 +122,19 @@ func (s Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	return fields
 }
 
-// notShowing lists the places in which the read differs from params, also those that params do not set.
-func (s Subject) notShowing(params value.Map) []value.Path {
-	paths := s.differingFrom(params, s.Look.Obs)
-	if s.Record.Echo == nil {
-		return paths
+// notShowing lists the places in which the read differs from params, also the params that they do not set.
+// What others have added to a list does not count, since no write removes it (S26).
+func (s Subject) notShowing(params value.Map) (paths []value.Path) {
+	r := s.Record
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: s.Look.Obs, Sealer: s.Sealer}
+	if value.Equal(value.OfMap(params), value.OfMap(r.Params)) {
+		in.Echo = r.Echo
+		in.Deployed = true
+		in.Recent = s.inWindow()
 	}
-	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Record.Params, Recorded: s.Record.Params, Observed: s.Look.Obs,
-		Sealer: s.Sealer, Echo: s.Record.Echo, Deployed: true}
 	for _, f := range diff.Compare(in).Fields {
-		if f.Outside && f.Path == value.Path(f.Path.Top()) && !params[f.Path.Top()].IsSet() {
+		setSince := f.Outside && in.Echo != nil && f.Added == nil && !params[f.Path.Top()].IsSet()
+		if f.Changes() || setSince {
 			paths = append(paths, f.Path)
 		}
 	}

@@ -61,9 +61,10 @@ func runIDs(runs []record.Execution) []string {
 // back is the state of planning a rollback to an earlier deploy.
 type back struct {
 	WayBack
-	touched   map[string]bool   // the IDs in the journal of the undone runs
-	restores  map[string]int    // by ID: the replaced version that becomes current again
-	displaced map[string]string // by ID: where its earlier object is now, if that cannot move back
+	touched   map[string]bool       // the IDs in the journal of the undone runs
+	restores  map[string]int        // by ID: the replaced version that becomes current again
+	stuck     map[string]words.Fact // by ID: why its object cannot move back to it
+	stayMoved []string              // the IDs that those objects keep
 }
 
 // MakeBack plans a rollback to way.Target, whose stored source g is. It is a deploy of that source which changes only what the undone
@@ -78,7 +79,7 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	if err != nil {
 		return nil, err
 	}
-	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}, displaced: map[string]string{}}
+	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}, stuck: map[string]words.Fact{}}
 	for _, s := range steps {
 		m.back.touched[s.ID] = true
 	}
@@ -102,26 +103,34 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	return finish(p)
 }
 
-// assumeMovedBack reverses the moves that the undone runs made within the stack. A resource whose old ID another one has by now stays.
+// assumeMovedBack reverses the moves that the undone runs made within the stack, as far as that is possible.
 func (m *maker) assumeMovedBack(ctx context.Context, undone []string) error {
 	moves := move.Back(m.state.Records(), func(run string) bool { return slices.Contains(undone, run) })
-	for {
-		occupied := func(mv record.Move) bool {
-			vacated := slices.ContainsFunc(moves, func(other record.Move) bool { return other.From == mv.To })
-			return m.state.Current(mv.To.ID) != nil && !vacated
+	for i := 0; i < len(moves); i++ {
+		if why, stuck := m.whyNotBack(moves[i], moves); stuck {
+			m.back.stuck[moves[i].To.ID] = why
+			m.back.stayMoved = append(m.back.stayMoved, moves[i].From.ID)
+			moves = slices.Delete(moves, i, i+1)
+			i = -1 // another one may have needed its place
 		}
-		i := slices.IndexFunc(moves, occupied)
-		if i < 0 {
-			break
-		}
-		m.back.displaced[moves[i].To.ID] = moves[i].From.ID
-		moves = slices.Delete(moves, i, i+1)
 	}
 	for _, mv := range moves {
 		m.back.touched[mv.To.ID] = true
 	}
 	m.moves.Moves = moves
 	return m.assumeMoved(ctx, moves)
+}
+
+func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Fact, stuck bool) {
+	vacated := slices.ContainsFunc(all, func(other record.Move) bool { return other.From == mv.To })
+	unfinished := func(r record.Record) bool { return r.Uncertain() || r.DeleteBegun() }
+	switch {
+	case m.state.Current(mv.To.ID) != nil && !vacated:
+		return words.BackIDTaken.With(mv.From.ID), true
+	case slices.ContainsFunc(m.state.Generations(mv.From.ID), unfinished):
+		return words.BackMoveUnfinished.With(mv.From.ID), true
+	}
+	return words.Fact{}, false
 }
 
 // assumeRestored lets the plan go by the records as they will be once the replaced versions are current again.
@@ -149,7 +158,9 @@ func (m *maker) assumeRestored() {
 
 // createdSince keeps the unwanted records that the undone runs created. All others stay, such as what was taken over.
 func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
-	made := lists.Filter(unwanted, m.decisions.MadeByUndone)
+	made := lists.Filter(unwanted, func(r *record.Record) bool {
+		return m.decisions.MadeByUndone(r) && !slices.Contains(m.back.stayMoved, r.ID) // it may be all that is left of a moved resource
+	})
 	for _, r := range made {
 		m.undo.made[r.Ref()] = true
 	}
@@ -158,8 +169,8 @@ func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
 
 // fitToRollback adapts the item of a resource that the target has.
 func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subject) {
-	if now := m.back.displaced[it.ID]; now != "" {
-		it.Block(verdict.NotRolledBack, words.BackIDTaken.With(now))
+	if why, stuck := m.back.stuck[it.ID]; stuck {
+		it.Block(verdict.NotRolledBack, why)
 		return
 	}
 	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
@@ -232,7 +243,7 @@ func (m *maker) noteWayBack(p *plan.Plan) {
 	}
 	var staying []string
 	for _, r := range m.state.Records() {
-		if !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] {
+		if !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] && !slices.Contains(m.back.stayMoved, r.ID) {
 			staying = append(staying, r.ID)
 		}
 	}

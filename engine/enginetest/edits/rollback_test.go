@@ -59,7 +59,10 @@ func (g *goodDeploy) lostAmong(objects []object) []object {
 	return slices.DeleteFunc(slices.Clone(g.objects), func(o object) bool { return slices.ContainsFunc(objects, o.isSame) })
 }
 
-func (o object) isSame(other object) bool { return o.id == other.id && o.madeBy == other.madeBy }
+func (o object) isSame(other object) bool {
+	remadeByUpdates := o.fields["type"] == "AWS::Route53::RecordSet" // its update is a delete and a create in one request
+	return o.id == other.id && (o.madeBy == other.madeBy || remadeByUpdates)
+}
 
 // runs returns the stack's runs, oldest first.
 func (w *world) runs() (runs []record.Execution) {
@@ -121,12 +124,15 @@ func checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []r
 		return r.policies != "" || !hasObject
 	}
 	retains := p.Any(func(it *plan.Item) bool { return it.Action == action.Retain })
-	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool { return r.DeleteBegun() || r.Origin == record.Presumed })
+	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool {
+		unanswered := r.Made() != nil && !r.Made().Confirmed() && r.Nonce == "" // without a tag, only an answer proves a create (S24)
+		return r.DeleteBegun() || r.Origin == record.Presumed || unanswered
+	})
 	knownLimit := p.Any(func(it *plan.Item) bool {
 		dropsImmutable := it.Why.Has(words.BackWouldReplace) && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
 			return f.Replaces() && !f.Desired.IsSet() // it was set to what the object had anyway, and the default is not known
 		})
-		return dropsImmutable || it.Why.Has(words.SecretNotStored) || it.Why.Has(words.BackIDTaken)
+		return dropsImmutable || it.Why.Has(words.SecretNotStored) || it.Why.Has(words.BackIDTaken) || it.Why.Has(words.BackMoveUnfinished)
 	})
 	mayBlock := knownLimit || retains || inDoubt || len(good.lostAmong(now)) > 0 || slices.ContainsFunc(good.template, mayBeLost)
 	if p.CountBlocked() > 0 && !mayBlock {
@@ -178,7 +184,8 @@ func (pl *player) checkRestWentBack(planned *plan.Plan, result app.Result, t tem
 	missing := freshPicture(t).settings.minus(pictureOf(pl.objects(p), nil, t).settings)
 	for _, line := range missing {
 		owner, _, _ := strings.Cut(line, ".")
-		if r := t.find(owner); r != nil && !touchesLeft(*r) {
+		mentionsLeft := planned.Any(func(it *plan.Item) bool { return left[it.ID] && strings.Contains(line, "<"+it.ID+".") })
+		if r := t.find(owner); r != nil && !touchesLeft(*r) && !mentionsLeft {
 			fail("a rollback left what it did not name", "the cloud lacks %s", line)
 		}
 	}

@@ -336,3 +336,24 @@ func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
 		}
 	})
 }
+
+func TestAnUnansweredRemovalOfTheLastPropertyIsNoDrift(t *testing.T) { // S31
+	inWorld(t, func(w world) {
+		const good = "Resources:\n  Key: {Type: AWS::KMS::Key, Properties: {Description: ours}}"
+		w.deploy(good)
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.ExecutedUnanswered, Times: -1})
+		run := w.fail("Resources:\n  Key: {Type: AWS::KMS::Key}")
+		w.Cloud.ClearFaults()
+		w.rollBack(run)
+		w.wantNothingToDo(w.plan(good))
+	})
+}
+
+func TestAValueThatWasDroppedAndThenSetOutsideGoesBackOnlyByName(t *testing.T) { // S24
+	inWorld(t, func(w world) {
+		w.deploy(queue(1, 10))
+		run := w.deploy("Resources:\n  Queue: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: 10}}")
+		w.setOutside(queueType, "DelaySeconds", 7)
+		w.wantItem(w.planRollback(run), "Queue", action.Update, words.BackThirdValue)
+	})
+}
