@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -115,11 +116,21 @@ func (s Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 		notSent = s.notShowing(r.Pending)
 	}
 	for _, f := range it.Fields {
-		if f.Changes() && !f.Immutable && overlaps(f.Path, notDeployed) && overlaps(f.Path, notSent) {
+		if f.Changes() && !f.Immutable && overlaps(f.Path, notDeployed) && overlaps(f.Path, notSent) && !s.halfWritten(f.Path.Top()) {
 			fields = append(fields, f)
 		}
 	}
 	return fields
+}
+
+// halfWritten reports whether a list is on its way from the deployed members to those of an unfinished write, and has no others.
+func (s Subject) halfWritten(param string) bool {
+	read := s.Look.Obs.Params[param]
+	if read.Kind() != value.List || s.Record.Pending == nil {
+		return false
+	}
+	ours := state.SentParams(s.Record)[param].Items()
+	return !slices.ContainsFunc(read.Items(), func(member value.Value) bool { return !slices.ContainsFunc(ours, member.Equal) })
 }
 
 // notShowing lists the places in which the read differs from params, also the params that they do not set.
