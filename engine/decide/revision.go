@@ -1,8 +1,6 @@
 package decide
 
 import (
-	"slices"
-
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -12,17 +10,28 @@ import (
 
 // Superseded reports whether the record's object is a revision, and the template has a newer one of the same thing.
 // Deleting it then loses no data, because every release does so (S25).
-func (s Subject) Superseded() bool {
+func (s Subject) Superseded() bool { return s.SupersededBy() != "" }
+
+// SupersededBy returns the logical ID of that newer revision, or "".
+func (s Subject) SupersededBy() string {
 	schema := s.recordedSchema()
 	graph := s.shared.graph
 	if !schema.Revision || s.Record == nil || graph == nil {
-		return false
+		return ""
 	}
 	if r := graph.Resource(s.ID); r != nil {
-		return r.Type == schema.Type
+		if r.Type != schema.Type {
+			return ""
+		}
+		return s.ID
 	}
 	// The CDK and SAM give each revision a logical ID of its own.
-	return slices.ContainsFunc(graph.Resources, func(r *template.Resource) bool { return r.Type == schema.Type && s.precedes(r, schema) })
+	for _, r := range graph.Resources {
+		if r.Type == schema.Type && s.precedes(r, schema) {
+			return r.ID
+		}
+	}
+	return ""
 }
 
 // precedes reports whether the record's object is an older revision of what r is a revision of.

@@ -112,7 +112,12 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
 	it.OnlyOrders = users.onlyOrder
-	it.Superseded = it.MayUse(plan.GrantDelete) && s.Superseded()
+	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {
+		it.Superseded = true
+		if m.undo == nil && !slices.Contains(it.DependsOn, successor) { // until that exists, this is the last revision, and data (S25)
+			it.DependsOn = append(it.DependsOn, successor)
+		}
+	}
 	it.Disposable = s.Disposable()
 	m.findLostAccess(&it, r, p.Schema())
 	m.keepSubject(&it, &s)
