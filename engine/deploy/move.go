@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -12,6 +13,29 @@ import (
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
+
+// neededMoves returns the plan's moves that the selected and approved items need (S67).
+func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move, _ error) {
+	if len(r.Plan.Moves) == 0 {
+		return nil, nil
+	}
+	grants := GrantsOf(r.Approvals)
+	starting := map[string]bool{}
+	for _, it := range r.part().Items {
+		if it.CanRun() && mayStart(&it, slices.Collect(maps.Keys(grants[it.ID]))) {
+			starting[it.ID] = true
+		}
+	}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		records, _, err := v.Records(r.Plan.Stack)
+		moves = move.Needed(r.Plan.Moves, r.Plan.Stack.Name, records, starting)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the records that move: %w", err)
+	}
+	return moves, nil
+}
 
 // moveWithinStack carries out a plan's moves within its stack, in one transaction before the run reads its records.
 // It reports whether there were any left to do.

@@ -74,6 +74,15 @@ type Request struct {
 // splits reports whether the user has chosen a part of the plan knowingly.
 func (r *Request) splits() bool { return r.Picked || len(r.Only) > 0 }
 
+// part returns what Only selects of the plan.
+func (r *Request) part() *plan.Plan {
+	if len(r.Only) == 0 {
+		return r.Plan
+	}
+	selected, _ := r.Plan.WithDependencies(r.Only)
+	return r.Plan.Filter(func(it *plan.Item) bool { return selected[it.ID] })
+}
+
 // OnFailure rolls a run back if one of its resources fails.
 type OnFailure struct {
 	AllowDataLoss []string // IDs whose data the rollback may destroy (S25)

@@ -24,7 +24,11 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if len(r.Only) == 0 {
 		r.Only = r.Plan.Limits() // or history would show one removal as a full destroy
 	}
-	if err := moveBetweenStacks(ctx, env, r.Plan.Stack.Scope, r.Plan.Moves); err != nil {
+	moves, err := neededMoves(ctx, env, &r)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if err := moveBetweenStacks(ctx, env, r.Plan.Stack.Scope, moves); err != nil {
 		return Outcome{}, err
 	}
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
@@ -37,11 +41,11 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		lock.Gen = r.Plan.Only[0].Gen
 	}
 	env.addSource(&lock, r.Graph)
-	lock, err := env.Store.Acquire(ctx, lock)
+	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
 	}
-	moved, err := moveWithinStack(ctx, env, lock, r.Plan.Moves)
+	moved, err := moveWithinStack(ctx, env, lock, moves)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
@@ -120,15 +124,11 @@ type deployment struct {
 }
 
 func newDeployment(sh *shared, r Request) *deployment {
-	d := &deployment{shared: sh, req: r, part: r.Plan, approvals: map[string][]Approval{}, users: users(r.Plan),
+	d := &deployment{shared: sh, req: r, part: r.part(), approvals: map[string][]Approval{}, users: users(r.Plan),
 		fillable: fillables(r.Graph), finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
 	d.foundGone = goneInPlan(r.Plan, sh.atStart)
 	for _, a := range r.Approvals {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
-	}
-	if len(r.Only) > 0 {
-		selected, _ := r.Plan.WithDependencies(r.Only)
-		d.part = r.Plan.Filter(func(it *plan.Item) bool { return selected[it.ID] })
 	}
 	d.remover = d.part.Remover()
 	d.held = d.part.HeldBack(d.approved, func(*plan.Item) bool { return r.splits() })
@@ -219,7 +219,7 @@ func (d *deployment) whyNotStart(t *task) ending {
 		return ending{event.Uncertain, it.Detail}
 	case it.Action == action.Blocked:
 		return ending{event.Blocked, it.Detail}
-	case len(it.Needs) > 0 && !slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return slices.Contains(t.grants, g) }):
+	case !mayStart(it, t.grants):
 		d.leftOut.Add(1)
 		return notApproved(it, it.Needs)
 	case slices.Contains(t.lacking(it.Needs), plan.GrantOverwrite): // only a plan asks for it
@@ -231,6 +231,11 @@ func (d *deployment) whyNotStart(t *task) ending {
 		return ends(event.Skipped, it.WhyHeld(d.held[it]))
 	}
 	return proceed
+}
+
+// mayStart reports whether an item has one of the grants that it needs. Its run may turn out to need no more than that.
+func mayStart(it *plan.Item, grants []plan.Grant) bool {
+	return len(it.Needs) == 0 || slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return slices.Contains(grants, g) })
 }
 
 func (d *deployment) hasSucceeded(id string) bool {
