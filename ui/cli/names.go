@@ -20,6 +20,7 @@ func (c *consent) resolveNames(table *names.Table, mayUse func(id string, grant 
 		{plan.GrantReplace, &c.replaces},
 		{plan.GrantDataLoss, &c.losses},
 		{plan.GrantPresumed, &c.probablyYours},
+		{plan.GrantOverwrite, &c.overwrites},
 		{plan.GrantAdopt, &c.takeOver},
 		{plan.GrantReclaim, &c.decide},
 	} {
