@@ -54,10 +54,11 @@ func (t *task) mayCreateAgain(ctx context.Context, s *decide.Subject) ending {
 	return proceed
 }
 
-// takePlaceOf gives a new record what the template gave the deleted one, and the version that it was to replace.
+// takePlaceOf gives a new record what its deploy gave the deleted one, and the version that it was to replace.
 func takePlaceOf(next, old *record.Record) {
 	next.DependsOn = old.DependsOn
 	next.Construct = old.Construct
+	next.Throwaway = old.Throwaway
 	next.DeletionPolicy = old.DeletionPolicy
 	next.UpdateReplacePolicy = old.UpdateReplacePolicy
 	next.Intent.Replaces = old.Intent.Replaces
