@@ -77,6 +77,9 @@ func (s Subject) guardDelete(it *plan.Item, destroyed bool) {
 	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
 		it.Lose(lost...)
+		if s.recordedSchema().Snapshots && s.takesSnapshot() {
+			it.Also(words.SnapshotFirst.With())
+		}
 	} else if address := s.recordedSchema().Address; destroyed && address != "" {
 		it.Lose(words.LosesAddress.With(address))
 	}

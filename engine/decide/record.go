@@ -19,8 +19,8 @@ func (s Subject) recordOnly(it *plan.Item) string {
 	case r == nil:
 		return ""
 	case s.Policies != Policies{r.DeletionPolicy, r.UpdateReplacePolicy}:
-		return words.Join(", ", policyChange("DeletionPolicy", r.DeletionPolicy, s.Policies.Deletion),
-			policyChange("UpdateReplacePolicy", r.UpdateReplacePolicy, s.Policies.UpdateReplace))
+		return words.Join(", ", textChange("DeletionPolicy", r.DeletionPolicy, s.Policies.Deletion),
+			textChange("UpdateReplacePolicy", r.UpdateReplacePolicy, s.Policies.UpdateReplace))
 	case r.ToDelete:
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
@@ -29,8 +29,27 @@ func (s Subject) recordOnly(it *plan.Item) string {
 		return "outputs"
 	}
 	// An edit that the object already shows needs no call, but the next edit is measured against it.
-	return strings.Join(diff.Edited(s.Provider.Schema(), s.Deployed(it.Fields), r.Params, s.Sealer), ", ")
+	deployed := s.Deployed(it.Fields)
+	var edits []string
+	for _, name := range diff.Edited(s.Provider.Schema(), deployed, r.Params, s.Sealer) {
+		edits = append(edits, paramChange(name, r.Params[name], deployed[name]))
+	}
+	return strings.Join(edits, ", ")
 }
+
+// paramChange names an edited param, and its values if both are plain scalars or absent.
+func paramChange(name string, from, to value.Value) string {
+	before, plainBefore := from.Str()
+	after, plainAfter := to.Str()
+	plain := (plainBefore || from.IsNil()) && (plainAfter || to.IsNil())
+	if !plain || len(before)+len(after) > maxShownEdit {
+		return name
+	}
+	return cmp.Or(textChange(name, before, after), name)
+}
+
+// maxShownEdit is how long the two values of paramChange may be together, so that they fit in a row.
+const maxShownEdit = 60
 
 // Deployed returns the params to record once the fields are written. What cannot be read, or cannot be removed, keeps its recorded value.
 func (s Subject) Deployed(fields []diff.Field) value.Map {
@@ -46,7 +65,7 @@ func (s Subject) Deployed(fields []diff.Field) value.Map {
 	return out
 }
 
-func policyChange(name, from, to string) string {
+func textChange(name, from, to string) string {
 	if from == to {
 		return ""
 	}

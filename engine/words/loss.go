@@ -11,3 +11,6 @@ var (
 	LosesByUpdate    = defineRow("loss.loses-by-update", "%1 lost", "%1")
 	LosesAddress     = defineRow("loss.loses-address", "loses %1", "%1")
 )
+
+// SnapshotFirst stands beside a loss of data that a snapshot can make good.
+var SnapshotFirst = define("loss.snapshot-first", "A final snapshot is taken before the delete, and stays.")

@@ -5,7 +5,7 @@ var (
 	SignalsNotAwaited = define("template.signals-not-awaited",
 		"%1 waits for no signals: its CreationPolicy is for CloudFormation, which does not know the stack")
 	InstancesNotReplaced = define("template.instances-not-replaced",
-		"%1 changes at once: its UpdatePolicy is not carried out, and running instances stay as they are")
+		"A change to %1 would be made at once: its UpdatePolicy is not carried out, and running instances stay as they are")
 	AliasMovedAtOnce  = define("template.alias-moved-at-once", "%1 moves to the new version at once: its UpdatePolicy is not carried out")
 	PatternNotChecked = define("template.pattern-not-checked",
 		"the AllowedPattern of %1 is not checked: it is written for another kind of regular expression")

@@ -57,7 +57,7 @@ var data = map[string]string{
 	"AWS::Neptune::DBCluster":               "the graph",
 	"AWS::OpenSearchServerless::Collection": "indexes and documents",
 	"AWS::OpenSearchService::Domain":        "indexes and documents",
-	"AWS::RDS::DBCluster":                   "rows; the service makes no final snapshot",
+	"AWS::RDS::DBCluster":                   "rows",
 	"AWS::RDS::DBInstance":                  "rows",
 	"AWS::Redshift::Cluster":                "rows",
 	"AWS::RedshiftServerless::Namespace":    "rows",

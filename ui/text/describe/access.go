@@ -25,8 +25,11 @@ func AccessRow(it *plan.Item, nameOf func(id string) string) string {
 	if len(opened) == 0 {
 		return ""
 	}
-	broadest := max(slices.IndexFunc(opened, func(c exposure.Change) bool { return c.Broad }), 0)
-	row := accessSummary(opened[broadest])
+	broadest := slices.IndexFunc(opened, func(c exposure.Change) bool { return c.Broad })
+	if broadest < 0 {
+		broadest = slices.IndexFunc(opened, func(c exposure.Change) bool { return c.Condition == "" })
+	}
+	row := accessSummary(opened[max(broadest, 0)])
 	if len(opened) > 1 {
 		row += fmt.Sprintf(" and %d more", len(opened)-1)
 	}

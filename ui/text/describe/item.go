@@ -75,6 +75,10 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 			return words.Join("; ", loss, why)
 		}
 		return cmp.Or(words.Join(": ", why, name), "deleted")
+	case action.Retain:
+		if renamed := lists.Filter(it.Why, func(f words.Fact) bool { return f.Code == words.MaybeRenamedTo }); len(renamed) > 0 {
+			why = names.In(words.Join("; ", it.Why.Without(words.MaybeRenamedTo).Row(), renamed[0].Row()))
+		}
 	case action.Replace:
 		return words.Join(": ", cmp.Or(loss, "replaced"), cmp.Or(edits, why, words.Settings(it.Cause)))
 	}

@@ -124,9 +124,13 @@ func (r *Review) nameSuccessor(removal *Entry, followers []*Entry) {
 	if !it.Removal || i < 0 || strings.Contains(removal.Change, followers[i].Name) {
 		return
 	}
+	fate := Loss(it).Row
+	if it.Action == action.Retain { // or the row would read as a delete
+		fate = removal.Change
+	}
 	if successor := followers[i]; r.Names.Path(successor.Items[0].ID) == r.Names.Path(it.ID) {
-		removal.Change = words.Join("; ", Loss(it).Row, "a new one takes its place")
+		removal.Change = words.Join("; ", fate, "a new one takes its place")
 	} else {
-		removal.Change = words.Join("; ", Loss(it).Row, successor.Name+" takes its place")
+		removal.Change = words.Join("; ", fate, successor.Name+" takes its place")
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // edited is an update with a value of its own, which follows from the given causes.
@@ -60,6 +61,29 @@ func TestAConsequenceIsFoldedUnlessItNeedsAttention(t *testing.T) {
 		if got := outline(items...); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
+	}
+}
+
+func TestTheRowOfARetainedResourceSaysThatItStays(t *testing.T) {
+	for want, why := range map[string]words.Facts{
+		"stays, unmanaged; New takes its place": {words.Retained.With("DeletionPolicy")},
+		"stays, unmanaged; renamed to New?":     {words.Retained.With("DeletionPolicy"), words.MaybeRenamedTo.With("New", "--move Old=New")},
+	} {
+		old := plan.Item{ID: "Old", Removal: true, Action: action.Retain, Why: why}
+		successor := plan.Item{ID: "New", Action: action.Create, Follows: []string{"Old"}}
+		review := NewReview(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{successor, old}})
+		if got := review.Sections[0].Entries[0].Change; got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
+
+func TestARowNamesAGrantWithoutAConditionFirst(t *testing.T) {
+	always := exposure.Change{Kind: exposure.Statement, Effect: exposure.Wider, Actions: []string{"kms:Decrypt"}}
+	limited := exposure.Change{Kind: exposure.Statement, Effect: exposure.Wider, Actions: []string{"kms:Encrypt"}, Condition: "from one bucket"}
+	it := plan.Item{Access: []exposure.Change{limited, always}}
+	if got, want := AccessRow(&it, strings.Clone), "+ kms:Decrypt and 1 more"; got != want {
+		t.Errorf("%q, want %q", got, want)
 	}
 }
 
