@@ -35,13 +35,24 @@ func (t *task) restoreOld(ctx context.Context, s *decide.Subject) ending {
 	why := words.RunRolledBack.With(old.Gen).String()
 	var newer []change
 	for _, r := range t.records.Generations(old.ID) {
-		if r.Gen > old.Gen {
+		switch {
+		case r.Gen <= old.Gen:
+		case t.deployment.createdNothing(&r): // if it stayed, the next create of the resource would seem to be its object
+			newer = append(newer, change{rec: &r, drop: true, step: record.StepDropped(r.ID), why: words.RunNothingCreated.With().String()})
+		default:
 			r.RollBack()
 			newer = append(newer, change{rec: &r, step: record.StepRetired(r.ID, r.Gen), why: why})
 		}
 	}
 	t.acted = true
 	return t.save(ctx, old, why, newer...)
+}
+
+// createdNothing reports whether every create of a version was refused, and the plan has found nothing of it (S23).
+func (d *deployment) createdNothing(r *record.Record) bool {
+	it := d.remover(r.Ref())
+	foundNothing := it != nil && it.Removal && it.Action == action.Delete && len(it.Calls) == 0 && it.Rev == r.Rev
+	return r.Refused() && foundNothing
 }
 
 // dropOrdering takes the versions that a rollback is going to remove out of the dependencies of resources that only waited for them.
