@@ -26,8 +26,7 @@ type Stack struct {
 	Notes           []words.Fact
 	Assembly        *Assembly
 
-	errors    []error
-	postponed bool // it has let an importer go first
+	errors []error
 }
 
 func newStack(dir, id string, art artifact) (*Stack, error) {
