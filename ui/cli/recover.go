@@ -162,6 +162,9 @@ func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error)
 	if err != nil {
 		return err
 	}
+	if len(s.opt.decide) > 0 && s.refuseDataLoss(ctx, e, r.Decide) {
+		return nil
+	}
 	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Recover(ctx, r, ctl) })
 	return err
 }

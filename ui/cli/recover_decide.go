@@ -8,10 +8,12 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -75,6 +77,49 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 		decisions = append(decisions, s.app.Decision(&f, option))
 	}
 	return decisions, nil
+}
+
+// refuseDataLoss reports the decisions that would destroy data without consent (S25), and whether there are any.
+// The run would block only those and carry out the others, and then the command could not be repeated with the flag.
+func (s *session) refuseDataLoss(ctx context.Context, e *evidence, decisions []record.Decision) (refused bool) {
+	var lacking []recovery.Finding
+	losses := slices.Clone(s.opt.losses)
+	for _, d := range decisions {
+		f := e.findings[slices.IndexFunc(e.findings, func(f recovery.Finding) bool { return f.ID == d.ID })]
+		option, _ := f.Option(d.Choice, d.Physical)
+		if option.Data == "" || slices.Contains(losses, d.ID) {
+			continue
+		}
+		lacking = append(lacking, f)
+		losses = append(losses, d.ID)
+		loss := words.RunLosesData.With(words.All(option.Data), command.Quote(s.names.Typed(d.ID)))
+		s.rep.problem(Problem{Exit: deploy.ExitUncertain, Code: loss.Code, ID: d.ID,
+			Message: fmt.Sprintf("%s: %s. Nothing was changed", f.Label(), loss)})
+	}
+	if len(lacking) == 0 {
+		return false
+	}
+	next := []string{s.recoverLine(ctx, e.stack, losses)}
+	s.rep.result = evidenceJSON{e.lock, true, e.findings, next}
+	s.rep.text += s.page().Findings(e.stack, e.lock, lacking, next)
+	return true
+}
+
+// recoverLine repeats this recovery, with consent to lose the data of some resources.
+func (s *session) recoverLine(ctx context.Context, stack record.StackID, losses []string) string {
+	args := slices.Concat([]string{"recover", s.app.ShortName(ctx, stack)},
+		command.Optional("--take-lock", s.opt.takeLock), app.ScopeArgs(stack.Scope))
+	if s.opt.yes {
+		args = append(args, "--yes")
+	}
+	for _, flag := range s.opt.decide {
+		id, choice, _ := strings.Cut(flag, "=")
+		args = append(args, "--decide", s.names.Typed(id)+"="+choice)
+	}
+	for _, id := range losses {
+		args = append(args, "--allow-data-loss", s.names.Typed(id))
+	}
+	return s.app.Line(args...)
 }
 
 // identify updates a finding with the resource that the user named.
