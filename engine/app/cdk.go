@@ -33,6 +33,9 @@ func (a *App) cdkStacks(ctx context.Context, dir string, patterns []string, r Se
 	notes := all.Notes
 	for _, s := range selected {
 		notes = append(notes, s.Notes...)
+		if r.Offline { // no plan follows, which would have them among its notes
+			notes = append(notes, s.Annotations...)
+		}
 	}
 	if !r.Offline && (err != nil || len(selected) == len(all.Stacks)) {
 		notes = append(notes, a.removedStacks(ctx, all)...)
@@ -239,6 +242,13 @@ func (a *App) checkCDKStack(ctx context.Context, w *workspace, t *target) error 
 		return err
 	}
 	return t.cdk.CheckScope(w.stack.Scope)
+}
+
+func (t *target) cdkAnnotations() []words.Fact {
+	if t.cdk == nil {
+		return nil
+	}
+	return t.cdk.Annotations
 }
 
 func (t *target) cdkBasis() record.CDK {

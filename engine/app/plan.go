@@ -116,7 +116,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	o.GivenTags = t.tagArgs
 	o.Tags = t.storedTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	for _, note := range slices.Concat(t.notes, a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
+	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
 		o.Notes = append(o.Notes, note.String())
 	}
 	if !a.IgnoreCloudFormation {

@@ -2,6 +2,7 @@ package assembly
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -24,6 +25,7 @@ type Stack struct {
 	Needs           []*Stack
 	Assets          []asset.Asset // without the stack's own template
 	Notes           []words.Fact
+	Annotations     []words.Fact // the app's own warnings and remarks
 	Assembly        *Assembly
 
 	errors []error
@@ -53,9 +55,14 @@ func (s *Stack) readMetadata(m metadata) {
 	legacy := false
 	for _, construct := range slices.Sorted(maps.Keys(m)) {
 		for _, entry := range m[construct] {
+			path := strings.TrimPrefix(construct, "/")
 			switch entry.Type {
-			case "aws:cdk:error", "aws:cdk:warning", "aws:cdk:info":
-				s.annotate(strings.TrimPrefix(construct, "/"), entry.Data, entry.Type == "aws:cdk:error")
+			case "aws:cdk:error":
+				s.annotate(path, entry.Data, true)
+			case "aws:cdk:warning":
+				s.annotate(path, entry.Data, false)
+			case "aws:cdk:info":
+				s.Annotations = append(s.Annotations, words.AssemblyNote.With(path, oneLine(entry.Data)))
 			case "aws:cdk:asset":
 				legacy = true
 			}
@@ -70,9 +77,12 @@ func (s *Stack) annotate(construct string, message any, isError bool) {
 	if isError {
 		s.errors = append(s.errors, words.AssemblyError.With(construct, message))
 	} else {
-		s.Notes = append(s.Notes, words.AssemblyNote.With(construct, message))
+		s.Annotations = append(s.Annotations, words.AssemblyWarning.With(construct, oneLine(message)))
 	}
 }
+
+// oneLine lets a message fit a row of a list. The CDK breaks and indents its longer ones.
+func oneLine(message any) string { return strings.Join(strings.Fields(fmt.Sprint(message)), " ") }
 
 func (s *Stack) readAssets(file string) error {
 	var m assetManifest
