@@ -48,6 +48,19 @@ func (s *planScreen) replanMoving(value string) {
 	s.replan(func(ctx context.Context) (*app.Change, error) { return s.app.ReplanMoving(ctx, change, value) })
 }
 
+// goToNewMove puts the cursor on the resource that the user has just kept, since the row that it was on is gone.
+func (s *planScreen) goToNewMove(old *plan.Plan) {
+	for _, m := range s.plan.Moves {
+		if m.To.Stack != s.stack.Name || slices.Contains(old.Moves, m) {
+			continue
+		}
+		if it := s.plan.Finder()(m.To.ID, 0); it != nil {
+			s.goTo(it)
+			return
+		}
+	}
+}
+
 // tickReplacing ticks a delete with the create that takes its place. Data still has to be named.
 func (s *planScreen) tickReplacing(old *plan.Item, both []*plan.Item) {
 	tick := func() { s.setTicks(both, true) }

@@ -20,6 +20,17 @@ func TestOneKeyKeepsARenamedResource(t *testing.T) {
 	}
 }
 
+func TestTheCursorFollowsAKeptResource(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", unnamedLogs("Pay"), "Alerts: {Type: AWS::SNS::Topic}")
+		w.write("shop.yaml", unnamedLogs("Billing"), "Jobs: {Type: AWS::SQS::Queue}")
+		u := w.open("shop.yaml").on("Pay").press("1").settle()
+		if name := u.m.top().base().list.Current().Name; name != "Billing" {
+			t.Errorf("the cursor is on %s:\n%s", name, u.screen())
+		}
+	})
+}
+
 func TestSeveralFitsEachHaveANumber(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"), unnamedLogs("Ship"))

@@ -168,6 +168,7 @@ func (s *planScreen) carryTicks(old *review) {
 	}
 	s.arrange()
 	s.saveTicks()
+	s.goToNewMove(old.plan)
 	if len(lost) > 0 {
 		s.goTo(lost[0])
 		s.tell("Planned again. Needs a new tick: " + s.someOf(lost) + ".")
