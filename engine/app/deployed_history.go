@@ -32,17 +32,66 @@ func (a *App) Histories(ctx context.Context, id record.StackID) (map[string][]To
 		for i := range runs {
 			byID[runs[i].ID] = &runs[i]
 		}
+		records, _, recordErr := v.Records(id)
+		renames := renamesOf(records)
 		histories := map[string][]Touch{}
 		stepErr := eachStep(v, id, func(step *record.Step) {
-			if step.ID != "" {
+			if step.ID != "" && !renames.carry(histories, step) {
 				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.Execution], &record.Execution{}))
 			}
 		})
 		for _, history := range histories {
 			slices.Reverse(history)
 		}
-		return histories, cmp.Or(runErr, stepErr)
+		return histories, cmp.Or(runErr, recordErr, stepErr)
 	})
+}
+
+// moveStep identifies the journal step that takes a record from an ID, or puts it there.
+type moveStep struct {
+	run string
+	id  string
+	gen int
+}
+
+// renames carries histories from one ID to the next while a journal is read.
+type renames struct {
+	ahead    map[moveStep]string  // the new ID, by the step that leaves the old one
+	underway map[moveStep][]Touch // by the step that arrives; two resources can swap their IDs
+}
+
+// renamesOf finds the moves of recorded resources within their stack.
+func renamesOf(records []record.Record) renames {
+	all := renames{ahead: map[moveStep]string{}, underway: map[moveStep][]Touch{}}
+	for i := range records {
+		to := records[i].Address()
+		for _, d := range slices.Backward(records[i].MovedFrom) {
+			if d.From.Stack == records[i].Stack.Name && to.Stack == d.From.Stack {
+				all.ahead[moveStep{run: d.Execution, id: d.From.ID, gen: d.Gen}] = to.ID
+			}
+			to = d.From
+		}
+	}
+	return all
+}
+
+// carry moves a history if the step is part of a rename. It reports whether the step leaves the old ID, which then has no history.
+func (r renames) carry(histories map[string][]Touch, step *record.Step) (left bool) {
+	if step.Name != record.StepMove(step.ID) {
+		return false
+	}
+	at := moveStep{run: step.Execution, id: step.ID, gen: step.Gen}
+	if to, ok := r.ahead[at]; ok {
+		r.underway[moveStep{run: at.run, id: to, gen: at.gen}] = histories[step.ID]
+		delete(r.ahead, at)
+		delete(histories, step.ID)
+		return true
+	}
+	if history, ok := r.underway[at]; ok {
+		histories[step.ID] = history
+		delete(r.underway, at)
+	}
+	return false
 }
 
 // withStep adds a step of a run to a resource's history, which has the oldest touch first.
