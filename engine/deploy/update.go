@@ -35,8 +35,8 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	if len(u.calls) > 0 {
 		t.beforeUpdate = rec.Clone()
-		rec.Pending = state.JoinMembers(rec.Pending, t.env.Sealer.SealMap(s.Desired)) // an earlier unfinished update may have been applied too (S31)
-		rec.DependsOn = union(rec.DependsOn, s.Refs)                                  // until the update ends, it may use both
+		rec.Pending = state.NextPending(rec, t.env.Sealer.SealMap(s.Desired))
+		rec.DependsOn = union(rec.DependsOn, s.Refs) // until the update ends, it may use both
 	}
 	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
 		return end

@@ -33,6 +33,30 @@ func SentParams(r *record.Record) value.Map {
 	return JoinMembers(r.Params, r.Pending)
 }
 
+// NextPending returns what is pending once a write of desired begins. An earlier unfinished write may have been applied too (S31),
+// so a value that only returns to the deployed one does not take the place of that write's.
+func NextPending(r *record.Record, desired value.Map) value.Map {
+	if len(r.Pending) > 0 {
+		desired = departures(desired, r.Params, r.Pending)
+	}
+	return JoinMembers(r.Pending, desired)
+}
+
+// departures returns the parts of desired that differ from deployed.
+func departures(desired, deployed, pending value.Map) value.Map {
+	out := value.Map{}
+	for name, v := range desired {
+		switch {
+		case value.Equal(v, deployed[name]):
+		case v.Kind() == value.Object && pending[name].Kind() == value.Object:
+			out[name] = value.OfMap(departures(v.Fields(), deployed[name].Fields(), pending[name].Fields()))
+		default:
+			out[name] = v
+		}
+	}
+	return out
+}
+
 // JoinMembers merges recorded and pending params. After an interrupted write, the members of both are ours (S26).
 func JoinMembers(recorded, pending value.Map) value.Map {
 	out := value.Map{}
