@@ -5,6 +5,7 @@ import (
 	"context"
 	"path"
 	"slices"
+	"strings"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
@@ -168,8 +169,6 @@ func (a *App) withOpenSuggestions(ctx context.Context, p *plan.Plan) *plan.Plan 
 }
 
 // moveArgs returns the flags that keep what certainly looks moved in some plans. looksMoved is also set if several resources fit.
-//
-// A suggested command has these flags in place of all approvals. Most of those belong to the move, and one would delete the resource.
 func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
 	var moves []record.Move
 	named := map[record.Move]bool{}
@@ -197,6 +196,23 @@ func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
 
 const maxNamedMoves = 5
 
+// lineMoving returns a command that has the flags of moveArgs, with the approvals that are still needed beside them (S63).
+// It approves no loss of data, since that resource may be renamed and edited at once. While several resources fit, it approves nothing.
+func (a *App) lineMoving(args []string, p *plan.Plan) string {
+	if slices.ContainsFunc(p.Suggestions(), func(s plan.Suggestion) bool { return !s.Certain }) {
+		return a.Line(args...)
+	}
+	leftOut := deploy.Grants{}
+	leftOut.GiveAll(p, plan.GrantAdopt)
+	for _, it := range p.Items {
+		belongsToMove := len(it.LooksMoved) > 0 || len(it.Follows) > 0
+		if belongsToMove || slices.Contains(it.Needs, plan.GrantDataLoss) {
+			leftOut.Give(it.ID, it.Needs...)
+		}
+	}
+	return strings.TrimSpace(a.Line(args...) + " " + leftOut.MissingFlags(p))
+}
+
 // moveCommands returns the deploy that keeps what looks moved in a part of a change. There is none if only the user can choose.
 func (a *App) moveCommands(c *Change, part *plan.Plan) (lines []string, looksMoved bool) {
 	flags, looksMoved := moveArgs(part)
@@ -207,7 +223,7 @@ func (a *App) moveCommands(c *Change, part *plan.Plan) (lines []string, looksMov
 	if args == nil { // a saved plan cannot get more moves
 		args = a.planArgs(c.Plan)[1:]
 	}
-	return []string{a.Line(slices.Concat([]string{"deploy"}, args, flags)...)}, true
+	return []string{a.lineMoving(slices.Concat([]string{"deploy"}, args, flags), part)}, true
 }
 
 // MissingFlags returns the flags to suggest for the rest of a plan. They never delete what looks moved, unless the user has allowed that.

@@ -30,10 +30,10 @@ func (a *App) NextAfterRollout(ctx context.Context, r *Rollout, file string) []s
 // file is where its plans were written, or "".
 func (a *App) RolloutCommand(ctx context.Context, r *Rollout, file string) string {
 	plans := lists.Map(r.Planned(), func(s *Step) *plan.Plan { return a.withOpenSuggestions(ctx, s.Change.Plan) })
-	if moves, looksMoved := moveArgs(plans...); looksMoved { // a saved plan cannot get more moves
-		return a.Line(slices.Concat([]string{"deploy"}, a.rolloutArgs(r), moves)...)
-	}
 	merged := r.Selected().Merged()
+	if moves, looksMoved := moveArgs(plans...); looksMoved { // a saved plan cannot get more moves
+		return a.lineMoving(slices.Concat([]string{"deploy"}, a.rolloutArgs(r), moves), merged)
+	}
 	args := []string{"deploy", "--plan", file}
 	if file == "" {
 		args = append([]string{string(merged.Verb)}, a.rolloutArgs(r)...)
