@@ -113,8 +113,12 @@ func (w *world) wantSuggested(change *app.Change, want ...string) {
 		w.Errorf("the plan suggests %q, want %q", got, want)
 	}
 	for _, line := range w.app.NextAfterPlan(w.Context(), change, "") {
-		if len(want) > 0 && strings.Contains(line, "--allow-") {
-			w.Errorf("the next command has approvals: %s", line)
+		_, approvals, _ := strings.Cut(line, "--allow-")
+		approved := strings.Fields(strings.ReplaceAll(approvals, ",", " "))
+		for _, s := range change.Plan.Suggestions() {
+			if slices.Contains(approved, s.Typed.From.ID) || strings.Contains(line, "--allow-data-loss") {
+				w.Errorf("the next command could delete what looks moved: %s", line)
+			}
 		}
 	}
 }
