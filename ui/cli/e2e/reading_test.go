@@ -14,7 +14,7 @@ var reads = map[string][][]string{
 	"status": {{}, {"checkout"}}, "show": {{}}, "lock show": {{}, {"checkout"}}, "state list": {{}, {"checkout"}}, "state show": {{"CheckoutRole"}},
 	"history": {{"checkout"}}, "output": {{"checkout"}}, "drift": {{"checkout"}},
 	"resources":   {{"checkout"}, {"checkout", "--check"}, {"checkout", "CheckoutRole"}},
-	"state check": {{}}, "state export": {{}},
+	"state check": {{}}, "state export": {{}}, "inspect": {{}, {"--orphans"}},
 	"recover": {{"checkout"}}, // read-only without a terminal or decisions
 }
 
