@@ -86,6 +86,7 @@ func (s Subject) blockIfWithheld(it *plan.Item) {
 // sendsHash reports whether a call of the item would carry a param that has only a secret's hash.
 func (s Subject) sendsHash(it *plan.Item) bool {
 	hashed := func(param string) bool { return s.Desired[param].HasHash() }
+	inPlace := it.Action == action.Update || it.Action == action.Wait // a wait for a late read has the calls of its update
 	switch {
 	case !slices.ContainsFunc(s.Desired.Keys(), hashed):
 		return false
@@ -93,7 +94,7 @@ func (s Subject) sendsHash(it *plan.Item) bool {
 		return it.Reason == verdict.Unsupported && len(ClassifyChanges(it.Fields).Write) > 0
 	case len(it.Calls) == 0 && len(it.MayFollow) == 0:
 		return false
-	case it.Action != action.Update || value.OfMap(s.Desired).HasUnknown():
+	case !inPlace || value.OfMap(s.Desired).HasUnknown():
 		return true
 	}
 	write := ClassifyChanges(it.Fields).Write
