@@ -20,7 +20,9 @@ func (a *App) NextAfterRollout(ctx context.Context, r *Rollout, file string) []s
 	}
 	moves, looksMoved := moveArgs(plansOf(r.Planned())...)
 	onlyUserCanChoose := looksMoved && len(moves) == 0
-	if (changes || looksMoved) && !onlyUserCanChoose && r.Err() == nil {
+	hasWork := changes || looksMoved
+	canRun := r.Err() == nil && !onlyUserCanChoose
+	if hasWork && canRun {
 		next = append(next, a.RolloutCommand(ctx, r, file))
 	}
 	return next

@@ -91,12 +91,14 @@ func (o *ordering) makesWay(s *Step, wave []*Step) bool {
 	others := plansOf(without(wave, s))
 	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
 	othersMayHelp := len(others) > 0 || (progress && len(o.todo) > 1)
+	awaitsValue := lacksValue(s.Err) && othersMayHelp
+	mayPlanAgain := s.Change != nil && progress
 	fact, _ := errors.AsType[words.Fact](s.Err)
 	switch {
 	case s.Err != nil && s.overtook != nil:
 		o.exporterFirst(s)
 		return true
-	case s.Change != nil && progress && others.Contradicts(s.Change.Plan), lacksValue(s.Err) && othersMayHelp:
+	case mayPlanAgain && others.Contradicts(s.Change.Plan), awaitsValue:
 		o.postpone(s)
 		return true
 	case fact.Code == words.ExportInUse:

@@ -113,7 +113,10 @@ func (r SelectRequest) Keeping(path string, p *plan.Plan) SelectRequest {
 func (a *App) NamesApp(r SelectRequest) bool {
 	file, _ := a.Project() // planning reports its problems
 	_, _, cdk := file.FindCDK(r.words())
-	return !slices.Contains(r.Args, "") && (isBundle(r.words()) || r.listed(file) != nil || cdk)
+	if slices.Contains(r.Args, "") { // an unset shell variable must not select every stack
+		return false
+	}
+	return isBundle(r.words()) || r.listed(file) != nil || cdk
 }
 
 func (r SelectRequest) words() []string {

@@ -168,7 +168,8 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 }
 
 func (s *Status) leavesNothing() bool {
-	return s.Lock == nil && len(s.Counts) == 0 && len(s.Unreadable) == 0 && s.Notes == 0
+	hasRecords := len(s.Counts) > 0 || len(s.Unreadable) > 0
+	return s.Lock == nil && !hasRecords && s.Notes == 0
 }
 
 // plannedSince reports whether a deploy of the stack was planned after a time.

@@ -79,7 +79,11 @@ type target struct {
 // resolveTarget finds a request's template and stack, and the settings that come with them.
 func (a *App) resolveTarget(ctx context.Context, r PlanRequest) (*target, error) {
 	file, err := a.Project()
-	if err == nil && r.ConfigEnv != "" && r.Target == "" && len(file.Stacks) == 0 {
+	if err != nil {
+		return nil, err
+	}
+	namesTemplate := r.Target != "" || len(file.Stacks) > 0
+	if r.ConfigEnv != "" && !namesTemplate {
 		r.Target, err = a.templateOfConfig(r.ConfigEnv)
 	}
 	if err != nil {

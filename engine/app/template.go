@@ -173,7 +173,9 @@ func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 	if err != nil {
 		return err
 	}
-	if w.graph != nil && w.graph.Scope == w.stack.Scope && !keepsTags && len(w.graph.Lookups)+len(t.params.Kept) == 0 {
+	boundToScope := w.graph != nil && w.graph.Scope == w.stack.Scope
+	keepsValues := keepsTags || len(t.params.Kept) > 0
+	if boundToScope && !keepsValues && len(w.graph.Lookups) == 0 {
 		return nil
 	}
 	in := a.binding(t, w.stack.Scope)

@@ -48,7 +48,11 @@ func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 
 // otherDrift returns the paths that have drifted although the undone runs did not edit them. A rollback leaves those alone.
 func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
-	if !s.shared.goesBack() || s.Record == nil || s.Look.Obs == nil || s.oldProvider != nil || s.IsCustom() {
+	wasRead := s.Record != nil && s.Look.Obs != nil
+	if !s.shared.goesBack() || !wasRead {
+		return nil
+	}
+	if changesType := s.oldProvider != nil; changesType || s.IsCustom() {
 		return nil
 	}
 	if s.mayHaveDroppedAll() {
@@ -97,7 +101,10 @@ func (s Subject) limitToReturn(it *plan.Item) {
 
 // replacesTarget reports whether the subject's object is a replacement that the undone runs made, and whose predecessor stays replaced.
 func (s Subject) replacesTarget() bool {
-	return s.Record != nil && !s.IsCustom() && s.shared.MadeByUndone(s.Record) && s.Record.Made().Replaces > 0
+	if s.Record == nil || s.IsCustom() {
+		return false
+	}
+	return s.shared.MadeByUndone(s.Record) && s.Record.Made().Replaces > 0
 }
 
 // ChangedSince returns the fields that an item would write although their values are neither what was last deployed, nor what an
