@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
 
@@ -64,22 +66,41 @@ func TestAMemberWithASecretNameIsRemoved(t *testing.T) {
 	}
 }
 
+func policyARNs(names ...string) []string {
+	return lists.Map(names, func(name string) string { return "arn:aws:iam::aws:policy/" + name })
+}
+
+// withSecretPolicies returns a template in which one NoEcho list gives all managed policies of a role.
+func withSecretPolicies(names ...string) string {
+	text := withSecret(strings.Join(policyARNs(names...), ","), role+"      ManagedPolicyArns: !Ref Secret\n")
+	return strings.Replace(text, "Type: String", "Type: CommaDelimitedList", 1)
+}
+
 // S26, S32
 func TestTheMembersOfASecretListAreRemovedOneByOne(t *testing.T) {
 	w := newWorld(t)
-	attached := func(names ...string) string {
-		arns := lists.Map(names, func(name string) string { return "arn:aws:iam::aws:policy/" + name })
-		text := withSecret(strings.Join(arns, ","), role+"      ManagedPolicyArns: !Ref Secret\n")
-		return strings.Replace(text, "Type: String", "Type: CommaDelimitedList", 1)
-	}
-	wantDone(t, w.deploy(attached("SecurityAudit", "PowerUserAccess")))
-	wantDone(t, w.deploy(attached("SecurityAudit")))
+	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit", "PowerUserAccess")))
+	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit")))
 	w.wantInCloud("PowerUserAccess", false)
-	w.wantNoop(attached("SecurityAudit"))
+	w.wantNoop(withSecretPolicies("SecurityAudit"))
 
 	wantDone(t, w.destroy())
 	w.wantNowhere("SecurityAudit")
 	w.wantNowhere("PowerUserAccess")
+}
+
+// Earlier releases stored one hash for a whole secret list. docs/upgrading.md asks for a deploy before the list is edited.
+func TestADeployWithoutEditsHashesAnOlderSecretListByMember(t *testing.T) {
+	w := newWorld(t)
+	both := withSecretPolicies("SecurityAudit", "PowerUserAccess")
+	wantDone(t, w.deploy(both))
+	wholeList := w.env().Sealer.Seal(value.Of(policyARNs("SecurityAudit", "PowerUserAccess")).AsSensitive())
+	w.tamper(func(r *record.Record) { r.Params = r.Params.With("ManagedPolicyArns", wholeList) })
+
+	wantDone(t, w.deploy(both))
+	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit")))
+	w.wantInCloud("PowerUserAccess", false)
+	wantDone(t, w.destroy())
 }
 
 // S26
