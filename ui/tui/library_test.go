@@ -31,8 +31,8 @@ func (w *world) deployRelease(r library.Release) {
 	<-over
 }
 
-// libraryResource returns a deployed resource of the app.
-func (w *world) libraryResource(name string) app.Resource {
+// resourceNamed returns a deployed resource of the app.
+func (w *world) resourceNamed(name string) app.Resource {
 	w.Helper()
 	a := w.as("ops")
 	id, err := a.FindStack(w.Context(), library.Stack)
@@ -54,10 +54,10 @@ func (w *world) tamper() {
 	rule := map[string]any{"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"}
 	patch, err := json.Marshal([]any{map[string]any{"op": "add", "path": "/SecurityGroupIngress/-", "value": rule}})
 	w.must(err)
-	firewall := w.libraryResource("CatalogFirewall")
+	firewall := w.resourceNamed("CatalogFirewall")
 	w.byHand("UpdateResource", map[string]any{"TypeName": firewall.Type, "Identifier": firewall.Physical, "PatchDocument": string(patch)}, nil)
 	w.byHand("UpdateFunctionConfiguration", map[string]any{
-		"FunctionName": w.libraryResource("Reserve").Physical,
+		"FunctionName": w.resourceNamed("Reserve").Physical,
 		"Timeout":      600,
 		"Environment":  map[string]any{"Variables": map[string]any{"WAITLIST": "trial", "TOKEN": "hunter2"}},
 	}, nil)

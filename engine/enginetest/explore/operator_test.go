@@ -341,9 +341,7 @@ func (x *run) deleteStrays(parent *object) {
 	s := x.state()
 	for _, o := range x.cloud.children(parent) {
 		if x.trackedAs(s, o) != "record" {
-			x.note("the operator takes %s away", o.id)
-			x.cloud.remove(o, false)
-			o.last().stranger = true
+			x.takeAway(o)
 		}
 	}
 }
