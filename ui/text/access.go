@@ -6,6 +6,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -15,8 +16,8 @@ import (
 const widestAccessCell = 36
 
 // access writes the sheet of what a plan changes about access.
-func (w *page) access(p *plan.Plan) {
-	sheet := describe.Access(p, p.Names().Of)
+func (w *page) access(p *plan.Plan, table *names.Table) {
+	sheet := describe.Access(p, table.Of)
 	if len(sheet.Sections) == 0 {
 		return
 	}
@@ -64,13 +65,13 @@ func accessTone(l *describe.AccessLine) tone {
 // AccessMarkdown is the sheet alone, for a pull request. all is the command that lists what does not fit.
 func AccessMarkdown(p *plan.Plan, all string) string {
 	m := &markdown{all: all}
-	m.access(p)
+	m.access(p, p.Names())
 	return m.b.String()
 }
 
 // access writes the sheet as tables. It is folded unless something opens access.
-func (m *markdown) access(p *plan.Plan) {
-	sheet := describe.Access(p, p.Names().Of)
+func (m *markdown) access(p *plan.Plan, table *names.Table) {
+	sheet := describe.Access(p, table.Of)
 	if len(sheet.Sections) == 0 {
 		return
 	}

@@ -67,8 +67,7 @@ func OutsideCount(n int) string {
 	return words.Count(n, "value") + " set outside the template"
 }
 
-func outsideOf(p *plan.Plan) (list []outsider) {
-	table := p.Names()
+func outsideOf(p *plan.Plan, table *names.Table) (list []outsider) {
 	for i := range p.Items {
 		list = addOutsider(list, table.Of(p.Items[i].ID), p.Items[i].Type, p.Items[i].Fields)
 	}

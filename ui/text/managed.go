@@ -2,6 +2,7 @@ package text
 
 import (
 	"reclaim/engine/diff"
+	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -20,8 +21,7 @@ func addManaged(list []managedValue, id string, fields []*diff.Field) []managedV
 	return list
 }
 
-func managedOf(p *plan.Plan) (list []managedValue) {
-	table := p.Names()
+func managedOf(p *plan.Plan, table *names.Table) (list []managedValue) {
 	for i := range p.Items {
 		list = addManaged(list, table.Of(p.Items[i].ID), describe.LeftAlone(&p.Items[i]))
 	}

@@ -56,19 +56,19 @@ func (m *markdown) body(r review) {
 	for _, s := range r.Sections {
 		m.overview(r, s)
 	}
-	m.access(p)
+	m.access(p, r.Names)
 	for _, note := range p.Notes {
 		m.linef("\n> note: %s", code(r.Names.In(note)))
 	}
-	outside := outsideOf(p)
+	outside := outsideOf(p, r.Names)
 	list(m, heading("SET OUTSIDE THE TEMPLATE", len(outside)), outside, func(o outsider) {
 		for _, setting := range o.settings {
-			m.linef("- %s %s", code(r.Names.Of(o.id)), code(setting))
+			m.linef("- %s %s", code(o.id), code(setting))
 		}
 	})
-	managed := managedOf(p)
+	managed := managedOf(p, r.Names)
 	list(m, heading("LEFT ALONE", len(managed)), managed, func(v managedValue) {
-		m.linef("- %s %s: %s", code(r.Names.Of(v.id)), code(string(v.field.Path)), code(describe.ManagedBy(v.field)))
+		m.linef("- %s %s: %s", code(v.id), code(string(v.field.Path)), code(describe.ManagedBy(v.field)))
 	})
 	foldedList(m, "The changes in detail", r.Unfolded(), func(e *describe.Entry) { m.details(r, e) })
 	unverified := unverifiedItems(p)

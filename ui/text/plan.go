@@ -111,9 +111,9 @@ func (w *page) planBody(r review) {
 	for _, s := range sections {
 		w.planSection(r, s)
 	}
-	w.access(r.Plan)
-	w.outside(outsideOf(r.Plan))
-	w.managed(managedOf(r.Plan))
+	w.access(r.Plan, r.Names)
+	w.outside(outsideOf(r.Plan, r.Names))
+	w.managed(managedOf(r.Plan, r.Names))
 	w.outputs(r.Plan.Outputs)
 }
 
@@ -167,7 +167,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 	w := pg.open()
 	w.line(bold, words.Join(" of ", string(p.Verb), p.RolledBackRun)+"  "+p.Stack.String())
 	w.notes(p.Notes)
-	w.outside(outsideOf(p))
+	w.outside(outsideOf(p, p.Names()))
 	return w.String()
 }
 
