@@ -15,6 +15,8 @@ const longestLog = 100
 // A Timeline is what the events so far say about a run, whether it is ours, watched or past. The zero value is ready for Add.
 // It can take several runs one after another, as a clean-up of several stacks has them.
 type Timeline struct {
+	WithoutLogs bool // leaves each Task.Log empty, which saves memory where nothing shows it
+
 	Began    event.Began // of the latest run
 	Since    time.Time
 	Latest   time.Time
@@ -75,9 +77,15 @@ func (l *Timeline) Add(e event.Envelope) {
 	case event.Began:
 		l.begin(ev)
 	case event.Phase:
-		l.task(ev.ID, ev.Gen).enter(ev, e)
+		t := l.task(ev.ID, ev.Gen)
+		if t.isNewPhase(ev) {
+			l.log(t, e)
+		}
+		t.enter(ev, e)
 	case event.Called:
-		l.task(ev.ID, ev.Gen).called(ev, e)
+		t := l.task(ev.ID, ev.Gen)
+		l.log(t, e)
+		t.called(ev)
 		l.Calls = logged(l.Calls, e)
 	case event.Settled:
 		t := l.Settle(ev)
@@ -151,11 +159,20 @@ func (l *Timeline) settledBy(e event.Settled) *Task {
 	return l.task(e.ID, e.Gen)
 }
 
+func (l *Timeline) log(t *Task, e event.Envelope) {
+	if !l.WithoutLogs {
+		t.Log = logged(t.Log, e)
+	}
+}
+
+func (t *Task) isNewPhase(phase event.Phase) bool {
+	return phase.Phase != t.Phase.Phase || phase.Detail != t.Phase.Detail
+}
+
 func (t *Task) enter(phase event.Phase, e event.Envelope) {
 	t.Started = cmp.Or(t.Started, e.At)
-	if phase.Phase != t.Phase.Phase || phase.Detail != t.Phase.Detail {
+	if t.isNewPhase(phase) {
 		t.PhaseSince = e.At
-		t.Log = logged(t.Log, e)
 	}
 	t.Phase = phase
 	switch {
@@ -170,8 +187,7 @@ func (t *Task) enter(phase event.Phase, e event.Envelope) {
 	}
 }
 
-func (t *Task) called(call event.Called, e event.Envelope) {
-	t.Log = logged(t.Log, e)
+func (t *Task) called(call event.Called) {
 	if call.Outcome != "ok" && call.Code == "" {
 		t.Lost = call.Outcome
 		return

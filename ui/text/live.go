@@ -69,7 +69,7 @@ func (l *Live) Stack(label string) event.Sink { return &liveRun{live: l, label: 
 
 // begin starts the counts anew, since a rollback after a failed run has its own.
 func (r *liveRun) begin() {
-	r.timeline = &follow.Timeline{}
+	r.timeline = &follow.Timeline{WithoutLogs: true}
 	r.printed = map[string]int{}
 	r.seen = map[string]bool{}
 	if !slices.Contains(r.live.runs, r) {
