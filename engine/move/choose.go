@@ -47,8 +47,8 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		}
 	}
 	var matches []Match
-	if !r.None {
-		matches = newDetector(env, c.stacksAfterMoves()).detect(ctx)
+	if after := c.stacksAfterMoves(); !r.None && slices.ContainsFunc(after, Stack.losesResource) {
+		matches = newDetector(env, after).detect(ctx)
 	}
 	own := stacks[0].ID.Name
 	choice := Choice{Notes: c.notes, chooser: c}
@@ -61,6 +61,11 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	}
 	choice.Moves = lists.Filter(c.moves, func(m record.Move) bool { return m.Involves(own) })
 	return choice, c.check(choice.Moves)
+}
+
+// losesResource reports whether a recorded resource is not in the stack's template. Otherwise nothing can have moved from it.
+func (s Stack) losesResource() bool {
+	return slices.ContainsFunc(s.Records, func(r record.Record) bool { return s.Graph.Resource(r.ID) == nil })
 }
 
 // chooser collects the moves of one Choose.
