@@ -20,7 +20,7 @@ import (
 // An earlier release may have given another part of an object's key for Ref, or the template's spelling of a name. If that explains
 // a deployed value, nobody has edited it, and it stays for as long as its object does. Everywhere else the corrected value is sent.
 func (sh *Shared) KeepDeployed(r *template.Resource, resolved Resolved, facts template.Facts) Resolved {
-	rec := sh.records.Current(r.ID)
+	rec := sh.records.Peek(r.ID)
 	if rec == nil || rec.Type != r.Type {
 		return resolved
 	}

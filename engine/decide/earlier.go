@@ -30,10 +30,10 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		it := Decide(back)
+		it := Decide(*back)
 		inPlace := it.Action == action.Noop || (it.Action == action.Update && !it.MayBeReplaced())
 		if inPlace && back.outsideChanges(back.Look.Obs) == "" {
-			s.earlier = &earlier{Subject: back, item: it}
+			s.earlier = &earlier{Subject: *back, item: it}
 			return nil
 		}
 	}

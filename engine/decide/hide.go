@@ -47,7 +47,7 @@ func (s Subject) mayDeleteToFreeKey(r *record.Record) bool {
 // deletedFirst reports whether a record of this stack is gone by the time the subject changes.
 // A plan assumes so, and blocks the item later if it finds no such order.
 func (s Subject) deletedFirst(r *record.Record) bool {
-	return s.run == nil || slices.Contains(s.run.DeletesFirst, r.Ref()) || s.shared.records.Generation(r.Ref()) == nil
+	return s.run == nil || slices.Contains(s.run.DeletesFirst, r.Ref()) || !s.shared.records.Has(r.Ref())
 }
 
 // hideRetained takes retained objects out of a search by tags. They are no longer managed, although they keep their tags.

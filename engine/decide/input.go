@@ -144,7 +144,7 @@ func (sh *Shared) NewInput(r Request) Input {
 // staysCurrent reports whether a generation is current, and was no replaced one when the run began.
 // A replaced one keeps the policy that its plan has shown, although the run may drop the newer record first (S23).
 func (sh *Shared) staysCurrent(ref record.Ref) bool {
-	wasReplaced := sh.atStart.Generation(ref) != nil && !sh.atStart.IsCurrent(ref)
+	wasReplaced := sh.atStart.Has(ref) && !sh.atStart.IsCurrent(ref)
 	return sh.records.IsCurrent(ref) && !wasReplaced
 }
 
@@ -168,7 +168,7 @@ func (s *Subject) want(g *Goal) {
 		s.Policies = policiesOf(s.Record)
 	}
 	for _, id := range s.DependsOn {
-		recorded := sh.records.Current(id)
+		recorded := sh.records.Peek(id)
 		switch {
 		case g.Planned != nil:
 			planned := g.Planned(id)

@@ -19,7 +19,7 @@ import (
 //
 // If name and type are still those of the refused create, the old generation returns only if an update in place is enough for it, or if
 // it could not be read. Otherwise the subject is returned unchanged.
-func (s Subject) withoutRefusedCreate(ctx context.Context) (Subject, error) {
+func (s *Subject) withoutRefusedCreate(ctx context.Context) (*Subject, error) {
 	r := s.Record
 	refused := s.Wanted && r.Refused() && s.Finding.Verdict == verdict.NotCreated
 	if !refused || value.DigestMap(r.Intent.Params) == value.DigestMap(s.Sealer.SealMap(s.Desired)) {
@@ -30,7 +30,7 @@ func (s Subject) withoutRefusedCreate(ctx context.Context) (Subject, error) {
 	if i < 0 && !moved {
 		return s, nil
 	}
-	back := s
+	back := new(*s)
 	back.Record = nil
 	if i >= 0 {
 		back.Record = s.retired[i].Clone()
@@ -44,7 +44,7 @@ func (s Subject) withoutRefusedCreate(ctx context.Context) (Subject, error) {
 		return s, err
 	}
 	back.RefusedCreate = r
-	it := Decide(back)
+	it := Decide(*back)
 	onlyUpdates := it.Action == action.Update && len(it.MaybeReplace) == 0
 	if moved || back.Look.Err != nil || onlyUpdates {
 		return back, nil

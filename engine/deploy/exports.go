@@ -206,7 +206,7 @@ func (d *deployment) endedOutputs() (names []string) {
 	ended := func(ref record.Ref) bool {
 		r := d.records.Generation(ref)
 		if r == nil {
-			return d.atStart.Generation(ref) != nil
+			return d.atStart.Has(ref)
 		}
 		return r.DeleteBegun()
 	}

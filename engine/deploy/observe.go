@@ -34,7 +34,7 @@ func (t *task) observe(ctx context.Context) (decide.Subject, error) {
 	t.phase("look", "", time.Time{})
 	s, err := t.refresh(ctx, t.decisions.NewInput(request), rec)
 	t.drainExpired(s.Look.Err)
-	return s, err
+	return *s, err
 }
 
 // runState returns what this run knows of the resource beyond its plan.
@@ -61,7 +61,7 @@ func (t *task) runState() *decide.RunState {
 
 // refresh reads the object of rec, which may be nil. It retries while reads lag: they show a deleted object (S44), or one without some
 // of its parts. The latter need not follow a change of our own: a sibling may have removed a role's policy during the read.
-func (t *task) refresh(ctx context.Context, in decide.Input, rec *record.Record) (s decide.Subject, err error) {
+func (t *task) refresh(ctx context.Context, in decide.Input, rec *record.Record) (s *decide.Subject, err error) {
 	retries := &retrier{t: t, rec: rec}
 	for n := 0; ; n++ {
 		t.withSlot(func() { s, err = decide.Observe(ctx, in) })

@@ -106,7 +106,7 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.
 func (d *deployment) publishRecorded() {
 	for _, r := range d.req.Graph.Resources {
-		rec := d.records.Current(r.ID)
+		rec := d.records.Peek(r.ID)
 		deployed := rec != nil && rec.Status == record.Created && rec.Type == r.Type
 		if !deployed || d.known.Has(r.ID) {
 			continue

@@ -18,6 +18,9 @@ func (d *deployment) relabel(ctx context.Context) {
 	var changes []change
 	for i := range d.part.Items {
 		it := &d.part.Items[i]
+		if it.Construct == "" {
+			continue
+		}
 		if r := d.records.Generation(it.Ref()); r != nil && it.Relabels(r) {
 			r.Construct = it.Construct
 			changes = append(changes, change{rec: r, step: record.StepPersist(r.ID), why: words.ItsConstruct.With().String()})

@@ -71,7 +71,7 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 		return nil, ending{event.Blocked, seen.Summary}
 	}
 	gen := tomb.Gen
-	if s.records.Generation(record.Ref{ID: tomb.ID, Gen: gen}) != nil {
+	if s.records.Has(record.Ref{ID: tomb.ID, Gen: gen}) {
 		gen = s.records.LastGen(tomb.ID) + 1
 	}
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
@@ -81,7 +81,7 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // Otherwise it would be the current one while it is being deleted.
 	} else {
-		rec.DependsOn = slices.DeleteFunc(slices.Clone(tomb.DependsOn), func(d record.Ref) bool { return s.records.Generation(d) == nil })
+		rec.DependsOn = slices.DeleteFunc(slices.Clone(tomb.DependsOn), func(d record.Ref) bool { return !s.records.Has(d) })
 	}
 	return rec, proceed
 }

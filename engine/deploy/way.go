@@ -58,7 +58,7 @@ func (t *task) makeWay(ctx context.Context) ending {
 	}
 	for _, ref := range t.inTheWay {
 		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref) })
-		if d.records.Generation(ref) != nil {
+		if d.records.Has(ref) {
 			return ends(event.Skipped, words.RunWayNotFree.With(ref.ID))
 		}
 	}

@@ -65,12 +65,12 @@ type Field struct {
 	Follows []string `json:"follows,omitempty"`
 	// ManagedBy names what moves the value, if a deploy leaves it alone for that reason.
 	ManagedBy string `json:"managedBy,omitempty"`
-	// Member is set if the field is a part of a list, map or object that we did not put there.
-	Member Membership `json:"-"`
 	// Added has the new items if the field is Outside only because lists grew. Other resources of the stack may declare them.
 	Added []value.Value `json:"-"`
 	// Marks stand for the value that was set outside, or for each of Added. A record that has them all has accepted it.
 	Marks []string `json:"-"`
+	// Member is set if the field is a part of a list, map or object that we did not put there.
+	Member Membership `json:"-"`
 	// Accepted is set in place of Outside if the user has accepted the value.
 	Accepted bool `json:"-"`
 	// IfUnchanged says what it means if the read after a write of this field shows the same as before.
@@ -82,7 +82,7 @@ type Field struct {
 }
 
 // Membership says what kind of collection a member is in that the stack did not add.
-type Membership int
+type Membership uint8
 
 const (
 	// NoMember is any other field.

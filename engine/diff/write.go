@@ -10,7 +10,7 @@ import (
 )
 
 // Unchanged says what it means if a field reads the same after a write as before.
-type Unchanged int
+type Unchanged uint8
 
 const (
 	// Harmless means that the new value is equivalent to that read, or that the service does not show it.

@@ -60,7 +60,7 @@ func (m *maker) leftBy(it *plan.Item) []record.Ref {
 		left = append(left, s.Record.Ref())
 	}
 	for _, used := range s.Record.DependsOn {
-		gone := m.state.Generation(used) == nil || (m.inTemplate(used.ID) && m.items[used.ID].Action == action.Create)
+		gone := !m.state.Has(used) || (m.inTemplate(used.ID) && m.items[used.ID].Action == action.Create)
 		if !gone && !slices.Contains(s.Refs, used) && !slices.Contains(left, used) {
 			left = append(left, used)
 		}

@@ -71,7 +71,7 @@ func (m *maker) input(ctx context.Context, r *template.Resource, facts template.
 	if !ok {
 		return decide.Input{}, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
 	}
-	rec := m.state.Current(r.ID)
+	rec := m.state.Peek(r.ID)
 	res, err := decide.Resolve(ctx, p, r, facts, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
 	if err != nil {
 		return decide.Input{}, err
@@ -100,7 +100,7 @@ func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subj
 		m.restored[s.Record.Ref()] = true
 		m.mu.Unlock()
 	}
-	return &s, nil
+	return s, nil
 }
 
 // goal returns what the template and the user ask of a resource.

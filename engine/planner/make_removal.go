@@ -111,7 +111,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	if err != nil {
 		return nil, err
 	}
-	it = decide.Decide(s)
+	it = decide.Decide(*s)
 	it.DependsOn = waitsFor
 	it.OnlyOrders = users.onlyOrder
 	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {
@@ -123,7 +123,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	}
 	it.Disposable = s.Disposable()
 	m.findLostAccess(&it, r, p.Schema())
-	m.keepSubject(&it, &s)
+	m.keepSubject(&it, s)
 	return &it, nil
 }
 

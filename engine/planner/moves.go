@@ -109,7 +109,7 @@ func (m *maker) noteMoves(p *plan.Plan) {
 	}
 	for i := range p.Items {
 		it := &p.Items[i]
-		r := m.state.Current(it.ID)
+		r := m.state.Peek(it.ID)
 		if r == nil || !r.TagsBehind || it.Removal {
 			continue
 		}

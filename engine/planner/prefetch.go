@@ -38,7 +38,7 @@ func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
 
 // knownKey returns the key of a cloud object if its record or the template alone gives it.
 func (m *maker) knownKey(r *template.Resource) resource.Key {
-	switch rec := m.state.Current(r.ID); {
+	switch rec := m.state.Peek(r.ID); {
 	case r.Schema.Local, resource.IsCustom(r.Type), recovery.NeedsVerdict(rec, r.Schema), rec != nil && rec.Type != r.Type:
 		return nil
 	case rec != nil:

@@ -14,7 +14,7 @@ import (
 
 // Stack is one stack's records and notes. It is safe for concurrent use.
 //
-// A method that returns records of one resource returns copies, which the caller may change.
+// A method that returns records of one resource returns copies, which the caller may change. Only Peek does not.
 type Stack struct {
 	ID     record.StackID
 	Stores []string           // our store ID, then its ancestors
@@ -131,6 +131,13 @@ func (s *Stack) Current(id string) *record.Record {
 	return s.current(id).Clone()
 }
 
+// Peek is Current without the copy, for what only reads and runs for every resource. The record is shared: do not change it.
+func (s *Stack) Peek(id string) *record.Record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.current(id)
+}
+
 // IsCurrent reports whether a generation is the one that Current returns.
 func (s *Stack) IsCurrent(ref record.Ref) bool {
 	s.mu.Lock()
@@ -170,6 +177,13 @@ func (s *Stack) Generation(ref record.Ref) *record.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.generation(ref).Clone()
+}
+
+// Has reports whether a generation is recorded.
+func (s *Stack) Has(ref record.Ref) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.generation(ref) != nil
 }
 
 func (s *Stack) generation(ref record.Ref) *record.Record {
