@@ -143,7 +143,7 @@ fuzz:
 			"$$(dirname "$$file")" </dev/null || exit 1; \
 	done
 
-# The long searches; see engine/enginetest/explore/doc.go. Each is a target too, and `make -j2 explore` runs two side by side.
+# The long searches; see engine/enginetest/explore/doc.go. Each is a target too, and `make -j3 explore` runs three side by side.
 # EXPLORE limits the one with two faults; 0 runs it to the end.
 EXPLORE   ?= 10m
 SCHEDULES ?= 100000
