@@ -23,33 +23,18 @@ type Node struct {
 // Run calls work for every node, at most parallel at once, and waits for all. Ready nodes start in list order. Nodes in a cycle, which
 // only damaged state has, run last and one at a time.
 func Run(ctx context.Context, nodes []Node, parallel int, work func(ctx context.Context, name string)) {
-	parallel = max(parallel, 1)
-	g := newGraph(nodes)
-	start := make(chan int, parallel)
-	ended := make(chan int, parallel)
+	d := newDispenser(nodes)
+	count := begin(ctx, len(nodes))
 	var workers sync.WaitGroup
-	for range min(parallel, len(nodes)) { // reuse workers, since each new goroutine would have to grow its stack
+	for range min(max(parallel, 1), len(nodes)) { // reuse workers, since each new goroutine would have to grow its stack
 		workers.Go(func() {
-			for i := range start {
+			for i, ok := d.take(); ok; i, ok = d.take() {
 				work(ctx, nodes[i].Name)
-				ended <- i
+				d.end(i)
+				count.done.Add(1)
 			}
 		})
 	}
-	count := begin(ctx, len(nodes))
-	active := 0
-	for range nodes { // each round sees one node end
-		if active == 0 && g.ready.Len() == 0 {
-			g.breakCycle()
-		}
-		for ; active < parallel && g.ready.Len() > 0; active++ {
-			start <- g.ready.Pop()
-		}
-		g.end(<-ended)
-		active--
-		count.done.Add(1)
-	}
-	close(start)
 	workers.Wait()
 }
 

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"pgregory.net/rapid"
 )
@@ -59,6 +61,20 @@ func TestRunKeepsOrderAndBound(t *testing.T) {
 }
 
 // A serial run keeps the given order, so crash points are repeatable.
+func TestRunStartsAllThatIsReadyAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		nodes := []Node{{Name: "network"}, {Name: "site", After: []string{"0", "1", "2", "3", "4"}}}
+		for i := range 5 {
+			nodes = append(nodes, Node{Name: fmt.Sprint(i), After: []string{"network"}})
+		}
+		began := time.Now()
+		Run(t.Context(), nodes, 5, func(context.Context, string) { time.Sleep(time.Second) })
+		if took := time.Since(began); took != 3*time.Second {
+			t.Errorf("three levels of a second each took %s", took)
+		}
+	})
+}
+
 func TestRunOneAtATimeIsInOrder(t *testing.T) {
 	nodes := []Node{{Name: "a", After: []string{"c"}}, {Name: "b"}, {Name: "c"}, {Name: "d", After: []string{"nowhere"}}}
 	var got []string
