@@ -3,10 +3,10 @@ package cloudcontrol
 import (
 	"context"
 	"errors"
-	"regexp"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/snapshot"
@@ -75,7 +75,7 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 	if _, err := p.Read(resource.AfterAccepted(ctx), key); session.Gone(err) {
 		return err
 	}
-	if inUse.MatchString(e.Err.Error()) {
+	if inUse().MatchString(e.Err.Error()) {
 		e.Kind = resource.Busy
 		e.Executed = resource.No
 		if p.schema.FreedLate {
@@ -86,7 +86,7 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 }
 
 // inUse matches the errors of a delete that works once another delete has finished.
-var inUse = regexp.MustCompile(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|` +
+var inUse = lazy.Regexp(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|` +
 	`has some mapped public address|operation running on the cluster`)
 
 // freedLate lists the types that AWS itself keeps in use for many minutes after their last user is deleted: through the network interfaces

@@ -3,12 +3,12 @@ package cloudcontrol
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 )
@@ -72,7 +72,7 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 	if !known {
 		f = failure{kind: resource.Uncertain, done: resource.Perhaps}
 	}
-	if f.kind == resource.Uncertain && clientError.MatchString(event.Text("StatusMessage")) {
+	if f.kind == resource.Uncertain && clientError().MatchString(event.Text("StatusMessage")) {
 		f.kind = resource.Rejected
 		f.done = resource.No
 	}
@@ -102,11 +102,11 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 }
 
 // clientError matches how a handler quotes a service's 4xx answer. EC2's handlers give a reached quota no code of its own.
-var clientError = regexp.MustCompile(`Status Code: 4\d\d\b`)
+var clientError = lazy.Regexp(`Status Code: 4\d\d\b`)
 
 // unusableRole matches the refusal of a role or an instance profile that the service cannot use yet. Services check that before they
 // create anything. The texts about profiles are those of EC2, Auto Scaling and Image Builder at which terraform-provider-aws tries again.
-var unusableRole = regexp.MustCompile(`(?i)(authorized to|unable to|required to|cannot|could not)( be)? assume|` +
+var unusableRole = lazy.Regexp(`(?i)(authorized to|unable to|required to|cannot|could not)( be)? assume|` +
 	`role validation failed|invalid (IAM ?)?instance ?profile|has no associated IAM Roles|instance profile does not exist`)
 
 // createFailed is the error of an accepted create that did not succeed. A handler makes several calls and undoes none,
@@ -124,7 +124,7 @@ func (p *provider) createFailed(s status) *resource.Error {
 	taggedLater := p.schema.Taggable() && !p.facts.Tags.OnCreate
 	switch {
 	case taggedLater && !p.schema.KeyByParams(): // no search would find what it left
-	case unusableRole.MatchString(s.event.Text("StatusMessage")):
+	case unusableRole().MatchString(s.event.Text("StatusMessage")):
 		e.Refusal = resource.RefusedUpFront
 	default:
 		e.Refusal = resource.RefusedMidway
@@ -150,14 +150,14 @@ func (p *provider) permissions(operation string) []string {
 	return p.facts.Handlers[strings.ToLower(handler)].Permissions
 }
 
-var tokenInMessage = regexp.MustCompile(`RequestToken ([-A-Za-z0-9+/=]+)`)
+var tokenInMessage = lazy.Regexp(`RequestToken ([-A-Za-z0-9+/=]+)`)
 
 // conflictingRequest returns the conflicting request that an error names, or "".
 func conflictingRequest(err error, code string) string {
 	if session.Typed(err).Code != code {
 		return ""
 	}
-	if m := tokenInMessage.FindStringSubmatch(err.Error()); m != nil {
+	if m := tokenInMessage().FindStringSubmatch(err.Error()); m != nil {
 		return m[1]
 	}
 	return ""

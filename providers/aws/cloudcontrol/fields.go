@@ -3,11 +3,11 @@ package cloudcontrol
 import (
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/registry"
 )
 
@@ -117,12 +117,12 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 	}
 	f.Sensitive = f.Sensitive || secret(name, f.Type)
 	switch {
-	case kmsKey.MatchString(name) && f.Type == resource.TString:
+	case kmsKey().MatchString(name) && f.Type == resource.TString:
 		f.Equal = resource.KMSKey
 	case strings.HasSuffix(name, "Attributes") && listsPairs(&f):
 		f.Shared = true // reads return all of them
 	}
-	f.Stays = f.Mode != "" && source.MatchString(path)
+	f.Stays = f.Mode != "" && source().MatchString(path)
 	if q, ok := b.q.fields[path]; ok {
 		q.apply(&f)
 	}
@@ -146,11 +146,11 @@ func (b *fields) hidden(path string) bool {
 func requiredAndImmutable(f resource.Field) bool { return f.Required && f.Mode == resource.Immutable }
 
 // source is the name of a create-only property that says what a new object is filled from. Without it, the object stays as it is.
-var source = regexp.MustCompile(`^(\w*Snapshot(Identifier|Id|Name|Arns?)|SnapshotClusterIdentifier|SourceRegion|BackupId|ImportSource\w*` +
+var source = lazy.Regexp(`^(\w*Snapshot(Identifier|Id|Name|Arns?)|SnapshotClusterIdentifier|SourceRegion|BackupId|ImportSource\w*` +
 	`|Restore(To)?(Time|Type)|UseLatestRestorableTime|SourceDBClusterIdentifier|SourceDbi\w+|SourceDBInstanceAutomatedBackupsArn)$`)
 
 // kmsKey is the name of a property that says which KMS key is used.
-var kmsKey = regexp.MustCompile(`(?i)kms.*key|^EncryptionKey$|^TargetKeyId$`)
+var kmsKey = lazy.Regexp(`(?i)kms.*key|^EncryptionKey$|^TargetKeyId$`)
 
 // shape converts a property regardless of its path. The result is shared unless paths below it have facts.
 func (b *fields) shape(path string, p *registry.Property) resource.Field {

@@ -1,11 +1,11 @@
 package cloudcontrol
 
 import (
-	"regexp"
 	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 )
 
 // identityOf returns the identity of the object with this key and these params. It is empty if a later object can have the same identifier.
@@ -26,11 +26,11 @@ func identityOf(s *resource.Schema, key resource.Key, params value.Map) resource
 }
 
 // predictable matches what is not random although no param has it: a short word, a counter, an account or a region.
-var predictable = regexp.MustCompile(`^(.{0,5}|\d{1,12}|default)$|[a-z]{2}-[a-z]+-\d$`)
+var predictable = lazy.Regexp(`^(.{0,5}|\d{1,12}|default)$|[a-z]{2}-[a-z]+-\d$`)
 
 // drawn reports whether the end of an identifier comes from the service alone.
 func drawn(end string, settings value.Value) bool {
-	return !predictable.MatchString(end) && !endsWithSetting(strings.ToLower(end), settings)
+	return !predictable().MatchString(end) && !endsWithSetting(strings.ToLower(end), settings)
 }
 
 // endsWithSetting reports whether text ends with a setting as a whole word. Lists hold no names, but may refer to the object itself.

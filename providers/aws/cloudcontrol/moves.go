@@ -1,20 +1,20 @@
 package cloudcontrol
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/registry"
 )
 
 // The registry does not say which attributes an update changes, so their names decide. IDs, ARNs, names, endpoints and times of creation
 // stay, unless they are those of a version. All others may move.
 var (
-	lastingName = regexp.MustCompile(`(Id|ID|Identifier|Arn|ARN|Name|Alias|Url|URL|Uri|URI|End[pP]oint|Address|Port|Dns|Domain)$|[cC]reat(ed|ion|e)`)
-	versionName = regexp.MustCompile(`Version|Revision|Latest`)
+	lastingName = lazy.Regexp(`(Id|ID|Identifier|Arn|ARN|Name|Alias|Url|URL|Uri|URI|End[pP]oint|Address|Port|Dns|Domain)$|[cC]reat(ed|ion|e)`)
+	versionName = lazy.Regexp(`Version|Revision|Latest`)
 )
 
 // movement corrects what the name of an attribute suggests.
@@ -105,5 +105,5 @@ func mayMove(t *registry.Type, name string) bool {
 	if !readOnly || slices.Contains(keyNames(t), name) {
 		return false
 	}
-	return versionName.MatchString(name) || !lastingName.MatchString(name)
+	return versionName().MatchString(name) || !lastingName().MatchString(name)
 }

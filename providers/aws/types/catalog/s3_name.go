@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
@@ -26,7 +27,7 @@ var bucketNameRules = []struct{ broken, text string }{
 }
 
 // legacyBucketName matches what us-east-1 allowed until 2018. Such a bucket may exist, and must stay manageable.
-var legacyBucketName = regexp.MustCompile(`^[\w.-]{3,255}$`).MatchString
+var legacyBucketName = lazy.Regexp(`^[\w.-]{3,255}$`)
 
 // checkBucketName never quotes the name, which may be sensitive. A name that an old bucket can have gets only a warning.
 func checkBucketName(params value.Map) []resource.Problem {
@@ -36,7 +37,7 @@ func checkBucketName(params value.Map) []resource.Problem {
 	}
 	for _, rule := range bucketNameRules {
 		if broken, _ := regexp.MatchString(rule.broken, name.Reveal()); broken {
-			mayExist := legacyBucketName(name.Reveal())
+			mayExist := legacyBucketName().MatchString(name.Reveal())
 			return []resource.Problem{{
 				Param:   "BucketName",
 				Text:    "the name of a bucket " + rule.text,

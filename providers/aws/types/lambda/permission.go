@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
@@ -66,7 +67,7 @@ func (p *permission) Schema() *resource.Schema { return p.schema }
 const functionForm = `(?:arn:aws[a-zA-Z-]*:lambda:([a-z0-9-]+):(\d{12}):function:|(\d{12}):function:|function:)?` +
 	`([a-zA-Z0-9_-]{1,64}(?::(?:\$LATEST|[a-zA-Z0-9_-]+))?)`
 
-var functionParts = regexp.MustCompile("^" + functionForm + "$")
+var functionParts = lazy.Regexp("^" + functionForm + "$")
 
 var accountRoot = regexp.MustCompile(`^arn:aws[a-zA-Z-]*:iam::(\d{12}):root$`)
 
@@ -89,7 +90,7 @@ func (p *permission) Expand(_ context.Context, params value.Map) (value.Map, err
 // localName returns the name and alias of a function, which must be in the session's region and account.
 func (p *permission) localName(function string) (string, error) {
 	const op = "read FunctionName"
-	groups := functionParts.FindStringSubmatch(function)
+	groups := functionParts().FindStringSubmatch(function)
 	if groups == nil {
 		return "", native.Rejected(op, "FunctionName is neither a function's name nor its ARN")
 	}

@@ -1,0 +1,12 @@
+// Package lazy keeps work out of the program's start, which every command pays for.
+package lazy
+
+import (
+	"regexp"
+	"sync"
+)
+
+// Regexp is regexp.MustCompile on first use. It is for large expressions that most commands never need.
+func Regexp(expr string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
+}
