@@ -150,7 +150,7 @@ func checkFolder(op, path string, d fs.DirEntry) error {
 // entryOf describes a file for packing, without its name.
 func entryOf(op, path string, info os.FileInfo) (entry, error) {
 	if !info.Mode().IsRegular() {
-		return entry{}, refuse(op, "%s is %s; only plain files and folders are packed", path, kindOfFile(info))
+		return entry{}, refuse(op, "%s is %s; only plain files and folders are packed", path, kindOfFile(info.Mode()))
 	}
 	e := entry{path: path, mode: modePlain}
 	if info.Mode()&0o100 != 0 {

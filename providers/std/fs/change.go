@@ -74,11 +74,11 @@ func (d *disk) chmod(ctx context.Context, path string, expect func(*fileState) e
 		return failed(opChmod, resource.No, err)
 	}
 	defer f.Close()
-	now, err := f.Stat()
+	now, err := rawFile{fd: int(f.Fd()), path: path}.stat()
 	if err != nil {
 		return failed(opChmod, resource.No, err)
 	}
-	if !os.SameFile(now, before.info) {
+	if now.id != before.info.id {
 		return changedMeanwhile(opChmod, path)
 	}
 	if err := f.Chmod(mode); err != nil {
@@ -154,13 +154,11 @@ func (d *disk) expected(ctx context.Context, op, path string, expect func(*fileS
 
 // checkUnchanged checks at the last moment that the file is the same and unmodified.
 func checkUnchanged(op, path string, before *fileState) error {
-	now, err := os.Lstat(path)
+	now, err := lstat(path)
 	if err != nil {
 		return readFailed(op, err)
 	}
-	was := before.info
-	sameContent := now.Size() == was.Size() && now.ModTime().Equal(was.ModTime())
-	if !os.SameFile(now, was) || !sameContent || now.Mode() != was.Mode() {
+	if now != before.info {
 		return changedMeanwhile(op, path)
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -55,7 +55,7 @@ func checkPath(op, path string) error {
 	return nil
 }
 
-func inStore(path string) bool { return slices.Contains(strings.Split(path, "/"), storeFolder) }
+func inStore(path string) bool { return strings.Contains("/"+path+"/", "/"+storeFolder+"/") }
 
 // resolve follows the links in the part of a path that exists.
 func resolve(path string) string {
@@ -70,48 +70,48 @@ func resolve(path string) string {
 
 // fileState is the result of reading a regular file.
 type fileState struct {
-	info os.FileInfo
+	info fileInfo
 	sha  string // base64
 	text []byte // nil when longer than MaxContent
 }
 
 // inspect reads the file at path. It follows no link and never waits for the other end of a FIFO.
 func (d *disk) inspect(ctx context.Context, op, path string) (*fileState, error) {
-	info, err := os.Lstat(path)
+	info, err := lstat(path)
 	if err != nil {
 		return nil, readFailed(op, err)
 	}
-	if !info.Mode().IsRegular() { // opening a device can have side effects
+	if !info.isRegular() { // opening a device can have side effects
 		return nil, notPlain(op, path, info)
 	}
-	f, err := openPlain(path)
+	f, err := openRaw(path)
 	if errors.Is(err, unix.ELOOP) {
 		return nil, mismatch(op, "%s became a symbolic link while it was read; try again", path)
 	}
 	if err != nil {
 		return nil, readFailed(op, err)
 	}
-	defer f.Close()
-	info, err = f.Stat()
+	defer f.close()
+	info, err = f.stat()
 	if err != nil {
 		return nil, readFailed(op, err)
 	}
-	if !info.Mode().IsRegular() {
+	if !info.isRegular() {
 		return nil, notPlain(op, path, info)
 	}
 	return readAll(ctx, op, f, info)
 }
 
-// openPlain opens for reading without following a link at the end, and without waiting for a FIFO's writer.
-func openPlain(path string) (*os.File, error) {
-	return os.OpenFile(path, os.O_RDONLY|unix.O_NOFOLLOW|unix.O_NONBLOCK, 0)
-}
+// plainRead opens for reading without following a link at the end, and without waiting for a FIFO's writer.
+const plainRead = unix.O_RDONLY | unix.O_NOFOLLOW | unix.O_NONBLOCK
+
+func openPlain(path string) (*os.File, error) { return os.OpenFile(path, plainRead, 0) }
 
 // readAll hashes f, and keeps its bytes when they are few enough.
-func readAll(ctx context.Context, op string, f *os.File, info os.FileInfo) (*fileState, error) {
+func readAll(ctx context.Context, op string, f rawFile, info fileInfo) (*fileState, error) {
 	s := &fileState{info: info}
 	var err error
-	if size := info.Size(); size <= MaxContent {
+	if size := info.size; size <= MaxContent {
 		buf := make([]byte, size+1) // one extra byte shows whether the file grew
 		var n int
 		n, err = io.ReadAtLeast(f, buf, int(max(size, 1)))
@@ -129,29 +129,29 @@ func readAll(ctx context.Context, op string, f *os.File, info os.FileInfo) (*fil
 	if err != nil {
 		return nil, readFailed(op, err)
 	}
-	after, err := f.Stat()
+	after, err := f.stat()
 	if err != nil {
 		return nil, readFailed(op, err)
 	}
-	if after.Size() != info.Size() || !after.ModTime().Equal(info.ModTime()) {
+	if after.size != info.size || after.modified != info.modified {
 		return nil, &resource.Error{
 			Kind: resource.Busy, Op: op, Executed: resource.No,
-			Err: fmt.Errorf("%s was written to while it was read; try again", f.Name()),
+			Err: fmt.Errorf("%s was written to while it was read; try again", f.path),
 		}
 	}
 	return s, nil
 }
 
-func notPlain(op, path string, info os.FileInfo) error {
+func notPlain(op, path string, info fileInfo) error {
 	return &resource.Error{
 		Kind: resource.ReadInvalid, Op: op, Executed: resource.No,
 		Err: fmt.Errorf("%s is %s and not a plain file; it is left alone. Move it away, or choose another Path",
-			path, kindOfFile(info)),
+			path, kindOfFile(info.fileType())),
 	}
 }
 
-func kindOfFile(info os.FileInfo) string {
-	switch m := info.Mode(); {
+func kindOfFile(m os.FileMode) string {
+	switch {
 	case m.IsDir():
 		return "a folder"
 	case m&os.ModeSymlink != 0:
@@ -181,7 +181,7 @@ func (s *fileState) observation(key resource.Key, params value.Map) *resource.Ob
 	return &resource.Observation{
 		Key:      key,
 		Params:   params,
-		Output:   output(key[paramPath], s.sha, s.info.Size()),
+		Output:   output(key[paramPath], s.sha, s.info.size),
 		Gaps:     gaps,
 		ServedAt: time.Now(),
 		Ready:    true,
@@ -194,17 +194,9 @@ func output(path, sha string, size int64) value.Map {
 }
 
 // octal is the written form of permissions, as it is compared: four digits.
-func octal(m os.FileMode) string {
-	n := uint32(m.Perm())
-	for _, special := range [...]struct {
-		bit  os.FileMode
-		flag uint32
-	}{{os.ModeSetuid, 0o4000}, {os.ModeSetgid, 0o2000}, {os.ModeSticky, 0o1000}} {
-		if m&special.bit != 0 {
-			n |= special.flag
-		}
-	}
-	return fmt.Sprintf("%04o", n)
+func octal[Mode uint32 | os.FileMode](mode Mode) string {
+	const fifthDigit = 0o10000 // keeps the leading zeros
+	return strconv.FormatUint(uint64(mode|fifthDigit), 8)[1:]
 }
 
 func encode(sum []byte) string { return base64.StdEncoding.EncodeToString(sum) }

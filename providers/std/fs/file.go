@@ -36,7 +36,7 @@ func fileParams(s *fileState) value.Map {
 	return value.Map{
 		paramContent:      s.asContent(),
 		paramSourceSha256: value.Of(s.sha),
-		paramMode:         value.Of(octal(s.info.Mode())),
+		paramMode:         value.Of(octal(s.info.permissions())),
 	}
 }
 

@@ -38,7 +38,7 @@ func openSource(op, path string) (*os.File, error) {
 		return nil, sourceFailed(op, path, err)
 	}
 	if !info.Mode().IsRegular() {
-		return nil, refuse(op, "Source %s is %s, not a plain file", path, kindOfFile(info))
+		return nil, refuse(op, "Source %s is %s, not a plain file", path, kindOfFile(info.Mode()))
 	}
 	f, err := os.OpenFile(path, os.O_RDONLY|unix.O_NONBLOCK, 0)
 	if err != nil {

@@ -139,17 +139,17 @@ func normalFile(params value.Map) value.Map {
 
 // asContent returns a file's observed Content. Bytes that no template can contain get a prefix that never equals a template's text.
 func (s *fileState) asContent() value.Value {
-	if int64(len(s.text)) == s.info.Size() && utf8.Valid(s.text) && len(s.text) <= MaxContent {
+	if int64(len(s.text)) == s.info.size && utf8.Valid(s.text) && len(s.text) <= MaxContent {
 		return value.Of(string(s.text))
 	}
-	return value.Of(fmt.Sprintf("\xff(no text: %d bytes, SHA-256 %s)", s.info.Size(), s.sha))
+	return value.Of(fmt.Sprintf("\xff(no text: %d bytes, SHA-256 %s)", s.info.size, s.sha))
 }
 
 // expectObserved refuses a file that is not the one of the observation.
 func expectObserved(op, path string, o *resource.Observation) func(*fileState) error {
 	return func(s *fileState) error {
 		mode := o.Params[paramMode]
-		modeChanged := mode.IsSet() && mode.Reveal() != octal(s.info.Mode())
+		modeChanged := mode.IsSet() && mode.Reveal() != octal(s.info.permissions())
 		if o.Output[outputSha256].Reveal() != s.sha || modeChanged {
 			return mismatch(op, "%s changed since it was read; plan again", path)
 		}
