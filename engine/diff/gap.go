@@ -76,9 +76,9 @@ func (w *walker) changedSinceWrite(p place) bool {
 
 func reasonOf(g resource.Gap) words.Fact {
 	if g.Reason == "" {
-		return words.FieldGap.With(g.Kind)
+		return words.FieldGap.With(string(g.Kind))
 	}
-	return words.FieldGapBecause.With(g.Kind, g.Reason)
+	return words.FieldGapBecause.With(string(g.Kind), g.Reason)
 }
 
 // gapFor returns the most serious gap that contains p.

@@ -325,9 +325,15 @@ func weaker(a answer, why Caveat) func(answer, Caveat) (answer, Caveat) {
 
 // keys returns the sorted names of all maps.
 func keys(maps ...value.Map) []string {
-	var out []string
+	count := 0
 	for _, m := range maps {
-		out = append(out, m.Keys()...)
+		count += len(m)
+	}
+	out := make([]string, 0, count)
+	for _, m := range maps {
+		for name := range m {
+			out = append(out, name)
+		}
 	}
 	slices.Sort(out)
 	return slices.Compact(out)

@@ -78,7 +78,7 @@ type chooser struct {
 }
 
 func newChooser(stacks []Stack, pairs []Pair) *chooser {
-	c := &chooser{records: index{}, pairs: pairs}
+	c := &chooser{records: make(index, len(stacks[0].Records)), pairs: pairs}
 	for _, s := range stacks {
 		c.records.add(s.Records)
 		c.stacks = append(c.stacks, &namedStack{Stack: s})

@@ -45,14 +45,22 @@ func defineRow(c Code, row, sentence string) Code {
 
 // With returns the code's fact about args. An error among them stays its cause, so that errors.Is and errors.As still find it.
 func (c Code) With(args ...any) Fact {
-	f := Fact{Code: c}
+	f := Fact{Code: c, Args: slices.Grow([]string(nil), len(args))}
 	for _, a := range args {
-		f.Args = append(f.Args, fmt.Sprint(a))
+		f.Args = append(f.Args, textOf(a))
 		if f.cause == nil {
 			f.cause = causeOf(a)
 		}
 	}
 	return f
+}
+
+// textOf is fmt.Sprint, without its copy of what is a text already.
+func textOf(arg any) string {
+	if text, ok := arg.(string); ok {
+		return text
+	}
+	return fmt.Sprint(arg)
 }
 
 // causeOf returns the error behind an argument, or nil. A fact among the arguments is only a part of the sentence.
@@ -102,12 +110,16 @@ func (f Fact) String() string {
 // Row is the short form for a list, or "" if the code has none.
 func (f Fact) Row() string { return f.fill(rows[f.Code]) }
 
+// usualArgs is how many bytes a sentence's arguments mostly fit in.
+const usualArgs = 64
+
 // fill puts the arguments in place of %1 to %9, in one pass, so that a % in an argument stays as it is.
 func (f Fact) fill(sentence string) string {
 	if !strings.Contains(sentence, "%") {
 		return sentence
 	}
 	var b strings.Builder
+	b.Grow(len(sentence) + usualArgs)
 	for i := 0; i < len(sentence); i++ {
 		if sentence[i] != '%' || i+1 == len(sentence) {
 			b.WriteByte(sentence[i])

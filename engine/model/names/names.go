@@ -35,8 +35,9 @@ func New(constructs iter.Seq2[string, string]) *Table {
 			known.construct = construct
 		}
 	}
-	t.findPaths()
-	t.makeUnique()
+	if renamed := t.findPaths(); renamed {
+		t.makeUnique()
+	}
 	return t
 }
 
@@ -81,7 +82,8 @@ func (t *Table) entry(id string) *entry {
 	return t.byID[id]
 }
 
-func (t *Table) findPaths() {
+// findPaths names each resource by its path. It reports whether any path differs from its logical ID.
+func (t *Table) findPaths() (renamed bool) {
 	stacks := t.stackPaths()
 	generated := t.hasGeneratedID()
 	for id, e := range t.byID {
@@ -93,11 +95,14 @@ func (t *Table) findPaths() {
 		default:
 			e.path = id
 		}
+		e.name = e.path
+		renamed = renamed || e.path != id
 	}
+	return renamed
 }
 
-// makeUnique names each resource by its path, unless that could mean another one too. For example, the CDK gives an API's deployment
-// a new logical ID with each change, so a plan has two of them at one path.
+// makeUnique changes each name that could mean another resource too. For example, the CDK gives an API's deployment a new logical ID
+// with each change, so a plan has two of them at one path.
 func (t *Table) makeUnique() {
 	paths := make(map[string]int, len(t.ids))
 	for _, e := range t.byID {
@@ -107,7 +112,6 @@ func (t *Table) makeUnique() {
 	for id, e := range t.byID {
 		switch {
 		case paths[e.path] == 1:
-			e.name = e.path
 		case e.construct == "" || e.path == id:
 			e.name = id
 		default:

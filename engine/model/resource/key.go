@@ -36,6 +36,20 @@ func (s *Schema) KeyByParams() bool {
 // KeyOf returns the key that params address. ok is false while a part is unknown, unset, or assigned by the cloud.
 func (s *Schema) KeyOf(params value.Map, machine string) (key Key, ok bool) {
 	key = Key{}
+	if !s.fillKey(key, params, machine) {
+		return nil, false
+	}
+	return key, s.hasOneOfAny(key)
+}
+
+// Addresses reports whether key is what KeyOf returns. It does not allocate.
+func (s *Schema) Addresses(params value.Map, machine string, key Key) bool {
+	own := Key{}
+	return s.fillKey(own, params, machine) && s.hasOneOfAny(own) && own.Equal(key)
+}
+
+// fillKey sets the parts of a key, and reports whether all are known.
+func (s *Schema) fillKey(key Key, params value.Map, machine string) bool {
 	for _, k := range s.Key {
 		if k == machinePart {
 			key[k] = machine
@@ -46,11 +60,11 @@ func (s *Schema) KeyOf(params value.Map, machine string) (key Key, ok bool) {
 			continue
 		}
 		if text == "" {
-			return nil, false
+			return false
 		}
 		key[k] = text
 	}
-	return key, s.hasOneOfAny(key)
+	return true
 }
 
 // hasOneOfAny reports whether a key has one of the parts in AnyOf, if the type has such parts.

@@ -87,6 +87,9 @@ func TestKeyOfNeedsKnownPlainProperties(t *testing.T) {
 			if d := cmp.Diff(c.want, key); d != "" {
 				t.Errorf("(-want +got):\n%s", d)
 			}
+			if c.s.Addresses(c.params, "m1", key) != ok || c.s.Addresses(c.params, "m1", Key{"RoleName": "another"}) {
+				t.Error("Addresses disagrees with KeyOf")
+			}
 		})
 	}
 	for s, want := range map[*Schema]bool{role: true, file: true, stage: true, api: false} {

@@ -82,7 +82,10 @@ var escaped = func() (is [256]bool) {
 	return is
 }()
 
-// AppendText appends s as json.Marshal would. It leaves all escapes except the newline to encoding/json.
+// unitSeparator is between the parts of the claim that every record has.
+const unitSeparator = 0x1f
+
+// AppendText appends s as json.Marshal would. It leaves all but the two most frequent escapes to encoding/json.
 func AppendText(b []byte, s string) []byte {
 	from := len(b)
 	done := 0
@@ -92,6 +95,9 @@ func AppendText(b []byte, s string) []byte {
 		case !escaped[s[i]]:
 		case s[i] == '\n':
 			b = append(append(b, s[done:i]...), `\n`...)
+			done = i + 1
+		case s[i] == unitSeparator:
+			b = append(append(b, s[done:i]...), `\u001f`...)
 			done = i + 1
 		default:
 			whole, _ := json.Marshal(s) // a string has no error

@@ -10,6 +10,7 @@ import (
 
 func TestAppendTextMatchesJSONMarshal(t *testing.T) {
 	for _, s := range []string{"", "orders", "one\ntwo\n", "\n", "a\tb", `"quoted" \`, "<b>&", "é\u2028\u202e", "\xff\x00\x7f", "\n\xff",
+		"role\x1faws\x1forders", "\x1f\t",
 		strings.Repeat("x\n", 300)} {
 		want, err := json.Marshal(s)
 		if err != nil {

@@ -35,11 +35,13 @@ func (p Path) Item(field, id string) Path {
 
 // Top returns the first step: the property the path lies in.
 func (p Path) Top() string {
-	if quoted, err := strconv.QuotedPrefix(strings.TrimPrefix(string(p), "[")); err == nil && p[0] == '[' {
-		name, _ := strconv.Unquote(quoted)
-		return name
+	if rest, bracketed := strings.CutPrefix(string(p), "["); bracketed {
+		if quoted, err := strconv.QuotedPrefix(rest); err == nil {
+			name, _ := strconv.Unquote(quoted)
+			return name
+		}
 	}
-	if i := strings.IndexAny(string(p), ".["); i > 0 {
+	if i := strings.IndexFunc(string(p), func(r rune) bool { return r == '.' || r == '[' }); i > 0 {
 		return string(p[:i])
 	}
 	return string(p)
@@ -96,8 +98,13 @@ func (p Path) Overlaps(q Path) bool { return p.Within(q) || q.Within(p) }
 
 // plain reports whether s can stand in a Path as it is: it has no separators and nothing that a terminal would act on.
 func plain(s string) bool {
-	if s == "" || strings.ContainsAny(s, ".[]=\" ") {
-		return false
+	return s != "" && utf8.ValidString(s) && !strings.ContainsFunc(s, needsQuotes)
+}
+
+func needsQuotes(r rune) bool {
+	switch r {
+	case '.', '[', ']', '=', '"', ' ':
+		return true
 	}
-	return utf8.ValidString(s) && !strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsPrint(r) })
+	return !unicode.IsPrint(r)
 }

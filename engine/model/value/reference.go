@@ -11,12 +11,13 @@ var reference = regexp.MustCompile(`\{\{resolve:(?:ssm-secure|secretsmanager):[^
 
 // References returns the references to secrets in v, sorted, without repeats.
 func (v Value) References() []string {
+	if !v.HasReference() { // much cheaper than the walk
+		return nil
+	}
 	var out []string
 	v.Walk("", func(_ Path, e Value) bool {
-		if e.kind == String {
-			if text := e.Reveal(); strings.Contains(text, "{{resolve:") {
-				out = append(out, reference.FindAllString(text, -1)...)
-			}
+		if e.refersToSecret() {
+			out = append(out, reference.FindAllString(e.Reveal(), -1)...)
 		}
 		return true
 	})
@@ -25,14 +26,16 @@ func (v Value) References() []string {
 }
 
 // HasReference reports whether v or anything inside it refers to a secret.
-func (v Value) HasReference() bool {
-	return v.any(func(e Value) bool {
-		return e.kind == String && strings.Contains(e.Reveal(), "{{resolve:") && reference.MatchString(e.Reveal())
-	})
+func (v Value) HasReference() bool { return v.any(Value.refersToSecret) }
+
+func (v Value) refersToSecret() bool {
+	return v.kind == String && strings.Contains(v.Reveal(), "{{resolve:") && reference.MatchString(v.Reveal())
 }
 
 // HasSecret reports whether anything in v is sensitive or refers to a secret.
-func (v Value) HasSecret() bool { return v.HasSensitive() || v.HasReference() }
+func (v Value) HasSecret() bool {
+	return v.any(func(e Value) bool { return e.sensitive || e.refersToSecret() })
+}
 
 // WithSecrets returns v with each reference replaced by its secret. Every text that has one is sensitive.
 func (v Value) WithSecrets(secrets map[string]string) Value {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -177,5 +178,15 @@ func TestSealingKeepsPlainValues(t *testing.T) {
 	})
 	if s.SealMap(nil) != nil {
 		t.Error("SealMap(nil) is not nil")
+	}
+}
+
+// Stores and saved plans have hashes of such texts.
+func TestHashedTextsAreQuotedAsStrconvDoes(t *testing.T) {
+	for b := range 256 {
+		text := "a" + string([]byte{byte(b)})
+		if got, want := string(appendQuoted(nil, text)), strconv.Quote(text); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }

@@ -1,6 +1,11 @@
 // Package lists has what package slices lacks. No function changes its argument.
 package lists
 
+import (
+	"cmp"
+	"slices"
+)
+
 // Map converts each element. It never returns nil, so that JSON has [] instead of null.
 func Map[T, R any](list []T, convert func(T) R) []R {
 	out := make([]R, len(list))
@@ -45,4 +50,14 @@ func GroupBy[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
 		groups[index[k]] = append(groups[index[k]], v)
 	}
 	return groups
+}
+
+// SortedKeys is slices.Sorted(maps.Keys(m)) with one allocation, and none for an empty map. It is for what runs once for each resource.
+func SortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
+	keys := slices.Grow([]K(nil), len(m))
+	for k := range m {
+		keys = append(keys, k)
+	}
+	slices.Sort(keys)
+	return keys
 }
