@@ -157,6 +157,8 @@ type reading struct {
 type readFile struct {
 	path string
 	text []byte
+	// allInTree is set if the text has nothing that its tree lacks: no comment, and no value under a repeated key.
+	allInTree bool
 	// copiedSecrets are the texts into which a macro has put a NoEcho value.
 	copiedSecrets map[string]bool
 }

@@ -109,7 +109,6 @@ func TestAStoredSourceHasNoSecret(t *testing.T) { // S32
 			"kid.yaml": "Parameters: {P: {Type: String, NoEcho: true}}\nResources: {R: {Type: T, Properties: {V: !Ref P}}}"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			files["main.yaml"] += "\n# it was hunter21"
 			was, is, stored, err := storeAndBind(t, files, nil, nil)
 			if err != nil || strings.Contains(stored, "hunter2") {
 				t.Fatalf("%v: %s", err, stored)
@@ -122,6 +121,35 @@ func TestAStoredSourceHasNoSecret(t *testing.T) { // S32
 				t.Errorf("it depends on %v, want %v", last.DependsOn, want)
 			}
 		})
+	}
+}
+
+func TestAStoredSourceHasNoTextThatTheTemplateIgnores(t *testing.T) { // S32
+	for name, text := range map[string]string{
+		"a comment":           "Resources: {R: {Type: T, Properties: {V: plain}}} # it was hunter2",
+		"a repeated key":      "Resources: {R: {Type: T, Properties: {V: hunter2, V: plain}}}",
+		"a repeated JSON key": `{"Resources": {"R": {"Type": "T", "Properties": {"V": "hunter2", "V": "plain"}}}}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, _, stored, err := storeAndBind(t, fileSet{"main.yaml": text}, nil, nil)
+			if err != nil || strings.Contains(stored, "hunter2") || !strings.Contains(stored, "plain") {
+				t.Errorf("%v: %s", err, stored)
+			}
+		})
+	}
+}
+
+func TestASourceInUTF16IsStoredWhole(t *testing.T) {
+	text := []byte{0xff, 0xfe}
+	for _, letter := range "Resources: {R: {Type: T, Properties: {V: é}}}" {
+		text = append(text, byte(letter), 0)
+	}
+	_, is, _, err := storeAndBind(t, fileSet{"main.yaml": string(text)}, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := resolve(t, is, "R", nil).Text("V"); got != "é" {
+		t.Errorf("V is %q", got)
 	}
 }
 

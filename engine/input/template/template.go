@@ -20,6 +20,7 @@
 package template
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -28,6 +29,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -92,7 +94,9 @@ func (p *parser) parse(src []byte) *Template {
 	if root == nil {
 		return nil
 	}
-	p.file = readFile{path: p.path, text: src}
+	mayHaveComment := bytes.ContainsRune(src, '#')
+	repeatsKey := slices.ContainsFunc(p.notices, func(n Notice) bool { return n.repeatsKey })
+	p.file = readFile{path: p.path, text: src, allInTree: !mayHaveComment && !repeatsKey}
 	var t *Template
 	if macros := macrosOf(root); len(macros) > 0 {
 		t = p.withMacros(root, macros)
@@ -153,15 +157,16 @@ func (t *Template) Parameters() []Parameter {
 
 // Types returns the types that the template names, sorted, each once, whatever their conditions.
 func (t *Template) Types() []string {
-	var out []string
+	types := map[string]bool{}
 	for _, r := range t.resources {
 		if !r.makesNothing() {
-			out = append(out, r.typ)
+			types[r.typ] = true
 		}
 	}
-	out = append(out, t.looped...)
-	slices.Sort(out)
-	return slices.Compact(out)
+	for _, typ := range t.looped {
+		types[typ] = true
+	}
+	return lists.SortedKeys(types)
 }
 
 // Line returns the line that declares a resource, or the nested stack that it is in. It is 0 if the template has neither.

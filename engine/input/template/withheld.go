@@ -188,6 +188,9 @@ var subVariable = regexp.MustCompile(`\$\{[^}]*\}`)
 
 // withoutSecrets writes a file again with marks in place of its secrets. Comments go too, since nobody knows what is in them.
 func withoutSecrets(f readFile, secrets map[string]bool, sealer value.Sealer) string {
+	if f.allInTree && len(secrets) == 0 { // This saves parsing a large, generated template twice.
+		return string(AsUTF8(f.text))
+	}
 	root := (&parser{path: f.path}).read(f.text)
 	root.walk(func(n *node) {
 		if n.op != opLiteral {
