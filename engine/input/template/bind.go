@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -104,7 +105,7 @@ func (b *binder) bind(t *Template) *Graph {
 	b.folder()
 	values, missing := b.parameters()
 	g := &Graph{Path: t.path, SHA256: t.sha, Base: b.base, Stack: in.Stack, StackID: in.StackID, Scope: in.Scope,
-		Parameters: values, Notices: slices.Clone(t.notices), bound: b.bound, byID: map[string]*Resource{}}
+		Parameters: values, Notices: slices.Clone(t.notices), bound: b.bound, byID: make(map[string]*Resource, len(t.resources))}
 	b.missing(g, missing)
 	b.pseudo = pseudoValues(in)
 	b.types()
@@ -254,7 +255,7 @@ func (b *binder) evaluation() *evaluation {
 
 // graph evaluates each existing resource once to check it and find its dependencies, then sorts them.
 func (b *binder) graph(g *Graph) {
-	needs := map[string]map[string]*node{}
+	needs := make(map[string]map[string]*node, len(b.Template.resources))
 	var ids []string
 	for _, d := range b.Template.resources {
 		if b.excluded[d.id] != "" || d.makesNothing() {
@@ -266,12 +267,15 @@ func (b *binder) graph(g *Graph) {
 		e := b.under(d.condition)
 		e.needs = b.explicit(d)
 		if !d.badProps {
-			e.properties(r)
+			params := e.properties(r)
+			if needsNoFacts := len(e.needs) == 0 && b.parent == nil; needsNoFacts && !e.optional {
+				r.constant = params
+			}
 			g.Notices = append(g.Notices, e.warnings...)
 		}
 		needs[d.id] = e.needs
 		ids = append(ids, d.id)
-		r.DependsOn = slices.Sorted(maps.Keys(e.needs))
+		r.DependsOn = lists.SortedKeys(e.needs)
 		g.byID[d.id] = r
 	}
 	b.keepHandlers(g, ids, needs)

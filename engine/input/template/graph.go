@@ -92,6 +92,7 @@ type Resource struct {
 
 	declared *declared
 	bound    *bound
+	constant value.Map // its params, if no facts can change them
 }
 
 // OutputDef is one output that exists under the conditions.
@@ -121,8 +122,11 @@ func (g *Graph) Resource(id string) *Resource { return g.byID[id] }
 func (r *Resource) StackID() string { return r.bound.pseudo["AWS::StackId"].Reveal() }
 
 // Resolve returns the resource's params in the schema's types. AWS::NoValue is absent, unresolved references are Unknown, values from
-// NoEcho parameters are sensitive, and local paths are absolute. The error is Problems.
+// NoEcho parameters are sensitive, and local paths are absolute. The error is Problems. The result may be shared: do not change it.
 func (r *Resource) Resolve(f Facts) (value.Map, error) {
+	if r.constant != nil {
+		return r.constant, nil
+	}
 	var ps Problems
 	e := &evaluation{bound: r.bound, facts: f, problems: &ps}
 	m := e.properties(r)

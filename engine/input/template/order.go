@@ -41,7 +41,7 @@ func cycles(ids []string, needs map[string]map[string]*node) [][]string {
 		state[id] = done
 	}
 	for _, id := range ids {
-		if state[id] == unvisited {
+		if state[id] == unvisited && len(needs[id]) > 0 {
 			visit(id)
 		}
 	}

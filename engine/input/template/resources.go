@@ -50,6 +50,7 @@ func (p *parser) resources(t *Template, root *node) {
 		return
 	}
 	t.resources = make([]*declared, 0, len(n.items))
+	t.byID = make(map[string]*declared, len(n.items))
 	p.eachNamed(n, "resource", func(m *node) {
 		if d := p.resource(m); d != nil {
 			t.resources = append(t.resources, d)

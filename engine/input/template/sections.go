@@ -56,7 +56,7 @@ func (p *parser) template(root *node) *Template {
 // declarations starts a template with its parameters.
 func (p *parser) declarations(root *node) *Template {
 	t := &Template{path: p.path, root: root, paramByName: map[string]*parameter{}, condByName: map[string]*node{},
-		mappings: map[string]*node{}, byID: map[string]*declared{}}
+		mappings: map[string]*node{}}
 	p.eachNamed(root.get("Parameters"), "parameter", func(n *node) {
 		if d := p.parameter(n); d != nil {
 			t.parameters = append(t.parameters, d)
@@ -96,7 +96,7 @@ func (p *parser) eachNamed(section *node, what string, visit func(*node)) {
 	}
 	p.transformed(section)
 	p.loops(section)
-	seen := map[string]bool{}
+	seen := make(map[string]bool, len(section.items))
 	for _, m := range section.items {
 		switch {
 		case strings.HasPrefix(m.key, "Fn::"):
