@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/schedule"
 )
 
 // Records returns the stack's readable and unreadable records.
@@ -59,7 +60,7 @@ type encoded struct {
 
 // decodeAll works in parallel, because decoding is nearly all the time of a large read. The results line up with all.
 func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
-	records := make([]record.Record, len(all))
+	records := schedule.Results[record.Record](len(all))
 	errs := make([]error, len(all))
 	share := max(len(all)/workers+1, 128)
 	var wg sync.WaitGroup

@@ -10,12 +10,12 @@ import (
 	"reclaim/engine/model/value"
 )
 
-func (s Subject) compare(obs *resource.Observation) diff.Result {
+func (s *Subject) compare(obs *resource.Observation) diff.Result {
 	return diff.Compare(s.Comparison(obs))
 }
 
 // Comparison returns all that is known of the subject's values, with a read that may be nil.
-func (s Subject) Comparison(obs *resource.Observation) diff.Input {
+func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true, Managed: s.managed}
 	r := s.Record
 	if r == nil {
@@ -45,7 +45,7 @@ func (s Subject) Comparison(obs *resource.Observation) diff.Input {
 // SetBeforeRetained returns what this resource had set on an unrecorded object before a policy retained it, or nil. Reclaiming the object
 // then removes what the template has dropped meanwhile (S31). Only params that can be read and changed in place count, so that an old
 // note never causes a replacement, and never keeps a password from being sent.
-func (s Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
+func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
 	if obs == nil || !s.OwnTags(obs.Owner) {
 		return nil
 	}
@@ -72,7 +72,7 @@ func hasAllParams(r *record.Record) bool {
 
 // addUnfinishedCreate tells the comparison what a create has deployed, while the calls that complete it may be outstanding. That is all
 // that its one call could carry. For example, CreateLogGroup cannot set RetentionInDays, so that param is still to be written.
-func (s Subject) addUnfinishedCreate(in *diff.Input) {
+func (s *Subject) addUnfinishedCreate(in *diff.Input) {
 	intent := s.Record.Intent
 	if nonce := in.Observed.Owner[resource.TagNonce]; nonce != "" && nonce != intent.Nonce {
 		return // Another request made the object.
@@ -92,7 +92,7 @@ func (s Subject) addUnfinishedCreate(in *diff.Input) {
 }
 
 // differingFrom lists the fields of obs that differ from params. The recorded params are compared by their echo (S20).
-func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
+func (s *Subject) differingFrom(params value.Map, obs *resource.Observation) []value.Path {
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: obs, Sealer: s.Sealer, Managed: s.managed}
 	if r := s.Record; r != nil && r.Echo != nil && value.Equal(value.OfMap(params), value.OfMap(r.Params)) {
 		in.Echo = r.Echo
@@ -106,7 +106,7 @@ func (s Subject) differingFrom(params value.Map, obs *resource.Observation) []va
 // Asks returns a filter for the params that a read of the recorded object must fetch. Only a plan shows what was set outside,
 // so a run and a removal spare the calls for unset params.
 // A first echo needs the Loose ones too, because their schemas do not say what the service fills in.
-func (s Subject) Asks() func(param string) bool {
+func (s *Subject) Asks() func(param string) bool {
 	r := s.Record
 	schema := s.recordedSchema()
 	if r == nil || (s.Wanted && !s.sendsNext()) {

@@ -150,7 +150,7 @@ func (s *Subject) correctForNewObject() {
 }
 
 // noteKept says which params stay as deployed.
-func (s Subject) noteKept(it *plan.Item) {
+func (s *Subject) noteKept(it *plan.Item) {
 	if len(s.corrected) > 0 && it.Action != action.Blocked {
 		it.Also(words.KeptAsDeployed.With(strings.Join(s.corrected.Keys(), ", ")))
 	}

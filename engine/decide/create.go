@@ -16,7 +16,7 @@ import (
 )
 
 // decideNew handles a resource without a record.
-func (s Subject) decideNew(it *plan.Item) {
+func (s *Subject) decideNew(it *plan.Item) {
 	schema := s.Provider.Schema()
 	s.setKey(it, s.Desired)
 	switch {
@@ -42,7 +42,7 @@ func (s Subject) decideNew(it *plan.Item) {
 }
 
 // planFirstCreate plans the create of a resource that has neither a record nor an object.
-func (s Subject) planFirstCreate(it *plan.Item) {
+func (s *Subject) planFirstCreate(it *plan.Item) {
 	s.planCreate(it)
 	it.Detail = it.Physical
 	if it.Physical == "" {
@@ -56,7 +56,7 @@ func (s Subject) planFirstCreate(it *plan.Item) {
 }
 
 // idToCome says that AWS will assign the ID. It adds the last part of the natural key, since people know a route by that and not by its ID.
-func (s Subject) idToCome() words.Fact {
+func (s *Subject) idToCome() words.Fact {
 	if natural := s.Provider.Schema().Natural; len(natural) > 0 {
 		if name := s.Desired.Text(natural[len(natural)-1]); name != "" {
 			return words.AssignedIDOf.With(name)
@@ -65,13 +65,13 @@ func (s Subject) idToCome() words.Fact {
 	return words.AssignedID.With()
 }
 
-func (s Subject) planCreate(it *plan.Item, why ...words.Fact) {
+func (s *Subject) planCreate(it *plan.Item, why ...words.Fact) {
 	it.Act(action.Create, plan.GrantChange, why...)
 	it.Calls = s.createCalls(s.Desired)
 }
 
 // setKey gives the item the key that params address, if that is known.
-func (s Subject) setKey(it *plan.Item, params value.Map) (known bool) {
+func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 	schema := s.Provider.Schema()
 	key, known := schema.KeyOf(params, s.Look.Machine)
 	if known {
@@ -82,7 +82,7 @@ func (s Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 }
 
 // warnOfTwin names existing objects that the user may mean. It does not block, since the create touches none of them.
-func (s Subject) warnOfTwin(it *plan.Item) {
+func (s *Subject) warnOfTwin(it *plan.Item) {
 	if len(s.Twins) == 0 {
 		return
 	}
@@ -94,7 +94,7 @@ func (s Subject) warnOfTwin(it *plan.Item) {
 }
 
 // warnOfRetained names the object that an earlier run retained, which a new generated name or assigned ID would hide.
-func (s Subject) warnOfRetained(it *plan.Item) {
+func (s *Subject) warnOfRetained(it *plan.Item) {
 	if !s.Generated && s.Provider.Schema().Identity != resource.Assigned {
 		return
 	}
@@ -108,7 +108,7 @@ func (s Subject) warnOfRetained(it *plan.Item) {
 }
 
 // decideUncertain handles an interrupted create, according to its finding.
-func (s Subject) decideUncertain(it *plan.Item) {
+func (s *Subject) decideUncertain(it *plan.Item) {
 	f := s.Finding
 	it.Finding = f
 	it.Physical = cmp.Or(f.Physical, it.Physical)
@@ -150,7 +150,7 @@ func (s Subject) decideUncertain(it *plan.Item) {
 }
 
 // changedSinceIntent names what the template changed since an unresolved create: "type", "key" or "" (S7).
-func (s Subject) changedSinceIntent() string {
+func (s *Subject) changedSinceIntent() string {
 	r := s.Record
 	schema := s.Provider.Schema()
 	if r.Type != schema.Type {
@@ -165,7 +165,7 @@ func (s Subject) changedSinceIntent() string {
 }
 
 // blockIfKeyTaken blocks a create whose key is in use or could not be checked.
-func (s Subject) blockIfKeyTaken(it *plan.Item) bool {
+func (s *Subject) blockIfKeyTaken(it *plan.Item) bool {
 	switch {
 	case s.next.Err != nil:
 		it.Block(verdict.ReadFailed, words.NewNameUnchecked.With(s.next.Err))
@@ -178,7 +178,7 @@ func (s Subject) blockIfKeyTaken(it *plan.Item) bool {
 }
 
 // blockAsTaken says who has the key that the new object needs, and what the user can do about it.
-func (s Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
+func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 	if old := s.replacedAtNewKey(); old != nil {
 		it.Block(verdict.ClaimedTwice, s.RollbackAdvice(old))
 		return

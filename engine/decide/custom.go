@@ -25,7 +25,7 @@ type Custom struct {
 }
 
 // IsCustom reports whether the resource is a custom resource, in the template or in its record.
-func (s Subject) IsCustom() bool {
+func (s *Subject) IsCustom() bool {
 	recordedAsCustom := s.Record != nil && resource.IsCustom(s.Record.Type)
 	return resource.IsCustom(s.Provider.Schema().Type) || recordedAsCustom
 }
@@ -68,7 +68,7 @@ func (s *Subject) prepareRequest(ctx context.Context, h resource.Handler) error 
 }
 
 // applied returns the properties that the handler has, or will have once it answers.
-func (s Subject) applied() value.Map {
+func (s *Subject) applied() value.Map {
 	if q := s.Record.OpenRequest(); q != nil {
 		return s.Custom.Secrets.Unseal(q.Properties)
 	}
@@ -77,7 +77,7 @@ func (s Subject) applied() value.Map {
 
 // nextRequest returns what the handler must be asked next. It is never an Update with the same old and new properties,
 // because a needless one can empty a live bucket (S48).
-func (s Subject) nextRequest() resource.CustomRequest {
+func (s *Subject) nextRequest() resource.CustomRequest {
 	r := s.Record
 	if r == nil {
 		return resource.CustomRequest{Type: resource.CreateRequest, Properties: s.Desired}
@@ -100,7 +100,7 @@ func sameProperties(a, b value.Map) bool {
 }
 
 // decideCustom decides about a custom resource that the template names.
-func (s Subject) decideCustom(it *plan.Item) {
+func (s *Subject) decideCustom(it *plan.Item) {
 	it.Key = nil // Handlers choose their IDs, and two resources may share one.
 	r := s.Record
 	takesOver := r == nil && s.adopt != nil
@@ -134,7 +134,7 @@ func (s Subject) decideCustom(it *plan.Item) {
 }
 
 // customRecordOutdated reports whether the record must be written although the handler needs no request.
-func (s Subject) customRecordOutdated(it *plan.Item) bool {
+func (s *Subject) customRecordOutdated(it *plan.Item) bool {
 	r := s.Record
 	annotated := policiesOf(r) == s.Policies && slices.Equal(r.DependsOn, s.Refs)
 	sameParams := value.Equal(value.OfMap(s.Sealer.SealMap(r.Params)), value.OfMap(it.Desired))
@@ -142,7 +142,7 @@ func (s Subject) customRecordOutdated(it *plan.Item) bool {
 }
 
 // planRequest fills in an item that sends the next request.
-func (s Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant) {
+func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant) {
 	next := s.Custom.Next
 	it.Action = a
 	it.Needs = needs
@@ -161,7 +161,7 @@ func (s Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant) 
 // planRecreate follows a failed Create with a Delete and a new Create. The Delete needs approval, because the Create may have failed on
 // something that was there already, which the handler would now delete. It needs none if the handler is known to ignore it, or if
 // Reclaim is the handler.
-func (s Subject) planRecreate(it *plan.Item) {
+func (s *Subject) planRecreate(it *plan.Item) {
 	if s.Provider.(resource.Handler).IgnoresDelete(s.Record.Physical) || resource.HandledByReclaim(s.Record.Params) {
 		s.planRequest(it, action.Create, plan.GrantChange)
 	} else {
@@ -177,7 +177,7 @@ func (s Subject) planRecreate(it *plan.Item) {
 }
 
 // planCustomUpdate plans an Update. Any change may replace the resource, because the handler may answer with a new ID.
-func (s Subject) planCustomUpdate(it *plan.Item) {
+func (s *Subject) planCustomUpdate(it *plan.Item) {
 	next := s.Custom.Next
 	it.Fields = s.changedProperties(next.Old)
 	if token := s.Desired[resource.ServiceToken]; !token.HasUnknown() && !value.Equal(token, next.Old[resource.ServiceToken]) {
@@ -194,7 +194,7 @@ func (s Subject) planCustomUpdate(it *plan.Item) {
 }
 
 // changedProperties compares exact values, as a handler would.
-func (s Subject) changedProperties(old value.Map) (out []diff.Field) {
+func (s *Subject) changedProperties(old value.Map) (out []diff.Field) {
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(old.Keys(), s.Desired.Keys()...)))) {
 		have := old[name]
 		want := s.Desired[name]
@@ -219,7 +219,7 @@ func (s Subject) changedProperties(old value.Map) (out []diff.Field) {
 }
 
 // finishRequest plans the end of an open request, and the Update that may follow it.
-func (s Subject) finishRequest(it *plan.Item) {
+func (s *Subject) finishRequest(it *plan.Item) {
 	f := s.Finding
 	it.Finding = f
 	if !f.Auto {
@@ -241,7 +241,7 @@ func (s Subject) finishRequest(it *plan.Item) {
 }
 
 // removeCustom plans the Delete. An open request is finished first, so that the two never overlap (S47).
-func (s Subject) removeCustom(it *plan.Item, policy string) {
+func (s *Subject) removeCustom(it *plan.Item, policy string) {
 	it.Key = nil
 	it.Finding = s.Finding
 	switch {
@@ -259,7 +259,7 @@ func (s Subject) removeCustom(it *plan.Item, policy string) {
 }
 
 // customOutput is nil where a request comes first, since its answer replaces every attribute.
-func (s Subject) customOutput() value.Map {
+func (s *Subject) customOutput() value.Map {
 	if s.Look.Obs == nil || s.Custom.Next.Type != "" {
 		return nil
 	}

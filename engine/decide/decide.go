@@ -11,7 +11,7 @@ import (
 )
 
 // Decide returns what to do with one resource, and why. It reads nothing: all that it may know is in the subject.
-func Decide(s Subject) plan.Item {
+func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
 
@@ -31,7 +31,7 @@ func Decide(s Subject) plan.Item {
 }
 
 // choose picks the action by what is wanted and what is recorded.
-func (s Subject) choose(it *plan.Item) {
+func (s *Subject) choose(it *plan.Item) {
 	switch {
 	case s.Wanted && s.IsCustom():
 		s.decideCustom(it)
@@ -53,7 +53,7 @@ func (s Subject) choose(it *plan.Item) {
 }
 
 // noteRefusedCreate says that the record of a refused create is dropped.
-func (s Subject) noteRefusedCreate(it *plan.Item) {
+func (s *Subject) noteRefusedCreate(it *plan.Item) {
 	if s.RefusedCreate == nil || it.Action == action.Blocked {
 		return
 	}
@@ -65,7 +65,7 @@ func (s Subject) noteRefusedCreate(it *plan.Item) {
 }
 
 // bindToFacts records what the decision rests on, so that a run can tell whether its approval still holds (S17).
-func (s Subject) bindToFacts(it *plan.Item) {
+func (s *Subject) bindToFacts(it *plan.Item) {
 	if f := it.Finding; f != nil && len(f.Looks) > 0 {
 		it.ReadAt = f.Looks[len(f.Looks)-1].At
 	}
@@ -77,7 +77,7 @@ func (s Subject) bindToFacts(it *plan.Item) {
 }
 
 // newItem returns what is known of the item before the decision.
-func (s Subject) newItem() plan.Item {
+func (s *Subject) newItem() plan.Item {
 	it := plan.Item{
 		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
 		Desired: s.Sealer.SealMap(s.Desired), Managed: s.managed, ReadAt: s.Look.At,
@@ -98,7 +98,7 @@ func (s Subject) newItem() plan.Item {
 }
 
 // decideExisting handles a record with a known object.
-func (s Subject) decideExisting(it *plan.Item) {
+func (s *Subject) decideExisting(it *plan.Item) {
 	r := s.Record
 	obs := s.Look.Obs
 	switch {
@@ -130,20 +130,20 @@ func (s Subject) decideExisting(it *plan.Item) {
 
 // plansReplacement reports whether a plan replaces the object however its delete ends. Only the run waits for that delete,
 // because the order of the deletes that make way depends on the replacement being in the plan (S60).
-func (s Subject) plansReplacement() bool { return s.run == nil && s.mustReplace() }
+func (s *Subject) plansReplacement() bool { return s.run == nil && s.mustReplace() }
 
 // inWindow reports whether the consistency window after the last send or acknowledgement is still open (S12).
 //
 //seed:plan-window
-func (s Subject) inWindow() bool { return s.Now.Before(s.visibleFrom()) }
+func (s *Subject) inWindow() bool { return s.Now.Before(s.visibleFrom()) }
 
 // visibleFrom returns the time from which reads surely show the record's last write.
-func (s Subject) visibleFrom() time.Time {
+func (s *Subject) visibleFrom() time.Time {
 	return s.Record.TouchedAt.Add(crash.Scale(s.recordedSchema().Window))
 }
 
 // wait plans another read for when the window has passed.
-func (s Subject) wait(it *plan.Item, why words.Fact) {
+func (s *Subject) wait(it *plan.Item, why words.Fact) {
 	until := s.visibleFrom()
 	if c := s.Record.InFlight; c != nil && c.SentAt.Add(c.Deadline).After(until) { // A run also waits for an unanswered call (S33).
 		until = c.SentAt.Add(c.Deadline)
@@ -158,7 +158,7 @@ var readErrors = map[verdict.Kind]words.Code{
 }
 
 // BlockUnread blocks an item because the read of its object failed.
-func (s Subject) BlockUnread(it *plan.Item) {
+func (s *Subject) BlockUnread(it *plan.Item) {
 	v := verdict.OfError(s.Look.Err)
 	it.Block(v, readErrors[v].With(s.Look.Err))
 }

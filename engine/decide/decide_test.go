@@ -91,7 +91,7 @@ func TestDecisions(t *testing.T) {
 	for known, list := range decisions() {
 		for why, c := range list {
 			t.Run(known+"/"+why, func(t *testing.T) {
-				it := Decide(c.of)
+				it := Decide(&c.of)
 				if it.Action != c.action || it.Reason != c.reason || !explains(it.Why, c.says) {
 					t.Fatalf("%s %s: %s\nwant %s %s: …%s…", it.Action, it.Reason, it.Detail, c.action, c.reason, c.says)
 				}
@@ -111,7 +111,7 @@ func TestEveryDecisionIsComplete(t *testing.T) {
 	for known, list := range decisions() {
 		for why, c := range list {
 			t.Run(known+"/"+why, func(t *testing.T) {
-				it := Decide(c.of)
+				it := Decide(&c.of)
 				if it.Detail == "" || it.Facts == "" || it.ID != "Orders" || it.Gen < 1 {
 					t.Errorf("incomplete: %+v", it)
 				}
@@ -132,7 +132,7 @@ func TestEveryDecisionIsComplete(t *testing.T) {
 						t.Errorf("order %q, needs %v", it.Order, it.Needs)
 					}
 				}
-				if again := Decide(c.of); cmp.Diff(it, again) != "" && !value.OfMap(c.of.Desired).HasUnknown() {
+				if again := Decide(&c.of); cmp.Diff(it, again) != "" && !value.OfMap(c.of.Desired).HasUnknown() {
 					t.Error("the decision is not deterministic")
 				}
 			})
@@ -145,7 +145,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 	note := func(it plan.Item) { reached[string(it.Action)], reached[string(it.Reason)] = true, true }
 	for _, list := range decisions() {
 		for _, c := range list {
-			it := Decide(c.of)
+			it := Decide(&c.of)
 			note(it)
 			if c.of.Finding != nil {
 				verdicts[map[bool]string{true: "wanted", false: "removed"}[c.of.Wanted]][string(c.of.Finding.Verdict)] = true
@@ -172,7 +172,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 
 // S17: facts cover existence, identity and compared fields, but no volatile values.
 func TestFactsChangeWithTheirInputs(t *testing.T) {
-	base := Decide(recorded(named)).Facts
+	base := Decide(new(recorded(named))).Facts
 	for why, c := range map[string]struct {
 		of      Subject
 		changes bool
@@ -187,7 +187,7 @@ func TestFactsChangeWithTheirInputs(t *testing.T) {
 		"a missing object":                {recorded(named, gone), true},
 		"a read that failed":              {recorded(named, failing(resource.Busy)), true},
 	} {
-		if changed := Decide(c.of).Facts != base; changed != c.changes {
+		if changed := Decide(&c.of).Facts != base; changed != c.changes {
 			t.Errorf("%s: the facts changed: %v, want %v", why, changed, c.changes)
 		}
 	}

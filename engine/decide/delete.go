@@ -14,7 +14,7 @@ import (
 )
 
 // CallsBeforeDelete returns the calls that come before a delete, or an error where a stranger's member would make the delete fail (S42).
-func (s Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
+func (s *Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
 	if obs != nil {
 		d.Recorded = diff.RecognizeMembers(d.Recorded, obs.Params, s.Sealer)
 	}
@@ -41,7 +41,7 @@ func (s Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation)
 // goesFirst reports whether this stack has a matching record that will be out of the way before the subject's object is deleted, so that
 // it need not block the plan. That is so if the record's object is deleted too. In a replacement it is so even for one that a policy
 // retains, because it moves on to the new object.
-func (s Subject) goesFirst(match func(record.Record) bool) bool {
+func (s *Subject) goesFirst(match func(record.Record) bool) bool {
 	isReplacement := s.Wanted || s.replaced()
 	return slices.ContainsFunc(s.shared.atStart.Records(), func(r record.Record) bool {
 		deleted := !state.Keeps(r.DeletionPolicy) || s.shared.atStart.OverridesPolicy(&r)
@@ -52,7 +52,7 @@ func (s Subject) goesFirst(match func(record.Record) bool) bool {
 // clears reports whether deleting the object of the record by may remove an obstacle to the subject's delete. An obstacle with a type
 // is an object, and only that object's record clears it. One without is content, such as the files in a bucket. A custom resource that
 // depends on the subject may delete those when it is deleted itself.
-func (s Subject) clears(by *record.Record, o resource.Obstacle) bool {
+func (s *Subject) clears(by *record.Record, o resource.Obstacle) bool {
 	if o.Type != "" {
 		return by.Type == o.Type && by.Physical == o.Name
 	}
@@ -67,7 +67,7 @@ func (s Subject) clears(by *record.Record, o resource.Obstacle) bool {
 
 // strangers names the members of a shared list that would still be there at the delete, and that are not ours to remove. An example is a
 // policy that somebody has attached to our role in the console.
-func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation) (names []string) {
+func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation) (names []string) {
 	if obs == nil {
 		return nil
 	}
@@ -99,7 +99,7 @@ func (s Subject) strangers(list *resource.Field, recorded value.Value, obs *reso
 //
 // consent says that the user has approved the loss of the object's data. A superseded revision, such as a function's old version, gets
 // that consent without the user (S25).
-func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
+func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
 		Snapshot: s.takesSnapshot()}
@@ -129,7 +129,7 @@ func (s Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Dele
 
 // takesSnapshot reports whether either policy asks for a snapshot, since an extra one is harmless. Without a DeletionPolicy the type
 // decides, but a half-made object has nothing to save and would refuse.
-func (s Subject) takesSnapshot() bool {
+func (s *Subject) takesSnapshot() bool {
 	r := s.Record
 	if r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot {
 		return true
@@ -146,7 +146,7 @@ func (s Subject) takesSnapshot() bool {
 // An object without an identity is deleted only if it still has the recorded params, and the provider compares those literally. So a
 // policy that the service has only reformatted would look like a stranger's. Each value that is replaced here passes that check, and a
 // value that really differs stays as recorded and fails it. A referenced secret is always replaced, since rotating it is no change.
-func (s Subject) respelledAsRead(params value.Map, obs *resource.Observation) value.Map {
+func (s *Subject) respelledAsRead(params value.Map, obs *resource.Observation) value.Map {
 	moved := s.differingFrom(params, obs)
 	for _, f := range s.recordedSchema().Params {
 		if f.WriteOnly { // No read has it, and it may say how to delete.

@@ -15,7 +15,7 @@ func TestAReplacementIsDecidedOnce(t *testing.T) {
 	p.OnRead = func(resource.Key) (*resource.Observation, error) { return fakes.Observation(), nil }
 	s.Provider = p
 	s.findObstacles(t.Context(), p)
-	if Decide(s); planned != 1 {
+	if Decide(&s); planned != 1 {
 		t.Errorf("its delete was planned %d times", planned)
 	}
 }

@@ -24,7 +24,7 @@ func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provid
 	s.judgeDrift(it)
 }
 
-func (s Subject) judgeDrift(it *plan.DriftItem) {
+func (s *Subject) judgeDrift(it *plan.DriftItem) {
 	switch obs := s.Look.Obs; {
 	case s.Look.Err != nil:
 		it.Set(verdict.OfError(s.Look.Err), words.DriftUnread.With(s.Look.Err))
@@ -45,7 +45,7 @@ func (s Subject) judgeDrift(it *plan.DriftItem) {
 }
 
 // compareWithRecord compares field by field with the params of the last acknowledged write.
-func (s Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation) {
+func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation) {
 	r := s.Record
 	res := diff.Compare(diff.Input{
 		Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Observed: obs, Sealer: s.Sealer,

@@ -30,7 +30,7 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		it := Decide(*back)
+		it := Decide(back)
 		inPlace := it.Action == action.Noop || (it.Action == action.Update && !it.MayBeReplaced())
 		if inPlace && back.outsideChanges(back.Look.Obs) == "" {
 			s.earlier = &earlier{Subject: *back, item: it}
@@ -42,7 +42,7 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 
 // mayReturnTo reports whether a replaced version is surely ours, whole, and neither retained nor being deleted.
 // A run returns only where its plan has shown that.
-func (s Subject) mayReturnTo(old *record.Record) bool {
+func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
 		return false
 	}
@@ -64,7 +64,7 @@ func (s Subject) withCurrent(old *record.Record) Subject {
 }
 
 // planReturn makes a replacement use the earlier version instead of creating one.
-func (s Subject) planReturn(it *plan.Item) {
+func (s *Subject) planReturn(it *plan.Item) {
 	back := s.earlier
 	it.ReturnsTo = back.Record.Gen
 	it.Name = back.Name

@@ -20,8 +20,11 @@ func (s *Subject) relocated() resource.Key {
 	if !recordedFile || !s.Wanted || s.template == "" {
 		return nil
 	}
+	if schema.Addresses(s.Desired, s.Look.Machine, state.RecordedKey(r)) {
+		return nil
+	}
 	key, ok := schema.KeyOf(s.Desired, s.Look.Machine)
-	if !ok || key.Equal(state.RecordedKey(r)) {
+	if !ok {
 		return nil
 	}
 	then, errThen := filepath.Rel(s.shared.atStart.TemplateDir(r.CreatedBy), r.Physical)
@@ -44,7 +47,7 @@ func (s *Subject) observeCopy(ctx context.Context, key resource.Key) (err error)
 }
 
 // ownCopy reports whether a file has the bytes that we last wrote, here or in the other checkout.
-func (s Subject) ownCopy(obs *resource.Observation) bool {
+func (s *Subject) ownCopy(obs *resource.Observation) bool {
 	if s.Elsewhere == nil {
 		return false
 	}

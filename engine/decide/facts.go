@@ -3,7 +3,6 @@ package decide
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 )
 
 // facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).
@@ -69,7 +69,7 @@ func appendObject(b []byte, o *resource.Observation, it *plan.Item) []byte {
 		identity = identityWords(o.Identity)
 	}
 	b = appendTexts(b, identity, strconv.FormatBool(o.Owner != nil), strconv.Itoa(len(o.Owner)))
-	for _, name := range slices.Sorted(maps.Keys(o.Owner)) {
+	for _, name := range lists.SortedKeys(o.Owner) {
 		b = appendTexts(b, name, o.Owner[name])
 	}
 	seen := make([]string, 0, len(it.Fields))
@@ -122,7 +122,7 @@ func seen(l Look) map[string]string {
 
 func tagWords(t resource.Tags) string {
 	var out []string
-	for _, k := range slices.Sorted(maps.Keys(t)) {
+	for _, k := range lists.SortedKeys(t) {
 		out = append(out, k+"="+t[k])
 	}
 	return strings.Join(out, ", ")

@@ -29,7 +29,7 @@ func (s *Subject) hideLeaving(ctx context.Context, l *Look) error {
 // mayDeleteToFreeKey reports whether a record's object may be deleted early, so that the subject can have its key. The template must no
 // longer want that object, and no policy may retain it. An object of a type that holds data never qualifies: a table with a new logical
 // ID has probably only been renamed, and would come back empty (S3). A run goes by the deletes of its plan, and does not decide anew.
-func (s Subject) mayDeleteToFreeKey(r *record.Record) bool {
+func (s *Subject) mayDeleteToFreeKey(r *record.Record) bool {
 	if s.run != nil {
 		return s.deletedFirst(r)
 	}
@@ -46,7 +46,7 @@ func (s Subject) mayDeleteToFreeKey(r *record.Record) bool {
 
 // deletedFirst reports whether a record of this stack is gone by the time the subject changes.
 // A plan assumes so, and blocks the item later if it finds no such order.
-func (s Subject) deletedFirst(r *record.Record) bool {
+func (s *Subject) deletedFirst(r *record.Record) bool {
 	return s.run == nil || slices.Contains(s.run.DeletesFirst, r.Ref()) || !s.shared.records.Has(r.Ref())
 }
 
@@ -82,7 +82,7 @@ func (s *Subject) readRetained(ctx context.Context) {
 }
 
 // retainedKeys returns the keys of this resource's objects that a policy has retained.
-func (s Subject) retainedKeys() (keys []resource.Key) {
+func (s *Subject) retainedKeys() (keys []resource.Key) {
 	for _, t := range s.retainedOfType() {
 		if t.ID == s.ID {
 			keys = append(keys, t.Key)
@@ -92,7 +92,7 @@ func (s Subject) retainedKeys() (keys []resource.Key) {
 }
 
 // retainedOfType returns the notes of the stack's retained objects that have this resource's type.
-func (s Subject) retainedOfType() []record.Tombstone {
+func (s *Subject) retainedOfType() []record.Tombstone {
 	return lists.Filter(s.shared.records.Tombstones(), func(t record.Tombstone) bool {
 		return t.Type == s.Provider.Schema().Type && t.Why == record.WhyRetained && len(t.Key) > 0
 	})

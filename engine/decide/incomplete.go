@@ -14,7 +14,7 @@ import (
 )
 
 // noteIncomplete offers both ways to finish a half-made object: an update, or an approved replacement.
-func (s Subject) noteIncomplete(it *plan.Item, why string) {
+func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 	if why == "" || it.Action == action.Blocked {
 		return
 	}
@@ -28,7 +28,7 @@ func (s Subject) noteIncomplete(it *plan.Item, why string) {
 }
 
 // missingTags returns the ownership tags that a half-made or moved object lacks, or nil if it has them or no call can add them.
-func (s Subject) missingTags(obs *resource.Observation) resource.Tags {
+func (s *Subject) missingTags(obs *resource.Observation) resource.Tags {
 	r := s.Record
 	wasHalfMade := r != nil && r.Incomplete != "" && r.Intent != nil
 	halfMade := wasHalfMade && obs.Owner[resource.TagNonce] != r.Intent.Nonce
@@ -43,7 +43,7 @@ func (s Subject) missingTags(obs *resource.Observation) resource.Tags {
 }
 
 // canRetag reports whether an object's tags were read and can be changed.
-func (s Subject) canRetag(obs *resource.Observation) bool {
+func (s *Subject) canRetag(obs *resource.Observation) bool {
 	schema := s.Provider.Schema()
 	tags := schema.Param(schema.TagParam)
 	mutable := tags == nil || tags.Mode == resource.Mutable // without a property for tags, a type has only ours
@@ -66,7 +66,7 @@ func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 }
 
 // noteFailed shows a state that the service calls final, and offers the replacement (S41).
-func (s Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
+func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 	if !obs.Failed || it.Incomplete != "" {
 		return
 	}

@@ -118,10 +118,13 @@ type Input struct{ subject Subject }
 func (sh *Shared) NewInput(r Request) Input {
 	s := Subject{ID: r.ID, Provider: r.Provider, Stack: sh.records.ID, Sealer: sh.env.Sealer, shared: sh, stores: sh.records.Stores,
 		flags: sh.env.Flags, run: r.Run, prefetched: r.Prefetched, LastGen: sh.records.LastGen(r.ID), retired: sh.records.Replaced(r.ID)}
-	if r.Gen == 0 {
-		s.Record = sh.records.Current(r.ID)
-	} else {
+	switch {
+	case r.Gen != 0:
 		s.Record = sh.records.Generation(record.Ref{ID: r.ID, Gen: r.Gen})
+	case r.Run != nil:
+		s.Record = sh.records.Current(r.ID)
+	default:
+		s.Record = sh.records.Peek(r.ID) // Only a run changes its subject's record.
 	}
 	s.current = s.Record != nil && sh.staysCurrent(s.Record.Ref())
 	if s.Record != nil {

@@ -60,8 +60,8 @@ func TestOutputsThatMayChangeAreUnknown(t *testing.T) {
 			rec(func(r *record.Record) { r.Output = value.Map{"Id": value.Of("U1"), "Arn": value.HashOf("aa")} })), "Id"},
 	} {
 		t.Run(why, func(t *testing.T) {
-			it := Decide(c.of)
-			if got := strings.Join(PlannedOutput(&it, c.of).Keys(), " "); got != c.want {
+			it := Decide(&c.of)
+			if got := strings.Join(PlannedOutput(&it, &c.of).Keys(), " "); got != c.want {
 				t.Errorf("%q, want %q", got, c.want)
 			}
 		})

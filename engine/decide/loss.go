@@ -14,7 +14,7 @@ import (
 
 // requireDataLossApproval makes an update need the user's consent if writing these params destroys data, as a shorter RetentionInDays
 // does to a log group (S25). If the present value could not be read, the recorded one stands in for it.
-func (s Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observation, write []string) {
+func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observation, write []string) {
 	schema := s.Provider.Schema()
 	var lost words.Facts
 	for _, l := range schema.Losses {
@@ -39,7 +39,7 @@ func (s Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observatio
 
 // partOfCreate reports whether writing a param only finishes the create that asked for it. Such a write needs no consent to a loss of
 // data. For example, a new log group keeps its events for ever until the second call sets the retention.
-func (s Subject) partOfCreate(param string) bool {
+func (s *Subject) partOfCreate(param string) bool {
 	r := s.Record
 	if r == nil || r.Origin == record.ByAdopt || r.Intent == nil {
 		return false
@@ -56,9 +56,9 @@ func orDefault(v value.Value, f *resource.Field) value.Value {
 }
 
 // Loss names the user data and kept children that are destroyed with the object, or "".
-func (s Subject) Loss() string { return plan.LossText(s.lost()) }
+func (s *Subject) Loss() string { return plan.LossText(s.lost()) }
 
-func (s Subject) lost() (out words.Facts) {
+func (s *Subject) lost() (out words.Facts) {
 	schema := s.recordedSchema()
 	obs := s.Look.Obs
 	switch {
@@ -76,14 +76,14 @@ func (s Subject) lost() (out words.Facts) {
 }
 
 // Disposable reports whether all that is destroyed with the object was declared throwaway. A child that should stay never is.
-func (s Subject) Disposable() bool {
+func (s *Subject) Disposable() bool {
 	return s.Record != nil && state.Disposable(s.Record) && len(s.keptChildren) == 0
 }
 
 // requireDeleteApprovals adds the approvals that giving up the record's object needs, beside that for the delete or replacement itself.
 // One is for the data that is destroyed with it (S25); destroyed is false if a policy retains the object. The other is for an object that
 // is only presumed to be ours (S19).
-func (s Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
+func (s *Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
 	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
 		it.Lose(lost...)
@@ -99,7 +99,7 @@ func (s Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
 }
 
 // RemakeGrants returns the approvals that it takes to delete a half-made object and create it again.
-func (s Subject) RemakeGrants() []plan.Grant {
+func (s *Subject) RemakeGrants() []plan.Grant {
 	grants := []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}
 	if s.Loss() != "" {
 		grants = append(grants, plan.GrantDataLoss)

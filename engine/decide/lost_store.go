@@ -15,14 +15,14 @@ import (
 // MayDouble reports whether a create could succeed beside an earlier object of this resource, and so make a second one. That is so for a
 // custom resource, a generated name, and an object that only its assigned ID identifies, such as a VPC. If the template gives the key,
 // the read before the create finds the earlier object (S5).
-func (s Subject) MayDouble() bool {
+func (s *Subject) MayDouble() bool {
 	schema := s.Provider.Schema()
 	onlyKnownByID := !schema.KeyByParams() && len(schema.Natural) == 0
 	return s.IsCustom() || s.Generated || onlyKnownByID
 }
 
 // lostNote returns the newest note of a version whose record this store lacks, or nil. A newer record has settled the question.
-func (s Subject) lostNote() *record.Tombstone {
+func (s *Subject) lostNote() *record.Tombstone {
 	for i, t := range slices.Backward(s.shared.atStart.Tombstones()) {
 		if t.LostAs(s.ID, s.Provider.Schema().Type) && (s.Record == nil || s.Record.Gen < t.Gen) {
 			return &s.shared.atStart.Tombstones()[i]
@@ -32,7 +32,7 @@ func (s Subject) lostNote() *record.Tombstone {
 }
 
 // blockIfLost blocks what could make a second object after a rebuild or a restore (S59).
-func (s Subject) blockIfLost(it *plan.Item) {
+func (s *Subject) blockIfLost(it *plan.Item) {
 	handlerMayReplace := s.IsCustom() && slices.Contains(it.Calls, string(resource.UpdateRequest))
 	creates := it.Action == action.Create || it.Action == action.Replace || handlerMayReplace
 	if !creates || !s.MayDouble() {
@@ -63,7 +63,7 @@ func (s Subject) blockIfLost(it *plan.Item) {
 }
 
 // offerTakeOver says how to take over the object whose record was lost. found are the IDs that it may have.
-func (s Subject) offerTakeOver(it *plan.Item, found []string) {
+func (s *Subject) offerTakeOver(it *plan.Item, found []string) {
 	// These were the new object's, which is not created now.
 	it.Key = nil
 	it.Physical = ""

@@ -17,7 +17,7 @@ import (
 type Ignored func(id, construct string, schema *resource.Schema) []resource.Managed
 
 // findManaged returns the paths that something else moves. A deploy takes them from its plan, so that it does what was approved.
-func (s Subject) findManaged() []resource.Managed {
+func (s *Subject) findManaged() []resource.Managed {
 	if s.run != nil && s.shared.graph != nil {
 		return s.run.Managed
 	}
@@ -25,7 +25,7 @@ func (s Subject) findManaged() []resource.Managed {
 	return append(managed, s.otherDrift(managed)...)
 }
 
-func (s Subject) ignored() []resource.Managed {
+func (s *Subject) ignored() []resource.Managed {
 	if s.shared.env.Ignored == nil {
 		return nil
 	}
@@ -33,7 +33,7 @@ func (s Subject) ignored() []resource.Managed {
 }
 
 // handedOver returns the paths that the stack itself hands over to the service.
-func (s Subject) handedOver() []resource.Managed {
+func (s *Subject) handedOver() []resource.Managed {
 	var managed []resource.Managed
 	add := func(paths []value.Path, by string) {
 		for _, path := range paths {
@@ -56,7 +56,7 @@ func (s Subject) handedOver() []resource.Managed {
 }
 
 // presentOutput returns the outputs of the subject's object, or nil if it has none.
-func (s Subject) presentOutput() value.Map {
+func (s *Subject) presentOutput() value.Map {
 	switch {
 	case s.Look.Obs != nil:
 		return s.Look.Obs.Output
@@ -75,7 +75,7 @@ type neighbour struct {
 
 // othersOfType returns the resources of a type that may be about the subject's object. They come from the template if there is one,
 // because a take-over has no records yet, and a resource that the template drops hands nothing over any more.
-func (s Subject) othersOfType(typ string) []neighbour {
+func (s *Subject) othersOfType(typ string) []neighbour {
 	var others []neighbour
 	if s.shared.graph == nil {
 		for _, r := range s.shared.records.Find(func(r *record.Record) bool { return r.Type == typ && r.Current() }) {
@@ -95,7 +95,7 @@ func (s Subject) othersOfType(typ string) []neighbour {
 
 // mayBeAbout reports whether a resource with these dependencies can mean the subject's object. One that refers to another resource of
 // its type means that one, even if both have the same name, as services in two clusters may.
-func (s Subject) mayBeAbout(dependencies []string) bool {
+func (s *Subject) mayBeAbout(dependencies []string) bool {
 	isRival := func(id string) bool {
 		r := s.shared.records.Current(id)
 		return r != nil && r.Type == s.Provider.Schema().Type
@@ -105,7 +105,7 @@ func (s Subject) mayBeAbout(dependencies []string) bool {
 
 // presentFacts is a template.Facts for resources that are planned after the subject. It answers with what exists now. For the rest it
 // gives a placeholder, since an unknown value would hide the subject's name in a text such as service/CLUSTER/NAME.
-func (s Subject) presentFacts(id, attr string) (value.Value, bool) {
+func (s *Subject) presentFacts(id, attr string) (value.Value, bool) {
 	known := plan.NewKnown()
 	if id == s.ID {
 		known.Set(id, s.Provider.Schema(), s.Desired, s.presentOutput())

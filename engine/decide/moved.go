@@ -11,10 +11,10 @@ import (
 )
 
 // justMoved reports whether the record has moved, and no update has finished since. Its object then has the former address in its tags.
-func (s Subject) justMoved() bool { return s.Record != nil && s.Record.TagsBehind }
+func (s *Subject) justMoved() bool { return s.Record != nil && s.Record.TagsBehind }
 
 // tagsOutdated reports whether a moved object needs its new tags: for the first time, or because that write was lost.
-func (s Subject) tagsOutdated(obs *resource.Observation) bool {
+func (s *Subject) tagsOutdated(obs *resource.Observation) bool {
 	if s.Record == nil || len(s.Record.MovedFrom) == 0 || obs == nil {
 		return false
 	}
@@ -25,7 +25,7 @@ func (s Subject) tagsOutdated(obs *resource.Observation) bool {
 }
 
 // whereFrom says that the resource has moved.
-func (s Subject) whereFrom() words.Fact {
+func (s *Subject) whereFrom() words.Fact {
 	from := s.Record.LastAddress()
 	from.ID = names.Former(from.ID, s.ID)
 	return words.MovedHere.With(from.In(s.Stack.Name))

@@ -59,7 +59,7 @@ func (s Subject) observed(ctx context.Context) (*Subject, error) {
 }
 
 // mayRemake reports whether the run may delete the object and create it again. A new object that fails too is kept.
-func (s Subject) mayRemake() bool {
+func (s *Subject) mayRemake() bool {
 	if s.Record == nil || !s.runState().MayRemake {
 		return false
 	}
@@ -97,7 +97,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 		}
 		s.oldProvider = p
 	}
-	key, err := keyToRead(*s)
+	key, err := keyToRead(s)
 	if err != nil {
 		return err
 	}
@@ -207,7 +207,7 @@ func (s *Subject) conceal() {
 
 // keyToRead returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown or newly
 // generated.
-func keyToRead(s Subject) (resource.Key, error) {
+func keyToRead(s *Subject) (resource.Key, error) {
 	schema := s.Provider.Schema()
 	if s.Record != nil {
 		return state.RecordedKey(s.Record), nil

@@ -15,8 +15,10 @@ func (s *Subject) readNextKey(ctx context.Context, key resource.Key) {
 	if rec == nil || !s.Wanted || s.Generated {
 		return
 	}
-	if next, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok && (rec.Type != schema.Type || !next.Equal(key)) {
-		s.next = At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, next)
+	if sameKey := rec.Type == schema.Type && schema.Addresses(s.Desired, s.Look.Machine, key); !sameKey {
+		if next, ok := schema.KeyOf(s.Desired, s.Look.Machine); ok {
+			s.next = At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, next)
+		}
 	}
 	if s.mustSearchForNext() {
 		s.next = s.search(ctx)

@@ -11,9 +11,9 @@ import (
 )
 
 // PlannedOutput returns the outputs that stay valid while the item is carried out, or nil if a new object is made.
-func PlannedOutput(it *plan.Item, s Subject) value.Map {
+func PlannedOutput(it *plan.Item, s *Subject) value.Map {
 	if it.ReturnsTo > 0 { // That object exists, so its dependents can be planned with its values.
-		return PlannedOutput(&s.earlier.item, s.earlier.Subject)
+		return PlannedOutput(&s.earlier.item, &s.earlier.Subject)
 	}
 	var out value.Map
 	switch {
@@ -56,7 +56,7 @@ func Moves(it *plan.Item, schema *resource.Schema, o resource.Output) bool {
 
 // idleOutputs names the outputs that have moved without an update, and that the template does not use.
 // A database's latest restorable time would otherwise be a change in every plan, and so would an output that an earlier release lacked.
-func (s Subject) idleOutputs() []string {
+func (s *Subject) idleOutputs() []string {
 	var moved []string
 	for _, o := range s.Provider.Schema().Outputs {
 		movesAlone := o.Unstable || len(o.FilledBy) > 0

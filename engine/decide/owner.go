@@ -12,7 +12,7 @@ import (
 )
 
 // decideFound handles an unrecorded object that is at the key or carries our tags (S5).
-func (s Subject) decideFound(it *plan.Item, obs *resource.Observation) {
+func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	schema := s.Provider.Schema()
 	it.Key = obs.Key
 	it.Physical = schema.Physical(obs.Key)
@@ -55,23 +55,23 @@ func takeOver(id, physical string) words.Fact {
 
 // userAskedToTakeOver reports whether the user has asked to take this object over. A request without an ID covers whichever object is
 // found for the resource.
-func (s Subject) userAskedToTakeOver(physical string) bool {
+func (s *Subject) userAskedToTakeOver(physical string) bool {
 	return s.adopt != nil && (*s.adopt == "" || *s.adopt == physical)
 }
 
 // OwnTags reports whether tags name our store, stack and resource. An ancestor store's tags prove nothing: it may still be in use (S4).
-func (s Subject) OwnTags(t resource.Tags) bool {
+func (s *Subject) OwnTags(t resource.Tags) bool {
 	store := t[resource.TagStore]
 	return (store == s.storeID() || s.storeID() == anyStore) && s.TaggedByAStore(t)
 }
 
 // TaggedByAStore reports whether tags name this stack and resource, in whichever store.
-func (s Subject) TaggedByAStore(t resource.Tags) bool {
+func (s *Subject) TaggedByAStore(t resource.Tags) bool {
 	return t[resource.TagStore] != "" && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
 }
 
 // otherStore returns the store that has deployed this very stack by an object's tags, if that is neither ours nor an ancestor.
-func (s Subject) otherStore(o *resource.Observation) string {
+func (s *Subject) otherStore(o *resource.Observation) string {
 	store := o.Owner[resource.TagStore]
 	if slices.Contains(s.stores, store) || o.Owner[resource.TagStack] != s.Stack.String() {
 		return ""
@@ -80,7 +80,7 @@ func (s Subject) otherStore(o *resource.Observation) string {
 }
 
 // owner says whose an object is, as far as its tags tell.
-func (s Subject) owner(o *resource.Observation) words.Fact {
+func (s *Subject) owner(o *resource.Observation) words.Fact {
 	switch {
 	case !s.Provider.Schema().Taggable():
 		return words.OwnerUntaggable.With()
@@ -98,14 +98,14 @@ func (s Subject) owner(o *resource.Observation) words.Fact {
 }
 
 // isStranger reports whether the object at the recorded key is not the recorded one.
-func (s Subject) isStranger(obs *resource.Observation) bool { return !s.whyStranger(obs).IsZero() }
+func (s *Subject) isStranger(obs *resource.Observation) bool { return !s.whyStranger(obs).IsZero() }
 
 // whyStranger says why the object at the recorded key is not ours, or is zero if it counts as ours. There are three reasons: it has
 // another identity, as a role that was deleted and created again has another RoleId; another store has tagged it; or it has no identity
 // to compare, and our nonce is gone from its tags.
 //
 // Zero is no proof. An object with neither identity nor tags always passes, so a delete also checks outsideChanges.
-func (s Subject) whyStranger(obs *resource.Observation) words.Fact {
+func (s *Subject) whyStranger(obs *resource.Observation) words.Fact {
 	same, known := s.Record.Identity.Same(obs.Identity)
 	if known && !same {
 		return words.AnotherOneNow.With(identityWords(s.Record.Identity), identityWords(obs.Identity))
@@ -127,7 +127,7 @@ func (s Subject) whyStranger(obs *resource.Observation) words.Fact {
 }
 
 // tagsLag reports whether only missing tags make the object look like a stranger's, while they may still appear (S12).
-func (s Subject) tagsLag(obs *resource.Observation) bool {
+func (s *Subject) tagsLag(obs *resource.Observation) bool {
 	if obs == nil || !s.inWindow() || !s.recordedSchema().Untagged(obs) {
 		return false
 	}

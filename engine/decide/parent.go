@@ -75,7 +75,7 @@ func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
 }
 
 // Label is a record's ID, with its stack if that is another.
-func (s Subject) Label(r *record.Record) string {
+func (s *Subject) Label(r *record.Record) string {
 	if r.Stack == s.Stack {
 		return r.ID
 	}
@@ -83,7 +83,7 @@ func (s Subject) Label(r *record.Record) string {
 }
 
 // spareStrangersChild keeps an item from changing the child of a parent that is not known to be ours.
-func (s Subject) spareStrangersChild(it *plan.Item) {
+func (s *Subject) spareStrangersChild(it *plan.Item) {
 	sendsDelete := it.Action == action.Delete && len(it.Calls) > 0
 	blockedAsForeign := it.Removal && it.Reason == verdict.Foreign
 	deletes := sendsDelete || blockedAsForeign
@@ -109,7 +109,7 @@ func (s Subject) spareStrangersChild(it *plan.Item) {
 }
 
 // blockIfParent blocks a delete-first replacement while recorded children would vanish with the old object, or stop its delete (S22).
-func (s Subject) blockIfParent(it *plan.Item) {
+func (s *Subject) blockIfParent(it *plan.Item) {
 	if it.Action != action.Replace || it.Order != plan.DeleteFirst {
 		return
 	}
@@ -131,12 +131,12 @@ func (s Subject) blockIfParent(it *plan.Item) {
 }
 
 // outlives reports whether the object of a dependent in this stack is still there when the subject's is deleted first.
-func (s Subject) outlives(dependent *record.Record) bool {
+func (s *Subject) outlives(dependent *record.Record) bool {
 	return !s.deletedFirst(dependent) && !slices.Contains(s.runState().FoundGone, dependent.Ref())
 }
 
 // Children returns the records, of any stack, whose objects would vanish with the subject's object or stop its delete.
-func (s Subject) Children() (children []*record.Record) {
+func (s *Subject) Children() (children []*record.Record) {
 	if s.Look.Obs == nil || s.recordedSchema().Local {
 		return nil
 	}
@@ -151,10 +151,10 @@ func (s Subject) Children() (children []*record.Record) {
 }
 
 // IsHeldBy reports whether the service refuses to delete the subject's object while one of a type refers to it.
-func (s Subject) IsHeldBy(typ string) bool { return s.recordedSchema().IsHeldBy(typ) }
+func (s *Subject) IsHeldBy(typ string) bool { return s.recordedSchema().IsHeldBy(typ) }
 
 // BlockAsParent blocks a delete-first replacement for the dependents that stay and cannot exist without the old object.
-func (s Subject) BlockAsParent(it *plan.Item, staying []string) {
+func (s *Subject) BlockAsParent(it *plan.Item, staying []string) {
 	it.Lose()
 	it.OldFate = ""
 	it.Block(verdict.StillUsed, it.Why[0], words.HasChildren.With(it.Old, strings.Join(staying, ", ")))
@@ -164,7 +164,7 @@ func (s Subject) BlockAsParent(it *plan.Item, staying []string) {
 }
 
 // stopsDelete reports whether the subject's object cannot be deleted before another record's is (S42).
-func (s Subject) stopsDelete(by *record.Record) bool {
+func (s *Subject) stopsDelete(by *record.Record) bool {
 	obs := s.Look.Obs
 	isObstacle := func(o resource.Obstacle) bool { return o.Type != "" && s.clears(by, o) }
 	if slices.ContainsFunc(obs.Obstacles, isObstacle) {
@@ -178,7 +178,7 @@ func (s Subject) stopsDelete(by *record.Record) bool {
 
 // ownerCheckedAlready reports whether this plan or run finds out elsewhere that a parent in this stack is ours, so that checkParents may
 // skip its read.
-func (s Subject) ownerCheckedAlready(parent *record.Record) bool {
+func (s *Subject) ownerCheckedAlready(parent *record.Record) bool {
 	records := s.shared.records
 	if s.run == nil { // The plan decides about each dependency first, and a blocked one blocks this item too.
 		return slices.Contains(s.DependsOn, parent.ID) && records.IsCurrent(parent.Ref())

@@ -13,7 +13,7 @@ import (
 )
 
 // recordOnly names a change that needs no call. It must still be recorded, because destroy works from records alone (S6).
-func (s Subject) recordOnly(it *plan.Item) string {
+func (s *Subject) recordOnly(it *plan.Item) string {
 	r := s.Record
 	switch {
 	case r == nil:
@@ -53,7 +53,7 @@ func paramChange(name string, from, to value.Value) string {
 const maxShownEdit = 60
 
 // Deployed returns the params to record once the fields are written. What cannot be read, or cannot be removed, keeps its recorded value.
-func (s Subject) Deployed(fields []diff.Field) value.Map {
+func (s *Subject) Deployed(fields []diff.Field) value.Map {
 	out := s.Sealer.SealMap(s.Desired)
 	for _, f := range fields {
 		top := f.Path.Top()
@@ -74,7 +74,7 @@ func textChange(name, from, to string) string {
 }
 
 // outputsDiffer compares the recorded outputs with those read. Without the hash key, sensitive ones cannot be compared (S32).
-func (s Subject) outputsDiffer() bool {
+func (s *Subject) outputsDiffer() bool {
 	skip := s.idleOutputs()
 	same := func(recorded, read value.Value) bool {
 		incomparable := !s.Sealer.HasKey() && recorded.HasHash() && read.HasHash()

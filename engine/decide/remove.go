@@ -17,7 +17,7 @@ import (
 // decideRemoval handles a resource that left the template, was replaced, or is being destroyed. It chooses the policy that decides
 // between deleting and retaining: UpdateReplacePolicy for a version that was replaced, and otherwise DeletionPolicy. Neither applies if
 // the user has asked to delete this very object after it was retained (S23).
-func (s Subject) decideRemoval(it *plan.Item) {
+func (s *Subject) decideRemoval(it *plan.Item) {
 	policy := s.Record.DeletionPolicy
 	if s.replaced() && (s.IsCustom() || !s.needsVerdict()) {
 		policy = s.Record.UpdateReplacePolicy
@@ -34,7 +34,7 @@ func (s Subject) decideRemoval(it *plan.Item) {
 //
 // The action Delete does not always delete an object. With GrantChange and no calls it only drops the record, as when the object is gone
 // already or a stranger's has taken its place. A call to delete an object always needs GrantDelete.
-func (s Subject) remove(it *plan.Item, policy string) {
+func (s *Subject) remove(it *plan.Item, policy string) {
 	if s.IsCustom() {
 		s.removeCustom(it, policy)
 		return
@@ -80,7 +80,7 @@ func (s Subject) remove(it *plan.Item, policy string) {
 }
 
 // replaced reports whether a later generation, which was not given up, took the record's place.
-func (s Subject) replaced() bool {
+func (s *Subject) replaced() bool {
 	if s.runState().Replaced {
 		return true
 	}
@@ -92,7 +92,7 @@ func (s Subject) replaced() bool {
 
 // successorGivenUp reports whether the resource is removed after every create of the record's successor was refused.
 // The record's object is then still the resource, and DeletionPolicy applies to it (S23).
-func (s Subject) successorGivenUp() bool {
+func (s *Subject) successorGivenUp() bool {
 	next := s.shared.atStart.Current(s.ID)
 	if next == nil || !next.Refused() {
 		return false
@@ -101,7 +101,7 @@ func (s Subject) successorGivenUp() bool {
 }
 
 // unidentifiable reports whether nothing identifies the object. An interrupted adoption, for example, has no nonce and no params (S20).
-func (s Subject) unidentifiable(obs *resource.Observation) bool {
+func (s *Subject) unidentifiable(obs *resource.Observation) bool {
 	r := s.Record
 	noIdentity := r.Identity.IsZero() && obs.Identity.IsZero()
 	noParams := len(r.Params) == 0 && len(r.Pending) == 0
@@ -113,7 +113,7 @@ func (s Subject) unidentifiable(obs *resource.Observation) bool {
 //
 // It returns "" if a nonce or a unique ID proves the object to be ours, whatever its settings are. The params of an interrupted update
 // count as ours. Params that we never set are ignored, since no deploy would restore them, and the delete would be blocked for ever.
-func (s Subject) outsideChanges(obs *resource.Observation) string {
+func (s *Subject) outsideChanges(obs *resource.Observation) string {
 	r := s.Record
 	marked := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
 	if marked || r.Identity.Matches(obs.Identity) {
@@ -126,7 +126,7 @@ func (s Subject) outsideChanges(obs *resource.Observation) string {
 	return plan.JoinPaths(slices.DeleteFunc(moved, func(p value.Path) bool { return !r.Params[p.Top()].IsSet() && !r.Pending[p.Top()].IsSet() }))
 }
 
-func (s Subject) planDelete(it *plan.Item, obs *resource.Observation) {
+func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 	it.Act(action.Delete, plan.GrantDelete, words.WillBeDeleted.With())
 	if s.replaced() && !s.Record.ToDelete { // A note's object is retired only because the ID has another record.
 		it.Explain(words.OldOneDeleted.With())
@@ -141,13 +141,13 @@ func (s Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 }
 
 // deleteCalls names the calls that delete the record's object.
-func (s Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
+func (s *Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
 	calls, err := s.CallsBeforeDelete(s.DeleteOf(obs, false), obs)
 	return append(callNames(calls), s.recordedSchema().DeleteCall()), err
 }
 
 // removeUnfinished removes a record whose create is uncertain. Its object is deleted only if the finding says that it is ours.
-func (s Subject) removeUnfinished(it *plan.Item, policy string) {
+func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 	f := s.Finding
 	it.Finding = f
 	it.Physical = cmp.Or(f.Physical, it.Physical)

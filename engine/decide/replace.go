@@ -16,7 +16,7 @@ import (
 )
 
 // planReplace fills in a replacement: order, what becomes of the old object, and every approval it needs.
-func (s Subject) planReplace(it *plan.Item, cause []value.Path) {
+func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 	if s.inPlace {
 		it.Block(verdict.Unsupported, words.KeptInPlace.With(plan.JoinPaths(cause)))
 		return
@@ -67,7 +67,7 @@ const keyPart = "name"
 
 // nameSuccessor gives the item the new object's name and key. It reports whether the old object has that key,
 // and what the two cannot share, if anything: the key, or a param such as a name that must be unique although AWS assigns the ID.
-func (s Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
+func (s *Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
 	schema := s.Provider.Schema()
 	desired := s.Desired
 	//seed:new-name
@@ -89,7 +89,7 @@ func (s Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
 }
 
 // planOldFate says what becomes of the replaced object. contested is what the new one needs of it, or "".
-func (s Subject) planOldFate(it *plan.Item, contested string) {
+func (s *Subject) planOldFate(it *plan.Item, contested string) {
 	it.Old = s.Record.Physical
 	it.OldFate = words.DeletedAfter.With(it.Old).String()
 	if state.Keeps(s.Record.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) {
@@ -101,7 +101,7 @@ func (s Subject) planOldFate(it *plan.Item, contested string) {
 
 // DeleteFirstFor makes a replacement delete its old object before it creates the new one, and adds the approval for that. It is for an
 // old object that depends on another, which must be deleted to make way for successor.
-func (s Subject) DeleteFirstFor(it *plan.Item, successor string) {
+func (s *Subject) DeleteFirstFor(it *plan.Item, successor string) {
 	if it.Order == plan.DeleteFirst {
 		return
 	}
@@ -113,7 +113,7 @@ func (s Subject) DeleteFirstFor(it *plan.Item, successor string) {
 }
 
 // keepOld retains the replaced object, or blocks if it is in the way.
-func (s Subject) keepOld(it *plan.Item, contested string) {
+func (s *Subject) keepOld(it *plan.Item, contested string) {
 	switch {
 	case contested != "":
 		it.Block(verdict.Unsupported, words.OldOneMustStay.With(plan.JoinPaths(it.Cause)))
@@ -126,7 +126,7 @@ func (s Subject) keepOld(it *plan.Item, contested string) {
 }
 
 // deleteOld adds the calls and approvals that delete the replaced object.
-func (s Subject) deleteOld(it *plan.Item, contested string) {
+func (s *Subject) deleteOld(it *plan.Item, contested string) {
 	deletes, err := s.deleteCalls(s.Look.Obs)
 	if it.Order == plan.DeleteFirst {
 		it.Needs = append(it.Needs, plan.GrantDeleteFirst)
@@ -148,7 +148,7 @@ func (s Subject) deleteOld(it *plan.Item, contested string) {
 }
 
 // replacementCauses lists the fields that cannot be changed in place.
-func (s Subject) replacementCauses(fields []diff.Field, obs *resource.Observation) []value.Path {
+func (s *Subject) replacementCauses(fields []diff.Field, obs *resource.Observation) []value.Path {
 	changes := ClassifyChanges(fields)
 	cause := changes.Replace
 	for _, refused := range s.runState().RefusedInPlace {
@@ -165,7 +165,7 @@ func (s Subject) replacementCauses(fields []diff.Field, obs *resource.Observatio
 // blockIfRetyped blocks a change of type where both types mean the same object, as AWS::DynamoDB::Table and GlobalTable do with one
 // TableName. The replacement would delete the very table that the template still wants. Two types with an equal key are taken to share
 // their objects, unless that key is just called Name, which many unrelated types use.
-func (s Subject) blockIfRetyped(it *plan.Item, sameClaim bool) bool {
+func (s *Subject) blockIfRetyped(it *plan.Item, sameClaim bool) bool {
 	r := s.Record
 	foundAtNewKey := sameClaim && s.next.Obs != nil
 	sharedKey := !s.Provider.Schema().Local && it.Key.Equal(r.Key) && it.Key["Name"] == ""
@@ -178,7 +178,7 @@ func (s Subject) blockIfRetyped(it *plan.Item, sameClaim bool) bool {
 }
 
 // mustReplace reports whether the object that was read cannot be updated in place.
-func (s Subject) mustReplace() bool {
+func (s *Subject) mustReplace() bool {
 	obs := s.Look.Obs
 	return s.oldProvider != nil || s.remake || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
 }
@@ -210,7 +210,7 @@ func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Fie
 }
 
 // AsReplacement returns what an update would be if it turned into a replacement.
-func (s Subject) AsReplacement(it plan.Item) plan.Item {
+func (s *Subject) AsReplacement(it plan.Item) plan.Item {
 	s.planReplace(&it, it.MaybeReplace)
 	return it
 }

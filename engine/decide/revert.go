@@ -44,7 +44,7 @@ func (s *Subject) withoutRefusedCreate(ctx context.Context) (*Subject, error) {
 		return s, err
 	}
 	back.RefusedCreate = r
-	it := Decide(*back)
+	it := Decide(back)
 	onlyUpdates := it.Action == action.Update && len(it.MaybeReplace) == 0
 	if moved || back.Look.Err != nil || onlyUpdates {
 		return back, nil
@@ -53,7 +53,7 @@ func (s *Subject) withoutRefusedCreate(ctx context.Context) (*Subject, error) {
 }
 
 // replacedAtKey returns the replaced generation whose key the template names, or nil.
-func (s Subject) replacedAtKey() *record.Record {
+func (s *Subject) replacedAtKey() *record.Record {
 	key, ok := s.Provider.Schema().KeyOf(s.Desired, s.Look.Machine)
 	if !ok || s.Generated {
 		return nil
@@ -66,7 +66,7 @@ func (s Subject) replacedAtKey() *record.Record {
 }
 
 // replacedAtNewKey returns the replaced generation whose object has the new key, or nil.
-func (s Subject) replacedAtNewKey() *record.Record {
+func (s *Subject) replacedAtNewKey() *record.Record {
 	obs := s.next.Obs
 	schema := s.Provider.Schema()
 	i := slices.IndexFunc(s.retired, func(r record.Record) bool {
@@ -79,7 +79,7 @@ func (s Subject) replacedAtNewKey() *record.Record {
 }
 
 // RollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
-func (s Subject) RollbackAdvice(old *record.Record) words.Fact {
+func (s *Subject) RollbackAdvice(old *record.Record) words.Fact {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)
 	}
@@ -115,6 +115,6 @@ func outlasts(records *state.Stack, run string, r *record.Record, seen map[recor
 }
 
 // forgetAdvice is the way back once dependents have moved: without the new record, the replaced one is current again.
-func (s Subject) forgetAdvice(old *record.Record) words.Fact {
+func (s *Subject) forgetAdvice(old *record.Record) words.Fact {
 	return words.BackByForgetting.With(old.Physical, s.ForgetCommand(), s.Record.Physical)
 }

@@ -10,10 +10,10 @@ import (
 
 // Superseded reports whether the record's object is a revision, and the template has a newer one of the same thing.
 // Deleting it then loses no data, because every release does so (S25).
-func (s Subject) Superseded() bool { return s.SupersededBy() != "" }
+func (s *Subject) Superseded() bool { return s.SupersededBy() != "" }
 
 // SupersededBy returns the logical ID of that newer revision, or "".
-func (s Subject) SupersededBy() string {
+func (s *Subject) SupersededBy() string {
 	schema := s.recordedSchema()
 	graph := s.shared.graph
 	if !schema.Revision || s.Record == nil || graph == nil {
@@ -35,7 +35,7 @@ func (s Subject) SupersededBy() string {
 }
 
 // precedes reports whether the record's object is an older revision of what r is a revision of.
-func (s Subject) precedes(r *template.Resource, schema *resource.Schema) bool {
+func (s *Subject) precedes(r *template.Resource, schema *resource.Schema) bool {
 	if made := s.shared.atStart.Current(r.ID); made != nil && !made.AckedAt.IsZero() && made.AckedAt.Before(s.Record.AckedAt) {
 		return false
 	}

@@ -45,7 +45,7 @@ func (u *Undo) readOld(ctx context.Context, cloud resource.Cloud, scope resource
 
 // decideRollback handles a record in a rollback.
 // Only its nonce, or without tags its acknowledged key, proves that the run created the object (S24).
-func (s Subject) decideRollback(it *plan.Item) {
+func (s *Subject) decideRollback(it *plan.Item) {
 	r := s.Record
 	u := s.Undo
 	switch in := r.Made(); {
@@ -82,7 +82,7 @@ func (s Subject) decideRollback(it *plan.Item) {
 }
 
 // blockIfUnmarked blocks an object that lacks the nonce of the create being rolled back.
-func (s Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool {
+func (s *Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool {
 	nonce := s.Record.Made().Nonce
 	marked := nonce != "" && obs.Owner[resource.TagNonce] == nonce
 	switch {
@@ -97,7 +97,7 @@ func (s Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool 
 }
 
 // canRestore reports whether the generation that was replaced can be current again, and blocks where it cannot.
-func (s Subject) canRestore(it *plan.Item) bool {
+func (s *Subject) canRestore(it *plan.Item) bool {
 	u := s.Undo
 	if u.Old == nil {
 		it.Block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployEarlier.With())
@@ -128,7 +128,7 @@ func (s Subject) canRestore(it *plan.Item) bool {
 }
 
 // adaptToRollback explains a removal as part of a rollback. It blocks one whose object is only probably ours (S24).
-func (s Subject) adaptToRollback(it *plan.Item) {
+func (s *Subject) adaptToRollback(it *plan.Item) {
 	if f := s.Finding; f != nil && it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantPresumed) {
 		it.Lose()
 		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())

@@ -69,13 +69,13 @@ func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Mana
 
 // mayBeStrippedByUs reports whether our own unfinished calls may have removed settings that the record does not name as pending.
 // A delete does that first, as with a role's policies. So does the update to a template without properties.
-func (s Subject) mayBeStrippedByUs() bool {
+func (s *Subject) mayBeStrippedByUs() bool {
 	dropsAll := s.Record.Status == record.Updating && len(s.Record.Pending) == 0
 	return s.Record.DeleteBegun() || dropsAll
 }
 
 // blockCreatesInRollback blocks what a rollback never does: it creates nothing, and takes nothing over.
-func (s Subject) blockCreatesInRollback(it *plan.Item) {
+func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	if !s.shared.goesBack() || !s.Wanted {
 		return
 	}
@@ -102,7 +102,7 @@ func (s Subject) blockCreatesInRollback(it *plan.Item) {
 }
 
 // replacesTarget reports whether the subject's object is a replacement that the undone runs made, and whose predecessor stays replaced.
-func (s Subject) replacesTarget() bool {
+func (s *Subject) replacesTarget() bool {
 	if s.Record == nil || s.IsCustom() {
 		return false
 	}
@@ -111,7 +111,7 @@ func (s Subject) replacesTarget() bool {
 
 // ChangedSince returns the fields that an item would write although their values are neither what was last deployed, nor what an
 // unfinished write was sending. Somebody may have set them to repair something.
-func (s Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
+func (s *Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	r := s.Record
 	if r == nil || s.Look.Obs == nil || s.IsCustom() {
 		return nil
@@ -135,7 +135,7 @@ func (s Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 }
 
 // halfWritten reports whether a list is on its way from the deployed members to those of an unfinished write, and has no others.
-func (s Subject) halfWritten(param string) bool {
+func (s *Subject) halfWritten(param string) bool {
 	read := s.Look.Obs.Params[param]
 	if read.Kind() != value.List || s.Record.Pending == nil {
 		return false
@@ -146,7 +146,7 @@ func (s Subject) halfWritten(param string) bool {
 
 // notShowing lists the places in which the read differs from params, also the params that they do not set.
 // What others have added to a list does not count, since no write removes it (S26).
-func (s Subject) notShowing(params value.Map) (paths []value.Path) {
+func (s *Subject) notShowing(params value.Map) (paths []value.Path) {
 	r := s.Record
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: s.Look.Obs, Sealer: s.Sealer}
 	if value.Equal(value.OfMap(params), value.OfMap(r.Params)) {

@@ -36,7 +36,7 @@ func TestSecretNames(t *testing.T) {
 		"an older version's try": {recorded(named, hidden, judged(verdict.NotCreated), triedSecret), action.Create},
 		"a try under a new name": {recorded(named, desired("Name", secret("other")), judged(verdict.NotCreated), triedSecret), action.Blocked},
 	} {
-		it := Decide(tt.of)
+		it := Decide(&tt.of)
 		if it.Action != tt.want || it.Why.Has(words.SecretName) != (tt.want == action.Blocked) {
 			t.Errorf("%s: %s, %s", name, it.Action, it.Detail)
 		}

@@ -18,7 +18,7 @@ import (
 // A stored source has only the hashes of its secrets (S32). One that is deployed already needs no call, so it need not be given again.
 
 // FromSource reports whether the template is a stored source.
-func (s Subject) FromSource() bool { return s.shared.graph != nil && s.shared.graph.Stored() }
+func (s *Subject) FromSource() bool { return s.shared.graph != nil && s.shared.graph.Stored() }
 
 // keepDeployedSecrets puts the recorded hash in place of each withheld secret that has it.
 // A handler gets all properties with each request, so nothing is kept for a custom resource.
@@ -60,7 +60,7 @@ func withDeployedSecrets(want, deployed value.Value) value.Value {
 }
 
 // blockIfWithheld blocks a change that needs a secret which the source lacks.
-func (s Subject) blockIfWithheld(it *plan.Item) {
+func (s *Subject) blockIfWithheld(it *plan.Item) {
 	if !s.Wanted || !s.FromSource() {
 		return
 	}
@@ -87,7 +87,7 @@ func (s Subject) blockIfWithheld(it *plan.Item) {
 }
 
 // sendsHash reports whether a call of the item would carry a param that has only a secret's hash.
-func (s Subject) sendsHash(it *plan.Item) bool {
+func (s *Subject) sendsHash(it *plan.Item) bool {
 	hashed := func(param string) bool { return s.Desired[param].HasHash() }
 	inPlace := it.Action == action.Update || it.Action == action.Wait // A wait for a late read has the calls of its update.
 	switch {
@@ -108,7 +108,7 @@ func (s Subject) sendsHash(it *plan.Item) bool {
 
 // WithoutHashes returns params with the value that was read in place of each that has a hash. No call of a source's update needs those,
 // and this way none can send one by mistake.
-func (s Subject) WithoutHashes(params value.Map) value.Map {
+func (s *Subject) WithoutHashes(params value.Map) value.Map {
 	for name, v := range params {
 		if v.HasHash() {
 			params = params.With(name, s.Look.Obs.Params[name])
@@ -118,7 +118,7 @@ func (s Subject) WithoutHashes(params value.Map) value.Map {
 }
 
 // blockSecretName keeps a secret out of a new identifier, which is stored and shown in clear (S32).
-func (s Subject) blockSecretName(it *plan.Item) {
+func (s *Subject) blockSecretName(it *plan.Item) {
 	if !s.Wanted || s.Undo != nil || !it.CanRun() {
 		return
 	}
@@ -134,7 +134,7 @@ func (s Subject) blockSecretName(it *plan.Item) {
 }
 
 // givesName reports whether the item puts a param's secret into an identifier.
-func (s Subject) givesName(it *plan.Item, f *resource.Field) bool {
+func (s *Subject) givesName(it *plan.Item, f *resource.Field) bool {
 	name := s.Desired[f.Name]
 	switch it.Action {
 	case action.Create: // An earlier release may have sent such a name, and its unfinished create must still end.

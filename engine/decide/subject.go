@@ -88,22 +88,22 @@ func policiesOf(r *record.Record) Policies {
 }
 
 // storeID returns the ID of our own store.
-func (s Subject) storeID() string { return s.stores[0] }
+func (s *Subject) storeID() string { return s.stores[0] }
 
 // needsVerdict reports whether the record is of a create whose object may not be ours.
-func (s Subject) needsVerdict() bool { return recovery.NeedsVerdict(s.Record, s.Provider.Schema()) }
+func (s *Subject) needsVerdict() bool { return recovery.NeedsVerdict(s.Record, s.Provider.Schema()) }
 
 // wantsRecordedObject reports whether the template names a recorded resource, and the read found an object for it.
-func (s Subject) wantsRecordedObject() bool { return s.Wanted && s.Record != nil && s.Look.Obs != nil }
+func (s *Subject) wantsRecordedObject() bool { return s.Wanted && s.Record != nil && s.Look.Obs != nil }
 
 // sendsNext reports whether a create may follow the read at once, so that a newly generated name must be read too (S5).
-func (s Subject) sendsNext() bool { return s.run != nil || s.probing }
+func (s *Subject) sendsNext() bool { return s.run != nil || s.probing }
 
 // runState returns what the run knows. While planning it is empty.
-func (s Subject) runState() *RunState { return cmp.Or(s.run, &RunState{}) }
+func (s *Subject) runState() *RunState { return cmp.Or(s.run, &RunState{}) }
 
 // Annotate copies into a record what a destroy needs without a template: dependencies and policies (S6).
-func (s Subject) Annotate(r *record.Record) {
+func (s *Subject) Annotate(r *record.Record) {
 	r.DependsOn = s.Refs
 	r.Construct = s.construct
 	r.DeletionPolicy = s.Policies.Deletion
@@ -116,12 +116,12 @@ func (s Subject) Annotate(r *record.Record) {
 }
 
 // ForgetCommand is the command line that drops the subject's record.
-func (s Subject) ForgetCommand() string {
+func (s *Subject) ForgetCommand() string {
 	return s.flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
 }
 
 // recordedSchema is the schema of the record's object.
-func (s Subject) recordedSchema() *resource.Schema {
+func (s *Subject) recordedSchema() *resource.Schema {
 	if s.oldProvider != nil {
 		return recovery.SchemaFor(s.Record, s.oldProvider.Schema())
 	}
@@ -138,6 +138,6 @@ func (s *Subject) rename(name string) {
 const anyStore = ""
 
 // about returns a subject that only serves to ask whether a read shows another record's object.
-func (s Subject) about(r *record.Record, p resource.Provider, l Look) Subject {
+func (s *Subject) about(r *record.Record, p resource.Provider, l Look) Subject {
 	return Subject{ID: r.ID, Provider: p, Stack: r.Stack, Record: r, stores: s.stores, Observed: Observed{Now: s.Now, Look: l}}
 }

@@ -15,7 +15,7 @@ import (
 
 // certainEdit reports whether a field that holds an unknown value is edited, whatever that value turns out to be:
 // it refers to a new object, or its known parts are edited. Only a plan has such fields.
-func (s Subject) certainEdit(f diff.Field) bool {
+func (s *Subject) certainEdit(f diff.Field) bool {
 	if f.Verdict != diff.Unknown || s.Record == nil || s.planned == nil {
 		return false
 	}
@@ -27,7 +27,7 @@ func (s Subject) certainEdit(f diff.Field) bool {
 
 // getsNewObject reports whether a dependency will stand for another object than the one that the subject was deployed with.
 // An object that returns under its name mostly has the same attributes, so it does not count.
-func (s Subject) getsNewObject(id string) bool {
+func (s *Subject) getsNewObject(id string) bool {
 	planned := s.planned(id)
 	if planned == nil || (planned.Action != action.Create && planned.Action != action.Replace) {
 		return false
@@ -46,7 +46,7 @@ func (s Subject) getsNewObject(id string) bool {
 }
 
 // deployedWith returns the generation of a dependency that the subject's record refers to, or nil.
-func (s Subject) deployedWith(id string) *record.Record {
+func (s *Subject) deployedWith(id string) *record.Record {
 	at := slices.IndexFunc(s.Record.DependsOn, func(ref record.Ref) bool { return ref.ID == id })
 	if at < 0 {
 		return nil
@@ -73,7 +73,7 @@ func mayEqual(want, deployed value.Value) bool {
 }
 
 // foreseenCauses lists the immutable fields that are certain to be edited, although their values are not known yet.
-func (s Subject) foreseenCauses(fields []diff.Field) []value.Path {
+func (s *Subject) foreseenCauses(fields []diff.Field) []value.Path {
 	var causes []value.Path
 	for _, f := range fields {
 		if f.Immutable && s.certainEdit(f) {
@@ -85,7 +85,7 @@ func (s Subject) foreseenCauses(fields []diff.Field) []value.Path {
 
 // previewCalls names the calls of an update. No request is built from an unknown value: in place of its calls, such a param is named
 // as one to write later. withheld is that of SyncCalls.
-func (s Subject) previewCalls(c resource.Change, fields []diff.Field) (names, withheld []string, err error) {
+func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (names, withheld []string, err error) {
 	if !value.OfMap(c.Desired).HasUnknown() {
 		calls, withheld, err := SyncCalls(s.Provider, c, fields)
 		return callNames(calls), withheld, err
@@ -114,7 +114,7 @@ func (s Subject) previewCalls(c resource.Change, fields []diff.Field) (names, wi
 func callLater(param string) string { return "later " + param }
 
 // noteMayFollow marks an update that has no edit of its own. It only waits for attributes that may move, and the run skips it if they stay.
-func (s Subject) noteMayFollow(it *plan.Item) {
+func (s *Subject) noteMayFollow(it *plan.Item) {
 	if it.Action != action.Update || s.planned == nil {
 		return
 	}

@@ -62,7 +62,7 @@ func (in Input) LacksOutputs() bool {
 
 // Unread returns the item of a settled resource without reading its object, and the subject that stands behind it.
 // An unedited one is taken to be as its record says. An edited one only holds a place, and its plan must not let it run.
-func (in Input) Unread() (plan.Item, Subject) {
+func (in Input) Unread() (plan.Item, *Subject) {
 	s := in.subject
 	s.managed = s.findManaged() // A run needs them if the resource has to follow another after all.
 	it := s.newItem()
@@ -76,7 +76,7 @@ func (in Input) Unread() (plan.Item, Subject) {
 		it.Action = action.Noop
 		it.Explain(words.NotRead.With())
 	}
-	return it, s
+	return it, &s
 }
 
 // CheckUnreadDependencies blocks a change that could reach into a stranger's object, such as a new policy for a role that somebody has

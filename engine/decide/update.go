@@ -15,7 +15,7 @@ import (
 )
 
 // planSync compares the template with obs and chooses update, replace or noop. A reclaim or adopt keeps its action and gains the calls.
-func (s Subject) planSync(it *plan.Item, obs *resource.Observation) {
+func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	if s.Record != nil && s.Record.Type != it.Type { // It cannot be compared with params of another type.
 		it.OldType = s.Record.Type
 		s.planReplace(it, []value.Path{"Type"})
@@ -67,7 +67,7 @@ func blockedEdits(fields []diff.Field) (paths []string) {
 }
 
 // describeChanges says how many settings an update changes, how many are not known yet, and whether the object gets new tags after a move.
-func (s Subject) describeChanges(fields []diff.Field) words.Facts {
+func (s *Subject) describeChanges(fields []diff.Field) words.Facts {
 	known := count(fields, diff.Differs) + count(fields, diff.Changed) + count(fields, diff.Removed)
 	unknown := count(fields, diff.Unknown)
 	moved := s.tagsOutdated(s.Look.Obs)
@@ -85,17 +85,16 @@ func (s Subject) describeChanges(fields []diff.Field) words.Facts {
 }
 
 // chooseAction chooses between an update and nothing. An update without calls only brings the record up to date.
-func (s Subject) chooseAction(it *plan.Item, calls []string) {
-	changes := s.describeChanges(it.Fields)
+func (s *Subject) chooseAction(it *plan.Item, calls []string) {
 	maySend := len(calls) > 0 || count(it.Fields, diff.Unknown) > 0
 	recordOnly := s.recordOnly(it)
 	switch {
 	case it.Action == action.Reclaim || it.Action == action.Adopt:
 		if maySend {
-			it.Also(changes...)
+			it.Also(s.describeChanges(it.Fields)...)
 		}
 	case maySend:
-		it.Act(action.Update, plan.GrantChange, changes...)
+		it.Act(action.Update, plan.GrantChange, s.describeChanges(it.Fields)...)
 		if changed := s.changedByOthers(); len(changed) > 0 {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
 			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(changed)))
@@ -121,7 +120,7 @@ func (s Subject) chooseAction(it *plan.Item, calls []string) {
 
 // changedByOthers lists outside changes to an object that is only presumed to be ours. Equal settings were the only evidence, so it may
 // be somebody else's after all, and an update that overwrites those changes needs an approval (S19).
-func (s Subject) changedByOthers() []value.Path {
+func (s *Subject) changedByOthers() []value.Path {
 	r := s.Record
 	obs := s.Look.Obs
 	if r.Origin != record.Presumed || obs == nil {

@@ -65,7 +65,7 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 }
 
 // createCalls names the create and the calls that complete it. For a param that is not known yet, it names the param instead.
-func (s Subject) createCalls(desired value.Map) []string {
+func (s *Subject) createCalls(desired value.Map) []string {
 	schema := s.Provider.Schema()
 	out := []string{schema.CreateCall()}
 	if schema.Unsent == nil {
@@ -111,7 +111,7 @@ func count(fields []diff.Field, v diff.Verdict) int {
 }
 
 // Change builds the request for Provider.Sync.
-func (s Subject) Change(obs *resource.Observation, write []string) resource.Change {
+func (s *Subject) Change(obs *resource.Observation, write []string) resource.Change {
 	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs)}
 	switch r := s.Record; {
 	case r == nil:

@@ -14,7 +14,7 @@ import (
 )
 
 // observe resolves the desired params and reads the object.
-func (t *task) observe(ctx context.Context) (decide.Subject, error) {
+func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 	rec := t.record()
 	request := decide.Request{ID: t.planned.ID, Gen: t.gen, Provider: t.provider, Run: t.runState(), Prefetched: t.lastRead}
 	t.lastRead = nil
@@ -24,7 +24,7 @@ func (t *task) observe(ctx context.Context) (decide.Subject, error) {
 	if t.wanted != nil {
 		resolved, err := t.wanted.resolve(ctx, rec)
 		if err != nil {
-			return decide.Subject{}, err
+			return nil, err
 		}
 		if resolved.Generated && t.newName == "" { // This is for a replacement that the plan could not foresee.
 			t.newName = decide.NewName(t.stack.Name, t.planned.ID, t.provider.Schema().Name.For(resolved.Desired))
@@ -34,7 +34,7 @@ func (t *task) observe(ctx context.Context) (decide.Subject, error) {
 	t.phase("look", "", time.Time{})
 	s, err := t.refresh(ctx, t.decisions.NewInput(request), rec)
 	t.drainExpired(s.Look.Err)
-	return *s, err
+	return s, err
 }
 
 // runState returns what this run knows of the resource beyond its plan.

@@ -173,16 +173,16 @@ func (t *task) round(ctx context.Context, n int) ending {
 		t.decidedOwner = s.Look.Obs.Owner[resource.TagStore]
 	}
 	if s.Custom != nil {
-		return t.custom(ctx, &s, &it)
+		return t.custom(ctx, s, &it)
 	}
-	if end := t.applyVerdict(ctx, &s, &it); end != proceed {
+	if end := t.applyVerdict(ctx, s, &it); end != proceed {
 		return end
 	}
 	if end := t.permit(&it); end.ended() {
 		return end
 	}
 	if t.mustRestore(&it) {
-		return t.restoreOld(ctx, &s)
+		return t.restoreOld(ctx, s)
 	}
 	if len(t.inTheWay) > 0 && it.CanRun() && it.Action != action.Wait {
 		return t.makeWay(ctx)
@@ -191,9 +191,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 		t.firstAction = it.Action
 	}
 	if s.RefusedCreate != nil && it.CanRun() && it.Action != action.Wait {
-		return t.dropUnwanted(ctx, &s)
+		return t.dropUnwanted(ctx, s)
 	}
-	return steps[it.Action](t, ctx, &s, &it)
+	return steps[it.Action](t, ctx, s, &it)
 }
 
 // mayContinue ends a task if the run is stopping, and waits for an earlier run's call before the first round.

@@ -21,7 +21,7 @@ import (
 func (m *maker) templateItems(ctx context.Context, planOne func(context.Context, *template.Resource) (plan.Item, error)) []plan.Item {
 	g := m.graph
 	nodes := make([]schedule.Node, len(g.Resources))
-	items := make([]plan.Item, len(g.Resources))
+	items := schedule.Results[plan.Item](len(g.Resources))
 	m.items = make(map[string]*plan.Item, len(g.Resources))
 	for i, r := range g.Resources {
 		nodes[i] = schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID))}
@@ -131,14 +131,14 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	if m.reading != nil {
 		s.CheckUnreadDependencies(ctx, &it)
 	}
-	m.foreseeReplacement(&it, *s)
+	m.foreseeReplacement(&it, s)
 	it.Superseded = (it.Action == action.Replace || it.MayBeReplaced()) && s.Superseded()
 	noteNotKept(&it, s.Provider.Schema())
 	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
 	m.findAccess(&it, s)
 	m.keepSubject(&it, s)
-	m.publish(&it, *s)
+	m.publish(&it, s)
 	if it.Action == action.Create && len(s.Twins) > 0 {
 		m.mu.Lock()
 		m.twins = append(m.twins, it.ID)
@@ -250,7 +250,7 @@ func referenced(g *template.Graph) map[string]bool {
 }
 
 // publish makes the item's values available to its dependents.
-func (m *maker) publish(it *plan.Item, s decide.Subject) {
+func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 	desired := s.Desired
 	if it.Name != s.Name && it.Name != "" {
 		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))

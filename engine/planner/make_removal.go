@@ -111,7 +111,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	if err != nil {
 		return nil, err
 	}
-	it = decide.Decide(*s)
+	it = decide.Decide(s)
 	it.DependsOn = waitsFor
 	it.OnlyOrders = users.onlyOrder
 	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {

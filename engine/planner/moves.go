@@ -125,7 +125,7 @@ const maxSuggestions = 5
 
 // suggestMoves marks the removals and the new resources that look like one resource.
 func (m *maker) suggestMoves(items []plan.Item) {
-	byAddress := map[record.Address]*plan.Item{}
+	byAddress := make(map[record.Address]*plan.Item, len(items))
 	for i := range items {
 		if it := &items[i]; !it.Removal || (!m.inTemplate(it.ID) && m.state.IsCurrent(it.Ref())) {
 			byAddress[m.address(it.ID)] = it

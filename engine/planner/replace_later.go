@@ -10,7 +10,7 @@ import (
 )
 
 // foreseeReplacement finds the approvals that an update would need if it turned into a replacement.
-func (m *maker) foreseeReplacement(it *plan.Item, s decide.Subject) {
+func (m *maker) foreseeReplacement(it *plan.Item, s *decide.Subject) {
 	if it.Action == action.Update && len(it.MaybeReplace) > 0 && !s.IsCustom() {
 		m.foreseeNewValue(it, s)
 	}
@@ -22,7 +22,7 @@ func (m *maker) foreseeReplacement(it *plan.Item, s decide.Subject) {
 // foreseeNewValue asks for the approvals at once if an immutable field takes a value that another change may move: an update does a
 // launch template's version, and a replacement under the same name does the ARN of a role with a new path.
 // Otherwise the run would stop half way (S63). The run uses them only if the value does move.
-func (m *maker) foreseeNewValue(it *plan.Item, s decide.Subject) {
+func (m *maker) foreseeNewValue(it *plan.Item, s *decide.Subject) {
 	replacement := s.AsReplacement(*it)
 	it.MayNeed = replacement.Needs
 	changes := func(id string) bool {

@@ -3,13 +3,13 @@ package planner
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 )
 
 // shortestSecret keeps values such as "1" or "dev" from hiding half a plan.
@@ -38,24 +38,26 @@ func (m *maker) hide(fields []diff.Field, secret string) {
 // hideBorrowed hides the members that others have added to an object, if a resource that adds to it has a secret: a topic's read shows
 // the endpoints of its subscriptions. Neither drift nor a plan knows every secret's value, so they cannot tell which member has it (S32).
 func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields []diff.Field) {
-	if r == nil {
-		return
-	}
-	lendsSecret := sync.OnceValue(func() bool {
-		return slices.ContainsFunc(state.NamesOf(r), func(name string) bool {
-			return slices.ContainsFunc(m.byText()[strings.ToLower(name)], func(by *record.Record) bool {
-				related := by.Type != r.Type && state.Service(by.Type) == state.Service(r.Type)
-				return related && value.OfMap(state.SentParams(by)).HasSecret()
-			})
-		})
-	})
-	for i := range fields {
-		f := &fields[i]
+	borrowed := lists.Where(fields, func(f *diff.Field) bool {
 		param := schema.Param(f.Path.Top())
 		sharedList := param != nil && param.Shared && param.Name != schema.TagParam
-		borrowed := sharedList && f.By == diff.ByCloud
-		if borrowed && f.Observed.IsSet() && lendsSecret() {
-			f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
-		}
+		return sharedList && f.By == diff.ByCloud && f.Observed.IsSet()
+	})
+	if r == nil || len(borrowed) == 0 || !m.mayBorrowSecret(r) {
+		return
 	}
+	for _, f := range borrowed {
+		f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
+	}
+}
+
+// mayBorrowSecret reports whether another resource of the same service names the record's object, and has a secret.
+func (m *maker) mayBorrowSecret(r *record.Record) bool {
+	lendsSecret := func(by *record.Record) bool {
+		related := by.Type != r.Type && state.Service(by.Type) == state.Service(r.Type)
+		return related && value.OfMap(state.SentParams(by)).HasSecret()
+	}
+	return slices.ContainsFunc(state.NamesOf(r), func(name string) bool {
+		return slices.ContainsFunc(m.byText()[strings.ToLower(name)], lendsSecret)
+	})
 }

@@ -16,7 +16,7 @@ import (
 // decide is Decide, after a search for what an unknown run created under another generated name (S5).
 func (m *maker) decide(ctx context.Context, s *decide.Subject) (plan.Item, error) {
 	s.TakeFoundName()
-	it := decide.Decide(*s)
+	it := decide.Decide(s)
 	schema := s.Provider.Schema()
 	creates := it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
 	searchable := m.inventory != nil && schema.HasTags()
@@ -40,7 +40,7 @@ func (m *maker) decide(ctx context.Context, s *decide.Subject) (plan.Item, error
 			s.Look.Ours = nil // The deploy will see it at its name, and must find the same facts.
 		}
 		s.TakeFoundName()
-		it = decide.Decide(*s)
+		it = decide.Decide(s)
 	}
 	return it, nil
 }
