@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // Grants holds what the user has allowed, by logical ID.
@@ -77,7 +78,7 @@ func (g Grants) Approvals(p *plan.Plan) []Approval {
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() || (it.Action == action.Noop && len(g[it.ID]) > 0) {
 			//seed:pass-approvals
-			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: slices.Sorted(maps.Keys(g[it.ID]))})
+			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: lists.SortedKeys(g[it.ID])})
 		}
 	}
 	return out
@@ -85,9 +86,9 @@ func (g Grants) Approvals(p *plan.Plan) []Approval {
 
 // FinishReplacements lets the approval of a replacement cover its last step, the old version's delete, in a later run too.
 func (g Grants) FinishReplacements(p *plan.Plan) {
-	remover := p.Remover()
+	remover := sync.OnceValue(p.Remover)
 	for _, it := range g.Lacking(p, plan.GrantDelete) {
-		if hasSuccessor := remover(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][plan.GrantReplace] {
+		if hasSuccessor := remover()(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][plan.GrantReplace] {
 			//seed:finish-replacement
 			g.Give(it.ID, plan.GrantDelete)
 		}
@@ -107,18 +108,18 @@ func (g Grants) MissingFlags(p *plan.Plan) string {
 			}
 		}
 	}
-	var repeated, lists []string
+	var repeated, joined []string
 	for _, flag := range slices.Sorted(maps.Keys(values)) {
 		switch ids := slices.Compact(slices.Sorted(slices.Values(values[flag]))); {
 		case flag == plan.GrantDelete.Flag() && len(ids) > maxNamedDeletes:
-			lists = append(lists, flag, command.Quote("*"))
+			joined = append(joined, flag, command.Quote("*"))
 		case strings.HasPrefix(flag, "--allow-"):
-			lists = append(lists, flag, strings.Join(ids, ","))
+			joined = append(joined, flag, strings.Join(ids, ","))
 		default:
 			repeated = append(repeated, command.Each(flag, ids)...)
 		}
 	}
-	return strings.Join(append(repeated, lists...), " ")
+	return strings.Join(append(repeated, joined...), " ")
 }
 
 // maxNamedDeletes is how many deletes MissingFlags names before it suggests '*'.

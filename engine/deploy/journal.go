@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 )
 
 // journal writes the run's records. Every write checks the lock, and a failed write halts the run.
@@ -66,21 +67,21 @@ func (j *journal) drop(ctx context.Context, r *record.Record, tomb *record.Tombs
 
 // commit writes all changes in one transaction. On success the records carry their new revisions.
 func (j *journal) commit(ctx context.Context, changes ...change) error {
-	written := make([]record.Record, len(changes))
+	written := lists.Map(changes, func(c change) *record.Record { return c.rec.Clone() })
 	err := j.st.Write(ctx, j.fence, func(tx record.Tx) error {
 		for i, c := range changes {
-			written[i] = *c.rec
+			written[i].Rev = c.rec.Rev // A store may try the transaction more than once.
 			now := j.clock.Now().UTC()
 			step := record.Step{At: now, Execution: j.fence.Execution, Epoch: j.fence.Epoch, Stack: j.fence.Stack,
 				ID: c.rec.ID, Gen: c.rec.Gen, Name: c.step, Detail: c.why}
 			if c.drop {
-				if err := tx.DropRecord(&written[i], c.tomb, step); err != nil {
+				if err := tx.DropRecord(written[i], c.tomb, step); err != nil {
 					return err
 				}
 				continue
 			}
 			written[i].UpdatedAt = now
-			if err := tx.PutRecord(&written[i], step); err != nil {
+			if err := tx.PutRecord(written[i], step); err != nil {
 				return err
 			}
 			if err := dropLostNotes(tx, c.rec, step); err != nil {
@@ -95,8 +96,10 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 	}
 	j.wrote.Store(true)
 	for i, c := range changes {
-		*c.rec = written[i]
-		j.cache(c, &written[i])
+		c.rec.Rev = written[i].Rev
+		c.rec.Seq = written[i].Seq
+		c.rec.UpdatedAt = written[i].UpdatedAt
+		j.cache(c, written[i])
 	}
 	return nil
 }

@@ -27,13 +27,8 @@ type Timeline struct {
 	Ended    *event.Ended
 
 	events uint64
-	byKey  map[taskKey]*Task
+	tasks  map[record.StackID]map[record.Ref]*Task
 	names  map[string]string // by ID
-}
-
-type taskKey struct {
-	stack record.StackID
-	ref   record.Ref
 }
 
 // A Task is what a run does with one version of a resource.
@@ -78,8 +73,9 @@ func (l *Timeline) Add(e event.Envelope) {
 		l.begin(ev)
 	case event.Phase:
 		t := l.task(ev.ID, ev.Gen)
-		if t.isNewPhase(ev) {
+		if ev.Phase != t.Phase.Phase || ev.Detail != t.Phase.Detail {
 			l.log(t, e)
+			t.PhaseSince = e.At
 		}
 		t.enter(ev, e)
 	case event.Called:
@@ -108,28 +104,36 @@ func (l *Timeline) begin(began event.Began) {
 		t.Item = it
 		t.Result = ""
 		t.Ended = time.Time{}
-		l.names[it.ID] = it.Name
+		if it.Name != "" {
+			l.names[it.ID] = it.Name
+		}
 	}
 }
 
-func (l *Timeline) key(id string, gen int) taskKey {
-	return taskKey{l.Began.Stack, record.Ref{ID: id, Gen: gen}}
+// ofRun returns the tasks of the latest run's stack.
+func (l *Timeline) ofRun() map[record.Ref]*Task {
+	if l.tasks == nil {
+		l.tasks = map[record.StackID]map[record.Ref]*Task{}
+	}
+	tasks := l.tasks[l.Began.Stack]
+	if tasks == nil {
+		tasks = make(map[record.Ref]*Task, len(l.Began.Items))
+		l.tasks[l.Began.Stack] = tasks
+	}
+	return tasks
 }
 
 // task adds a task that the run did not announce, such as the delete of a replaced version.
 func (l *Timeline) task(id string, gen int) *Task {
-	key := l.key(id, gen)
-	if t := l.byKey[key]; t != nil {
+	tasks := l.ofRun()
+	if t := tasks[record.Ref{ID: id, Gen: gen}]; t != nil {
 		return t
 	}
-	t := &Task{Item: event.Item{ID: id, Gen: gen, Name: l.names[id]}, Stack: key.stack}
-	if successor := l.byKey[l.key(id, gen+1)]; successor != nil {
+	t := &Task{Item: event.Item{ID: id, Gen: gen, Name: l.names[id]}, Stack: l.Began.Stack}
+	if successor := tasks[record.Ref{ID: id, Gen: gen + 1}]; successor != nil {
 		t.Type = successor.Type
 	}
-	if l.byKey == nil {
-		l.byKey = map[taskKey]*Task{}
-	}
-	l.byKey[key] = t
+	tasks[t.Ref()] = t
 	l.Tasks = append(l.Tasks, t)
 	return t
 }
@@ -147,14 +151,16 @@ func (l *Timeline) Settle(e event.Settled) *Task {
 
 // settledBy finds the task of a result, which names the version that the resource has in the end.
 func (l *Timeline) settledBy(e event.Settled) *Task {
-	next := l.byKey[l.key(e.ID, e.Gen+1)]
+	tasks := l.ofRun()
+	version := func(gen int) record.Ref { return record.Ref{ID: e.ID, Gen: gen} }
+	next := tasks[version(e.Gen+1)]
 	if next != nil && next.Action == action.Replace && e.Action == action.Replace { // the replacement has made no new version
 		return next
 	}
-	previous := l.byKey[l.key(e.ID, e.Gen-1)]
+	previous := tasks[version(e.Gen-1)]
 	if previous != nil && previous.Action == action.Update && e.Action == action.Update { // the update became a replacement
-		l.byKey[l.key(e.ID, e.Gen)] = previous
-		delete(l.byKey, l.key(e.ID, e.Gen-1))
+		tasks[version(e.Gen)] = previous
+		delete(tasks, version(e.Gen-1))
 	}
 	return l.task(e.ID, e.Gen)
 }
@@ -165,15 +171,8 @@ func (l *Timeline) log(t *Task, e event.Envelope) {
 	}
 }
 
-func (t *Task) isNewPhase(phase event.Phase) bool {
-	return phase.Phase != t.Phase.Phase || phase.Detail != t.Phase.Detail
-}
-
 func (t *Task) enter(phase event.Phase, e event.Envelope) {
 	t.Started = cmp.Or(t.Started, e.At)
-	if t.isNewPhase(phase) {
-		t.PhaseSince = e.At
-	}
 	t.Phase = phase
 	switch {
 	case phase.Phase == "settle" || phase.Phase == "confirm": // a read has been answered

@@ -63,7 +63,7 @@ func (s *Writer) write() error {
 	defer s.writing.Unlock()
 	s.mu.Lock()
 	next := s.next
-	s.next = nil
+	s.next = make([]event.Envelope, 0, len(next)) // The next batch is likely as large.
 	s.mu.Unlock()
 	if s.err != nil || len(next) == 0 {
 		return s.err

@@ -250,12 +250,12 @@ func (s *Stack) OverridesPolicy(r *record.Record) bool {
 	return r.ToDelete && slices.Contains(s.Only, r.Ref())
 }
 
-// Put takes note of a committed record.
+// Put takes note of a committed record. It keeps r; do not change it afterwards.
 func (s *Stack) Put(r *record.Record) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.unlink(r.Ref())
-	s.link(r.Clone())
+	s.link(r)
 }
 
 // Drop takes note of a dropped record.
