@@ -2,9 +2,11 @@ package plan
 
 import (
 	"slices"
+	"sync"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -34,7 +36,7 @@ func (i *Item) BringsNew() bool {
 // Remover returns a function that finds the item which removes a version: its own removal, or else its replacement.
 func (p *Plan) Remover() func(record.Ref) *Item {
 	removals := map[record.Ref]*Item{}
-	wanted := map[string]*Item{}
+	wanted := make(map[string]*Item, len(p.Items))
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Removal {
 			removals[it.Ref()] = it
@@ -55,33 +57,37 @@ func (p *Plan) Remover() func(record.Ref) *Item {
 // A change is held back whole: with an item go its dependents, the rest of its group and what exists only for it, and deletes wait for
 // what is new. chosen reports whether the user has picked an item knowingly. Then it only waits for what it depends on.
 func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
+	return p.heldBackBy(p.leftOut(approved), approved, chosen)
+}
+
+// leftOut returns the changes that are blocked or not approved, in the plan's order.
+func (p *Plan) leftOut(approved func(*Item) bool) []*Item {
+	return lists.Where(p.Items, func(it *Item) bool { return it.Action != action.Noop && !(it.CanRun() && approved(it)) })
+}
+
+func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) map[*Item]string {
 	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
-	var stopped []*Item
-	for i := range p.Items {
-		if it := &p.Items[i]; it.Action != action.Noop && !runs(it) {
-			stopped = append(stopped, it)
-		}
-	}
+	stopped := slices.Clip(leftOut)
 	if len(stopped) == 0 || !p.HasTemplate() {
 		return nil
 	}
 	held := map[*Item]string{}
-	waiters, groups := p.waiters(chosen)
+	ties := p.ties(chosen)
 	// Each stopped item stops those that wait for it. They join the list, and may stop others in turn.
 	for i := 0; i < len(stopped); i++ {
 		cause := stopped[i]
-		for _, it := range slices.Concat(waiters[cause], groups[cause.Group]) {
+		for _, it := range slices.Concat(ties.waiters[cause], ties.groups[cause.Group]) {
 			if runs(it) && held[it] == "" {
 				held[it] = cause.ID
 				stopped = append(stopped, it)
 			}
 		}
-		delete(groups, cause.Group)
+		delete(ties.groups, cause.Group)
 	}
 	// A new object that is left out may be the successor of anything that the plan deletes (S60).
 	if i := slices.IndexFunc(stopped, (*Item).BringsNew); i >= 0 {
 		starts := func(it *Item) bool { return runs(it) && held[it] == "" }
-		for _, it := range p.lastDeletes(starts) {
+		for _, it := range ties.lastDeletes(starts) {
 			if runs(it) && !chosen(it) {
 				held[it] = stopped[i].ID
 			}
@@ -90,53 +96,50 @@ func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
 	return held
 }
 
-// waiters returns who cannot run without an item, and the members of each group that were not chosen.
-func (p *Plan) waiters(chosen func(*Item) bool) (waiters map[*Item][]*Item, groups map[string][]*Item) {
-	waiters = map[*Item][]*Item{}
-	groups = map[string][]*Item{}
-	remover := p.Remover()
+// ties is how a plan's items hang together.
+type ties struct {
+	waiters  map[*Item][]*Item  // who cannot run without an item
+	groups   map[string][]*Item // the members that were not chosen
+	removals []*Item
+	makeWay  map[record.Ref][]*Item // for whom a version is deleted first
+}
+
+// ties goes through the items only once, since a screen asks at each tick.
+func (p *Plan) ties(chosen func(*Item) bool) ties {
+	t := ties{waiters: map[*Item][]*Item{}, groups: map[string][]*Item{}, makeWay: map[record.Ref][]*Item{}}
+	remover := sync.OnceValue(p.Remover)
+	waitsFor := func(it *Item, ref record.Ref) {
+		needed := remover()(ref)
+		t.waiters[needed] = append(t.waiters[needed], it)
+	}
 	for i := range p.Items {
 		it := &p.Items[i]
+		for _, ref := range it.DeletesFirst {
+			t.makeWay[ref] = append(t.makeWay[ref], it)
+		}
 		if it.Removal {
+			t.removals = append(t.removals, it)
 			continue
 		}
 		for _, id := range it.RunsAfter() {
-			needed := remover(record.Ref{ID: id})
-			waiters[needed] = append(waiters[needed], it)
+			waitsFor(it, record.Ref{ID: id})
 		}
 		for _, ref := range it.DeletesFirst {
-			waiters[remover(ref)] = append(waiters[remover(ref)], it)
+			waitsFor(it, ref)
 		}
-		if chosen(it) {
-			continue
+		if it.Group != "" && !chosen(it) {
+			t.groups[it.Group] = append(t.groups[it.Group], it)
 		}
-		if it.Group != "" {
-			groups[it.Group] = append(groups[it.Group], it)
-		}
-		if it.Serves != "" {
-			served := remover(record.Ref{ID: it.Serves})
-			waiters[served] = append(waiters[served], it)
+		if it.Serves != "" && !chosen(it) {
+			waitsFor(it, record.Ref{ID: it.Serves})
 		}
 	}
-	return waiters, groups
+	return t
 }
 
 // lastDeletes returns the removals that come at the end: all but those that make way for an item that starts.
-func (p *Plan) lastDeletes(starts func(*Item) bool) (last []*Item) {
-	early := map[record.Ref]bool{}
-	for i := range p.Items {
-		if it := &p.Items[i]; starts(it) {
-			for _, ref := range it.DeletesFirst {
-				early[ref] = true
-			}
-		}
-	}
-	for i := range p.Items {
-		if it := &p.Items[i]; it.Removal && !early[it.Ref()] {
-			last = append(last, it)
-		}
-	}
-	return last
+func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
+	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.makeWay[it.Ref()], starts) })
 }
 
 // SplitBy reports whether running exactly the approved items takes a deliberate choice, because a deploy would hold some of them back.

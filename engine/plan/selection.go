@@ -1,10 +1,6 @@
 package plan
 
-import (
-	"slices"
-
-	"reclaim/engine/model/action"
-)
+import "slices"
 
 // Selection is what a run would do with some of a plan's items approved.
 type Selection struct {
@@ -23,7 +19,8 @@ type Wait struct {
 // Approve divides the approved items into those that are ready and those that need something that is left out. See HeldBack for chosen.
 func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 	s := Selection{Waits: map[*Item]Wait{}}
-	held := p.HeldBack(approved, chosen)
+	leftOut := p.leftOut(approved)
+	held := p.heldBackBy(leftOut, approved, chosen)
 	missing := map[string]bool{}
 	next := map[string]string{} // by ID: what a resource waits for
 	for i := range p.Items {
@@ -33,9 +30,9 @@ func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] }); j >= 0 && waitsFor == "" && !makesWay {
 			waitsFor = it.DependsOn[j]
 		}
-		leftOut := it.Action != action.Noop && !(it.CanRun() && approved(it))
 		switch {
-		case leftOut:
+		case len(leftOut) > 0 && leftOut[0] == it:
+			leftOut = leftOut[1:]
 			missing[it.ID] = true
 		case waitsFor != "":
 			missing[it.ID] = true

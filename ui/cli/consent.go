@@ -165,7 +165,7 @@ func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
 	return given, s.giveByKind(p, given)
 }
 
-// usedGrants returns those of the given grants that the plan has a use for.
+// usedGrants returns those of the given grants that the plan has a use for. It leaves out --yes, which is never needless.
 func usedGrants(p *plan.Plan, given deploy.Grants) deploy.Grants {
 	used := deploy.Grants{}
 	for i := range p.Items {
@@ -173,7 +173,8 @@ func usedGrants(p *plan.Plan, given deploy.Grants) deploy.Grants {
 		for grant := range given[it.ID] {
 			// --allow-replace also finishes a replacement, and is how delete-first is given.
 			viaReplace := (it.MayUse(plan.GrantDelete) && given[it.ID][plan.GrantDelete]) || it.MayUse(plan.GrantDeleteFirst)
-			if it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace) {
+			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace)
+			if hasUse && grant != plan.GrantChange {
 				used.Give(it.ID, grant)
 			}
 		}
@@ -185,9 +186,9 @@ func usedGrants(p *plan.Plan, given deploy.Grants) deploy.Grants {
 func (s *session) noteNeedless(p *plan.Plan, given deploy.Grants) {
 	used := usedGrants(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {
-		for _, grant := range slices.Sorted(maps.Keys(given[id])) {
+		for _, grant := range lists.SortedKeys(given[id]) {
 			switch {
-			case used[id][grant]:
+			case grant == plan.GrantChange, used[id][grant]:
 			case grantEffects[grant] != "" && p.Any(func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }):
 				s.note("%s %s has no effect while %s is blocked", grant.Flag(), id, id)
 			case grantEffects[grant] != "":

@@ -145,7 +145,7 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
 func (s *planScreen) saveTicks() {
 	p := s.plan
-	unticked := lists.Map(s.itemsWhere(func(it *plan.Item) bool { return it.Routine() && !s.ticked[it] }), itemID)
+	unticked := lists.Map(s.itemsWhere(func(it *plan.Item) bool { return !s.ticked[it] && it.Routine() }), itemID)
 	before := s.saved
 	done := make(chan struct{})
 	s.saved = done

@@ -2,6 +2,7 @@ package describe
 
 import (
 	"fmt"
+	"strconv"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
@@ -111,7 +112,7 @@ func (r *Review) Entry(it *plan.Item) *Entry {
 	}
 	changes := rowChanges(it)
 	e := &Entry{
-		Key:        fmt.Sprint(it.ID, "/", it.Gen, "/", it.Removal),
+		Key:        it.ID + "/" + strconv.Itoa(it.Gen) + "/" + strconv.FormatBool(it.Removal),
 		Class:      classOf(it, changes),
 		Items:      []*plan.Item{it},
 		Sign:       intendedSign(it, changes),

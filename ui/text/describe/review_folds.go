@@ -3,7 +3,6 @@ package describe
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -139,21 +138,40 @@ func (r *Review) foldEqual(entries []*Entry) []*Entry {
 	return replaceByFolds(entries, folds)
 }
 
-// changeKey hashes whole values, since two rows can read the same and hide different changes.
-func changeKey(e *Entry) string {
+// sameChange is what the resources of one fold have in common.
+type sameChange struct {
+	typ    string
+	action action.Kind
+	class  Class
+	why    string
+	values string // a hash of whole values, since two rows can read the same and hide different changes
+}
+
+func changeKey(e *Entry) sameChange {
 	it := e.Items[0]
-	key := fmt.Appendf(nil, "%s %s %d %q", it.Type, it.Action, e.Class, it.Why.String())
+	key := sameChange{typ: it.Type, action: it.Action, class: e.Class, why: it.Why.String()}
 	if it.Action == action.Create {
-		settings := maps.Clone(it.Desired)
-		maps.DeleteFunc(settings, func(name string, _ value.Value) bool {
-			text := it.Desired.Text(name)
-			return text != "" && (text == it.Physical || text == it.Name)
-		})
-		return string(fmt.Appendf(key, "%x", value.DigestMap(settings)))
+		digest := value.DigestMap(withoutOwnName(it))
+		key.values = string(digest[:])
+		return key
 	}
+	var values []byte
 	for _, c := range slices.Concat(e.changes, BlockedFields(it.Fields)) {
 		old, new := sides(c.Field)
-		key = fmt.Appendf(key, "%q %t %x %x", c.Field.Path, c.Drift, value.Digest(old), value.Digest(new))
+		values = fmt.Appendf(values, "%q %t %x %x", c.Field.Path, c.Drift, value.Digest(old), value.Digest(new))
 	}
-	return string(key)
+	key.values = string(values)
+	return key
+}
+
+// withoutOwnName returns the settings of a create, other than those that name it.
+func withoutOwnName(it *plan.Item) value.Map {
+	settings := value.Map{}
+	for name, v := range it.Desired {
+		text, _ := v.Str()
+		if isName := text != "" && (text == it.Physical || text == it.Name); !isName {
+			settings[name] = v
+		}
+	}
+	return settings
 }
