@@ -31,12 +31,14 @@ import (
 // Set by the linker: -X main.version=1.2.3.
 var version, commit, date string
 
-// The first collection runs at smallHeap, and later ones when the heap has tripled. Around largeHeap it may grow only by a fifth,
-// which keeps 10,000 resources under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
+// The first collection runs at smallHeap, and later ones when the heap has tripled. Beyond loadingHeap a large stack is being loaded,
+// which leaves little to collect, so it may grow faster. Around largeHeap it may grow only by a fifth, which keeps 10,000 resources
+// under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
 const (
-	smallHeap = 24 << 20
-	largeHeap = 104 << 20
-	hugeHeap  = 300 << 20
+	loadingHeap = 12 << 20
+	smallHeap   = 24 << 20
+	largeHeap   = 104 << 20
+	hugeHeap    = 300 << 20
 )
 
 func main() {
@@ -84,7 +86,8 @@ func afterCollection() {
 
 // nextCollection returns the size of the heap at which to collect again, given the bytes in use.
 func nextCollection(live uint64) uint64 {
-	whileSmall := min(max(smallHeap, 3*live), largeHeap)
+	whileLoading := 3 * live * live / loadingHeap
+	whileSmall := min(max(smallHeap, 3*live, whileLoading), largeHeap)
 	whileLarge := live + live/5
 	whileHuge := min(2*live, live*live/(hugeHeap/2))
 	return max(whileSmall, whileLarge, whileHuge)
