@@ -54,8 +54,7 @@ func deployFrom(b *testing.B, machines int, store string) time.Duration {
 			fmt.Fprintf(text, "  R%d:"+role.template, i, m*teamRoles+i, "nothing")
 		}
 		write(b, filepath.Join(dir, "roles.yaml"), text.Bytes())
-		cmd := exec.Command(binary(b), "deploy", "roles.yaml", "--stack", fmt.Sprint("roles", m), "--store", store, "--yes", "--scope", cloudScope,
-			"--parallel", fmt.Sprint(workers)) // With more, the four machines would compete for this one's cores.
+		cmd := exec.Command(binary(b), "deploy", "roles.yaml", "--stack", fmt.Sprint("roles", m), "--store", store, "--yes", "--scope", cloudScope)
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "HOME="+dir, "XDG_CACHE_HOME=", "CI=")
 		deploys = append(deploys, cmd)
 	}

@@ -1,0 +1,63 @@
+package bench
+
+import (
+	"os"
+	"path/filepath"
+	"runtime"
+	"testing"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+)
+
+// planBudget is how many bytes an unchanged file may add to a plan. It is a tenth above what one needs.
+const planBudget = 27_000
+
+// The time of a large plan follows what it allocates. Unlike the time, that can be checked on a busy machine.
+func TestAnUnchangedResourceAllocatesWithinItsBudget(t *testing.T) {
+	const few, many = 200, 700
+	each := (allocatedByPlan(t, many) - allocatedByPlan(t, few)) / (many - few)
+	t.Logf("%d bytes for each file", each)
+	if each > planBudget {
+		t.Errorf("that is over the budget of %d", planBudget)
+	}
+}
+
+// allocatedByPlan deploys n files, and returns the bytes that planning them again allocates.
+func allocatedByPlan(t *testing.T, n int) uint64 {
+	dir := t.TempDir()
+	request := app.PlanRequest{Target: filepath.Join(dir, "files.yaml")}
+	if err := os.WriteFile(request.Target, filesTemplate(n), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	deployAll(t, dir, request)
+
+	a := rig.NewApp(dir, nil)
+	defer a.Close()
+	before := allocatedSoFar()
+	change, err := a.Plan(t.Context(), request)
+	if err != nil || change.Plan.HasChanges() {
+		t.Fatalf("want a plan without changes: %v", err)
+	}
+	return allocatedSoFar() - before
+}
+
+func deployAll(t *testing.T, dir string, request app.PlanRequest) {
+	a := rig.NewApp(dir, nil)
+	defer a.Close()
+	change, err := a.Plan(t.Context(), request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := a.Apply(t.Context(), change, rig.Approved(change), app.Control{})
+	if err != nil || result.Exit != deploy.ExitDone {
+		t.Fatalf("%v: %s", err, result.Summary)
+	}
+}
+
+func allocatedSoFar() uint64 {
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	return stats.TotalAlloc
+}
