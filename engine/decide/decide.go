@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Decide returns what to do with one resource, and why. It reads nothing: all that it may know is in the subject.
+// Decide returns what to do with one resource, and why. It reads nothing: all that it may know is in the subject, which it leaves as it is.
 func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)

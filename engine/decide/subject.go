@@ -29,6 +29,7 @@ type Subject struct {
 	Undo      *Undo // set in a rollback
 
 	// Record stands for the resource. It is nil if nothing is recorded, or if Observed says that the record is superseded.
+	// Only in a run is it a copy that may be changed.
 	Record  *record.Record
 	LastGen int // the highest generation that was ever recorded
 

@@ -111,7 +111,7 @@ func (t *Table) makeUnique() {
 	taken := make(map[string]int, len(t.ids))
 	for id, e := range t.byID {
 		switch {
-		case paths[e.path] == 1:
+		case paths[e.path] == 1: // It keeps its name.
 		case e.construct == "" || e.path == id:
 			e.name = id
 		default:
