@@ -88,7 +88,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		}
 	}
 	result, err := execute(ctx, a, w, ctl, deploy.Run, request)
-	a.Suggest().refineRetry(ctx, c, &result.Outcome, &request, part, grants)
+	a.Suggest().refineRetry(ctx, c, &result.Outcome, &request, part)
 	return result, err
 }
 

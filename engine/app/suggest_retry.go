@@ -30,7 +30,7 @@ func (sg Suggester) retryArgs(c *Change, only []string) []string {
 }
 
 // refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
-func (sg Suggester) refineRetry(ctx context.Context, c *Change, o *deploy.Outcome, r *deploy.Request, part *plan.Plan, given deploy.Grants) {
+func (sg Suggester) refineRetry(ctx context.Context, c *Change, o *deploy.Outcome, r *deploy.Request, part *plan.Plan) {
 	i := slices.Index(o.Next, sg.app.Line(r.NextArgs...))
 	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
 		return
@@ -54,7 +54,7 @@ func (sg Suggester) refineRetry(ctx context.Context, c *Change, o *deploy.Outcom
 		return
 	}
 	args := sg.retryArgs(&Change{Plan: remaining(r.Plan, o)}, stillNamed(r.Only, left))
-	if given.MissingFlags(left) == "" && !sg.app.Throwaway {
+	if deploy.GrantsOf(r.Approvals).MissingFlags(left) == "" && !sg.app.Throwaway {
 		o.Next[i] = sg.app.Line(args...)
 		return
 	}

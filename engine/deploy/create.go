@@ -116,7 +116,9 @@ func (t *task) newIntent(s *decide.Subject) *record.Intent {
 	if !s.Look.At.IsZero() {
 		in.Offset = s.Look.At.Sub(now)
 	}
-	if key, ok := schema.KeyOf(s.Desired, t.env.Cloud.Machine()); ok {
+	if schema.Addresses(s.Desired, t.env.Cloud.Machine(), t.planned.Key) {
+		in.Key = t.planned.Key // The run keeps both its plan and its records, so they share the key.
+	} else if key, ok := schema.KeyOf(s.Desired, t.env.Cloud.Machine()); ok {
 		in.Key = key
 	}
 	t.setToken(in, s.Desired)
