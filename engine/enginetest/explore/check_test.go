@@ -93,7 +93,8 @@ func (x *run) end() {
 	x.checkJournal()
 	x.checkSecrets()
 	for nonce, p := range x.owed {
-		if !p.dead && !slices.ContainsFunc(x.evidence(), func(e record.Evidence) bool { return e.Nonce == nonce }) {
+		hadItsTurn := !p.dead && p != x.asleep // One that has stalled again has yet to write it.
+		if hadItsTurn && !slices.ContainsFunc(x.evidence(), func(e record.Evidence) bool { return e.Nonce == nonce }) {
 			x.broken("S34, S36: a create with nonce %s was answered, and no evidence says so", nonce)
 		}
 	}
