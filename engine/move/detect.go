@@ -42,6 +42,8 @@ func (m Match) Certain() bool { return len(m.Old) == 1 && len(m.New) == 1 }
 type Env struct {
 	Cloud  resource.Cloud
 	Sealer value.Sealer
+	// Journaled reports whether a stack's journal has a move that concerns a logical ID. It may be nil.
+	Journaled func(stack record.StackID, id string) bool
 }
 
 // side is a removed or a new resource, with all that it can be recognized by.

@@ -41,7 +41,9 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 		s.Records = lists.Filter(m.state.Others, func(r record.Record) bool { return r.Stack == s.ID })
 		stacks = append(stacks, s)
 	}
-	m.moves, err = move.Choose(ctx, move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer}, m.opts.Move, stacks, neighbours.Elsewhere)
+	journaled := func(stack record.StackID, id string) bool { return m.journalHasMove(ctx, stack, id) }
+	env := move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer, Journaled: journaled}
+	m.moves, err = move.Choose(ctx, env, m.opts.Move, stacks, neighbours.Elsewhere)
 	if err != nil {
 		return err
 	}
@@ -59,6 +61,16 @@ func departure(r *record.Record, to record.Address) plan.Item {
 		Construct: r.Construct, Removal: true, MovesTo: to}
 	it.Act(action.Retain, plan.GrantChange, words.MovesOut.With(to))
 	return it
+}
+
+// journalHasMove reports whether a run has moved a resource to or from a logical ID. A journal that cannot be read has no move.
+func (m *maker) journalHasMove(ctx context.Context, stack record.StackID, id string) bool {
+	var steps []record.Step
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+		steps, err = v.Steps(stack, 0, 0)
+		return err
+	})
+	return err == nil && slices.ContainsFunc(steps, func(s record.Step) bool { return s.Name == record.StepMove(id) })
 }
 
 // neighbours loads other templates only if something can have moved, which in most plans nothing has.

@@ -139,6 +139,26 @@ func TestARetriedCreateRecordsItsNewPolicy(t *testing.T) {
 	mustPlay(t, story{{template: role, mishap: mishap{kind: denied}}, {template: retained}})
 }
 
+// S63: the killed run has moved the server and then deleted it to make way, so neither of the move's IDs has a record.
+func TestAMoveCanBeRepeatedAfterAKillInItsReplacement(t *testing.T) {
+	t.Parallel()
+	in := func(zone, id string) template {
+		server := resourceOf("Server", id, settings{"ImageId": "ami-22222222", "InstanceType": "t3.small", "SubnetId": "!Ref <Subnet2>"})
+		server.number = 3
+		return template{
+			resourceOf("Vpc", "Vpc1", settings{"CidrBlock": "10.0.0.0/16"}),
+			resourceOf("Subnet", "Subnet2", settings{"VpcId": "!Ref <Vpc1>", "CidrBlock": "10.0.2.0/25", "AvailabilityZone": zone}),
+			server,
+		}
+	}
+	for occasion := range 10 {
+		mustPlay(t, story{
+			{template: in("eu-west-1a", "Server3")},
+			{template: in("eu-west-1b", "Server4"), moves: true, mishap: mishap{killed, occasion}, repeated: true},
+		})
+	}
+}
+
 // S31: the note of a retained object says what we had set, so a template that takes it back can drop a setting.
 func TestAReclaimedObjectLosesWhatTheTemplateHasDroppedMeanwhile(t *testing.T) {
 	t.Parallel()
