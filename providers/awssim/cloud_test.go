@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -78,6 +79,17 @@ func inMemory(t *testing.T, cfg Config) (*Server, clients) {
 	return s, clientsVia(t, s, "http://127.0.0.1:0", plainKey, region)
 }
 
+// sdkClient hides the WriteTo of the SDK's request body, which fails once the answer has begun. If net/http is still reading the
+// request then, it drops the connection and the rest of the answer.
+type sdkClient struct{ via http.RoundTripper }
+
+func (c sdkClient) Do(r *http.Request) (*http.Response, error) {
+	if r.Body != nil && r.Body != http.NoBody {
+		r.Body = struct{ io.ReadCloser }{r.Body}
+	}
+	return (&http.Client{Transport: c.via}).Do(r)
+}
+
 func clientsVia(t *testing.T, via http.RoundTripper, url, key, region string) clients {
 	cfg := aws.Config{
 		Logger:       logging.Nop{},
@@ -85,7 +97,7 @@ func clientsVia(t *testing.T, via http.RoundTripper, url, key, region string) cl
 		BaseEndpoint: aws.String(url),
 		Credentials:  credentials.NewStaticCredentialsProvider(key, "secret", ""),
 		Retryer:      func() aws.Retryer { return aws.NopRetryer{} },
-		HTTPClient:   &http.Client{Transport: via},
+		HTTPClient:   sdkClient{via},
 	}
 	n := 0
 	prefix := strings.NewReplacer("/", "-", " ", "-", ",", "", "'", "", ":", "").Replace(t.Name())

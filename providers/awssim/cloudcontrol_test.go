@@ -31,7 +31,7 @@ func newControl(t *testing.T, cfg Config) control {
 	cfg.Now = func() time.Time { return start.Add(time.Duration(ahead.Load())) }
 	s, url := newCloud(t, cfg)
 	k := cloudcontrol.New(cloudcontrol.Options{Region: region, BaseEndpoint: aws.String(url), Retryer: aws.NopRetryer{},
-		Credentials: credentials.NewStaticCredentialsProvider(plainKey, "secret", "")})
+		Credentials: credentials.NewStaticCredentialsProvider(plainKey, "secret", ""), HTTPClient: sdkClient{}})
 	return control{k, t, context.Background(), s, &ahead}
 }
 

@@ -10,7 +10,7 @@ import (
 
 func TestADelimiterListsEachFolderOnce(t *testing.T) {
 	_, url := newCloud(t, Config{})
-	client := s3.New(s3.Options{Region: "us-east-1", BaseEndpoint: &url, UsePathStyle: true,
+	client := s3.New(s3.Options{Region: "us-east-1", BaseEndpoint: &url, UsePathStyle: true, HTTPClient: sdkClient{},
 		Credentials: credentials.NewStaticCredentialsProvider(plainKey, "secret", "")})
 	bucket := new("acme")
 	if _, err := client.CreateBucket(t.Context(), &s3.CreateBucketInput{Bucket: bucket}); err != nil {
