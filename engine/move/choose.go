@@ -37,7 +37,7 @@ func (c Choice) Typed(m record.Move) record.Move {
 // Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
 // elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
-	c := newChooser(env, stacks, r.Pairs)
+	c := newChooser(stacks, r.Pairs)
 	for _, p := range r.Pairs {
 		if slices.Contains(elsewhere, p.Old.Stack) && slices.Contains(elsewhere, p.New.Stack) {
 			continue
@@ -70,7 +70,6 @@ func (s Stack) losesResource() bool {
 
 // chooser collects the moves of one Choose.
 type chooser struct {
-	env     Env
 	stacks  []*namedStack
 	records index
 	pairs   []Pair
@@ -78,8 +77,8 @@ type chooser struct {
 	notes   words.Facts
 }
 
-func newChooser(env Env, stacks []Stack, pairs []Pair) *chooser {
-	c := &chooser{env: env, records: make(index, len(stacks[0].Records)), pairs: pairs}
+func newChooser(stacks []Stack, pairs []Pair) *chooser {
+	c := &chooser{records: make(index, len(stacks[0].Records)), pairs: pairs}
 	for _, s := range stacks {
 		c.records.add(s.Records)
 		c.stacks = append(c.stacks, &namedStack{Stack: s})
@@ -222,10 +221,7 @@ func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
 // mayHaveArrived reports whether a move to an address can be done already. That may have left no record, if the run went on to
 // delete the resource ahead of its replacement, and was killed.
 func (c *chooser) mayHaveArrived(at record.Address) bool {
-	if c.records[at] != nil {
-		return true
-	}
-	return c.env.Journaled != nil && c.env.Journaled(c.stack(at.Stack).ID, at.ID)
+	return c.records[at] != nil || slices.Contains(c.stack(at.Stack).JustMoved, at.ID)
 }
 
 // find returns the resources that a name can mean, one in each stack at most.

@@ -24,6 +24,8 @@ type Stack struct {
 	Path string
 	// Stage keeps the environments of one app apart: equal settings suggest a move only between stacks of one stage.
 	Stage string
+	// JustMoved has the IDs that took part in a move since the stack's last complete deploy. Only a typed move needs them.
+	JustMoved []string
 }
 
 func (s *Stack) address(id string) record.Address { return record.Address{Stack: s.ID.Name, ID: id} }
@@ -42,8 +44,6 @@ func (m Match) Certain() bool { return len(m.Old) == 1 && len(m.New) == 1 }
 type Env struct {
 	Cloud  resource.Cloud
 	Sealer value.Sealer
-	// Journaled reports whether a stack's journal has a move that concerns a logical ID. It may be nil.
-	Journaled func(stack record.StackID, id string) bool
 }
 
 // side is a removed or a new resource, with all that it can be recognized by.

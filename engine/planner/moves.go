@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -41,9 +42,12 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 		s.Records = lists.Filter(m.state.Others, func(r record.Record) bool { return r.Stack == s.ID })
 		stacks = append(stacks, s)
 	}
-	journaled := func(stack record.StackID, id string) bool { return m.journalHasMove(ctx, stack, id) }
-	env := move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer, Journaled: journaled}
-	m.moves, err = move.Choose(ctx, env, m.opts.Move, stacks, neighbours.Elsewhere)
+	if m.moveIsTyped() {
+		if err := m.readJustMoved(ctx, stacks); err != nil {
+			return err
+		}
+	}
+	m.moves, err = move.Choose(ctx, move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer}, m.opts.Move, stacks, neighbours.Elsewhere)
 	if err != nil {
 		return err
 	}
@@ -63,19 +67,29 @@ func departure(r *record.Record, to record.Address) plan.Item {
 	return it
 }
 
-// journalHasMove reports whether a run has moved a resource to or from a logical ID. A journal that cannot be read has no move.
-func (m *maker) journalHasMove(ctx context.Context, stack record.StackID, id string) bool {
-	var steps []record.Step
-	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
-		steps, err = v.Steps(stack, 0, 0)
-		return err
+// moveIsTyped reports whether the command line names a move, and not only reclaim.yaml.
+func (m *maker) moveIsTyped() bool {
+	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.Standing })
+}
+
+// readJustMoved fills in each stack's JustMoved.
+func (m *maker) readJustMoved(ctx context.Context, stacks []move.Stack) error {
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		for i := range stacks {
+			s := &stacks[i]
+			runs, runErr := v.Executions(s.ID)
+			journal, journalErr := v.Steps(s.ID, 0, 0)
+			if err := cmp.Or(runErr, journalErr); err != nil {
+				return fmt.Errorf("read the earlier moves of %s: %w", s.ID.Name, err)
+			}
+			s.JustMoved = record.JustMoved(runs, journal)
+		}
+		return nil
 	})
-	return err == nil && slices.ContainsFunc(steps, func(s record.Step) bool { return s.Name == record.StepMove(id) })
 }
 
 // neighbours loads other templates only if something can have moved, which in most plans nothing has.
 func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
-	asked := slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.Standing })
 	loses := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
 		p, known := m.env.Cloud.Provider(r.Type)
 		return !m.inTemplate(r.ID) && known && move.KeepsItsObject(p.Schema())
@@ -87,7 +101,7 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	mayGain := slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool {
 		return typesElsewhere[r.Type] && m.state.Current(r.ID) == nil && move.KeepsItsObject(r.Schema)
 	})
-	mayMove := asked || loses || mayGain
+	mayMove := m.moveIsTyped() || loses || mayGain
 	if m.opts.Neighbours == nil || !mayMove {
 		return Neighbours{}, nil
 	}
