@@ -28,7 +28,7 @@ type Choice struct {
 
 // Typed returns a move as a user would type it, with names in place of generated logical IDs.
 func (c Choice) Typed(m record.Move) record.Move {
-	if c.chooser == nil { // nothing was chosen, as in an import
+	if c.chooser == nil { // nothing can have moved
 		return m
 	}
 	return c.chooser.typed(m)
@@ -37,6 +37,9 @@ func (c Choice) Typed(m record.Move) record.Move {
 // Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
 // elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
+	if len(r.Pairs) == 0 && !slices.ContainsFunc(stacks, Stack.losesResource) {
+		return Choice{}, nil
+	}
 	c := newChooser(stacks, r.Pairs)
 	for _, p := range r.Pairs {
 		if slices.Contains(elsewhere, p.Old.Stack) && slices.Contains(elsewhere, p.New.Stack) {
