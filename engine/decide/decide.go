@@ -25,6 +25,7 @@ func Decide(s *Subject) plan.Item {
 
 	s.noteMayFollow(&it)
 	s.noteKept(&it)
+	s.noteListsHashedWhole(&it)
 	s.noteRefusedCreate(&it)
 	s.bindToFacts(&it)
 	return it

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // secretMembers are lists in which the parameter Secret names a member. Each declaration has a place for that list.
@@ -89,15 +90,34 @@ func TestTheMembersOfASecretListAreRemovedOneByOne(t *testing.T) {
 	w.wantNowhere("PowerUserAccess")
 }
 
-// Earlier releases stored one hash for a whole secret list. docs/upgrading.md asks for a deploy before the list is edited.
-func TestADeployWithoutEditsHashesAnOlderSecretListByMember(t *testing.T) {
+// withOlderSecretList deploys a role, and records one hash for all its managed policies, as earlier releases did.
+func withOlderSecretList(t *testing.T, names ...string) *world {
+	t.Helper()
 	w := newWorld(t)
-	both := withSecretPolicies("SecurityAudit", "PowerUserAccess")
-	wantDone(t, w.deploy(both))
-	wholeList := w.env().Sealer.Seal(value.Of(policyARNs("SecurityAudit", "PowerUserAccess")).AsSensitive())
+	wantDone(t, w.deploy(withSecretPolicies(names...)))
+	wholeList := w.env().Sealer.Seal(value.Of(policyARNs(names...)).AsSensitive())
 	w.tamper(func(r *record.Record) { r.Params = r.Params.With("ManagedPolicyArns", wholeList) })
+	return w
+}
 
-	wantDone(t, w.deploy(both))
+func TestAPlanWarnsOfAnEditToAnOlderSecretList(t *testing.T) {
+	w := withOlderSecretList(t, "SecurityAudit", "PowerUserAccess")
+	for edit, text := range map[string]string{
+		"none":           withSecretPolicies("SecurityAudit", "PowerUserAccess"),
+		"member dropped": withSecretPolicies("SecurityAudit"),
+		"list dropped":   "Resources:\n" + role,
+	} {
+		it := &w.plan(w.graph(text)).Items[0]
+		if warned := it.Why.Has(words.SecretListHashedWhole); warned != (edit != "none") {
+			t.Errorf("edit %q: the plan says %s: %s", edit, it.Action, it.Detail)
+		}
+	}
+}
+
+// docs/upgrading.md asks for a deploy before the list is edited.
+func TestADeployWithoutEditsHashesAnOlderSecretListByMember(t *testing.T) {
+	w := withOlderSecretList(t, "SecurityAudit", "PowerUserAccess")
+	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit", "PowerUserAccess")))
 	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit")))
 	w.wantInCloud("PowerUserAccess", false)
 	wantDone(t, w.destroy())
