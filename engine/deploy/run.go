@@ -226,9 +226,26 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 // whyNotStart ends an item's task before its first read, or lets it proceed.
 func (d *deployment) whyNotStart(t *task) ending {
 	it := t.planned
+	awaited := d.failedDependency(it)
+	if awaited == "" {
+		return d.ownObstacle(t)
+	}
+	// The dependency may be held back for the sake of this very item (S61). Then only the item's own reason says what to do.
+	if awaitedIsHeld := d.held[d.remover(record.Ref{ID: awaited})] != ""; awaitedIsHeld {
+		if end := d.ownObstacle(t); end.ended() {
+			return end
+		}
+		if !d.approved(it) {
+			return d.leaveOut(it, t.lacking(it.Needs))
+		}
+	}
+	return ends(event.Skipped, words.RunWaitsFor.With(awaited))
+}
+
+// ownObstacle ends a task that could not start even if its dependencies had succeeded.
+func (d *deployment) ownObstacle(t *task) ending {
+	it := t.planned
 	switch {
-	case d.failedDependency(it) != "":
-		return ends(event.Skipped, words.RunWaitsFor.With(d.failedDependency(it)))
 	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
 		return ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
@@ -236,17 +253,21 @@ func (d *deployment) whyNotStart(t *task) ending {
 	case it.Action == action.Blocked:
 		return ending{event.Blocked, it.Detail}
 	case !mayStart(it, t.grants):
-		d.leftOut.Add(1)
-		return notApproved(it, it.Needs)
+		return d.leaveOut(it, it.Needs)
 	case slices.Contains(t.lacking(it.Needs), plan.GrantOverwrite): // Only a plan asks for this one, so no round would miss it.
-		d.leftOut.Add(1)
-		return notApproved(it, t.lacking(it.Needs))
+		return d.leaveOut(it, t.lacking(it.Needs))
 	case it.Removal && d.unfinished != "":
 		return ends(event.Skipped, it.WhyHeld(d.unfinished))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
 		return ends(event.Skipped, it.WhyHeld(d.held[it]))
 	}
 	return proceed
+}
+
+// leaveOut ends an item that lacks approvals, and counts it.
+func (d *deployment) leaveOut(it *plan.Item, missing []plan.Grant) ending {
+	d.leftOut.Add(1)
+	return notApproved(it, missing)
 }
 
 // mayStart reports whether an item has one of the grants that it needs. Its run may turn out to need no more than that.

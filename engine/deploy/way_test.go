@@ -272,6 +272,34 @@ func TestAChangeIsHeldBackWhole(t *testing.T) {
 	}
 }
 
+// S61: what is held back names the item that is left out, so that one must give its own reason and not point back.
+func TestAnItemThatHoldsBackItsDependencySaysWhyItIsLeftOut(t *testing.T) {
+	app := func(edit, name string) string {
+		return stack(setting("Access", edit), entry("Worker", "SQS::Queue", "QueueName: "+name, "DependsOn: Access"))
+	}
+	for name, c := range map[string]struct {
+		leaveOut func(w *world) deploy.Request
+		want     string
+	}{
+		"not approved": {func(w *world) deploy.Request { return w.withholding(app("two", "new"), "Worker") }, "--allow-replace Worker"},
+		"approved in part": {func(w *world) deploy.Request {
+			return w.allowing(app("two", "new"), "Worker", plan.GrantReplace)
+		}, "--allow-data-loss Worker"},
+		"blocked": {func(w *world) deploy.Request {
+			w.stranger("CreateQueue", map[string]any{"QueueName": "new"})
+			return w.request(app("two", "new"))
+		}, words.ChooseAnotherName.With().String()},
+	} {
+		w := newWorld(t)
+		wantDone(t, w.deploy(app("one", "old")))
+		o := w.run(c.leaveOut(w))
+		heldBack := reason(o, "Access") == words.RunOnlyServes.With("Worker").String()
+		if !heldBack || result(o, "Worker") != event.Blocked || !strings.Contains(reason(o, "Worker"), c.want) {
+			t.Errorf("%s: %s", name, problems(o))
+		}
+	}
+}
+
 // withOlderListener returns a world whose listener has a replaced version left, and an edit that deletes the current one to make way.
 func withOlderListener(t *testing.T, deleteBegun bool) (w *world, edited string) {
 	app := func(used, scheme string, more ...string) string {
