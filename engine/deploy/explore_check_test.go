@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -208,35 +209,35 @@ func (x *explorer) resolve(e deploy.Env) {
 	x.recovering(e, deploy.RecoverRequest{Auto: true, Decide: ds, AllowDataLoss: allIDs})
 }
 
-// settled reports whether the next plan is all noop.
+// settled reports whether the next plan is all noop. If not, it helps the first blocked item, for which earlier ones may wait (S61).
 func (x *explorer) settled() bool {
-	p := x.plan(x.graph(x.text()))
-	for _, it := range p.Items {
-		if it.Action != action.Noop {
-			x.note("  next: %s %d %s: %s", it.ID, it.Gen, it.Action, it.Detail)
+	changes := lists.Filter(x.plan(x.graph(x.text())).Items, func(it plan.Item) bool { return it.Action != action.Noop })
+	for _, it := range changes {
+		x.note("  next: %s %d %s: %s", it.ID, it.Gen, it.Action, it.Detail)
+		if it.Action == action.Blocked {
 			x.unblock(it)
-			return false
+			break
 		}
 	}
-	return x.state().Lock == nil
+	return len(changes) == 0 && x.state().Lock == nil
 }
 
 var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.OldOneHasName, words.OldOneMustStay}
 
-// unblock does the manual steps: rename around a retained object, choose among several, remove an ownerless file.
+// unblock does the manual steps for a blocked item: rename around a retained object, choose among several, remove an ownerless file.
 func (x *explorer) unblock(it plan.Item) {
 	switch {
-	case it.Action == action.Blocked && slices.ContainsFunc(needAnotherName, it.Why.Has):
+	case slices.ContainsFunc(needAnotherName, it.Why.Has):
 		x.res[it.ID].place += 2
-	case it.Action == action.Blocked && it.Reason == verdict.Uncertain && it.Why.Has(words.SeveralTagged):
+	case it.Reason == verdict.Uncertain && it.Why.Has(words.SeveralTagged):
 		for _, a := range x.sim.State().Apis {
 			if a.Tags[resource.TagResource] == it.ID {
 				x.adopt = map[string]string{it.ID: a.ID}
 			}
 		}
-	case it.Action == action.Blocked && it.Reason == verdict.Foreign && strings.HasPrefix(it.Type, "Std::FS::"):
+	case it.Reason == verdict.Foreign && strings.HasPrefix(it.Type, "Std::FS::"):
 		must(x.rt, os.Remove(it.Physical))
-	case it.Action == action.Blocked && it.Reason == verdict.Foreign: // strangers' objects are gone by now: it is ours, without its tags
+	case it.Reason == verdict.Foreign: // strangers' objects are gone by now: it is ours, without its tags
 		x.adopt = map[string]string{it.ID: it.Physical}
 	}
 }
