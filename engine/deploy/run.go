@@ -282,9 +282,11 @@ func (d *deployment) hasSucceeded(id string) bool {
 }
 
 // noteMove remembers a resource whose dependents must follow although the plan showed them unchanged:
-// AWS or a handler has turned its update into a replacement, or it has followed such a resource itself.
+// AWS or a handler has turned its update into a replacement, a wait has shown that it must be created again, or it has followed such
+// a resource itself.
 func (d *deployment) noteMove(t *task, r ItemResult) {
-	unforeseen := t.planned.Action == action.Update && r.Gen != t.planned.Gen
+	plannedToStay := t.planned.Action == action.Update || t.planned.Action == action.Wait
+	unforeseen := plannedToStay && r.Gen != t.planned.Gen
 	if unforeseen || (t.follows && t.acted) {
 		d.mu.Lock()
 		defer d.mu.Unlock()

@@ -361,6 +361,20 @@ func TestNotVisibleYetIsNotGone(t *testing.T) {
 	}
 }
 
+// S12, S22: the plan showed the user as unchanged, because it could not yet tell that the object is gone.
+func TestUsersFollowWhatIsCreatedAgainAfterAWait(t *testing.T) {
+	w := newWorld(t)
+	text := stack(api, setting("Address", "!Ref Api"))
+	wantDone(t, w.deploy(text))
+	w.stranger("DeleteApi", map[string]any{"apiId": w.records()["Api"].Physical})
+	r := w.request(text)
+	if planned := r.Plan.Item("Api", 0).Action; planned != action.Wait {
+		t.Fatalf("planned %s inside the window", planned)
+	}
+	wantDone(t, w.run(r))
+	w.wantNoop(text)
+}
+
 // S14: "not ready" is retried only while the dependency is fresh; otherwise it is a failure at once.
 func TestNotReadyIsRetriedOnlyForAFreshParent(t *testing.T) {
 	for name, age := range map[string]time.Duration{"fresh": 0, "old": time.Hour} {
