@@ -190,7 +190,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *record.Record) {
 	t, err := d.oldVersionTask(it, old)
 	next := d.records.Current(it.ID)
-	switch waits := cmp.Or(d.failedDependency(t.planned), d.journal.user(old.ID, old.Gen)); {
+	switch waits := cmp.Or(d.journal.user(old.ID, old.Gen), d.failedDependency(t.planned)); {
 	case err != nil:
 		d.addResult(t.planned, t.end(failed(err)))
 	//seed:dependents-moved
