@@ -28,7 +28,7 @@ func (a *App) Suggest() Suggester { return Suggester{a} }
 
 // requestArgs repeat a request in the same folder, after "plan" or "deploy".
 func (sg Suggester) requestArgs(t *target, bound value.Map, takeOver map[string]string) []string {
-	args := slices.Concat(
+	return slices.Concat(
 		t.args,
 		command.Each("--parameters", t.params.GivenArgs(bound, filepath.Clean)),
 		settingArgs(t.tagArgs, t.configEnv()),
@@ -37,11 +37,15 @@ func (sg Suggester) requestArgs(t *target, bound value.Map, takeOver map[string]
 		sg.cloudFormationArgs(t.expansions),
 		sg.declareArgs(),
 		refreshArgs(sg.app.NoRefresh),
+		sg.parallelArgs(),
 	)
-	if sg.app.Parallel != 0 && sg.app.Parallel != plan.DefaultParallel {
-		args = append(args, "--parallel", strconv.Itoa(sg.app.Parallel))
+}
+
+func (sg Suggester) parallelArgs() []string {
+	if sg.app.Parallel == 0 || sg.app.Parallel == plan.DefaultParallel {
+		return nil
 	}
-	return args
+	return []string{"--parallel", strconv.Itoa(sg.app.Parallel)}
 }
 
 func settingArgs(tags []string, configEnv string) []string {
@@ -118,6 +122,7 @@ func (sg Suggester) planArgs(p *plan.Plan) []string {
 		sg.cloudFormationArgs(p.Template.Expansions),
 		declaredArgs(p),
 		refreshArgs(p.NoRefresh),
+		sg.parallelArgs(),
 	)
 }
 

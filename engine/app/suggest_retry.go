@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -32,7 +33,11 @@ func (sg Suggester) retryArgs(c *Change, only []string) []string {
 // refineRetry rewrites the retry command after a run: it drops flags that are done and adds missing approvals.
 func (sg Suggester) refineRetry(ctx context.Context, c *Change, o *deploy.Outcome, r *deploy.Request, part *plan.Plan) {
 	i := slices.Index(o.Next, sg.app.Line(r.NextArgs...))
-	if i < 0 || o.Rollback != nil || len(part.Only) > 0 {
+	if i < 0 || o.Rollback != nil {
+		return
+	}
+	if len(part.Only) > 0 {
+		o.Next[i] = cmp.Or(sg.commandToFreeOrphans(ctx, part.Stack, o), o.Next[i])
 		return
 	}
 	left := remaining(part, o)
@@ -64,6 +69,20 @@ func (sg Suggester) refineRetry(ctx context.Context, c *Change, o *deploy.Outcom
 	o.Next[i] = sg.lineAllowing(args, left)
 }
 
+// commandToFreeOrphans is "" unless a clean-up has left only what is still in use. Nothing but a deploy moves those users on.
+func (sg Suggester) commandToFreeOrphans(ctx context.Context, stack record.StackID, o *deploy.Outcome) string {
+	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
+	onlySkipped := slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
+	if !onlySkipped {
+		return ""
+	}
+	status, err := sg.app.Status(ctx, stack)
+	if err != nil || status.PlanArgs == nil {
+		return ""
+	}
+	return sg.app.Line(status.PlanArgs...)
+}
+
 // stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.
 func stillNamed(only []string, left *plan.Plan) []string {
 	if open := lists.Filter(only, func(id string) bool { return left.Item(id, 0) != nil }); open != nil {
@@ -77,13 +96,18 @@ func (sg Suggester) DestroyCommand(part *plan.Plan, only []string) string {
 	return sg.lineAllowing(sg.retryArgs(&Change{Plan: part}, only), part)
 }
 
-// remaining returns the part of a plan that a run has not done.
+// remaining returns the part of a plan that a run has not done. A replacement is done only when its old version is gone too (S63).
 func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 	done := map[record.Ref]bool{}
+	oldStays := map[string]bool{}
 	for _, it := range o.Items {
-		done[record.Ref{ID: it.ID, Gen: it.Gen}] = it.Result == event.Done || it.Result == event.Kept
+		finished := it.Result == event.Done || it.Result == event.Kept
+		done[record.Ref{ID: it.ID, Gen: it.Gen}] = finished
+		if it.Action == action.Delete && !finished {
+			oldStays[it.ID] = true
+		}
 	}
-	left := p.Filter(func(it *plan.Item) bool { return !done[record.Ref{ID: it.ID, Gen: it.Gen}] })
+	left := p.Filter(func(it *plan.Item) bool { return !done[it.Ref()] || (it.Action == action.Replace && oldStays[it.ID]) })
 	// These were for that run only.
 	left.Template.Reset = nil
 	left.Selected = nil

@@ -64,7 +64,7 @@ func (sg Suggester) rolloutArgs(r *Rollout) []string {
 		r.each("--reset-parameter", func(s *Step) []string { return s.Change.Plan.Template.Reset }),
 		r.each("--only", func(s *Step) []string { return s.Only }),
 		command.Each("--move", r.selection.moves), sg.cloudFormationArgs(expansions), sg.protectionArgs(), sg.declareArgs(),
-		refreshArgs(sg.app.NoRefresh))
+		refreshArgs(sg.app.NoRefresh), sg.parallelArgs())
 }
 
 func (c *Change) conceals(text string) bool {

@@ -41,8 +41,8 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	switch {
 	case i < 0:
 		return WayBack{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
-	case all[i].Verb == string(plan.VerbDestroy):
-		return WayBack{}, words.RollbackOfDestroy.With(execution, env.Flags.Line("destroy", stack.String()))
+	case all[i].Verb == record.VerbDestroy:
+		return WayBack{}, refuseDestroy(env, stack, all[i:])
 	case all[i].Of != "":
 		return WayBack{}, words.RollbackOfRollback.With(execution, env.Flags.Line("rollback", all[i].Of))
 	}
@@ -52,6 +52,16 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 		way.Undone = all[at+1:]
 	}
 	return way, nil
+}
+
+// refuseDestroy explains that the first of runs cannot be rolled back. It suggests a destroy only to finish one of the whole stack.
+func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Execution) error {
+	destroy := &runs[0]
+	deployedSince := record.LastDeploy(runs) != nil
+	if len(destroy.Only) > 0 || deployedSince {
+		return words.RollbackOfRemoval.With(destroy.ID, env.Flags.Line("history", stack.String()))
+	}
+	return words.RollbackOfDestroy.With(destroy.ID, env.Flags.Line("destroy", stack.String()))
 }
 
 // HasSource reports whether the target's deploy stored its source.

@@ -22,6 +22,7 @@ var (
 	OldOneRestored     = define("rollback.old-one-restored", "First the stack goes back to the old one, %1.")
 	RollbackNoRun      = define("rollback.no-run", "no run %1 of %2. Next: %3")
 	RollbackOfDestroy  = define("rollback.of-destroy", "%1 is a destroy, which can be resumed but not rolled back. Next: %2")
+	RollbackOfRemoval  = define("rollback.of-removal", "%1 only deletes, and a rollback brings nothing back. To find a deploy instead: %2")
 	RollbackOfRollback = define("rollback.of-rollback", "%1 is itself a rollback, which can be resumed but not rolled back. Next: %2")
 	StaysTakenOver     = define("rollback.stays-taken-over", "%1: kept, because %2 took it over or reclaimed it and did not create it")
 	StaysOfOtherRun    = define("rollback.stays-of-other-run", "%1: kept, because %2 only began it and another run may have created it")

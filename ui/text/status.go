@@ -98,8 +98,8 @@ func (pg Page) lastRun(e *record.Execution) string {
 	case e == nil:
 		return "never run"
 	case e.Ended.IsZero():
-		return fmt.Sprintf("%s %s began %s, no end recorded", e.Verb, e.ID, words.Age(pg.Now, e.Began))
+		return fmt.Sprintf("%s %s began %s, no end recorded", describe.Verb(e), e.ID, words.Age(pg.Now, e.Began))
 	default:
-		return fmt.Sprintf("%s %s ended %s: %s", e.Verb, e.ID, words.Age(pg.Now, e.Ended), resultOf(e))
+		return fmt.Sprintf("%s %s ended %s: %s", describe.Verb(e), e.ID, words.Age(pg.Now, e.Ended), resultOf(e))
 	}
 }
