@@ -6,7 +6,6 @@ import (
 	"path"
 	"slices"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
@@ -15,7 +14,6 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
-	"reclaim/engine/support/command"
 )
 
 // addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
@@ -139,22 +137,4 @@ func (pl stackPlanner) checkMovesUnlocked(ctx context.Context, p *plan.Plan) err
 // ReplanMoving is Replan for a deploy, with more values of --move.
 func (a *App) ReplanMoving(ctx context.Context, c *Change, values ...string) (*Change, error) {
 	return a.stackPlanner().replanDeploy(ctx, c, nil, values)
-}
-
-// maxNamedMoves is how many moves a suggested command spells out. For more it has --move detected.
-const maxNamedMoves = 5
-
-// MissingFlags returns the flags to suggest for the rest of a plan. They never delete what looks moved, unless the user has allowed that.
-func MissingFlags(given deploy.Grants, p *plan.Plan) string {
-	unanswered := func(it *plan.Item) bool {
-		return it.Removal && len(it.LooksMoved) > 0 && !given[it.ID][plan.GrantDelete]
-	}
-	flags, looksMoved := moveArgs(p)
-	switch {
-	case !looksMoved || !p.Any(unanswered):
-		return given.MissingFlags(p)
-	case len(flags) == 0:
-		return "--move OLD=NEW"
-	}
-	return command.Shell(flags...)
 }

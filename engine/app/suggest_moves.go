@@ -3,13 +3,14 @@ package app
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // withOpenSuggestions returns a plan without the suggestions that a run has overtaken, by creating the new resource or removing the old.
@@ -29,12 +30,34 @@ func (sg Suggester) withOpenSuggestions(ctx context.Context, p *plan.Plan) *plan
 			recorded[state.Records[i].Address()] = true
 		}
 	}
-	open := p.Filter(func(*plan.Item) bool { return true })
-	for i := range open.Items {
-		it := &open.Items[i]
-		it.LooksMoved = lists.Filter(it.LooksMoved, func(s plan.Suggestion) bool { return recorded[s.From] && !recorded[s.To] })
+	return withSuggestions(p, func(s plan.Suggestion) bool { return recorded[s.From] && !recorded[s.To] })
+}
+
+// WithLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.
+func WithLastingSuggestions(p *plan.Plan, given deploy.Grants) *plan.Plan {
+	if len(p.Suggestions()) == 0 {
+		return p
 	}
-	return open
+	held := p.HeldBack(given.Covers, plan.NoneChosen)
+	overtaken := map[record.Move]bool{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		createsNew := !it.Removal && given.Covers(it) && held[it] == ""
+		for _, s := range it.LooksMoved {
+			overtaken[s.Move] = overtaken[s.Move] || createsNew
+		}
+	}
+	return withSuggestions(p, func(s plan.Suggestion) bool { return !overtaken[s.Move] })
+}
+
+// withSuggestions returns a copy of a plan that has only some of its suggestions.
+func withSuggestions(p *plan.Plan, keep func(plan.Suggestion) bool) *plan.Plan {
+	kept := p.Filter(func(*plan.Item) bool { return true })
+	for i := range kept.Items {
+		it := &kept.Items[i]
+		it.LooksMoved = lists.Filter(it.LooksMoved, keep)
+	}
+	return kept
 }
 
 // moveArgs returns the flags that keep what certainly looks moved in some plans. looksMoved is also set if several resources fit.
@@ -63,21 +86,27 @@ func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
 	return args, looksMoved
 }
 
-// lineMoving returns a command that has the flags of moveArgs, with the approvals that are still needed beside them (S63).
-// It approves no loss of data, since that resource may be renamed and edited at once. While several resources fit, it approves nothing.
+// lineMoving returns a command that has the flags of moveArgs, with the approvals that are still needed beside them.
 func (sg Suggester) lineMoving(args []string, p *plan.Plan) string {
+	inArgs := deploy.Grants{}
+	inArgs.GiveAll(p, plan.GrantAdopt)
+	return words.Join(" ", sg.app.Line(args...), flagsBesideMoves(inArgs, p))
+}
+
+// flagsBesideMoves returns the approvals that a plan still lacks once its suggested moves are made (S63).
+// They approve no loss of data, since that resource may be renamed and edited at once. While several resources fit, there are none.
+func flagsBesideMoves(given deploy.Grants, p *plan.Plan) string {
 	if slices.ContainsFunc(p.Suggestions(), func(s plan.Suggestion) bool { return !s.Certain }) {
-		return sg.app.Line(args...)
+		return ""
 	}
-	leftOut := deploy.Grants{}
-	leftOut.GiveAll(p, plan.GrantAdopt)
+	leftOut := deploy.GrantsOf(given.Approvals(p))
 	for _, it := range p.Items {
 		belongsToMove := len(it.LooksMoved) > 0 || len(it.Follows) > 0
 		if belongsToMove || slices.Contains(it.Needs, plan.GrantDataLoss) {
 			leftOut.Give(it.ID, it.Needs...)
 		}
 	}
-	return strings.TrimSpace(sg.app.Line(args...) + " " + leftOut.MissingFlags(p))
+	return leftOut.MissingFlags(p)
 }
 
 // moveCommands returns the deploy that keeps what looks moved in a part of a change. There is none if only the user can choose.
@@ -91,4 +120,22 @@ func (sg Suggester) moveCommands(c *Change, part *plan.Plan) (lines []string, lo
 		args = sg.planArgs(c.Plan)[1:]
 	}
 	return []string{sg.lineMoving(slices.Concat([]string{"deploy"}, args, flags), part)}, true
+}
+
+// maxNamedMoves is how many moves a suggested command spells out. For more it has --move detected.
+const maxNamedMoves = 5
+
+// MissingFlags returns the flags to suggest for the rest of a plan. They never delete what looks moved, unless the user has allowed that.
+func MissingFlags(given deploy.Grants, p *plan.Plan) string {
+	unanswered := func(it *plan.Item) bool {
+		return it.Removal && len(it.LooksMoved) > 0 && !given[it.ID][plan.GrantDelete]
+	}
+	flags, looksMoved := moveArgs(p)
+	switch {
+	case !looksMoved || !p.Any(unanswered):
+		return given.MissingFlags(p)
+	case len(flags) == 0:
+		return "--move OLD=NEW"
+	}
+	return words.Join(" ", command.Shell(flags...), flagsBesideMoves(given, p))
 }

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -91,11 +92,22 @@ func (m *maker) checkImporters(p *plan.Plan, current map[string]record.Exported,
 			case !stays:
 				return ExportInUseError{words.ExportInUse.With(name, user.Name).AsRefusal(), user.Name}
 			case !value.Equal(now, export.LastKnown) && !m.repairsExport(p, export, now):
-				return words.ExportMoves.With(name, user.Name).AsRefusal()
+				return explainNewExport(p, name, user.Name, now).AsRefusal()
 			}
 		}
 	}
 	return nil
+}
+
+// explainNewExport says what to do about an imported export that would get another value. If a rename is the cause, a move avoids it.
+func explainNewExport(p *plan.Plan, name, importer string, planned value.Value) words.Fact {
+	for _, s := range p.Suggestions() {
+		isCause := s.To.Stack == p.Stack.Name && slices.Contains(plan.Awaited(planned), s.To.ID)
+		if isCause && s.Certain {
+			return words.ExportMovesByRename.With(name, importer, s.Typed.From.In(p.Stack.Name), command.Shell("--move", s.Typed.String()))
+		}
+	}
+	return words.ExportMoves.With(name, importer)
 }
 
 // checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.

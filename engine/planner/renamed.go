@@ -47,7 +47,7 @@ func (m *maker) blockRename(from, to *plan.Item) {
 // comes from a take-over or from a read. A move cannot change the type, as two types for one kind of object would need.
 func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
 	mayMove := from.Type == to.Type && !m.inTemplate(from.ID) && m.state.Current(to.ID) == nil
-	if mayMove && m.back == nil {
+	if mayMove && m.back == nil && !m.opts.Move.None {
 		mv := record.Move{From: m.address(from.ID), To: m.address(to.ID)}
 		m.moves.Matches = slices.DeleteFunc(m.moves.Matches, func(other move.Match) bool {
 			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)

@@ -10,6 +10,8 @@ var (
 	ExportInUse = define("export.in-use",
 		"the export %1 would go, and stack %2 imports it: take the import out of that template and deploy it first. "+
 			"If it switches to a new export, keep both exports for one deploy (in the CDK, with exportValue)")
+	ExportMovesByRename = define("export.moves-by-rename",
+		"the export %1 would have another value, and stack %2 imports it. If %3 is only renamed, keep it with %4")
 	ExportMoves = define("export.moves",
 		"the export %1 would have another value, and stack %2 imports it: export the new value under another name, deploy the importing "+
 			"stack with that, then take the old one out")

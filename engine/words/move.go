@@ -18,16 +18,17 @@ var (
 
 	MoveNoStandingTarget = define("move.no-standing-target", "moved: in reclaim.yaml has %1, which moves nothing: the template has no resource %2%3")
 
-	MoveSyntax      = define("move.syntax", "%1 is no move. Write OLD=NEW, or STACK:OLD=STACK:NEW between stacks")
-	MoveNoStack     = define("move.no-stack", "move %1: %2 is not among the stacks of this app, account and region whose templates can be read")
-	MoveNoRecord    = define("move.no-record", "move %1: nothing is deployed as %2%3")
-	MoveNoTarget    = define("move.no-target", "move %1: the template has no resource %2%3")
-	MoveWhichStack  = define("move.which-stack", "move %1 fits several stacks. Write STACK:OLD=STACK:NEW")
-	MoveToItself    = define("move.to-itself", "move %1: both name the same resource")
-	MoveTwice       = define("move.twice", "the moves %1 and %2 contradict each other")
-	MoveOtherType   = define("move.other-type", "move %1: a move keeps the object, so it cannot turn %2 into %3")
-	MoveUnfinished  = define("move.unfinished", "move %1: a create or delete of %2 is unfinished. Recover the stack, or deploy its earlier template first")
-	MoveOccupied    = define("move.occupied", "move %1: %2 is already deployed. Remove that resource first, or choose another logical ID")
+	MoveSyntax     = define("move.syntax", "%1 is no move. Write OLD=NEW, or STACK:OLD=STACK:NEW between stacks")
+	MoveNoStack    = define("move.no-stack", "move %1: %2 is not among the stacks of this app, account and region whose templates can be read")
+	MoveNoRecord   = define("move.no-record", "move %1: nothing is deployed as %2%3")
+	MoveNoTarget   = define("move.no-target", "move %1: the template has no resource %2%3")
+	MoveWhichStack = define("move.which-stack", "move %1 fits several stacks. Write STACK:OLD=STACK:NEW")
+	MoveToItself   = define("move.to-itself", "move %1: both name the same resource")
+	MoveTwice      = define("move.twice", "the moves %1 and %2 contradict each other")
+	MoveOtherType  = define("move.other-type", "move %1: a move keeps the object, so it cannot turn %2 into %3")
+	MoveUnfinished = define("move.unfinished", "move %1: a create or delete of %2 is unfinished. Recover the stack, or deploy its earlier template first")
+	MoveOccupied   = define("move.occupied",
+		"move %1: %2 is already deployed. Roll back the run that created it, remove it, or choose another logical ID")
 	MoveStillWanted = define("move.still-wanted", "move %1: the template of %2 still has %3. Remove it there first")
 	MoveStillUsed   = define("move.still-used",
 		"move %1: %2 stays in %3 and uses it. Import the value from %4 there, so that %4 cannot delete what is in use")

@@ -39,7 +39,7 @@ func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) er
 	case g.CoversAny(p) && !g.OnlyLetsGo(p):
 		if missing != "" {
 			s.flushText()
-			s.note("some changes are left out; to allow them, add %s", missing)
+			s.note("some changes are left out; to allow them, add %s", howToAllow(app.WithLastingSuggestions(p, g), g))
 		}
 		return nil
 	case !s.opt.yes:
