@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
 )
 
 // A Rollout is the changes of an app's stacks, planned together so that they can be reviewed as one.
@@ -140,15 +141,24 @@ func (a *App) CheckAssets(ctx context.Context, steps []*Step) error {
 }
 
 // NeedsNewPlan reports whether a step that is next to run should be planned again first: it is deferred, or the steps before it have
-// changed an outside value that it read. A saved plan keeps the values that were reviewed.
+// changed an outside value that it read. A saved plan keeps the values that were reviewed, so a changed import refuses it.
 func (a *App) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if s.Change == nil {
 		return true, nil
 	}
-	if s.Saved != nil || s.Change.Plan.Verb != plan.VerbDeploy || !s.followsChanges() {
+	if s.Change.Plan.Verb != plan.VerbDeploy || !s.followsChanges() {
 		return false, nil
 	}
-	moved, err := planner.MovedAnswers(ctx, a.planEnv(s.Change.workspace), s.Change.Plan)
+	env := a.planEnv(s.Change.workspace)
+	env.Earlier = nil // Those plans have run, and what they left counts.
+	err := planner.CheckImportedValues(ctx, env, s.Change.Plan)
+	if refusal, _ := errors.AsType[words.Fact](err); refusal.Code == words.ImportStale && s.Saved == nil {
+		return true, nil
+	}
+	if err != nil || s.Saved != nil {
+		return false, err
+	}
+	moved, err := planner.MovedAnswers(ctx, env, s.Change.Plan)
 	return len(moved) > 0, err
 }
 

@@ -8,9 +8,11 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -86,6 +88,39 @@ func TestAnExporterWaitsForTheStackThatLetsGoOfItsExport(t *testing.T) { // S62
 	w.check(r.Err())
 	w.Parallel = 0
 	wantSteps(t, w.Dispatch(r.Steps).Start(), "api web")
+}
+
+// S12, S62: inside the window, the plans cannot yet tell that the exported object is gone and will be created again.
+func TestAnImporterIsPlannedAgainIfTheRunChangesItsImport(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.write("reclaim.yaml", "stacks: {data: {template: data.yaml}, web: {template: web.yaml}}")
+		w.write("data.yaml", `Resources: {Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}}
+Outputs: {Api: {Value: !Ref Api, Export: {Name: api}}}`)
+		w.write("web.yaml", "Resources: {Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue api}}}")
+		planBoth := func() (exporter, importer *Step) {
+			r := w.PlanRollout(w.ctx, must(w.Select(w.ctx, SelectRequest{Args: []string{"reclaim.yaml"}})))
+			w.check(r.Err())
+			return r.Steps[0], r.Steps[1]
+		}
+		exporter, importer := planBoth()
+		w.apply(0, exporter.Change)
+		if must(w.NeedsNewPlan(w.ctx, importer)) {
+			t.Error("the first plan of the importer has foreseen the export, and is outdated all the same")
+		}
+		w.apply(0, importer.Change)
+
+		w.check(w.cloud.Do(awssim.Action{Op: "DeleteApi", Region: "eu-west-1", Params: map[string]any{"apiId": w.cloud.State().Apis[0].ID}}))
+		exporter, importer = planBoth()
+		w.apply(0, exporter.Change)
+		if !must(w.NeedsNewPlan(w.ctx, importer)) {
+			t.Error("the importer keeps the ID of the deleted API")
+		}
+		importer.Saved = importer.Change.Plan
+		if _, err := w.NeedsNewPlan(w.ctx, importer); err == nil || !testtool.Says(err.Error(), words.ImportStale.With("export api")) {
+			t.Errorf("a saved plan of the importer gives %v", err)
+		}
+	})
 }
 
 func TestStacksThatAddToOneFunctionTakeTurnsAtIt(t *testing.T) { // S39, S71

@@ -154,9 +154,17 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 
 // RecheckImports refuses a plan if an export that it imports has changed or ended since.
 func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
-	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && !a.Value.HasUnknown() })
-	if err := checkAwaited(ctx, env, p); err != nil || len(imports) == 0 {
+	if err := checkAwaited(ctx, env, p); err != nil {
 		return err
+	}
+	return CheckImportedValues(ctx, env, p)
+}
+
+// CheckImportedValues is the part of RecheckImports that concerns the values which the plan knew. It refuses with words.ImportStale.
+func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && !a.Value.HasUnknown() })
+	if len(imports) == 0 {
+		return nil
 	}
 	now, err := answer(ctx, env, p.Stack.Scope, lists.Map(imports, func(a resource.Answered) resource.Lookup { return a.Lookup }))
 	if err != nil {
