@@ -62,9 +62,7 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	case obs == nil && s.inWindow() && s.Record.DeleteBegun():
 		s.wait(it, words.BeingDeleted.With())
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
-		s.wait(it, words.NotVisibleYet.With())
-		it.Need(plan.GrantDelete) // The run deletes it if it appears.
-		s.requireDeleteApprovals(it, true)
+		s.waitToDelete(it)
 	case obs == nil:
 		it.Act(action.Delete, plan.GrantChange, words.GoneAlready.With())
 	case s.isStranger(obs):
@@ -77,6 +75,13 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	default:
 		s.planDelete(it, obs)
 	}
+}
+
+// waitToDelete plans another read of an object that is too new to show, or to show its tags. The run deletes it if it then does (S12).
+func (s *Subject) waitToDelete(it *plan.Item) {
+	s.wait(it, words.NotVisibleYet.With())
+	it.Need(plan.GrantDelete)
+	s.requireDeleteApprovals(it, true)
 }
 
 // replaced reports whether a later generation, which was not given up, took the record's place.

@@ -73,6 +73,8 @@ func rollbacks() map[string]decision {
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.RollbackNoProof.With()},
 		"S24: a type with tags needs the nonce": {of: rolledBack(named, there(owner(resource.TagStore, fakes.Store))),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.TagGone.With()},
+		"S12: tags that may still appear are waited for": {of: rolledBack(named, there(owner()), recently),
+			action: action.Wait, needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}, says: words.NotVisibleYet.With()},
 		"unreadable tags block": {of: rolledBack(named, there(func(o *resource.Observation) { o.Owner = nil })),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.OwnerUnreadable.With()},
 		"S24: an object in use stays": {of: rolledBack(named, old(func(u *Undo) { u.UsedBy = "Site" })),
