@@ -41,7 +41,8 @@ func (sl sourceLog) readsTemplate(t *target) {
 		return
 	}
 	_, err := os.Stat(t.file)
-	if err != nil { // a mistyped name is not worth waiting for
+	listed, _ := sl.app.listed(t.name)                     // planning reports its problems
+	if err != nil && listed.Template != absolute(t.file) { // a mistyped argument is not worth waiting for
 		return
 	}
 	sl.reads(t.file)

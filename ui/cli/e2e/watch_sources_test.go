@@ -64,6 +64,20 @@ func TestWatchDeploysEachSaveAndOutlivesErrors(t *testing.T) { // S70
 	}
 }
 
+func TestWatchWaitsForAListedTemplateThatIsMissing(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.file("reclaim.yaml", "stacks: {app: {template: app.yaml}}")
+	w.file("app.yaml", retention(1))
+	p := w.watch("reclaim.yaml", "--yes")
+	p.deploys(": up to date")
+
+	w.save("reclaim.yaml", "stacks: {app: {template: app.yaml}, news: {template: news.yaml}}")
+	p.deploys("news.yaml", "NOT up to date")
+	w.save("news.yaml", "Resources: {Topic: {Type: AWS::SNS::Topic}}")
+	p.deploys("changed: news.yaml", ": up to date")
+}
+
 func TestAChangeDuringADeployIsDeployedAfterIt(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
