@@ -57,6 +57,7 @@ const (
 	HintSAMPackage          = "Run sam build and sam package, and deploy the packaged template"
 	HintHooks               = "Remove the section: hooks are for blue-green deployments of ECS"
 	HintDeployMacro         = "Deploy the macro with CloudFormation. Templates can then use it"
+	HintDeployProvider      = "Deploy the stack that provides it first"
 	HintWriteOut            = "Write it out"
 	HintLogicalID           = "Use letters and digits, at most 255"
 	HintResources           = "Write a Resources section"

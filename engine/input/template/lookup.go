@@ -15,6 +15,12 @@ const (
 	keepSealed // a NoEcho parameter has it
 )
 
+// hintsIfMissing has advice for the lookups that only another stack can answer.
+var hintsIfMissing = map[resource.LookupKind]string{
+	resource.LookupExport: words.HintDeployProvider,
+	resource.LookupOutput: words.HintDeployProvider,
+}
+
 // lookup returns a lookup's answer. Without one the value is unknown, and the graph lists the lookup.
 func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	a, ok := e.answers[q]
@@ -25,7 +31,7 @@ func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 		return result{v: value.Wait(q.String()), at: n}
 	}
 	if !a.Found() {
-		return e.badOfKind(MissingOutsideValue, n, "", words.NothingThere.With(printable(q.String())))
+		return e.badOfKind(MissingOutsideValue, n, hintsIfMissing[q.Kind], words.NothingThere.With(printable(q.String())))
 	}
 	if a.Value.HasReference() {
 		return e.bad(n, "", words.SecretFromOutside.With(printable(q.String())))
