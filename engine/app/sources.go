@@ -40,8 +40,8 @@ func (sl sourceLog) readsTemplate(t *target) {
 	if sl.app.Reading == nil || t.cdk != nil {
 		return
 	}
+	listed, _ := sl.app.listed(t.name) // planning reports its problems
 	_, err := os.Stat(t.file)
-	listed, _ := sl.app.listed(t.name)                     // planning reports its problems
 	if err != nil && listed.Template != absolute(t.file) { // a mistyped argument is not worth waiting for
 		return
 	}
