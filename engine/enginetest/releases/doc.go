@@ -1,8 +1,8 @@
 // Package releases checks that this version goes on where each earlier release left off. It has only tests.
 //
 // Each folder of testdata/releases has what one release stored: a local store, a team store, saved plans, and the simulated cloud
-// that goes with them. The script testdata/releases/pin makes such a folder. Never make one again to get a test to pass: users have
-// these files.
+// that goes with them. Its folder app has the same for an app with moves, a retained table and a throwaway stack. The script
+// testdata/releases/pin makes both. Never make them again to get a test to pass: users have these files.
 //
 // testdata/networks has networks that releases made through Cloud Control, whose types are native now. Its script pin makes them.
 //

@@ -25,37 +25,49 @@ func TestMain(m *testing.M) { rig.Main(m) }
 // pinned is a copy of what a release left, opened by this version.
 type pinned struct {
 	*testing.T
-	app   *app.App
-	cloud *awssim.Server
-	dir   string
-	place store.Place
+	release string
+	app     *app.App
+	cloud   *awssim.Server
+	dir     string
+	place   store.Place
 }
 
-// eachPinned runs a test on every store of every release, on a clock that starts an hour after the release's last plan.
-// A team store is upgraded first, as its users would do. A local one upgrades itself.
-func eachPinned(t *testing.T, test func(p *pinned)) {
-	eachAsItWasLeft(t, func(p *pinned) {
+const releases = "../../../testdata/releases/"
+
+// eachPinned runs a test on every release's stores of the stacks shop and jobs.
+func eachPinned(t *testing.T, test func(p *pinned)) { eachAsItWasLeft(t, upgraded(test)) }
+
+func eachAsItWasLeft(t *testing.T, test func(p *pinned)) { eachArchive(t, ".", "jobs.plan", test) }
+
+// upgraded upgrades a team store before a test, as its users would do. A local one upgrades itself.
+func upgraded(test func(p *pinned)) func(p *pinned) {
+	return func(p *pinned) {
 		if p.place.Team != nil {
 			_, err := store.Upgrade(p.Context(), p.place, true, nil)
 			must(p.T, err)
 		}
 		test(p)
-	})
+	}
 }
 
-func eachAsItWasLeft(t *testing.T, test func(p *pinned)) {
+// eachArchive runs a test on the stores in one folder of every release, on a clock that starts an hour after the release's last plan.
+func eachArchive(t *testing.T, folder, lastPlan string, test func(p *pinned)) {
 	t.Parallel()
-	archives, err := filepath.Glob("../../../testdata/releases/*/*.tar.gz")
+	archives, err := filepath.Glob(filepath.Join(releases, "*", folder, "*.tar.gz"))
 	must(t, err)
 	if len(archives) == 0 {
 		t.Fatal("found no release")
 	}
 	for _, archive := range archives {
-		release := filepath.Base(filepath.Dir(archive))
+		release, _, _ := strings.Cut(strings.TrimPrefix(archive, releases), "/")
 		kind := strings.TrimSuffix(filepath.Base(archive), ".tar.gz")
 		t.Run(release+"/"+kind, func(t *testing.T) {
 			t.Parallel()
-			synctest.Test(t, func(t *testing.T) { test(open(t, archive, "jobs.plan", kind == "team", awssim.Config{})) })
+			synctest.Test(t, func(t *testing.T) {
+				p := open(t, archive, lastPlan, kind == "team", awssim.Config{})
+				p.release = release
+				test(p)
+			})
 		})
 	}
 }

@@ -116,6 +116,16 @@ func TestWhatAReleaseDeployedIsEditedAndDestroyed(t *testing.T) {
 	})
 }
 
+func TestADeployOfAReleaseIsRolledBack(t *testing.T) {
+	eachPinned(t, func(p *pinned) {
+		if p.release == beforeSources {
+			return
+		}
+		p.deploy(p.planRollback("shop", password))
+		p.wantSettled(p.planShop("1"))
+	})
+}
+
 func (p *pinned) stack(name string) record.StackID {
 	p.Helper()
 	id, err := p.app.FindStack(p.Context(), name)
@@ -133,6 +143,17 @@ func (p *pinned) plan(stack string, parameters ...string) *app.Change {
 func (p *pinned) planShop(version string) *app.Change {
 	p.Helper()
 	return p.plan("shop", "Version="+version, password)
+}
+
+// planRollback plans to undo all that a stack's last run did.
+func (p *pinned) planRollback(stack string, secrets ...string) *app.Change {
+	p.Helper()
+	status, err := p.app.Status(p.Context(), p.stack(stack))
+	must(p.T, err)
+	request := app.RollbackRequest{Stack: status.ID, Run: status.Last.ID, UndoUpdates: true, Parameters: secrets}
+	change, err := p.app.PlanRollback(p.Context(), request)
+	must(p.T, err)
+	return change
 }
 
 // deploy runs a plan with its approvals, and lets the cloud come to rest.

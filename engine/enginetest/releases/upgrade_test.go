@@ -5,12 +5,14 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/app"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 	"reclaim/store"
 )
+
+// beforeSources is the release whose runs stored no templates, and whose team stores have the first format.
+const beforeSources = "f0090e90"
 
 // A script that only reads outputs must not wait for anybody's upgrade.
 func TestAStoreIsReadBeforeItsUpgrade(t *testing.T) {
@@ -30,7 +32,7 @@ func TestAStoreIsReadBeforeItsUpgrade(t *testing.T) {
 
 func TestATeamStoreIsUpgradedOnlyWhenAsked(t *testing.T) {
 	eachAsItWasLeft(t, func(p *pinned) {
-		if p.place.Team == nil {
+		if p.place.Team == nil || p.release != beforeSources {
 			return
 		}
 		if _, err := p.app.Store(); !errors.Is(err, record.ErrOlder) {
@@ -45,22 +47,17 @@ func TestATeamStoreIsUpgradedOnlyWhenAsked(t *testing.T) {
 	})
 }
 
-func TestARollbackReturnsOnlyToADeployOfThisVersion(t *testing.T) {
+func TestARollbackReturnsOnlyToADeployThatStoredItsSource(t *testing.T) {
 	eachPinned(t, func(p *pinned) {
-		rollBackLast := func() *app.Change {
-			status, err := p.app.Status(p.Context(), p.stack("shop"))
-			must(p.T, err)
-			change, err := p.app.PlanRollback(p.Context(), app.RollbackRequest{Stack: status.ID, Run: status.Last.ID, UndoUpdates: true})
-			must(p.T, err)
-			return change
-		}
 		p.deploy(p.planShop("3"))
 		saysWhy := func(note string) bool { return testtool.Says(note, words.SourceNone.With()) }
-		if planned := rollBackLast().Plan; planned.HasTemplate() || !slices.ContainsFunc(planned.Notes, saysWhy) {
+		planned := p.planRollback("shop").Plan
+		lacksSource := p.release == beforeSources
+		if planned.HasTemplate() == lacksSource || slices.ContainsFunc(planned.Notes, saysWhy) != lacksSource {
 			p.Errorf("it returns to %q, with the notes %q", planned.Basis.AsOf, planned.Notes)
 		}
 		p.deploy(p.planShop("4"))
-		if planned := rollBackLast().Plan; !planned.HasTemplate() {
+		if planned := p.planRollback("shop").Plan; !planned.HasTemplate() {
 			p.Errorf("it has no source: %q", planned.Notes)
 		}
 	})
