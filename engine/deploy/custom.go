@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -66,7 +67,7 @@ func (c *customStep) approved(it *plan.Item) ending {
 	case !c.acted && !replaced && it.Rev != c.planned.Rev:
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
-	return checkSize(it)
+	return cmp.Or(c.permitEffect(it), checkSize(it))
 }
 
 // flagsForOldID returns the flags that a replaced ID's Delete lacks. The approval of a replacement covers it, also in a later run (S63).

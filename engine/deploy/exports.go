@@ -141,6 +141,9 @@ func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 		wholeStack := p.Verb == plan.VerbDestroy && len(d.req.Only) == 0
 		return losesSource || wholeStack
 	}
+	if slices.ContainsFunc(d.stored.sources[o.Name], func(ref record.Ref) bool { return d.req.skips.has(ref.ID) }) {
+		return losesSource
+	}
 	i := slices.IndexFunc(p.Outputs, func(planned plan.Output) bool {
 		return planned.Export == o.Export && (o.Export != "" || planned.Name == o.Name)
 	})

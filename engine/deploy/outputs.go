@@ -47,7 +47,9 @@ func (d *deployment) outputs() []plan.Output {
 // firstUnfinished returns a resource that is not yet as the template says, or "".
 func (d *deployment) firstUnfinished() string {
 	for i := range d.req.Plan.Items {
-		if it := &d.req.Plan.Items[i]; !it.Removal && it.Action != action.Noop && !succeeded(d.results[it.ID]) {
+		it := &d.req.Plan.Items[i]
+		_, skipped := d.req.skips.why[it.Ref()] // An earlier run's outputs stay with its resources.
+		if skipped || (!it.Removal && it.Action != action.Noop && !succeeded(d.results[it.ID])) {
 			return it.ID
 		}
 	}

@@ -24,6 +24,9 @@ func (t *task) permit(it *plan.Item) ending {
 	if end := checkSize(it); end.ended() {
 		return end
 	}
+	if end := t.permitEffect(it); end.ended() {
+		return end
+	}
 	if t.unplanned() {
 		return t.permitUnplanned(it)
 	}

@@ -80,6 +80,8 @@ type Request struct {
 	// Waits says what types need of each other meanwhile. It must be set with NoWait.
 	Waits    func(typ string) resource.Wait
 	FullWait bool
+
+	skips skips // of an automatic rollback
 }
 
 // splits reports whether the user has chosen a part of the plan knowingly.
@@ -96,7 +98,7 @@ func (r *Request) part() *plan.Plan {
 
 // OnFailure rolls a run back if one of its resources fails.
 type OnFailure struct {
-	AllowDataLoss []string // IDs whose data the rollback may destroy (S25)
+	AllowDataLoss []string // IDs whose data the rollback may destroy, unless the run itself loses data of theirs (S25)
 	UndoUpdates   bool     // Plan may return to the last complete deploy
 	// Plan plans the rollback of a run, and returns its graph if it has one. If it is nil, the rollback only removes what the run created.
 	Plan func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error)

@@ -11,8 +11,10 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -50,7 +52,7 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	return true
 }
 
-// rollBack rolls a run back under a new lock. The run's approval covers deletes and plain updates, but not a loss of data (S25).
+// rollBack rolls a run back under a new lock.
 func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome {
 	p, graph, err := planRollback(ctx, env, r, execution)
 	if err == nil {
@@ -59,12 +61,11 @@ func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome
 	if err != nil {
 		return rollbackFailed(env, execution, err)
 	}
-	req := Request{Plan: p, Graph: graph, Parallel: r.Parallel, Strict: r.Strict}
-	for i := range p.Items {
-		if it := &p.Items[i]; it.CanRun() && r.OnFailure.covers(it) && !movesBack(p, it) {
-			req.Approvals = append(req.Approvals, Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
-		}
+	req, err := approveRollback(ctx, env, &r, p)
+	if err != nil {
+		return rollbackFailed(env, execution, err)
 	}
+	req.Graph = graph
 	if before := r.OnFailure.Before; before != nil && len(req.Approvals) > 0 {
 		if err := before(ctx); err != nil {
 			return rollbackFailed(env, execution, err)
@@ -87,21 +88,56 @@ func planRollback(ctx context.Context, env Env, r Request, execution string) (*p
 	return p, nil, err
 }
 
-// movesBack reports whether an item takes back a replacement whose new object is in use. Only a person can weigh what it has by now.
-func movesBack(p *plan.Plan, it *plan.Item) bool {
-	return it.Restores > 0 && p.Any(func(user *plan.Item) bool {
+// approveRollback returns the request for those steps of a rollback that the approval of the failed run r covers: its own deletes and
+// plain updates. A loss of data takes an approval that the run itself had no use for (S25).
+func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Request, error) {
+	run, err := readFailedRun(ctx, env.Store, r.part(), p)
+	if err != nil {
+		return Request{}, err
+	}
+	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict}
+	//seed:undo-own-run
+	run.limit(&req)
+	losses := r.OnFailure.AllowDataLoss
+	//seed:consent-one-effect
+	losses = r.part().UnusedLosses(losses)
+	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
+		allowed := []plan.Grant{plan.GrantChange, plan.GrantDelete}
+		if slices.Contains(losses, run.presentID(it)) {
+			allowed = append(allowed, plan.GrantDataLoss)
+		}
+		_, skipped := req.skips.why[it.Ref()]
+		if !skipped && covers(allowed, it.Needs) && !movesBack(env.Cloud, p, it) {
+			req.Approvals = append(req.Approvals, Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+		}
+	}
+	return req, nil
+}
+
+// movesBack reports whether an item takes users off a new object that is in use. Only a person can weigh what it has by now.
+// That object is the item's replacement or, where the item takes a retained object back, any new one with data.
+func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
+	if it.Restores == 0 && it.Action != action.Reclaim {
+		return false
+	}
+	return p.Any(func(user *plan.Item) bool {
 		changes := !user.Removal && user.Restores == 0 && user.Action != action.Noop
-		return changes && slices.Contains(user.DependsOn, it.ID)
+		if !changes || !slices.Contains(user.DependsOn, it.ID) {
+			return false
+		}
+		if it.Action != action.Reclaim {
+			return true
+		}
+		return p.Any(func(left *plan.Item) bool {
+			return left.Removal && slices.Contains(left.DependsOn, user.ID) && gathersData(cloud, left.Type)
+		})
 	})
 }
 
-// covers reports whether an item of the rollback may run.
-func (f *OnFailure) covers(it *plan.Item) bool {
-	allowed := []plan.Grant{plan.GrantChange, plan.GrantDelete}
-	if slices.Contains(f.AllowDataLoss, it.ID) {
-		allowed = append(allowed, plan.GrantDataLoss)
-	}
-	return covers(allowed, it.Needs)
+// gathersData reports whether an object of a type gains data while it is in use. A revision, such as a function's version, does not.
+func gathersData(cloud resource.Cloud, typ string) bool {
+	p, ok := cloud.Provider(typ)
+	return !ok || (p.Schema().DataBearing && !p.Schema().Revision)
 }
 
 func rollbackFailed(env Env, execution string, why error) Outcome {

@@ -147,7 +147,8 @@ func newDeployment(sh *activeRun, r Request) *deployment {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}
 	d.remover = d.part.Remover()
-	d.held = d.part.HeldBack(d.approved, func(*plan.Item) bool { return r.splits() })
+	letsOthersRun := func(it *plan.Item) bool { return d.approved(it) || (!it.Removal && r.skips.inPlace[it.ID]) }
+	d.held = d.part.HeldBack(letsOthersRun, func(*plan.Item) bool { return r.splits() })
 	return d
 }
 
@@ -198,8 +199,12 @@ func (d *deployment) emitBegan() {
 func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func()) {
 	follows := d.followsMove(it)
 	if it.Action == action.Noop && !follows {
+		d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
 		d.publishUnchanged(ctx, it)
 		return
+	}
+	if !it.Removal && d.req.skips.inPlace[it.ID] {
+		d.publishUnchanged(ctx, it)
 	}
 	if it.MovesTo.ID != "" {
 		d.reportDeparture(it)
@@ -226,6 +231,9 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 // whyNotStart ends an item's task before its first read, or lets it proceed.
 func (d *deployment) whyNotStart(t *task) ending {
 	it := t.planned
+	if why, skipped := d.req.skips.why[it.Ref()]; skipped {
+		return ends(event.Skipped, why)
+	}
 	awaited := d.failedDependency(it)
 	if awaited == "" {
 		return d.ownObstacle(t)
@@ -303,7 +311,6 @@ func (d *deployment) followsMove(it *plan.Item) bool {
 
 // publishUnchanged publishes an unchanged resource's outputs. It reads the object only for secret ones, which are not stored.
 func (d *deployment) publishUnchanged(ctx context.Context, it *plan.Item) {
-	d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
 	t, err := d.newTask(it)
 	rec := d.records.Current(it.ID)
 	if err != nil || rec == nil || t.wanted == nil {
@@ -327,7 +334,7 @@ func (d *deployment) failedDependency(it *plan.Item) string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, id := range it.RunsAfter() {
-		if r, ran := d.results[id]; ran && !succeeded(r) {
+		if r, ran := d.results[id]; ran && !succeeded(r) && !d.req.skips.inPlace[id] {
 			return id
 		}
 	}

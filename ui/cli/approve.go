@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
@@ -62,16 +63,22 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 	}
 	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim,
 		plan.GrantPresumed, plan.GrantOverwrite, plan.GrantDataLoss} {
-		for _, it := range g.Lacking(p, grant) {
-			if slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g[it.ID][need] }) {
-				continue // the user has already refused this resource
-			}
-			yes, err := s.confirm(ctx, grantQuestion(grant, it, s.names), s.names.Typed(it.ID))
+		open := lists.Filter(g.Lacking(p, grant), func(it *plan.Item) bool {
+			refused := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g[it.ID][need] })
+			return !refused
+		})
+		for len(open) > 0 {
+			// An approval counts for every version of a resource, so one question shows what it does to each.
+			id := open[0].ID
+			versions := lists.Filter(open, func(it *plan.Item) bool { return it.ID == id })
+			open = slices.DeleteFunc(open, func(it *plan.Item) bool { return it.ID == id })
+			questions := lists.Map(versions, func(it *plan.Item) string { return grantQuestion(grant, it, s.names) })
+			yes, err := s.confirm(ctx, strings.Join(questions, " "), s.names.Typed(id))
 			if err != nil {
 				return err
 			}
 			if yes {
-				g.Give(it.ID, grant)
+				g.Give(id, grant)
 			}
 		}
 		asked = append(asked, grant)

@@ -68,3 +68,18 @@ func TestAQuestionBreaksAtWords(t *testing.T) {
 		t.Errorf("the word to type is missing from %q", got)
 	}
 }
+
+// S25: an approval counts for every version of a resource, so the question must show what each one loses.
+func TestOneQuestionShowsTheLossesOfAllVersions(t *testing.T) {
+	p := &plan.Plan{Items: []plan.Item{
+		{ID: "Logs", Gen: 2, Action: action.Update, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "older log events", Physical: "/new"},
+		{ID: "Logs", Gen: 1, Action: action.Delete, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "log events", Physical: "/old"},
+	}}
+	s, out := testSession("Logs", 200)
+	if err := s.askGrants(t.Context(), p, deploy.Grants{}); err != nil {
+		t.Fatal(err)
+	}
+	if question, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(question, "/new") || !strings.Contains(question, "/old") {
+		t.Errorf("the first answer approves both, after: %s", question)
+	}
+}

@@ -34,6 +34,8 @@ type consent struct {
 	takeOver      []string
 
 	standing deploy.Grants // what reclaim.yaml approves of the plan at hand, if the user says yes
+	// firstPlan is what was shown of a stack of an app before it was planned again. The flags are for the effects in that plan.
+	firstPlan *plan.Plan
 }
 
 // grants checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -95,6 +96,11 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 		}
 		return nil, err
 	}
+	for step, p := range proposals {
+		own := sel.options[step.Member]
+		own.firstPlan = cmp.Or(own.firstPlan, p.part)
+		sel.options[step.Member] = own
+	}
 	return s.runRollout(ctx, sel, r, proposals)
 }
 
@@ -161,7 +167,7 @@ func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals 
 		p := proposals[step]
 		if s.opt.RollbackOnFailure && p.part.HasChanges() {
 			s.printf("\nin %s:", step.Path)
-			s.rep.text += s.page().OnFailure(p.part, s.Types.Data, p.request.AllowDataLoss, p.request.UndoUpdates)
+			s.rep.text += s.page().OnFailure(p.part, s.Types.Lookup, p.request.AllowDataLoss, p.request.UndoUpdates)
 		}
 		if warning := s.app.CredentialsWarning(ctx, p.change, p.grants.Approvals(p.part)); warning != "" {
 			warnings = append(warnings, warning)

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // A proposal is a change as the flags limit and approve it.
@@ -43,6 +44,12 @@ func (s *session) propose(ctx context.Context, c *app.Change) (*proposal, error)
 	grants, err := s.grants(part)
 	request := s.opt.ApplyRequest
 	request.AllowDataLoss = s.opt.losses
+	if first := s.opt.firstPlan; first != nil {
+		request.AllowDataLoss = first.UnusedLosses(request.AllowDataLoss)
+		for _, flag := range grants.WithdrawOutdated(first, part) {
+			s.note("%s", words.ApprovalOutdated.With(flag))
+		}
+	}
 	return &proposal{change: c, part: part, grants: grants, request: request}, err
 }
 
@@ -55,7 +62,7 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 	part := p.part
 	s.rep.stack = part.Stack.String()
 	if part.HasChanges() {
-		s.preview(*part, reviewed)
+		s.preview(*part, p.request, reviewed)
 		if warning := s.app.CredentialsWarning(ctx, c, p.grants.Approvals(part)); warning != "" {
 			s.note("%s", warning)
 		}
@@ -87,7 +94,7 @@ func (p *proposal) apply(ctx context.Context, a *app.App, ctl app.Control) (app.
 	return a.Apply(ctx, p.change, request, ctl)
 }
 
-func (s *session) preview(p plan.Plan, reviewed bool) {
+func (s *session) preview(p plan.Plan, request app.ApplyRequest, reviewed bool) {
 	p.Outputs = nil // the run ends with them
 	if reviewed {
 		s.rep.text += s.page().PlanHead(&p)
@@ -95,7 +102,7 @@ func (s *session) preview(p plan.Plan, reviewed bool) {
 		s.rep.text += s.previewPage().Plan(&p, nil)
 	}
 	if s.opt.RollbackOnFailure {
-		s.rep.text += s.page().OnFailure(&p, s.Types.Data, s.opt.losses, s.opt.UndoUpdates)
+		s.rep.text += s.page().OnFailure(&p, s.Types.Lookup, request.AllowDataLoss, request.UndoUpdates)
 	}
 	s.rep.text += "\n"
 }

@@ -9,9 +9,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -296,35 +294,4 @@ func (pg Page) noChanges(p *plan.Plan) string {
 		text += " " + OutsideCount(outside) + "."
 	}
 	return text
-}
-
-// OnFailure previews an automatic rollback. dataOf names a type's data, or "". losses are the IDs whose data may be deleted.
-func (pg Page) OnFailure(p *plan.Plan, dataOf func(typ string) string, losses []string, undoesUpdates bool) string {
-	var deleted, kept []string
-	creates := func(it *plan.Item) bool {
-		return it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
-	}
-	for _, it := range lists.Where(p.Items, creates) {
-		switch data := dataOf(it.Type); {
-		case it.PolicyDelete == record.PolicyRetain:
-			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
-		case data != "" && !slices.Contains(losses, it.ID):
-			kept = append(kept, it.ID+" (has "+data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
-		default:
-			deleted = append(deleted, it.ID)
-		}
-	}
-	w := pg.open()
-	w.line(warn, "if a resource fails: rollback")
-	w.facts(2, 10).add("deleted", strings.Join(deleted, ", "))
-	w.facts(2, 10).add("kept", strings.Join(kept, ", "))
-	if len(deleted)+len(kept) == 0 {
-		w.para(2, plain, "nothing: this plan creates nothing")
-	}
-	updates := "Updates stay, unless you add --undo-updates."
-	if undoesUpdates {
-		updates = "It also undoes the updates since the last complete deploy, unless that needs an approval of its own."
-	}
-	w.para(2, plain, "A rollback deletes what this run has created, newest first, and goes back to replaced resources that nothing has left yet. "+updates)
-	return w.String()
 }

@@ -1,0 +1,51 @@
+package deploy
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// permitEffect ends a task that would use an approval for another effect than its plan has shown (S25).
+func (t *task) permitEffect(it *plan.Item) ending {
+	if t.mode == recovering {
+		return proceed
+	}
+	shown := t.planned
+	if t.mode == removingReplaced { // The replacement's item has shown this delete.
+		shown = t.deployment.remover(record.Ref{ID: it.ID})
+	}
+	var flags []string
+	for _, g := range shown.Unshown(it) {
+		if slices.Contains(t.grants, g) { // One that is missing is asked for as usual, and the next plan shows why.
+			flags = append(flags, it.Approval(g)...)
+		}
+	}
+	switch {
+	case len(flags) == 0:
+		return proceed
+	case it.Action == action.Replace && len(t.refusedInPlace) > 0: // The next plan would show the same update.
+		return ends(event.Blocked, words.RunOtherEffectReplaces.With(command.Shell(flags...)))
+	}
+	return ends(event.Stale, words.RunOtherEffect.With(command.Shell(flags...)))
+}
+
+// WithdrawOutdated takes back the approvals that a stack's reviewed plan asked for, where its new plan needs them for another effect.
+// It returns their flags.
+func (g Grants) WithdrawOutdated(reviewed, p *plan.Plan) (flags []string) {
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, grant := range []plan.Grant{plan.GrantDataLoss, plan.GrantPresumed} {
+			if g[it.ID][grant] && it.Asks(grant) && reviewed.AskedForOther(it, grant) {
+				delete(g[it.ID], grant)
+				flags = append(flags, command.Shell(it.Approval(grant)...))
+			}
+		}
+	}
+	return flags
+}

@@ -1,0 +1,151 @@
+package deploy
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A rollback's plan returns to the last complete deploy, and so undoes every run since. Nobody reviews the plan of an automatic one.
+// It therefore skips the steps that go beyond the failed run, or beyond what that run's plan listed (S24).
+
+// skips are the items that an automatic rollback leaves to a person. The zero value skips nothing.
+type skips struct {
+	why map[record.Ref]words.Fact
+	// inPlace has the resources among them that keep their object and their ID either way, so that their dependents can still go back.
+	inPlace map[string]bool
+}
+
+// has reports whether the rollback leaves some version of a resource as it is.
+func (s skips) has(id string) bool {
+	for ref := range s.why {
+		if ref.ID == id {
+			return true
+		}
+	}
+	return false
+}
+
+// failedRun tells a failed run's work from that of the runs before it.
+type failedRun struct {
+	listed         map[string]bool // the IDs for which its plan showed a new object
+	back           *plan.Plan      // the plan of its rollback
+	records        *state.Stack    // as it left them
+	changedEarlier map[string]bool // by the IDs in back
+}
+
+func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Plan) (*failedRun, error) {
+	f := &failedRun{listed: map[string]bool{}, back: back}
+	for _, it := range lists.Where(planned.Items, (*plan.Item).MayCreate) {
+		f.listed[it.ID] = true
+	}
+	earlier := lists.Filter(back.Undone, func(run string) bool { return run != back.RolledBackRun })
+	err := st.Read(ctx, func(v record.View) error {
+		records, _, err := v.Records(back.Stack)
+		if err != nil {
+			return err
+		}
+		f.records = state.New(records, nil)
+		steps, err := v.Steps(back.Stack, 0, 0)
+		f.changedEarlier = changedBy(lists.Filter(steps, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) }))
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read what earlier runs have changed: %w", err)
+	}
+	f.addEarlierMoves()
+	return f, nil
+}
+
+// changedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
+func changedBy(steps []record.Step) map[string]bool {
+	changes := map[string]int{}
+	for _, s := range steps {
+		if s.IsCall() && strings.HasSuffix(s.Name, ":rejected") {
+			changes[s.ID]-- // This takes back the step that announced the call.
+		} else {
+			changes[s.ID]++
+		}
+	}
+	changed := map[string]bool{}
+	for id, n := range changes {
+		changed[id] = n > 0
+	}
+	return changed
+}
+
+// addEarlierMoves counts an earlier run's move as a change. What cannot get its old ID back because of one stays too.
+func (f *failedRun) addEarlierMoves() {
+	own := move.Back(f.records.Records(), func(run string) bool { return run == f.back.RolledBackRun })
+	for again := true; again; {
+		again = false
+		for _, m := range f.back.Moves {
+			onlyOwn := slices.ContainsFunc(own, func(o record.Move) bool { return o.From == m.From && o.To == m.To })
+			idStaysTaken := slices.ContainsFunc(f.back.Moves, func(o record.Move) bool { return o.From == m.To && f.changedEarlier[o.To.ID] })
+			if !f.changedEarlier[m.To.ID] && (!onlyOwn || idStaysTaken) {
+				f.changedEarlier[m.To.ID] = true
+				again = true
+			}
+		}
+	}
+}
+
+// limit keeps the request for the rollback from undoing more than the failed run.
+func (f *failedRun) limit(r *Request) {
+	r.skips = f.skips()
+	r.Plan = new(*f.back)
+	r.Plan.Moves = lists.Filter(f.back.Moves, func(m record.Move) bool { return !f.changedEarlier[m.To.ID] })
+}
+
+// presentID returns the ID under which the failed run knew an item of the rollback, which is planned as if it had moved back.
+func (f *failedRun) presentID(it *plan.Item) string {
+	if i := slices.IndexFunc(f.back.Moves, func(m record.Move) bool { return m.To.ID == it.ID }); i >= 0 {
+		return f.back.Moves[i].From.ID
+	}
+	return it.ID
+}
+
+func (f *failedRun) skips() skips {
+	s := skips{why: map[record.Ref]words.Fact{}, inPlace: map[string]bool{}}
+	for _, it := range lists.Where(f.back.Items, (*plan.Item).CanRun) {
+		why, skipped := f.whySkipped(it)
+		if !skipped {
+			continue
+		}
+		s.why[it.Ref()] = why
+		keepsObject := it.Action == action.Update && it.Restores == 0 && f.presentID(it) == it.ID
+		if keepsObject && it.Group == "" {
+			s.inPlace[it.ID] = true
+		}
+	}
+	return s
+}
+
+func (f *failedRun) whySkipped(it *plan.Item) (why words.Fact, skipped bool) {
+	if !it.Removal {
+		return words.BackChangedEarlier.With(), f.changedEarlier[it.ID]
+	}
+	id := f.presentID(it)
+	r := f.records.Generation(record.Ref{ID: id, Gen: it.Gen})
+	if r == nil || r.Made() == nil {
+		return words.BackChangedEarlier.With(), true
+	}
+	alone := len(f.records.Generations(id)) == 1 && id == it.ID
+	madeByIt := r.Made().Maker() == f.back.RolledBackRun
+	switch {
+	case alone && r.Refused(): // There is no object, so no run's work is undone.
+		return words.Fact{}, false
+	case !madeByIt, f.changedEarlier[it.ID] && !alone: // What it replaced stays replaced.
+		return words.BackChangedEarlier.With(), true
+	}
+	return words.BackNotListed.With(), !f.listed[id] && slices.Contains(it.Needs, plan.GrantDelete)
+}
