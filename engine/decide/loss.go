@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -73,11 +72,6 @@ func (s *Subject) lost() (out words.Facts) {
 		out = append(out, words.LosesInside.With(strings.Join(s.keptChildren, "; "), len(s.keptChildren)))
 	}
 	return out
-}
-
-// Disposable reports whether all that is destroyed with the object was declared throwaway. A child that should stay never is.
-func (s *Subject) Disposable() bool {
-	return s.Record != nil && state.Disposable(s.Record) && len(s.keptChildren) == 0
 }
 
 // requireDeleteApprovals adds the approvals that giving up the record's object needs, beside that for the delete or replacement itself.

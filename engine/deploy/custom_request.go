@@ -41,6 +41,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	case resource.DeleteRequest:
 		c.rec.Status = record.Deleting
 	}
+	c.readTarget(ctx, next)
 	needsPolicies := !resource.HandledByReclaim(q.Properties) && c.stack.Scope.Endpoint == "" // Emulators have no such delay.
 	if needsPolicies && !c.awaitPolicies(ctx) {
 		return ends(event.Skipped, words.RunStopped.With())

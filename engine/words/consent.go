@@ -16,3 +16,6 @@ var (
 		"An earlier run has changed it since the last complete deploy, and an automatic rollback undoes only its own run.")
 	BackNotListed = define("back.not-listed", "The plan did not list it among what a failure deletes.")
 )
+
+// ThrowawayUnread warns that nothing will prove whose data a custom resource works on.
+var ThrowawayUnread = define("throwaway.unread", "%1 could not be read, so destroy --throwaway will not delete it unless you name it: %2")

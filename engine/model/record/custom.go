@@ -12,6 +12,9 @@ type Custom struct {
 	StackID string `json:"stackId,omitempty"`
 	// Secrets is where the values behind the record's keyed hashes are kept (S49).
 	Secrets string `json:"secrets,omitempty"`
+	// Absent has the targets (resource.Target) that a read found missing just before the handler was asked to work on them.
+	// Only a throwaway stack reads them.
+	Absent []string `json:"absent,omitempty"`
 	// Request is open: it may have been sent, and no answer is recorded (S47).
 	Request Request `json:"request,omitzero"`
 }

@@ -64,6 +64,17 @@ type Mailbox struct {
 	Life        time.Duration // how long the URL works
 }
 
+// Target is an object that a custom resource works on, and whose data its Delete may destroy.
+type Target struct {
+	Type    string
+	Name    string // its physical ID; "" if the properties do not tell
+	Region  string // "" for the stack's
+	Creates bool   // the handler creates it if it is missing
+}
+
+// String is the form in which records store a target.
+func (t Target) String() string { return t.Region + ":" + t.Name }
+
 // Handler is the ability of a custom type's provider. Nothing can read a custom resource, so the engine uses these calls instead of
 // Provider's (S47).
 type Handler interface {
@@ -71,6 +82,10 @@ type Handler interface {
 	Loss(ctx context.Context, r CustomRequest) (string, error)
 	// MayDeleteContent reports whether a Delete may destroy what other resources hold, such as the files of a bucket.
 	MayDeleteContent(properties value.Map) bool
+	// Target returns the object that the handler works on, if its type is known to have one.
+	Target(properties value.Map) (target Target, known bool)
+	// Exists reads a target that the handler Creates.
+	Exists(ctx context.Context, target Target) (bool, error)
 	// IgnoresDelete reports whether the handler is known to do nothing when it is asked to delete this physical ID.
 	IgnoresDelete(physical string) bool
 	// Attributes returns what Run answers with, as far as that follows from the properties of a resource that is HandledByReclaim.

@@ -59,7 +59,7 @@ func (p *provider) Run(ctx context.Context, r resource.CustomRequest) (*resource
 	case retentionType:
 		a.Physical = target(r, "LogGroupName")
 		a.Data = p.Attributes(r.Properties)
-		err = run(ctx, p.logsOf(r), retentionSteps(r))
+		err = run(ctx, p.logsIn(r.Properties.Text("LogGroupRegion")), retentionSteps(r))
 	default:
 		err = rejected(fmt.Errorf("%s needs a ServiceToken", p.schema.Type))
 	}
@@ -131,10 +131,10 @@ func defaultGroupSteps(r resource.CustomRequest) []step {
 	}
 }
 
-// logsOf returns a client for the region of the request's log group.
-func (p *provider) logsOf(r resource.CustomRequest) *api.Client {
+// logsIn returns a client for the log groups of a region. "" is the stack's.
+func (p *provider) logsIn(region string) *api.Client {
 	service := logs
-	service.Region = func(value.Map) string { return r.Properties.Text("LogGroupRegion") }
+	service.Region = func(value.Map) string { return region }
 	return api.Open(p.session, service)
 }
 
@@ -202,18 +202,15 @@ func (p *provider) lostLogs(ctx context.Context, r resource.CustomRequest) (stri
 	case r.Type == resource.DeleteRequest, name.HasUnknown(), !days.IsSet():
 		return "", nil
 	}
-	// The exact name sorts first among those that begin with it.
-	out, reply, err := p.logsOf(r).Call(ctx, api.Request{
-		Operation: "DescribeLogGroups",
-		Members:   value.Map{"logGroupNamePrefix": name},
-	})
-	for _, g := range out["logGroups"].Items() {
-		kept, _ := days.Int()
-		created, _ := g.Get("creationTime").Int()
-		mayHaveOlder := created < reply.ServedAt.AddDate(0, 0, -int(kept)).UnixMilli() || r.Type == resource.UpdateRequest
-		if value.Equal(g.Get("logGroupName"), name) && mayHaveOlder && resource.Shorter(g.Get("retentionInDays"), days) {
-			return "older log events", nil
-		}
+	group, reply, err := readLogGroup(ctx, p.logsIn(r.Properties.Text("LogGroupRegion")), name)
+	if !group.IsSet() {
+		return "", err
 	}
-	return "", err
+	kept, _ := days.Int()
+	created, _ := group.Get("creationTime").Int()
+	mayHaveOlder := created < reply.ServedAt.AddDate(0, 0, -int(kept)).UnixMilli() || r.Type == resource.UpdateRequest
+	if mayHaveOlder && resource.Shorter(group.Get("retentionInDays"), days) {
+		return "older log events", nil
+	}
+	return "", nil
 }

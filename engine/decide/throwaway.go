@@ -1,0 +1,43 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// Disposable reports whether all that is destroyed with the object was declared throwaway. A child that should stay never is.
+func (s *Subject) Disposable() bool {
+	if s.Record == nil || !state.Disposable(s.Record) || len(s.keptChildren) > 0 {
+		return false
+	}
+	handler, isCustom := s.Provider.(resource.Handler)
+	if !isCustom {
+		return true
+	}
+	target, known := handler.Target(s.Record.Params)
+	return !known || s.isThrowaway(target)
+}
+
+// isThrowaway reports whether the object on which a custom resource works began empty in a throwaway stack. That the stack has created
+// the custom resource proves nothing of the kind: the CDK's log retention takes any log group that has the name (S25).
+func (s *Subject) isThrowaway(target resource.Target) bool {
+	isTarget := func(r record.Record) bool {
+		return r.Type == target.Type && r.Physical == target.Name && target.Region == ""
+	}
+	own := lists.Filter(s.shared.atStart.Records(), isTarget)
+	others := lists.Filter(s.shared.atStart.Others, isTarget)
+	mustStay := func(r record.Record) bool { return !state.Disposable(&r) || state.Keeps(r.DeletionPolicy) }
+	switch {
+	case target.Name == "", slices.ContainsFunc(slices.Concat(own, others), mustStay):
+		return false
+	case len(own) > 0:
+		return true
+	case len(others) > 0: // A preview may keep its buckets in a stack of their own.
+		return !target.Creates
+	}
+	return s.Record.Custom != nil && slices.Contains(s.Record.Custom.Absent, target.String())
+}
