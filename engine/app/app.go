@@ -31,9 +31,10 @@ type App struct {
 	samProfiles sync.Map // stack name → the profile in its samconfig.toml
 	supplied    sync.Map // parameterKey → value
 
-	notifying  sync.Mutex
-	backingUp  sync.Mutex // stacks that run together must not pick the same name for their backups
-	warnedOfCI sync.Once
+	movedChecked sync.Once // see checkMovedTargets
+	notifying    sync.Mutex
+	backingUp    sync.Mutex // stacks that run together must not pick the same name for their backups
+	warnedOfCI   sync.Once
 
 	turns deploy.Turns // shared by all runs
 

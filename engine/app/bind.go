@@ -54,6 +54,9 @@ func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *temp
 		return "", nil, err
 	}
 	g, err = a.binder().bindOffline(t)
+	if err == nil {
+		a.binder().checkMovedTargets(t)
+	}
 	problems, _ := errors.AsType[template.Problems](err)
 	for _, typ := range a.Types.outdated(err) {
 		if slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Type == typ && p.Kind == template.UnsupportedType }) {

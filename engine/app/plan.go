@@ -132,6 +132,9 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	}
 	o.Notes = append(o.Notes, unmatched...)
 	pl.addThrowawayOptions(&o, w.stack)
+	if !o.Throwaway {
+		o.Notes = append(o.Notes, pl.renamedNotes(ctx, w, t, o.Move.Pairs)...)
+	}
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())
 	}

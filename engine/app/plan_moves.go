@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"path"
+	"path/filepath"
 	"slices"
 
 	"reclaim/engine/input/assembly"
@@ -14,6 +15,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
 )
 
 // addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
@@ -33,14 +35,44 @@ func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target
 	n := &neighbourhood{app: pl.app, workspace: w}
 	if own.cdk != nil {
 		n.addAssembly(ctx, own.cdk)
-		n.addFormer(ctx, own.cdk.Assembly, pairs)
+		n.addFormer(ctx, pairs, inAssembly(own.cdk.Assembly))
 		return n.Neighbours, nil
 	}
 	file, err := pl.app.Project()
 	if file.Stacks[own.name].Template == absolute(own.file) {
 		n.addListed(ctx, file, own.name)
+		n.addFormer(ctx, pairs, inProject(file))
 	}
 	return n.Neighbours, err
+}
+
+// assemblyTargets returns the stacks of a CDK app, with the parameters of their last deploys.
+func assemblyTargets(all *assembly.Assembly) []*target {
+	return lists.Map(all.Stacks, func(s *assembly.Stack) *target {
+		return &target{file: s.Template, name: s.Name, cdk: s, params: params.Set{Values: map[string]string{}, KeepLast: true}}
+	})
+}
+
+// listedTargets returns the stacks of a reclaim.yaml.
+func listedTargets(file project.File) []*target {
+	return lists.Map(file.Names(), func(name string) *target {
+		listed := file.Stacks[name]
+		return &target{file: listed.Template, name: name,
+			params: params.Set{Values: map[string]string{}, Listed: listed.Parameters, KeepLast: len(listed.Parameters) == 0}}
+	})
+}
+
+// inAssembly returns a test for whether a template was written by an assembly's app.
+func inAssembly(all *assembly.Assembly) func(template string) bool {
+	return func(template string) bool { return assembly.Root(template) == all.Dir }
+}
+
+// inProject returns a test for whether a template lies in the folder of a reclaim.yaml.
+func inProject(file project.File) func(template string) bool {
+	return func(template string) bool {
+		rel, err := filepath.Rel(filepath.Dir(file.Path), template)
+		return err == nil && filepath.IsLocal(rel)
+	}
 }
 
 // neighbourhood collects the neighbours of the workspace's stack.
@@ -52,37 +84,43 @@ type neighbourhood struct {
 
 func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
 	scope := n.workspace.stack.Scope
-	for _, s := range own.Assembly.Stacks {
-		t := &target{file: s.Template, name: s.Name, cdk: s, params: params.Set{Values: map[string]string{}, KeepLast: true}}
-		n.add(ctx, t, move.Stack{Path: s.Path, Stage: path.Dir(s.Path)}, s.CheckScope(scope) == nil)
+	for _, t := range assemblyTargets(own.Assembly) {
+		n.add(ctx, t, move.Stack{Path: t.cdk.Path, Stage: path.Dir(t.cdk.Path)}, t.cdk.CheckScope(scope) == nil)
 	}
 }
 
 // addFormer adds the stacks that have left an app, and so want none of their resources. They count only if the user names them:
 // an app that is run with another context has other stacks too, and those are other environments.
-func (n *neighbourhood) addFormer(ctx context.Context, all *assembly.Assembly, pairs []move.Pair) {
+// isOfApp tells by the template of a stack's last deploy whether it was in this app.
+func (n *neighbourhood) addFormer(ctx context.Context, pairs []move.Pair, isOfApp func(template string) bool) {
+	seen := map[string]bool{"": true, n.workspace.stack.Name: true, n.Own.Path: true}
+	for _, s := range n.Stacks {
+		seen[s.ID.Name] = true
+	}
 	for _, p := range pairs {
-		id := record.StackID{Name: p.Old.Stack, Scope: n.workspace.stack.Scope}
-		if id.Name == "" || all.Has(id.Name) || slices.ContainsFunc(n.Stacks, func(s move.Stack) bool { return s.ID == id }) {
+		name := p.Old.Stack
+		if seen[name] || slices.Contains(n.Elsewhere, name) {
 			continue
 		}
-		last, _ := n.app.lastDeploy(ctx, id) // the plan reports an unreadable store
-		if assembly.Root(last.Template) == all.Dir {
-			n.Stacks = append(n.Stacks, move.Stack{ID: id, Graph: &template.Graph{}, Stage: n.Own.Stage})
+		seen[name] = true
+		s := move.Stack{ID: record.StackID{Name: name, Scope: n.workspace.stack.Scope}, Stage: n.Own.Stage}
+		last, _ := n.app.lastDeploy(ctx, s.ID) // the plan reports an unreadable store
+		if isOfApp(last.Template) {
+			s.Graph = &template.Graph{}
+		}
+		if last.ID != "" {
+			n.Stacks = append(n.Stacks, s)
 		}
 	}
 }
 
 func (n *neighbourhood) addListed(ctx context.Context, file project.File, own string) {
-	for _, name := range file.Names() {
-		listed := file.Stacks[name]
-		t := &target{file: listed.Template, name: name,
-			params: params.Set{Values: map[string]string{}, Listed: listed.Parameters, KeepLast: len(listed.Parameters) == 0}}
+	for _, t := range listedTargets(file) {
 		var stage string
-		if name != own && listed.Template == file.Stacks[own].Template { // another environment
-			stage = name
+		if t.name != own && t.file == file.Stacks[own].Template { // another environment
+			stage = t.name
 		}
-		n.add(ctx, t, move.Stack{Stage: stage}, listed.CheckScope(n.workspace.stack.Scope) == nil)
+		n.add(ctx, t, move.Stack{Stage: stage}, file.Stacks[t.name].CheckScope(n.workspace.stack.Scope) == nil)
 	}
 }
 
@@ -92,13 +130,11 @@ func (n *neighbourhood) add(ctx context.Context, t *target, s move.Stack, inScop
 		n.Own = s
 		return
 	}
-	if inScope {
-		s.Graph = n.app.stackPlanner().bindNeighbour(ctx, n.workspace, t)
-	}
-	if s.Graph == nil {
+	if !inScope {
 		n.Elsewhere = append(n.Elsewhere, t.name, cmp.Or(s.Path, t.name))
 		return
 	}
+	s.Graph = n.app.stackPlanner().bindNeighbour(ctx, n.workspace, t)
 	n.Stacks = append(n.Stacks, s)
 }
 

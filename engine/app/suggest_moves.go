@@ -62,21 +62,26 @@ func withSuggestions(p *plan.Plan, keep func(plan.Suggestion) bool) *plan.Plan {
 
 // moveArgs returns the flags that keep what certainly looks moved in some plans. looksMoved is also set if several resources fit.
 func moveArgs(plans ...*plan.Plan) (args []string, looksMoved bool) {
-	var moves []record.Move
+	var alike, guessed []record.Move
 	named := map[record.Move]bool{}
 	for _, p := range plans {
 		for _, s := range p.Suggestions() {
 			looksMoved = true
-			if s.Certain && !named[s.Move] {
-				named[s.Move] = true
-				moves = append(moves, s.Typed)
+			switch {
+			case !s.Certain || named[s.Move]:
+			case s.Guessed:
+				guessed = append(guessed, s.Typed)
+			default:
+				alike = append(alike, s.Typed)
 			}
+			named[s.Move] = true
 		}
 	}
-	if len(moves) > maxNamedMoves {
-		return []string{"--move", plan.MoveDetected}, true
+	if len(alike) > maxNamedMoves {
+		args = []string{"--move", plan.MoveDetected}
+		alike = nil
 	}
-	for _, m := range moves {
+	for _, m := range slices.Concat(alike, guessed) {
 		value := m.String()
 		if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; !stackIsClear && !m.BetweenStacks() {
 			value = m.From.Stack + ":" + value
@@ -128,7 +133,8 @@ const maxNamedMoves = 5
 // MissingFlags returns the flags to suggest for the rest of a plan. They never delete what looks moved, unless the user has allowed that.
 func MissingFlags(given deploy.Grants, p *plan.Plan) string {
 	unanswered := func(it *plan.Item) bool {
-		return it.Removal && len(it.LooksMoved) > 0 && !given[it.ID][plan.GrantDelete]
+		named := given[it.ID][plan.GrantDelete] || given[it.ID][plan.GrantDataLoss]
+		return it.Removal && len(it.LooksMoved) > 0 && !named
 	}
 	flags, looksMoved := moveArgs(p)
 	switch {

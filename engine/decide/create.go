@@ -2,12 +2,10 @@ package decide
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
@@ -48,7 +46,7 @@ func (s *Subject) planFirstCreate(it *plan.Item) {
 	if it.Physical == "" {
 		it.Explain(s.idToCome())
 	}
-	s.warnOfRetained(it)
+	s.mentionRetained(it)
 	s.warnOfTwin(it)
 	if !s.sendsNext() { // Only a plan shows the fields.
 		it.Fields = s.compare(nil).Fields
@@ -91,20 +89,6 @@ func (s *Subject) warnOfTwin(it *plan.Item) {
 		twin = words.TwinBySettings
 	}
 	it.Explain(twin.With(words.Some(s.Twins, 1)), takeOver(s.ID, s.Twins[0]))
-}
-
-// warnOfRetained names the object that an earlier run retained, which a new generated name or assigned ID would hide.
-func (s *Subject) warnOfRetained(it *plan.Item) {
-	if !s.Generated && s.Provider.Schema().Identity != resource.Assigned {
-		return
-	}
-	for _, t := range slices.Backward(s.shared.atStart.Tombstones()) {
-		if t.ID == s.ID && t.Type == it.Type && t.Why == record.WhyRetained {
-			old := s.Provider.Schema().Physical(t.Key)
-			it.Explain(words.TwinRetained.With(old), takeOver(s.ID, old))
-			return
-		}
-	}
 }
 
 // decideUncertain handles an interrupted create, according to its finding.

@@ -14,8 +14,10 @@ import (
 func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
+	s.noteTakeBack(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.
+	s.blockEmptyStandIn(&it)
 	s.blockCreatesInRollback(&it)
 	s.blockIfWithheld(&it)
 	s.blockIfLost(&it)

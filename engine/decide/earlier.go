@@ -18,7 +18,7 @@ type earlier struct {
 
 // findEarlier reads the replaced versions of an object that must be replaced, and keeps the newest one that can take its place.
 func (s *Subject) findEarlier(ctx context.Context) error {
-	replaceable := s.wantsRecordedObject() && s.Finding == nil && !s.IsCustom()
+	replaceable := s.hasObject() && !s.IsCustom() && s.TakesBack == nil
 	if len(s.retired) == 0 || !replaceable || !s.mustReplace() {
 		return nil
 	}

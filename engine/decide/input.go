@@ -49,6 +49,7 @@ type Shared struct {
 	memo        *resource.Memo     // nil if searches must be thorough
 	target      string             // see GoBack
 	undone      []string
+	history     *state.History // see UseHistory
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.
@@ -98,6 +99,7 @@ type RunState struct {
 	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
 	FoundGone      []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
 	ReturnsTo      int                // the replaced generation that the plan goes back to, or 0
+	TakesBack      resource.Key       // of the retained object that the plan takes back, or nil
 	Restores       bool               // a rollback is about to make the record current again
 	Replaced       bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed        []resource.Managed // as the plan has found them

@@ -19,6 +19,9 @@ import (
 func Observe(ctx context.Context, in Input) (*Subject, error) {
 	ctx = trace.WithResource(ctx, in.subject.ID)
 	s, err := in.subject.observed(ctx)
+	if err == nil {
+		s, err = s.withRetained(ctx)
+	}
 	if err != nil {
 		return s, err
 	}

@@ -104,6 +104,10 @@ func (s *Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool
 // canRestore reports whether the generation that was replaced can be current again, and blocks where it cannot.
 func (s *Subject) canRestore(it *plan.Item) bool {
 	u := s.Undo
+	if fate := s.fate(); u.Old == nil && fate.Kind == state.Retained {
+		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.OldOneGone.With()), words.BackRetakeWith.With())
+		return false
+	}
 	if u.Old == nil {
 		it.Block(verdict.NotRolledBack, words.OldOneGone.With(), words.DeployEarlier.With())
 		return false

@@ -86,15 +86,15 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		it.OldFate = ""
 		why := words.BackWouldReplace.With(words.Settings(it.Cause))
 		if s.replacesTarget() {
-			why = words.BackOldOneGone.With()
+			why = s.whereIsOldOne(words.BackOldOneGone.With())
 		}
 		it.Block(verdict.NotRolledBack, why, instead)
 	case it.Action == action.Create, it.Action == action.Adopt:
-		it.Block(verdict.NotRolledBack, words.BackGone.With(), instead)
+		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackGone.With()), instead)
 	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):
 		it.Block(verdict.NotRolledBack, words.BackOldOneGoing.With(), instead)
 	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:
-		it.Also(words.BackKeepsNewOne.With())
+		it.Also(s.whereIsOldOne(words.BackKeepsNewOne.With()))
 	}
 	if len(it.Calls) > 0 && value.OfMap(s.Desired).HasReference() {
 		it.Also(words.BackReadsSecrets.With())

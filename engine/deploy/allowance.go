@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 )
 
 // Allow adds what an allowance approves of a plan.
@@ -11,6 +12,16 @@ func (g Grants) Allow(p *plan.Plan, a plan.Allowance) {
 	for id, grants := range a.Grants(p) {
 		g.Give(id, grants...)
 	}
+}
+
+// GiveEveryDelete adds what --allow-delete '*' stands for. Like any pattern, that covers nothing which may only have moved,
+// unless the resource is named in the consent to its loss (S25).
+func (g Grants) GiveEveryDelete(p *plan.Plan) {
+	inDoubt := map[string]bool{}
+	for _, it := range lists.Where(p.Items, (*plan.Item).InDoubt) {
+		inDoubt[it.ID] = !g[it.ID][plan.GrantDataLoss]
+	}
+	g.GiveAll(p.Filter(func(it *plan.Item) bool { return !inDoubt[it.ID] }), plan.GrantDelete)
 }
 
 // GiveThrowaway adds what "destroy --throwaway" stands for: every delete, and the loss of what was declared throwaway (S25).

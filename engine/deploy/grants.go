@@ -111,7 +111,7 @@ func (g Grants) MissingFlags(p *plan.Plan) string {
 	var repeated, joined []string
 	for _, flag := range slices.Sorted(maps.Keys(values)) {
 		switch ids := slices.Compact(slices.Sorted(slices.Values(values[flag]))); {
-		case flag == plan.GrantDelete.Flag() && len(ids) > maxNamedDeletes:
+		case flag == plan.GrantDelete.Flag() && len(ids) > maxNamedDeletes && !p.Any((*plan.Item).InDoubt):
 			joined = append(joined, flag, command.Quote("*"))
 		case strings.HasPrefix(flag, "--allow-"):
 			joined = append(joined, flag, strings.Join(ids, ","))

@@ -53,6 +53,8 @@ type change struct {
 	why  string // step detail
 	drop bool
 	tomb *record.Tombstone
+	// revives is the note whose place the written record takes.
+	revives *record.Tombstone
 }
 
 // put commits one record and its step.
@@ -79,6 +81,11 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 					return err
 				}
 				continue
+			}
+			if c.revives != nil {
+				if err := tx.DropTombstone(*c.revives, step); err != nil {
+					return err
+				}
 			}
 			written[i].UpdatedAt = now
 			if err := tx.PutRecord(written[i], step); err != nil {
@@ -114,6 +121,9 @@ func (j *journal) cache(c change, written *record.Record) {
 		return
 	}
 	j.records.Put(written)
+	if c.revives != nil {
+		j.records.DropTombstone(*c.revives)
+	}
 	if written.Status == record.Retired && !written.RolledBack { // The removal of a version that is rolled back is an item of its own.
 		j.mu.Lock()
 		defer j.mu.Unlock()

@@ -26,6 +26,7 @@ func (s *activeRun) tombstone(rec *record.Record, why, note string) *record.Tomb
 func (t *task) stayingTombstone(s *decide.Subject, why, note string) *record.Tombstone {
 	rec := s.Record
 	tomb := t.tombstone(rec, why, note)
+	tomb.Inherit(rec, t.lock.Execution)
 	if provable := rec.Nonce != "" || !rec.Identity.IsZero(); provable && !rec.Status.Unfinished() && rec.Custom == nil {
 		tomb.Params = rec.Params
 		tomb.DependsOn = rec.DependsOn

@@ -50,6 +50,9 @@ func (t *task) runState() *decide.RunState {
 		Restores:       t.planned.Restores > 0,
 		Replaced:       t.makesWay && t.mode == removingReplaced,
 	}
+	if t.planned.TakesBack && !t.acted {
+		run.TakesBack = t.planned.Key
+	}
 	if t.deployment != nil {
 		run.FoundGone = t.deployment.foundGone
 	}

@@ -122,7 +122,7 @@ func (t *task) withinPlan(it *plan.Item) bool {
 		return p.Action == action.Delete
 	case t.movesRefusedCreate(it):
 		return true
-	case it.ReturnsTo != p.ReturnsTo:
+	case it.ReturnsTo != p.ReturnsTo, it.TakesBack != p.TakesBack:
 		return false
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		return true

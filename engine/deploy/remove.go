@@ -184,7 +184,7 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 
 // abandon replaces a record by a tombstone (S18).
 func (t *task) abandon(ctx context.Context, s *decide.Subject, d *record.Decision) ending {
-	tomb := t.stayingTombstone(s, "abandoned", d.Note)
+	tomb := t.stayingTombstone(s, record.WhyLetGo, d.Note)
 	tomb.Who = d.Who
 	//seed:abandon
 	return t.dropRecord(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)

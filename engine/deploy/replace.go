@@ -28,6 +28,9 @@ func (t *task) replace(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	}
 	t.replaced = true
 	t.refusedInPlace = nil // The refusal was the old object's.
+	if it.TakesBack {
+		return t.takeBack(ctx, s, retire(s, it))
+	}
 	if it.ReturnsTo > 0 {
 		return t.returnToEarlier(ctx, s, it)
 	}

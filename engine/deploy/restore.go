@@ -76,6 +76,7 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 	}
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: gen, Status: record.Created, Origin: record.ByAdopt,
 		Construct: tomb.Construct, TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
+	rec.Inherit(tomb)
 	s.attachProven(rec, p.Schema(), seen.Object, tomb)
 	if now := s.records.Current(tomb.ID); now != nil && (now.Status != record.Retired || tomb.Why == record.WhyLate) {
 		rec.Status = record.Retired

@@ -3,27 +3,30 @@ package move
 import (
 	"context"
 	"slices"
-	"strings"
 
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
-	"reclaim/engine/state"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // Choice is the answer to a Request, for one stack.
 type Choice struct {
-	Moves   []record.Move // to carry out
-	Matches []Match       // what still looks moved after them
-	Notes   words.Facts
+	Moves    []record.Move // to carry out
+	Matches  []Match       // what still looks moved after them
+	Switches []Switch      // the data whose users go to another resource after them
+	Doubts   []Doubt
+	Notes    words.Facts
 
 	chooser *chooser
+}
+
+// Doubt is a resource of the stack that may belong to a move which cannot be carried out.
+type Doubt struct {
+	ID  string
+	Why words.Fact
+	// Blocks is set if the move could not even be checked. Otherwise a person may still approve the removal by name.
+	Blocks bool
 }
 
 // Typed returns a move as a user would type it, with names in place of generated logical IDs.
@@ -37,56 +40,84 @@ func (c Choice) Typed(m record.Move) record.Move {
 // Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
 // elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
-	if len(r.Pairs) == 0 && !slices.ContainsFunc(stacks, Stack.losesResource) {
-		return Choice{}, nil
-	}
-	c := newChooser(stacks, r.Pairs)
+	c := newChooser(stacks, r)
 	for _, p := range r.Pairs {
-		if slices.Contains(elsewhere, p.Old.Stack) && slices.Contains(elsewhere, p.New.Stack) {
+		if c.isForOthers(p, elsewhere) {
 			continue
 		}
 		if err := c.add(p); err != nil {
 			return Choice{}, err
 		}
 	}
+	//seed:reverse-moves
+	c.addBack(r.Back)
+	after := c.stacksAfterMoves()
 	var matches []Match
-	if after := c.stacksAfterMoves(); !r.None && slices.ContainsFunc(after, Stack.losesResource) {
-		matches = newDetector(env, after).detect(ctx)
+	if slices.ContainsFunc(after, Stack.losesResource) {
+		matches = c.withMissedEntries(ctx, newDetector(env, after))
 	}
-	own := stacks[0].ID.Name
-	choice := Choice{Notes: c.notes, chooser: c}
-	for _, m := range matches {
-		if r.Detected && m.Certain() {
-			c.moves = append(c.moves, c.records.pinned(m.Old[0], m.New[0]))
-		} else {
-			choice.Matches = append(choice.Matches, m)
-		}
+	if r.Detected {
+		matches = c.acceptDetected(matches)
+		after = c.stacksAfterMoves()
 	}
-	choice.Moves = lists.Filter(c.moves, func(m record.Move) bool { return m.Involves(own) })
+	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
+	if !r.None {
+		choice.Matches = matches
+	}
+	choice.Moves = lists.Filter(c.moves, func(m record.Move) bool { return m.Involves(c.own().ID.Name) })
+	//seed:hold-unchecked-move
+	choice.Doubts = c.doubts()
+	choice.Notes = c.notes
 	return choice, c.check(choice.Moves)
 }
 
-// losesResource reports whether a recorded resource is not in the stack's template. Otherwise nothing can have moved from it.
-func (s Stack) losesResource() bool {
-	return slices.ContainsFunc(s.Records, func(r record.Record) bool { return s.Graph.Resource(r.ID) == nil })
+// Reverse is Choose for a rollback, which makes only the moves back and suggests none.
+func Reverse(env Env, s Stack, back []record.Move) Choice {
+	s.Records = recordsAfter(s.Records, back)
+	return Choice{Moves: back, Switches: findSwitches(env, []Stack{s}, nil)}
 }
 
 // chooser collects the moves of one Choose.
 type chooser struct {
-	stacks  []*namedStack
-	records index
-	pairs   []Pair
-	moves   []record.Move
-	notes   words.Facts
+	stacks   []*namedStack
+	records  index
+	next     map[Name]Pair // the entries of reclaim.yaml, by their source
+	declared map[Name]bool // see declares
+	moves    []record.Move
+	open     []openEntry
+	missed   []missedEntry
+	notes    words.Facts
 }
 
-func newChooser(stacks []Stack, pairs []Pair) *chooser {
-	c := &chooser{records: make(index, len(stacks[0].Records)), pairs: pairs}
+func newChooser(stacks []Stack, r Request) *chooser {
+	c := &chooser{records: index{}, next: map[Name]Pair{}, declared: map[Name]bool{}}
+	mayMove := len(r.Pairs)+len(r.Back) > 0
 	for _, s := range stacks {
-		c.records.add(s.Records)
 		c.stacks = append(c.stacks, &namedStack{Stack: s})
+		mayMove = mayMove || s.Graph == nil || s.losesResource()
+	}
+	if mayMove { // The index of a large stack is not cheap.
+		for _, s := range stacks {
+			c.records.add(s.Records)
+		}
+	}
+	for _, p := range slices.Backward(r.Pairs) {
+		if p.Standing {
+			c.next[p.Old] = p
+		}
 	}
 	return c
+}
+
+func (c *chooser) own() *namedStack { return c.stacks[0] }
+
+// isForOthers reports whether a pair names only stacks that this plan knows nothing about. Their own plans see to it.
+func (c *chooser) isForOthers(p Pair, elsewhere []string) bool {
+	isOther := func(name string) bool {
+		unreadable := slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.Graph == nil && s.isCalled(name) })
+		return name != "" && (unreadable || slices.Contains(elsewhere, name))
+	}
+	return isOther(p.Old.Stack) && isOther(p.New.Stack)
 }
 
 func (c *chooser) typed(m record.Move) record.Move {
@@ -95,8 +126,9 @@ func (c *chooser) typed(m record.Move) record.Move {
 	return m
 }
 
+// stacksAfterMoves leaves out the stacks that cannot be read.
 func (c *chooser) stacksAfterMoves() []Stack {
-	stacks := lists.Map(c.stacks, func(s *namedStack) Stack { return s.Stack })
+	stacks := lists.Map(c.named(""), func(s *namedStack) Stack { return s.Stack })
 	if len(c.moves) == 0 {
 		return stacks
 	}
@@ -111,12 +143,20 @@ func (c *chooser) stacksAfterMoves() []Stack {
 	return stacks
 }
 
-// add adds the moves that a pair stands for. Without a stack's name that is one in each stack that has both resources,
-// or else the only one between two stacks.
+// add adds the moves that a pair stands for.
 func (c *chooser) add(p Pair) error {
-	olds := c.find(p.Old, (*namedStack).recorded)
-	news := c.targets(p)
-	var inside, between []record.Move
+	switch {
+	case p.isWholeStack():
+		return c.addWholeStack(p)
+	case p.Standing:
+		c.addEntry(p)
+		return nil
+	}
+	return c.addTyped(p)
+}
+
+// pairUp returns the moves from some addresses to others, apart by whether they stay within a stack.
+func (c *chooser) pairUp(olds, news []record.Address) (inside, between []record.Move) {
 	for _, from := range olds {
 		for _, to := range news {
 			if m := c.records.pinned(from, to); m.BetweenStacks() {
@@ -126,76 +166,29 @@ func (c *chooser) add(p Pair) error {
 			}
 		}
 	}
-	switch {
-	case len(inside) > 0:
-		return c.accept(p, inside)
-	case p.Standing && len(news) == 0:
-		c.noteMissingTarget(p, olds)
-		return nil
-	case p.Standing && p.Old.Stack == "": // a standing entry must not pair one environment's resource with another's
-		return nil
-	case len(between) > 1:
-		return words.MoveWhichStack.With(p)
-	case len(between) == 1:
-		return c.accept(p, between)
-	case p.Standing:
-		return nil
-	}
-	return c.explainUnmatched(p, news)
+	return inside, between
 }
 
-// noteMissingTarget warns of an entry of reclaim.yaml that leads nowhere, if the plan therefore removes what the entry should keep.
-// It is no error, since a later release may have dropped the resource.
-func (c *chooser) noteMissingTarget(p Pair, olds []record.Address) {
-	own := c.stacks[0]
-	removed := slices.ContainsFunc(olds, func(at record.Address) bool {
-		return at.Stack == own.ID.Name && own.Graph.Resource(at.ID) == nil
-	})
-	targets := c.named(p.New.Stack)
-	if !removed || len(targets) == 0 {
-		return
-	}
-	hint := template.DidYouMean(p.New.Resource, targets[0].declared().All())
-	c.notes = append(c.notes, words.MoveNoStandingTarget.With(p, p.New.Resource, hint))
-}
-
-// targets finds the new resource of a pair. Entries of reclaim.yaml may form a chain, for an environment that has missed a rename.
-func (c *chooser) targets(p Pair) []record.Address {
-	found := c.find(p.New, (*namedStack).declared)
-	for range c.pairs {
-		next := slices.IndexFunc(c.pairs, func(later Pair) bool { return later.Standing && later.Old == p.New })
-		if found != nil || !p.Standing || next < 0 {
-			break
-		}
-		p = c.pairs[next]
-		found = c.find(p.New, (*namedStack).declared)
-	}
-	return found
-}
-
-// accept adds those of a pair's moves that are still to be made.
-func (c *chooser) accept(p Pair, moves []record.Move) error {
-	for _, m := range moves {
-		stillWanted := c.stack(m.From.Stack).Graph.Resource(m.From.ID) != nil
-		switch {
-		case m.From == m.To && !p.Standing && len(c.records.newest(m.To).MovedFrom) == 0:
-			return words.MoveToItself.With(p)
-		case m.From == m.To, slices.Contains(c.moves, m):
-		// It is done, or named twice.
-		case stillWanted && c.records.arrived(m):
-		// It is done, and the old ID has been used again. Moving once more would swap two resources back.
-		case p.Standing && stillWanted:
-			// A new environment has both IDs, and nothing to move.
-			if c.records[m.To] == nil && m.Involves(c.stacks[0].ID.Name) {
-				c.notes = append(c.notes, words.MoveNotApplied.With(m.From.ID, command.Shell("--move", m.String())))
-			}
-		case p.Standing && c.records[m.To] != nil && !c.leaves(m.To):
-		// Both were deployed before the entry was written.
-		default:
+// addBack adds the moves back that no pair has replaced.
+func (c *chooser) addBack(back []record.Move) {
+	asked := slices.Clone(c.moves)
+	for _, m := range back {
+		if !slices.ContainsFunc(asked, func(other record.Move) bool { return other.From == m.From || other.To == m.To }) {
 			c.moves = append(c.moves, m)
 		}
 	}
-	return nil
+}
+
+// acceptDetected adds the moves that are certain, and returns the other matches.
+func (c *chooser) acceptDetected(matches []Match) (rest []Match) {
+	for _, m := range matches {
+		if m.Certain() && !m.Evidence.Guessed() {
+			c.moves = append(c.moves, c.records.pinned(m.Old[0], m.New[0]))
+		} else {
+			rest = append(rest, m)
+		}
+	}
+	return rest
 }
 
 // leaves reports whether a chosen move frees an address.
@@ -204,27 +197,23 @@ func (c *chooser) leaves(at record.Address) bool {
 	return leaves
 }
 
-// explainUnmatched says why a pair stands for no move. It returns nil for a move that is done, so that a command line can be
-// repeated (S63).
-func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
-	for _, name := range []Name{p.Old, p.New} {
-		if len(c.named(name.Stack)) == 0 {
-			return words.MoveNoStack.With(p, name.Stack)
-		}
-	}
-	if len(news) == 0 {
-		return words.MoveNoTarget.With(p, p.New.Resource, template.DidYouMean(p.New.Resource, c.named(p.New.Stack)[0].declared().All()))
-	}
-	if slices.ContainsFunc(news, c.mayHaveArrived) {
-		return nil
-	}
-	return words.MoveNoRecord.With(p, p.Old.Resource, template.DidYouMean(p.Old.Resource, c.named(p.Old.Stack)[0].recorded().All()))
+// stillWanted reports whether a template has an address.
+func (c *chooser) stillWanted(at record.Address) bool {
+	return c.stack(at.Stack).Graph.Resource(at.ID) != nil
 }
 
-// mayHaveArrived reports whether a move to an address can be done already. That may have left no record, if the run went on to
-// delete the resource ahead of its replacement, and was killed.
-func (c *chooser) mayHaveArrived(at record.Address) bool {
-	return c.records[at] != nil || slices.Contains(c.stack(at.Stack).JustMoved, at.ID)
+// isRepeated reports whether a move is chosen already, or was done and its source has been used again. Moving once more would
+// swap two resources back.
+func (c *chooser) isRepeated(m record.Move) bool {
+	if slices.Contains(c.moves, m) {
+		return true
+	}
+	there := c.records.newest(m.To)
+	if there == nil || !c.stillWanted(m.From) {
+		return false
+	}
+	arrivals := there.Arrivals()
+	return len(arrivals) > 0 && arrivals[len(arrivals)-1].From == m.From
 }
 
 // find returns the resources that a name can mean, one in each stack at most.
@@ -237,99 +226,11 @@ func (c *chooser) find(name Name, among func(*namedStack) *names.Table) (found [
 	return found
 }
 
-// named returns the stacks of a name. No name means all.
+// named returns the stacks of a name whose templates can be read. No name means all.
 func (c *chooser) named(name string) []*namedStack {
-	return lists.Filter(c.stacks, func(s *namedStack) bool { return name == "" || name == s.ID.Name || name == s.Path })
+	return lists.Filter(c.stacks, func(s *namedStack) bool { return s.Graph != nil && s.isCalled(name) })
 }
 
 func (c *chooser) stack(name string) *namedStack {
 	return c.stacks[slices.IndexFunc(c.stacks, func(s *namedStack) bool { return s.ID.Name == name })]
-}
-
-// check refuses the moves that do not fit the records or the templates.
-func (c *chooser) check(moves []record.Move) error {
-	if err := c.records.check(moves, c.typed); err != nil {
-		return err
-	}
-	for _, m := range moves {
-		was := c.records.newest(m.From).Type
-		is := c.stack(m.To.Stack).Graph.Resource(m.To.ID).Type
-		if was != is {
-			return words.MoveOtherType.With(c.typed(m), was, is)
-		}
-		if !m.BetweenStacks() {
-			continue
-		}
-		if err := c.checkLeaving(m); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// namedStack is a stack with the names of its resources.
-type namedStack struct {
-	Stack
-	recordNames, templateNames *names.Table
-}
-
-func (s *namedStack) recorded() *names.Table {
-	if s.recordNames == nil {
-		s.recordNames = record.Names(s.Records)
-	}
-	return s.recordNames
-}
-
-func (s *namedStack) declared() *names.Table {
-	if s.templateNames == nil {
-		s.templateNames = plan.TemplateNames(s.Graph)
-	}
-	return s.templateNames
-}
-
-// checkLeaving refuses to take a resource from a stack that still needs it.
-//
-// Records of one stack cannot depend on another's. Only an import keeps the new stack from deleting what the old one uses (S62).
-func (c *chooser) checkLeaving(m record.Move) error {
-	source := c.stack(m.From.Stack)
-	if source.Graph.Resource(m.From.ID) != nil {
-		return words.MoveStillWanted.With(m, m.From.Stack, m.From.ID).AsRefusal()
-	}
-	if importsFrom(&source.Stack, &c.stack(m.To.Stack).Stack) {
-		return nil
-	}
-	leaving := c.records.newest(m.From)
-	for _, user := range state.New(source.Records, nil).Users(leaving.Ref()) {
-		id := user.ID
-		if by, moves := destination(c.moves, source.address(id)); moves && by.To.Stack == m.From.Stack {
-			id = by.To.ID
-		}
-		if r := source.Graph.Resource(id); r != nil && mentions(r.Sketch(plan.NewKnown().Facts), leaving) {
-			return words.MoveStillUsed.With(m, id, m.From.Stack, m.To.Stack).AsRefusal()
-		}
-	}
-	return nil
-}
-
-// importsFrom reports whether one template imports what another exports.
-func importsFrom(importer, exporter *Stack) bool {
-	lookups := slices.Clone(importer.Graph.Lookups)
-	for _, a := range importer.Graph.Answers {
-		lookups = append(lookups, a.Lookup)
-	}
-	outputs, _ := exporter.Graph.ResolveOutputs(plan.NewKnown().Facts) // its own plan reports an error
-	for _, o := range outputs {
-		if slices.Contains(lookups, resource.Lookup{Kind: resource.LookupExport, Name: o.Export}) {
-			return true
-		}
-	}
-	return false
-}
-
-// mentions reports whether params have the name or ARN of a record's object in plain text.
-func mentions(params value.Map, r *record.Record) bool {
-	arn := r.Output.Text("Arn")
-	return slices.ContainsFunc(state.Scalars(value.OfMap(params)), func(text string) bool {
-		return text == r.Physical || (arn != "" && strings.Contains(text, arn))
-	})
 }

@@ -15,27 +15,26 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Stack is a template with the records of its stack.
-type Stack struct {
-	ID      record.StackID
-	Graph   *template.Graph
-	Records []record.Record
-	// Path is its name in a CDK app, which --move takes too. It may be "".
-	Path string
-	// Stage keeps the environments of one app apart: equal settings suggest a move only between stacks of one stage.
-	Stage string
-	// JustMoved has the IDs that took part in a move since the stack's last complete deploy. Only a typed move needs them.
-	JustMoved []string
-}
-
-func (s *Stack) address(id string) record.Address { return record.Address{Stack: s.ID.Name, ID: id} }
-
 // Match has removed and new resources that nothing tells apart.
 type Match struct {
 	Old, New []record.Address
-	// SameKey is set if the new resources name the very object. Otherwise they only have its settings.
-	SameKey bool
+	Evidence Evidence
+	Entry    string // of MissedEntry: the entry under moved:
 }
+
+// Evidence is what speaks for a move.
+type Evidence int
+
+const (
+	SameSettings  Evidence = iota
+	SameKey                // The new resource names the very object.
+	FormerAddress          // The record has moved away from the new resource's address. Only this is a proof.
+	SameUsers              // The users of the old resource switch to the new one.
+	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
+)
+
+// Guessed reports whether neither the record nor the settings tie the resources together.
+func (e Evidence) Guessed() bool { return e == SameUsers || e == MissedEntry }
 
 // Certain reports whether each of the two resources fits only the other.
 func (m Match) Certain() bool { return len(m.Old) == 1 && len(m.New) == 1 }
@@ -58,15 +57,15 @@ type side struct {
 
 // likenesses are the ways in which two sides can be alike, strongest first. An empty text is like nothing.
 var likenesses = []struct {
-	of      func(side) string
-	sameKey bool
+	of       func(side) string
+	evidence Evidence
 }{
-	{func(s side) string { return s.key }, true},
-	{func(s side) string { return s.natural }, true},
-	{func(s side) string { return within(s.at.Stack, s.settings) }, false},
-	{func(s side) string { return within(s.at.Stack, s.unnamed) }, false},
-	{func(s side) string { return within(s.stage, s.settings) }, false},
-	{func(s side) string { return within(s.stage, s.unnamed) }, false},
+	{func(s side) string { return s.key }, SameKey},
+	{func(s side) string { return s.natural }, SameKey},
+	{func(s side) string { return within(s.at.Stack, s.settings) }, SameSettings},
+	{func(s side) string { return within(s.at.Stack, s.unnamed) }, SameSettings},
+	{func(s side) string { return within(s.stage, s.settings) }, SameSettings},
+	{func(s side) string { return within(s.stage, s.unnamed) }, SameSettings},
 }
 
 // within limits a likeness to one stack, stage or type.
@@ -82,9 +81,10 @@ func within(place, likeness string) string {
 // A new resource can be compared only once it is known what its references mean. So each round resolves the templates as if the
 // certain pairs of the round before had moved, until that finds no others.
 func (d *detector) detect(ctx context.Context) []Match {
-	var matches []Match
-	for range len(d.removed) {
-		matches = match(d.removed, d.added(ctx))
+	proven := d.returns()
+	matches := proven
+	for range len(d.removed) + len(proven) {
+		matches = match(proven, d.removed, d.added(ctx))
 		assumed := map[record.Address]*record.Record{}
 		for _, m := range lists.Filter(matches, Match.Certain) {
 			assumed[m.New[0]] = d.current[m.Old[0]]
@@ -97,12 +97,41 @@ func (d *detector) detect(ctx context.Context) []Match {
 	return matches
 }
 
+// returns pairs each record that its template has lost with the latest of its former addresses that a template has again, and that has
+// no record. A reverted rename looks like this, whatever else was edited.
+func (d *detector) returns() (matches []Match) {
+	wantedAgain := func(at record.Address, typ string) bool {
+		i := slices.IndexFunc(d.stacks, func(s Stack) bool { return s.ID.Name == at.Stack })
+		if i < 0 || d.current[at] != nil {
+			return false
+		}
+		r := d.stacks[i].Graph.Resource(at.ID)
+		return r != nil && r.Type == typ
+	}
+	for _, r := range d.left {
+		for _, was := range slices.Backward(r.MovedFrom) {
+			if !wantedAgain(was.From, r.Type) {
+				continue
+			}
+			i := slices.IndexFunc(matches, func(m Match) bool { return m.New[0] == was.From })
+			if i < 0 {
+				i = len(matches)
+				matches = append(matches, Match{New: []record.Address{was.From}, Evidence: FormerAddress})
+			}
+			matches[i].Old = append(matches[i].Old, r.Address())
+			break
+		}
+	}
+	return matches
+}
+
 // detector finds the moves that the templates suggest.
 type detector struct {
 	env     Env
 	stacks  []Stack
 	current map[record.Address]*record.Record // the current version of each resource
-	removed []side                            // the records that their templates have lost
+	left    []*record.Record                  // the records with an object that their templates have lost
+	removed []side                            // those of them that can be recognized by likeness
 	types   map[string]bool                   // the types of those
 	assumed map[record.Address]*record.Record // the records that the last round paired, by their new address
 }
@@ -118,10 +147,11 @@ func newDetector(env Env, stacks []Stack) *detector {
 			}
 			d.current[r.Address()] = r
 			p, known := env.Cloud.Provider(r.Type)
-			removed := s.Graph.Resource(r.ID) == nil
-			hasObject := !r.Refused() && !r.DeleteBegun()
-			movable := known && KeepsItsObject(p.Schema())
-			if removed && hasObject && movable {
+			if !known || s.Graph.Resource(r.ID) != nil || !hasObject(r) {
+				continue
+			}
+			d.left = append(d.left, r)
+			if KeepsItsObject(p.Schema()) {
 				d.removed = append(d.removed, removedSide(r, p.Schema(), s.Stage))
 				d.types[r.Type] = true
 			}
@@ -129,6 +159,8 @@ func newDetector(env Env, stacks []Stack) *detector {
 	}
 	return d
 }
+
+func hasObject(r *record.Record) bool { return !r.Refused() && !r.DeleteBegun() }
 
 // KeepsItsObject is false for the types whose new logical ID is how a template asks for a new object.
 func KeepsItsObject(schema *resource.Schema) bool {
@@ -207,9 +239,10 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 	}
 }
 
-// match groups the sides by their strongest likeness. Each is in one match at most.
-func match(removed, added []side) (matches []Match) {
-	matched := map[record.Address]bool{}
+// match adds to the proven matches, by grouping the other sides by their strongest likeness. Each is in one match at most.
+func match(proven []Match, removed, added []side) []Match {
+	matches := slices.Clone(proven)
+	matched := endsOf(proven)
 	for _, likeness := range likenesses {
 		groups := map[string]*Match{}
 		var order []*Match
@@ -219,7 +252,7 @@ func match(removed, added []side) (matches []Match) {
 				continue
 			}
 			if groups[like] == nil {
-				groups[like] = &Match{SameKey: likeness.sameKey}
+				groups[like] = &Match{Evidence: likeness.evidence}
 				order = append(order, groups[like])
 			}
 			groups[like].Old = append(groups[like].Old, s.at)
@@ -240,4 +273,15 @@ func match(removed, added []side) (matches []Match) {
 		}
 	}
 	return matches
+}
+
+// endsOf returns the addresses in some matches.
+func endsOf(matches []Match) map[record.Address]bool {
+	ends := map[record.Address]bool{}
+	for _, m := range matches {
+		for _, at := range slices.Concat(m.Old, m.New) {
+			ends[at] = true
+		}
+	}
+	return ends
 }

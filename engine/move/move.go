@@ -2,7 +2,8 @@
 //
 // [Choose] turns what the user asked for into moves, and says which others the templates suggest. [Preview] shows the store as it will be
 // after them, so that an ordinary plan does the rest. Package deploy commits the same changes, which [Record] and [Note] compute.
-// Nothing here may read the cloud or write the store. Start with Choose in choose.go; detect.go finds the suggestions.
+// Nothing here may read the cloud or write the store. Start with Choose in choose.go. standing.go has the rules for reclaim.yaml,
+// detect.go finds the suggestions, and users.go finds the data that its users would leave behind.
 package move
 
 import (
@@ -35,7 +36,8 @@ func Record(r *record.Record, moves []record.Move, execution string) (after *rec
 		after.Rev = 0
 		after.Construct = ""
 		after.TagsBehind = true
-		after.MovedFrom = append(slices.Clone(r.MovedFrom), record.Departure{From: by.From, Gen: by.Gen, Execution: execution})
+		departure := record.Departure{From: by.From, Gen: by.Gen, Execution: execution, Construct: r.Construct, Back: by.Back}
+		after.MovedFrom = append(slices.Clone(r.MovedFrom), departure)
 	}
 	after.DependsOn = Refs(r.DependsOn, r.Stack.Name, after.Stack.Name, moves)
 	return after, by, moved || !slices.Equal(after.DependsOn, r.DependsOn)
@@ -170,7 +172,9 @@ func Back(records []record.Record, undone func(execution string) bool) []record.
 			was = d.From
 		}
 		if was != r.Address() && r == all.newest(r.Address()) {
-			moves = append(moves, all.pinned(r.Address(), was))
+			m := all.pinned(r.Address(), was)
+			m.Back = true
+			moves = append(moves, m)
 		}
 	}
 	return moves

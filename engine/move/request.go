@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -15,6 +16,8 @@ type Request struct {
 	Pairs    []Pair
 	Detected bool // accept every certain match
 	None     bool // suggest nothing
+	// Back reverses the moves since an earlier deploy. A pair that names one of the same addresses takes its place.
+	Back []record.Move
 }
 
 // Pair is one OLD=NEW.
@@ -31,6 +34,16 @@ func (n Name) String() string { return strings.TrimPrefix(n.Stack+":"+n.Resource
 
 func (p Pair) String() string { return p.Old.String() + "=" + p.New.String() }
 
+// everything stands for each resource of a stack, on both sides of a pair.
+const everything = "*"
+
+// WholeStack returns the pair that moves all resources of a stack to another one, under the same logical IDs.
+func WholeStack(from, to string) Pair {
+	return Pair{Old: Name{Stack: from, Resource: everything}, New: Name{Stack: to, Resource: everything}}
+}
+
+func (p Pair) isWholeStack() bool { return p.Old.Resource == everything }
+
 // ParsePair reads [STACK:]OLD=[STACK:]NEW. If only one side names a stack, the move is within that stack.
 func ParsePair(text string) (Pair, error) {
 	before, after, _ := strings.Cut(text, "=")
@@ -40,6 +53,10 @@ func ParsePair(text string) (Pair, error) {
 	}
 	p.Old.Stack = cmp.Or(p.Old.Stack, p.New.Stack)
 	p.New.Stack = cmp.Or(p.New.Stack, p.Old.Stack)
+	hasStar := p.Old.Resource == everything || p.New.Resource == everything
+	if hasStar && (p.Old.Resource != p.New.Resource || p.Old.Stack == p.New.Stack) {
+		return Pair{}, words.MoveStarSyntax.With(strconv.Quote(text))
+	}
 	return p, nil
 }
 

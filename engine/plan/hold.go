@@ -124,7 +124,7 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 		for _, id := range it.RunsAfter() {
 			waitsFor(it, record.Ref{ID: id})
 		}
-		for _, ref := range it.DeletesFirst {
+		for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
 			waitsFor(it, ref)
 		}
 		if it.Group != "" && !chosen(it) {
@@ -157,6 +157,8 @@ func (i *Item) WhyHeld(by string) words.Fact {
 	switch {
 	case i.Removal:
 		return words.RunDeletesComeLast.With(by)
+	case slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by }):
+		return words.RunAwaitsData.With(by)
 	case i.Serves == by:
 		return words.RunOnlyServes.With(by)
 	case i.Group != "" && !slices.Contains(i.RunsAfter(), by):

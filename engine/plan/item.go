@@ -114,6 +114,14 @@ type Item struct {
 	MovesTo record.Address `json:"movesTo,omitzero"`
 	// LooksMoved is set on a removal and on a new resource that may be one and the same.
 	LooksMoved []Suggestion `json:"looksMoved,omitempty"`
+	// MayHaveMoved is set on a removal of which something else than likeness says so, such as an entry under moved:.
+	MayHaveMoved bool `json:"mayHaveMoved,omitempty"`
+	// TakesBack is set if the resource gets back the object at Key, which a policy has retained.
+	TakesBack bool `json:"takesBack,omitempty"`
+	// LeavesData is set if the users of an object with data switch to another, and the data stays behind. Lost says more.
+	LeavesData bool `json:"leavesData,omitempty"`
+	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.
+	Succeeds []record.Ref `json:"succeeds,omitempty"`
 	// OtherStore is the ID of another store whose tags claim the object for this very stack.
 	OtherStore string `json:"otherStore,omitempty"`
 
@@ -128,6 +136,9 @@ type Item struct {
 
 // ExistingID names the existing object, which approvals of a loss refer to.
 func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
+
+// InDoubt reports whether the item removes what may only have moved. Only an approval by name covers that (S25).
+func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || len(i.LooksMoved) > 0) }
 
 // MayBeReplaced reports whether an update could use an approval to replace.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }

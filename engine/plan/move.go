@@ -9,6 +9,8 @@ type Suggestion struct {
 	Typed record.Move `json:"typed"`
 	// Certain is set if each of the two resources fits only the other.
 	Certain bool `json:"certain,omitempty"`
+	// Guessed is set if the two are not alike, so that --move detected passes them over.
+	Guessed bool `json:"guessed,omitempty"`
 }
 
 // Suggestions returns those of all items, each once.
@@ -30,7 +32,9 @@ func (p *Plan) Suggestions() []Suggestion {
 func (p *Plan) MoveValues() []string {
 	var values []string
 	for _, m := range p.Moves {
-		values = append(values, m.String())
+		if !m.Back { // The plan finds those again by itself.
+			values = append(values, m.String())
+		}
 	}
 	if p.NothingElseMoved {
 		values = append(values, MoveNone)

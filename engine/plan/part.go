@@ -103,7 +103,7 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 			for _, dep := range slices.Concat(it.RunsAfter(), restoredAfter[id]) {
 				add(dep)
 			}
-			for _, ref := range it.DeletesFirst {
+			for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
 				add(ref.ID)
 			}
 		}

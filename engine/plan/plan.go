@@ -58,9 +58,9 @@ type Plan struct {
 	Locked bool `json:"-"`
 }
 
-// FormatVersion is Plan.Schema of this program. Version 3 only adds members, such as the order of deletes, which a release that
-// reads oldestFormat would pass over.
-const FormatVersion = 3
+// FormatVersion is Plan.Schema of this program. Later versions only add members, such as the order of deletes or what waits for
+// consent to a loss, which an older release would pass over.
+const FormatVersion = 4
 
 // oldestFormat is the first version that was released.
 const oldestFormat = 2

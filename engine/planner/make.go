@@ -79,6 +79,10 @@ type maker struct {
 	undo      *rollback // of a rollback; nil otherwise
 	back      *back     // of one that returns to an earlier deploy
 
+	since   []string             // the runs after the deploy that a rollback or --as-of goes back to
+	history *state.History       // see readHistory
+	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
+
 	moves      move.Choice
 	departures []plan.Item // of the resources that go to other stacks
 
@@ -173,6 +177,9 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 
 // deployItems decides about each resource alone, and then makes the checks that compare items. Their order matters.
 func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
+	if err := m.readHistory(ctx); err != nil {
+		return nil, err
+	}
 	items := m.templateItems(ctx, m.planResource)
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
@@ -185,7 +192,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
-	m.suggestMoves(items)
+	m.questionMoves(items)
 	blockDependents(items)
 
 	// These only say how the items belong together.
@@ -298,6 +305,13 @@ func (m *maker) use(records *state.Stack) {
 		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone))
 	}
 	m.byText = sync.OnceValue(records.ByText)
+}
+
+// readHistory lets the plan ask what became of an object. It comes after the moves, which it takes as done.
+func (m *maker) readHistory(ctx context.Context) (err error) {
+	m.history, err = state.ReadHistory(ctx, m.env.Store, m.state, m.since)
+	m.decisions.UseHistory(m.history)
+	return err
 }
 
 func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, plan.DefaultParallel) }

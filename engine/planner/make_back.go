@@ -12,8 +12,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
-	"reclaim/engine/model/verdict"
-	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -74,10 +72,8 @@ func runIDs(runs []record.Execution) []string {
 // back is the state of planning a rollback to an earlier deploy.
 type back struct {
 	WayBack
-	touched   map[string]bool       // the IDs in the journal of the undone runs
-	restores  map[string]int        // by ID: the replaced version that becomes current again
-	stuck     map[string]words.Fact // by ID: why its object cannot move back to it
-	stayMoved []string              // the IDs that those objects keep
+	touched  map[string]bool // the IDs in the journal of the undone runs
+	restores map[string]int  // by ID: the replaced version that becomes current again
 }
 
 // MakeBack plans a rollback to way.Target, whose stored source g is. It is a deploy of that source which changes only what the undone
@@ -92,12 +88,13 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	if err != nil {
 		return nil, err
 	}
-	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}, stuck: map[string]words.Fact{}}
+	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}}
 	for _, s := range steps {
 		m.back.touched[s.ID] = true
 	}
+	m.since = undone
 	m.decisions.GoBack(way.Target.ID, undone)
-	if err := m.assumeMovedBack(ctx, undone); err != nil {
+	if err := m.assumeMovedBack(ctx); err != nil {
 		return nil, err
 	}
 	m.assumeRestored()
@@ -114,37 +111,6 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	p.Undone = undone
 	m.noteWayBack(p)
 	return finish(p)
-}
-
-// assumeMovedBack reverses the moves that the undone runs made within the stack, as far as that is possible.
-func (m *maker) assumeMovedBack(ctx context.Context, undone []string) error {
-	moves := move.Back(m.state.Records(), func(run string) bool { return slices.Contains(undone, run) })
-	for i := 0; i < len(moves); i++ {
-		if why, stuck := m.whyNotBack(moves[i], moves); stuck {
-			m.back.stuck[moves[i].To.ID] = why
-			m.back.stayMoved = append(m.back.stayMoved, moves[i].From.ID)
-			moves = slices.Delete(moves, i, i+1)
-			i = -1 // Start again, because another move may have needed the place that this one would have freed.
-		}
-	}
-	for _, mv := range moves {
-		m.back.touched[mv.To.ID] = true
-	}
-	m.moves.Moves = moves
-	return m.assumeMoved(ctx, moves)
-}
-
-// whyNotBack says why one of the moves back is impossible, if it is.
-func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Fact, stuck bool) {
-	vacated := slices.ContainsFunc(all, func(other record.Move) bool { return other.From == mv.To })
-	unfinished := func(r record.Record) bool { return r.Uncertain() || r.DeleteBegun() }
-	switch {
-	case m.state.Current(mv.To.ID) != nil && !vacated:
-		return words.BackIDTaken.With(mv.From.ID), true
-	case slices.ContainsFunc(m.state.Generations(mv.From.ID), unfinished):
-		return words.BackMoveUnfinished.With(mv.From.ID), true
-	}
-	return words.Fact{}, false
 }
 
 // assumeRestored lets the plan go by the records as they will be once the replaced versions are current again.
@@ -172,9 +138,7 @@ func (m *maker) assumeRestored() {
 
 // createdSince keeps the unwanted records that the undone runs created. All others stay, such as what was taken over.
 func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
-	made := lists.Filter(unwanted, func(r *record.Record) bool {
-		return m.decisions.MadeByUndone(r) && !slices.Contains(m.back.stayMoved, r.ID) // It may be all that is left of a moved resource.
-	})
+	made := lists.Filter(unwanted, m.decisions.MadeByUndone)
 	for _, r := range made {
 		m.undo.made[r.Ref()] = true
 	}
@@ -183,8 +147,7 @@ func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
 
 // fitToRollback adapts the item of a resource that the target has.
 func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subject) {
-	if why, stuck := m.back.stuck[it.ID]; stuck {
-		it.Block(verdict.NotRolledBack, why)
+	if it.TakesBack {
 		return
 	}
 	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
@@ -277,7 +240,7 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 		it := m.items[r.ID] // nil if the template lacks the resource
 		mayComeBack := r.Custom != nil && it != nil && it.CanRun()
 		switch {
-		case m.undo.made[r.Ref()], slices.Contains(m.back.stayMoved, r.ID):
+		case m.undo.made[r.Ref()], m.staysMoved(r.ID):
 		case !m.inTemplate(r.ID):
 			foreign = append(foreign, r.ID)
 		case !m.state.IsCurrent(r.Ref()) && !mayComeBack:

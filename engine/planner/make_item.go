@@ -124,6 +124,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	if m.back != nil {
 		m.fitToRollback(ctx, &it, s)
 	}
+	m.blockIfStuck(&it)
 	m.blockIfAssetGone(ctx, &it, s)
 	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
 	m.orderAfterSiblings(&it, s.Provider.Schema())

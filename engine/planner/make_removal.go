@@ -63,6 +63,7 @@ func (m *maker) unwanted() []*record.Record {
 			out = append(out, r)
 		}
 	}
+	out = slices.DeleteFunc(out, func(r *record.Record) bool { return m.staysMoved(r.ID) }) // The earlier template has it under another ID.
 	if m.back != nil {
 		return m.createdSince(out)
 	}

@@ -90,6 +90,10 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	if err != nil {
 		return nil, err
 	}
+	m.since = way.since
+	if err := m.readHistory(ctx); err != nil {
+		return nil, err
+	}
 	execution := way.Run
 	since, err := stepsOf(ctx, env.Store, stack, way.since...)
 	if err != nil {
@@ -123,9 +127,9 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 
 // noteWhatStays names the run's changes that a rollback without a source does not undo.
 func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step) {
-	staying := m.undo.notUndone(m.state, steps, p.Items)
+	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
+	p.LeavesUpdates = way.HasSource() && len(staying[words.StaysChanged])+len(staying[words.StaysRetained]) > 0
 	if way.HasSource() && len(staying[words.StaysChanged]) > 0 {
-		p.LeavesUpdates = true
 		staying[words.StaysWithoutFlag] = staying[words.StaysChanged]
 		delete(staying, words.StaysChanged)
 		// --undo-updates is the better way back, so the advice to forget a record is taken out of the explanations.
@@ -183,7 +187,7 @@ func keepUsed(items []plan.Item) {
 }
 
 // notUndone returns the IDs whose changes by the run stay, by the reason.
-func (b *rollback) notUndone(records *state.Stack, steps []record.Step, items []plan.Item) map[words.Code][]string {
+func (b *rollback) notUndone(records *state.Stack, history *state.History, steps []record.Step, items []plan.Item) map[words.Code][]string {
 	ordersOnly := map[string]bool{}
 	for i := range items {
 		for _, user := range items[i].OnlyOrders {
@@ -207,8 +211,11 @@ func (b *rollback) notUndone(records *state.Stack, steps []record.Step, items []
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
 		case what[s.ID] != "" || b.made[ref] || ordersOnly[s.ID]:
 			continue
-		case strings.HasSuffix(s.Name, ":dropped") && !ids[s.ID]:
+		case s.Name == record.StepDropped(s.ID) && !ids[s.ID]:
 			what[s.ID] = words.StaysDeleted
+			if history.Fate(s.ID, state.AnyType).Kind == state.Retained {
+				what[s.ID] = words.StaysRetained
+			}
 		case recorded[ref] && (s.Name == record.StepPersist(s.ID) || strings.HasPrefix(s.Name, "call:")):
 			what[s.ID] = words.StaysChanged
 		}

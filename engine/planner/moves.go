@@ -5,17 +5,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -23,7 +19,7 @@ import (
 // Neighbours are the other stacks of an app, to and from which a resource may move.
 type Neighbours struct {
 	Own       move.Stack   // only Path and Stage
-	Stacks    []move.Stack // those in the same scope, without their records
+	Stacks    []move.Stack // those in the same scope, without their records; one that cannot be read has no graph
 	Elsewhere []string     // the names of the others
 }
 
@@ -33,21 +29,18 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	own := neighbours.Own
-	own.ID = m.stack
-	own.Graph = m.graph
-	own.Records = m.state.Records()
-	stacks := []move.Stack{own}
-	for _, s := range neighbours.Stacks {
-		s.Records = lists.Filter(m.state.Others, func(r record.Record) bool { return r.Stack == s.ID })
-		stacks = append(stacks, s)
+	stacks, err := m.movableStacks(ctx, neighbours)
+	if err != nil {
+		return err
 	}
-	if m.moveIsTyped() {
-		if err := m.readJustMoved(ctx, stacks); err != nil {
-			return err
-		}
+	request := m.opts.Move
+	if m.opts.Stored != nil {
+		m.since = runsAfter(stacks[0].Runs, m.opts.Stored.Run.ID)
 	}
-	m.moves, err = move.Choose(ctx, move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer}, m.opts.Move, stacks, neighbours.Elsewhere)
+	if m.opts.Stored != nil && !request.None {
+		request.Back = m.movesBack()
+	}
+	m.moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.Elsewhere)
 	if err != nil {
 		return err
 	}
@@ -57,6 +50,46 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 		}
 	}
 	return m.assumeMoved(ctx, m.moves.Moves)
+}
+
+func (m *maker) moveEnv() move.Env { return move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer} }
+
+// runsAfter returns the IDs of the runs that came after one.
+func runsAfter(runs []record.Execution, id string) []string {
+	return runIDs(runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })+1:])
+}
+
+// movableStacks returns this stack and then its neighbours, each with what the store has of it.
+func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]move.Stack, error) {
+	own := neighbours.Own
+	own.ID = m.stack
+	own.Graph = m.graph
+	own.Records = m.state.Records()
+	stacks := []move.Stack{own}
+	for _, s := range neighbours.Stacks {
+		s.Records = lists.Filter(m.state.Others, func(r record.Record) bool { return r.Stack == s.ID })
+		stacks = append(stacks, s)
+	}
+	return stacks, m.env.Store.Read(ctx, func(v record.View) error {
+		for i := range stacks {
+			if err := m.readPast(v, &stacks[i]); err != nil {
+				return fmt.Errorf("read the earlier runs of %s: %w", stacks[i].ID.Name, err)
+			}
+		}
+		return nil
+	})
+}
+
+// readPast fills in a stack's runs, and what only a typed move needs.
+func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
+	s.Runs, err = v.Executions(s.ID)
+	if err != nil || !m.moveIsTyped() {
+		return err
+	}
+	journal, journalErr := v.Steps(s.ID, 0, 0)
+	s.JustMoved = record.JustMoved(s.Runs, journal)
+	s.Notes, err = v.Tombstones(s.ID)
+	return cmp.Or(journalErr, err)
 }
 
 // departure is the item of a resource that goes to another stack. Like a retained one, it leaves this stack and is not touched.
@@ -72,27 +105,12 @@ func (m *maker) moveIsTyped() bool {
 	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.Standing })
 }
 
-// readJustMoved fills in each stack's JustMoved.
-func (m *maker) readJustMoved(ctx context.Context, stacks []move.Stack) error {
-	return m.env.Store.Read(ctx, func(v record.View) error {
-		for i := range stacks {
-			s := &stacks[i]
-			runs, runErr := v.Executions(s.ID)
-			journal, journalErr := v.Steps(s.ID, 0, 0)
-			if err := cmp.Or(runErr, journalErr); err != nil {
-				return fmt.Errorf("read the earlier moves of %s: %w", s.ID.Name, err)
-			}
-			s.JustMoved = record.JustMoved(runs, journal)
-		}
-		return nil
-	})
-}
-
 // neighbours loads other templates only if something can have moved, which in most plans nothing has.
 func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	loses := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
 		p, known := m.env.Cloud.Provider(r.Type)
-		return !m.inTemplate(r.ID) && known && move.KeepsItsObject(p.Schema())
+		movable := known && move.KeepsItsObject(p.Schema())
+		return !m.inTemplate(r.ID) && (movable || r.MovedIn() || len(m.opts.Move.Pairs) > 0)
 	})
 	typesElsewhere := map[string]bool{}
 	for i := range m.state.Others {
@@ -101,7 +119,8 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	mayGain := slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool {
 		return typesElsewhere[r.Type] && m.state.Current(r.ID) == nil && move.KeepsItsObject(r.Schema)
 	})
-	mayMove := m.moveIsTyped() || loses || mayGain
+	namesNew := len(m.opts.Move.Pairs) > 0 && slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool { return m.state.Peek(r.ID) == nil })
+	mayMove := m.moveIsTyped() || loses || mayGain || namesNew
 	if m.opts.Neighbours == nil || !mayMove {
 		return Neighbours{}, nil
 	}
@@ -142,136 +161,6 @@ func (m *maker) noteMoves(p *plan.Plan) {
 		it.MovedFrom = r.LastAddress()
 		if it.Action == action.Replace {
 			it.Also(words.MovedAndReplaced.With(it.MovedFrom.In(m.stack.Name)))
-		}
-	}
-}
-
-// maxSuggestions limits how many of several fits one item lists.
-const maxSuggestions = 5
-
-// suggestMoves marks the removals and the new resources that look like one resource.
-func (m *maker) suggestMoves(items []plan.Item) {
-	byAddress := make(map[record.Address]*plan.Item, len(items))
-	for i := range items {
-		if it := &items[i]; !it.Removal || (!m.inTemplate(it.ID) && m.state.IsCurrent(it.Ref())) {
-			byAddress[m.address(it.ID)] = it
-		}
-	}
-	for _, match := range m.moves.Matches {
-		var ours []*plan.Item
-		for _, from := range match.Old {
-			if it := byAddress[from]; it != nil {
-				m.suggest(it, match, []record.Address{from}, match.New)
-				ours = append(ours, it)
-			}
-		}
-		for _, to := range match.New {
-			if it := byAddress[to]; it != nil {
-				m.suggest(it, match, match.Old, []record.Address{to})
-				ours = append(ours, it)
-			}
-		}
-		if slices.ContainsFunc(match.Old, m.hasData) {
-			m.protectData(match, ours)
-		}
-	}
-	if !m.opts.Move.None {
-		m.hintAtMoves(items)
-		m.blockMovedAway(byAddress)
-	}
-}
-
-func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
-
-// suggest gives an item the moves between two lists of addresses, of which one has only the item's own.
-func (m *maker) suggest(it *plan.Item, match move.Match, olds, news []record.Address) {
-	var flags []string
-	for _, from := range olds[:min(len(olds), maxSuggestions)] {
-		for _, to := range news[:min(len(news), maxSuggestions)] {
-			mv := record.Move{From: from, To: to}
-			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{Move: mv, Typed: m.moves.Typed(mv), Certain: match.Certain()})
-			flags = append(flags, m.moveFlag(mv))
-		}
-	}
-	switch {
-	case it.Why.Has(words.KeepByMoving):
-		// The explanation already suggests this move.
-	case !match.Certain():
-		it.Also(words.SeveralFitMove.With(strings.Join(flags, " or ")))
-	case it.Removal:
-		it.Also(words.MaybeRenamedTo.With(news[0].In(m.stack.Name), flags[0]))
-	default:
-		it.Also(words.MaybeRenamedFrom.With(olds[0].In(m.stack.Name), flags[0]))
-	}
-	if from := olds[0]; match.Certain() && !it.Removal && from.Stack == m.stack.Name {
-		it.Follows = []string{from.ID}
-	}
-}
-
-func (m *maker) moveFlag(mv record.Move) string {
-	return command.Shell("--move", m.moves.Typed(mv).String())
-}
-
-// hasData reports whether deleting a resource of this stack or another would lose data.
-func (m *maker) hasData(at record.Address) bool {
-	for r := range m.state.All {
-		if r.Address() == at {
-			p, _ := m.env.Cloud.Provider(r.Type) // Only known types are matched.
-			return p.Schema().DataBearing && !state.Keeps(r.DeletionPolicy)
-		}
-	}
-	return false
-}
-
-// protectData keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
-// look moved any more, and the next plan would offer to delete the data.
-//
-// Within a stack, the create waits until the delete is approved (S61). Two stacks have no run in common, so there the user must say.
-func (m *maker) protectData(match move.Match, ours []*plan.Item) {
-	withinStack := len(ours) == len(match.Old)+len(match.New)
-	for _, it := range ours {
-		emptyOne := it.Action == action.Create && !match.SameKey
-		wantedElsewhere := it.Action == action.Delete && match.SameKey
-		switch {
-		case withinStack && it.CanRun() && it.Group == "":
-			it.Group = ours[0].ID
-		case !withinStack && (emptyOne || wantedElsewhere):
-			it.Block(verdict.ClaimedTwice, words.NotAMove.With(), it.Why[len(it.Why)-1])
-		}
-	}
-}
-
-// hintAtMoves names the flag for a rename with an edit, which nothing can detect. It does so only where data is at stake.
-func (m *maker) hintAtMoves(items []plan.Item) {
-	unexplained := func(it *plan.Item) bool { return len(it.LooksMoved) == 0 }
-	added := map[string][]string{} // by type
-	for i := range items {
-		if it := &items[i]; it.Action == action.Create && it.Status == "" && unexplained(it) {
-			added[it.Type] = append(added[it.Type], it.ID)
-		}
-	}
-	for i := range items {
-		it := &items[i]
-		losesData := it.Action == action.Delete && !m.inTemplate(it.ID) && slices.Contains(it.Needs, plan.GrantDataLoss)
-		ids := added[it.Type]
-		oneSuccessor := len(ids) == 1 && !resource.IsCustom(it.Type)
-		if losesData && unexplained(it) && oneSuccessor {
-			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
-		}
-	}
-}
-
-// blockMovedAway blocks the create of a resource that has gone to another stack, as the template of an old checkout would ask for.
-func (m *maker) blockMovedAway(items map[record.Address]*plan.Item) {
-	for i := range m.state.Others {
-		r := &m.state.Others[i]
-		for _, d := range r.MovedFrom {
-			it := items[d.From]
-			if it == nil || it.Type != r.Type || m.state.Current(it.ID) != nil {
-				continue
-			}
-			back := command.Shell("--move", record.Move{From: r.Address(), To: d.From}.String())
-			it.Block(verdict.ClaimedTwice, words.MovedAway.With(r.Address(), d.Execution, back))
 		}
 	}
 }

@@ -52,7 +52,7 @@ func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
 		m.moves.Matches = slices.DeleteFunc(m.moves.Matches, func(other move.Match) bool {
 			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)
 		})
-		m.moves.Matches = append(m.moves.Matches, move.Match{Old: []record.Address{mv.From}, New: []record.Address{mv.To}, SameKey: true})
+		m.moves.Matches = append(m.moves.Matches, move.Match{Old: []record.Address{mv.From}, New: []record.Address{mv.To}, Evidence: move.SameKey})
 		return words.KeepByMoving.With(m.moveFlag(mv))
 	}
 	forget := m.env.Flags.Line("state", "forget", m.stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))

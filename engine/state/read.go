@@ -54,26 +54,27 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if err != nil || id.Scope.IsLocal() {
 		return s, err
 	}
-	s.Others, err = otherStacksRecords(v, id)
-	return s, err
+	return s, s.readOthers(v)
 }
 
-func otherStacksRecords(v record.View, stack record.StackID) (out []record.Record, err error) {
+// readOthers reads the records of the other stacks in the scope.
+func (s *Stack) readOthers(v record.View) error {
 	all, err := v.Stacks()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for _, other := range all {
-		if other.Scope != stack.Scope || other == stack {
+		if other.Scope != s.ID.Scope || other == s.ID {
 			continue
 		}
-		list, _, err := v.Records(other)
+		list, bad, err := v.Records(other)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		out = append(out, list...)
+		s.Others = append(s.Others, list...)
+		s.OthersBad = s.OthersBad || len(bad) > 0
 	}
-	return out, nil
+	return nil
 }
 
 // clampTimes moves times in the future back to now.

@@ -22,6 +22,8 @@ type Stack struct {
 	Lock   *record.Lock       // nil if no run has the stack's lock
 	// Others are the records of other stacks in the same scope, which may own children of our objects.
 	Others []record.Record
+	// OthersBad is set if one of those stacks has records that cannot be used.
+	OthersBad bool
 	// Unconfirmed are acknowledged deletes that no read has confirmed. Tombstones leaves them out.
 	Unconfirmed []record.Tombstone
 	// Moving are the unfinished moves to and from other stacks. While there is one, the records do not say what the stack has.
@@ -271,6 +273,15 @@ func (s *Stack) AddTombstone(t record.Tombstone) {
 	defer s.mu.Unlock()
 	s.tombstones = append(s.tombstones, t)
 	s.lastGen[t.ID] = max(s.lastGen[t.ID], t.Gen)
+}
+
+// DropTombstone takes note of a dropped tombstone.
+func (s *Stack) DropTombstone(t record.Tombstone) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.tombstones = slices.DeleteFunc(slices.Clone(s.tombstones), func(other record.Tombstone) bool {
+		return other.ID == t.ID && other.Gen == t.Gen && other.Seq == t.Seq
+	})
 }
 
 // link adds a record to the indexes. The caller has the mutex.

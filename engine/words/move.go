@@ -16,7 +16,31 @@ var (
 	MovesOut       = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
 	MoveNotApplied = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
 
+	MovedBackTo      = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
+	MovedBackFrom    = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
+	RenamedIfTo      = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, keep it with %2")
+	RenamedIfFrom    = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, keep that one with %2")
+	NotMovedAtAll    = define("move.not-moved", "If it is another resource, say so with --move none.")
+	AsOfWithoutMoves = define("move.as-of-without-moves", "To deploy the earlier template to the IDs as they are now, add --move none.")
+	CameFromStack    = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")
+	StackRenamed     = define("move.stack-renamed",
+		"%1 has left the app, and has the same resources as %2. If the stack was only renamed, keep them with %3")
+
 	MoveNoStandingTarget = define("move.no-standing-target", "moved: in reclaim.yaml has %1, which moves nothing: the template has no resource %2%3")
+	EntryMissed          = define("move.entry-missed", "moved: in reclaim.yaml has %1, but nothing is deployed under the first name. Is it misspelt?")
+	EntryUnchecked       = defineRow("move.entry-unchecked", "move not checked",
+		"moved: in reclaim.yaml has %1, but %2 is not among the stacks of this app, account and region whose templates can be read. "+
+			"Mend that stack, or remove the entry.")
+	MoreEntries  = define("move.more-entries", "moved: in reclaim.yaml has %1 more such entries")
+	EntryNoStack = define("move.entry-no-stack", "moved: in reclaim.yaml has %1, which moves nothing: the app has no stack %2")
+	EntryTaken   = defineRow("move.entry-taken", "moved: names it", "moved: in reclaim.yaml has %1, which is not carried out, because %2 is already deployed.")
+
+	MoveStarSyntax = define("move.star-syntax", "%1 is no move. To move a whole stack, write 'OLD:*=NEW:*'")
+	MoveNothing    = define("move.nothing", "move %1: the template of %2 has none of the resources that are deployed in %3")
+	MoveTooLate    = define("move.too-late",
+		"move %1: %2 is no longer managed, since run %3 retained it, and %4 is another object. To return to the old one, "+
+			"roll that run back with --undo-updates, and then repeat this command")
+	MoveOfRetained = define("move.of-retained", "move %1: %2 was retained, and is no longer managed. Leave this move out, and take it over with %3")
 
 	MoveSyntax     = define("move.syntax", "%1 is no move. Write OLD=NEW, or STACK:OLD=STACK:NEW between stacks")
 	MoveNoStack    = define("move.no-stack", "move %1: %2 is not among the stacks of this app, account and region whose templates can be read")

@@ -170,6 +170,9 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:
+		if it.LeavesData {
+			return fmt.Sprintf("Stop using %s? %s", name, table.In(it.Loss))
+		}
 		return dataQuestion(table.Of(it.ID), it.ExistingID(), it.Loss)
 	}
 }

@@ -48,7 +48,7 @@ func (c *consent) grants(p *plan.Plan) (deploy.Grants, error) {
 		for _, id := range ids {
 			switch {
 			case id == "*" && grant == plan.GrantDelete:
-				g.GiveAll(p, grant)
+				g.GiveEveryDelete(p)
 			case isPattern(id) && grant == plan.GrantDelete: // see giveByKind
 			case isPattern(id):
 				return fmt.Errorf("%s %s: this takes the name of each resource, and no pattern", grant.Flag(), id)

@@ -20,6 +20,10 @@ func (s *planScreen) moveChoices(it *plan.Item) []choice {
 		if m.BetweenStacks() {
 			c.name = "it has moved"
 		}
+		if m.Guessed {
+			c.name = "keep it"
+			c.effect = "the " + noun + " becomes " + m.Typed.To.In(s.stack.Name) + ", with its data"
+		}
 		if !m.Certain {
 			c.name = "keep it"
 			c.effect = m.Typed.From.In(s.stack.Name) + " becomes " + m.Typed.To.In(s.stack.Name)
@@ -30,13 +34,16 @@ func (s *planScreen) moveChoices(it *plan.Item) []choice {
 		return other.CanRun() && slices.ContainsFunc(other.LooksMoved, func(m plan.Suggestion) bool { return slices.Contains(it.LooksMoved, m) })
 	})
 	another := choice{number: len(choices) + 1, name: "a new " + noun, risky: true}
-	switch old := slices.IndexFunc(both, func(other *plan.Item) bool { return other.Action == action.Delete }); {
+	switch old := slices.IndexFunc(both, func(other *plan.Item) bool { return other.Action == action.Delete || other.LeavesData }); {
 	case describe.AsksAboutMove(it):
 		another.effect = "plans again as if nothing had moved"
 		another.do = func() { s.replanMoving(plan.MoveNone) }
 		choices = append(choices, another)
 	case old >= 0 && len(both) == 2:
 		another.effect = "creates one, and deletes " + both[old].ExistingID()
+		if both[old].LeavesData {
+			another.effect = "creates an empty one; " + both[old].ExistingID() + " stays behind"
+		}
 		another.do = func() { s.tickReplacing(both[old], both) }
 		choices = append(choices, another)
 	}

@@ -24,11 +24,21 @@ type reader struct {
 }
 
 func (r *reader) fail(n *yaml.Node, where, hint, format string, a ...any) {
+	if len(r.problems) > maxProblems {
+		return
+	}
 	p := r.place(n, where)
 	p.Text = fmt.Sprintf(format, a...)
 	p.Hint = hint
+	if len(r.problems) == maxProblems {
+		p = r.place(n, "")
+		p.Text = words.MoreProblems.With().String()
+	}
 	r.problems = append(r.problems, p)
 }
+
+// maxProblems is how many problems are listed. A generated file can have one on each of thousands of lines.
+const maxProblems = 100
 
 // place returns a problem that has only its position so far.
 func (r *reader) place(n *yaml.Node, where string) template.Problem {

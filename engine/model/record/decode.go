@@ -148,6 +148,9 @@ func (s *scanner) record(r *Record) {
 	if s.has("movedFrom") {
 		s.unmarshal(&r.MovedFrom)
 	}
+	if s.has("droppedFrom") {
+		s.unmarshal(&r.DroppedFrom)
+	}
 	r.TagsBehind = s.has("tagsBehind") && s.boolean()
 	if s.has("custom") {
 		r.Custom = new(Custom)

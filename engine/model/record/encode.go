@@ -80,6 +80,10 @@ func (p *printer) record(r *Record) {
 		p.name("movedFrom")
 		p.marshal(r.MovedFrom)
 	}
+	if len(r.DroppedFrom) > 0 {
+		p.name("droppedFrom")
+		p.marshal(r.DroppedFrom)
+	}
 	p.flag("tagsBehind", r.TagsBehind)
 	if r.Custom != nil {
 		p.name("custom")

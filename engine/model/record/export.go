@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// ExportFormat is Export.Format of this program. Format 2 only adds members, such as the sources.
-const ExportFormat = 2
+// ExportFormat is Export.Format of this program. Later formats only add members, such as the sources and the past of a note.
+const ExportFormat = 3
 
 // Export is a store's content without its plans. The same state always gives the same value. Secrets are keyed hashes.
 type Export struct {

@@ -26,6 +26,8 @@ type Move struct {
 	// Gen and Physical are those of the current version, so that a plan moves only the object that it has shown.
 	Gen      int    `json:"gen,omitempty"`
 	Physical string `json:"physical,omitempty"`
+	// Back is set if a rollback or --as-of makes the move, in order to reverse earlier ones.
+	Back bool `json:"back,omitempty"`
 }
 
 // String is OLD=NEW, as --move takes it.
@@ -42,11 +44,13 @@ func (m Move) BetweenStacks() bool { return m.From.Stack != m.To.Stack }
 // Involves reports whether the move changes a stack's records.
 func (m Move) Involves(stack string) bool { return m.From.Stack == stack || m.To.Stack == stack }
 
-// Departure is one move in the past of a resource.
+// Departure says that a resource has left an address.
 type Departure struct {
 	From      Address `json:"from"`
 	Gen       int     `json:"gen"` // the newest version that moved; later ones were created at the new address
 	Execution string  `json:"execution"`
+	Construct string  `json:"construct,omitempty"` // its path in a CDK app at that time
+	Back      bool    `json:"back,omitempty"`      // as in Move
 }
 
 // Transit is one stack's note of a move between stacks that has begun.
@@ -75,6 +79,28 @@ func (r *Record) LastAddress() Address {
 		return Address{}
 	}
 	return r.MovedFrom[len(r.MovedFrom)-1].From
+}
+
+// Arrivals returns the moves that have brought the resource to its address, without those that were reversed.
+func (r *Record) Arrivals() (path []Departure) {
+	for i, d := range r.MovedFrom {
+		if !d.Back {
+			path = append(path, d)
+			continue
+		}
+		backAt := r.Address()
+		if i+1 < len(r.MovedFrom) {
+			backAt = r.MovedFrom[i+1].From
+		}
+		for len(path) > 0 {
+			reversed := path[len(path)-1]
+			path = path[:len(path)-1]
+			if reversed.From == backAt {
+				break
+			}
+		}
+	}
+	return path
 }
 
 // WasAt reports whether the resource has ever moved away from an address.

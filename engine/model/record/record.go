@@ -147,6 +147,8 @@ type Record struct {
 	Construct string `json:"construct,omitempty"`
 	// MovedFrom has the resource's former addresses, oldest first. It is never changed in place.
 	MovedFrom []Departure `json:"movedFrom,omitempty"`
+	// DroppedFrom says where and when the object has lost its record before, and then got it back. It is never changed in place.
+	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
 	// TagsBehind is set from a move until the next update, which puts the new address into the object's tags.
 	TagsBehind bool `json:"tagsBehind,omitempty"`
 	// Custom is nil unless this is a custom resource.

@@ -58,3 +58,8 @@ func (s Step) IsCall() bool { return strings.HasPrefix(s.Name, "call:") }
 
 // IsSettle reports whether the step is a StepSettle.
 func (s Step) IsSettle() bool { return strings.HasPrefix(s.Name, StepPersist(s.ID)+":settle:") }
+
+// Deletes reports whether the step drops a record because the run has deleted its object.
+func (s Step) Deletes() bool {
+	return s.Name == StepDropped(s.ID) && strings.HasPrefix(s.Detail, "deleted")
+}

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -20,7 +21,7 @@ type Tombstone struct {
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
 	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
-	Why      string            `json:"why"`              // "abandoned", "deleted", WhyRetained
+	Why      string            `json:"why"`              // "deleted", or one of the constants below
 	Note     string            `json:"note,omitempty"`
 	Who      string            `json:"who"`
 	At       time.Time         `json:"at"`
@@ -37,6 +38,11 @@ type Tombstone struct {
 	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
 	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
 
+	// CreatedBy, MovedFrom and DroppedFrom are the record's. The last of DroppedFrom is this drop. Notes of earlier releases lack them.
+	CreatedBy   string      `json:"createdBy,omitempty"`
+	MovedFrom   []Departure `json:"movedFrom,omitempty"`
+	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
+
 	// Transit is set while the resource moves between stacks.
 	Transit *Transit `json:"transit,omitempty"`
 }
@@ -44,6 +50,7 @@ type Tombstone struct {
 // Values of Tombstone.Why that change how a tombstone is treated.
 const (
 	WhyRetained     = "retained"                 // a policy kept the object
+	WhyLetGo        = "abandoned"                // a person gave the object up (S18)
 	WhyNotChosen    = "not chosen"               // a recovery chose another candidate (S18)
 	WhyElsewhere    = "left in another checkout" // a local file, after a deploy from another checkout (S58)
 	WhyUnconfirmed  = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
@@ -56,6 +63,39 @@ const (
 
 // NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
 const NoteUnanswered = "an earlier create request was never answered"
+
+// Address returns where the note is.
+func (t Tombstone) Address() Address { return Address{Stack: t.Stack.Name, ID: t.ID} }
+
+// LastAddress returns where the object's record was when it was dropped. The note may have followed a rename since.
+func (t Tombstone) LastAddress() Address {
+	if len(t.DroppedFrom) == 0 {
+		return t.Address()
+	}
+	return t.DroppedFrom[len(t.DroppedFrom)-1].From
+}
+
+// DroppedBy returns the run that dropped the record, or "" if the note does not say.
+func (t Tombstone) DroppedBy() string {
+	if len(t.DroppedFrom) == 0 {
+		return ""
+	}
+	return t.DroppedFrom[len(t.DroppedFrom)-1].Execution
+}
+
+// Inherit gives a note the past of the record that a run drops.
+func (t *Tombstone) Inherit(r *Record, run string) {
+	t.CreatedBy = r.CreatedBy
+	t.MovedFrom = r.MovedFrom
+	t.DroppedFrom = append(slices.Clone(r.DroppedFrom), Departure{From: r.Address(), Gen: r.Gen, Execution: run})
+}
+
+// Inherit gives a record the past of the note that it is made from.
+func (r *Record) Inherit(t *Tombstone) {
+	r.CreatedBy = t.CreatedBy
+	r.MovedFrom = t.MovedFrom
+	r.DroppedFrom = t.DroppedFrom
+}
 
 // Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
 func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }

@@ -122,6 +122,11 @@ type Schema struct {
 	// RevisionOf names the param that says of what. It may be empty.
 	RevisionOf string `json:",omitempty"`
 
+	// Auxiliary is set if the object only serves others, like a key. Construct libraries rename those in ordinary releases (S74).
+	Auxiliary bool `json:"-"`
+	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
+	LogsTo []string `json:"-"`
+
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`
 	// Replaces names changes to mutable params that still need a replacement. It may be nil.

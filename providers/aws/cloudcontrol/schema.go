@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/registry"
@@ -101,6 +102,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Undeletable = q.undeletable
 	s.FreedLate = slices.Contains(freedLate, t.Name)
 	revision.Describe(s)
+	auxiliary.Describe(s)
 	snapshot.Describe(s)
 	return s
 }

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/session"
@@ -38,6 +39,7 @@ func Define(name string, service api.Service, schema func() *resource.Schema, op
 		s.Exposure = exposed.Rules(s)
 		s.PermissionDelay = exposed.PermissionDelay(s.Type)
 		revision.Describe(s)
+		auxiliary.Describe(s)
 		return s
 	})
 	Types[name] = Definition{service, shared, func(c *api.Client) resource.Provider { return open(c, shared()) }}

@@ -50,7 +50,7 @@ func classOf(it *plan.Item, changes []Change) Class {
 		return Unchanged
 	case it.Action == action.Blocked:
 		return Blocked
-	case slices.Contains(it.Needs, plan.GrantDataLoss):
+	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
 	case it.Superseded && it.Routine():
 		return routineClass(it, changes)

@@ -67,13 +67,14 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 	var loss string
 	if it.Loss != "" {
 		loss, _ = lost(it)
+		loss = names.In(loss)
 	}
 	edits := changesRow(it, changes, names)
 	switch it.Intended() {
 	case action.Noop:
 		return cmp.Or(name, "does not change")
 	case action.Create:
-		return createRow(it, edits, names)
+		return cmp.Or(loss, createRow(it, edits, names))
 	case action.Delete:
 		if loss != "" {
 			return words.Join("; ", loss, why)

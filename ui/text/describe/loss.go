@@ -16,10 +16,14 @@ func Loss(it *plan.Item) Text {
 	}
 	row, what := lost(it)
 	switch {
+	case it.LeavesData:
+		return Text{row, what}
 	case !slices.Contains(it.Needs, plan.GrantDataLoss):
 		return Text{row, deed(it) + " It loses " + what + ". Whoever still uses that gets an error."}
 	case it.Action == action.Delete:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ". This cannot be undone."}
+	case it.ReturnsTo > 0:
+		return Text{row, "Goes back to " + it.Physical + ", then deletes " + subject(it) + " with " + what + "."}
 	case it.Action == action.Replace && it.Order == plan.DeleteFirst:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates an empty one."}
 	case it.Action == action.Replace:

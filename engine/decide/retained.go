@@ -1,0 +1,251 @@
+package decide
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// A rollback or --as-of takes back the object of the earlier deploy, if a policy has retained it since (S73). The decision is made
+// as if its note were a record again. The run commits that record, and goes on as with any other.
+
+// retained is the object of the earlier deploy, which has only a note now.
+type retained struct {
+	note     *record.Tombstone
+	gone     bool       // a read has shown that it no longer exists
+	obstacle words.Fact // why it cannot be taken back although it may exist
+	reason   verdict.Kind
+}
+
+// UseHistory lets the decisions of a plan ask what became of an object. A run goes by its plan instead.
+func (sh *Shared) UseHistory(h *state.History) { sh.history = h }
+
+// fate says what became of the subject's object.
+func (s *Subject) fate() state.Fate {
+	typ := s.Provider.Schema().Type
+	if s.shared.history != nil {
+		return s.shared.history.Fate(s.ID, typ)
+	}
+	if key := s.runState().TakesBack; key != nil {
+		for _, note := range slices.Backward(s.retainedOfType()) {
+			if note.Key.Equal(key) {
+				return state.Fate{Kind: state.Retained, Note: &note, Undone: true}
+			}
+		}
+	}
+	return state.Fate{}
+}
+
+// withRetained returns the subject with the retained object of the earlier deploy, if there is one that can come back.
+func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
+	fate := s.fate()
+	//seed:take-back
+	if fate.Note == nil || !fate.Undone || !s.mayTakeBack(fate.Note) {
+		return s, nil
+	}
+	back, err := s.withCurrent(s.recordOf(fate.Note)).observed(ctx)
+	if err != nil {
+		return s, err
+	}
+	it := Decide(back)
+	s.retained, err = back.judgeRetained(ctx, fate, &it)
+	fits := it.Action == action.Noop || (it.Action == action.Update && !AwaitsImmutable(&it))
+	switch {
+	case err != nil, s.retained.gone, !s.retained.obstacle.IsZero(), !fits:
+		return s, err
+	case s.hasObject():
+		s.earlier = &earlier{Subject: *back, item: it}
+		s.TakesBack = fate.Note
+		return s, nil
+	}
+	back.TakesBack = fate.Note
+	back.Gone = s.Gone
+	if s.Record != nil {
+		back.Gone = s.Record
+	}
+	return back, nil
+}
+
+// hasObject reports whether the subject's record stands for an object that exists.
+func (s *Subject) hasObject() bool { return s.wantsRecordedObject() && s.Finding == nil }
+
+// mayTakeBack reports whether a noted object may take the place of whatever the resource has now.
+func (s *Subject) mayTakeBack(note *record.Tombstone) bool {
+	r := s.Record
+	switch {
+	case !s.Wanted, s.IsCustom(), s.adopt != nil, s.RefusedCreate != nil:
+		return false
+	case r == nil:
+		return true
+	case r.Key.Equal(note.Key) && !r.Refused(): // Somebody has taken it over since, or another object has its name.
+		return false
+	case s.hasObject():
+		// A deploy keeps an object that fits, since that has the newer data. A rollback undoes its create.
+		return !s.isStranger(s.Look.Obs) && (s.mustReplace() || s.shared.MadeByUndone(r))
+	}
+	return len(s.retired) == 0 && s.createsAgain()
+}
+
+// createsAgain reports whether the record has no object, so that a deploy would create one.
+func (s *Subject) createsAgain() bool {
+	if s.Finding != nil {
+		return s.Record.Refused() && s.Finding.Verdict == verdict.NotCreated
+	}
+	return s.Look.Err == nil && s.Look.Obs == nil && !s.Look.Unplaced && !s.inWindow()
+}
+
+// recordOf returns the record that a note becomes. It has no request, so no run counts as having created the object.
+func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
+	r := &record.Record{Stack: s.Stack, ID: s.ID, Type: note.Type, Gen: s.LastGen + 1, Status: record.Created, Origin: record.ByAdopt,
+		Identity: note.Identity, Nonce: note.Nonce, Params: note.Params, TouchedAt: note.At, DependsOn: s.Refs, Construct: s.construct,
+		DeletionPolicy: s.Policies.Deletion, UpdateReplacePolicy: s.Policies.UpdateReplace}
+	r.SetKey(s.Provider.Schema(), note.Key)
+	r.Inherit(note)
+	if note.Nonce != "" {
+		r.Origin = record.ByCreate
+	}
+	if last := note.LastAddress(); last != r.Address() {
+		r.MovedFrom = append(slices.Clone(r.MovedFrom), record.Departure{From: last, Gen: r.Gen, Execution: s.runState().Execution, Back: true})
+		r.TagsBehind = true
+	}
+	return r
+}
+
+// judgeRetained says what the read of a noted object means. The subject stands for that object, and it is the decision about it.
+func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.Item) (*retained, error) {
+	obs := s.Look.Obs
+	physical := s.Record.Physical
+	found := &retained{note: fate.Note}
+	obstacle := func(reason verdict.Kind, why words.Fact) (*retained, error) {
+		found.reason = reason
+		found.obstacle = why
+		return found, nil
+	}
+	claimant, err := record.ClaimantIn(ctx, s.shared.env.Store, s.Record.Claim)
+	takenByOther := claimant != nil && (claimant.Address() != s.Record.Address() || !claimant.Refused())
+	switch {
+	case err != nil:
+		return found, err
+	case s.Look.Err != nil:
+		return obstacle(verdict.OfError(s.Look.Err), words.KeptUnread.With(physical, s.Look.Err))
+	case obs == nil && s.inWindow():
+		return obstacle(verdict.NotVisible, words.OldOneNotVisible.With(physical))
+	case obs == nil, s.Record.Identity.Differs(obs.Identity):
+		found.gone = true
+		return found, nil
+	case takenByOther:
+		return obstacle(verdict.ClaimedTwice, words.InStack.With(physical, claimant.ID, claimant.Stack.Name))
+	case fate.Kind == state.LetGo:
+		return obstacle(verdict.Foreign, words.KeptByPerson.With(physical))
+	case fate.Note.Stack != s.Stack: // No transaction spans two stacks, so this one cannot drop that note.
+		return obstacle(verdict.Foreign, words.KeptByOtherStack.With(physical, fate.Note.Stack.Name))
+	case !s.provesRetained(obs):
+		return obstacle(verdict.Foreign, words.KeptUnproven.With(physical))
+	case it.Action == action.Blocked && it.Reason != verdict.NotRolledBack:
+		return obstacle(it.Reason, words.KeptButBlocked.With(physical, it.Detail))
+	}
+	return found, nil
+}
+
+// provesRetained reports whether a read shows the very object that was retained, and that nobody else has marked it since.
+func (s *Subject) provesRetained(obs *resource.Observation) bool {
+	r := s.Record
+	if s.isStranger(obs) {
+		return false
+	}
+	if s.Provider.Schema().HasTags() {
+		return slices.Contains(s.stores, obs.Owner[resource.TagStore]) && len(obs.Owner.Foreign()) == 0
+	}
+	hasOurNonce := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
+	return hasOurNonce || r.Identity.Matches(obs.Identity)
+}
+
+// Retaken returns the record that the object of TakesBack gets, with the read that has proved it.
+func (s *Subject) Retaken() (*record.Record, *resource.Observation) {
+	if s.earlier != nil {
+		return s.earlier.Record.Clone(), s.earlier.Look.Obs
+	}
+	return s.Record.Clone(), s.Look.Obs
+}
+
+// noteTakeBack says that the item takes a retained object back. Without another object in its place, that is all that it needs.
+func (s *Subject) noteTakeBack(it *plan.Item) {
+	if s.TakesBack == nil || it.Action == action.Blocked {
+		return
+	}
+	it.TakesBack = true
+	if it.Action == action.Replace {
+		it.Explain(words.TakenBack.With(it.Physical))
+		return
+	}
+	it.Action = action.Reclaim
+	it.Status = ""
+	it.Need(plan.GrantChange)
+	it.Explain(words.TakenBack.With(it.Physical))
+	if len(it.Calls) > 0 {
+		it.Also(s.describeChanges(it.Fields)...)
+	}
+}
+
+// blockEmptyStandIn blocks a create whose resource may still have its object, because an empty one would pass for that.
+func (s *Subject) blockEmptyStandIn(it *plan.Item) {
+	if it.Action != action.Create {
+		return
+	}
+	if s.fate().Kind == state.CannotTell {
+		it.Block(verdict.ReadFailed, words.FateUnknown.With(s.flags.Line("status")))
+		return
+	}
+	if s.retained == nil || s.retained.obstacle.IsZero() {
+		return
+	}
+	// These were the new object's, which is not created now.
+	it.Name = ""
+	it.Key = nil
+	it.Physical = s.Provider.Schema().Physical(s.retained.note.Key)
+	it.Block(s.retained.reason, s.retained.obstacle)
+	switch {
+	case s.retained.reason != verdict.Foreign:
+	case s.shared.goesBack():
+		it.Also(words.BackTakeOver.With(s.flags.Line("deploy", "--as-of", s.shared.target, plan.GrantAdopt.Flag(), s.ID+"="+it.Physical)))
+	default:
+		it.Also(takeOver(s.ID, it.Physical))
+	}
+}
+
+// whereIsOldOne says what became of the object that a rollback misses. gone is the answer if it is known to be deleted.
+func (s *Subject) whereIsOldOne(gone words.Fact) words.Fact {
+	fate := s.fate()
+	foundGone := s.retained != nil && s.retained.gone
+	switch {
+	case foundGone, fate.Kind == state.Deleted:
+		return gone
+	case fate.Note != nil && fate.Undone:
+		return words.BackStillExists.With(s.Provider.Schema().Physical(fate.Note.Key))
+	case fate.Kind == state.Moved:
+		return words.BackMovedOn.With(fate.Record.Address().In(s.Stack.Name))
+	case s.Record != nil: // A read has missed its object, or its predecessor has left no note.
+		return gone
+	}
+	return words.BackNoRecord.With()
+}
+
+// mentionRetained names the object that the resource had before, which a new generated name or assigned ID would hide.
+func (s *Subject) mentionRetained(it *plan.Item) {
+	schema := s.Provider.Schema()
+	note := s.fate().Note
+	hidesIt := s.Generated || schema.Identity == resource.Assigned
+	foundGone := s.retained != nil && s.retained.gone
+	if note == nil || !hidesIt || foundGone {
+		return
+	}
+	old := schema.Physical(note.Key)
+	it.Explain(words.TwinRetained.With(old), takeOver(s.ID, old))
+}

@@ -1,0 +1,65 @@
+package move
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// check refuses the moves that do not fit the records or the templates.
+func (c *chooser) check(moves []record.Move) error {
+	if err := c.records.check(moves, c.typed); err != nil {
+		return err
+	}
+	for _, m := range moves {
+		was := c.records.newest(m.From).Type
+		is := c.stack(m.To.Stack).Graph.Resource(m.To.ID).Type
+		if was != is {
+			return words.MoveOtherType.With(c.typed(m), was, is)
+		}
+		if !m.BetweenStacks() {
+			continue
+		}
+		if err := c.checkLeaving(m); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkLeaving refuses to take a resource from a stack that still needs it.
+//
+// Records of one stack cannot depend on another's. Only an import keeps the new stack from deleting what the old one uses (S62).
+func (c *chooser) checkLeaving(m record.Move) error {
+	source := c.stack(m.From.Stack)
+	if source.Graph.Resource(m.From.ID) != nil {
+		return words.MoveStillWanted.With(m, m.From.Stack, m.From.ID).AsRefusal()
+	}
+	if len(source.importsFrom(&c.stack(m.To.Stack).Stack, nil)) > 0 {
+		return nil
+	}
+	leaving := c.records.newest(m.From)
+	for _, user := range state.New(source.Records, nil).Users(leaving.Ref()) {
+		id := user.ID
+		if by, moves := destination(c.moves, source.address(id)); moves && by.To.Stack == m.From.Stack {
+			id = by.To.ID
+		}
+		if r := source.Graph.Resource(id); r != nil && mentions(r.Sketch(plan.NewKnown().Facts), leaving) {
+			return words.MoveStillUsed.With(m, id, m.From.Stack, m.To.Stack).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// mentions reports whether params have the name or ARN of a record's object in plain text.
+func mentions(params value.Map, r *record.Record) bool {
+	arn := r.Output.Text("Arn")
+	return slices.ContainsFunc(state.Scalars(value.OfMap(params)), func(text string) bool {
+		return text == r.Physical || (arn != "" && strings.Contains(text, arn))
+	})
+}

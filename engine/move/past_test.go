@@ -1,0 +1,259 @@
+package move_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// retainedTable is a table as the CDK makes it. Another key replaces it, and another class only edits it.
+func retainedTable(id, key, class string) string {
+	return fmt.Sprintf("%s: {Type: AWS::DynamoDB::Table, DeletionPolicy: Retain, UpdateReplacePolicy: Retain, Properties: {TableClass: %s, "+
+		"BillingMode: PAY_PER_REQUEST, AttributeDefinitions: [{AttributeName: %[3]s, AttributeType: S}], "+
+		"KeySchema: [{AttributeName: %[3]s, KeyType: HASH}]}}", id, class, key)
+}
+
+const (
+	standard   = "STANDARD"
+	infrequent = "STANDARD_INFREQUENT_ACCESS"
+)
+
+// release deploys a table with a user of its name, and returns the run.
+func (w *world) release(id, key, class string, moves ...string) string {
+	w.Helper()
+	w.write("api", retainedTable(id, key, class), parameter("Name", "!Ref "+id))
+	w.deploy("api", moves...)
+	return w.lastRun("api")
+}
+
+func (w *world) lastRun(stack string) string {
+	w.Helper()
+	id, err := w.app.FindStack(w.Context(), stack)
+	w.must(err)
+	status, err := w.app.Status(w.Context(), id)
+	w.must(err)
+	return status.Last.ID
+}
+
+func (w *world) tableInUse() string { return w.record("api", "Name").Params.Text("Value") }
+
+func (w *world) planAsOf(run string) *app.Change {
+	w.Helper()
+	change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: run})
+	w.must(err)
+	return change
+}
+
+func (w *world) planRollback(run string, undoUpdates bool) *app.Change {
+	w.Helper()
+	stack, err := w.app.FindRun(w.Context(), run)
+	w.must(err)
+	change, err := w.app.PlanRollback(w.Context(), app.RollbackRequest{Stack: stack, Run: run, UndoUpdates: undoUpdates})
+	w.must(err)
+	return change
+}
+
+// eachWayBack runs a test for both commands that go back from a bad run to the good one before it.
+func eachWayBack(t *testing.T, test func(w *world, back func(good, bad string) *app.Change)) {
+	t.Run("rollback", func(t *testing.T) {
+		inWorld(t, func(w *world) { test(w, func(_, bad string) *app.Change { return w.planRollback(bad, true) }) })
+	})
+	t.Run("as-of", func(t *testing.T) {
+		inWorld(t, func(w *world) { test(w, func(good, _ string) *app.Change { return w.planAsOf(good) }) })
+	})
+}
+
+func (w *world) wantInUse(table string, tables int) {
+	w.Helper()
+	if got, all := w.tableInUse(), len(w.cloud.State().Tables); got != table || all != tables {
+		w.Errorf("the user has %s of %d tables, want %s of %d", got, all, table, tables)
+	}
+}
+
+func (w *world) wantItem(change *app.Change, id string, a action.Kind, why words.Code) *plan.Item {
+	w.Helper()
+	it := change.Plan.Item(id, 0)
+	if it == nil || it.Action != a || !it.Why.Has(why) {
+		w.Fatalf("the item of %s is %+v, want %s because of %s", id, it, a, why)
+	}
+	return it
+}
+
+// S73
+func TestGoingBackTakesARetainedTableBack(t *testing.T) {
+	for name, bad := range map[string]func(w *world) string{
+		"renamed":            func(w *world) string { return w.release("Baskets", "id", infrequent) },
+		"replaced":           func(w *world) string { return w.release("Carts", "other", standard) },
+		"moved and replaced": func(w *world) string { return w.release("Baskets", "other", standard, "Carts=Baskets") },
+		"moved, then renamed": func(w *world) string {
+			first := w.release("Baskets", "id", infrequent, "Carts=Baskets")
+			w.release("Bags", "id", standard)
+			return first
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+				good := w.release("Carts", "id", standard)
+				first := w.tableInUse()
+				change := back(good, bad(w))
+				if !change.Plan.Any(func(it *plan.Item) bool { return it.LeavesData }) {
+					w.Error("the plan does not say that the newer table's data stays behind")
+				}
+				w.succeed(change)
+				w.wantInUse(first, 2)
+
+				w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+				if next := w.plan("api").Plan; !next.Unchanged() {
+					w.Errorf("the next plan has changes: %+v", next.Items)
+				}
+				if w.record("api", "Carts").Made() != nil {
+					w.Error("the table counts as created")
+				}
+				orphans, err := w.app.Orphans(w.Context(), app.OrphanQuery{})
+				w.must(err)
+				if len(orphans.Orphans) != 1 || orphans.Orphans[0].Physical == first {
+					w.Errorf("the orphans are %+v", orphans.Orphans)
+				}
+			})
+		})
+	}
+}
+
+// S72
+func TestEachRunGetsItsOwnTableBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		var runs, tables []string
+		remember := func(run string) {
+			runs = append(runs, run)
+			tables = append(tables, w.tableInUse())
+		}
+		for _, key := range []string{"a", "b", "a"} {
+			remember(w.release("Carts", key, standard))
+		}
+		for _, i := range []int{1, 0, 3, 2, 5, 4} {
+			w.succeed(w.planAsOf(runs[i]))
+			w.wantInUse(tables[i], 3)
+			remember(w.lastRun("api"))
+		}
+	})
+}
+
+// S73
+func TestARollbackTakesARetainedVersionBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		release := func(id, code string) {
+			version := id + ": {Type: AWS::Lambda::Version, DeletionPolicy: Retain, Properties: {FunctionName: !Ref Handler}}"
+			w.write("api", role("Role"), strings.Replace(function("Handler", "Role"), "pass", code, 1), version, parameter("Name", "!Ref "+id))
+			w.deploy("api")
+		}
+		release("V1", "pass")
+		first := w.tableInUse()
+		release("V2", "return")
+		w.succeed(w.planRollback(w.lastRun("api"), true))
+		w.wantInUse(first, 0)
+	})
+}
+
+// S72, S73
+func TestOnlyAProvenTableIsTakenBack(t *testing.T) {
+	for name, c := range map[string]struct {
+		meddle awssim.Action
+		why    words.Code
+	}{
+		"another store's": {awssim.Action{Service: "dynamodb", Op: "TagResource", Tags: map[string]string{resource.TagStore: "s-other"}}, words.KeptUnproven},
+		"unreadable":      {why: words.KeptUnread},
+	} {
+		t.Run(name, func(t *testing.T) {
+			eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+				good := w.release("Carts", "id", standard)
+				arn := w.record("api", "Carts").Output.Text("Arn")
+				bad := w.release("Baskets", "id", infrequent)
+				if c.meddle.Op == "" {
+					w.cloud.AddFault(awssim.Fault{Operation: "DescribeTable", Kind: awssim.Denied, Times: -1})
+				} else {
+					c.meddle.Params = map[string]any{"ResourceArn": arn}
+					w.must(w.cloud.Do(c.meddle))
+				}
+				w.wantItem(back(good, bad), "Carts", action.Blocked, c.why)
+			})
+		})
+	}
+}
+
+// S72
+func TestOnlyWhatIsKnownToBeDeletedIsCalledSo(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", logs("Deleted"), retainedTable("Carts", "id", standard), role("Role"))
+		w.write("data", parameter("Name", "x"))
+		w.deploy("api")
+		w.write("api", parameter("Name", "x"))
+		w.write("data", parameter("Name", "x"), role("Role"))
+		w.deploy("api", "api:Role=data:Role")
+		bad := w.lastRun("api")
+
+		whole := w.planRollback(bad, true)
+		w.wantItem(whole, "Deleted", action.Blocked, words.BackGone)
+		w.wantItem(whole, "Carts", action.Reclaim, words.TakenBack)
+		w.wantItem(whole, "Role", action.Blocked, words.BackMovedAway)
+		if part := w.planRollback(bad, false).Plan; !part.LeavesUpdates || !slices.Contains(part.Notes, words.StaysRetained.With("Carts", bad).String()) {
+			w.Errorf("without updates, the notes are %q", part.Notes)
+		}
+	})
+}
+
+// S67
+func TestGoingBackReversesARenameThatCanThenBeRepeated(t *testing.T) {
+	eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+		tables := func(first, second string) {
+			w.write("api", retainedTable(first, "id", standard), retainedTable(second, "id", infrequent), parameter("Name", "!Ref "+first))
+		}
+		tables("A", "B")
+		w.deploy("api")
+		good := w.lastRun("api")
+		first := w.tableInUse()
+		tables("B", "A")
+		w.deploy("api", "A=B", "B=A")
+		w.succeed(back(good, w.lastRun("api")))
+		w.wantInUse(first, 2)
+		w.deploy("api", "A=B", "B=A")
+		w.wantInUse(first, 2)
+	})
+}
+
+// S67
+func TestARevertedRenameWaitsAtBothEndsAlthoughItIsEdited(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Old", "one"))
+		w.deploy("api")
+		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("New", "two"))
+		w.deploy("api", "Carts=Baskets", "Old=New")
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Old", "one"))
+		change := w.plan("api")
+		w.wantSuggested(change, "Baskets=Carts", "New=Old")
+		w.wantNothingUnderYes(change)
+		w.deploy("api", "detected")
+	})
+}
+
+// S67
+func TestAMoveThatComesTooLateIsRefused(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.release("Baskets", "id", infrequent)
+		_, err := w.tryPlan("api", "Carts=Baskets")
+		w.wantRefused(err, words.MoveTooLate)
+		_, err = w.tryPlan("api", "Crats=Baskets")
+		w.wantRefused(err, words.MoveNoRecord)
+		w.write("api", retainedTable("Bags", "id", standard))
+		_, err = w.tryPlan("api", "Carts=Bags")
+		w.wantRefused(err, words.MoveOfRetained)
+	})
+}

@@ -1,0 +1,117 @@
+package move_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// S67
+func TestAnEntryThatCannotBeCheckedBlocksItsEnd(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", role("Role"), parameter("Name", "x"))
+		w.deploy("api")
+		w.writeFile("reclaim.yaml", project+"moved: ['api:Role=data:Role']\n")
+		w.write("api", parameter("Name", "x"))
+		w.write("data", role("Role"), parameter("Typo", "!Ref Rloe"))
+		w.wantItem(w.plan("api"), "Role", action.Blocked, words.EntryUnchecked)
+
+		w.write("api", parameter("Name", "!Ref Typo"))
+		w.write("data", role("Role"))
+		w.wantItem(w.plan("data"), "Role", action.Blocked, words.EntryUnchecked)
+	})
+}
+
+// S67
+func TestAnEntryMovesFromAStackThatHasLeftTheList(t *testing.T) {
+	for _, entry := range []string{"api:Role=data:Role", "api:*=data:*"} {
+		t.Run(entry, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", role("Role"))
+				w.deploy("api")
+				check := w.onlyTagging()
+				w.writeFile("reclaim.yaml", "stacks: {data: {template: api.yaml}}\nmoved: ['"+entry+"']\n")
+				w.deploy("data")
+				w.deploy("data", entry)
+				check()
+			})
+		})
+	}
+}
+
+// S67
+func TestAMisspeltEntryHoldsBothEnds(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", parameter("Old", "one"))
+		w.deploy("api")
+		w.writeFile("reclaim.yaml", project+"moved: [Odl=New]\n")
+		w.write("api", parameter("New", "two"))
+		change := w.plan("api")
+		w.wantSuggested(change, "Old=New")
+		w.wantNothingUnderYes(change)
+
+		w.write("api", parameter("Old", "one"), parameter("New", "two"))
+		w.wantSuggested(w.plan("api"))
+	})
+}
+
+// S25, S67
+func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
+	wantUncovered := func(w *world, p *plan.Plan, id string) {
+		w.Helper()
+		grants := deploy.Grants{}
+		grants.Allow(p, plan.Allowance{Deletes: []string{"AWS::*"}})
+		grants.GiveEveryDelete(p)
+		if it := p.Item(id, 0); it.Action != action.Delete || grants.Covers(it) {
+			w.Errorf("%s: %s is covered: %v", it.Action, id, grants)
+		}
+	}
+	for name, entries := range map[string]string{"alike": "[]", "no target": "[Role=Wroker]", "target deployed": "[Role=Other]"} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", role("Role"), role("Other"))
+				w.deploy("api")
+				w.writeFile("reclaim.yaml", project+"moved: "+entries+"\n")
+				w.write("api", role("Other"))
+				if name == "alike" {
+					w.write("api", role("Other"), role("Worker"))
+				}
+				wantUncovered(w, w.plan("api").Plan, "Role")
+			})
+		})
+	}
+	t.Run("from another stack", func(t *testing.T) {
+		inWorld(t, func(w *world) {
+			w.write("data", role("Role"))
+			w.write("api", parameter("Name", "x"))
+			w.deploy("data")
+			w.deploy("api")
+			before := w.lastRun("api")
+			w.write("data", parameter("Name", "y"))
+			w.write("api", parameter("Name", "x"), role("Role"))
+			w.deploy("api", "data:Role=api:Role")
+			wantUncovered(w, w.planAsOf(before).Plan, "Role")
+		})
+	})
+}
+
+func TestALongChainOfEntriesIsFollowed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", role("R0"))
+		w.deploy("api")
+		var entries []string
+		for i := range 2000 {
+			entries = append(entries, fmt.Sprintf("R%d=R%d", i, i+1))
+		}
+		w.writeFile("reclaim.yaml", project+"moved: ["+strings.Join(entries, ", ")+"]\n")
+		w.write("api", role("R2000"))
+		if moves := w.plan("api").Plan.Moves; len(moves) != 1 || moves[0].String() != "R0=R2000" {
+			w.Errorf("the moves are %v", moves)
+		}
+	})
+}

@@ -1,0 +1,150 @@
+package move
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// A typed move is carried out, or was done before, or is an error. It is never passed over, since "no changes" would read as "moved" (S67).
+
+// addTyped adds the moves of a --move. Without a stack's name that is one in each stack that has both resources, or else the only one
+// between two stacks.
+func (c *chooser) addTyped(p Pair) error {
+	news := c.find(p.New, (*namedStack).declared)
+	inside, between := c.pairUp(c.find(p.Old, (*namedStack).recorded), news)
+	switch {
+	case len(inside) > 0:
+		return c.acceptTyped(p, inside)
+	case c.isDone(p, news): // A command line can be repeated (S63).
+		return nil
+	case len(between) > 1:
+		return words.MoveWhichStack.With(p)
+	case len(between) == 1:
+		return c.acceptTyped(p, between)
+	}
+	return c.explainUnmatched(p, news)
+}
+
+func (c *chooser) acceptTyped(p Pair, moves []record.Move) error {
+	for _, m := range moves {
+		switch {
+		case m.From == m.To && len(c.records.newest(m.To).MovedFrom) == 0:
+			return words.MoveToItself.With(p)
+		case m.From != m.To && !c.isRepeated(m):
+			c.moves = append(c.moves, m)
+		}
+	}
+	return nil
+}
+
+// isDone reports whether one of a pair's targets came from its source. news is empty if the target's template cannot be read.
+func (c *chooser) isDone(p Pair, news []record.Address) bool {
+	for _, s := range c.stacks {
+		if s.Graph != nil || !s.isCalled(p.New.Stack) {
+			continue
+		}
+		for _, id := range s.recorded().Lookup(p.New.Resource) {
+			news = append(slices.Clip(news), s.address(id))
+		}
+	}
+	return slices.ContainsFunc(news, func(at record.Address) bool {
+		r := c.records.newest(at)
+		// A move may have left no record, if its run went on to delete the resource ahead of its replacement, and was killed.
+		if r == nil || len(r.MovedFrom) == 0 {
+			return slices.Contains(c.stack(at.Stack).JustMoved, at.ID)
+		}
+		return slices.ContainsFunc(r.Arrivals(), func(d record.Departure) bool { return c.means(p.Old, d.From, d.Construct) })
+	})
+}
+
+// means reports whether a typed name stands for an address that has no record any more.
+func (c *chooser) means(name Name, at record.Address, construct string) bool {
+	inStack := name.Stack == "" || name.Stack == at.Stack ||
+		slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.ID.Name == at.Stack && s.Path == name.Stack })
+	return inStack && names.New(maps.All(map[string]string{at.ID: construct})).Lookup(name.Resource) != nil
+}
+
+// explainUnmatched says why a pair stands for no move.
+func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
+	if err := c.checkStacks(p); err != nil {
+		return err
+	}
+	if len(news) == 0 {
+		return words.MoveNoTarget.With(p, p.New.Resource, template.DidYouMean(p.New.Resource, c.named(p.New.Stack)[0].declared().All()))
+	}
+	for _, s := range c.named(p.Old.Stack) {
+		for _, note := range slices.Backward(s.Notes) {
+			if note.Why == record.WhyRetained && c.means(p.Old, note.Address(), note.Construct) {
+				return c.explainRetained(p, &note, news[0])
+			}
+		}
+	}
+	return words.MoveNoRecord.With(p, p.Old.Resource, template.DidYouMean(p.Old.Resource, c.named(p.Old.Stack)[0].recorded().All()))
+}
+
+// checkStacks refuses a pair that names a stack whose template is not known.
+func (c *chooser) checkStacks(p Pair) error {
+	for _, name := range []Name{p.Old, p.New} {
+		if len(c.named(name.Stack)) == 0 {
+			return words.MoveNoStack.With(p, name.Stack)
+		}
+	}
+	return nil
+}
+
+// explainRetained says how to get the object back that a move came too late for.
+func (c *chooser) explainRetained(p Pair, note *record.Tombstone, to record.Address) error {
+	if c.records[to] != nil {
+		return words.MoveTooLate.With(p, p.Old.Resource, cmp.Or(note.DroppedBy(), "RUN"), p.New.Resource).AsRefusal()
+	}
+	target := c.stack(to.Stack)
+	physical := target.Graph.Resource(to.ID).Schema.Physical(note.Key)
+	return words.MoveOfRetained.With(p, p.Old.Resource, plan.ApprovalLine(plan.GrantAdopt, target.declared().Typed(to.ID), physical)).AsRefusal()
+}
+
+// addWholeStack adds a move for each record whose logical ID the other stack's template has.
+func (c *chooser) addWholeStack(p Pair) error {
+	if err := c.checkStacks(p); err != nil {
+		return c.explainWholeStack(p, err)
+	}
+	source := c.named(p.Old.Stack)[0]
+	target := c.named(p.New.Stack)[0]
+	before := len(c.moves)
+	for _, r := range target.Graph.Resources {
+		from := source.address(r.ID)
+		if c.records[from] == nil {
+			continue
+		}
+		if m := c.records.pinned(from, target.address(r.ID)); !c.isRepeated(m) {
+			c.moves = append(c.moves, m)
+		}
+	}
+	if len(c.moves) > before {
+		return nil
+	}
+	return c.explainWholeStack(p, words.MoveNothing.With(p, p.New.Stack, p.Old.Stack))
+}
+
+// explainWholeStack returns why a whole stack does not move, or nil if it has moved or need not.
+func (c *chooser) explainWholeStack(p Pair, why error) error {
+	cameFromSource := func(r record.Record) bool {
+		return slices.ContainsFunc(r.Arrivals(), func(d record.Departure) bool {
+			return c.means(Name{Stack: p.Old.Stack, Resource: d.From.ID}, d.From, "")
+		})
+	}
+	done := slices.ContainsFunc(c.stacks, func(s *namedStack) bool {
+		return s.isCalled(p.New.Stack) && slices.ContainsFunc(s.Records, cameFromSource)
+	})
+	hasSource := slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.isCalled(p.Old.Stack) && len(s.Records) > 0 })
+	if done || (p.Standing && !hasSource) {
+		return nil
+	}
+	return why
+}

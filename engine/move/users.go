@@ -1,0 +1,328 @@
+package move
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// Switch says that the users of a resource with data go over to a new resource of its type. For the app that is a loss, whether or
+// not the old one is deleted (S74). Outputs count as users.
+type Switch struct {
+	Old record.Address
+	New []record.Address // several, if nothing tells which of them takes its place
+	// Leaves is set if the old resource is no longer in its template.
+	Leaves bool
+	// Auxiliary is set if the old resource only serves others, so that nothing waits for its sake.
+	Auxiliary bool
+}
+
+// switchFinder compares who used what at the last deploy with what the templates say now.
+type switchFinder struct {
+	env    Env
+	stacks []*usedStack
+	found  []Switch
+}
+
+// usedStack is a stack with the indexes that tell who uses what.
+type usedStack struct {
+	Stack
+	state   *state.Stack
+	sources map[string][]record.Ref // by deployed output
+	recent  map[string]bool         // the runs since the last complete deploy
+}
+
+// findSwitches goes from the strongest evidence to the weakest. A weaker one pairs only what the stronger ones have left over.
+func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
+	f := &switchFinder{env: env}
+	for _, s := range stacks {
+		if slices.ContainsFunc(s.Graph.Resources, func(r *template.Resource) bool { return holdsData(r.Schema) }) {
+			f.stacks = lists.Map(stacks, newUsedStack)
+			break
+		}
+	}
+	//seed:starts-empty
+	if f.stacks == nil {
+		return nil
+	}
+	sameObject := endsOf(lists.Filter(matches, func(m Match) bool { return m.Evidence == SameKey }))
+	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
+		paired := map[record.Address]bool{}
+		for _, s := range f.found {
+			paired[s.Old] = true
+			for _, at := range s.New {
+				paired[at] = true
+			}
+		}
+		for _, pair := range pairs {
+			if !paired[pair.From] && !paired[pair.To] && !sameObject[pair.From] && !sameObject[pair.To] {
+				f.add(pair)
+			}
+		}
+	}
+	return f.found
+}
+
+func holdsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
+
+func newUsedStack(s Stack) *usedStack {
+	u := &usedStack{Stack: s, state: state.New(s.Records, nil), recent: map[string]bool{}}
+	if last := plan.LastWithOutputs(s.Runs); last != nil {
+		u.sources = last.OutputSources
+	}
+	for _, run := range slices.Backward(s.Runs) {
+		if run.Complete() {
+			break
+		}
+		u.recent[run.ID] = true
+	}
+	return u
+}
+
+func (f *switchFinder) stack(name string) *usedStack {
+	return f.stacks[slices.IndexFunc(f.stacks, func(s *usedStack) bool { return s.ID.Name == name })]
+}
+
+func (f *switchFinder) add(pair record.Move) {
+	i := slices.IndexFunc(f.found, func(s Switch) bool { return s.Old == pair.From })
+	if i < 0 {
+		s := f.stack(pair.From.Stack)
+		old := s.state.Peek(pair.From.ID)
+		i = len(f.found)
+		f.found = append(f.found, Switch{Old: pair.From, Leaves: s.Graph.Resource(old.ID) == nil, Auxiliary: f.isAuxiliary(s, old)})
+	}
+	if !slices.Contains(f.found[i].New, pair.To) {
+		f.found[i].New = append(f.found[i].New, pair.To)
+	}
+}
+
+// isNew reports whether a resource with data is still to be created, or was created by a deploy that did not get through.
+func (s *usedStack) isNew(id string) bool {
+	declared := s.Graph.Resource(id)
+	if declared == nil || !holdsData(declared.Schema) {
+		return false
+	}
+	r := s.state.Peek(id)
+	return r == nil || (r.Made() != nil && s.recent[r.Made().Maker()] && len(r.MovedFrom) == 0)
+}
+
+// withData returns the records among some references that have an object of a type.
+func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Address) {
+	for _, ref := range refs {
+		if r := s.state.Peek(ref.ID); r != nil && r.Type == typ && hasObject(r) {
+			found = append(found, r.Address())
+		}
+	}
+	return found
+}
+
+// isUsed reports whether a record or a deployed output depends on a resource.
+func (s *usedStack) isUsed(r *record.Record) bool {
+	for _, refs := range s.sources {
+		if slices.ContainsFunc(refs, func(ref record.Ref) bool { return ref.ID == r.ID }) {
+			return true
+		}
+	}
+	return len(s.state.Users(r.Ref())) > 0
+}
+
+// leaving returns the used resources with data that the template has dropped.
+func (f *switchFinder) leaving(s *usedStack) []*record.Record {
+	return lists.Where(s.Records, func(r *record.Record) bool {
+		if s.Graph.Resource(r.ID) != nil || !s.state.IsCurrent(r.Ref()) || !hasObject(r) {
+			return false
+		}
+		p, known := f.env.Cloud.Provider(r.Type)
+		return known && holdsData(p.Schema()) && s.isUsed(r)
+	})
+}
+
+// matched pairs what seems moved anyway.
+func (f *switchFinder) matched(matches []Match) (pairs []record.Move) {
+	for _, s := range f.stacks {
+		for _, old := range f.leaving(s) {
+			for _, m := range lists.Filter(matches, func(m Match) bool { return slices.Contains(m.Old, old.Address()) }) {
+				pairs = append(pairs, lists.Map(m.New, func(to record.Address) record.Move { return record.Move{From: old.Address(), To: to} })...)
+			}
+		}
+	}
+	return pairs
+}
+
+// user is a resource or an output of a template that refers to a new resource with data.
+type user struct {
+	kind     string       // its type, or "" for an output
+	uses     []string     // all that it depends on now
+	fresh    []string     // the new resources with data whose values it uses
+	deployed bool         // it was there at the last deploy
+	used     []record.Ref // what it depended on then
+}
+
+// usersOfNew returns the users of a stack's new resources with data.
+func (s *usedStack) usersOfNew() (users []user) {
+	for _, r := range s.Graph.Resources {
+		if !slices.ContainsFunc(r.DependsOn, s.isNew) {
+			continue
+		}
+		u := user{kind: r.Type, uses: r.DependsOn}
+		u.fresh = lists.Filter(lists.Map(r.Uses(), func(use template.Use) string { return use.ID }), s.isNew)
+		if rec := s.state.Peek(r.ID); rec != nil {
+			u.deployed = true
+			u.used = rec.DependsOn
+		}
+		users = append(users, u)
+	}
+	for _, o := range s.outputs() {
+		used, deployed := s.sources[o.Name]
+		uses := plan.Awaited(o.Value)
+		users = append(users, user{uses: uses, fresh: lists.Filter(uses, s.isNew), deployed: deployed, used: used})
+	}
+	return users
+}
+
+// bySameUser pairs what a user stops using with the new resource of that type that it starts to use.
+func (f *switchFinder) bySameUser() (pairs []record.Move) {
+	for _, s := range f.stacks {
+		for _, u := range s.usersOfNew() {
+			for _, id := range u.fresh {
+				for _, old := range s.withData(u.used, s.Graph.Resource(id).Type) {
+					if !slices.Contains(u.uses, old.ID) {
+						pairs = append(pairs, record.Move{From: old, To: s.address(id)})
+					}
+				}
+			}
+		}
+	}
+	return pairs
+}
+
+// bySameID pairs a resource that leaves its stack with a new one that has its logical ID in another stack.
+func (f *switchFinder) bySameID() (pairs []record.Move) {
+	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
+		if to.isNew(old.ID) && to.Graph.Resource(old.ID).Type == old.Type {
+			pairs = append(pairs, record.Move{From: old.Address(), To: to.address(old.ID)})
+		}
+	})
+	return pairs
+}
+
+// byNewImport pairs a resource that leaves its stack with one of its type that this stack begins to import.
+func (f *switchFinder) byNewImport() (pairs []record.Move) {
+	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
+		for _, o := range from.importsFrom(&to.Stack, from.deployedAnswers()) {
+			for _, id := range plan.Awaited(o.Value) {
+				if r := to.Graph.Resource(id); r != nil && r.Type == old.Type {
+					pairs = append(pairs, record.Move{From: old.Address(), To: to.address(id)})
+				}
+			}
+		}
+	})
+	return pairs
+}
+
+// deployedAnswers returns what the stack's last complete deploy has looked up.
+func (s *usedStack) deployedAnswers() []resource.Answered {
+	for _, run := range slices.Backward(s.Runs) {
+		if run.Complete() {
+			return run.Basis.Answers
+		}
+	}
+	return nil
+}
+
+// byLikeUser pairs resources whose users are renamed or moved along with them, as when all are put into a new construct:
+// a user of the old one leaves, and a new user of the same type has the new one.
+func (f *switchFinder) byLikeUser() (pairs []record.Move) {
+	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
+		kinds := from.leavingUsers(old)
+		for _, u := range to.usersOfNew() {
+			if u.deployed || !kinds[u.kind] {
+				continue
+			}
+			for _, id := range u.fresh {
+				if to.Graph.Resource(id).Type == old.Type {
+					pairs = append(pairs, record.Move{From: old.Address(), To: to.address(id)})
+				}
+			}
+		}
+	})
+	return pairs
+}
+
+// leavingUsers returns the kinds of a resource's users that the template has dropped.
+func (s *usedStack) leavingUsers(old *record.Record) map[string]bool {
+	kinds := map[string]bool{}
+	for _, ref := range s.state.Users(old.Ref()) {
+		if s.Graph.Resource(ref.ID) == nil {
+			kinds[s.state.Generation(ref).Type] = true
+		}
+	}
+	outputs := s.outputs()
+	for name, refs := range s.sources {
+		dropped := !slices.ContainsFunc(outputs, func(o template.ResolvedOutput) bool { return o.Name == name })
+		if dropped && slices.Contains(s.withData(refs, old.Type), old.Address()) {
+			kinds[""] = true
+		}
+	}
+	return kinds
+}
+
+// eachLeavingAndStack visits each used resource with data that leaves a stack, together with each stack of the same stage.
+func (f *switchFinder) eachLeavingAndStack(visit func(from *usedStack, old *record.Record, to *usedStack)) {
+	for _, from := range f.stacks {
+		for _, old := range f.leaving(from) {
+			for _, to := range f.stacks {
+				if to.Stage == from.Stage {
+					visit(from, old, to)
+				}
+			}
+		}
+	}
+}
+
+// isAuxiliary reports whether a resource is of such a type, or only receives logs. Its own policy, and a custom resource that empties
+// it, are no users for that.
+func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
+	if p, known := f.env.Cloud.Provider(old.Type); known && p.Schema().Auxiliary {
+		return true
+	}
+	receivesLogs := false
+	for _, ref := range s.state.Users(old.Ref()) {
+		r := s.state.Generation(ref)
+		isPart := r.Type != old.Type && state.Service(r.Type) == state.Service(old.Type)
+		switch {
+		case f.onlyLogsTo(r, old):
+			receivesLogs = true
+		case !isPart && !resource.IsCustom(r.Type) && mentions(r.Params, old):
+			return false
+		}
+	}
+	return receivesLogs
+}
+
+// onlyLogsTo reports whether a record names an object only as the place for its logs.
+func (f *switchFinder) onlyLogsTo(r, sink *record.Record) bool {
+	p, known := f.env.Cloud.Provider(r.Type)
+	if !known {
+		return false
+	}
+	count := func(v value.Value) int {
+		return len(lists.Filter(state.Scalars(v), func(text string) bool { return strings.Contains(text, sink.Physical) }))
+	}
+	asLogs := 0
+	for _, path := range p.Schema().LogsTo {
+		v := value.OfMap(r.Params)
+		for name := range strings.SplitSeq(path, ".") {
+			v = v.Get(name)
+		}
+		asLogs += count(v)
+	}
+	return asLogs > 0 && asLogs == count(value.OfMap(r.Params))
+}

@@ -1,0 +1,133 @@
+package move_test
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// runUnderYes runs a part of a change with nothing but --yes.
+func (w *world) runUnderYes(change *app.Change, only ...string) app.Result {
+	w.Helper()
+	grants := deploy.Grants{}
+	grants.GiveAll(change.Plan, plan.GrantChange)
+	result, err := w.app.Apply(w.Context(), change, app.ApplyRequest{Approvals: grants.Approvals(change.Plan), Only: only}, app.Control{})
+	w.must(err)
+	return result
+}
+
+// wantNothingUnderYes checks that --yes alone neither sends a change nor lets go of a record.
+func (w *world) wantNothingUnderYes(change *app.Change, only ...string) {
+	w.Helper()
+	check := w.onlyTagging()
+	records := len(w.records(change.Plan.Stack.Name))
+	result := w.runUnderYes(change, only...)
+	check()
+	if result.Exit != deploy.ExitBlocked || len(w.records(change.Plan.Stack.Name)) != records {
+		w.Errorf("exit %d: %+v", result.Exit, result.Items)
+	}
+}
+
+// S74
+func TestAnEmptySuccessorWaitsForConsent(t *testing.T) {
+	output := func(name, id string) string { return "\nOutputs: {" + name + ": {Value: !Ref " + id + "}}" }
+	carts := retainedTable("Carts", "id", standard)
+	baskets := retainedTable("Baskets", "id", infrequent)
+	for name, c := range map[string]struct{ before, after []string }{
+		"a resource":       {[]string{carts, parameter("Name", "!Ref Carts")}, []string{baskets, parameter("Name", "!Ref Baskets")}},
+		"a renamed user":   {[]string{carts, parameter("Name", "!Ref Carts")}, []string{baskets, parameter("Other", "!Ref Baskets")}},
+		"an output":        {[]string{carts + output("Table", "Carts")}, []string{baskets + output("Table", "Baskets")}},
+		"a renamed output": {[]string{carts + output("Table", "Carts")}, []string{baskets + output("Other", "Baskets")}},
+		"without an edit":  {[]string{carts + output("Table", "Carts")}, []string{retainedTable("Baskets", "id", standard) + output("Table", "Baskets")}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", c.before...)
+				w.deploy("api")
+				w.write("api", c.after...)
+				change := w.plan("api")
+				w.wantSuggested(change, "Carts=Baskets")
+				if it := change.Plan.Item("Carts", 0); !it.LeavesData || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+					w.Errorf("the old table needs %v: %s", it.Needs, it.Detail)
+				}
+				w.wantNothingUnderYes(change)
+				w.wantNothingUnderYes(w.plan("api", "none"), "Baskets")
+				w.deploy("api")
+			})
+		})
+	}
+}
+
+// S74
+func TestUsersStillWaitAfterAFailedDeployHasCreatedTheSuccessor(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
+		w.cloud.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied})
+		_, err := w.run(w.plan("api"))
+		w.must(err)
+		w.record("api", "Baskets")
+		w.wantNothingUnderYes(w.plan("api"))
+	})
+}
+
+// S74
+func TestASuccessorInAnotherStackIsBlocked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", parameter("Name", "!ImportValue table"))
+		w.write("data", retainedTable("Baskets", "id", infrequent)+"\nOutputs: {Table: {Value: !Ref Baskets, Export: {Name: table}}}")
+		change := w.plan("data")
+		w.wantSuggested(change, "api:Carts=data:Baskets")
+		w.wantItem(change, "Baskets", action.Blocked, words.NotAMove)
+		w.deploy("data", "none")
+		w.wantNothingUnderYes(w.plan("api"))
+	})
+}
+
+// S74
+func TestOrdinaryReleasesDoNotWait(t *testing.T) {
+	retained := func(id, typ, properties string) string {
+		return id + ": {Type: " + typ + ", DeletionPolicy: Retain, Properties: {" + properties + "}}"
+	}
+	site := func(logs string) []string {
+		return []string{retained(logs, "AWS::S3::Bucket", ""),
+			"Site: {Type: AWS::S3::Bucket, Properties: {LoggingConfiguration: {DestinationBucketName: !Ref " + logs + "}}}"}
+	}
+	used := func(id, typ string) []string { return []string{retained(id, typ, ""), parameter("Name", "!Ref "+id)} }
+	carts := retainedTable("Carts", "id", standard)
+	baskets := retainedTable("Baskets", "id", infrequent)
+	for name, c := range map[string]struct {
+		releases [][]string
+		warns    bool
+	}{
+		"a log group":          {[][]string{used("Old", "AWS::Logs::LogGroup"), used("New", "AWS::Logs::LogGroup")}, true},
+		"a key":                {[][]string{used("Old", "AWS::KMS::Key"), used("New", "AWS::KMS::Key")}, true},
+		"a bucket for logs":    {[][]string{site("Old"), site("New")}, true},
+		"the old one stays":    {[][]string{{carts, parameter("Name", "!Ref Carts")}, {carts, baskets, parameter("Name", "!Ref Baskets")}}, true},
+		"a table nobody used":  {[][]string{{carts}, {baskets}}, false},
+		"an unrelated table":   {[][]string{{carts, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "none")}}, false},
+		"a finished migration": {[][]string{{carts, baskets, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "!Ref Baskets")}}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", c.releases[0]...)
+				w.deploy("api")
+				w.write("api", c.releases[1]...)
+				change := w.plan("api")
+				if warns := change.Plan.Any(func(it *plan.Item) bool { return it.LeavesData }); warns != c.warns {
+					w.Errorf("the plan warns: %t", warns)
+				}
+				if result := w.runUnderYes(change); result.Exit != deploy.ExitDone {
+					w.Errorf("exit %d: %+v", result.Exit, result.Items)
+				}
+			})
+		})
+	}
+}

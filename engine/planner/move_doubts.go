@@ -1,0 +1,256 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ends has the items that can be one end of a move: the template's, and the removals of what it has dropped.
+type ends map[record.Address]*plan.Item
+
+// among returns the items at some addresses. Those of other stacks have none.
+func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
+	for _, at := range addresses {
+		if it := e[at]; it != nil {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// questionMoves marks what may only have moved, and holds back what would lose it (S67, S74).
+func (m *maker) questionMoves(items []plan.Item) {
+	own := make(ends, len(items))
+	for i := range items {
+		if it := &items[i]; !it.Removal || (!m.inTemplate(it.ID) && m.state.IsCurrent(it.Ref())) {
+			own[m.address(it.ID)] = it
+		}
+	}
+	for _, match := range slices.Concat(m.moves.Matches, m.matchesByUsers(own)) {
+		match.New = lists.Filter(match.New, func(at record.Address) bool { return own[at] == nil || !own[at].TakesBack })
+		if len(match.New) > 0 {
+			m.suggest(own, match)
+			m.holdBothEnds(own, match)
+		}
+	}
+	m.guardData(own)
+	m.raiseDoubts(own)
+	if !m.opts.Move.None {
+		m.hintAtMoves(items)
+		m.blockMovedAway(items)
+	}
+}
+
+func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
+
+// maxSuggestions limits how many of several fits one item lists.
+const maxSuggestions = 5
+
+// suggest gives each end of a match the moves that would keep the object.
+func (m *maker) suggest(own ends, match move.Match) {
+	for _, it := range own.among(match.Old...) {
+		m.suggestTo(it, match, []record.Address{m.address(it.ID)}, match.New)
+	}
+	for _, it := range own.among(match.New...) {
+		m.suggestTo(it, match, match.Old, []record.Address{m.address(it.ID)})
+	}
+}
+
+// suggestTo gives an item the moves between two lists of addresses, of which one has only the item's own.
+func (m *maker) suggestTo(it *plan.Item, match move.Match, olds, news []record.Address) {
+	var flags []string
+	for _, from := range olds[:min(len(olds), maxSuggestions)] {
+		for _, to := range news[:min(len(news), maxSuggestions)] {
+			mv := record.Move{From: from, To: to}
+			it.LooksMoved = append(it.LooksMoved,
+				plan.Suggestion{Move: mv, Typed: m.moves.Typed(mv), Certain: match.Certain(), Guessed: match.Evidence.Guessed()})
+			flags = append(flags, m.moveFlag(mv))
+		}
+	}
+	if match.Entry != "" {
+		it.Also(words.EntryMissed.With(match.Entry))
+	}
+	to, from := suggestionWords(match.Evidence)
+	switch {
+	case it.Why.Has(words.KeepByMoving):
+		// The explanation already suggests this move.
+	case !match.Certain():
+		it.Also(words.SeveralFitMove.With(strings.Join(flags, " or ")))
+	case it.Removal:
+		it.Also(to.With(news[0].In(m.stack.Name), flags[0]))
+	default:
+		it.Also(from.With(olds[0].In(m.stack.Name), flags[0]))
+	}
+	if from := olds[0]; match.Certain() && !it.Removal && from.Stack == m.stack.Name {
+		it.Follows = []string{from.ID}
+	}
+}
+
+// suggestionWords returns the sentences for the old and the new end of a move.
+func suggestionWords(evidence move.Evidence) (to, from words.Code) {
+	switch {
+	case evidence == move.FormerAddress:
+		return words.MovedBackTo, words.MovedBackFrom
+	case evidence.Guessed():
+		return words.RenamedIfTo, words.RenamedIfFrom
+	}
+	return words.MaybeRenamedTo, words.MaybeRenamedFrom
+}
+
+func (m *maker) moveFlag(mv record.Move) string {
+	return command.Shell("--move", m.moves.Typed(mv).String())
+}
+
+// holdBothEnds keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
+// look moved any more, and the next plan would offer to delete the old one.
+//
+// Likeness holds only what would lose data. A former address or an entry under moved: holds anything, since somebody has said
+// that the two are one. Within a stack, the create waits until the removal is approved (S61). Two stacks have no run in common,
+// so there the user must say.
+func (m *maker) holdBothEnds(own ends, match move.Match) {
+	declared := match.Evidence == move.FormerAddress || match.Entry != ""
+	losesData := slices.ContainsFunc(match.Old, m.deletesData) || slices.ContainsFunc(match.Old, m.strandsData)
+	if !declared && !losesData {
+		return
+	}
+	ours := own.among(slices.Concat(match.Old, match.New)...)
+	withinStack := len(ours) == len(match.Old)+len(match.New)
+	for _, it := range ours {
+		emptyOne := it.Action == action.Create && match.Evidence != move.SameKey
+		wantedElsewhere := it.Removal && (declared || (it.Action == action.Delete && match.Evidence == move.SameKey))
+		switch {
+		case !it.CanRun():
+		case withinStack:
+			if it.Group == "" {
+				it.Group = ours[0].ID
+			}
+			if declared && it.Action == action.Retain {
+				m.holdRetained(it)
+			}
+		case emptyOne, wantedElsewhere:
+			it.Block(verdict.ClaimedTwice, slices.Concat(words.Facts{words.NotAMove.With()}, aboutMove(it, match))...)
+		}
+	}
+}
+
+// aboutMove returns what suggestTo has added to an item's explanation.
+func aboutMove(it *plan.Item, match move.Match) words.Facts {
+	sentences := 1
+	if match.Entry != "" {
+		sentences++
+	}
+	return it.Why[max(len(it.Why)-sentences, 0):]
+}
+
+// holdRetained keeps a plain yes from letting go of what may only have moved.
+func (m *maker) holdRetained(it *plan.Item) {
+	if schema := m.schemaOf(it.Type); schema.DataBearing {
+		needConsentToLeave(it, words.LeftUnused.With(schema.Data))
+		return
+	}
+	it.Block(verdict.ClaimedTwice, append(it.Why.Without(words.Retained), words.NotMovedAtAll.With())...)
+}
+
+// schemaOf is for the type of a match or a switch, which is always known.
+func (m *maker) schemaOf(typ string) *resource.Schema {
+	p, _ := m.env.Cloud.Provider(typ)
+	return p.Schema()
+}
+
+// deletesData reports whether removing a resource of this stack or another would delete data.
+func (m *maker) deletesData(at record.Address) bool {
+	r := m.recordAt(at)
+	return r != nil && m.schemaOf(r.Type).DataBearing && !state.Keeps(r.DeletionPolicy)
+}
+
+// recordAt returns a record of this stack or another, or nil.
+func (m *maker) recordAt(at record.Address) *record.Record {
+	for r := range m.state.All {
+		if r.Address() == at {
+			return r
+		}
+	}
+	return nil
+}
+
+// raiseDoubts marks the removals that an entry under moved: should have kept, or that going back would take from another stack.
+func (m *maker) raiseDoubts(own ends) {
+	for _, doubt := range m.moves.Doubts {
+		for _, it := range own.among(m.address(doubt.ID)) {
+			it.MayHaveMoved = it.Removal
+			if doubt.Blocks {
+				it.Block(verdict.ClaimedTwice, doubt.Why)
+			} else {
+				it.Also(doubt.Why)
+			}
+		}
+	}
+	if m.opts.Stored == nil {
+		return
+	}
+	for _, it := range own {
+		if !it.Removal {
+			continue
+		}
+		arrivals := m.state.Generation(it.Ref()).Arrivals()
+		if i := slices.IndexFunc(arrivals, func(d record.Departure) bool { return d.From.Stack != m.stack.Name }); i >= 0 {
+			it.MayHaveMoved = true
+			it.Also(words.CameFromStack.With(arrivals[i].From))
+		}
+	}
+}
+
+// hintAtMoves names the flag for a rename with an edit that nothing else points to. It does so only where data is at stake.
+func (m *maker) hintAtMoves(items []plan.Item) {
+	unexplained := func(it *plan.Item) bool { return len(it.LooksMoved) == 0 }
+	added := map[string][]string{} // by type
+	for i := range items {
+		if it := &items[i]; it.Action == action.Create && it.Status == "" && unexplained(it) {
+			added[it.Type] = append(added[it.Type], it.ID)
+		}
+	}
+	for i := range items {
+		it := &items[i]
+		ids := added[it.Type]
+		leaves := it.Removal && it.CanRun() && !m.inTemplate(it.ID)
+		if !leaves || len(ids) != 1 || !unexplained(it) || resource.IsCustom(it.Type) {
+			continue
+		}
+		schema := m.schemaOf(it.Type)
+		retainsData := it.Action == action.Retain && schema.DataBearing && !schema.Revision
+		if retainsData || slices.Contains(it.Needs, plan.GrantDataLoss) {
+			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
+		}
+	}
+}
+
+// blockMovedAway blocks the create of a resource that has gone to another stack, as the template of an old checkout would ask for.
+func (m *maker) blockMovedAway(items []plan.Item) {
+	for i := range items {
+		it := &items[i]
+		if it.Removal || m.state.Peek(it.ID) != nil || len(it.LooksMoved) > 0 {
+			continue
+		}
+		fate := m.history.Fate(it.ID, it.Type)
+		if fate.Kind != state.Moved || fate.Record.Stack == m.stack {
+			continue
+		}
+		back := record.Move{From: fate.Record.Address(), To: m.address(it.ID)}
+		if m.back != nil {
+			it.Block(verdict.ClaimedTwice, words.BackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
+			continue
+		}
+		it.Block(verdict.ClaimedTwice, words.MovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
+	}
+}

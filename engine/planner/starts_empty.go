@@ -1,0 +1,125 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// For an app, starting empty is a loss of data, even if the old object is retained (S74).
+
+// matchesByUsers returns the moves that would keep the data whose users switch, where nothing else suggests one.
+func (m *maker) matchesByUsers(own ends) (matches []move.Match) {
+	if m.opts.Move.None || m.back != nil {
+		return nil
+	}
+	for _, s := range m.moves.Switches {
+		suggested := slices.ContainsFunc(m.moves.Matches, func(match move.Match) bool { return slices.Contains(match.Old, s.Old) })
+		news := lists.Filter(s.New, func(at record.Address) bool { return m.recordAt(at) == nil && !existsAlready(own[at]) })
+		goesAnyway := s.Auxiliary && m.deletesData(s.Old) // Its delete asks by name, and mostly the new one needs another name.
+		if suggested || !s.Leaves || goesAnyway || len(news) == 0 || isGone(own[s.Old]) {
+			continue
+		}
+		i := slices.IndexFunc(matches, func(match move.Match) bool { return slices.Equal(match.New, news) })
+		if i < 0 {
+			i = len(matches)
+			matches = append(matches, move.Match{New: news, Evidence: move.SameUsers})
+		}
+		matches[i].Old = append(matches[i].Old, s.Old)
+	}
+	return matches
+}
+
+// strandsData reports whether the users of a resource that leaves its template would switch to a new one, which must wait for that.
+func (m *maker) strandsData(at record.Address) bool {
+	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Leaves && !s.Auxiliary })
+}
+
+// existsAlready reports whether an item, which may be nil, gets an object that is older than this plan and has no record.
+func existsAlready(it *plan.Item) bool {
+	return it != nil && it.Status == "" && (it.Action == action.Reclaim || it.Action == action.Adopt)
+}
+
+// isGone reports whether an item, which may be nil, only drops the record of an object that no longer exists.
+func isGone(it *plan.Item) bool { return it != nil && it.Action == action.Delete && len(it.Calls) == 0 }
+
+// guardData tells where users leave data behind. If the old resource leaves the template, the switch waits for consent.
+func (m *maker) guardData(own ends) {
+	for _, s := range m.moves.Switches {
+		old := own[s.Old]
+		switch {
+		case old == nil, isGone(old):
+		case !s.Leaves:
+			for _, it := range lists.Filter(own.among(s.New...), func(it *plan.Item) bool { return it.Action == action.Create }) {
+				leaveData(it, words.StartsEmptyFor.With(old.ID, m.schemaOf(old.Type).Data))
+			}
+		default:
+			m.guardLeaving(own, s)
+		}
+	}
+	for _, it := range own {
+		m.noteRetainedVersion(it)
+	}
+}
+
+// guardLeaving marks the removal of a resource whose users switch, and makes them and the new resource wait for its approval.
+func (m *maker) guardLeaving(own ends, s move.Switch) {
+	old := own[s.Old]
+	data := m.schemaOf(old.Type).Data
+	successors := strings.Join(lists.Map(s.New, func(at record.Address) string { return at.In(m.stack.Name) }), " or ")
+	startsEmpty := slices.ContainsFunc(s.New, func(at record.Address) bool { return !existsAlready(own[at]) })
+	waits := startsEmpty && !s.Auxiliary && m.back == nil
+	switch {
+	case old.Action != action.Retain: // Its delete is a loss already.
+	case waits:
+		needConsentToLeave(old, words.StartsEmptyAs.With(successors, data))
+	case startsEmpty:
+		leaveData(old, words.StartsEmptyAs.With(successors, data))
+	default:
+		leaveData(old, words.UsersGoBack.With(successors, data))
+	}
+	if !waits {
+		return
+	}
+	users := lists.Map(m.state.Users(old.Ref()), func(ref record.Ref) record.Address { return m.address(ref.ID) })
+	for _, it := range own.among(slices.Concat(s.New, users)...) {
+		if !it.Removal && it.CanRun() && !slices.Contains(it.Succeeds, old.Ref()) {
+			it.Succeeds = append(it.Succeeds, old.Ref())
+		}
+	}
+}
+
+// noteRetainedVersion marks a replacement whose users leave a retained object. The approval of the replacement covers that.
+func (m *maker) noteRetainedVersion(it *plan.Item) {
+	if it.Action != action.Replace || !m.referenced[it.ID] || it.OldType != "" {
+		return
+	}
+	schema := m.schemaOf(it.Type)
+	retained := state.Keeps(it.PolicyReplace) || state.Keeps(m.state.Peek(it.ID).UpdateReplacePolicy)
+	switch {
+	case !retained || !schema.DataBearing || !move.KeepsItsObject(schema):
+	case it.ReturnsTo > 0:
+		leaveData(it, words.UsersGoBack.With(it.Physical, schema.Data))
+	default:
+		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
+	}
+}
+
+// leaveData puts an item among those that lose data, although it deletes none.
+func leaveData(it *plan.Item, how words.Fact) {
+	it.LeavesData = true
+	it.Lose(how)
+}
+
+// needConsentToLeave is leaveData for a retained resource that a plain yes must not let go.
+func needConsentToLeave(it *plan.Item, how words.Fact) {
+	leaveData(it, how)
+	it.Needs = []plan.Grant{plan.GrantDataLoss}
+}

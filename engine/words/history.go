@@ -1,0 +1,41 @@
+package words
+
+// What became of an object that has no record at its address.
+var (
+	TakenBack = defineRow("history.taken-back", "takes back %1", "%1 was retained, and a read shows that it is the same one. It is used again.")
+
+	KeptUnread       = defineRow("history.kept-unread", "old one not checked", "The earlier one, %1, was kept and cannot be read: %2")
+	KeptButBlocked   = defineRow("history.kept-but-blocked", "old one is blocked", "The earlier one, %1, was kept. %2")
+	KeptByPerson     = defineRow("history.kept-by-person", "was let go", "Somebody let go of the earlier one, %1, and it still exists.")
+	KeptByOtherStack = defineRow("history.kept-by-other-stack", "retained by %2", "The earlier one, %1, moved to %2 and was retained there.")
+	KeptUnproven     = defineRow("history.kept-unproven", "retained; no proof",
+		"The earlier one, %1, was retained. Nothing proves that what is there now is the same one, and still yours.")
+	FateUnknown = defineRow("history.cannot-tell", "may have moved",
+		"It has moved, and a stack that may have it now cannot be read or has an unfinished move. To find that stack: %1")
+
+	BackTakeOver    = define("history.back-take-over", "A deploy can take it over: %1")
+	BackStillExists = defineRow("history.back-still-exists", "old one was retained", "The earlier one, %1, was retained, and is no longer managed.")
+	BackMovedOn     = defineRow("history.back-moved-on", "moved to %1", "The earlier one is %1 now.")
+	BackMovedAway   = defineRow("history.back-moved-away", "moved to %1",
+		"Run %2 moved it to %1, and a rollback moves nothing between stacks. To bring it back, deploy the earlier templates of both with %3")
+	BackNoRecord   = defineRow("history.back-no-record", "no record", "The store no longer has a record of it, and a rollback creates nothing.")
+	BackRetakeWith = define("history.back-retake-with", "To take it back, add --undo-updates")
+	StaysRetained  = define("history.stays-retained", "%1: retained by %2, and no longer managed. A rollback with --undo-updates takes it back")
+
+	RunTakenBack = define("run.taken-back", "retained, and taken back")
+)
+
+// Data that the app stops using, whether or not it is deleted.
+var (
+	StartsEmptyAs = defineRow("data.starts-empty-as", "starts empty as %1",
+		"Its users switch to %1, which starts empty. What is in this one (%2) stays behind.")
+	StartsEmptyFor = defineRow("data.starts-empty-for", "empty in place of %1",
+		"The users of %1 switch to this one, which starts empty. What is in %1 (%2) stays behind.")
+	StartsEmpty = defineRow("data.starts-empty", "starts empty",
+		"Its users switch to a new one, which starts empty. What is in %1 (%2) stays behind.")
+	UsersGoBack = defineRow("data.users-go-back", "its users go back to %1",
+		"Its users go back to %1. What was written to this one since (%2) stays behind.")
+	LeftUnused = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")
+
+	RunAwaitsData = define("run.awaits-data", "It would take the place of %1, which has data. Move that, or approve its loss")
+)

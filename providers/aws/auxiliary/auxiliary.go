@@ -1,0 +1,34 @@
+// Package auxiliary says which objects with data only serve others: keys, log groups, and buckets that only receive logs.
+// Construct libraries rename them in ordinary releases, so their successors wait for no approval.
+//
+// The names of the properties are those of AWS's resource schemas.
+package auxiliary
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+)
+
+var types = []string{"AWS::KMS::Key", "AWS::KMS::ReplicaKey", "AWS::Logs::LogGroup", "AWS::Logs::LogStream"}
+
+// logsTo has the properties in which a type names the bucket for its logs.
+var logsTo = map[string][]string{
+	"AWS::CloudFront::Distribution":             {"DistributionConfig.Logging"},
+	"AWS::CloudTrail::Trail":                    {"S3BucketName"},
+	"AWS::CodeBuild::Project":                   {"LogsConfig"},
+	"AWS::Config::DeliveryChannel":              {"S3BucketName"},
+	"AWS::EC2::FlowLog":                         {"LogDestination"},
+	"AWS::ElasticLoadBalancing::LoadBalancer":   {"AccessLoggingPolicy"},
+	"AWS::ElasticLoadBalancingV2::LoadBalancer": {"LoadBalancerAttributes"},
+	"AWS::Logs::DeliveryDestination":            {"DestinationResourceArn"},
+	"AWS::Redshift::Cluster":                    {"LoggingProperties"},
+	"AWS::S3::Bucket":                           {"LoggingConfiguration"},
+	"AWS::WAFv2::LoggingConfiguration":          {"LogDestinationConfigs"},
+}
+
+// Describe marks the schema of such an object, or of one that writes logs.
+func Describe(s *resource.Schema) {
+	s.Auxiliary = slices.Contains(types, s.Type)
+	s.LogsTo = logsTo[s.Type]
+}
