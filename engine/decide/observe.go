@@ -32,7 +32,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 		s.correctForNewObject()
 	}
 	s.checkParents(ctx)
-	err = s.findEarlier(ctx)
+	err = cmp.Or(s.findSideEffects(ctx), s.findEarlier(ctx))
 	return s, err
 }
 

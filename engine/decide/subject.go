@@ -83,6 +83,7 @@ type Observed struct {
 	lostParents  []string           // IDs of parents that are no longer ours
 	managed      []resource.Managed // paths that something else moves
 	parentErr    error              // why a parent could not be read
+	sideEffects  sideEffects
 }
 
 // Policies are a resource's DeletionPolicy and UpdateReplacePolicy.
@@ -115,6 +116,9 @@ func (s *Subject) Annotate(r *record.Record) {
 	r.UpdateReplacePolicy = s.Policies.UpdateReplace
 	r.ToDelete = false // It is wanted again.
 	r.TagsBehind = false
+	if r.Status == record.Creating {
+		s.NoteLasting(r, resource.WithCreate)
+	}
 	if s.Record != nil { // A new version must know of the moves too, or repeating one could swap two resources back.
 		r.MovedFrom = s.Record.MovedFrom
 	}

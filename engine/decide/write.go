@@ -112,7 +112,8 @@ func count(fields []diff.Field, v diff.Verdict) int {
 
 // Change builds the request for Provider.Sync.
 func (s *Subject) Change(obs *resource.Observation, write []string) resource.Change {
-	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs)}
+	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs),
+		Spare: s.Spares(resource.WithUpdate)}
 	switch r := s.Record; {
 	case r == nil:
 		c.Recorded = s.SetBeforeRetained(obs)

@@ -139,6 +139,7 @@ func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resour
 	if t.beforeUpdate != nil { // A refused write has deployed nothing (S31).
 		rec.DependsOn = t.beforeUpdate.DependsOn
 		rec.Pending = t.beforeUpdate.Pending
+		rec.Lasting = t.beforeUpdate.Lasting
 		t.beforeUpdate = nil
 	}
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), why); err != nil {

@@ -196,6 +196,7 @@ func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Re
 	}
 	t.createdWith = params
 	c := recovery.CreateOf(rec.Intent, t.tags(rec.Intent.Nonce), params)
+	c.Spare = s.Spares(resource.WithCreate)
 	//seed:token
 	c.Accepted = t.onAccepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)

@@ -81,11 +81,10 @@ type making struct {
 
 // deleting is what a task remembers of its delete.
 type deleting struct {
-	makesWay   bool     // a successor waits for it
-	intact     bool     // no call of this or an earlier delete can have run
-	expiring   bool     // it was refused as resource.Expiring
-	keyReused  bool     // the read after it found another object at the key
-	leftBehind []string // what it left in the account, for the result
+	makesWay  bool // a successor waits for it
+	intact    bool // no call of this or an earlier delete can have run
+	expiring  bool // it was refused as resource.Expiring
+	keyReused bool // the read after it found another object at the key
 }
 
 // progress is what any task carries from one round to the next.
@@ -97,6 +96,7 @@ type progress struct {
 	refusal      *resource.Error    // the last error of a changing call
 	polls        int                // reads that did not show the new object yet
 	lastRead     *decide.Prefetched // a read that the next round need not repeat
+	leftBehind   []string           // what it left in the account, for the result
 }
 
 // unplanned reports whether no plan has shown the task's work.
@@ -172,6 +172,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if s.Look.Obs != nil && t.decidedOwner == "" {
 		t.decidedOwner = s.Look.Obs.Owner[resource.TagStore]
 	}
+	t.reportWhatRemains(&it)
 	if s.Custom != nil {
 		return t.custom(ctx, s, &it)
 	}
@@ -179,6 +180,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 		return end
 	}
 	if end := t.permit(&it); end.ended() {
+		return end
+	}
+	if end := t.permitSideEffects(&it); end.ended() {
 		return end
 	}
 	if t.mustRestore(&it) {

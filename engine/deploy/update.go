@@ -35,6 +35,9 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	if len(u.calls) > 0 {
 		t.beforeUpdate = rec.Clone()
+		if len(it.SideEffects) > 0 {
+			s.NoteLasting(rec, resource.WithUpdate)
+		}
 		rec.Pending = state.NextPending(rec, t.env.Sealer.SealMap(s.Desired))
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the update ends, the object may use both the old and the new dependencies.
 	}

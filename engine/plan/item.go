@@ -60,6 +60,9 @@ type Item struct {
 	Desired value.Map     `json:"desired,omitempty"` // the template's params, with secrets as hashes; parts may be unknown
 	Calls   []string      `json:"calls,omitempty"`   // changing calls in order, if known
 
+	// SideEffects are what those calls change beside the resource, and what they leave as it is.
+	SideEffects []SideEffect `json:"sideEffects,omitempty"`
+
 	Order        Order        `json:"order,omitempty"`        // of a replacement
 	Cause        []value.Path `json:"cause,omitempty"`        // fields that force it
 	MaybeReplace []value.Path `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
@@ -168,6 +171,7 @@ func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	i.Reason = r
 	i.Needs = nil
 	i.Calls = nil
+	i.SideEffects = nil
 	i.Explain(why...)
 }
 

@@ -152,6 +152,9 @@ func (s *scanner) record(r *Record) {
 		s.unmarshal(&r.DroppedFrom)
 	}
 	r.TagsBehind = s.has("tagsBehind") && s.boolean()
+	if s.has("lasting") {
+		s.unmarshal(&r.Lasting)
+	}
 	if s.has("custom") {
 		r.Custom = new(Custom)
 		s.unmarshal(r.Custom)

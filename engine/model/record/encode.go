@@ -85,6 +85,10 @@ func (p *printer) record(r *Record) {
 		p.marshal(r.DroppedFrom)
 	}
 	p.flag("tagsBehind", r.TagsBehind)
+	if r.Lasting != (Lasting{}) {
+		p.name("lasting")
+		p.marshal(r.Lasting)
+	}
 	if r.Custom != nil {
 		p.name("custom")
 		p.marshal(r.Custom)

@@ -72,6 +72,12 @@ type InFlight struct {
 	Deadline  time.Duration `json:"deadline"`
 }
 
+// Lasting is what a rollback of a run leaves changed beside a resource. It is written before the call is sent.
+type Lasting struct {
+	Run  string `json:"run"`
+	Text string `json:"text"`
+}
+
 // Ref is a dependency.
 type Ref struct {
 	ID  string `json:"id"`
@@ -151,6 +157,8 @@ type Record struct {
 	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
 	// TagsBehind is set from a move until the next update, which puts the new address into the object's tags.
 	TagsBehind bool `json:"tagsBehind,omitempty"`
+	// Lasting is the latest side effect of the resource's calls that no rollback undoes.
+	Lasting Lasting `json:"lasting,omitzero"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
 }

@@ -5,7 +5,7 @@
 // as [Finder] and [Expander], are separate interfaces.
 //
 // A provider keeps no state, and never merges what it was asked for into what it read. Each Create, Call and Delete makes exactly one
-// changing call, so that the engine can journal it first and decide the order.
+// changing call, so that the engine can journal it first and decide the order. What a call changes beside its own resource is a [SideEffect].
 //
 // Start with Provider in provider.go, then Schema in schema.go and Error in errors.go.
 package resource
@@ -23,6 +23,8 @@ type Create struct {
 	Params value.Map
 	Tags   Tags
 	Token  string
+	// Spare forbids the side effects that have a host or remove an object; see SideEffecter.
+	Spare bool `json:"-"`
 	// Accepted gets the ID of an asynchronous request before any waiting, so that it can be journaled. It may be nil.
 	Accepted func(request string) `json:"-"`
 }
@@ -51,6 +53,8 @@ type Change struct {
 	Write []string
 	// Own are ownership tags to add (adoption); nil to leave them.
 	Own Tags
+	// Spare is as in Create.
+	Spare bool
 }
 
 // Call is one changing call, run by the engine after it was shown and journaled.
@@ -69,6 +73,7 @@ type Delete struct {
 	Recorded value.Map // identifies an object without an identity, and says which members are ours
 	Consent  bool      // data may be destroyed (S25)
 	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
+	Spare    bool      `json:"-"` // as in Create
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`
 }

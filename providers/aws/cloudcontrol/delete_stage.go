@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 )
 
@@ -12,11 +14,31 @@ const (
 	stageType      = "AWS::ApiGateway::Stage"
 )
 
+// SideEffects implements resource.SideEffecter. The only ones that are known are those of a deployment on the stage that it names.
+func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []resource.SideEffect) {
+	if p.schema.Type != deploymentType {
+		return nil
+	}
+	if name := w.Desired["StageName"]; !name.IsNil() {
+		effects = append(effects, resource.SideEffect{With: resource.WithCreate, Routine: true,
+			Does: words.PointsStage.With(name).String(), Stays: words.StageNotPointed.With(name).String()})
+	}
+	if name := w.Recorded["StageName"]; !name.IsNil() {
+		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true,
+			Does: words.DeletesStage.With(name).String(), Removes: []resource.Object{{Type: stageType, Key: stageKey(w.Recorded)}}})
+	}
+	return effects
+}
+
+func stageKey(deployment value.Map) resource.Key {
+	return resource.Key{"RestApiId": deployment.Text("RestApiId"), "StageName": deployment.Text("StageName")}
+}
+
 // stageCalls deletes the stage that a deployment made through its StageName, as SAM's do. API Gateway refuses to delete a deployment
 // while a stage points to it, and the handler is not told the name.
 func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 	name := d.Recorded.Text("StageName")
-	if p.schema.Type != deploymentType || name == "" {
+	if p.schema.Type != deploymentType || name == "" || d.Spare {
 		return nil
 	}
 	run := func(ctx context.Context) error {

@@ -4,9 +4,11 @@ import (
 	"strings"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
-// Calls lists an item's calls to AWS. Where they depend on a value that is not known yet, the plan has "later PROPERTY" in their place.
+// Calls lists an item's calls to AWS, and their routine side effects.
+// Where they depend on a value that is not known yet, the plan has "later PROPERTY" in their place.
 func Calls(it *plan.Item) string {
 	var calls []string
 	for _, call := range it.Calls {
@@ -18,5 +20,11 @@ func Calls(it *plan.Item) string {
 		}
 		calls = append(calls, call)
 	}
-	return strings.Join(calls, ", ")
+	parts := []string{strings.Join(calls, ", ")}
+	for _, e := range it.SideEffects {
+		if e.Kind == plan.SentAsRoutine {
+			parts = append(parts, e.Fact().Row())
+		}
+	}
+	return words.Join("; ", parts...)
 }

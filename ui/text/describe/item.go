@@ -57,6 +57,11 @@ func rowChanges(it *plan.Item) []Change {
 }
 
 func row(it *plan.Item, changes []Change, names *names.Table) string {
+	return words.Join("; ", ownRow(it, changes, names), sideEffects(it).Row())
+}
+
+// ownRow is what a row says of the resource itself.
+func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	name := cmp.Or(it.Physical, it.Name)
 	why := names.In(it.Why.Row())
 	otherwise := names.In(it.Detail)
@@ -165,7 +170,7 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes
 		why = it.Detail
 	}
-	out := []string{why}
+	out := []string{why, sideEffects(it).String()}
 	if it.CanRun() {
 		out = append(out, snapshot(it), it.OldFate, it.WhyMayReplace().String())
 	}

@@ -28,7 +28,7 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 // standsAlone reports whether an entry has something to say that a fold's row would hide.
 func (e *Entry) standsAlone() bool {
 	inChain := e.Followers != nil || len(e.Causes) > 0
-	return e.Kind != OneResource || inChain || e.Items[0].MayBeReplaced()
+	return e.Kind != OneResource || inChain || e.Items[0].MayBeReplaced() || len(sideEffects(e.Items[0])) > 0
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.

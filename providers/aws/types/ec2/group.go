@@ -16,7 +16,9 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-func init() { define("AWS::EC2::SecurityGroup", groupSchema, newGroup) }
+const groupType = "AWS::EC2::SecurityGroup"
+
+func init() { define(groupType, groupSchema, newGroup) }
 
 var groups = noun{describe: "DescribeSecurityGroups", set: "securityGroupInfo", id: "GroupId", key: "Id", tagAs: "security-group"}
 
@@ -113,7 +115,7 @@ func (p *groupProvider) Find(ctx context.Context, q resource.Query) ([]resource.
 // Sync implements resource.Provider. The default outbound rules go before the first own ones come.
 func (p *groupProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	defaults := unwantedDefaults(c)
-	if len(defaults) == 0 {
+	if len(defaults) == 0 || c.Spare {
 		return p.provider.Sync(c)
 	}
 	var rest []value.Value

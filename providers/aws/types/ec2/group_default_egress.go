@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
@@ -80,16 +81,109 @@ func beforeInlineRules(c *api.Client, group string, defaults []value.Map) resour
 
 // beforeStandaloneRule takes the default rules out of a group that is about to get a standalone rule, if that is its first.
 func beforeStandaloneRule(ctx context.Context, c *api.Client, group string) error {
-	lookAlikes, others, err := outboundRules(ctx, c, group)
+	defaults, err := defaultsOf(ctx, c, group)
 	if err != nil {
 		return err
+	}
+	return revokeDefaults(ctx, c, group, defaults)
+}
+
+// defaultsOf reads the default rules that a group still has.
+func defaultsOf(ctx context.Context, c *api.Client, group string) ([]value.Map, error) {
+	lookAlikes, others, err := outboundRules(ctx, c, group)
+	if err != nil {
+		return nil, err
 	}
 	if len(lookAlikes)+len(others) == 0 { // The list may be late. The group's own read shows its rules whenever it shows the group.
 		described, err := groups.fetch(ctx, c, value.Map{groups.id: value.Of(group)})
 		if err != nil {
-			return err
+			return nil, err
 		}
 		others = objects(value.ListOf(egress.rulesIn(described)...))
 	}
-	return revokeDefaults(ctx, c, group, defaultsAmong(others))
+	return defaultsAmong(others), nil
+}
+
+// SideEffects implements resource.SideEffecter.
+func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effects []resource.SideEffect) {
+	wanted := w.Desired[egress.param()]
+	if wire.Empty(wanted) {
+		return nil
+	}
+	isWanted := func(rule value.Map) bool { return egress.find(objects(wanted), rule) != nil }
+	if !isWanted(value.Map{"IpProtocol": value.Of(allProtocols), "CidrIp": value.Of("0.0.0.0/0")}) {
+		effects = append(effects, resource.SideEffect{With: resource.WithCreate, Routine: true, Does: revoking(value.Value{}, nil).Does})
+	}
+	if w.Observed == nil {
+		return effects
+	}
+	change := resource.Change{Desired: w.Desired, Recorded: w.Recorded, Observed: w.Observed, Write: []string{egress.param()}}
+	defaults := slices.DeleteFunc(unwantedDefaults(change), isWanted)
+	if len(defaults) == 0 {
+		return effects
+	}
+	group := w.Observed.Key["Id"]
+	lookAlikes, others, _ := outboundRules(ctx, p.Client, group) // The call reads them again, and reports a failure.
+	isStandalone := func(rule value.Map) bool { return egress.find(lookAlikes, rule) != nil }
+	if len(slices.DeleteFunc(defaults, isStandalone)) == 0 {
+		return effects
+	}
+	update := revoking(value.Of(group), others)
+	update.With = resource.WithUpdate
+	update.Param = egress.param()
+	return append(effects, update)
+}
+
+// SideEffects implements resource.SideEffecter.
+func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resource.SideEffect {
+	group := w.Desired["GroupId"]
+	isInGroup := w.Observed != nil && wire.Name(group) == w.Observed.Params.Text("GroupId")
+	if !p.outbound() || wire.Empty(group) || isInGroup {
+		return nil
+	}
+	host := &resource.Host{Object: resource.Object{Type: groupType, Name: group}, Unless: egress.param(),
+		Otherwise: words.DefaultEgressOpen.With(groupName(group)).String()}
+	var defaults []value.Map
+	if known(group) {
+		var err error
+		defaults, err = defaultsOf(ctx, p.Client, wire.Name(group))
+		if err == nil && len(defaults) == 0 {
+			return nil
+		}
+		host.Key = resource.Key{"Id": wire.Name(group)}
+		host.Within = vpcOfDefaultGroup(ctx, p.Client, group)
+	}
+	effect := revoking(group, defaults)
+	effect.On = host
+	return []resource.SideEffect{effect}
+}
+
+// revoking is the effect of a create on a group's default rules. A standalone rule that Cloud Control made has no tags,
+// so only its record tells it from one of those.
+func revoking(group value.Value, defaults []value.Map) resource.SideEffect {
+	effect := resource.SideEffect{With: resource.WithCreate, Does: words.RevokesDefaultEgress.With(groupName(group)).String(),
+		Stays: words.DefaultEgressGone.With(groupName(group)).String()}
+	for _, rule := range defaults {
+		if id := rule.Text("Id"); id != "" {
+			effect.Removes = append(effect.Removes, resource.Object{Type: egressType, Key: resource.Key{"Id": id}})
+		}
+	}
+	return effect
+}
+
+// groupName names a group in a sentence.
+func groupName(id value.Value) string {
+	if !known(id) || id.Sensitive() {
+		return words.ItsGroup.With().String()
+	}
+	return wire.Name(id)
+}
+
+// vpcOfDefaultGroup returns the VPC with which a group came. It is nil for any other group, and if the group cannot be read.
+func vpcOfDefaultGroup(ctx context.Context, c *api.Client, group value.Value) *resource.Object {
+	described, err := groups.fetch(ctx, c, value.Map{groups.id: group})
+	if err != nil || described.Text("GroupName") != "default" {
+		return nil
+	}
+	return &resource.Object{Type: "AWS::EC2::VPC", Key: resource.Key{"VpcId": described.Text("VpcId")}}
 }

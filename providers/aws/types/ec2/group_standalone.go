@@ -27,9 +27,10 @@ var standaloneRules = noun{describe: "DescribeSecurityGroupRules", set: "securit
 func (d direction) ruleSchema(s *resource.Schema) {
 	s.Doc = "One inbound rule of a security group."
 	if d.outbound() {
-		s.Doc = "One outbound rule of a security group. If it is the group's first, the default rule that allows all traffic goes, and does not come back."
+		s.Doc = "One outbound rule of a security group. If it is the group's first, the default rule that allows all traffic goes, and does not come back. " +
+			"A group that no stack of the store has keeps that rule."
 		// Otherwise one create could take a rule that another has just added for a default one.
-		s.Serial = resource.Serial{Of: "AWS::EC2::SecurityGroup", By: []string{"GroupId"}}
+		s.Serial = resource.Serial{Of: groupType, By: []string{"GroupId"}}
 	}
 	s.Tags = resource.TagList
 	s.Check = d.checkRule
@@ -139,7 +140,7 @@ func (p *ruleProvider) Create(ctx context.Context, c resource.Create) (resource.
 	if err := wire.Whole(p.Schema().Create, c.Params); err != nil {
 		return resource.Created{}, err
 	}
-	if p.outbound() {
+	if p.outbound() && !c.Spare {
 		if err := beforeStandaloneRule(ctx, p.Client, wire.Name(c.Params["GroupId"])); err != nil {
 			refusal := *session.Typed(err)
 			refusal.Executed = resource.No         // whatever became of that call, the rule was not sent

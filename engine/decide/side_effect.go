@@ -1,0 +1,232 @@
+package decide
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// A provider names what its calls would change beside their own resource. This file decides which of those changes are made, and puts
+// them into the plan. None removes what a template declares, and none is made to a stranger's object.
+
+// sideEffects are the effects that a subject's create, update and delete would have.
+type sideEffects struct {
+	sought bool // the provider was asked
+	list   []sideEffect
+}
+
+type sideEffect struct {
+	resource.SideEffect
+	kind plan.SideEffectKind
+}
+
+// findSideEffects asks the provider, and leaves out the effects that would remove what a template declares.
+func (s *Subject) findSideEffects(ctx context.Context) error {
+	p, ok := s.Provider.(resource.SideEffecter)
+	if !ok || s.oldProvider != nil || s.finishesOwnCreate() {
+		return nil
+	}
+	work := resource.Work{Desired: s.Desired, Observed: s.Look.Object()}
+	if s.Record != nil {
+		work.Recorded = s.Record.Params
+	}
+	if f := s.Finding; f != nil && f.Target() != nil {
+		work.Observed = f.Target().Observation
+	}
+	s.sideEffects = sideEffects{sought: true}
+	for _, effect := range p.SideEffects(ctx, work) {
+		kind, err := s.judgeSideEffect(ctx, effect)
+		if err != nil {
+			return err
+		}
+		if kind != needless {
+			s.sideEffects.list = append(s.sideEffects.list, sideEffect{effect, kind})
+		}
+	}
+	return nil
+}
+
+// finishesOwnCreate reports whether the run completes an object that it has just created. The plan has shown those calls with the create.
+func (s *Subject) finishesOwnCreate() bool {
+	return s.Wanted && s.createdByThisRun(s.Record) && s.Look.Obs != nil
+}
+
+func (s *Subject) createdByThisRun(r *record.Record) bool {
+	return s.run != nil && r != nil && r.Made() != nil && r.Made().Maker() == s.run.Execution
+}
+
+// needless is the kind of an effect that is neither made nor shown, because a template says what is to be there.
+const needless plan.SideEffectKind = ""
+
+func (s *Subject) judgeSideEffect(ctx context.Context, effect resource.SideEffect) (plan.SideEffectKind, error) {
+	for _, object := range effect.Removes {
+		if declared, err := s.claimantOf(ctx, object); declared != nil || err != nil {
+			return needless, err
+		}
+	}
+	host := hostState{ours: true}
+	if effect.On != nil {
+		var err error
+		host, err = s.findHost(ctx, effect.On)
+		if err != nil {
+			return needless, err
+		}
+	}
+	switch {
+	case host.declares:
+		return needless, nil
+	case !host.ours:
+		return plan.NotSent, nil
+	case effect.Routine || host.isNew:
+		return plan.SentAsRoutine, nil
+	}
+	return plan.Sent, nil
+}
+
+// hostState is what records and template say of the object that a side effect changes.
+type hostState struct {
+	ours     bool // a stack of this store has it, or may have it by the time of the run
+	isNew    bool // this deploy creates it
+	declares bool // its template sets Host.Unless
+}
+
+func (s *Subject) findHost(ctx context.Context, host *resource.Host) (hostState, error) {
+	if host.Key == nil {
+		return s.awaitedHost(host), nil
+	}
+	if id := s.plannedHost(host); id != "" {
+		return hostState{ours: true, declares: s.declares(id, host)}, nil
+	}
+	r, err := s.claimantOf(ctx, host.Object)
+	if r != nil {
+		declared := r.Stack == s.Stack && s.declares(r.ID, host)
+		return hostState{ours: true, isNew: s.createdByThisRun(r), declares: declared || hasItems(r.Params[host.Unless])}, nil
+	}
+	if err != nil || host.Within == nil {
+		return hostState{}, err
+	}
+	r, err = s.claimantOf(ctx, *host.Within)
+	return hostState{ours: r != nil, isNew: s.createdByThisRun(r)}, err
+}
+
+// awaitedHost is for a host whose key only the run will know. The run asks again whose it is.
+func (s *Subject) awaitedHost(host *resource.Host) hostState {
+	state := hostState{ours: host.Name.HasUnknown()} // No record can have a key that is only a reference to a secret.
+	for _, awaited := range host.Name.Waits() {
+		id, _, _ := strings.Cut(awaited, ".")
+		if s.templateHas(id, host.Type) {
+			state.isNew = true
+			state.declares = s.declares(id, host)
+		}
+	}
+	return state
+}
+
+// plannedHost returns the ID of the dependency as which the plan takes the host over or keeps it, or "". It may have no record yet.
+func (s *Subject) plannedHost(host *resource.Host) string {
+	if s.planned == nil {
+		return ""
+	}
+	for _, id := range s.DependsOn {
+		if it := s.planned(id); it.Type == host.Type && it.Key.Equal(host.Key) {
+			return id
+		}
+	}
+	return ""
+}
+
+func (s *Subject) templateHas(id, typ string) bool {
+	return s.shared.inTemplate(id) && s.shared.graph.Resource(id).Type == typ
+}
+
+// declares reports whether the template sets host.Unless for one of its resources.
+func (s *Subject) declares(id string, host *resource.Host) bool {
+	if !s.templateHas(id, host.Type) {
+		return false
+	}
+	nothingKnown := func(string, string) (value.Value, bool) { return value.Value{}, false }
+	params, _ := s.shared.graph.Resource(id).Resolve(nothingKnown) // That resource's own item reports an error.
+	return hasItems(params[host.Unless])
+}
+
+// hasItems counts a list that is unknown or sealed as a whole too.
+func hasItems(list value.Value) bool {
+	return !list.IsNil() && (list.Kind() != value.List || len(list.Items()) > 0)
+}
+
+// claimantOf returns the record that has an object, in any stack of the store, or nil.
+func (s *Subject) claimantOf(ctx context.Context, object resource.Object) (*record.Record, error) {
+	p, ok := s.shared.env.Cloud.Provider(object.Type)
+	if !ok {
+		return nil, nil
+	}
+	return record.ClaimantIn(ctx, s.shared.env.Store, p.Schema().Claim(s.Stack.Scope, object.Key))
+}
+
+// Spares reports whether the calls of an occasion must leave everything beside the resource alone.
+func (s *Subject) Spares(occasion resource.Occasion) bool {
+	isSent := func(e sideEffect) bool { return e.With == occasion && e.kind != plan.NotSent }
+	return s.sideEffects.sought && !slices.ContainsFunc(s.sideEffects.list, isSent)
+}
+
+// noteSideEffects adds the effects of the item's action. In a rollback, it adds what stays of those that the undone runs had.
+func (s *Subject) noteSideEffects(it *plan.Item) {
+	if it.Action == action.Blocked {
+		return
+	}
+	for _, e := range s.sideEffects.list {
+		switch {
+		case !s.hasOccasion(it, e.SideEffect):
+		case e.kind == plan.NotSent:
+			it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: e.kind, Text: e.On.Otherwise})
+		default:
+			it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: e.kind, Text: e.Does, Lasting: e.Stays != ""})
+		}
+	}
+	if s.undoesLasting() {
+		it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: plan.NotUndone, Text: s.Record.Lasting.Text})
+	}
+}
+
+// hasOccasion reports whether an item may send the call with which an effect comes. One that waits may go on to create or delete.
+func (s *Subject) hasOccasion(it *plan.Item, e resource.SideEffect) bool {
+	replaces := it.Action == action.Replace
+	switch e.With {
+	case resource.WithCreate:
+		return it.Action == action.Create || replaces || (it.Action == action.Wait && s.Wanted)
+	case resource.WithUpdate:
+		syncs := it.Action == action.Update || it.Action == action.Reclaim || it.Action == action.Adopt
+		return syncs && len(it.Calls) > 0 && writes(it, e.Param)
+	}
+	return slices.Contains(it.Needs, plan.GrantDelete) || replaces
+}
+
+// writes reports whether an item may write a param. "" stands for any.
+func writes(it *plan.Item, param string) bool {
+	return param == "" || slices.Contains(it.Calls, callLater(param)) || slices.Contains(ClassifyChanges(it.Fields).Write, param)
+}
+
+// undoesLasting reports whether a rollback undoes the run of the record's lasting side effect.
+func (s *Subject) undoesLasting() bool {
+	if s.Record == nil || s.Record.Lasting.Run == "" {
+		return false
+	}
+	return s.Undo != nil || slices.Contains(s.shared.undone, s.Record.Lasting.Run)
+}
+
+// NoteLasting writes into a record what a rollback would leave of the side effects of the call that is about to be sent.
+// An effect on an object that the run has created goes with that object.
+func (s *Subject) NoteLasting(r *record.Record, occasion resource.Occasion) {
+	for _, e := range s.sideEffects.list {
+		onOlderObject := e.kind == plan.Sent || (e.kind == plan.SentAsRoutine && e.Routine)
+		if e.With == occasion && onOlderObject && e.Stays != "" && s.run != nil {
+			r.Lasting = record.Lasting{Run: s.run.Execution, Text: e.Stays}
+		}
+	}
+}
