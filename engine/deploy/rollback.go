@@ -117,7 +117,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 // movesBack reports whether an item takes users off a new object that is in use. Only a person can weigh what it has by now.
 // That object is the item's replacement or, where the item takes a retained object back, any new one with data.
 func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
-	if it.Restores == 0 && it.Action != action.Reclaim {
+	if it.Restores == 0 && !it.TakesBack {
 		return false
 	}
 	return p.Any(func(user *plan.Item) bool {
@@ -125,7 +125,7 @@ func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 		if !changes || !slices.Contains(user.DependsOn, it.ID) {
 			return false
 		}
-		if it.Action != action.Reclaim {
+		if it.Restores > 0 {
 			return true
 		}
 		return p.Any(func(left *plan.Item) bool {

@@ -96,7 +96,7 @@ func (p *Plan) UnusedLosses(ids []string) []string {
 // MayCreate reports whether the plan shows that the item can make a new object. An automatic rollback deletes no others (S24).
 func (i *Item) MayCreate() bool {
 	switch {
-	case i.Removal || i.ReturnsTo > 0:
+	case i.Removal || i.ReturnsTo > 0 || i.TakesBack:
 		return false
 	case i.Action == action.Create || i.Action == action.Wait:
 		return true
