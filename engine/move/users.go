@@ -53,7 +53,7 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 		return nil
 	}
 	sameObject := endsOf(lists.Filter(matches, func(m Match) bool { return m.Evidence == SameKey }))
-	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
+	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
 		paired := map[record.Address]bool{}
 		for _, s := range f.found {
 			paired[s.Old] = true
@@ -123,8 +123,12 @@ func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Addr
 	return found
 }
 
-// isUsed reports whether a record or a deployed output depends on a resource.
-func (s *usedStack) isUsed(r *record.Record) bool {
+// uses reports whether a record or a deployed output of the stack uses a resource. Records depend only on those of their own stack,
+// so what was imported, or was used before its user moved here, shows only in the values.
+func (s *usedStack) uses(r *record.Record) bool {
+	if r.Stack != s.ID {
+		return slices.ContainsFunc(s.Records, func(user record.Record) bool { return mentions(user.Params, r) })
+	}
 	for _, refs := range s.sources {
 		if slices.ContainsFunc(refs, func(ref record.Ref) bool { return ref.ID == r.ID }) {
 			return true
@@ -140,7 +144,7 @@ func (f *switchFinder) leaving(s *usedStack) []*record.Record {
 			return false
 		}
 		p, known := f.env.Cloud.Provider(r.Type)
-		return known && holdsData(p.Schema()) && s.isUsed(r)
+		return known && holdsData(p.Schema()) && slices.ContainsFunc(f.stacks, func(other *usedStack) bool { return other.uses(r) })
 	})
 }
 
@@ -163,6 +167,7 @@ type user struct {
 	fresh    []string     // the new resources with data whose values it uses
 	deployed bool         // it was there at the last deploy
 	used     []record.Ref // what it depended on then
+	params   value.Map    // what it was deployed with
 }
 
 // usersOfNew returns the users of a stack's new resources with data.
@@ -176,6 +181,7 @@ func (s *usedStack) usersOfNew() (users []user) {
 		if rec := s.state.Peek(r.ID); rec != nil {
 			u.deployed = true
 			u.used = rec.DependsOn
+			u.params = rec.Params
 		}
 		users = append(users, u)
 	}
@@ -203,24 +209,44 @@ func (f *switchFinder) bySameUser() (pairs []record.Move) {
 	return pairs
 }
 
-// bySameID pairs a resource that leaves its stack with a new one that has its logical ID in another stack.
-func (f *switchFinder) bySameID() (pairs []record.Move) {
-	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
-		if to.isNew(old.ID) && to.Graph.Resource(old.ID).Type == old.Type {
-			pairs = append(pairs, record.Move{From: old.Address(), To: to.address(old.ID)})
+// byUserElsewhere is bySameUser for a user in another stack than the old resource.
+func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
+	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
+		for _, u := range to.usersOfNew() {
+			if to != from && mentions(u.params, old) {
+				pairs = append(pairs, to.successors(old, u.fresh)...)
+			}
 		}
 	})
 	return pairs
 }
 
-// byNewImport pairs a resource that leaves its stack with one of its type that this stack begins to import.
+// successors pairs a resource with those of its type among some of the template's.
+func (s *usedStack) successors(old *record.Record, ids []string) (pairs []record.Move) {
+	for _, id := range ids {
+		if r := s.Graph.Resource(id); r != nil && r.Type == old.Type {
+			pairs = append(pairs, record.Move{From: old.Address(), To: s.address(id)})
+		}
+	}
+	return pairs
+}
+
+// bySameID pairs a resource that leaves its stack with a new one that has its logical ID in another stack.
+func (f *switchFinder) bySameID() (pairs []record.Move) {
+	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
+		if to.isNew(old.ID) {
+			pairs = append(pairs, to.successors(old, []string{old.ID})...)
+		}
+	})
+	return pairs
+}
+
+// byNewImport pairs a resource that leaves its stack with one of its type that a stack of its users begins to import.
 func (f *switchFinder) byNewImport() (pairs []record.Move) {
-	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
-		for _, o := range from.importsFrom(&to.Stack, from.deployedAnswers()) {
-			for _, id := range plan.Awaited(o.Value) {
-				if r := to.Graph.Resource(id); r != nil && r.Type == old.Type {
-					pairs = append(pairs, record.Move{From: old.Address(), To: to.address(id)})
-				}
+	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
+		for _, importer := range lists.Filter(f.stacks, func(s *usedStack) bool { return s.uses(old) }) {
+			for _, o := range importer.importsFrom(&to.Stack, importer.deployedAnswers()) {
+				pairs = append(pairs, to.successors(old, plan.Awaited(o.Value))...)
 			}
 		}
 	})
@@ -243,13 +269,8 @@ func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		kinds := from.leavingUsers(old)
 		for _, u := range to.usersOfNew() {
-			if u.deployed || !kinds[u.kind] {
-				continue
-			}
-			for _, id := range u.fresh {
-				if to.Graph.Resource(id).Type == old.Type {
-					pairs = append(pairs, record.Move{From: old.Address(), To: to.address(id)})
-				}
+			if !u.deployed && kinds[u.kind] {
+				pairs = append(pairs, to.successors(old, u.fresh)...)
 			}
 		}
 	})

@@ -131,3 +131,16 @@ func TestOrdinaryReleasesDoNotWait(t *testing.T) {
 		})
 	}
 }
+
+// S74
+func TestAUserThatMovesToAnotherStackGetsNoEmptyTableThere(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", role("Role"))
+		w.write("data", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
+		w.wantItem(w.plan("data", "api:Name=data:Name"), "Baskets", action.Blocked, words.NotAMove)
+		w.runUnderYes(w.plan("api", "api:Name=data:Name"))
+		w.record("api", "Carts")
+		w.wantItem(w.plan("data"), "Baskets", action.Blocked, words.NotAMove)
+	})
+}

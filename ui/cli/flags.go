@@ -120,7 +120,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
-	f.StringArrayVar(&o.moves, "move", nil, "keep a renamed resource: `OLD=NEW`, detected or none")
+	f.StringArrayVar(&o.moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
 	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
 	f.StringVar(&o.throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
 	f.BoolVar(&o.allOrNothing, "all-or-nothing", false, "send nothing unless every change is approved and none is blocked")

@@ -50,3 +50,31 @@ func TestANewResourceInsteadOfARenameAsksForTheOldName(t *testing.T) {
 		u.enters(w.cloud.State().LogGroups[0].Name).press("D Y").finish().sent("CreateLogGroup", "DeleteLogGroup")
 	})
 }
+
+// S74
+func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
+	resources := func(id, class string) []string {
+		return []string{id + ": {Type: AWS::DynamoDB::Table, DeletionPolicy: Retain, Properties: {BillingMode: PAY_PER_REQUEST, TableClass: " + class +
+			", AttributeDefinitions: [{AttributeName: id, AttributeType: S}], KeySchema: [{AttributeName: id, KeyType: HASH}]}}",
+			"Name: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref " + id + "}}"}
+	}
+	renamed := func(w *world) *user {
+		w.deploy("shop.yaml", resources("Carts", "STANDARD")...)
+		w.write("shop.yaml", resources("Baskets", "STANDARD_INFREQUENT_ACCESS")...)
+		return w.open("shop.yaml").size(120, 35).on("Carts").sees("LOSES DATA", "starts empty as Baskets")
+	}
+	t.Run("keep it", func(t *testing.T) {
+		inWorld(t, func(w *world) {
+			renamed(w).press("1").settle().sees("was Carts").press("D Y").finish()
+			if tables := w.cloud.State().Tables; len(tables) != 1 {
+				t.Errorf("the cloud has %d tables", len(tables))
+			}
+		})
+	})
+	t.Run("a new one", func(t *testing.T) {
+		inWorld(t, func(w *world) {
+			u := renamed(w).press("2").sees("To confirm, type shop-Carts-")
+			u.enters(w.cloud.State().Tables[0].TableName).press("D Y").finish().sent("CreateTable", "PutParameter")
+		})
+	})
+}
