@@ -257,3 +257,32 @@ func TestAMoveThatComesTooLateIsRefused(t *testing.T) {
 		w.wantRefused(err, words.MoveOfRetained)
 	})
 }
+
+// S67
+func TestAMoveBetweenStacksCanBeReversedBeforeItsSourceIsDeployed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("data", logs("Audit"), role("Role"))
+		w.deploy("data")
+		check := w.onlyTagging()
+		w.write("data", role("Role"))
+		w.write("api", logs("Audit"))
+		w.deploy("api", "data:Audit=api:Audit")
+		w.write("data", logs("Audit"), role("Role"))
+		w.write("api", role("Other"))
+		w.deploy("data", "api:Audit=data:Audit")
+		check()
+	})
+}
+
+// S67
+func TestAsOfReversesARenameAlthoughNothingElseHasMoved(t *testing.T) {
+	inWorld(t, func(w *world) {
+		good := w.release("Carts", "id", standard)
+		w.release("Baskets", "id", standard, "Carts=Baskets")
+		change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: good, Moves: []string{plan.MoveNone}})
+		w.must(err)
+		if moves := change.Plan.Moves; len(moves) != 1 || moves[0].String() != "Baskets=Carts" {
+			w.Errorf("the moves are %v", moves)
+		}
+	})
+}

@@ -22,12 +22,16 @@ func (c *chooser) addTyped(p Pair) error {
 	switch {
 	case len(inside) > 0:
 		return c.acceptTyped(p, inside)
-	case c.isDone(p, news): // A command line can be repeated (S63).
+	case len(between) == 1 && p.Old.Stack != "":
+		return c.acceptTyped(p, between)
+	case c.isDone(p, news): // A command line can be repeated (S63). Another stack's namesake is not meant then.
 		return nil
 	case len(between) > 1:
 		return words.MoveWhichStack.With(p)
 	case len(between) == 1:
 		return c.acceptTyped(p, between)
+	case slices.ContainsFunc(news, c.mayHaveArrived):
+		return nil
 	}
 	return c.explainUnmatched(p, news)
 }
@@ -56,12 +60,16 @@ func (c *chooser) isDone(p Pair, news []record.Address) bool {
 	}
 	return slices.ContainsFunc(news, func(at record.Address) bool {
 		r := c.records.newest(at)
-		// A move may have left no record, if its run went on to delete the resource ahead of its replacement, and was killed.
-		if r == nil || len(r.MovedFrom) == 0 {
-			return slices.Contains(c.stack(at.Stack).JustMoved, at.ID)
-		}
-		return slices.ContainsFunc(r.Arrivals(), func(d record.Departure) bool { return c.means(p.Old, d.From, d.Construct) })
+		return r != nil && slices.ContainsFunc(r.Arrivals(), func(d record.Departure) bool { return c.means(p.Old, d.From, d.Construct) })
 	})
+}
+
+// mayHaveArrived reports whether a move to an address can be done although no record says so. Its run may have gone on to delete the
+// resource ahead of its replacement, and been killed.
+func (c *chooser) mayHaveArrived(at record.Address) bool {
+	r := c.records.newest(at)
+	lostItsPast := r == nil || len(r.MovedFrom) == 0
+	return lostItsPast && slices.Contains(c.stack(at.Stack).JustMoved, at.ID)
 }
 
 // means reports whether a typed name stands for an address that has no record any more.

@@ -36,9 +36,10 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	request := m.opts.Move
 	if m.opts.Stored != nil {
 		m.since = runsAfter(stacks[0].Runs, m.opts.Stored.Run.ID)
-	}
-	if m.opts.Stored != nil && !request.None {
 		request.Back = m.movesBack()
+	}
+	if request.None { // The user accepts the IDs as they are, where they cannot go back.
+		m.stuck = nil
 	}
 	m.moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.Elsewhere)
 	if err != nil {

@@ -21,7 +21,7 @@ var (
 	RenamedIfTo      = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, keep it with %2")
 	RenamedIfFrom    = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, keep that one with %2")
 	NotMovedAtAll    = define("move.not-moved", "If it is another resource, say so with --move none.")
-	AsOfWithoutMoves = define("move.as-of-without-moves", "To deploy the earlier template to the IDs as they are now, add --move none.")
+	AsOfWithoutMoves = define("move.as-of-without-moves", "To deploy this resource under the IDs as they are now, add --move none.")
 	CameFromStack    = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")
 	StackRenamed     = define("move.stack-renamed",
 		"%1 has left the app, and has the same resources as %2. If the stack was only renamed, keep them with %3")

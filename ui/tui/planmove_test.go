@@ -74,7 +74,7 @@ func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
 	t.Run("a new one", func(t *testing.T) {
 		inWorld(t, func(w *world) {
 			u := renamed(w).press("2").sees("To confirm, type shop-Carts-")
-			u.enters(w.cloud.State().Tables[0].TableName).press("D Y").finish().sent("CreateTable", "PutParameter")
+			u.enters(w.cloud.State().Tables[0].Name).press("D Y").finish().sent("CreateTable", "PutParameter")
 		})
 	})
 }
