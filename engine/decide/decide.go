@@ -29,6 +29,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteKept(&it)
 	s.noteListsHashedWhole(&it)
 	s.noteRefusedCreate(&it)
+	s.noteSideEffects(&it)
 	s.bindToFacts(&it)
 	return it
 }
