@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Limits for a stack's plans. The newest always stays.
+// Limits for a stack's plans. The newest always stays. Those that ran are counted apart from the others, because they say what is
+// deployed, and no number of plans of branches may push them out.
 const (
 	maxPlans     = 20
 	maxPlanBytes = 8 << 20
@@ -53,16 +54,26 @@ func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
 	if err != nil {
 		return err
 	}
-	count := 0
-	size := 0
+	runs, _ := t.Executions(stack) // a damaged run must not keep a plan from being saved
+	ran := map[string]bool{}
+	for _, run := range runs {
+		if !run.Refused {
+			ran[run.Plan] = true
+		}
+	}
+	var ofRuns, ofOthers struct{ count, size int }
 	for _, p := range slices.Backward(all) {
+		kept := &ofOthers
+		if ran[p.fingerprint] {
+			kept = &ofRuns
+		}
 		duplicate := p.fingerprint == fingerprint && p.key != key
 		if !duplicate {
-			count++
-			size += p.size
+			kept.count++
+			kept.size += p.size
 		}
-		newest := count == 1
-		withinLimits := count <= maxPlans && size <= maxPlanBytes
+		newest := kept.count == 1
+		withinLimits := kept.count <= maxPlans && kept.size <= maxPlanBytes
 		if !duplicate && (newest || withinLimits) {
 			continue
 		}

@@ -59,13 +59,12 @@ func (ca cdkApps) cdkStacks(ctx context.Context, dir string, patterns []string, 
 // removedStacks names the stacks that were deployed from an assembly and have left it.
 func (ca cdkApps) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
 	ids, _ := ca.app.StackIDs(ctx) // the plan reports an unreadable store
-	apps := assembly.Cache{all.Dir: all}
 	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return !all.Has(id.Name) }) {
-		if last, _ := ca.app.lastDeploy(ctx, id); assembly.Root(last.Template) != all.Dir {
+		if last, _ := ca.app.lastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
 			continue
 		}
-		if s, _ := read(ctx, ca.app, func(v record.View) (Status, error) { return ca.app.status(v, id, apps) }); s.destroyArgs != nil {
-			notes = append(notes, words.StackRemoved.With(id.Name, ca.app.Line(s.destroyArgs...)))
+		if state, _ := ca.app.Records(ctx, id); len(state.Records) > 0 {
+			notes = append(notes, words.StackRemoved.With(id.Name, ca.app.Line("destroy", ca.app.ShortName(ctx, id))))
 		}
 	}
 	return notes
@@ -78,9 +77,26 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
 		}
 	}
+	if _, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
+		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
+	}
 	if s.Removed && len(s.Counts) > 0 {
 		s.destroyArgs = []string{"destroy", shortName(v, s.ID)} // only a guess, so it never lifts termination protection
 	}
+}
+
+// deployedWithout reports whether the newest deploy from the assembly in a folder was of an app that lacked a stack.
+func deployedWithout(v record.View, stack, dir string) bool {
+	newest := &record.Execution{}
+	ids, _ := v.Stacks() // "state check" reports what cannot be read
+	for _, id := range ids {
+		runs, _ := v.Executions(id)
+		last := record.LastWithParameters(runs)
+		if last != nil && assembly.Root(last.Template) == dir && last.Began.After(newest.Began) {
+			newest = last
+		}
+	}
+	return len(newest.Basis.AppStacks) > 0 && !slices.Contains(newest.Basis.AppStacks, stack)
 }
 
 // synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
@@ -278,6 +294,14 @@ func (t *target) cdkBasis() record.CDK {
 		return record.CDK{}
 	}
 	return record.CDK{Stack: t.cdk.Name, Rerun: t.cdk.Assembly.Repeatable(), Protected: t.cdk.Protected}
+}
+
+// appStacks returns record.Basis.AppStacks.
+func (t *target) appStacks() []string {
+	if t.cdk == nil {
+		return nil
+	}
+	return lists.Map(t.cdk.Assembly.Stacks, func(s *assembly.Stack) string { return s.Name })
 }
 
 // CheckUnprotected refuses a stack with termination protection.

@@ -13,14 +13,14 @@ import (
 	"reclaim/engine/recovery"
 )
 
-// Counts are figures for a list of stacks that take longer to compute than Status.
+// Counts are figures for a list of stacks that take longer to compute than Status. Their plan is App.CurrentPlan.
 type Counts struct {
-	Blocked   int       // in the last plan, or in the last run if that is newer
+	Blocked   int       // in the plan, or in the last run if that is newer
 	BlockedAt time.Time // the time of that plan or run
-	Missing   int       // resources in the last plan that do not exist yet
+	Missing   int       // resources in the plan that do not exist yet
 	Orphans   int       // not counting uncertain creates
 
-	// These describe the last deploy plan, unless it has been applied.
+	// These describe a deploy's plan, unless it has been applied.
 	Changes, Losses int
 	PlannedAt       time.Time
 }
@@ -28,19 +28,19 @@ type Counts struct {
 // Counts reads only the store.
 func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 	return read(ctx, a, func(v record.View) (c Counts, _ error) {
-		last, _ := plan.Last(v, id) // "state check" reports an unreadable plan
-		named := a.orphanFinder().namedByPlan(last)
+		last := a.savedPlans().current(v, id)
+		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := runsOf(v, id)
 		records, _, recordErr := v.Records(id)
-		orphans, orphanErr := recovery.Orphans(v, id, named, a.alive)
+		orphans, orphanErr := recovery.Orphans(v, id, a.orphanFinder().namedByDeploy(v, id, records), a.alive)
 		if last != nil {
-			c.countPlan(last, named != nil && runOf(runs, last) == nil)
+			c.countPlan(last, deploys && runOf(runs, last) == nil)
 		}
 		if len(runs) > 0 && runs[0].Ended.After(c.BlockedAt) {
 			c.Blocked = runs[0].Counts[string(event.Blocked)]
 			c.BlockedAt = runs[0].Ended
 		}
-		if named != nil {
+		if deploys {
 			c.Missing = countMissing(last, records)
 		}
 		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))

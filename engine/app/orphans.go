@@ -45,7 +45,7 @@ func (o Orphan) Cleared() bool {
 // OrphanQuery selects orphans. The zero value selects all.
 type OrphanQuery struct {
 	Stack string
-	// File and Parameters say which resources are still wanted. Without a file, each stack's last plan says it.
+	// File and Parameters say which resources are still wanted. Without a file, each stack's last deploy says it.
 	File       string
 	Parameters []string
 	Type       string
@@ -111,11 +111,10 @@ func (a *App) orphanFinder() orphanFinder { return orphanFinder{a} }
 func (of orphanFinder) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
 	return read(ctx, of.app, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
-			last, _ := plan.Last(v, id) // "state check" reports an unreadable plan
-			found, err := recovery.Orphans(v, id, cmp.Or(wanted, of.namedByPlan(last)), of.app.alive)
+			records, _, recordErr := v.Records(id)
+			found, err := recovery.Orphans(v, id, cmp.Or(wanted, of.namedByDeploy(v, id, records)), of.app.alive)
 			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, of.app.Types.Lookup)
 			late, lateErr := recovery.LateRequests(v, id, of.app.Types.Lookup)
-			records, _, recordErr := v.Records(id)
 			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {
 				return nil, err
 			}
@@ -144,13 +143,23 @@ func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {
 	return typeFits && statusFits && oldEnough
 }
 
-// namedByPlan returns the resources that a deploy plan wants, or nil for any other plan.
-func (of orphanFinder) namedByPlan(p *plan.Plan) *recovery.Named {
-	if p == nil || p.Verb != plan.VerbDeploy {
+// namedByDeploy returns the resources that the deployed template wants, or nil if that is not known.
+func (of orphanFinder) namedByDeploy(v record.View, id record.StackID, records []record.Record) *recovery.Named {
+	deployed, _ := plan.LastDeployed(v, id) // "state check" reports an unreadable plan
+	if deployed == nil {
 		return nil
 	}
-	source := words.OrphanByPlan.With(words.Short(p.Fingerprint), filepath.Base(p.Template.Path), words.Age(of.app.Now(), p.MadeAt))
-	return of.namedByItems(p.Stack.Scope, p.Items, source.String())
+	run := deployed.Run
+	source := words.OrphanByDeploy.With(run.ID, filepath.Base(run.Template), words.Age(of.app.Now(), run.Began))
+	named := of.namedByItems(id.Scope, deployed.Items, source.String())
+	dropped := deployed.Dropped()
+	for i := range records {
+		// That deploy says nothing about what came later, such as a resource that moved here from another stack.
+		if !dropped[records[i].ID] {
+			named.IDs[records[i].ID] = true
+		}
+	}
+	return named
 }
 
 // namedByItems returns the logical IDs and the objects that a template's items stand for.

@@ -146,6 +146,7 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	o.NoRefresh = pl.app.NoRefresh
 	o.Expansions = t.expansions
 	o.CDK = t.cdkBasis()
+	o.AppStacks = t.appStacks()
 	o.App = t.appRef(w.graph)
 	o.Origins = t.origins()
 	o.ConfigEnv = t.configEnv()

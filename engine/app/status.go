@@ -166,7 +166,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, a.Suggest().regionArgs(s.ID.Scope)...)
 	}
 	s.PlanArgs = a.Suggest().replanArgs(v, s)
-	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !plannedSince(v, s.ID, s.Last.Ended)
+	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	return nil
 }
@@ -177,8 +177,8 @@ func (s *Status) leavesNothing() bool {
 }
 
 // plannedSince reports whether a deploy of the stack was planned after a time.
-func plannedSince(v record.View, id record.StackID, at time.Time) bool {
-	p, _ := plan.Last(v, id) // "state check" reports an unreadable plan
+func (a *App) plannedSince(v record.View, id record.StackID, at time.Time) bool {
+	p := a.savedPlans().current(v, id)
 	return p != nil && p.Verb == plan.VerbDeploy && p.MadeAt.After(at)
 }
 

@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// NeedsRun reports whether a plan without changes must run all the same: to store outputs or construct paths, or to confirm
-// earlier deletes (S21).
+// NeedsRun reports whether a plan without changes must run all the same: to store outputs or construct paths, to say that an
+// orphan is wanted again, or to confirm earlier deletes (S21).
 func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if !p.Unchanged() {
 		return false, nil
@@ -31,7 +31,20 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if needed, err := needsRelabel(v, p); needed || err != nil {
 		return true, err
 	}
+	if wantsDropped(v, p) {
+		return true, nil
+	}
 	return p.OutputsDiffer(v)
+}
+
+// wantsDropped reports whether a plan has a resource that the last deploy left as an orphan.
+func wantsDropped(v record.View, p *plan.Plan) bool {
+	deployed, _ := plan.LastDeployed(v, p.Stack) // an unreadable plan makes no orphan
+	if deployed == nil {
+		return false
+	}
+	dropped := deployed.Dropped()
+	return p.Any(func(it *plan.Item) bool { return dropped[it.ID] })
 }
 
 // endsRollback reports whether a rollback without changes must still store its target's outputs and parameters.

@@ -82,7 +82,8 @@ func Fingerprint(p *Plan) (string, error) {
 	c.Fingerprint = ""
 	c.MadeAt = time.Time{}
 	c.Items = nil
-	c.NoRefresh = false // One of the notes says it too. So a release without this member can still show the plan, and run it.
+	c.NoRefresh = false     // One of the notes says it too. So a release without this member can still show the plan, and run it.
+	c.Basis.AppStacks = nil // It changes nothing that the plan does, and an earlier release does not know it.
 	text, err := json.Marshal(c)
 	if err != nil {
 		return "", fmt.Errorf("fingerprint plan: %w", err)

@@ -37,6 +37,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		p.Note(words.ImportUnfinished.With(m.importCommand()))
 	}
 	p.Basis.Template = besideStore(m.opts.StoreDir, p.Template.Path)
+	p.Basis.AppStacks = m.opts.AppStacks
 	changes := slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Action != action.Noop })
 	wasDeployed := len(m.state.Records()) > 0 && last != nil && last.Template != ""
 	deploysFile := changes && m.opts.Stored == nil

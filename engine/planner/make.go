@@ -48,9 +48,10 @@ type Options struct {
 	NoRefresh bool
 	// Uploads is given the plan's items and selection. It returns TemplateRef.Assets, and notes about them. It may be nil.
 	Uploads func(*plan.Plan) (hashes map[string]string, notes []string)
-	// Expansions become TemplateRef's, and CDK becomes Basis's.
+	// Expansions become TemplateRef's, and CDK and AppStacks Basis's.
 	Expansions map[string][]byte
 	CDK        record.CDK
+	AppStacks  []string
 	// App, Origins, GivenTags and ConfigEnv become TemplateRef's, and Tags Basis's.
 	GivenTags []string
 	ConfigEnv string

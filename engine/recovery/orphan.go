@@ -52,7 +52,7 @@ func (o *Orphan) Refused() bool { return o.Record != nil && o.Record.Refused() }
 // Named has the logical IDs of a stack's template.
 type Named struct {
 	IDs    map[string]bool
-	Source string // "plan 7f3a91c2 of orders.yaml, made 2 h ago"
+	Source string // "run e-7f3a91c2 of orders.yaml, deployed 2 h ago"
 	// IDOf returns the logical ID under which the template has an object, or "". It may be nil.
 	IDOf func(typ string, key resource.Key) string
 }

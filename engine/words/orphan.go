@@ -51,5 +51,5 @@ var (
 	CleanUpStopped      = define("orphan.clean-up-stopped", "stopped before its turn")
 )
 
-// OrphanByPlan names the plan that says which resources are still wanted.
-var OrphanByPlan = define("orphan.by-plan", "plan %1 of %2, made %3")
+// OrphanByDeploy names the run that says which resources are still wanted.
+var OrphanByDeploy = define("orphan.by-plan", "run %1 of %2, deployed %3")

@@ -154,7 +154,7 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 			c.add(words.Short(p.Fingerprint), string(p.Verb)+of+", "+words.Stamp(p.MadeAt))
 		}
 	case "CHANGE":
-		p, _ := c.app.LastPlan(c.ctx, id)
+		p, _ := c.app.CurrentPlan(c.ctx, id)
 		p = cmp.Or(p, &plan.Plan{})
 		table := p.Names()
 		for _, it := range p.Items {

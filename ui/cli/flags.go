@@ -166,7 +166,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.demoInspect, "inspect", false, "practise on a stuck CloudFormation stack instead")
 
 	// orphans
-	f.StringVar(&o.orphans.File, "file", "", "compare with the template `FILE` instead of the last plan")
+	f.StringVar(&o.orphans.File, "file", "", "compare with the template `FILE` instead of the last deploy")
 	f.StringVar(&o.orphans.Type, "type", "", "only those of `TYPE`")
 	f.StringVar(&o.orphans.Status, "status", "", "only those with `STATUS`: creating, retired, note, unnamed, ...")
 	f.DurationVar(&o.orphans.Age, "age", 0, "only those unchanged for this `TIME`, such as 72h")

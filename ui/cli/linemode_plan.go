@@ -25,9 +25,9 @@ func (s *session) openPlan(prepare func(context.Context) (*app.Change, error)) s
 	}
 }
 
-// lastDeployPlan plans again unless the stack's last plan is of a deploy that was not cut off.
+// lastDeployPlan plans again unless the stack's current plan is of a deploy that was not cut off.
 func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*app.Change, error) {
-	p, err := s.app.LastPlan(ctx, id)
+	p, err := s.app.CurrentPlan(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -18,6 +18,8 @@ type Basis struct {
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
 	CDK      CDK    `json:"cdk,omitzero"`
+	// AppStacks names all stacks that the CDK app had. A plan's fingerprint does not cover it.
+	AppStacks []string `json:"appStacks,omitempty"`
 	// Source is the digest of the run's Source. It is empty where an older version wrote it, or the store has no key.
 	Source string `json:"source,omitempty"`
 	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
@@ -48,6 +50,11 @@ type CDK struct {
 
 // LastDeploy returns the newest deploy that was not rolled back, however it ended; nil where the stack was destroyed since.
 func LastDeploy(runs []Execution) *Execution { return lastInEffect(runs, (*Execution).deploys) }
+
+// LastWholeDeploy is LastDeploy without the deploys that were refused, or limited to some resources.
+func LastWholeDeploy(runs []Execution) *Execution {
+	return lastInEffect(runs, func(e *Execution) bool { return e.deploys() && !e.Refused && len(e.Only) == 0 })
+}
 
 // LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild but no refused deploy.
 func LastWithParameters(runs []Execution) *Execution {

@@ -1,0 +1,47 @@
+package app
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+)
+
+// CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
+// another template, and never ran. Then it is the plan that ran last.
+func (a *App) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
+	return read(ctx, a, func(v record.View) (*plan.Plan, error) { return a.savedPlans().current(v, id), nil })
+}
+
+// current is App.CurrentPlan. It leaves what cannot be read for "state check" to report.
+func (sp savedPlans) current(v record.View, id record.StackID) *plan.Plan {
+	last, _ := plan.Last(v, id)
+	runs, _ := v.Executions(id)
+	if last != nil && sp.isOfThisCheckout(last, record.LastWithParameters(runs)) {
+		return last
+	}
+	for _, run := range slices.Backward(runs) {
+		if run.Refused {
+			continue
+		}
+		if p, _ := plan.Load(v, run.Plan); p != nil {
+			return p
+		}
+	}
+	return nil
+}
+
+// isOfThisCheckout reports whether a plan is of the stack's own template, as that file is here and now. deployed may be nil.
+func (sp savedPlans) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
+	switch {
+	case p.Verb != plan.VerbDeploy:
+		return true
+	case sp.checkTemplateUnchanged(p) != nil:
+		return false
+	case deployed == nil || deployed.Verb == record.VerbImport || deployed.Template == p.Template.Path:
+		return true
+	}
+	return deployed.Basis.Template == p.Basis.Template && isInside(project.Root(absolute(".")), p.Template.Path)
+}
