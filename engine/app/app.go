@@ -83,6 +83,7 @@ type Options struct {
 	IgnoreProtection bool          // destroy stacks that have termination protection
 	Throwaway        bool          // this is "destroy --throwaway"
 	Declare          string        // a pattern for the names of the stacks that plans declare throwaway
+	Named            string        // the value of --stack; that stack may be deployed from another source than before
 	// IgnoreCloudFormation plans a new stack although CloudFormation has one of its name.
 	IgnoreCloudFormation bool
 	// Timeouts replace the deadlines of types.

@@ -147,7 +147,9 @@ func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err e
 	if _, err := a.binder().checkTemplate(ctx, t); err != nil {
 		return err
 	}
-	im.survey.Options = planner.Options{StoreDir: w.store.Dir(), Set: slices.Collect(maps.Keys(t.params.Values))}
+	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
+	source := planner.Source{BesideStore: a.stackPlanner().sourceOf(ctx, w, absolute(t.file)).BesideStore}
+	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.params.Values))}
 	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binder().binding(t, w.stack.Scope), w.stack, t.basis)
 	return err
 }

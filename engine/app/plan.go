@@ -76,17 +76,19 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	}
 	t.params.GiveExported(w.graph.Conceals)
 	c, err := a.stackPlanner().planTemplate(ctx, w, t, r.Moves, planner.Options{
-		Adopt:       r.TakeOver,
-		Given:       t.params.GivenArgs(w.graph.Parameters, absolute),
-		Kept:        t.params.Kept,
-		Reset:       r.Reset,
-		NamedByFile: t.namedByFile,
-		Selected:    r.Only,
+		Adopt:    r.TakeOver,
+		Given:    t.params.GivenArgs(w.graph.Parameters, absolute),
+		Kept:     t.params.Kept,
+		Reset:    r.Reset,
+		Selected: r.Only,
 	})
 	if c != nil {
 		if ref := c.Plan.Template.App; ref != nil {
 			t.args = appArgs(ref)
 			t.args[0] = relative(ref.Dir)
+		}
+		if a.stackPlanner().accepts(w.stack, c.Plan.Template.App) {
+			t.args = byFlag(t.args, t.name, c.Plan.Template.App)
 		}
 		request := a.Suggest().requestArgs(t, w.graph.Parameters, withoutRenamed(r.TakeOver, c.Plan))
 		c.args = slices.Concat(request, command.Each("--only", c.Plan.Selected), command.Each("--move", r.Moves))
@@ -138,7 +140,6 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())
 	}
-	o.StoreDir = pl.app.savedPlans().storeAnchor(ctx, w)
 	o.Set = slices.Collect(maps.Keys(t.params.Values))
 	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
 	o.Notes = append(o.Notes, w.leftOutNotes()...)
@@ -148,6 +149,8 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	o.CDK = t.cdkBasis()
 	o.AppStacks = t.appStacks()
 	o.App = t.appRef(w.graph)
+	o.Source = pl.sourceOf(ctx, w, w.graph.Path)
+	o.Source.Accepted = pl.accepts(w.stack, o.App)
 	o.Origins = t.origins()
 	o.ConfigEnv = t.configEnv()
 	o.GivenTags = t.tagArgs
@@ -230,14 +233,13 @@ func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more map[str
 	maps.Copy(takeOver, more)
 	moves = append(p.MoveValues(), moves...)
 	return pl.planTemplate(ctx, w, t, moves, planner.Options{
-		Adopt:       takeOver,
-		Given:       ref.Given,
-		Listed:      ref.Listed,
-		Kept:        ref.Kept,
-		Reset:       ref.Reset,
-		NamedByFile: ref.Displaces != "",
-		Selected:    p.Selected,
-		Throwaway:   p.Basis.Throwaway,
+		Adopt:     takeOver,
+		Given:     ref.Given,
+		Listed:    ref.Listed,
+		Kept:      ref.Kept,
+		Reset:     ref.Reset,
+		Selected:  p.Selected,
+		Throwaway: p.Basis.Throwaway,
 	})
 }
 

@@ -58,13 +58,21 @@ func (sg Suggester) rolloutArgs(r *Rollout) []string {
 	isSecret := func(text string) bool {
 		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Change.conceals(text) })
 	}
-	return slices.Concat(r.selection.args,
+	return slices.Concat(sg.selectionArgs(r),
 		command.Each("--context", printableContext(r.selection.context, isSecret)),
 		r.each("--parameters", func(s *Step) []string { return s.Change.Plan.Template.Given }),
 		r.each("--reset-parameter", func(s *Step) []string { return s.Change.Plan.Template.Reset }),
 		r.each("--only", func(s *Step) []string { return s.Only }),
 		command.Each("--move", r.selection.moves), sg.cloudFormationArgs(expansions), sg.protectionArgs(), sg.declareArgs(),
 		refreshArgs(sg.app.NoRefresh), sg.parallelArgs())
+}
+
+// selectionArgs name a rollout's stacks as the request did. A stack keeps its --stack, which accepts its source.
+func (sg Suggester) selectionArgs(r *Rollout) []string {
+	if named := sg.app.Named; named != "" {
+		return byFlag(r.selection.args, named, nil)
+	}
+	return r.selection.args
 }
 
 func (c *Change) conceals(text string) bool {

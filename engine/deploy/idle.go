@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// NeedsRun reports whether a plan without changes must run all the same: to store outputs or construct paths, to say that an
-// orphan is wanted again, or to confirm earlier deletes (S21).
+// NeedsRun reports whether a plan without changes must run all the same: to store outputs, construct paths or a new source, to say
+// that an orphan is wanted again, or to confirm earlier deletes (S21).
 func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if !p.Unchanged() {
 		return false, nil
@@ -31,10 +31,24 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if needed, err := needsRelabel(v, p); needed || err != nil {
 		return true, err
 	}
-	if wantsDropped(v, p) {
+	if wantsDropped(v, p) || hasNewSource(v, p) {
 		return true, nil
 	}
 	return p.OutputsDiffer(v)
+}
+
+// hasNewSource reports whether the template has moved since the last deploy. Unless that is stored now, a later edit would look like
+// the template of a stranger. A stack whose source was never recorded can wait for its next change.
+func hasNewSource(v record.View, p *plan.Plan) bool {
+	runs, _ := v.Executions(p.Stack) // the plan has read them
+	last := record.LastWithParameters(runs)
+	known := last != nil && last.Basis.Repository.Path != "" && p.Basis.Repository.Path != ""
+	if !known {
+		return false
+	}
+	was := last.Basis.Repository
+	sameFile := last.Template == p.Template.Path
+	return was.Name != p.Basis.Repository.Name || (was.Path != p.Basis.Repository.Path && !sameFile)
 }
 
 // wantsDropped reports whether a plan has a resource that the last deploy left as an orphan.

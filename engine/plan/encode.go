@@ -82,8 +82,10 @@ func Fingerprint(p *Plan) (string, error) {
 	c.Fingerprint = ""
 	c.MadeAt = time.Time{}
 	c.Items = nil
-	c.NoRefresh = false     // One of the notes says it too. So a release without this member can still show the plan, and run it.
-	c.Basis.AppStacks = nil // It changes nothing that the plan does, and an earlier release does not know it.
+	c.NoRefresh = false // One of the notes says it too. So a release without this member can still show the plan, and run it.
+	// These change nothing that the plan does, and an earlier release would take the plan for damaged if they were hashed.
+	c.Basis.AppStacks = nil
+	c.Basis.Repository = record.Repository{}
 	text, err := json.Marshal(c)
 	if err != nil {
 		return "", fmt.Errorf("fingerprint plan: %w", err)

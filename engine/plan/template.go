@@ -22,7 +22,7 @@ type TemplateRef struct {
 	ConfigEnv string `json:"configEnv,omitempty"`
 	// App is nil unless the template is of a CDK app.
 	App *AppRef `json:"app,omitempty"`
-	// Displaces is the stack's previous template, if only an equal file name ties this one to the stack.
+	// Displaces is the source that the stack belongs to, if this template is of another, and nobody has accepted that.
 	Displaces string `json:"displaces,omitempty"`
 	// Sources is the digest of nested templates, included files, local code and stack tags.
 	Sources string `json:"sources,omitempty"`

@@ -34,10 +34,8 @@ type Options struct {
 	Given, Listed, Kept, Reset []string
 	// Set names the parameters that are not left to their defaults.
 	Set []string
-	// NamedByFile says that the stack's name is only the stem of the template's file.
-	NamedByFile bool
-	// StoreDir is the store's folder, by which a template is recognized in another checkout.
-	StoreDir string
+	// Source says where the template is kept.
+	Source Source
 	// Throwaway declares the stack throwaway. Only its first deploy can.
 	Throwaway bool
 	// Notes are added to Plan.Notes.

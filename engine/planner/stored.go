@@ -28,6 +28,7 @@ func (st *Stored) describe(p *plan.Plan) {
 	p.Basis.AsOf = st.Run.ID
 	p.Basis.Source = was.Source
 	p.Basis.Template = was.Template
+	p.Basis.Repository = was.Repository
 	p.Basis.CDK = was.CDK
 	p.Basis.Git = was.Git
 	p.Basis.Tags = was.Tags

@@ -17,11 +17,13 @@ var (
 // What a plan takes from the last deploy, and where it differs from it.
 var (
 	OtherTemplate = define("stack.other-template",
-		"stack %1 was last deployed from %2; if this template is meant to be another stack, name that one with --stack")
-	NameNeeded = define("stack.name-needed",
-		"stack %1 was last deployed from %2, and only the file name says that %3 is the same stack. Nothing was changed. "+
-			"If it is another stack, name it with --stack NAME; if it is the same, add --stack %1")
-	OlderCopy = define("store.older-copy",
+		"stack %1 was last deployed from %2; if this template is meant to be another stack, give that one a name of its own")
+	InRepository = define("stack.in-repository", "%1 in the repository %2")
+	NameNeeded   = define("stack.name-needed",
+		"stack %1 was last deployed from %2, and only its name says that %3 is the same stack. Nothing was changed. "+
+			"If it is another stack, give it a name of its own. If it is the same: %4")
+	SourceQuestion = define("stack.source-question", "Stack %1 was last deployed from %2. Is this template the same stack?")
+	OlderCopy      = define("store.older-copy",
 		"this store is an older copy: it lacks %1 of %2, so it may only reclaim and take over. "+
 			"Put a newer copy in its place if you have one. "+
 			"Otherwise compare the plan with the event files, and take over what exists with --take-over ID=PHYSICAL. "+

@@ -63,6 +63,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		s.cmd = c
 		s.app.ReadOnly = !sp.writes && !s.opt.accept // drift only reads, unless it accepts
+		s.app.Named = s.opt.stack
 		if sp.run == nil {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
 		}

@@ -28,7 +28,7 @@ reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
 keeps its last value. NoEcho parameters must be given each time.
 
 STACK is a name in reclaim.yaml. If that lists none, it is a deployed stack.
-If the stack was last deployed from another file, --yes needs --stack too.` + appHelp,
+A stack that was last deployed from another source needs --stack, once.` + appHelp,
 	example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
@@ -72,7 +72,13 @@ func (s *session) deployNamed(ctx context.Context) error {
 	case sel == nil:
 		return s.deployStack(ctx)
 	}
-	return s.changeApp(ctx, sel, func(todo *app.Selection) (*app.Rollout, error) { return s.planAppDeploy(ctx, todo) })
+	return s.changeApp(ctx, sel, func(todo *app.Selection) (*app.Rollout, error) {
+		r, err := s.planAppDeploy(ctx, todo)
+		if err != nil {
+			return r, err
+		}
+		return r, s.checkSources(ctx, r)
+	})
 }
 
 // planAppDeploy is planDeploy for the stacks of an app.
@@ -94,7 +100,7 @@ func (s *session) planAppDeploy(ctx context.Context, todo *app.Selection) (*app.
 func (s *session) deployStack(ctx context.Context) error {
 	c, err := s.planDeploy(ctx)
 	if err == nil {
-		err = s.checkSameFile(c.Plan)
+		err = s.checkSource(ctx, c.Plan)
 	}
 	if err == nil && s.opt.plan != "" {
 		err = s.checkNotOvertaken(ctx, c.Plan)
@@ -166,15 +172,21 @@ func (s *session) checkFlagsOfSavedPlan(next string) error {
 	return nil
 }
 
-// checkSameFile stops an unattended deploy if two templates share a stack only because their files have one name.
-func (s *session) checkSameFile(p *plan.Plan) error {
-	reviewed := !s.opt.yes && s.interactive() // then the plan's note warns of it
-	if p.Template.Displaces == "" || reviewed {
-		return nil
+// checkSource stops the deploy of a stack that belongs to another source, unless the user names the stack: by flag, or when asked.
+func (s *session) checkSource(ctx context.Context, p *plan.Plan) error {
+	refused := s.app.CheckSource(p)
+	if refused == nil || s.opt.yes {
+		return refused
 	}
-	err := words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, p.Template.Path)
-	if s.opt.plan != "" {
-		return app.Blocked("%w. Plan again with that flag", err)
+	return s.require(ctx, words.SourceQuestion.With(p.Stack.Name, p.Template.Displaces).String(), p.Stack.Name, refused)
+}
+
+// checkSources is checkSource for all stacks of an app.
+func (s *session) checkSources(ctx context.Context, r *app.Rollout) error {
+	for _, step := range r.Planned() {
+		if err := s.checkSource(ctx, step.Change.Plan); err != nil {
+			return err
+		}
 	}
-	return app.Blocked("%w", err)
+	return nil
 }

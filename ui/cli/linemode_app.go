@@ -28,6 +28,9 @@ func (s *session) openApp(request app.SelectRequest) step {
 			return nil
 		}
 		deploy := func(ctx context.Context) error {
+			if err := s.checkSources(ctx, shown); err != nil {
+				return err
+			}
 			defer s.endStacks(sel)
 			rest, err := s.applyRollout(ctx, sel, shown, true)
 			if !errors.Is(err, errNotApproved) {

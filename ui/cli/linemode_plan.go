@@ -90,6 +90,9 @@ func (s *session) planMenu(c *app.Change) menu {
 // applyShown first asks for the secrets that a saved plan lacks.
 func (s *session) applyShown(ctx context.Context, c *app.Change) error {
 	bound, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.Bind(ctx, c) })
+	if err == nil {
+		err = s.checkSource(ctx, c.Plan)
+	}
 	if err != nil {
 		return err
 	}

@@ -103,7 +103,7 @@ func (s *appScreen) staleCount() (n int) {
 func (s *appScreen) question(sending []*appStack) *question {
 	q := &question{verb: "deploy"}
 	ready := 0
-	var emptied []string
+	var toType []string
 	s.forEach(func(st *appStack) {
 		if !slices.Contains(sending, st) {
 			if st.outline.Size.Changes > 0 {
@@ -127,7 +127,7 @@ func (s *appScreen) question(sending []*appStack) *question {
 		q.brief.Section(heading, own.brief)
 		q.facts.Section(st.path(), st.leftOut())
 		if own.typed != "" && len(st.plan.Items) > 0 {
-			emptied = append(emptied, own.typed)
+			toType = append(toType, own.typed)
 		}
 	})
 	if !slices.ContainsFunc(sending, func(st *appStack) bool { return !st.harmless() }) {
@@ -140,7 +140,7 @@ func (s *appScreen) question(sending []*appStack) *question {
 	}
 	q.title = fmt.Sprintf("Deploy %s?   %d of %s", subject, ready, words.Count(size.Runnable(), "change")) +
 		counted(", %d more blocked", size.Blocked)
-	q.typed = strings.Join(emptied, " ")
+	q.typed = strings.Join(toType, " ")
 	s.addCircumstances(&q.facts, sending)
 	return q
 }

@@ -94,6 +94,10 @@ func (s *planScreen) question() *question {
 	q := &question{verb: s.verb(), facts: s.circumstances("")}
 	q.title = fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.selection.Ready), words.Count(size.Runnable(), "change"))
 	q.title += counted(", %d more blocked", size.Blocked)
+	owner := s.plan.Template.Displaces
+	if owner != "" {
+		q.dangers.Say(theme.Warn, words.SourceQuestion.With(s.stack.Name, owner).String())
+	}
 	if s.harmless() {
 		q.dangers.Say(theme.Plain, "Deletes and replaces no resource.")
 	}
@@ -115,7 +119,7 @@ func (s *planScreen) question() *question {
 		q.title = "Save the outputs and parameters of " + s.stack.Name + "?"
 		q.dangers.Section("OUTPUTS", outputText(s.plan.Outputs))
 	}
-	if s.emptiesStack() {
+	if s.emptiesStack() || owner != "" {
 		q.typed = s.stack.Name
 	}
 	return q

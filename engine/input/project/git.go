@@ -16,7 +16,7 @@ const gitTimeout = 5 * time.Second
 // dirty is set if tracked files have changes, or the template itself was never added. Other new files, such as saved plans, do not count.
 func Commit(ctx context.Context, template string) (commit string, dirty bool) {
 	dir := filepath.Dir(template)
-	if !inRepository(dir) {
+	if workTree(dir) == "" {
 		return "", false
 	}
 	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
@@ -38,15 +38,15 @@ func Commit(ctx context.Context, template string) (commit string, dirty bool) {
 	return commit, changed != "" || notAdded != ""
 }
 
-// inRepository saves starting git where there is none.
-func inRepository(dir string) bool {
+// workTree returns the top of the git work tree around a folder, or "". It does not start git.
+func workTree(dir string) string {
 	for {
 		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil {
-			return true
+			return dir
 		}
 		parent := filepath.Dir(dir)
 		if parent == dir {
-			return false
+			return ""
 		}
 		dir = parent
 	}

@@ -17,7 +17,9 @@ type Basis struct {
 	Encrypted map[string][]byte `json:"encrypted,omitempty"`
 	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
 	Template string `json:"template,omitempty"`
-	CDK      CDK    `json:"cdk,omitzero"`
+	// Repository is where the template is kept. A plan's fingerprint does not cover it.
+	Repository Repository `json:"repository,omitzero"`
+	CDK        CDK        `json:"cdk,omitzero"`
 	// AppStacks names all stacks that the CDK app had. A plan's fingerprint does not cover it.
 	AppStacks []string `json:"appStacks,omitempty"`
 	// Source is the digest of the run's Source. It is empty where an older version wrote it, or the store has no key.
@@ -32,6 +34,12 @@ type Basis struct {
 	Tags map[string]string `json:"tags,omitempty"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
+}
+
+// Repository says which project a template is of, in a way that all its checkouts share. It is zero where an older version wrote it.
+type Repository struct {
+	Name string `json:"name,omitempty"` // the last part of a git remote's address; "" if it is not known
+	Path string `json:"path"`           // of the template, from the top of the checkout
 }
 
 // Git is the state of a git work tree.

@@ -1,0 +1,65 @@
+package app
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/words"
+)
+
+// sourceOf says where a workspace's template is kept.
+func (pl stackPlanner) sourceOf(ctx context.Context, w *workspace, template string) planner.Source {
+	checkout := project.CheckoutOf(ctx, template)
+	isLocal := pl.app.teamStore() == nil
+	top := project.Root(filepath.Dir(template)) // where the project's local store would be
+	if isLocal {
+		top = filepath.Dir(absolute(w.store.Dir()))
+	}
+	besideStore, _ := filepath.Rel(top, template) // it is empty on another volume
+	source := planner.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
+	source.IsCopyOf = func(run *record.Execution) bool {
+		movedWithStore := isLocal && run.Basis.Template == source.BesideStore
+		return movedWithStore || checkout.HasCommit(ctx, run.Basis.Git.Commit)
+	}
+	return source
+}
+
+// accepts reports whether --stack names a stack, by its name or its path in a CDK app. ref may be nil.
+func (pl stackPlanner) accepts(stack record.StackID, ref *plan.AppRef) bool {
+	named := pl.app.Named
+	return named != "" && (stack.Matches(named) || (ref != nil && ref.Stack == named))
+}
+
+// CheckSource refuses a plan of a stack that belongs to another source, unless --stack names it.
+func (a *App) CheckSource(p *plan.Plan) error {
+	if p.Template.Displaces == "" || a.stackPlanner().accepts(p.Stack, p.Template.App) {
+		return nil
+	}
+	return blockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, relative(p.Template.Path), a.Suggest().acceptCommand(p)))
+}
+
+// acceptCommand plans a stack again, by the flag that accepts its source.
+func (sg Suggester) acceptCommand(p *plan.Plan) string {
+	args := sg.planArgs(p)
+	source, _ := sg.sourceArgs(p)
+	return sg.app.Line(slices.Concat(args[:1], byFlag(source, p.Stack.Name, p.Template.App), args[1+len(source):])...)
+}
+
+// byFlag rewrites the arguments that name one stack so that they do it with --stack. ref is nil unless it is of a CDK app.
+func byFlag(args []string, stack string, ref *plan.AppRef) []string {
+	if slices.Contains(args, "--stack") {
+		return args
+	}
+	if ref != nil {
+		stack = ref.Stack
+	}
+	if at := slices.Index(args, stack); at >= 0 {
+		return slices.Insert(slices.Clone(args), at, "--stack")
+	}
+	return append(slices.Clip(args), "--stack", stack)
+}

@@ -1,0 +1,99 @@
+package planner
+
+import (
+	"os"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Source is where a template is kept. A stack belongs to its source, so that two projects in one store cannot overwrite each other's
+// stack of the same name. The zero value is an unknown source, which fits every stack.
+type Source struct {
+	Names []string // of the repository; the first is the one to record
+	Path  string   // of the template, in the repository
+	// BesideStore becomes Basis.Template.
+	BesideStore string
+	// IsCopyOf reports whether something other than a name shows that a run was of this project. It must be set if Path is.
+	IsCopyOf func(*record.Execution) bool
+	// Accepted says that the user has named the stack, and so means it whatever its source was.
+	Accepted bool
+}
+
+// checkSource records the plan's source, and marks the plan if the stack belongs to another. last may be nil.
+func (m *maker) checkSource(p *plan.Plan, last *record.Execution) {
+	source := m.opts.Source
+	p.Basis.Template = source.BesideStore
+	p.Basis.Repository = record.Repository{Path: source.Path}
+	if len(source.Names) > 0 {
+		p.Basis.Repository.Name = source.Names[0]
+	}
+	known := last != nil && last.Basis.Repository.Path != "" && source.Path != ""
+	if !known || m.opts.Stored != nil || m.state.Empty() {
+		return
+	}
+	was := last.Basis.Repository
+	if !m.displaces(p, last) {
+		switch {
+		case slices.Contains(source.Names, was.Name):
+			p.Basis.Repository.Name = was.Name
+		case was.Name != "": // A deploy from an unpacked archive must not make the stack forget its repository.
+			p.Basis.Repository = was
+		}
+		return
+	}
+	owner := last.Template
+	if was.Name != "" {
+		owner = words.InRepository.With(was.Path, was.Name).String()
+	}
+	p.Note(words.OtherTemplate.With(m.stack.Name, owner))
+	if !source.Accepted {
+		p.Template.Displaces = owner
+	}
+}
+
+// displaces reports whether a plan is of another source than the last deploy.
+func (m *maker) displaces(p *plan.Plan, last *record.Execution) bool {
+	source := m.opts.Source
+	was := last.Basis.Repository
+	bothNamed := was.Name != "" && len(source.Names) > 0
+	neitherNamed := was.Name == "" && len(source.Names) == 0
+	switch {
+	case bothNamed && !slices.Contains(source.Names, was.Name):
+		return true
+	case sameFile(last.Template, p.Template.Path):
+		return false
+	case was.Path != source.Path && (bothNamed || neitherNamed): // A copy without git, such as a build's artifact, has paths of its own.
+		return m.affectsMost(p, goesOrChanges)
+	}
+	// Without names, two projects can have the same path. So a template elsewhere that drops most of the stack needs some other proof.
+	return !bothNamed && m.affectsMost(p, goes) && !source.IsCopyOf(last)
+}
+
+func goes(it *plan.Item) bool { return it.Removal && it.MovesTo.ID == "" }
+
+func goesOrChanges(it *plan.Item) bool { return goes(it) || (!it.Removal && it.Action != action.Noop) }
+
+// affectsMost reports whether the plan has such an item for most of the resources that the stack has.
+func (m *maker) affectsMost(p *plan.Plan, affects func(*plan.Item) bool) bool {
+	affected := map[string]bool{}
+	for _, it := range lists.Where(p.Items, affects) {
+		olderVersion := it.Removal && m.inTemplate(it.ID)
+		affected[it.ID] = affected[it.ID] || !olderVersion
+	}
+	return lists.Most(m.state.Records(), func(r *record.Record) bool { return affected[r.ID] })
+}
+
+// sameFile follows links: one file may have several paths.
+func sameFile(a, b string) bool {
+	if a == b {
+		return true
+	}
+	x, errX := os.Stat(a)
+	y, errY := os.Stat(b)
+	return errX == nil && errY == nil && os.SameFile(x, y)
+}
