@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -87,6 +88,9 @@ func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind
 	}
 	if err != nil {
 		return Result{}, err
+	}
+	if to == action.Delete && a.halfImported(ctx, note.Stack) { // a note does not say whose its object was
+		return Result{}, blockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, decide.ImportCommand(a.flags(), note.Stack)))
 	}
 	request := deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: a.Who(), ToDelete: to == action.Delete}
 	return execute(ctx, a, w, ctl, deploy.Restore, request)

@@ -313,6 +313,9 @@ func (pl stackPlanner) planDestroy(ctx context.Context, id record.StackID, earli
 		env.Earlier = earlier
 		return planner.MakeDestroy(ctx, env, id)
 	})
+	if err == nil {
+		err = pl.app.checkCanLeaveToCloudFormation(ctx, c.workspace)
+	}
 	if err != nil {
 		return nil, err
 	}

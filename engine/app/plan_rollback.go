@@ -40,6 +40,9 @@ func (a *App) PlanRollback(ctx context.Context, r RollbackRequest) (*Change, err
 	}
 	a.binder().cleanUpMacros(ctx, w)
 	c, err := a.pastPlanner().planRollback(ctx, w, r, secrets{typed: given})
+	if err == nil && !c.Plan.HasTemplate() {
+		a.warnIfHalfImported(ctx, r.Stack)
+	}
 	if err != nil || len(c.Plan.Items) == 0 {
 		return c, err
 	}

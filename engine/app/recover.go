@@ -23,6 +23,7 @@ func (a *App) Findings(ctx context.Context, id record.StackID, check bool) ([]re
 	if err != nil {
 		return nil, err
 	}
+	a.warnIfHalfImported(ctx, id)
 	findings, err := a.gatherer(w).Survey(ctx, id, check)
 	if err != nil {
 		return nil, fmt.Errorf("check %s: %w", id, err)

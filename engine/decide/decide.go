@@ -22,6 +22,7 @@ func Decide(s *Subject) plan.Item {
 	s.blockIfWithheld(&it)
 	s.blockIfLost(&it)
 	s.blockSecretName(&it)
+	s.blockIfInCloudFormation(&it)
 	s.blockIfParent(&it)
 	s.spareStrangersChild(&it)
 
@@ -41,6 +42,8 @@ func (s *Subject) choose(it *plan.Item) {
 		s.decideCustom(it)
 	case s.needsVerdict() && s.Finding == nil:
 		it.Block(verdict.ReadFailed, words.CreateUnchecked.With())
+	case s.endsTrial():
+		s.leaveToCloudFormation(it)
 	case s.Record != nil && s.Finding == nil && s.Look.Unplaced:
 		it.Block(verdict.ReadFailed, words.IDMissing.With(s.flags.Line("state", "forget", s.Stack.String(), s.ID)))
 	case s.Undo != nil:

@@ -29,9 +29,16 @@ func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Servi
 	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
 	return runStoreChange(ctx, env, stack, record.VerbLetGo, item, func(ctx context.Context, s *activeRun) (ending, event.Item) {
 		defer s.watchDrain(ctx)()
-		err := (&handover{&task{activeRun: s, planned: &plan.Item{ID: stack.Name}}, service}).run(ctx)
-		if err == nil {
+		h := &handover{task: &task{activeRun: s, planned: &plan.Item{ID: stack.Name}}, service: service}
+		lost, err := h.run(ctx)
+		switch {
+		case err == nil && len(lost) == 0:
 			return ends(event.Done, words.LetGoDone.With()), item
+		case err == nil && h.repeats:
+			// The import must be able to end, because nothing of the stack can be deleted until it does.
+			return ends(event.Done, words.LetGoLost.With(strings.Join(lost, ", "))), item
+		case err == nil:
+			return ending{event.Blocked, words.LetGoAgain.With(words.LetGoLost.With(strings.Join(lost, ", "))).String()}, item
 		}
 		if _, refused := errors.AsType[words.Fact](err); refused {
 			return ending{event.Blocked, err.Error()}, item
@@ -50,28 +57,33 @@ var errLetGoStopped = errors.New(words.LetGoStopped.With().String())
 type handover struct {
 	*task
 	service cfn.Service
+	repeats bool // the run before it was stopped too, and this one has sent nothing
 }
 
 // run goes parents first: a parent that retains its nested stacks leaves them as stacks of their own.
-func (h *handover) run(ctx context.Context) error {
+// It returns the resources that have not outlived the stack.
+func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 	var stacks []record.ImportedStack
 	err := h.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(h.stack)
 		stacks = record.Imported(runs)
+		if n := len(runs); n > 1 { // the last one is this run
+			h.repeats = runs[n-2].Verb == record.VerbLetGo && runs[n-2].Exit == ExitBlocked
+		}
 		return err
 	})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if len(stacks) == 0 {
-		return words.LetGoMoved.With(h.stack.Name)
+		return nil, words.LetGoMoved.With(h.stack.Name)
 	}
 	for _, imported := range stacks {
 		if err := h.letGo(ctx, imported); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return h.confirmAlive(ctx)
+	return h.findLost(ctx)
 }
 
 // letGo deletes one stack, but only once it has read back Retain on every resource.
@@ -173,6 +185,7 @@ func (h *handover) change(ctx context.Context, name string, s *cfn.Stack, send f
 		h.halt.onWrite(err)
 		return err
 	}
+	h.repeats = false
 	began := h.now()
 	err = send(ctx)
 	h.emitCall(name, s.Name, began, err)
@@ -192,21 +205,17 @@ func (h *handover) pollUntil(ctx context.Context, check func() (bool, error)) er
 	}
 }
 
-// confirmAlive checks that every resource has outlived the stack's delete.
-func (h *handover) confirmAlive(ctx context.Context) error {
+// findLost returns the resources that are missing, or cannot be read.
+func (h *handover) findLost(ctx context.Context) (lost []string, _ error) {
 	drift, err := planner.FindDrift(ctx, h.env.forPlan(), h.stack)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	var lost []string
 	for _, it := range drift.Items {
 		missing := it.State == verdict.DriftGone || it.State == verdict.NotVisible || it.State == verdict.DriftAnother
 		if missing || it.Unreadable() {
 			lost = append(lost, it.ID)
 		}
 	}
-	if len(lost) > 0 {
-		return words.LetGoLost.With(strings.Join(lost, ", "))
-	}
-	return nil
+	return lost, nil
 }

@@ -30,12 +30,12 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
 	if halfImported {
-		p.Note(words.ImportUnfinished.With(m.importCommand()))
+		p.Note(UnfinishedImport(m.env.Flags, m.stack))
 	}
 	p.Basis.AppStacks = m.opts.AppStacks
 	m.checkSource(p, last)
 	m.noteParameters(p, previous)
-	return nil
+	return m.checkMovesOutOfImports(ctx)
 }
 
 // noteParameters records which are set, and notes those that are kept and those that go back to their defaults.

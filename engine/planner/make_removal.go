@@ -45,6 +45,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	blockDependents(items)
 	p := m.newPlan(plan.VerbDestroy, items)
 	p.Only = only
+	m.noteInCloudFormation(p)
 	if len(only) == 0 {
 		m.noteLost(p)
 		if err := m.checkExports(ctx, p); err != nil {

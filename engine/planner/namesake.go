@@ -2,9 +2,9 @@ package planner
 
 import (
 	"context"
-	"slices"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -32,16 +32,7 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err := <-done; err != nil {
 		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name).String())
 	} else if found {
-		return nil, words.ImportFirst.With(m.stack.Name, m.importCommand()).AsRefusal()
+		return nil, words.ImportFirst.With(m.stack.Name, decide.ImportCommand(m.env.Flags, m.stack)).AsRefusal()
 	}
 	return m.assemble(ctx, items)
-}
-
-// importCommand names the region, because a CDK stack's may differ from the shell's.
-func (m *maker) importCommand() string {
-	args := []string{"import", "--from-cloudformation", m.stack.Name}
-	if !slices.Contains(m.env.Flags, "--region") {
-		args = append(args, "--region", m.stack.Scope.Region)
-	}
-	return m.env.Flags.Line(args...)
 }

@@ -50,6 +50,10 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if locked {
 		s.Lock = &lock
 	}
+	s.openImports, err = openImports(v, id, records)
+	if err != nil {
+		return nil, err
+	}
 	s.templateDirs, err = templateDirs(v, id, records)
 	if err != nil || id.Scope.IsLocal() {
 		return s, err

@@ -32,6 +32,7 @@ type Stack struct {
 	Only []record.Ref
 
 	templateDirs map[string]string // by execution
+	openImports  map[string]bool   // by execution
 
 	mu         sync.Mutex
 	byID       map[string][]*record.Record    // newest first; a stored record is replaced, never changed
@@ -70,7 +71,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 // Snapshot returns the stack as it is now. Later changes do not reach it.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Only: s.Only,
-		templateDirs: s.templateDirs}
+		templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }

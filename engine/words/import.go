@@ -32,8 +32,9 @@ var (
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
-	ImportUnfinished = define("import.unfinished", "CloudFormation still manages this stack too. Finish the import before you deploy: %1")
-	ImportStackTags  = define("import.stack-tags",
+	ImportUnfinished = define("import.unfinished",
+		"CloudFormation still manages this stack too. To finish the import: %1. To leave the stack to CloudFormation, which deletes nothing: %2")
+	ImportStackTags = define("import.stack-tags",
 		"The stack's tags (%1) stay on its resources. Add them under tags: in reclaim.yaml, or they show as drift.")
 	ImportUnchecked = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 )
@@ -48,5 +49,19 @@ var (
 	LetGoWaiting         = define("let-go.waiting", "waiting for CloudFormation")
 	LetGoStopped         = define("let-go.stopped", "stopped before CloudFormation had let go. Run the same command again")
 	LetGoLost            = define("let-go.lost", "the stack is deleted, but these resources are missing or cannot be read: %1")
+	LetGoAgain           = define("let-go.again", "%1. To end the import all the same, run it again")
 	LetGoDone            = define("let-go.done", "CloudFormation's stack is deleted, and every resource is still there")
+)
+
+// While CloudFormation still has an imported stack.
+var (
+	TrialEnds = define("import.trial-ends",
+		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. To delete the resources, finish the import first: %1")
+	TrialIsOver = define("import.trial-is-over",
+		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
+	StaysInCloudFormation = define("import.stays", "It stays, and CloudFormation goes on managing it.")
+	AddedSinceImport      = define("import.added-since", "A deploy added it after the import. It stays, and is listed as an orphan.")
+	StillInCloudFormation = define("import.still-there", "CloudFormation's stack still has it. Finish the import first: %1")
+	NoteOfImported        = define("import.note", "CloudFormation still manages %1, and may have %2. Finish the import before you delete it: %3")
+	MoveOutOfImported     = define("import.move-out", "%1 cannot leave its stack while CloudFormation still manages that. Finish the import first: %2")
 )

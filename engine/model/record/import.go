@@ -15,7 +15,8 @@ func Imported(runs []Execution) []ImportedStack {
 		if e.completed(VerbImport) {
 			return e.Basis.Imported
 		}
-		if e.Verb == VerbImport || e.Verb == VerbForget || e.completed(VerbDestroy) {
+		destroyed := e.Verb == VerbDestroy && !e.Refused
+		if e.Verb == VerbImport || e.Verb == VerbForget || destroyed {
 			break
 		}
 	}

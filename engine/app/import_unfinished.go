@@ -1,0 +1,40 @@
+package app
+
+import (
+	"context"
+	"fmt"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
+	"reclaim/engine/planner"
+	"reclaim/engine/words"
+)
+
+// halfImported reports whether CloudFormation has yet to let go of a stack. The caller's own reads report an unreadable store.
+func (a *App) halfImported(ctx context.Context, id record.StackID) bool {
+	runs, _ := a.runs(ctx, id)
+	return record.HalfImported(runs)
+}
+
+// warnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
+func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
+	if a.halfImported(ctx, id) {
+		a.notify(planner.UnfinishedImport(a.flags(), id))
+	}
+}
+
+// checkCanLeaveToCloudFormation refuses to drop a stack's records if CloudFormation has given it up meanwhile, as when an import was
+// killed after it had deleted the stack. Nobody would know the resources afterwards (S50).
+func (a *App) checkCanLeaveToCloudFormation(ctx context.Context, w *workspace) error {
+	if !a.halfImported(ctx, w.stack) {
+		return nil
+	}
+	found, err := w.cloud.InCloudFormation(ctx, w.stack.Name)
+	switch {
+	case err != nil:
+		return fmt.Errorf("ask CloudFormation whether it still has %s: %w", w.stack.Name, err)
+	case !found:
+		return words.TrialIsOver.With(w.stack.Name, decide.ImportCommand(a.flags(), w.stack)).AsRefusal()
+	}
+	return nil
+}

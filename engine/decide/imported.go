@@ -1,0 +1,58 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// endsTrial reports whether this is a destroy of a stack that CloudFormation still has. Such a destroy only drops the records (S50).
+func (s *Subject) endsTrial() bool {
+	stack := s.shared.atStart
+	destroys := !s.Wanted && s.shared.graph == nil && s.Undo == nil && len(stack.Only) == 0
+	return destroys && stack.InCloudFormation() && s.Record != nil
+}
+
+// InCloudFormation reports whether CloudFormation's stack still has the recorded object.
+func (s *Subject) InCloudFormation() bool {
+	return s.Record != nil && s.shared.atStart.CloudFormationHas(s.Record)
+}
+
+// leaveToCloudFormation keeps an object whatever its policy says. That goes for what a deploy has added too, since CloudFormation's
+// resources may have come to use it.
+func (s *Subject) leaveToCloudFormation(it *plan.Item) {
+	switch {
+	case s.InCloudFormation():
+		it.Act(action.Retain, plan.GrantChange, words.StaysInCloudFormation.With())
+	case s.needsVerdict():
+		s.remove(it, record.PolicyRetain)
+	default:
+		it.Act(action.Retain, plan.GrantChange, words.AddedSinceImport.With())
+	}
+}
+
+// blockIfInCloudFormation blocks what would take an object away from under CloudFormation's stack (S50). Retaining it counts too,
+// because its note would be offered for deletion.
+func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
+	deletes := it.Action == action.Delete && len(it.Calls) > 0
+	givesUp := deletes || it.Action == action.Replace || it.Action == action.Retain
+	if givesUp && s.InCloudFormation() && !s.endsTrial() {
+		it.Lose()
+		it.OldFate = ""
+		it.Block(verdict.Unsupported, words.StillInCloudFormation.With(ImportCommand(s.flags, s.Stack)))
+	}
+}
+
+// ImportCommand imports a stack, or finishes its import. It names the region, because a CDK stack's may differ from the shell's.
+func ImportCommand(flags command.Flags, stack record.StackID) string {
+	args := []string{"import", "--from-cloudformation", stack.Name}
+	if !slices.Contains(flags, "--region") {
+		args = append(args, "--region", stack.Scope.Region)
+	}
+	return flags.Line(args...)
+}
