@@ -136,7 +136,9 @@ func cleanUp(t *testing.T) {
 	}
 	w.apply(0, w.plan(content))
 	w.apply(0, w.plan(rest), plan.GrantDelete)
-	id := w.plan(logGroup).Plan.Stack
+	c := w.plan("Resources: {Topic: {Type: AWS::SNS::Topic}}")
+	w.apply(deploy.ExitBlocked, c)
+	id := c.Plan.Stack
 	time.Sleep(time.Hour)
 	var answers []Answer
 	chosen := map[string]action.Kind{"Unused": action.Delete, "Back": action.Reclaim, "Away": action.Delete, "Alive": action.Forget}
@@ -150,7 +152,7 @@ func cleanUp(t *testing.T) {
 		}
 	})}))
 	want := map[string]event.Result{"Unused": event.Done, "Back": event.Done, "Away": event.Done, "Alive": event.Blocked}
-	if left := must(w.Records(w.ctx, id)).Records; !maps.Equal(got, want) || r.Exit != deploy.ExitBlocked || len(left) != 1 || left[0].ID != "Back" {
+	if left := must(w.Records(w.ctx, id)).Records; !maps.Equal(got, want) || r.Exit != deploy.ExitBlocked || len(left) != 2 || left[0].ID != "Back" {
 		t.Errorf("results %v, exit %d, %d records", got, r.Exit, len(left))
 	}
 }

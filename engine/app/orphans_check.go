@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"golang.org/x/sync/errgroup"
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -64,6 +65,11 @@ func (of orphanFinder) checkOrphan(ctx context.Context, w *workspace, o *Orphan,
 		o.Physical = seen.Physical // the note may name the one that was deleted
 	}
 	o.Next = of.app.Suggest().nextAfterCheck(o, q)
+	deletion := of.app.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
+	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
+	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && of.app.halfImported(ctx, o.Stack) { // it would be refused
+		o.Next[at] = decide.ImportCommand(of.app.flags(), o.Stack)
+	}
 	return nil
 }
 

@@ -18,8 +18,8 @@ func (s *Subject) endsTrial() bool {
 	return destroys && stack.InCloudFormation() && s.Record != nil
 }
 
-// InCloudFormation reports whether CloudFormation's stack still has the recorded object.
-func (s *Subject) InCloudFormation() bool {
+// inCloudFormation reports whether CloudFormation's stack still has the recorded object.
+func (s *Subject) inCloudFormation() bool {
 	return s.Record != nil && s.shared.atStart.CloudFormationHas(s.Record)
 }
 
@@ -27,7 +27,7 @@ func (s *Subject) InCloudFormation() bool {
 // resources may have come to use it.
 func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 	switch {
-	case s.InCloudFormation():
+	case s.inCloudFormation():
 		it.Act(action.Retain, plan.GrantChange, words.StaysInCloudFormation.With())
 	case s.needsVerdict():
 		s.remove(it, record.PolicyRetain)
@@ -41,7 +41,7 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	deletes := it.Action == action.Delete && len(it.Calls) > 0
 	givesUp := deletes || it.Action == action.Replace || it.Action == action.Retain
-	if givesUp && s.InCloudFormation() && !s.endsTrial() {
+	if givesUp && s.inCloudFormation() && !s.endsTrial() {
 		it.Lose()
 		it.OldFate = ""
 		it.Block(verdict.Unsupported, words.StillInCloudFormation.With(ImportCommand(s.flags, s.Stack)))

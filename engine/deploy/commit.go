@@ -22,6 +22,9 @@ func (t *task) save(ctx context.Context, rec *record.Record, why string, with ..
 
 // dropRecord drops a record and commits the other changes in one transaction.
 func (t *task) dropRecord(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string, r event.Result, with ...change) ending {
+	if tomb != nil && tomb.Why == record.WhyRetained && t.atStart.CloudFormationHas(rec) {
+		tomb = nil // The object has its old owner back, so it is no orphan.
+	}
 	if err := t.journal.drop(uncancelled(ctx, rec.ID), rec, tomb, why, with...); err != nil {
 		return t.commitFailed(err)
 	}

@@ -98,11 +98,7 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
-	note := t.stayingTombstone(s, record.WhyRetained, it.Detail)
-	if s.InCloudFormation() { // It has its old owner back, so it is no orphan.
-		note = nil
-	}
-	return t.dropRecord(ctx, s.Record, note, it.Detail, event.Kept, t.restoreChange(s)...)
+	return t.dropRecord(ctx, s.Record, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
 // sendDelete deletes exactly the object that was read (S20). An answer of "not found" is no acknowledgement.

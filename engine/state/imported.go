@@ -12,20 +12,20 @@ func (s *Stack) InCloudFormation() bool { return len(s.openImports) > 0 }
 // CloudFormationHas reports whether a record's object is also in CloudFormation's stack. What a deploy has added since is not.
 func (s *Stack) CloudFormationHas(r *record.Record) bool { return s.openImports[r.CreatedBy] }
 
-// openImports returns the imports that made some of the records, if CloudFormation still has the stack.
+// openImports returns the stack's imports, if CloudFormation has not let go since the last one.
 func openImports(v record.View, stack record.StackID, records []record.Record) (map[string]bool, error) {
-	if !slices.ContainsFunc(records, func(r record.Record) bool { return r.Origin == record.ByAdopt }) {
-		return nil, nil
-	}
 	runs, err := v.Executions(stack)
-	if err != nil || !record.HalfImported(runs) {
+	mayBeImported := slices.ContainsFunc(records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
+	if err != nil && mayBeImported { // A damaged run must not keep any other stack from being repaired.
 		return nil, err
 	}
 	imports := map[string]bool{}
 	for _, run := range runs {
-		madeIt := func(r record.Record) bool { return r.CreatedBy == run.ID }
-		if run.Verb == record.VerbImport && slices.ContainsFunc(records, madeIt) {
+		switch {
+		case run.Verb == record.VerbImport:
 			imports[run.ID] = true
+		case run.EndsImport():
+			clear(imports)
 		}
 	}
 	return imports, nil

@@ -5,6 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
 )
@@ -109,11 +112,26 @@ func (w *world) copyAPI(name string) {
 	w.byHand("CreateApi", map[string]any{"name": name, "protocolType": "HTTP"}, original.Tags)
 }
 
+// deployCreates deploys only what a template adds, so that what it drops becomes an orphan.
+func (w *world) deployCreates(file string, resources ...string) {
+	w.Helper()
+	w.write(file, resources...)
+	a := w.as("ops")
+	c := w.plan(a, file)
+	var r app.ApplyRequest
+	for _, it := range c.Plan.Items {
+		if it.Action == action.Create {
+			r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+		}
+	}
+	_, err := a.Apply(w.Context(), c, r, app.Control{})
+	w.must(err)
+}
+
 // orphans leaves eight in two stacks: an unused API, a retained table, a log group that is now a stranger's, and five that are gone.
 func (w *world) orphans() {
-	w.deploy("api.yaml", api("OldApi", origin), role("Api", ""))
-	w.write("api.yaml", role("Api", ""))
-	w.plan(w.as("ops"), "api.yaml")
+	w.deploy("api.yaml", api("OldApi", origin))
+	w.deployCreates("api.yaml", role("Api", ""))
 	w.deploy("auth.yaml", append(many(5, func(n string) string { return with(retain, logs("Job"+n, 7)) }),
 		with(retain, table("Sessions", "id")), with(retain, logs("LoginLogs", 7)), role("Auth", ""))...)
 	w.deploy("auth.yaml", role("Auth", ""))

@@ -66,7 +66,7 @@ func TestARecoveryLeavesNoMisleadingOrphans(t *testing.T) {
 func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"))
-		w.write("shop.yaml", role("Pay", ""))
+		w.deployCreates("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
 		w.open("shop.yaml").press("o").refused("3").sees("PayRole", "0 of 1 answered")
 	})
 }
@@ -100,8 +100,7 @@ func TestACleanUpNeedsAnAnswerAndCanBeStopped(t *testing.T) {
 	inWorld(t, func(w *world) {
 		for _, file := range []string{"one.yaml", "two.yaml"} {
 			w.deploy(file, api("Api", origin))
-			w.write(file, role("Pay", ""))
-			w.plan(w.as("ops"), file)
+			w.deployCreates(file, logs(file[:3], 7))
 		}
 		w.slow(20*time.Second, "DeleteApi")
 		w.open("").press("o").refused("D").press("3 B").sees("2 of 2 answered").press("D Y S Y").sent("DeleteApi")

@@ -116,7 +116,7 @@ func TestScreensWhenSomebodyDeploysMeanwhile(t *testing.T) {
 		w.slow(20*time.Second, "UpdateFunctionConfiguration")
 		w.begin(w.Context(), "ops", "tuning/shop.yaml")
 		u.wait(5 * time.Second).press("D").picture("plan-locked").press("w").wait(40 * time.Second).sees("1 of 1 done")
-		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("space D Y").finish().sees("10 of 10 done")
+		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("space D Y").enters("shop").finish().sees("10 of 10 done")
 	})
 }
 

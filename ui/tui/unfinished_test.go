@@ -58,8 +58,7 @@ func TestOrphansNameTheirStackAndACommandThatNeedsNoTerminal(t *testing.T) {
 	inWorld(t, func(w *world) {
 		for _, file := range []string{"one.yaml", "two.yaml"} {
 			w.deploy(file, api("Api", origin))
-			w.write(file, role("Pay", ""))
-			w.plan(w.as("ops"), file)
+			w.deployCreates(file, logs(file[:3], 7))
 		}
 		w.open("").size(200, 50).press("o").sees("one: ", "two: ").press("3 D").sees("--yes", "--scope", "--allow-delete Api")
 	})

@@ -26,9 +26,12 @@ func Imported(runs []Execution) []ImportedStack {
 // HalfImported reports whether an import has begun and CloudFormation has not let go yet.
 func HalfImported(runs []Execution) bool {
 	for _, e := range slices.Backward(runs) {
-		if e.Verb == VerbImport || e.completed(VerbLetGo) || e.completed(VerbDestroy) {
+		if e.Verb == VerbImport || e.EndsImport() {
 			return e.Verb == VerbImport
 		}
 	}
 	return false
 }
+
+// EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
+func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }

@@ -151,9 +151,9 @@ func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
 func TestStoryClearEightOrphans(t *testing.T) {
 	atBothSizes(t, newWorld, func(w *world, s *screen) {
 		keep := numbered(1, roleWith("stays"))
-		w.deployed("api.yaml", keep+"  OldApi: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: old, ProtocolType: HTTP}}\n")
+		w.deployed("api.yaml", "  OldApi: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: old, ProtocolType: HTTP}}\n")
 		w.file("api.yaml", "Resources:\n"+keep)
-		w.exits(0, "plan", "api.yaml")
+		w.exits(4, "deploy", "api.yaml", "--yes", "--scope", scope)
 		w.deployed("auth.yaml", numbered(2, "Logs#: {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain, Properties: {LogGroupName: /auth#}}")+
 			numbered(5, "File#: {Type: Std::FS::File, DeletionPolicy: Retain, Properties: {Path: ./gone/f#, Content: x}}"))
 		w.deployed("auth.yaml", keep)
@@ -193,6 +193,8 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		s.key("r", "theirs → mine", "1 of 2 ticked", "planned ")
 		s.key("Space", "2 of 2 ticked")
 		s.confirms()
+		s.shows("type shop:") // it was last deployed from tuning.yaml
+		s.press("shop", "Enter")
 		s.shows("deployed: 2 of 2")
 		w.exits(0, "plan", "shop.yaml", "--detailed-exitcode")
 	})

@@ -40,8 +40,8 @@ func (w *world) litter() {
 	}
 	w.file("site.yaml", page+"  Sums: {Type: Std::FS::File, Properties: {Path: ./sums, Content: abc}}\n")
 	w.exits(0, "deploy", "site.yaml", "--yes")
-	w.file("site.yaml", page)
-	w.exits(0, "plan", "site.yaml")
+	w.file("site.yaml", page+"  Map: {Type: Std::FS::File, Properties: {Path: ./map, Content: new}}\n")
+	w.exits(4, "deploy", "site.yaml", "--yes")
 }
 
 // orphans are what `orphans` lists: ID, kind and stack's name.
