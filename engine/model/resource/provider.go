@@ -74,6 +74,8 @@ type Delete struct {
 	Consent  bool      // data may be destroyed (S25)
 	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
 	Spare    bool      `json:"-"` // as in Create
+	// Throwaway says that the object began empty in a throwaway stack, so that content which is in the way goes with it. It needs Consent.
+	Throwaway bool
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`
 }
