@@ -40,7 +40,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::SNS::Subscription":             {"read": {"sns:ListSubscriptionsByTopic", "sns:ListSubscriptions"}},
 	"AWS::Route53::RecordSet":            recordActions,
 	"AWS::Route53::RecordSetGroup":       recordActions,
-	"AWS::S3::Bucket":                    {"read": {"s3:ListBucketVersions"}},
+	"AWS::S3::Bucket":                    {"read": {"s3:ListBucketVersions"}, "delete": {"s3:DeleteObject", "s3:DeleteObjectVersion"}},
 	"AWS::SQS::Queue":                    {"read": {"sqs:GetQueueUrl"}},
 	"AWS::SNS::TopicPolicy":              oneWrite("sns:SetTopicAttributes", "sns:GetTopicAttributes"),
 	"AWS::SQS::QueuePolicy":              oneWrite("sqs:SetQueueAttributes", "sqs:GetQueueAttributes"),

@@ -30,7 +30,8 @@ func (s *Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation
 	}
 	if obs != nil {
 		for _, o := range obs.Obstacles {
-			if !s.goesFirst(func(by record.Record) bool { return s.clears(&by, o) }) {
+			goesWithIt := d.Throwaway && o.Type == "" // It is content, and no other object.
+			if !goesWithIt && !s.goesFirst(func(by record.Record) bool { return s.clears(&by, o) }) {
 				return nil, o.Err
 			}
 		}
@@ -102,7 +103,7 @@ func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *res
 func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
-		Snapshot: s.takesSnapshot(), Spare: s.Spares(resource.WithDelete)}
+		Snapshot: s.takesSnapshot(), Spare: s.Spares(resource.WithDelete), Throwaway: s.Disposable()}
 	// If the record has no identity, the delete expects the one that was just read. If the read has none, it expects none: earlier
 	// releases recorded IDs that are only made of a name, and no read would match those now.
 	//seed:delete-identity

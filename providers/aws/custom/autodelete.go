@@ -38,7 +38,8 @@ type autoDelete struct {
 	s3 *s3.Client
 }
 
-// AutoDelete makes the provider of buckets empty those with the CDK's auto-delete tag, as a part of their own delete.
+// AutoDelete makes the provider of buckets empty those with the CDK's auto-delete tag, and those that a throwaway stack has created, as a
+// part of their own delete.
 func AutoDelete(s *session.Session, buckets resource.Provider) resource.Provider {
 	return autoDelete{buckets.(bucketProvider), s3.Open(s)}
 }
@@ -72,13 +73,17 @@ func (b autoDelete) Read(ctx context.Context, key resource.Key) (*resource.Obser
 	return o, nil
 }
 
-// Unmake empties the bucket only if the template set the tag and the bucket still has it.
+// Unmake empties a bucket that is throwaway. It empties any other only if the template set the tag and the bucket still has it.
 func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
 	calls, err := b.bucketProvider.Unmake(d, o)
-	if err != nil || o == nil || !mayEmpty(o.Params) {
+	if err != nil || o == nil {
 		return calls, err
 	}
-	if !mayEmpty(d.Recorded) {
+	throwsAway := d.Throwaway && len(o.Obstacles) > 0
+	if !throwsAway && !mayEmpty(o.Params) {
+		return calls, nil
+	}
+	if !d.Throwaway && !mayEmpty(d.Recorded) {
 		if o.Holds != "" {
 			err = fmt.Errorf("the bucket has %s, and the template did not set its tag %s. Empty it first", o.Holds, autoDeleteTag)
 		}
@@ -93,7 +98,8 @@ func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resour
 // Delete empties the bucket again if objects have arrived since Unmake, as logs do. It tries again at once, before the next ones come.
 func (b autoDelete) Delete(ctx context.Context, d resource.Delete) error {
 	err := b.bucketProvider.Delete(ctx, d)
-	if session.Typed(err).Code != notEmpty || !mayEmpty(d.Recorded) {
+	objectsGoToo := d.Throwaway || mayEmpty(d.Recorded)
+	if session.Typed(err).Code != notEmpty || !objectsGoToo {
 		return err
 	}
 	if err := b.empty(ctx, d); err != nil {
@@ -111,13 +117,14 @@ func (b autoDelete) empty(ctx context.Context, d resource.Delete) error {
 		return rejected(words.DataWithoutConsent.With("objects"))
 	}
 	o, err := b.bucketProvider.Read(resource.Briefly(ctx), d.Key)
-	if err == nil && d.Nonce != "" {
+	needsProof := d.Nonce != "" || d.Throwaway
+	if err == nil && needsProof {
 		err = session.Confirm("DeleteObjects", d, o)
 	}
 	if err != nil {
 		return session.SkipGone(err)
 	}
-	if !mayEmpty(o.Params) {
+	if !d.Throwaway && !mayEmpty(o.Params) {
 		return rejected(fmt.Errorf("the bucket no longer shows its tag %s. Set it again, or empty the bucket yourself", autoDeleteTag))
 	}
 	began := time.Now()
