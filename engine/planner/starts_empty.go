@@ -115,7 +115,7 @@ func (m *maker) noteRetainedVersion(it *plan.Item) {
 // leaveData puts an item among those that lose data, although it deletes none.
 func leaveData(it *plan.Item, how words.Fact) {
 	it.LeavesData = true
-	it.Lose(how)
+	it.Lose(append(it.Lost, how)...) // An update of the object that it returns to may lose data too.
 }
 
 // needConsentToLeave is leaveData for a retained resource that a plain yes must not let go.
