@@ -119,8 +119,9 @@ func (s *Subject) Annotate(r *record.Record) {
 	if r.Status == record.Creating {
 		s.NoteLasting(r, resource.WithCreate)
 	}
-	if s.Record != nil { // A new version must know of the moves too, or repeating one could swap two resources back.
-		r.MovedFrom = s.Record.MovedFrom
+	// A new version must know of the moves too, or repeating one could swap two resources back. The run may have deleted the old one first.
+	if before := cmp.Or(s.Record, s.shared.atStart.Peek(s.ID)); before != nil {
+		r.MovedFrom = before.MovedFrom
 	}
 }
 

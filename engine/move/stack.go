@@ -22,8 +22,8 @@ type Stack struct {
 	Stage string
 
 	// Only a typed move needs these.
-	Notes     []record.Tombstone
-	JustMoved []string // the IDs that took part in a move since the stack's last complete deploy
+	Notes    []record.Tombstone
+	MovedIDs []string // those that have ever taken part in a move
 }
 
 func (s *Stack) address(id string) record.Address { return record.Address{Stack: s.ID.Name, ID: id} }

@@ -30,8 +30,6 @@ func (c *chooser) addTyped(p Pair) error {
 		return words.MoveWhichStack.With(p)
 	case len(between) == 1:
 		return c.acceptTyped(p, between)
-	case slices.ContainsFunc(news, c.mayHaveArrived):
-		return nil
 	}
 	return c.explainUnmatched(p, news)
 }
@@ -64,12 +62,17 @@ func (c *chooser) isDone(p Pair, news []record.Address) bool {
 	})
 }
 
-// mayHaveArrived reports whether a move to an address can be done although no record says so. Its run may have gone on to delete the
-// resource ahead of its replacement, and been killed.
-func (c *chooser) mayHaveArrived(at record.Address) bool {
-	r := c.records.newest(at)
-	lostItsPast := r == nil || len(r.MovedFrom) == 0
-	return lostItsPast && slices.Contains(c.stack(at.Stack).JustMoved, at.ID)
+// mayBeDone reports whether a pair can have been carried out although no record says so. Its run may have gone on to delete the
+// resource ahead of its replacement, and been killed. Only the journal has the two IDs then.
+func (c *chooser) mayBeDone(p Pair, news []record.Address) bool {
+	sourceMoved := slices.ContainsFunc(c.stacks, func(s *namedStack) bool {
+		return slices.ContainsFunc(s.MovedIDs, func(id string) bool { return c.means(p.Old, s.address(id), "") })
+	})
+	return sourceMoved && slices.ContainsFunc(news, func(at record.Address) bool {
+		r := c.records.newest(at)
+		hasNoPast := r == nil || len(r.MovedFrom) == 0
+		return hasNoPast && slices.Contains(c.stack(at.Stack).MovedIDs, at.ID)
+	})
 }
 
 // means reports whether a typed name stands for an address that has no record any more.
@@ -79,7 +82,7 @@ func (c *chooser) means(name Name, at record.Address, construct string) bool {
 	return inStack && names.New(maps.All(map[string]string{at.ID: construct})).Lookup(name.Resource) != nil
 }
 
-// explainUnmatched says why a pair stands for no move.
+// explainUnmatched says why a pair stands for no move. It returns nil if the journal shows that none is left to make.
 func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
 	if err := c.checkStacks(p); err != nil {
 		return err
@@ -93,6 +96,9 @@ func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
 				return c.explainRetained(p, &note, news[0])
 			}
 		}
+	}
+	if c.mayBeDone(p, news) {
+		return nil
 	}
 	return words.MoveNoRecord.With(p, p.Old.Resource, template.DidYouMean(p.Old.Resource, c.named(p.Old.Stack)[0].recorded().All()))
 }

@@ -88,7 +88,11 @@ func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 		return err
 	}
 	journal, journalErr := v.Steps(s.ID, 0, 0)
-	s.JustMoved = record.JustMoved(s.Runs, journal)
+	for _, step := range journal {
+		if step.Name == record.StepMove(step.ID) {
+			s.MovedIDs = append(s.MovedIDs, step.ID)
+		}
+	}
 	s.Notes, err = v.Tombstones(s.ID)
 	return cmp.Or(journalErr, err)
 }

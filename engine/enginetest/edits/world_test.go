@@ -76,6 +76,9 @@ func (w *world) plan(p *process, t template) *app.Change {
 		return must(p.PlanDestroy(p.ctx, w.stack))
 	}
 	change := must(w.planText(p, w.name, t.String(), w.moves...))
+	if change.Plan.Any(func(it *plan.Item) bool { return it.Why.Has(words.NotMovedAtAll) }) { // The user wants no move back.
+		change = must(w.planText(p, w.name, t.String(), append(w.moves, plan.MoveNone)...))
+	}
 	w.stack = change.Plan.Stack
 	return change
 }

@@ -116,18 +116,3 @@ func (r *Record) MovedIn() bool {
 // StepMove is the step that takes a record or note from its address, or puts it at the new one.
 func StepMove(id string) string { return "state:move:" + id }
 
-// JustMoved returns the IDs that took part in a move after the last run that covered their whole stack and succeeded.
-func JustMoved(runs []Execution, journal []Step) (ids []string) {
-	var settled uint64
-	for i := range runs {
-		if e := &runs[i]; e.Complete() || e.completed(VerbDestroy) {
-			settled = max(settled, e.Epoch)
-		}
-	}
-	for _, step := range journal {
-		if step.Epoch > settled && step.Name == StepMove(step.ID) {
-			ids = append(ids, step.ID)
-		}
-	}
-	return ids
-}
