@@ -63,7 +63,8 @@ func (ca cdkApps) removedStacks(ctx context.Context, all *assembly.Assembly) (no
 		if last, _ := ca.app.lastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
 			continue
 		}
-		if state, _ := ca.app.Records(ctx, id); len(state.Records) > 0 {
+		needed, _ := read(ctx, ca.app, func(v record.View) (bool, error) { return stillNeeded(ctx, v, id, all), nil })
+		if state, _ := ca.app.Records(ctx, id); len(state.Records) > 0 && !needed {
 			notes = append(notes, words.StackRemoved.With(id.Name, ca.app.Line("destroy", ca.app.ShortName(ctx, id))))
 		}
 	}
@@ -80,7 +81,7 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 	if _, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
 		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
 	}
-	if s.Removed && len(s.Counts) > 0 {
+	if s.Removed && len(s.Counts) > 0 && !stillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {
 		s.destroyArgs = []string{"destroy", shortName(v, s.ID)} // only a guess, so it never lifts termination protection
 	}
 }

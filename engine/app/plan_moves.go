@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"path"
-	"path/filepath"
-	"slices"
 
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
@@ -26,24 +24,27 @@ func (pl stackPlanner) addMoveOptions(o *planner.Options, w *workspace, t *targe
 	}
 	request, err := move.ParseRequest(flags, file.Moved)
 	o.Move = request
-	o.Neighbours = func(ctx context.Context) (planner.Neighbours, error) { return pl.neighbours(ctx, w, t, request.Pairs) }
+	o.Neighbours = func(ctx context.Context, also []string) (planner.Neighbours, error) {
+		return pl.neighbours(ctx, w, t, also)
+	}
 	return err
 }
 
-// neighbours returns the other stacks of a CDK app, or of reclaim.yaml.
-func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target, pairs []move.Pair) (planner.Neighbours, error) {
+// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. also names stacks that count even if they have left it.
+func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target, also []string) (planner.Neighbours, error) {
+	file, err := pl.app.Project()
+	stack, inApp := stackOfApp(own, file)
+	if err != nil || !inApp {
+		return planner.Neighbours{}, err
+	}
 	n := &neighbourhood{app: pl.app, workspace: w}
 	if own.cdk != nil {
 		n.addAssembly(ctx, own.cdk)
-		n.addFormer(ctx, pairs, inAssembly(own.cdk.Assembly))
-		return n.Neighbours, nil
-	}
-	file, err := pl.app.Project()
-	if file.Stacks[own.name].Template == absolute(own.file) {
+	} else {
 		n.addListed(ctx, file, own.name)
-		n.addFormer(ctx, pairs, inProject(file))
 	}
-	return n.Neighbours, err
+	n.addFormer(ctx, stack, also)
+	return n.Neighbours, nil
 }
 
 // assemblyTargets returns the stacks of a CDK app, with the parameters of their last deploys.
@@ -62,19 +63,6 @@ func listedTargets(file project.File) []*target {
 	})
 }
 
-// inAssembly returns a test for whether a template was written by an assembly's app.
-func inAssembly(all *assembly.Assembly) func(template string) bool {
-	return func(template string) bool { return assembly.Root(template) == all.Dir }
-}
-
-// inProject returns a test for whether a template lies in the folder of a reclaim.yaml.
-func inProject(file project.File) func(template string) bool {
-	return func(template string) bool {
-		rel, err := filepath.Rel(filepath.Dir(file.Path), template)
-		return err == nil && filepath.IsLocal(rel)
-	}
-}
-
 // neighbourhood collects the neighbours of the workspace's stack.
 type neighbourhood struct {
 	planner.Neighbours
@@ -89,26 +77,20 @@ func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
 	}
 }
 
-// addFormer adds the stacks that have left an app, and so want none of their resources. They count only if the user names them:
-// an app that is run with another context has other stacks too, and those are other environments.
-// isOfApp tells by the template of a stack's last deploy whether it was in this app.
-func (n *neighbourhood) addFormer(ctx context.Context, pairs []move.Pair, isOfApp func(template string) bool) {
-	seen := map[string]bool{"": true, n.workspace.stack.Name: true, n.Own.Path: true}
-	for _, s := range n.Stacks {
-		seen[s.ID.Name] = true
-	}
-	for _, p := range pairs {
-		name := p.Old.Stack
-		if seen[name] || slices.Contains(n.Elsewhere, name) {
+// addFormer adds stacks that have left the app, and so want none of their resources. Only those count that a move names, asked for
+// or made: an app that is run with another context has other stacks too, and those are other environments.
+// A stack of another app is added as one that cannot be read.
+func (n *neighbourhood) addFormer(ctx context.Context, own appStack, names []string) {
+	for _, name := range names {
+		s := move.Stack{ID: record.StackID{Name: name, Scope: n.workspace.stack.Scope}, Stage: n.Own.Stage}
+		if own.isListed(name) {
 			continue
 		}
-		seen[name] = true
-		s := move.Stack{ID: record.StackID{Name: name, Scope: n.workspace.stack.Scope}, Stage: n.Own.Stage}
-		last, _ := n.app.lastDeploy(ctx, s.ID) // the plan reports an unreadable store
-		if isOfApp(last.Template) {
+		runs, _ := n.app.runs(ctx, s.ID) // the plan reports an unreadable store
+		if own.hasLeft(ctx, record.LastDeploy(runs)) {
 			s.Graph = &template.Graph{}
 		}
-		if last.ID != "" {
+		if len(runs) > 0 {
 			n.Stacks = append(n.Stacks, s)
 		}
 	}

@@ -62,8 +62,8 @@ type Options struct {
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 	// Move is what the user says about moves.
 	Move move.Request
-	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
-	Neighbours func(ctx context.Context) (Neighbours, error)
+	// Neighbours loads the other stacks of the app, and those among also that have left it. It is nil for a stack that has none.
+	Neighbours func(ctx context.Context, also []string) (Neighbours, error)
 }
 
 // maker is the state of making one plan.

@@ -129,7 +129,20 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	if m.opts.Neighbours == nil || !mayMove {
 		return Neighbours{}, nil
 	}
-	return m.opts.Neighbours(ctx)
+	return m.opts.Neighbours(ctx, m.possibleSources())
+}
+
+// possibleSources names the stacks from which a move is asked for, and those to which a resource has moved that the template has again.
+func (m *maker) possibleSources() []string {
+	stacks := lists.Map(m.opts.Move.Pairs, func(p move.Pair) string { return p.Old.Stack })
+	for i := range m.state.Others {
+		r := &m.state.Others[i]
+		wantedBack := func(was record.Departure) bool { return was.From.Stack == m.stack.Name && m.inTemplate(was.From.ID) }
+		if slices.ContainsFunc(r.MovedFrom, wantedBack) {
+			stacks = append(stacks, r.Stack.Name)
+		}
+	}
+	return slices.DeleteFunc(sortedSet(stacks), func(name string) bool { return name == "" })
 }
 
 // assumeMoved makes the plan go by the records as they will be after the moves.

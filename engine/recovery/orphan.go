@@ -101,7 +101,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 		if t.Why == record.WhyElsewhere && versions[t.ID] != nil {
 			continue // The next deploy from that checkout uses it again.
 		}
-		if onlyRetained(t) && named.renamed(t.ID, t.Type, t.Key) {
+		if onlyRetained(t) && (named.renamed(t.ID, t.Type, t.Key) || takenOver(t, records)) {
 			continue
 		}
 		out = append(out, OrphanOf(t))
@@ -112,6 +112,13 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 
 // onlyRetained reports whether a tombstone stands for one kept object, and for no earlier request that may still create another.
 func onlyRetained(t *record.Tombstone) bool { return t.Why == record.WhyRetained && len(t.Nonces) <= 1 }
+
+// takenOver reports whether a retained object has a record again, and so is in use.
+func takenOver(t *record.Tombstone, records []record.Record) bool {
+	return slices.ContainsFunc(records, func(r record.Record) bool {
+		return r.Type == t.Type && r.Key.Equal(t.Key) && !r.Uncertain() && !r.Identity.Differs(t.Identity)
+	})
+}
 
 // withoutRepeats keeps only the newest tombstone of an object that was retained, taken over and retained again.
 func withoutRepeats(tombs []record.Tombstone) []record.Tombstone {

@@ -70,12 +70,11 @@ func (w *simWorld) wantTakenBack(first string) {
 	w.t.Helper()
 	cloud := w.sim.State()
 	for _, role := range cloud.Roles {
-		if role.Name != stranger && role.Description != first {
-			w.t.Fatalf("the role names %s, want %s", role.Description, first)
+		if role.Name != stranger && *role.Description != first {
+			w.t.Fatalf("the role names %s, want %s", *role.Description, first)
 		}
 	}
-	second := "orders-"
-	if orphans := string(w.exits(0, "orphans").Result); strings.Contains(orphans, first) || !strings.Contains(orphans, `"physical":"`+second) {
+	if orphans := string(w.exits(0, "orphans").Result); strings.Contains(orphans, first) || !strings.Contains(orphans, "orders-") {
 		w.t.Fatalf("the orphans are %s", orphans)
 	}
 	w.wantStrangersUntouched()

@@ -115,4 +115,3 @@ func (r *Record) MovedIn() bool {
 
 // StepMove is the step that takes a record or note from its address, or puts it at the new one.
 func StepMove(id string) string { return "state:move:" + id }
-

@@ -1,0 +1,141 @@
+package app
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
+// after a move into a CDK Stage. That is only mentioned, and nothing waits for it, because a name that comes from a context value
+// looks the same (S67).
+
+// appStack is a stack of a CDK app or a reclaim.yaml, with what it takes to tell the app's former stacks.
+type appStack struct {
+	name, file string
+	context    []string
+	isListed   func(stack string) bool
+	isInside   func(template string) bool // a template at this path would be of the app
+}
+
+func stackOfAssembly(s *assembly.Stack) appStack {
+	all := s.Assembly
+	return appStack{
+		name:     s.Name,
+		file:     s.Template,
+		context:  printableContext(all.Context, func(string) bool { return false }),
+		isListed: all.Has,
+		isInside: func(template string) bool { return assembly.Root(template) == all.Dir },
+	}
+}
+
+// stackOfApp returns false for a template that is in no app.
+func stackOfApp(t *target, file project.File) (appStack, bool) {
+	if t.cdk != nil {
+		return stackOfAssembly(t.cdk), true
+	}
+	s := appStack{name: t.name, file: absolute(t.file)}
+	s.isListed = func(name string) bool { return file.Stacks[name].Template != "" }
+	s.isInside = func(template string) bool {
+		rel, err := filepath.Rel(filepath.Dir(file.Path), template)
+		return err == nil && filepath.IsLocal(rel)
+	}
+	return s, file.Stacks[t.name].Template == s.file
+}
+
+// hasLeft reports whether a deploy was of a stack that this one's app had, and no longer has. It may have run in another checkout.
+func (s appStack) hasLeft(ctx context.Context, last *record.Execution) bool {
+	if last == nil || s.isListed(last.Stack.Name) {
+		return false
+	}
+	if s.isInside(last.Template) {
+		return true
+	}
+	was := last.Basis.Repository
+	if was.Name == "" {
+		return false
+	}
+	checkout := project.CheckoutOf(ctx, s.file)
+	top, found := strings.CutSuffix(s.file, filepath.FromSlash(checkout.Path))
+	return found && slices.Contains(checkout.Names, was.Name) && s.isInside(filepath.Join(top, was.Path))
+}
+
+// succeeds reports whether another stack seems to be this one under its former name. What cannot be read speaks against that.
+func (s appStack) succeeds(ctx context.Context, v record.View, old record.StackID) bool {
+	if s.isListed(old.Name) {
+		return false
+	}
+	runs, _ := v.Executions(old)
+	last := record.LastDeploy(runs)
+	if !s.hasLeft(ctx, last) || last.Basis.Throwaway {
+		return false
+	}
+	if p, _ := plan.Load(v, last.Plan); p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context) {
+		return false
+	}
+	own, _, err := v.Records(record.StackID{Name: s.name, Scope: old.Scope})
+	if err != nil || len(own) > 0 {
+		return false
+	}
+	records, _, _ := v.Records(old)
+	declared, _ := template.ParseFile(s.file)
+	// The CDK puts the stack's path into a few logical IDs, such as those of a function's permissions.
+	return declared != nil && lists.Most(records, func(r *record.Record) bool { return declared.Line(r.ID) > 0 })
+}
+
+// wantsBack reports whether another stack has a resource that moved there from this one, and that this one's template has again.
+func (s appStack) wantsBack(v record.View, old record.StackID) bool {
+	theirs, _, _ := v.Records(old)
+	for i := range theirs {
+		for _, was := range lists.Filter(theirs[i].MovedFrom, func(d record.Departure) bool { return d.From.Stack == s.name }) {
+			own, _, _ := v.Records(record.StackID{Name: s.name, Scope: old.Scope})
+			recorded := slices.ContainsFunc(own, func(r record.Record) bool { return r.ID == was.From.ID })
+			if declared, _ := template.ParseFile(s.file); !recorded && declared != nil && declared.Line(was.From.ID) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// stillNeeded reports whether a stack that has left an assembly has resources that the app seems to want. No destroy is suggested then.
+func stillNeeded(ctx context.Context, v record.View, old record.StackID, all *assembly.Assembly) bool {
+	return all != nil && slices.ContainsFunc(all.Stacks, func(s *assembly.Stack) bool {
+		return stackOfAssembly(s).succeeds(ctx, v, old) || stackOfAssembly(s).wantsBack(v, old)
+	})
+}
+
+// renamedNotes mentions the move that would keep the resources of a stack's former name, unless a pair names that stack.
+func (pl stackPlanner) renamedNotes(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (notes []string) {
+	file, _ := pl.app.Project() // the plan reports its problems
+	s, inApp := stackOfApp(t, file)
+	if !inApp {
+		return nil
+	}
+	_ = w.store.Read(ctx, func(v record.View) error { // the plan reports an unreadable store
+		if runs, err := v.Executions(w.stack); record.LastWholeDeploy(runs) != nil || err != nil {
+			return err
+		}
+		ids, err := v.Stacks()
+		for _, old := range ids {
+			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
+			if old.Scope == w.stack.Scope && !named && s.succeeds(ctx, v, old) {
+				flag := command.Shell("--move", move.WholeStack(old.Name, s.name).String())
+				notes = append(notes, words.StackRenamed.With(old.Name, s.name, flag).String())
+			}
+		}
+		return err
+	})
+	return notes
+}
