@@ -52,7 +52,10 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		c.Flags().String("stack", "", "") // the aws CLI's --stack-name
 		c.Flags().Lookup("stack").Hidden = true
 	}
-	s.completeFlags(c)
+	// cobra keeps each flag's completion in a global map for good, and with it the whole session.
+	if strings.HasPrefix(at(s.typed, 0), cobra.ShellCompRequestCmd) {
+		s.completeFlags(c)
+	}
 	c.Args = func(c *cobra.Command, args []string) error {
 		s.setArgs(c, args)
 		if sp.anyArgs {
