@@ -75,12 +75,12 @@ func (s *Store) pruneBackups(why, newest string) (err error) {
 
 // backupPath returns an unused name for a backup in the store's folder.
 func (s *Store) backupPath(why string) string {
-	for {
-		path := fmt.Sprintf("%s.%s-%s%s", s.path, why, time.Now().UTC().Format(backupStamp), backupSuffix)
+	const lastDigit = time.Millisecond
+	for at := time.Now().UTC(); ; at = at.Add(lastDigit) {
+		path := fmt.Sprintf("%s.%s-%s%s", s.path, why, at.Format(backupStamp), backupSuffix)
 		if _, err := os.Lstat(path); err != nil {
 			return path
 		}
-		time.Sleep(time.Millisecond) // the stamp's last digit
 	}
 }
 
