@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -53,13 +54,9 @@ func newWorld() *world {
 
 func (w *world) close() { check(errors.Join(w.cloud.Close(), os.RemoveAll(w.dir))) }
 
-func (w *world) start() *process {
-	w.processes++
-	p := start(w.dir, w.cloud)
-	if w.team {
-		p.joinTeam(w.teamPlace())
-	}
-	return p
+func (w *world) useTeamStore() {
+	w.team = true
+	check(rig.InitTeamStore(w.dir))
 }
 
 func (w *world) write(name, text string) (path string) {
