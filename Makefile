@@ -150,7 +150,7 @@ SCHEDULES ?= 100000
 STORIES   ?= 3000
 KILLS     ?= 1000
 FLIPS     ?= 20000
-SEARCHES  := explore-schedules explore-mutants explore-edits explore-kills explore-faults explore-flips explore-power-cut
+SEARCHES  := explore-schedules explore-mutants explore-edits explore-operator explore-kills explore-faults explore-flips explore-power-cut
 SEARCH    := $(GO) test -count=1 -timeout 0 -v
 QUIETLY   := | grep --line-buffered -v '=== '
 .PHONY: $(SEARCHES)
@@ -170,6 +170,9 @@ explore-schedules:
 
 explore-edits:
 	$(SEARCH) -run TestRandomEdits ./engine/enginetest/edits -rapid.checks $(STORIES) -rapid.seed $$RANDOM $(QUIETLY)
+
+explore-operator:
+	$(SEARCH) -run TestStories ./engine/enginetest/operator -stories $(STORIES) -seed $$((RANDOM * 100000)) $(QUIETLY)
 
 explore-kills:
 	$(SEARCH) -tags crash -timeout 3h -run TestKills ./engine/enginetest/crashtest -kills $(KILLS) $(QUIETLY)

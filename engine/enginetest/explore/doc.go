@@ -44,7 +44,7 @@
 //
 // Seeded bugs measure the explorer, and mutants.md has the last result. To add one, put the comment "//seed:" and a name on the line
 // before a statement in engine or store, and add a row to mutants_test.go. For a rule that the explorer cannot see, the row names a test
-// of package deploy instead, or stories of package edits. All bugs are compiled into one binary with -overlay,
+// of package deploy instead, or stories of package edits or of package operator. All bugs are compiled into one binary with -overlay,
 // and each search switches one on.
 //
 // # What it leaves out

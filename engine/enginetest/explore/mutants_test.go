@@ -6,8 +6,11 @@ type mutant struct {
 	mutation     mutation
 	// where is a pattern of the scenarios that show the bug soonest. If it begins with "Test", it names the test of engine/deploy that must fail.
 	// If it begins with "-", it has the flags with which the random stories of package edits must fail.
+	// If it is operatorStories, a story of package operator must fail.
 	where string
 }
+
+const operatorStories = "operator"
 
 // mutants each break one rule of docs/safety.md, or bring back a bug that the explorer found.
 var mutants = []mutant{
@@ -97,4 +100,10 @@ var mutants = []mutant{
 	{"a field that matched counts as approved", "shown-fields", always, "^Named/create"},
 	{"an object that nothing identifies is planned for deletion", "nothing-recorded", never, "^Upsert/replace"},
 	{"a change that the plan could not see is overwritten", "after-wait", always, "^Assigned/create"},
+	{"going back does not take a retained object back", "take-back", always, operatorStories},
+	{"going back does not reverse a recorded move", "reverse-moves", skip, operatorStories},
+	{"a move that cannot be checked lapses", "hold-unchecked-move", skip, operatorStories},
+	{"users switch to an empty resource without consent", "starts-empty", always, operatorStories},
+	{"the approval of one loss passes to the automatic rollback", "consent-one-effect", skip, operatorStories},
+	{"an automatic rollback undoes earlier runs too", "undo-own-run", skip, operatorStories},
 }

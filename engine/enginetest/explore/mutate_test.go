@@ -41,6 +41,9 @@ func TestMutants(t *testing.T) {
 	if slices.ContainsFunc(chosen, mutant.byEdits) {
 		build = append(build, "../edits")
 	}
+	if slices.ContainsFunc(chosen, mutant.byOperator) {
+		build = append(build, "../operator")
+	}
 	if out, err := testtool.Go(build...); err != nil {
 		t.Fatalf("build with the seeded bugs: %v\n%s", err, out)
 	}
@@ -55,6 +58,8 @@ func TestMutants(t *testing.T) {
 					search = m.runTest
 				case m.byEdits():
 					search = m.deployEdits
+				case m.byOperator():
+					search = m.operate
 				}
 				schedules, how := search(t, bin)
 				t.Logf("found after %s schedules: %s", schedules, how)
@@ -68,12 +73,14 @@ func TestMutants(t *testing.T) {
 }
 
 const tableHead = "# Seeded bugs\n\n`make explore` writes this page. " +
-	"\"Schedules\" counts the runs, or the stories of edits, until a check failed; 0 means the setup failed one.\n\n" +
+	"\"Schedules\" counts the runs, or the stories, until a check failed; 0 means the setup failed one.\n\n" +
 	"| seeded bug | in | schedules | first failure |\n|---|---|---|---|\n"
 
 func (m mutant) byTest() bool { return strings.HasPrefix(m.where, "Test") }
 
 func (m mutant) byEdits() bool { return strings.HasPrefix(m.where, "-") }
+
+func (m mutant) byOperator() bool { return m.where == operatorStories }
 
 // runWithBug runs the test binary of the package in dir with one bug on.
 func runWithBug(bin, dir, bug string, args ...string) (string, error) {
@@ -97,7 +104,7 @@ func (m mutant) runTest(t *testing.T, bin string) (schedules, how string) {
 	return "–", failed[1]
 }
 
-// maxStories is how many stories of edits a bug gets to show itself.
+// maxStories is how many stories a bug gets to show itself.
 const maxStories = "1000"
 
 // brokenStory matches how many stories passed, the seed of the one that did not, and the check that it failed.
@@ -118,6 +125,24 @@ func (m mutant) deployEdits(t *testing.T, bin string) (stories, how string) {
 	passed, err := strconv.Atoi(match[1])
 	must(t, err)
 	return strconv.Itoa(passed + 1), "edits: " + match[3]
+}
+
+// brokenOperation matches the number and the seed of the operator's story that failed, and the check.
+var brokenOperation = regexp.MustCompile(`story (\d+) \(-seed (\d+) .*BROKEN: (.*)`)
+
+// operate requires a story of package operator to fail with the bug, and to pass without it.
+func (m mutant) operate(t *testing.T, bin string) (stories, how string) {
+	const dir = "engine/enginetest/operator"
+	out, _ := runWithBug(bin, dir, m.name, "-test.run", "^TestStories$", "-test.cpu", "1", "-seed", "1", "-stories", maxStories)
+	match := brokenOperation.FindStringSubmatch(out)
+	if match == nil {
+		t.Fatalf("no story finds it:\n%s", out)
+	}
+	out, err := runWithBug(bin, dir, "", "-test.run", "^TestStories$", "-seed", match[2], "-stories", "1")
+	if err != nil {
+		t.Fatalf("the story fails without the bug:\n%s", out)
+	}
+	return match[1], "operator: " + match[3]
 }
 
 // hunt runs the explorer with the bug until a check fails.

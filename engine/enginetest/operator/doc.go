@@ -1,0 +1,48 @@
+// Package operator is a user of the program. It gives the real commands, in process, on the simulated cloud and a simulated clock,
+// and knows only what they print as JSON. It has only tests. These flags of go test run a part:
+//
+//	-seed 7 -stories 1000   other stories, and more of them; `make explore` does that
+//	-seed 7 -stories 1 -v   one story, with all its commands
+//	-keep-going             the first story that fails each check, and not only the first of all
+//
+// # The world
+//
+// The app has three stacks, as a CDK assembly or in a reclaim.yaml, with or without standing approvals, in a local or a team store.
+// It has tables that are retained and not, a layer with its revisions, and a secret. Topics stand for their users: each has the name of
+// its table in a setting, by a reference, an import or another stack's output. A table gets a marked row as soon as it has a user.
+// The account also has strangers' objects, and a second app may share the store.
+//
+// # Stories
+//
+// A story is a first deploy and two to four steps. Most steps commit edits: a resource is changed, replaced, renamed, moved to another
+// stack, added, removed or given up for an empty one, or an earlier commit comes back. No export ever changes its value.
+//
+// Then the operator deploys the app, one stack or one resource, or only plans a branch, or saves a plan for later. Other steps roll back,
+// deploy --as-of, give a --move too late, delete by hand, or deploy a preview or the second app. A command may be killed, or have a call
+// refused. story_test.go has the odds.
+//
+// # The operator
+//
+// It reads the plan, and gives the approvals that the plan asks for. It refuses a loss that its edits did not mean, and gives the --move
+// that it meant. A hasty operator first tries --yes alone. After a kill it recovers, and after any stop it repeats its own command.
+// It never follows a suggested command.
+//
+// # Checks
+//
+// After each command, witness_test.go checks the cloud:
+//
+//   - Every user has the table with its marked row, unless the operator gave that table up by name.
+//   - Going back to an earlier deploy makes no empty table while the one of that deploy exists.
+//   - Nothing was deleted or changed that the plan had not shown, and no data went without an approval of that very loss.
+//   - The objects of strangers and of the other app are as they were.
+//
+// plans_test.go compares each plan with what has really happened:
+//
+//   - No existing object is called deleted.
+//   - A move that was asked for does not lapse, and going back reverses a rename.
+//
+// Some steps have a check of their own. An ordinary release gets through, the plan of a branch changes nothing that orphans or status
+// shows, and a preview leaves only what is retained. No command prints the secret.
+//
+// A failure prints the simplest story that fails in the same way.
+package operator

@@ -1,0 +1,50 @@
+package operator
+
+import (
+	"slices"
+
+	"reclaim/engine/words"
+)
+
+// The checks of this file compare a plan with what has really happened.
+
+// checkMovesHold checks that a plan does not drop the source of a move that was asked for.
+func (op *operator) checkMovesHold(p plan, given []move, source commit, records []record) {
+	for _, m := range movesMeant(source, records) {
+		drops := func(it item) bool { return it.address() == m.from && it.dropped() != "" }
+		isAsked := slices.Contains(given, m) || source.lists(m)
+		if isAsked && slices.ContainsFunc(p.items, drops) {
+			fail("a move that was asked for has lapsed", "%s", m)
+		}
+	}
+}
+
+// checkWayBack checks a plan that returns to an earlier release.
+func (op *operator) checkWayBack(p plan, earlier release, records []record) {
+	for _, it := range p.items {
+		id := earlier.objects[it.address()]
+		if !op.witness.now.keeps(earlier.after, id) {
+			continue
+		}
+		if it.says(words.BackGone, words.BackOldOneGone) {
+			fail("an existing object is called deleted", "%s is %s: %s", it.address(), id, it.Detail)
+		}
+		renamed := slices.ContainsFunc(records, func(r record) bool { return r.Physical == id && r.Stack.Name == it.stack && r.ID != it.ID })
+		if renamed && (it.Action == "create" || len(it.LooksMoved) > 0) {
+			fail("going back does not reverse a move", "%s is %s: %s", it.address(), id, it.Detail)
+		}
+	}
+}
+
+func (op *operator) checkNothingIsCalledDeleted(p plan) {
+	for _, it := range p.items {
+		_, exists := op.witness.now[it.Physical]
+		if exists && it.says(words.DeletedOutside, words.DeletedSince) {
+			fail("an existing object is called deleted", "%s is %s: %s", it.address(), it.Physical, it.Detail)
+		}
+	}
+}
+
+func (it item) says(codes ...words.Code) bool {
+	return slices.ContainsFunc(it.Why, func(why struct{ Code words.Code }) bool { return slices.Contains(codes, why.Code) })
+}

@@ -1,0 +1,126 @@
+package operator
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/words"
+)
+
+// The types of this file follow docs/reference/json.md, and not the program's own. They are all that the operator knows.
+
+type reply struct {
+	Exit     int
+	Stack    string // NAME@SCOPE
+	Result   json.RawMessage
+	Problems []struct{ Message string }
+
+	killed bool // so it has printed nothing
+}
+
+func (r reply) succeeded() bool { return !r.killed && r.Exit == 0 }
+
+func (r reply) madeProgress() bool {
+	return slices.ContainsFunc(planIn(r).items, func(it item) bool { return it.Result == "done" || it.Result == "kept" })
+}
+
+// resultOf decodes a reply's result, which is the zero value if there is none.
+func resultOf[T any](r reply) (result T) {
+	if r.Result != nil {
+		check(json.Unmarshal(r.Result, &result))
+	}
+	return result
+}
+
+// byStack returns the replies of an app's stacks, or else the reply itself.
+func (r reply) byStack() []reply {
+	if app := resultOf[struct{ Stacks []reply }](r); app.Stacks != nil {
+		return app.Stacks
+	}
+	return []reply{r}
+}
+
+func stackName(stack string) string {
+	name, _, _ := strings.Cut(stack, "@")
+	return name
+}
+
+// A plan is what a command would do, in all its stacks.
+type plan struct {
+	items []item
+	asOf  string   // the run to which it goes back
+	flags []string // those that it was made with, and that its deploy needs too
+}
+
+func planIn(r reply) (p plan) {
+	for _, one := range r.byStack() {
+		result := resultOf[struct {
+			Items   []item
+			Allowed map[string][]string
+			Basis   struct{ AsOf string }
+		}](one)
+		p.asOf = result.Basis.AsOf
+		for _, it := range result.Items {
+			it.stack = stackName(one.Stack)
+			it.Needs = slices.DeleteFunc(it.Needs, func(need string) bool { return slices.Contains(result.Allowed[it.ID], need) })
+			p.items = append(p.items, it)
+		}
+	}
+	return p
+}
+
+// An item is one of a plan or of a run's result.
+type item struct {
+	ID, Action, Physical, Old string
+	Removal                   bool
+	Needs                     []string // without what reclaim.yaml allows
+	Why                       []struct{ Code words.Code }
+	Detail                    string
+	LooksMoved                []struct{}
+	MovesTo                   *struct{}
+	Result                    string
+
+	stack string
+}
+
+func (it item) address() address { return address{it.stack, it.ID} }
+
+func (it item) needs(approval string) bool { return slices.Contains(it.Needs, approval) }
+
+func (it item) changes() bool { return it.Action != "noop" && it.Action != "blocked" }
+
+// dropped returns the object that an item deletes or stops managing, or "".
+func (it item) dropped() string {
+	switch {
+	case it.MovesTo != nil:
+		return ""
+	case it.Action == "replace":
+		return it.Old
+	case it.Action == "delete", it.Action == "retain", it.Removal && it.changes():
+		return it.Physical
+	}
+	return ""
+}
+
+type record struct {
+	Stack        struct{ Name string }
+	ID, Physical string
+}
+
+func (r record) address() address { return address{r.Stack.Name, r.ID} }
+
+type stackStatus struct {
+	Stack string
+	Hold  *struct{ Execution string }
+}
+
+type run struct {
+	ID, Verb string
+	Began    time.Time
+	Exit     *int
+	Only     []string
+}
+
+func (r run) complete() bool { return r.Exit != nil && *r.Exit == 0 && len(r.Only) == 0 }

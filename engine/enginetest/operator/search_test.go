@@ -1,0 +1,81 @@
+package operator
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"os"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"reclaim/engine/enginetest/rig"
+)
+
+var (
+	firstSeed = flag.Uint64("seed", 0, "the seed of the first story; the next ones count up (default $RAPID_SEED, or 1)")
+	stories   = flag.Uint64("stories", 0, "how many stories to play (default 150, or 30 with -short)")
+	keepGoing = flag.Bool("keep-going", false, "go on after a failure, and tell the first story that fails each check")
+)
+
+func TestMain(m *testing.M) {
+	flag.Set("seed", cmp.Or(os.Getenv("RAPID_SEED"), "1"))
+	rig.Main(m)
+}
+
+func TestStories(t *testing.T) {
+	s := &search{stories: cmp.Or(*stories, 150)}
+	if testing.Short() {
+		s.stories = cmp.Or(*stories, 30)
+	}
+	for worker := range runtime.GOMAXPROCS(0) {
+		t.Run(fmt.Sprint(worker), func(t *testing.T) {
+			t.Parallel()
+			s.work(t)
+		})
+	}
+}
+
+// A search hands stories to its workers.
+type search struct {
+	stories uint64
+	begun   atomic.Uint64
+	told    sync.Map // the checks whose failure is told already
+	over    atomic.Bool
+}
+
+func (s *search) work(t *testing.T) {
+	for !s.over.Load() {
+		n := s.begun.Add(1)
+		if n > s.stories {
+			return
+		}
+		seed := *firstSeed + n - 1
+		drawn := drawStory(seed)
+		failed, log := play(t, drawn)
+		if failed == nil {
+			if s.stories == 1 {
+				t.Log("\n" + log)
+			}
+			continue
+		}
+		s.over.Store(!*keepGoing)
+		t.Errorf("story %d (-seed %d -stories 1) BROKEN: %s", n, seed, failed.check)
+		_, told := s.told.LoadOrStore(failed.check, true)
+		if !told {
+			t.Log(explain(t, drawn, *failed, log))
+		}
+	}
+}
+
+// explain shrinks a story that failed, and tells what happens in it.
+// A failure that depends on the order of parallel tasks may not come again, and is then told as it first happened.
+func explain(t *testing.T, s story, failed failure, log string) string {
+	again, shortLog := play(t, shrink(t, s, failed))
+	if again != nil {
+		failed = *again
+		log = shortLog
+	}
+	return fmt.Sprintf("the simplest story that fails so:\n%s%s: %s", log, failed.check, failed.detail)
+}

@@ -1,0 +1,171 @@
+package operator
+
+import (
+	"math/rand/v2"
+	"slices"
+)
+
+// A story is what happens to an app after its first deploy.
+type story struct {
+	project
+	traits int // see newRepository
+	steps  []step
+}
+
+// A step is some edits, and what is done next.
+type step struct {
+	edits  []edit
+	action action
+	target int // chooses the stack, the run or the object
+	manner
+}
+
+type action int
+
+const (
+	deployApp    action = iota
+	deployStack         // one stack alone
+	deployBroken        // one stack alone, while the others have a typo
+	deployOnly          // one resource, with --only
+	deployAsOf
+	rollBack
+	rollBackCreates // without --undo-updates
+	planBranch      // the edits are those of a branch
+	savePlan        // for deploySaved
+	deploySaved
+	moveTooLate // gives --move for a table that has started empty
+	deleteByHand
+	preview
+	deployNamesake // the second app gets a stack with the name of one of ours
+	wantStrangers  // a new table gets the name of a stranger's
+)
+
+// A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
+type manner struct {
+	hasty  bool   // the first try has --yes and nothing else
+	quits  bool   // there is no second try
+	saved  bool   // the deploy takes a plan file
+	flag   string // for a deploy
+	mishap mishap // of the first try
+}
+
+// A mishap is what goes wrong in one command. The zero value is nothing.
+type mishap struct {
+	kind  mishapKind
+	after int // how many occasions for it pass first
+}
+
+type mishapKind string
+
+const (
+	killed  mishapKind = "the process is killed" // see rig.Life for its occasions
+	refused mishapKind = "AWS refuses a call"    // each changing call is an occasion
+)
+
+const (
+	noRefresh       = "--no-refresh"
+	rollBackUpdates = "--on-failure rollback --undo-updates"
+	rollBackCreated = "--on-failure rollback"
+)
+
+// Each list has a value as often as it is worth trying.
+var (
+	usualActions = []action{
+		deployApp, deployApp, deployApp, deployApp, deployApp, deployApp, deployApp, deployApp, deployApp, deployApp, deployApp, deployApp,
+		deployStack, deployBroken, deployBroken, deployOnly, deployOnly,
+		planBranch, savePlan, deleteByHand, preview, deployNamesake, wantStrangers,
+	}
+	waysBack   = []action{deployAsOf, deployAsOf, deployAsOf, rollBack, rollBack, rollBack, rollBackCreates}
+	usualEdits = []editKind{
+		change, change, toggleBackups, replace, replace, rename, rename, rename, rename, moveAway, moveAway, moveAway,
+		startOver, startOver, addTable, addTopic, addTopic, remove, revert, revert, revert,
+	}
+	usualFlags = []string{"", "", "", "", "", noRefresh, "--no-wait", "--all-or-nothing", rollBackUpdates, rollBackCreated}
+)
+
+// dice draws one story.
+type dice struct{ *rand.Rand }
+
+func (d dice) oneIn(n int) bool { return d.IntN(n) == 0 }
+
+func drawStory(seed uint64) story {
+	d := dice{rand.New(rand.NewPCG(seed, 0))}
+	s := story{project: project{cdk: d.oneIn(2), standing: d.oneIn(3), shared: d.oneIn(4), team: d.oneIn(8)}, traits: d.Int()}
+	for range 2 + d.IntN(3) {
+		s.steps = append(s.steps, d.step(s.steps))
+	}
+	return s
+}
+
+func (d dice) step(earlier []step) step {
+	s := step{action: d.action(earlier), target: d.Int(), manner: d.manner()}
+	switch s.action {
+	case deployApp, deployStack, deployOnly, planBranch, savePlan:
+		for range choose([]int{1, 1, 1, 2, 2, 3}, d.Int()) {
+			s.edits = append(s.edits, d.edit(choose(usualEdits, d.Int())))
+		}
+	case deployBroken:
+		s.edits = []edit{d.edit(moveAway)}
+	}
+	if s.action == deployApp && d.oneIn(oddsOfFailure(earlier)) {
+		d.makeFail(&s, earlier)
+	}
+	return s
+}
+
+// oddsOfFailure favours an automatic rollback after a deploy that was not complete, since it must not undo that one.
+func oddsOfFailure(earlier []step) int {
+	if slices.ContainsFunc(earlier, func(s step) bool { return s.action == deployOnly }) {
+		return 2
+	}
+	return 6
+}
+
+// makeFail turns a step into a release that fails and is rolled back. It replaces a table, or edits what was edited before.
+func (d dice) makeFail(s *step, earlier []step) {
+	s.manner = manner{flag: choose([]string{rollBackUpdates, rollBackUpdates, rollBackCreated}, d.Int()), mishap: mishap{refused, 1 + d.IntN(2)}}
+	s.edits[0].kind = replace
+	for _, e := range earlier {
+		if e.action == deployOnly {
+			s.edits[0] = edit{kind: change, target: e.edits[0].target}
+			s.mishap.after = 0
+		}
+	}
+}
+
+// action draws what can follow the earlier steps. Most faults need two steps that are about the same thing.
+func (d dice) action(earlier []step) action {
+	drawn := choose(usualActions, d.Int())
+	if len(earlier) == 0 {
+		return drawn
+	}
+	last := earlier[len(earlier)-1]
+	hasSaved := slices.ContainsFunc(earlier, func(s step) bool { return s.action == savePlan })
+	startedOver := slices.ContainsFunc(last.edits, func(e edit) bool { return e.kind == startOver })
+	hasDeployed := slices.ContainsFunc(earlier, func(s step) bool { return slices.Contains([]action{deployApp, deployStack, deployOnly}, s.action) })
+	switch {
+	case hasSaved && d.oneIn(2):
+		return deploySaved
+	case startedOver && d.oneIn(4):
+		return moveTooLate
+	case hasDeployed && d.oneIn(3):
+		return choose(waysBack, d.Int())
+	}
+	return drawn
+}
+
+func (d dice) edit(k editKind) edit {
+	return edit{kind: k, target: d.Int(), choice: d.Int(), alsoChanges: d.oneIn(2), listed: d.oneIn(3)}
+}
+
+func (d dice) manner() manner {
+	m := manner{hasty: d.oneIn(3), quits: d.oneIn(5), saved: d.oneIn(8), flag: choose(usualFlags, d.Int())}
+	expectsFailure := m.flag == rollBackUpdates || m.flag == rollBackCreated
+	switch {
+	case expectsFailure || d.oneIn(10):
+		m.mishap = mishap{refused, d.IntN(4)}
+	case d.oneIn(5):
+		m.mishap = mishap{killed, d.IntN(14)}
+	}
+	return m
+}
