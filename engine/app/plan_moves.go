@@ -88,6 +88,7 @@ func (n *neighbourhood) addFormer(ctx context.Context, own appStack, names []str
 		}
 		runs, _ := n.app.runs(ctx, s.ID) // the plan reports an unreadable store
 		if own.hasLeft(ctx, record.LastDeploy(runs)) {
+			s.Left = true
 			s.Graph = &template.Graph{}
 		}
 		if len(runs) > 0 {

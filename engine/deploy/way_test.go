@@ -251,9 +251,9 @@ func TestASuccessorWaitsForWhatAnotherResourceGivesUp(t *testing.T) {
 
 // S61
 func TestAChangeIsHeldBackWhole(t *testing.T) {
-	app := func(table, trace string) string {
-		return stack(namedQueue(table, table), namedQueue("Trace", trace), setting("Access", "!Ref "+table),
-			setting("Worker", fmt.Sprintf(`!Sub "${%s} ${Trace}"`, table)), setting("Other", trace))
+	app := func(topic, trace string) string {
+		return stack(entry(topic, "SNS::Topic", "TopicName: "+topic), namedQueue("Trace", trace), setting("Access", "!Ref "+topic),
+			setting("Worker", fmt.Sprintf(`!Sub "${%s} ${Trace}"`, topic)), setting("Other", trace))
 	}
 	for name, c := range map[string]struct {
 		only []string

@@ -57,7 +57,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		matches = c.withMissedEntries(ctx, newDetector(env, after))
 	}
 	if r.Detected {
-		matches = c.acceptDetected(matches)
+		matches = c.acceptDetected(matches, r.Pairs)
 		after = c.stacksAfterMoves()
 	}
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
@@ -180,9 +180,13 @@ func (c *chooser) addBack(back []record.Move) {
 }
 
 // acceptDetected adds the moves that are certain, and returns the other matches.
-func (c *chooser) acceptDetected(matches []Match) (rest []Match) {
+// A stack that has left the app may be another environment, so it gives up nothing unless a pair names it.
+func (c *chooser) acceptDetected(matches []Match, pairs []Pair) (rest []Match) {
+	mayGiveUp := func(stack string) bool {
+		return !c.stack(stack).Left || slices.ContainsFunc(pairs, func(p Pair) bool { return p.Old.Stack == stack })
+	}
 	for _, m := range matches {
-		if m.Certain() && !m.Evidence.Guessed() {
+		if m.Certain() && !m.Evidence.Guessed() && mayGiveUp(m.Old[0].Stack) {
 			c.moves = append(c.moves, c.records.pinned(m.Old[0], m.New[0]))
 		} else {
 			rest = append(rest, m)

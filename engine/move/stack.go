@@ -20,6 +20,8 @@ type Stack struct {
 	Path string
 	// Stage keeps the environments of one app apart: equal settings suggest a move only between stacks of one stage.
 	Stage string
+	// Left is set if the app no longer has the stack. Its graph is empty then.
+	Left bool
 
 	// Only a typed move needs these.
 	Notes    []record.Tombstone
