@@ -6,7 +6,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -19,7 +18,10 @@ type earlier struct {
 // findEarlier reads the replaced versions of an object that must be replaced, and keeps the newest one that can take its place.
 func (s *Subject) findEarlier(ctx context.Context) error {
 	replaceable := s.hasObject() && !s.IsCustom() && s.TakesBack == nil
-	if len(s.retired) == 0 || !replaceable || !s.mustReplace() {
+	if len(s.retired) == 0 || !replaceable {
+		return nil
+	}
+	if !s.mustReplace() && !s.dropsItsName() {
 		return nil
 	}
 	for i := range s.retired {
@@ -34,19 +36,29 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 		inPlace := it.Action == action.Noop || (it.Action == action.Update && !it.MayBeReplaced())
 		if inPlace && back.outsideChanges(back.Look.Obs) == "" {
 			s.earlier = &earlier{Subject: *back, item: it}
+			if s.dropsItsName() {
+				s.rename(back.Name)
+			}
 			return nil
 		}
 	}
 	return nil
 }
 
-// mayReturnTo reports whether a replaced version is surely ours, whole, and neither retained nor being deleted.
+// dropsItsName reports whether the template no longer has the name that it gave the object. Alone that changes nothing, but if
+// the name caused a replacement, the template means the replaced version again.
+func (s *Subject) dropsItsName() bool {
+	made := s.Record.Made()
+	return s.Generated && made != nil && made.Name == ""
+}
+
+// mayReturnTo reports whether a replaced version is surely ours, whole, and not being deleted.
 // A run returns only where its plan has shown that.
 func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
 		return false
 	}
-	leaving := old.Status != record.Retired || old.ToDelete || state.Keeps(old.UpdateReplacePolicy)
+	leaving := old.Status != record.Retired || old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
 	return old.Type == s.Provider.Schema().Type && !leaving && !doubtful
 }

@@ -151,18 +151,16 @@ func TestTheEarlierTemplateReturnsToTheOldVersion(t *testing.T) {
 }
 
 // S23
-func TestNoDeployReturnsToAVersionThatIsRetainedOrBeingDeleted(t *testing.T) {
-	text := func(name string, more ...string) string {
-		return stack(entry("Logs", "Logs::LogGroup", "LogGroupName: "+name, more...), setting("Use", "!Ref Logs"))
+func TestNoDeployReturnsToAVersionThatIsBeingDeleted(t *testing.T) {
+	text := func(name string) string {
+		return stack(entry("Logs", "Logs::LogGroup", "LogGroupName: "+name), setting("Use", "!Ref Logs"))
 	}
-	for operation, policy := range map[string][]string{"PutParameter": {"UpdateReplacePolicy: Retain"}, "DeleteLogGroup": nil} {
-		w := newWorld(t)
-		wantDone(t, w.deploy(text("blue", policy...)))
-		w.sim.AddFault(awssim.Fault{Operation: operation, Kind: awssim.Denied})
-		w.exits(deploy.ExitError, w.deploy(text("green", policy...)))
-		if it := w.plan(w.graph(text("blue", policy...))).Item("Logs", 0); it.Action != action.Blocked || it.Why.Has(words.NameTaken) {
-			t.Errorf("after a failed %s: %s: %s", operation, it.Action, it.Detail)
-		}
+	w := newWorld(t)
+	wantDone(t, w.deploy(text("blue")))
+	w.sim.AddFault(awssim.Fault{Operation: "DeleteLogGroup", Kind: awssim.Denied})
+	w.exits(deploy.ExitError, w.deploy(text("green")))
+	if it := w.plan(w.graph(text("blue"))).Item("Logs", 0); it.Action != action.Blocked || it.Why.Has(words.NameTaken) {
+		t.Errorf("%s: %s", it.Action, it.Detail)
 	}
 }
 
@@ -176,7 +174,9 @@ func TestARetainedVersionWithAUniqueNameIsNoStranger(t *testing.T) {
 	wantDone(t, w.deploy(text("blue")))
 	w.sim.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied})
 	w.exits(deploy.ExitError, w.deploy(text("green")))
-	w.wantRefused(text("blue"), "Group", words.OldOneInTheWay)
+	if it := w.plan(w.graph(text("blue"))).Item("Group", 0); it.ReturnsTo == 0 {
+		t.Errorf("the earlier template does not return to its group: %s", it.Detail)
+	}
 	w.exits(0, w.deploy(text("green")))
 	w.wantRefused(text("blue"), "Group", words.UseOldAgain)
 }
