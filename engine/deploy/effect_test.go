@@ -25,7 +25,7 @@ func (w *world) onLogGroup(operation, group string, days int) {
 func (w *world) logGroups() map[string]int {
 	days := map[string]int{}
 	for _, g := range w.sim.State().LogGroups {
-		days[g.Name] = int(g.RetentionInDays)
+		days[g.Name] = g.RetentionInDays
 	}
 	return days
 }

@@ -81,7 +81,9 @@ type Request struct {
 	Waits    func(typ string) resource.Wait
 	FullWait bool
 
-	skips skips // of an automatic rollback
+	// Only an automatic rollback has these.
+	skips skips
+	inUse []record.Ref // see movesBack
 }
 
 // splits reports whether the user has chosen a part of the plan knowingly.

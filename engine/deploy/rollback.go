@@ -107,7 +107,11 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 			allowed = append(allowed, plan.GrantDataLoss)
 		}
 		_, skipped := req.skips.why[it.Ref()]
-		if !skipped && covers(allowed, it.Needs) && !movesBack(env.Cloud, p, it) {
+		switch {
+		case skipped:
+		case movesBack(env.Cloud, p, it):
+			req.inUse = append(req.inUse, it.Ref())
+		case covers(allowed, it.Needs):
 			req.Approvals = append(req.Approvals, Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}

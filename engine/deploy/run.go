@@ -260,6 +260,9 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return ending{event.Uncertain, it.Detail}
 	case it.Action == action.Blocked:
 		return ending{event.Blocked, it.Detail}
+	case slices.Contains(d.req.inUse, it.Ref()):
+		d.leftOut.Add(1)
+		return ends(event.Blocked, words.BackInUse.With())
 	case !mayStart(it, t.grants):
 		return d.leaveOut(it, it.Needs)
 	case slices.Contains(t.lacking(it.Needs), plan.GrantOverwrite): // Only a plan asks for this one, so no round would miss it.

@@ -1,6 +1,9 @@
 package plan
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // Selection is what a run would do with some of a plan's items approved.
 type Selection struct {
@@ -18,6 +21,21 @@ type Wait struct {
 
 // Approve divides the approved items into those that are ready and those that need something that is left out. See HeldBack for chosen.
 func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
+	s := p.divide(approved, chosen)
+	// A removal that waits is not sent, and neither is the consent that its successor needs (S74).
+	stalled := maps.Clone(s.Waits)
+	maps.DeleteFunc(stalled, func(old *Item, _ Wait) bool {
+		return !old.LeavesData || !slices.ContainsFunc(s.Ready, func(it *Item) bool { return slices.Contains(it.Succeeds, old.Ref()) })
+	})
+	if len(stalled) == 0 {
+		return s
+	}
+	s = p.Approve(func(it *Item) bool { return approved(it) && stalled[it].For == "" }, chosen)
+	maps.Copy(s.Waits, stalled)
+	return s
+}
+
+func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	s := Selection{Waits: map[*Item]Wait{}}
 	leftOut := p.leftOut(approved)
 	held := p.heldBackBy(leftOut, approved, chosen)

@@ -14,6 +14,7 @@ var (
 var (
 	BackChangedEarlier = define("back.changed-earlier",
 		"An earlier run has changed it since the last complete deploy, and an automatic rollback undoes only its own run.")
+	BackInUse     = define("back.in-use", "The new object is in use and may have data by now, so an automatic rollback does not leave it.")
 	BackNotListed = define("back.not-listed", "The plan did not list it among what a failure deletes.")
 )
 

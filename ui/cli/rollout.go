@@ -166,7 +166,8 @@ func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals 
 	for _, step := range r.Planned() {
 		p := proposals[step]
 		if s.opt.RollbackOnFailure && p.part.HasChanges() {
-			s.printf("\nin %s:", step.Path)
+			s.rep.text += "\n"
+			s.printf("in %s:", step.Path)
 			s.rep.text += s.page().OnFailure(p.part, s.Types.Lookup, p.request.AllowDataLoss, p.request.UndoUpdates)
 		}
 		if warning := s.app.CredentialsWarning(ctx, p.change, p.grants.Approvals(p.part)); warning != "" {

@@ -78,3 +78,17 @@ func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
 		})
 	})
 }
+
+// S74
+func TestASuccessorIsNotSentWhileItsUserWaitsForAnotherAnswer(t *testing.T) {
+	queues := func(first, second string) []string {
+		return []string{first + ": {Type: AWS::SQS::Queue, DeletionPolicy: Retain}",
+			second + ": {Type: AWS::SQS::Queue, DeletionPolicy: Retain, Properties: {DelaySeconds: 5}}",
+			"Name: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Sub '${" + first + "} ${" + second + "}'}}"}
+	}
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", queues("Mail", "Jobs")...)
+		w.write("shop.yaml", queues("Post", "Tasks")...)
+		w.open("shop.yaml").size(120, 35).on("Mail").press("2").enters("Mail").sees("4 of 5 ticked, D would send 0")
+	})
+}
