@@ -81,7 +81,7 @@ func (s appStack) succeeds(ctx context.Context, v record.View, old record.StackI
 	if !s.hasLeft(ctx, last) || last.Basis.Throwaway {
 		return false
 	}
-	if p, _ := plan.Load(v, last.Plan); p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context) {
+	if s.hasOtherContext(v, last) {
 		return false
 	}
 	own, _, err := v.Records(record.StackID{Name: s.name, Scope: old.Scope})
@@ -92,6 +92,25 @@ func (s appStack) succeeds(ctx context.Context, v record.View, old record.StackI
 	declared, _ := template.ParseFile(s.file)
 	// The CDK puts the stack's path into a few logical IDs, such as those of a function's permissions.
 	return declared != nil && lists.Most(records, func(r *record.Record) bool { return declared.Line(r.ID) > 0 })
+}
+
+// hasOtherContext reports whether a deploy ran the app with other context values than this one.
+func (s appStack) hasOtherContext(v record.View, deploy *record.Execution) bool {
+	p, _ := plan.Load(v, deploy.Plan)
+	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context)
+}
+
+// isOtherEnvironment reports whether another stack seems to belong to another environment of the app, as production does for a preview.
+// It was then deployed with none of the app's present stacks, and with another context or without being throwaway as they are.
+func (s appStack) isOtherEnvironment(v record.View, other record.StackID) bool {
+	runs, _ := v.Executions(other)
+	theirs := record.LastDeploy(runs)
+	if theirs == nil || slices.ContainsFunc(theirs.Basis.AppStacks, s.isListed) {
+		return false
+	}
+	runs, _ = v.Executions(record.StackID{Name: s.name, Scope: other.Scope})
+	ours := record.LastDeploy(runs)
+	return s.hasOtherContext(v, theirs) || (ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway)
 }
 
 // wantsBack reports whether another stack has a resource that moved there from this one, and that this one's template has again.
@@ -109,10 +128,11 @@ func (s appStack) wantsBack(v record.View, old record.StackID) bool {
 	return false
 }
 
-// stillNeeded reports whether a stack that has left an assembly has resources that the app seems to want. No destroy is suggested then.
+// stillNeeded reports whether a stack that is not in an assembly seems to be in use all the same. No destroy is suggested then.
 func stillNeeded(ctx context.Context, v record.View, old record.StackID, all *assembly.Assembly) bool {
 	return all != nil && slices.ContainsFunc(all.Stacks, func(s *assembly.Stack) bool {
-		return stackOfAssembly(s).succeeds(ctx, v, old) || stackOfAssembly(s).wantsBack(v, old)
+		own := stackOfAssembly(s)
+		return own.isOtherEnvironment(v, old) || own.succeeds(ctx, v, old) || own.wantsBack(v, old)
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"path"
+	"slices"
 
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
@@ -25,13 +26,14 @@ func (pl stackPlanner) addMoveOptions(o *planner.Options, w *workspace, t *targe
 	request, err := move.ParseRequest(flags, file.Moved)
 	o.Move = request
 	o.Neighbours = func(ctx context.Context, also []string) (planner.Neighbours, error) {
-		return pl.neighbours(ctx, w, t, also)
+		return pl.neighbours(ctx, w, t, request.Pairs, also)
 	}
 	return err
 }
 
-// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. also names stacks that count even if they have left it.
-func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target, also []string) (planner.Neighbours, error) {
+// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. The sources of pairs, and the stacks in also, count even if they
+// have left it.
+func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target, pairs []move.Pair, also []string) (planner.Neighbours, error) {
 	file, err := pl.app.Project()
 	stack, inApp := stackOfApp(own, file)
 	if err != nil || !inApp {
@@ -43,8 +45,22 @@ func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target
 	} else {
 		n.addListed(ctx, file, own.name)
 	}
-	n.addFormer(ctx, stack, also)
+	former := slices.Concat(stack.sourcesOf(pairs), also)
+	slices.Sort(former)
+	n.addFormer(ctx, stack, slices.Compact(former))
 	return n.Neighbours, nil
+}
+
+// sourcesOf returns the stacks from which pairs move something into the app. An entry under moved: that leads elsewhere is for
+// another environment, such as production as seen from a preview.
+func (s appStack) sourcesOf(pairs []move.Pair) (stacks []string) {
+	for _, p := range slices.Backward(pairs) { // A chain of entries ends with the app's stack.
+		leadsHere := s.isListed(p.New.Stack) || slices.Contains(stacks, p.New.Stack)
+		if p.Old.Stack != "" && (leadsHere || !p.Standing) {
+			stacks = append(stacks, p.Old.Stack)
+		}
+	}
+	return stacks
 }
 
 // assemblyTargets returns the stacks of a CDK app, with the parameters of their last deploys.

@@ -88,7 +88,11 @@ func (pp pastPlanner) planBack(ctx context.Context, w *workspace, way planner.Wa
 	for _, name := range slices.Sorted(maps.Keys(known.typed)) {
 		s.params.Given = append(s.params.Given, command.Secret(name))
 	}
-	if err := pp.bindStored(ctx, w, s, way.Target.Basis); err != nil {
+	basis, err := planner.WithPresentOutputs(ctx, pp.app.planEnv(w), w.stack.Scope, way.Target.Basis)
+	if err == nil {
+		err = pp.bindStored(ctx, w, s, basis)
+	}
+	if err != nil {
 		return nil, err
 	}
 	p, err := planner.MakeBack(ctx, pp.app.planEnv(w), w.graph, w.stack, way, s.options(w))

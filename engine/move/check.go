@@ -49,17 +49,17 @@ func (c *chooser) checkLeaving(m record.Move) error {
 		if by, moves := destination(c.moves, source.address(id)); moves && by.To.Stack == m.From.Stack {
 			id = by.To.ID
 		}
-		if r := source.Graph.Resource(id); r != nil && mentions(r.Sketch(plan.NewKnown().Facts), leaving) {
+		if r := source.Graph.Resource(id); r != nil && Mentions(value.OfMap(r.Sketch(plan.NewKnown().Facts)), leaving) {
 			return words.MoveStillUsed.With(m, id, m.From.Stack, m.To.Stack).AsRefusal()
 		}
 	}
 	return nil
 }
 
-// mentions reports whether params have the name or ARN of a record's object in plain text.
-func mentions(params value.Map, r *record.Record) bool {
+// Mentions reports whether a value has the name or ARN of a record's object in plain text.
+func Mentions(v value.Value, r *record.Record) bool {
 	arn := r.Output.Text("Arn")
-	return slices.ContainsFunc(state.Scalars(value.OfMap(params)), func(text string) bool {
+	return slices.ContainsFunc(state.Scalars(v), func(text string) bool {
 		return text == r.Physical || (arn != "" && strings.Contains(text, arn))
 	})
 }

@@ -61,13 +61,13 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		after = c.stacksAfterMoves()
 	}
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
+	choice.Notes = c.explainUnapplied(choice.Switches, r.None)
 	if !r.None {
 		choice.Matches = matches
 	}
 	choice.Moves = lists.Filter(c.moves, func(m record.Move) bool { return m.Involves(c.own().ID.Name) })
 	//seed:hold-unchecked-move
 	choice.Doubts = c.doubts()
-	choice.Notes = c.notes
 	return choice, c.check(choice.Moves)
 }
 
@@ -79,14 +79,14 @@ func Reverse(env Env, s Stack, back []record.Move) Choice {
 
 // chooser collects the moves of one Choose.
 type chooser struct {
-	stacks   []*namedStack
-	records  index
-	next     map[Name]Pair // the entries of reclaim.yaml, by their source
-	declared map[Name]bool // see declares
-	moves    []record.Move
-	open     []openEntry
-	missed   []missedEntry
-	notes    words.Facts
+	stacks    []*namedStack
+	records   index
+	next      map[Name]Pair // the entries of reclaim.yaml, by their source
+	declared  map[Name]bool // see declares
+	moves     []record.Move
+	open      []openEntry
+	missed    []missedEntry
+	unapplied []record.Move // of entries whose source the template still has
 }
 
 func newChooser(stacks []Stack, r Request) *chooser {

@@ -97,32 +97,54 @@ func (d *detector) detect(ctx context.Context) []Match {
 	return matches
 }
 
-// returns pairs each record that its template has lost with the latest of its former addresses that a template has again, and that has
-// no record. A reverted rename looks like this, whatever else was edited.
+// returns pairs each record that its template has lost with the latest of its former addresses that a template has again.
+// A reverted rename looks like this, whatever else was edited.
 func (d *detector) returns() (matches []Match) {
-	wantedAgain := func(at record.Address, typ string) bool {
-		i := slices.IndexFunc(d.stacks, func(s Stack) bool { return s.ID.Name == at.Stack })
-		if i < 0 || d.current[at] != nil {
-			return false
-		}
-		r := d.stacks[i].Graph.Resource(at.ID)
-		return r != nil && r.Type == typ
-	}
 	for _, r := range d.left {
-		for _, was := range slices.Backward(r.MovedFrom) {
-			if !wantedAgain(was.From, r.Type) {
-				continue
-			}
-			i := slices.IndexFunc(matches, func(m Match) bool { return m.New[0] == was.From })
+		for _, m := range d.wayBack(r, map[*record.Record]bool{}) {
+			i := slices.IndexFunc(matches, func(other Match) bool { return other.New[0] == m.To })
 			if i < 0 {
 				i = len(matches)
-				matches = append(matches, Match{New: []record.Address{was.From}, Evidence: FormerAddress})
+				matches = append(matches, Match{New: []record.Address{m.To}, Evidence: FormerAddress})
 			}
-			matches[i].Old = append(matches[i].Old, r.Address())
-			break
+			if !slices.Contains(matches[i].Old, m.From) {
+				matches[i].Old = append(matches[i].Old, m.From)
+			}
 		}
 	}
 	return matches
+}
+
+// wayBack returns the move of a record to a former address. If another record has that, it must go back too.
+func (d *detector) wayBack(r *record.Record, tried map[*record.Record]bool) []record.Move {
+	if tried[r] {
+		return nil
+	}
+	tried[r] = true
+	for _, was := range slices.Backward(r.MovedFrom) {
+		if !d.declares(was.From, r.Type) {
+			continue
+		}
+		back := record.Move{From: r.Address(), To: was.From}
+		holder := d.current[was.From]
+		if holder == nil {
+			return []record.Move{back}
+		}
+		if further := d.wayBack(holder, tried); further != nil {
+			return append(further, back)
+		}
+	}
+	return nil
+}
+
+// declares reports whether a template has a resource of a type at an address.
+func (d *detector) declares(at record.Address, typ string) bool {
+	i := slices.IndexFunc(d.stacks, func(s Stack) bool { return s.ID.Name == at.Stack })
+	if i < 0 {
+		return false
+	}
+	r := d.stacks[i].Graph.Resource(at.ID)
+	return r != nil && r.Type == typ
 }
 
 // detector finds the moves that the templates suggest.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/action"
@@ -283,6 +284,58 @@ func TestAsOfReversesARenameAlthoughNothingElseHasMoved(t *testing.T) {
 		w.must(err)
 		if moves := change.Plan.Moves; len(moves) != 1 || moves[0].String() != "Baskets=Carts" {
 			w.Errorf("the moves are %v", moves)
+		}
+	})
+}
+
+// S17
+func TestASavedPlanDoesNotCreateAgainWhatHasMovedSince(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		saved := w.plan("api").Plan
+		time.Sleep(time.Minute)
+		w.release("Carts", "id", standard)
+		w.release("Baskets", "id", standard, "Carts=Baskets")
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		_, err := w.app.Reopen(w.Context(), saved, app.PlanRequest{})
+		w.wantRefused(err, words.PlanOlderThanMove)
+	})
+}
+
+// S23
+func TestTheEarlierTemplateReturnsToTheReplacedTable(t *testing.T) {
+	for name, edited := range map[string]string{
+		"another key": retainedTable("Carts", "sku", standard),
+		"a name":      strings.Replace(retainedTable("Carts", "id", standard), "TableClass", "TableName: carts, TableClass", 1),
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.release("Carts", "id", standard)
+				first := w.tableInUse()
+				w.write("api", edited, parameter("Name", "!Ref Carts"))
+				w.cloud.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied, Times: 1})
+				_, err := w.run(w.plan("api"))
+				w.must(err)
+				w.release("Carts", "id", standard)
+				w.wantInUse(first, 2)
+			})
+		})
+	}
+}
+
+// S24
+func TestARollbackKeepsThePresentOutputOfAnotherStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		data := func(key string) {
+			w.write("data", retainedTable("Carts", key, standard)+"\nOutputs: {Table: {Value: !Ref Carts}}")
+			w.deploy("data")
+			w.deploy("api")
+		}
+		w.write("api", parameter("Name", "{Fn::GetStackOutput: {StackName: data, OutputName: Table}}"))
+		data("id")
+		data("sku")
+		if it := w.planRollback(w.lastRun("api"), true).Plan.Item("Name", 0); it.Action != action.Noop {
+			w.Errorf("the user would leave the table of the other stack: %s", it.Action)
 		}
 	})
 }

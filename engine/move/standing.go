@@ -30,9 +30,13 @@ func (c *chooser) addEntry(p Pair) {
 	olds := c.find(p.Old, (*namedStack).recorded)
 	last, news := c.followChain(p)
 	inside, between := c.pairUp(olds, news)
+	goesOn := slices.IndexFunc(olds, func(old record.Address) bool { return c.next[last.within(old.Stack).New] != Pair{} })
 	switch {
 	case len(inside) > 0:
 		c.acceptEntry(p, inside)
+	case p.Old.Stack == "" && goesOn >= 0: // A later entry names the stack that this one leaves open.
+		c.addEntry(p.within(olds[goesOn].Stack))
+		return
 	case len(between) > 0 && p.Old.Stack != "": // Without stacks, an entry must not pair one environment's resource with another's.
 		c.acceptEntry(p, between)
 	case len(olds) == 0:
@@ -47,13 +51,29 @@ func (c *chooser) addEntry(p Pair) {
 // It also returns the last entry that it has followed.
 func (c *chooser) followChain(p Pair) (Pair, []record.Address) {
 	for range len(c.next) {
-		later, goesOn := c.next[p.New]
+		later, goesOn := c.entryFrom(p.New)
 		if !goesOn || c.declares(p.New) {
 			break
 		}
 		p = later
 	}
 	return p, c.find(p.New, (*namedStack).declared)
+}
+
+// entryFrom returns the entry that moves a resource. One that names no stack is for every stack.
+func (c *chooser) entryFrom(source Name) (Pair, bool) {
+	if p, found := c.next[source]; found {
+		return p, true
+	}
+	p, found := c.next[Name{Resource: source.Resource}]
+	return p.within(source.Stack), found
+}
+
+// within limits a pair to one stack.
+func (p Pair) within(stack string) Pair {
+	p.Old.Stack = stack
+	p.New.Stack = stack
+	return p
 }
 
 // declares reports whether a template has a resource of that name. It remembers the answer, since each entry of a chain asks again.
@@ -70,9 +90,9 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 	for _, m := range moves {
 		switch {
 		case m.From == m.To, c.isRepeated(m):
-		case c.stillWanted(m.From): // A new environment has both IDs, and nothing to move.
+		case c.stillWanted(m.From) && !c.makesRoom(m): // A new environment has both IDs, and nothing to move.
 			if c.records[m.To] == nil && m.Involves(c.own().ID.Name) {
-				c.notes = append(c.notes, words.MoveNotApplied.With(m.From.ID, command.Shell("--move", m.String())))
+				c.unapplied = append(c.unapplied, m)
 			}
 		case c.records[m.To] != nil && !c.leaves(m.To): // Both were deployed before the entry was written.
 			c.leaveOpen(m.From, Doubt{Why: words.EntryTaken.With(p, p.New.Resource)})
@@ -80,6 +100,41 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 			c.moves = append(c.moves, m)
 		}
 	}
+}
+
+// makesRoom reports whether a move frees its ID for another entry, whose source is deployed and leaves the template.
+// No new environment has that source.
+func (c *chooser) makesRoom(m record.Move) bool {
+	if c.records[m.To] != nil || m.BetweenStacks() {
+		return false
+	}
+	for _, p := range c.next {
+		if !slices.Contains(c.find(p.New, (*namedStack).declared), m.From) {
+			continue
+		}
+		leaves := func(at record.Address) bool { return at.Stack == m.From.Stack && !c.stillWanted(at) }
+		if slices.ContainsFunc(c.find(p.Old, (*namedStack).recorded), leaves) {
+			return true
+		}
+	}
+	return false
+}
+
+// explainUnapplied mentions the entries whose source the template still has. If its users switch to the target, the environment
+// has probably missed the release with the rename, and the target is blocked.
+func (c *chooser) explainUnapplied(switches []Switch, nothingMoved bool) (notes words.Facts) {
+	for _, m := range c.unapplied {
+		flag := command.Shell("--move", m.String())
+		usersSwitch := slices.ContainsFunc(switches, func(s Switch) bool { return s.Old == m.From && slices.Contains(s.New, m.To) })
+		switch {
+		case c.leaves(m.From):
+		case usersSwitch && !nothingMoved && !m.BetweenStacks():
+			c.open = append(c.open, openEntry{Doubt: Doubt{ID: m.To.ID, Why: words.EntryWouldEmpty.With(m.From.ID, flag), Blocks: true}})
+		default:
+			notes = append(notes, words.MoveNotApplied.With(m.From.ID, flag))
+		}
+	}
+	return notes
 }
 
 // leaveOpen notes an entry that is not carried out, if the planned stack is about to remove its source.

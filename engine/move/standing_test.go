@@ -115,3 +115,75 @@ func TestALongChainOfEntriesIsFollowed(t *testing.T) {
 		}
 	})
 }
+
+// S67
+func TestAChainOfEntriesMayNameStacksOnlyInPart(t *testing.T) {
+	for name, entries := range map[string]string{
+		"first within":  "[Role=Worker, 'api:Worker=data:Worker']",
+		"first between": "['api:Role=data:Role', Role=Worker]",
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", role("Role"), parameter("Name", "x"))
+				w.deploy("api")
+				check := w.onlyTagging()
+				w.writeFile("reclaim.yaml", project+"moved: "+entries+"\n")
+				w.write("api", parameter("Name", "x"))
+				w.write("data", role("Worker"))
+				w.deploy("data")
+				w.deploy("api")
+				check()
+			})
+		})
+	}
+}
+
+// S67
+func TestEntriesHandAnIDOnAndARevertIsLedBack(t *testing.T) {
+	app := func(first, second string) []string {
+		return []string{retainedTable(first, "id", standard), retainedTable(second, "id", standard),
+			parameter("Name", "!Ref "+first), parameter("Other", "!Ref "+second)}
+	}
+	inWorld(t, func(w *world) {
+		w.write("api", app("Carts", "Orders")...)
+		w.deploy("api")
+		carts := w.tableInUse()
+		w.writeFile("reclaim.yaml", project+"moved: [Orders=Archive, Carts=Orders]\n")
+		w.write("api", app("Orders", "Archive")...)
+		w.deploy("api")
+		w.wantInUse(carts, 2)
+
+		w.writeFile("reclaim.yaml", project)
+		w.write("api", app("Carts", "Orders")...)
+		w.wantSuggested(w.plan("api"), "Archive=Orders", "Orders=Carts")
+		w.wantNothingUnderYes(w.plan("api"))
+		w.deploy("api", "Archive=Orders", "Orders=Carts")
+		w.wantInUse(carts, 2)
+	})
+}
+
+// S67, S74
+func TestAnEnvironmentThatMissedARenameDoesNotStartEmpty(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		carts := w.tableInUse()
+		w.writeFile("reclaim.yaml", project+"moved: [Carts=Baskets]\n")
+		w.write("api", retainedTable("Baskets", "id", standard), retainedTable("Carts", "id", standard), parameter("Name", "!Ref Baskets"))
+		w.wantItem(w.plan("api"), "Baskets", action.Blocked, words.EntryWouldEmpty)
+		if it := w.plan("api", "none").Plan.Item("Baskets", 0); !it.CanRun() {
+			w.Errorf("with --move none: %s", it.Detail)
+		}
+		w.deploy("api", "Carts=Baskets")
+		w.wantInUse(carts, 2)
+	})
+}
+
+// S67
+func TestAnEntryForOtherStacksMakesThemNoNeighbours(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.writeFile("reclaim.yaml", "stacks:\n  preview: {template: preview.yaml}\nmoved: ['api:Inbox=data:Inbox']\n")
+		w.write("preview", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.wantSuggested(w.plan("preview"))
+	})
+}

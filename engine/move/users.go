@@ -127,7 +127,7 @@ func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Addr
 // so what was imported, or was used before its user moved here, shows only in the values.
 func (s *usedStack) uses(r *record.Record) bool {
 	if r.Stack != s.ID {
-		return slices.ContainsFunc(s.Records, func(user record.Record) bool { return mentions(user.Params, r) })
+		return slices.ContainsFunc(s.Records, func(user record.Record) bool { return Mentions(value.OfMap(user.Params), r) })
 	}
 	for _, refs := range s.sources {
 		if slices.ContainsFunc(refs, func(ref record.Ref) bool { return ref.ID == r.ID }) {
@@ -153,7 +153,8 @@ func (f *switchFinder) matched(matches []Match) (pairs []record.Move) {
 	for _, s := range f.stacks {
 		for _, old := range f.leaving(s) {
 			for _, m := range lists.Filter(matches, func(m Match) bool { return slices.Contains(m.Old, old.Address()) }) {
-				pairs = append(pairs, lists.Map(m.New, func(to record.Address) record.Move { return record.Move{From: old.Address(), To: to} })...)
+				news := lists.Filter(m.New, func(at record.Address) bool { return f.stack(at.Stack).isNew(at.ID) })
+				pairs = append(pairs, lists.Map(news, func(to record.Address) record.Move { return record.Move{From: old.Address(), To: to} })...)
 			}
 		}
 	}
@@ -213,7 +214,7 @@ func (f *switchFinder) bySameUser() (pairs []record.Move) {
 func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
-			if to != from && mentions(u.params, old) {
+			if to != from && Mentions(value.OfMap(u.params), old) {
 				pairs = append(pairs, to.successors(old, u.fresh)...)
 			}
 		}
@@ -321,7 +322,7 @@ func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 		switch {
 		case f.onlyLogsTo(r, old):
 			receivesLogs = true
-		case !isPart && !resource.IsCustom(r.Type) && mentions(r.Params, old):
+		case !isPart && !resource.IsCustom(r.Type) && Mentions(value.OfMap(r.Params), old):
 			return false
 		}
 	}

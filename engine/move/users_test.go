@@ -2,6 +2,7 @@ package move_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"reclaim/engine/app"
@@ -113,7 +114,7 @@ func TestOrdinaryReleasesDoNotWait(t *testing.T) {
 		"the old one stays":    {[][]string{{carts, parameter("Name", "!Ref Carts")}, {carts, baskets, parameter("Name", "!Ref Baskets")}}, true},
 		"a table nobody used":  {[][]string{{carts}, {baskets}}, false},
 		"an unrelated table":   {[][]string{{carts, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "none")}}, false},
-		"a finished migration": {[][]string{{carts, baskets, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "!Ref Baskets")}}, false},
+		"a finished migration": {[][]string{{carts, baskets, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "!Ref Baskets")}}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
@@ -142,5 +143,95 @@ func TestAUserThatMovesToAnotherStackGetsNoEmptyTableThere(t *testing.T) {
 		w.runUnderYes(w.plan("api", "api:Name=data:Name"))
 		w.record("api", "Carts")
 		w.wantItem(w.plan("data"), "Baskets", action.Blocked, words.NotAMove)
+	})
+}
+
+// S25, S74
+func TestNoPatternApprovesThatARetainedTableStartsEmpty(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"))
+		p := w.plan("api").Plan
+		grants := deploy.Grants{}
+		grants.Allow(p, plan.Allowance{Replaces: []string{"*", "AWS::DynamoDB::Table"}})
+		if grants.Covers(p.Item("Carts", 0)) {
+			w.Errorf("a pattern gives %v", grants)
+		}
+	})
+}
+
+// S74
+func TestAnOldCheckoutWaitsIfItsIDHasAnotherTableByNow(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.release("Baskets", "id", standard, "Carts=Baskets")
+		w.write("api", retainedTable("Baskets", "id", standard), retainedTable("Carts", "id", standard), parameter("Name", "!Ref Baskets"))
+		w.deploy("api")
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.wantNothingUnderYes(w.plan("api"))
+		w.deploy("api")
+	})
+}
+
+// S74
+func TestUsersWaitIfTheirTablesIDTurnsUpInAStackOfNoApp(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("data", retainedTable("Carts", "id", standard)+"\nOutputs: {Table: {Value: !Ref Carts, Export: {Name: table}}}")
+		w.deploy("data")
+		w.writeFile("reclaim.yaml", "stacks:\n  api: {template: api.yaml}\n")
+		w.write("api", parameter("Name", "!ImportValue table"))
+		w.wantNothingUnderYes(w.plan("api"))
+	})
+}
+
+// S72, S74
+func TestASecondTableBesideARetainedOneIsALoss(t *testing.T) {
+	for name, stillUsed := range map[string]bool{"unused": false, "still used": true} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				good := w.release("Carts", "id", standard)
+				value := "none"
+				if stillUsed {
+					value = w.tableInUse()
+				}
+				w.write("api", parameter("Name", value))
+				w.deploy("api")
+				w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+				if it := w.plan("api").Plan.Item("Carts", 0); !it.LeavesData || it.NeedsOnlyYes() == stillUsed {
+					w.Errorf("Carts needs %v, and loses %q", it.Needs, it.Loss)
+				}
+				w.deploy("api")
+				if notes := w.planAsOf(good).Plan.Notes; !strings.Contains(strings.Join(notes, " "), "To return to that") {
+					w.Errorf("going back does not name the first table: %v", notes)
+				}
+			})
+		})
+	}
+}
+
+// S74
+func TestTheRevertOfASwapDoesNotCrossTheUsers(t *testing.T) {
+	inWorld(t, func(w *world) {
+		write := func(used string) {
+			w.write("api", retainedTable("Carts", "id", standard), retainedTable("Orders", "id", standard), parameter("Name", "!Ref "+used))
+		}
+		write("Carts")
+		w.deploy("api")
+		write("Orders")
+		w.deploy("api", "Carts=Orders", "Orders=Carts")
+		write("Carts")
+		w.wantItem(w.plan("api"), "Name", action.Blocked, words.CrossesSwap)
+		w.deploy("api", "none")
+	})
+}
+
+// S74
+func TestTheRevertOfAReplacementNamesTheRetainedTable(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.release("Carts", "sku", standard)
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.wantItem(w.plan("api"), "Carts", action.Replace, words.EarlierOne)
 	})
 }

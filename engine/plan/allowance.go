@@ -63,7 +63,8 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	mayDeleteFirst := anyFits(table, firsts)
 	find := p.Finder()
 	return func(it *Item, g Grant) bool {
-		if slices.Contains(it.Needs, GrantDataLoss) || slices.Contains(it.MayNeed, GrantDataLoss) || len(it.LooksMoved) > 0 || it.InDoubt() {
+		losesData := it.Asks(GrantDataLoss) || it.LeavesData
+		if losesData || len(it.LooksMoved) > 0 || it.InDoubt() {
 			return false
 		}
 		revision := a.Revisions && it.Superseded

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -69,9 +70,30 @@ func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error 
 	return nil
 }
 
-// Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports or imports no longer fit.
+// WithPresentOutputs returns an earlier deploy's basis with what other stacks put out now. A rollback does not take those stacks back,
+// so an old value may name an object that is gone or unused. An output that has ended keeps its old value.
+func WithPresentOutputs(ctx context.Context, env decide.Env, sc resource.Scope, basis record.Basis) (record.Basis, error) {
+	basis.Answers = slices.Clone(basis.Answers)
+	outputs := lists.Where(basis.Answers, func(a *resource.Answered) bool { return a.Kind == resource.LookupOutput })
+	if len(outputs) == 0 {
+		return basis, nil
+	}
+	now, err := answer(ctx, env, sc, lists.Map(outputs, func(a *resource.Answered) resource.Lookup { return a.Lookup }))
+	for _, a := range outputs {
+		if present := now[a.Lookup]; present.Found() {
+			a.Answer = present
+		}
+	}
+	return basis, err
+}
+
+// Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports, imports or creates
+// no longer fit.
 func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
 	if err := recheckExports(ctx, env, p); err != nil {
+		return nil, err
+	}
+	if err := recheckCreates(ctx, env, p); err != nil {
 		return nil, err
 	}
 	return MovedAnswers(ctx, env, p)

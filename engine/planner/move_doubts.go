@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -126,21 +127,32 @@ func (m *maker) holdBothEnds(own ends, match move.Match) {
 	}
 	ours := own.among(slices.Concat(match.Old, match.New)...)
 	withinStack := len(ours) == len(match.Old)+len(match.New)
+	if withinStack {
+		joinGroup(ours)
+	}
 	for _, it := range ours {
 		emptyOne := it.Action == action.Create && match.Evidence != move.SameKey
 		wantedElsewhere := it.Removal && (declared || (it.Action == action.Delete && match.Evidence == move.SameKey))
 		switch {
 		case !it.CanRun():
 		case withinStack:
-			if it.Group == "" {
-				it.Group = ours[0].ID
-			}
 			if declared && it.Action == action.Retain {
 				m.holdRetained(it)
 			}
 		case emptyOne, wantedElsewhere:
 			it.Block(verdict.ClaimedTwice, slices.Concat(words.Facts{words.NotAMove.With()}, aboutMove(it, match))...)
 		}
+	}
+}
+
+// joinGroup puts the ends of a move that have no group into one. An ID that one move frees for another ties the two moves together.
+func joinGroup(items []*plan.Item) {
+	group := items[0].ID
+	if i := slices.IndexFunc(items, func(it *plan.Item) bool { return it.Status == record.Created && !it.Removal }); i >= 0 {
+		group = items[i].ID
+	}
+	for _, it := range lists.Filter(items, (*plan.Item).CanRun) {
+		it.Group = cmp.Or(it.Group, group)
 	}
 }
 
@@ -247,6 +259,9 @@ func (m *maker) blockMovedAway(items []plan.Item) {
 			continue
 		}
 		back := record.Move{From: fate.Record.Address(), To: m.address(it.ID)}
+		it.Name = ""
+		it.Key = fate.Record.Key
+		it.Physical = fate.Record.Physical
 		if m.back != nil {
 			it.Block(verdict.ClaimedTwice, words.BackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
 			continue

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -129,12 +130,11 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	if m.opts.Neighbours == nil || !mayMove {
 		return Neighbours{}, nil
 	}
-	return m.opts.Neighbours(ctx, m.possibleSources())
+	return m.opts.Neighbours(ctx, m.holdersOfWanted())
 }
 
-// possibleSources names the stacks from which a move is asked for, and those to which a resource has moved that the template has again.
-func (m *maker) possibleSources() []string {
-	stacks := lists.Map(m.opts.Move.Pairs, func(p move.Pair) string { return p.Old.Stack })
+// holdersOfWanted names the stacks to which a resource has moved that the template has again.
+func (m *maker) holdersOfWanted() (stacks []string) {
 	for i := range m.state.Others {
 		r := &m.state.Others[i]
 		wantedBack := func(was record.Departure) bool { return was.From.Stack == m.stack.Name && m.inTemplate(was.From.ID) }
@@ -142,7 +142,7 @@ func (m *maker) possibleSources() []string {
 			stacks = append(stacks, r.Stack.Name)
 		}
 	}
-	return slices.DeleteFunc(sortedSet(stacks), func(name string) bool { return name == "" })
+	return stacks
 }
 
 // assumeMoved makes the plan go by the records as they will be after the moves.
@@ -170,6 +170,7 @@ func (m *maker) noteMoves(p *plan.Plan) {
 	for _, note := range m.moves.Notes {
 		p.Note(note)
 	}
+	m.noteEarlierObjects(p)
 	for i := range p.Items {
 		it := &p.Items[i]
 		r := m.state.Peek(it.ID)
@@ -181,4 +182,27 @@ func (m *maker) noteMoves(p *plan.Plan) {
 			it.Also(words.MovedAndReplaced.With(it.MovedFrom.In(m.stack.Name)))
 		}
 	}
+}
+
+// recheckCreates refuses a saved plan if another run has made one of its creates, and the object has moved on. The address is free again,
+// so a run would find nothing stale, and create a second one (S17).
+func recheckCreates(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	creates := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Create })
+	if len(creates) == 0 {
+		return nil
+	}
+	records, err := state.Read(ctx, env.Store, p.Stack, env.Now())
+	if err != nil {
+		return err
+	}
+	history, err := state.ReadHistory(ctx, env.Store, records, nil)
+	if err != nil {
+		return err
+	}
+	for _, it := range creates {
+		if fate := history.Fate(it.ID, it.Type); fate.Kind == state.Moved && fate.Record.AckedAt.After(p.MadeAt) {
+			return words.PlanOlderThanMove.With(it.ID, fate.Record.Address().In(p.Stack.Name)).AsRefusal()
+		}
+	}
+	return nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -66,7 +67,9 @@ func (m *maker) guardData(own ends) {
 	}
 	for _, it := range own {
 		m.noteRetainedVersion(it)
+		m.guardSecondOne(it)
 	}
+	m.guardSwitchesToDeployed(own)
 }
 
 // guardLeaving marks the removal of a resource whose users switch, and makes them and the new resource wait for its approval.
@@ -85,15 +88,69 @@ func (m *maker) guardLeaving(own ends, s move.Switch) {
 	default:
 		leaveData(old, words.UsersGoBack.With(successors, data))
 	}
-	if !waits {
-		return
+	if waits {
+		waitFor(old, slices.Concat(own.among(s.New...), m.usersAmong(own, old)))
 	}
-	users := lists.Map(m.state.Users(old.Ref()), func(ref record.Ref) record.Address { return m.address(ref.ID) })
-	for _, it := range own.among(slices.Concat(s.New, users)...) {
+}
+
+// usersAmong returns the items of the records that use an item's object.
+func (m *maker) usersAmong(own ends, used *plan.Item) []*plan.Item {
+	return own.among(lists.Map(m.state.Users(used.Ref()), func(ref record.Ref) record.Address { return m.address(ref.ID) })...)
+}
+
+// waitFor holds items back until the removal of old is approved.
+func waitFor(old *plan.Item, items []*plan.Item) {
+	for _, it := range items {
 		if !it.Removal && it.CanRun() && !slices.Contains(it.Succeeds, old.Ref()) {
 			it.Succeeds = append(it.Succeeds, old.Ref())
 		}
 	}
+}
+
+// guardSecondOne marks a create beside the retained object that the resource had before, as after the revert of its removal.
+// It waits only if something still uses that object.
+func (m *maker) guardSecondOne(it *plan.Item) {
+	isSecond := it.Action == action.Create && it.Why.Has(words.TwinRetained)
+	startsAfresh := len(m.state.Records()) == 0 // as after a destroy
+	if !isSecond || startsAfresh || !m.referenced[it.ID] || !m.holdsAppData(it.Type) {
+		return
+	}
+	schema := m.schemaOf(it.Type)
+	retained := &record.Record{Physical: schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)}
+	leaveData(it, words.EmptyBeside.With(retained.Physical, schema.Data))
+	for r := range m.state.All {
+		if move.Mentions(value.OfMap(r.Params), retained) {
+			it.Need(plan.GrantDataLoss)
+		}
+	}
+}
+
+// noteEarlierObjects names the retained objects that an earlier template had, where a deploy of it does not use them.
+func (m *maker) noteEarlierObjects(p *plan.Plan) {
+	if m.opts.Stored == nil || m.back != nil {
+		return
+	}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && !it.TakesBack && it.Status == record.Created }) {
+		fate := m.history.Fate(it.ID, it.Type)
+		if fate.Kind == state.Retained && fate.Undone && m.holdsAppData(it.Type) && !fate.Note.Key.Equal(it.Key) {
+			p.Note(m.wayBackTo(fate.Note, it.ID, fate.Run))
+		}
+	}
+}
+
+// wayBackTo names the object that a resource had until a run retained it, and the command that takes it back.
+func (m *maker) wayBackTo(note *record.Tombstone, id, run string) words.Fact {
+	return words.EarlierOne.With(id, m.schemaOf(note.Type).Physical(note.Key), run, m.rollbackLine(run))
+}
+
+func (m *maker) rollbackLine(run string) string {
+	return m.env.Flags.Line("rollback", run, "--undo-updates")
+}
+
+// holdsAppData reports whether an app keeps data in objects of a type, and would miss it in a new one.
+func (m *maker) holdsAppData(typ string) bool {
+	p, known := m.env.Cloud.Provider(typ)
+	return known && p.Schema().DataBearing && !p.Schema().Auxiliary && move.KeepsItsObject(p.Schema())
 }
 
 // noteRetainedVersion marks a replacement whose users leave a retained object. The approval of the replacement covers that.
@@ -104,18 +161,25 @@ func (m *maker) noteRetainedVersion(it *plan.Item) {
 	schema := m.schemaOf(it.Type)
 	retained := state.Keeps(it.PolicyReplace) || state.Keeps(m.state.Peek(it.ID).UpdateReplacePolicy)
 	switch {
-	case !retained || !schema.DataBearing || !move.KeepsItsObject(schema):
+	case !retained || !m.holdsAppData(it.Type):
 	case it.ReturnsTo > 0:
 		leaveData(it, words.UsersGoBack.With(it.Physical, schema.Data))
 	default:
 		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
+		for _, note := range slices.Backward(m.state.Tombstones()) {
+			if note.ID == it.ID && note.Type == it.Type && note.Why == record.WhyRetained && note.DroppedBy() != "" {
+				it.Also(m.wayBackTo(&note, it.ID, note.DroppedBy()))
+				return
+			}
+		}
 	}
 }
 
 // leaveData puts an item among those that lose data, although it deletes none.
 func leaveData(it *plan.Item, how words.Fact) {
 	it.LeavesData = true
-	it.Lose(append(it.Lost, how)...) // An update of the object that it returns to may lose data too.
+	lost := words.Facts(it.Lost).Without(words.LeftUnused)
+	it.Lose(append(lost, how)...) // An update of the object that it returns to may lose data too.
 }
 
 // needConsentToLeave is leaveData for a retained resource that a plain yes must not let go.

@@ -35,7 +35,11 @@ var (
 		"Its users switch to a new one, which starts empty. What is in %1 (%2) stays behind.")
 	UsersGoBack = defineRow("data.users-go-back", "its users go back to %1",
 		"Its users go back to %1. What was written to this one since (%2) stays behind.")
-	LeftUnused = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")
+	UsersSwitch = defineRow("data.users-switch", "its users switch to %1",
+		"Its users switch to %1, which is another object. What is in this one (%2) stays behind.")
+	EmptyBeside = defineRow("data.empty-beside", "starts empty", "What is in the retained %1 (%2) stays behind.")
+	EarlierOne  = define("data.earlier-one", "%1 had the object %2 before, which run %3 retained. To return to that: %4")
+	LeftUnused  = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")
 
 	RunAwaitsData = define("run.awaits-data", "It would take the place of %1, which has data. Move that, or approve its loss")
 )

@@ -13,8 +13,15 @@ var (
 	MovedAway        = defineRow("move.moved-away", "moved to %1",
 		"Run %2 moved it to %1, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+
 			"If it is another resource, deploy with --move none")
-	MovesOut       = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
-	MoveNotApplied = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
+	MovesOut        = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
+	EntryWouldEmpty = defineRow("move.entry-would-empty", "empty in place of %1",
+		"The users of %1 would switch to this empty one. moved: in reclaim.yaml does not move %1, because the template still has it. "+
+			"To keep their data, deploy with %2. To start empty, deploy with --move none")
+	CrossesSwap = defineRow("move.crosses-swap", "would leave %1",
+		"It would switch from %1 to %2. Run %3 moved %1 away from that ID, so this template may be older than the move. To undo the move: %4. "+
+			"If the switch is meant, deploy with --move none")
+	PlanOlderThanMove = define("move.plan-older", "the plan is stale: %1 was created since, and has moved to %2. Make a new plan")
+	MoveNotApplied    = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
 
 	MovedBackTo      = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
 	MovedBackFrom    = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
