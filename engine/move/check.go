@@ -57,9 +57,15 @@ func (c *chooser) checkLeaving(m record.Move) error {
 }
 
 // Mentions reports whether a value has the name or ARN of a record's object in plain text.
+// Only a generated name counts as a part of a longer text, since a chosen one may be there by chance.
 func Mentions(v value.Value, r *record.Record) bool {
 	arn := r.Output.Text("Arn")
+	var generated string
+	if made := r.Made(); made != nil {
+		generated = made.Name
+	}
 	return slices.ContainsFunc(state.Scalars(v), func(text string) bool {
-		return text == r.Physical || (arn != "" && strings.Contains(text, arn))
+		has := func(part string) bool { return part != "" && strings.Contains(text, part) }
+		return text == r.Physical || has(arn) || has(generated)
 	})
 }

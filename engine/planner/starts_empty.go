@@ -116,10 +116,11 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 		return
 	}
 	schema := m.schemaOf(it.Type)
-	retained := &record.Record{Physical: schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)}
-	leaveData(it, words.EmptyBeside.With(retained.Physical, schema.Data))
+	retained := schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)
+	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
+	namesIt := func(text string) bool { return strings.Contains(text, retained) }
 	for r := range m.state.All {
-		if move.Mentions(value.OfMap(r.Params), retained) {
+		if slices.ContainsFunc(state.Scalars(value.OfMap(r.Params)), namesIt) {
 			it.Need(plan.GrantDataLoss)
 		}
 	}

@@ -46,5 +46,5 @@ func (op *operator) checkNothingIsCalledDeleted(p plan) {
 }
 
 func (it item) says(codes ...words.Code) bool {
-	return slices.ContainsFunc(it.Why, func(why struct{ Code words.Code }) bool { return slices.Contains(codes, why.Code) })
+	return slices.ContainsFunc(it.Why, func(why fact) bool { return slices.Contains(codes, why.Code) })
 }

@@ -76,7 +76,7 @@ type item struct {
 	ID, Action, Physical, Old string
 	Removal                   bool
 	Needs                     []string // without what reclaim.yaml allows
-	Why                       []struct{ Code words.Code }
+	Why, Lost                 []fact
 	Detail                    string
 	LooksMoved                []struct{}
 	MovesTo                   *struct{}
@@ -85,17 +85,24 @@ type item struct {
 	stack string
 }
 
+type fact struct {
+	Code words.Code
+	Args []string
+}
+
 func (it item) address() address { return address{it.stack, it.ID} }
 
 func (it item) needs(approval string) bool { return slices.Contains(it.Needs, approval) }
 
 func (it item) changes() bool { return it.Action != "noop" && it.Action != "blocked" }
 
-// dropped returns the object that an item deletes or stops managing, or "".
+// dropped returns the object that an item deletes, stops managing or leaves behind, or "".
 func (it item) dropped() string {
 	switch {
 	case it.MovesTo != nil:
 		return ""
+	case len(it.Lost) > 0 && it.Lost[0].Code == words.EmptyBeside:
+		return it.Lost[0].Args[0]
 	case it.Action == "replace":
 		return it.Old
 	case it.Action == "delete", it.Action == "retain", it.Removal && it.changes():
