@@ -9,12 +9,12 @@
 //   - If the service can only list, make the list Type.Read, and choose the object with Op.Pick.
 //
 // A read sends Type.Read, then the tags and each [Part] at the same time. An update sends ownership tags, removals, each [Write]
+// in order, and the template's tags. A delete first confirms that the object is ours.
 //
 // A type never retries a create or a delete, and never fills in a value that the service did not return.
 //
 // Start with [Type] and [Op]. Each step of a resource's life then has its file: create.go, read.go, sync.go and delete.go.
 // [Membership] and [Spread] serve types that are no object of their own, but entries in other objects.
-// in order, and the template's tags. A delete first confirms that the object is ours.
 package native
 
 import (
