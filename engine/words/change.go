@@ -38,7 +38,7 @@ var (
 	ItsDependencies      = define("change.its-dependencies", "its dependencies")
 	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
 	OutsideNotKept       = define("change.outside-not-kept", "What somebody set outside the template will be lost: %1.")
-	NamesProposed        = define("change.names-proposed", "Only deploy --plan %1 uses these generated names.")
+	NamesProposed        = define("change.names-proposed", "A deploy generates other names than these, unless you give --plan %1.")
 	ReplacedNext         = define("change.replaced-next",
 		"Its %1 cannot be changed in place. The next plan replaces it, and asks for that separately.")
 	Immutable      = define("change.immutable", "Its %1 cannot be changed in place, so a new one is needed.")
