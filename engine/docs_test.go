@@ -1,7 +1,8 @@
-// Package engine has no code. Its tests check the stored codes and the links of the docs.
+// Package engine has no code. Its tests check the stored codes, the links of the docs, and the rules that the code cites.
 package engine
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -18,6 +19,9 @@ var (
 	linkTarget  = regexp.MustCompile(`(?:\]\(|(?:src|href)=")([^)"\s]+)`)
 	heading     = regexp.MustCompile(`(?m)^#+ (.+)$`)
 	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
+	statedRule  = regexp.MustCompile(`(?m)^(?:### (S\d+) |\| (S\d+) \| .*\]\([^#])`)
+	comment     = regexp.MustCompile(`(?m)(?:^#|// ).*`)
+	citedRule   = regexp.MustCompile(`\bS\d{1,2}\b`)
 )
 
 func TestLinksInTheDocsResolve(t *testing.T) {
@@ -39,6 +43,50 @@ func TestLinksInTheDocsResolve(t *testing.T) {
 			}
 		}
 	}
+}
+
+// A rule has either a heading in docs/safety.md, or a row there that links to another page.
+func TestEveryCitedRuleIsStatedOnce(t *testing.T) {
+	stated := map[string]bool{}
+	for _, match := range statedRule.FindAllStringSubmatch(prose(t, "../docs/safety.md"), -1) {
+		rule := match[1] + match[2]
+		if stated[rule] {
+			t.Errorf("docs/safety.md has %s twice", rule)
+		}
+		stated[rule] = true
+	}
+	check := func(file, text string) {
+		for _, rule := range citedRule.FindAllString(text, -1) {
+			if !stated[rule] {
+				t.Errorf("%s cites %s, which docs/safety.md does not have", file, rule)
+			}
+		}
+	}
+	for _, page := range testtool.Pages(t, "..") {
+		check(page, prose(t, filepath.Join("..", page)))
+	}
+	for file, text := range comments(t) {
+		check(file, text)
+	}
+}
+
+// comments returns the comments of each Go file and test script in the checkout.
+func comments(t *testing.T) map[string]string {
+	t.Helper()
+	checkout := os.DirFS("..")
+	byFile := map[string]string{}
+	err := fs.WalkDir(checkout, ".", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || !slices.Contains([]string{".go", ".txtar"}, filepath.Ext(file)) {
+			return err
+		}
+		text, err := fs.ReadFile(checkout, file)
+		byFile[file] = strings.Join(comment.FindAllString(string(text), -1), "\n")
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return byFile
 }
 
 // prose returns a page with its code blocks blanked, so that line numbers stay right.
