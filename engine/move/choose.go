@@ -15,8 +15,10 @@ type Choice struct {
 	Moves    []record.Move // to carry out
 	Matches  []Match       // what still looks moved after them
 	Switches []Switch      // the data whose users go to another resource after them
-	Doubts   []Doubt
-	Notes    words.Facts
+	// Unapplied are the moves of entries under moved: whose source has a record, and stays where it is.
+	Unapplied []record.Move
+	Doubts    []Doubt
+	Notes     words.Facts
 
 	chooser *chooser
 }
@@ -41,11 +43,11 @@ func (c Choice) Typed(m record.Move) record.Move {
 // elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
 	c := newChooser(stacks, r)
-	for _, p := range r.Pairs {
+	for place, p := range r.Pairs {
 		if c.isForOthers(p, elsewhere) {
 			continue
 		}
-		if err := c.add(p); err != nil {
+		if err := c.add(p, place); err != nil {
 			return Choice{}, err
 		}
 	}
@@ -61,7 +63,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		after = c.stacksAfterMoves()
 	}
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
-	choice.Notes = c.explainUnapplied(choice.Switches, r.None)
+	c.noteUnapplied(&choice)
 	if !r.None {
 		choice.Matches = matches
 	}
@@ -79,18 +81,19 @@ func Reverse(env Env, s Stack, back []record.Move) Choice {
 
 // chooser collects the moves of one Choose.
 type chooser struct {
-	stacks    []*namedStack
-	records   index
-	next      map[Name]Pair // the entries of reclaim.yaml, by their source
-	declared  map[Name]bool // see declares
-	moves     []record.Move
-	open      []openEntry
-	missed    []missedEntry
-	unapplied []record.Move // of entries whose source the template still has
+	stacks      []*namedStack
+	records     index
+	pairs       []Pair
+	entriesFrom map[Name][]int // the places of the entries among the pairs, by their source
+	declared    map[Name]bool  // see declares
+	moves       []record.Move
+	open        []openEntry
+	missed      []missedEntry
+	unapplied   []record.Move // see Choice
 }
 
 func newChooser(stacks []Stack, r Request) *chooser {
-	c := &chooser{records: index{}, next: map[Name]Pair{}, declared: map[Name]bool{}}
+	c := &chooser{records: index{}, pairs: r.Pairs, entriesFrom: map[Name][]int{}, declared: map[Name]bool{}}
 	mayMove := len(r.Pairs)+len(r.Back) > 0
 	for _, s := range stacks {
 		c.stacks = append(c.stacks, &namedStack{Stack: s})
@@ -101,9 +104,9 @@ func newChooser(stacks []Stack, r Request) *chooser {
 			c.records.add(s.Records)
 		}
 	}
-	for _, p := range slices.Backward(r.Pairs) {
+	for place, p := range r.Pairs {
 		if p.Standing {
-			c.next[p.Old] = p
+			c.entriesFrom[p.Old] = append(c.entriesFrom[p.Old], place)
 		}
 	}
 	return c
@@ -144,12 +147,12 @@ func (c *chooser) stacksAfterMoves() []Stack {
 }
 
 // add adds the moves that a pair stands for.
-func (c *chooser) add(p Pair) error {
+func (c *chooser) add(p Pair, place int) error {
 	switch {
 	case p.isWholeStack():
 		return c.addWholeStack(p)
 	case p.Standing:
-		c.addEntry(p)
+		c.addEntry(p, place)
 		return nil
 	}
 	return c.addTyped(p)

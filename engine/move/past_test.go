@@ -339,3 +339,29 @@ func TestARollbackKeepsThePresentOutputOfAnotherStack(t *testing.T) {
 		}
 	})
 }
+
+// S74
+func TestGoingBackFromAnotherStacksTableSaysWhatStaysBehind(t *testing.T) {
+	eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+		good := w.release("Carts", "id", standard)
+		w.write("api", parameter("Name", "!ImportValue table"))
+		w.write("data", retainedTable("Carts", "id", standard)+"\nOutputs: {Table: {Value: !Ref Carts, Export: {Name: table}}}")
+		w.deploy("data", "none")
+		w.deploy("api", "none")
+		if it := back(good, w.lastRun("api")).Plan.Item("Carts", 0); !it.TakesBack || !it.LeavesData {
+			w.Errorf("it loses %q: %s", it.Loss, it.Detail)
+		}
+	})
+}
+
+// S74
+func TestATableThatARollbackRetainedIsOfferedByAsOf(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		replaced := w.release("Carts", "sku", standard)
+		w.succeed(w.planRollback(replaced, true))
+		if it := w.plan("api").Plan.Item("Carts", 0); !strings.Contains(it.Detail, "deploy --as-of "+replaced) {
+			w.Errorf("the plan says: %s", it.Detail)
+		}
+	})
+}

@@ -25,17 +25,17 @@ type missedEntry struct {
 	target record.Address
 }
 
-// addEntry adds the moves of an entry.
-func (c *chooser) addEntry(p Pair) {
+// addEntry adds the moves of the entry at a place in the list.
+func (c *chooser) addEntry(p Pair, place int) {
 	olds := c.find(p.Old, (*namedStack).recorded)
-	last, news := c.followChain(p)
+	last, news := c.followChain(p, place)
 	inside, between := c.pairUp(olds, news)
-	goesOn := slices.IndexFunc(olds, func(old record.Address) bool { return c.next[last.within(old.Stack).New] != Pair{} })
+	goesOn := slices.IndexFunc(olds, func(old record.Address) bool { return len(c.entriesFrom[last.within(old.Stack).New]) > 0 })
 	switch {
 	case len(inside) > 0:
 		c.acceptEntry(p, inside)
 	case p.Old.Stack == "" && goesOn >= 0: // A later entry names the stack that this one leaves open.
-		c.addEntry(p.within(olds[goesOn].Stack))
+		c.addEntry(p.within(olds[goesOn].Stack), place)
 		return
 	case len(between) > 0 && p.Old.Stack != "": // Without stacks, an entry must not pair one environment's resource with another's.
 		c.acceptEntry(p, between)
@@ -49,24 +49,35 @@ func (c *chooser) addEntry(p Pair) {
 
 // followChain finds the new resource of an entry. Entries may form a chain, for an environment that has missed a rename.
 // It also returns the last entry that it has followed.
-func (c *chooser) followChain(p Pair) (Pair, []record.Address) {
-	for range len(c.next) {
-		later, goesOn := c.entryFrom(p.New)
+func (c *chooser) followChain(p Pair, place int) (Pair, []record.Address) {
+	for range c.pairs {
+		next, goesOn := c.nextEntry(p.New, place)
 		if !goesOn || c.declares(p.New) {
 			break
 		}
-		p = later
+		stack := p.New.Stack
+		place = next
+		p = c.pairs[next]
+		if p.Old.Stack == "" {
+			p = p.within(stack)
+		}
 	}
 	return p, c.find(p.New, (*namedStack).declared)
 }
 
-// entryFrom returns the entry that moves a resource. One that names no stack is for every stack.
-func (c *chooser) entryFrom(source Name) (Pair, bool) {
-	if p, found := c.next[source]; found {
-		return p, true
+// nextEntry returns the place of the entry that moves a resource on. An ID may be used and moved again, so that is the first one after
+// the given place, if there is any. An entry that names no stack is for every stack.
+func (c *chooser) nextEntry(source Name, after int) (place int, found bool) {
+	places := c.entriesFrom[source]
+	if source.Stack != "" {
+		places = slices.Concat(places, c.entriesFrom[Name{Resource: source.Resource}])
+		slices.Sort(places)
 	}
-	p, found := c.next[Name{Resource: source.Resource}]
-	return p.within(source.Stack), found
+	if len(places) == 0 {
+		return 0, false
+	}
+	later := slices.IndexFunc(places, func(place int) bool { return place > after })
+	return places[max(later, 0)], true
 }
 
 // within limits a pair to one stack.
@@ -90,11 +101,11 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 	for _, m := range moves {
 		switch {
 		case m.From == m.To, c.isRepeated(m):
+		case c.leaves(m.From): // The entry is for a later resource with this ID, which this environment has never had.
 		case c.stillWanted(m.From) && !c.makesRoom(m): // A new environment has both IDs, and nothing to move.
-			if c.records[m.To] == nil && m.Involves(c.own().ID.Name) {
-				c.unapplied = append(c.unapplied, m)
-			}
+			c.unapplied = append(c.unapplied, m)
 		case c.records[m.To] != nil && !c.leaves(m.To): // Both were deployed before the entry was written.
+			c.unapplied = append(c.unapplied, m)
 			c.leaveOpen(m.From, Doubt{Why: words.EntryTaken.With(p, p.New.Resource)})
 		default:
 			c.moves = append(c.moves, m)
@@ -108,8 +119,8 @@ func (c *chooser) makesRoom(m record.Move) bool {
 	if c.records[m.To] != nil || m.BetweenStacks() {
 		return false
 	}
-	for _, p := range c.next {
-		if !slices.Contains(c.find(p.New, (*namedStack).declared), m.From) {
+	for _, p := range c.pairs {
+		if !p.Standing || !slices.Contains(c.find(p.New, (*namedStack).declared), m.From) {
 			continue
 		}
 		leaves := func(at record.Address) bool { return at.Stack == m.From.Stack && !c.stillWanted(at) }
@@ -120,21 +131,17 @@ func (c *chooser) makesRoom(m record.Move) bool {
 	return false
 }
 
-// explainUnapplied mentions the entries whose source the template still has. If its users switch to the target, the environment
-// has probably missed the release with the rename, and the target is blocked.
-func (c *chooser) explainUnapplied(switches []Switch, nothingMoved bool) (notes words.Facts) {
+// noteUnapplied passes on the entries that are not carried out, and mentions those whose target is still to be created.
+func (c *chooser) noteUnapplied(choice *Choice) {
 	for _, m := range c.unapplied {
-		flag := command.Shell("--move", m.String())
-		usersSwitch := slices.ContainsFunc(switches, func(s Switch) bool { return s.Old == m.From && slices.Contains(s.New, m.To) })
-		switch {
-		case c.leaves(m.From):
-		case usersSwitch && !nothingMoved && !m.BetweenStacks():
-			c.open = append(c.open, openEntry{Doubt: Doubt{ID: m.To.ID, Why: words.EntryWouldEmpty.With(m.From.ID, flag), Blocks: true}})
-		default:
-			notes = append(notes, words.MoveNotApplied.With(m.From.ID, flag))
+		if c.leaves(m.From) || slices.Contains(choice.Unapplied, m) {
+			continue
+		}
+		choice.Unapplied = append(choice.Unapplied, m)
+		if c.records[m.To] == nil && m.Involves(c.own().ID.Name) {
+			choice.Notes = append(choice.Notes, words.MoveNotApplied.With(m.From.ID, command.Shell("--move", m.String())))
 		}
 	}
-	return notes
 }
 
 // leaveOpen notes an entry that is not carried out, if the planned stack is about to remove its source.
@@ -226,8 +233,8 @@ func (c *chooser) withMissedEntries(ctx context.Context, d *detector) []Match {
 // It needs no records, and so no store.
 func CheckTargets(entries []Pair, stacks []Stack) (problems words.Facts) {
 	c := newChooser(stacks, Request{Pairs: entries})
-	for _, p := range entries {
-		last, news := c.followChain(p)
+	for place, p := range entries {
+		last, news := c.followChain(p, place)
 		targets := c.named(last.New.Stack)
 		switch {
 		case len(news) > 0:

@@ -169,7 +169,7 @@ func TestAnEnvironmentThatMissedARenameDoesNotStartEmpty(t *testing.T) {
 		carts := w.tableInUse()
 		w.writeFile("reclaim.yaml", project+"moved: [Carts=Baskets]\n")
 		w.write("api", retainedTable("Baskets", "id", standard), retainedTable("Carts", "id", standard), parameter("Name", "!Ref Baskets"))
-		w.wantItem(w.plan("api"), "Baskets", action.Blocked, words.EntryWouldEmpty)
+		w.wantItem(w.plan("api"), "Baskets", action.Blocked, words.EntryNotFollowed)
 		if it := w.plan("api", "none").Plan.Item("Baskets", 0); !it.CanRun() {
 			w.Errorf("with --move none: %s", it.Detail)
 		}
@@ -186,4 +186,50 @@ func TestAnEntryForOtherStacksMakesThemNoNeighbours(t *testing.T) {
 		w.write("preview", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
 		w.wantSuggested(w.plan("preview"))
 	})
+}
+
+// S67
+func TestALaggingEnvironmentFollowsTheEntriesInTheirOrder(t *testing.T) {
+	for name, entries := range map[string]string{"an ID is handed on": "[B=C, A=B, B=D]", "an ID is moved twice": "[A=D, A=C]"} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.release("A", "id", standard)
+				first := w.tableInUse()
+				w.writeFile("reclaim.yaml", project+"moved: "+entries+"\n")
+				w.write("api", retainedTable("C", "id", standard), retainedTable("D", "id", standard), parameter("Name", "!Ref D"))
+				w.deploy("api")
+				w.wantInUse(first, 2)
+			})
+		})
+	}
+}
+
+// S67, S74
+func TestUsersDoNotFollowAnEntryThatIsNotCarriedOut(t *testing.T) {
+	a := retainedTable("A", "id", standard)
+	b := retainedTable("B", "id", standard)
+	function := func(orders, carts string) string {
+		return "Fn: {Type: AWS::SNS::Topic, Properties: {DisplayName: !Ref " + orders + ", Tags: [{Key: carts, Value: " + carts + "}]}}"
+	}
+	for name, c := range map[string]struct {
+		entries       string
+		before, after []string
+		moves         []string
+	}{
+		"the user keeps both": {"[A=B]", []string{a, function("A", "none")}, []string{a, b, function("B", "!Ref A")}, []string{"A=B"}},
+		"a swap":              {"[A=Tmp, B=A, Tmp=B]", []string{a, b, function("A", "!Ref B")}, []string{a, b, function("B", "!Ref A")}, []string{"A=B", "B=A"}},
+		"a target is in use":  {"[A=B]", []string{a, b, function("A", "none")}, []string{b, function("B", "none")}, []string{"none"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", c.before...)
+				w.deploy("api")
+				w.writeFile("reclaim.yaml", project+"moved: "+c.entries+"\n")
+				w.write("api", c.after...)
+				w.wantItem(w.plan("api"), "Fn", action.Blocked, words.EntryNotFollowed)
+				w.wantNothingUnderYes(w.plan("api"))
+				w.deploy("api", c.moves...)
+			})
+		})
+	}
 }

@@ -1,6 +1,7 @@
 package move
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -52,7 +53,13 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	if f.stacks == nil {
 		return nil
 	}
-	sameObject := endsOf(lists.Filter(matches, func(m Match) bool { return m.Evidence == SameKey }))
+	unpaired := endsOf(lists.Filter(matches, func(m Match) bool { return m.Evidence == SameKey }))
+	for _, m := range matches {
+		goesToDeployed := m.Evidence == FormerAddress && !f.stack(m.New[0].Stack).isNew(m.New[0].ID)
+		if goesToDeployed { // It is known where it belongs, so no new resource takes its place.
+			maps.Copy(unpaired, endsOf([]Match{m}))
+		}
+	}
 	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
 		paired := map[record.Address]bool{}
 		for _, s := range f.found {
@@ -62,7 +69,7 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 			}
 		}
 		for _, pair := range pairs {
-			if !paired[pair.From] && !paired[pair.To] && !sameObject[pair.From] && !sameObject[pair.To] {
+			if !paired[pair.From] && !paired[pair.To] && !unpaired[pair.From] && !unpaired[pair.To] {
 				f.add(pair)
 			}
 		}

@@ -201,6 +201,9 @@ func TestASecondTableBesideARetainedOneIsALoss(t *testing.T) {
 				if it := w.plan("api").Plan.Item("Carts", 0); !it.LeavesData || it.NeedsOnlyYes() == stillUsed {
 					w.Errorf("Carts needs %v, and loses %q", it.Needs, it.Loss)
 				}
+				if stillUsed {
+					w.wantNothingUnderYes(w.plan("api"))
+				}
 				w.deploy("api")
 				if notes := w.planAsOf(good).Plan.Notes; !strings.Contains(strings.Join(notes, " "), "To return to that") {
 					w.Errorf("going back does not name the first table: %v", notes)

@@ -94,6 +94,7 @@ type maker struct {
 	reading    *reading                      // nil if all is read
 	prefetched map[string]*decide.Prefetched // by ID
 	items      map[string]*plan.Item         // by ID; each is complete before its dependents are planned
+	runs       []record.Execution            // of the stack; only a deploy reads them
 	referenced map[string]bool               // IDs that another resource or an output refers to
 	byText     func() map[string][]*record.Record
 

@@ -76,7 +76,7 @@ func (m *maker) suggestTo(it *plan.Item, match move.Match, olds, news []record.A
 			mv := record.Move{From: from, To: to}
 			it.LooksMoved = append(it.LooksMoved,
 				plan.Suggestion{Move: mv, Typed: m.moves.Typed(mv), Certain: match.Certain(), Guessed: match.Evidence.Guessed()})
-			flags = append(flags, m.moveFlag(mv))
+			flags = append(flags, m.flagsMakingRoom(mv))
 		}
 	}
 	if match.Entry != "" {
@@ -111,6 +111,16 @@ func suggestionWords(evidence move.Evidence) (to, from words.Code) {
 
 func (m *maker) moveFlag(mv record.Move) string {
 	return command.Shell("--move", m.moves.Typed(mv).String())
+}
+
+// flagsMakingRoom is moveFlag, after the flag of the suggested move that frees the target, if there is one.
+func (m *maker) flagsMakingRoom(mv record.Move) string {
+	for _, match := range m.moves.Matches {
+		if match.Certain() && match.Old[0] == mv.To {
+			return m.flagsMakingRoom(record.Move{From: mv.To, To: match.New[0]}) + " " + m.moveFlag(mv)
+		}
+	}
+	return m.moveFlag(mv)
 }
 
 // holdBothEnds keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
@@ -262,7 +272,7 @@ func (m *maker) blockMovedAway(items []plan.Item) {
 		it.Name = ""
 		it.Key = fate.Record.Key
 		it.Physical = fate.Record.Physical
-		if m.back != nil {
+		if m.opts.Stored != nil {
 			it.Block(verdict.ClaimedTwice, words.BackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
 			continue
 		}

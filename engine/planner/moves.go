@@ -34,9 +34,10 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	m.runs = stacks[0].Runs
 	request := m.opts.Move
 	if m.opts.Stored != nil {
-		m.since = runsAfter(stacks[0].Runs, m.opts.Stored.Run.ID)
+		m.since = runsAfter(m.runs, m.opts.Stored.Run.ID)
 		request.Back = m.movesBack()
 	}
 	if request.None { // The user accepts the IDs as they are, where they cannot go back.

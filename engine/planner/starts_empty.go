@@ -69,7 +69,7 @@ func (m *maker) guardData(own ends) {
 		m.noteRetainedVersion(it)
 		m.guardSecondOne(it)
 	}
-	m.guardSwitchesToDeployed(own)
+	m.guardSettings(own)
 }
 
 // guardLeaving marks the removal of a resource whose users switch, and makes them and the new resource wait for its approval.
@@ -121,7 +121,7 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	namesIt := func(text string) bool { return strings.Contains(text, retained) }
 	for r := range m.state.All {
 		if slices.ContainsFunc(state.Scalars(value.OfMap(r.Params)), namesIt) {
-			it.Need(plan.GrantDataLoss)
+			it.Needs = []plan.Grant{plan.GrantDataLoss} // Beside another need, --yes alone would start the item.
 		}
 	}
 }
@@ -141,7 +141,11 @@ func (m *maker) noteEarlierObjects(p *plan.Plan) {
 
 // wayBackTo names the object that a resource had until a run retained it, and the command that takes it back.
 func (m *maker) wayBackTo(note *record.Tombstone, id, run string) words.Fact {
-	return words.EarlierOne.With(id, m.schemaOf(note.Type).Physical(note.Key), run, m.rollbackLine(run))
+	line := m.rollbackLine(run)
+	if slices.ContainsFunc(m.runs, func(e record.Execution) bool { return e.ID == run && e.Of != "" }) { // A rollback cannot be rolled back.
+		line = m.env.Flags.Line("deploy", "--as-of", note.CreatedBy)
+	}
+	return words.EarlierOne.With(id, m.schemaOf(note.Type).Physical(note.Key), run, line)
 }
 
 func (m *maker) rollbackLine(run string) string {

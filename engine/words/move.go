@@ -13,11 +13,12 @@ var (
 	MovedAway        = defineRow("move.moved-away", "moved to %1",
 		"Run %2 moved it to %1, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+
 			"If it is another resource, deploy with --move none")
-	MovesOut        = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
-	EntryWouldEmpty = defineRow("move.entry-would-empty", "empty in place of %1",
-		"The users of %1 would switch to this empty one. moved: in reclaim.yaml does not move %1, because the template still has it. "+
-			"To keep their data, deploy with %2. To start empty, deploy with --move none")
-	CrossesSwap = defineRow("move.crosses-swap", "would leave %1",
+	MovesOut         = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
+	EntryNotFollowed = defineRow("move.entry-not-followed", "%1 is not moved",
+		"The users of %1 would switch to %2, which is another object. moved: in reclaim.yaml leads from one to the other, but does not apply here.")
+	MoveOrNone    = define("move.move-or-none", "To keep their data, deploy with %1. If the switch is meant, deploy with --move none")
+	SwitchIsMeant = define("move.switch-is-meant", "If the switch is meant, deploy with --move none")
+	CrossesSwap   = defineRow("move.crosses-swap", "would leave %1",
 		"It would switch from %1 to %2. Run %3 moved %1 away from that ID, so this template may be older than the move. To undo the move: %4. "+
 			"If the switch is meant, deploy with --move none")
 	PlanOlderThanMove = define("move.plan-older", "the plan is stale: %1 was created since, and has moved to %2. Make a new plan")
@@ -59,7 +60,7 @@ var (
 	MoveOtherType  = define("move.other-type", "move %1: a move keeps the object, so it cannot turn %2 into %3")
 	MoveUnfinished = define("move.unfinished", "move %1: a create or delete of %2 is unfinished. Recover the stack, or deploy its earlier template first")
 	MoveOccupied   = define("move.occupied",
-		"move %1: %2 is already deployed. Roll back the run that created it, remove it, or choose another logical ID")
+		"move %1: %2 is already deployed. Deploy a template without it first, or choose another logical ID")
 	MoveStillWanted = define("move.still-wanted", "move %1: the template of %2 still has %3. Remove it there first")
 	MoveStillUsed   = define("move.still-used",
 		"move %1: %2 stays in %3 and uses it. Import the value from %4 there, so that %4 cannot delete what is in use")

@@ -43,11 +43,12 @@ var (
 	BackLeavesDrift   = define("back.leaves-drift", "others (a rollback leaves drift alone)")
 	BackThirdValue    = defineRow("back.third-value", "%1 was changed outside",
 		"%1 is %2, which is neither the old value nor one that was deployed since. Somebody may have repaired it.")
-	BackReadsSecrets   = define("back.reads-secrets", "Its references to secrets give today's values, so no rotation is undone.")
-	BackGone           = defineRow("back.gone", "was deleted", "It was deleted, and a rollback creates nothing.")
-	BackOldOneGone     = defineRow("back.old-one-gone", "old one is gone", "The one that it replaced is gone, and a rollback creates nothing.")
-	BackWouldReplace   = defineRow("back.would-replace", "needs a new one", "To change its %1 back takes a new one, and a rollback creates nothing.")
-	BackIDTaken        = defineRow("back.id-taken", "was moved to %1", "The earlier one was moved to %1, and another one has its ID by now.")
+	BackReadsSecrets = define("back.reads-secrets", "Its references to secrets give today's values, so no rotation is undone.")
+	BackGone         = defineRow("back.gone", "was deleted", "It was deleted, and a rollback creates nothing.")
+	BackOldOneGone   = defineRow("back.old-one-gone", "old one is gone", "The one that it replaced is gone, and a rollback creates nothing.")
+	BackWouldReplace = defineRow("back.would-replace", "needs a new one", "To change its %1 back takes a new one, and a rollback creates nothing.")
+	BackIDTaken      = defineRow("back.id-taken", "was moved to %1",
+		"The earlier one was moved to %1, and another one has its ID by now. Deploy a template without that newer one first.")
 	BackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
 		"It was moved to %1, and cannot move back while a create or delete of it is unfinished. Recover or deploy the stack first.")
 	BackOldOneGoing  = defineRow("back.old-one-going", "old one is going", "The one that it replaced is being deleted.")

@@ -1,0 +1,197 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file finds the switches that only a user's single settings show: to an object that is deployed already, or by a user that keeps
+// the old object in another setting. Mostly they end a migration, and are only shown. But if a move connects the two IDs, made or
+// listed, the template probably means the old object (S74).
+
+// guardSettings looks at each resource with data whose users change.
+func (m *maker) guardSettings(own ends) {
+	m.blockUnfollowedEntries(own)
+	for i := range m.state.Records() {
+		old := &m.state.Records()[i]
+		it := own[old.Address()]
+		switch {
+		case it == nil, it.Gen != old.Gen, !m.holdsAppData(old.Type):
+		case it.Action == action.Retain && !m.switchesToNew(old):
+			m.guardLetGo(it, old, m.usersAmong(own, it))
+		case !it.Removal:
+			m.markEmptyStandIns(own, old, m.usersAmong(own, it))
+			m.blockCrossing(old, m.usersAmong(own, it))
+		}
+	}
+	for _, it := range own {
+		if it.TakesBack && !it.LeavesData && m.holdsAppData(it.Type) {
+			m.markReturnFromOtherStack(own, it)
+		}
+	}
+}
+
+// markReturnFromOtherStack marks a retained object that is taken back, if its users leave another stack's object for it.
+func (m *maker) markReturnFromOtherStack(own ends, it *plan.Item) {
+	for i := range m.state.Others {
+		other := &m.state.Others[i]
+		if other.Type != it.Type {
+			continue
+		}
+		for _, user := range own {
+			if slices.ContainsFunc(settingsLeaving(user, other), func(f diff.Field) bool { return namesObject(f.Desired, it) }) {
+				leaveData(it, words.UsersComeBack.With(other.Address(), m.schemaOf(it.Type).Data))
+				return
+			}
+		}
+	}
+}
+
+// markEmptyStandIns marks the new resources that a setting names in place of one which stays.
+func (m *maker) markEmptyStandIns(own ends, old *record.Record, users []*plan.Item) {
+	for _, user := range users {
+		for _, id := range user.DependsOn {
+			it := own[m.address(id)]
+			isUnmarked := it != nil && it.Action == action.Create && it.Type == old.Type && !it.LeavesData
+			if isUnmarked && slices.ContainsFunc(settingsLeaving(user, old), func(f diff.Field) bool { return namesObject(f.Desired, it) }) {
+				leaveData(it, words.StartsEmptyFor.With(old.ID, m.schemaOf(old.Type).Data))
+			}
+		}
+	}
+}
+
+// namesObject reports whether a planned value has the object that an item creates or takes back.
+func namesObject(v value.Value, it *plan.Item) bool {
+	hasName := func(text string) bool {
+		return text == it.Physical || (it.Name != "" && strings.Contains(text, it.Name))
+	}
+	return slices.Contains(plan.Awaited(v), it.ID) || slices.ContainsFunc(state.Scalars(v), hasName)
+}
+
+// blockUnfollowedEntries blocks the users that would follow an entry under moved: while their data does not. That happens in an
+// environment that has missed some releases, if the entry's source ID is in use again or its target is deployed.
+func (m *maker) blockUnfollowedEntries(own ends) {
+	if m.opts.Move.None {
+		return
+	}
+	followers := map[record.Move][]*plan.Item{}
+	var flags []string
+	for _, mv := range m.moves.Unapplied {
+		followers[mv] = m.followersOf(own, mv)
+		if len(followers[mv]) > 0 {
+			flags = append(flags, m.moveFlag(mv))
+		}
+	}
+	for _, mv := range lists.Filter(m.moves.Unapplied, func(mv record.Move) bool { return len(followers[mv]) > 0 }) {
+		isVacated := slices.ContainsFunc(m.moves.Unapplied, func(other record.Move) bool { return other.From == mv.To })
+		way := words.SwitchIsMeant.With()
+		if !mv.BetweenStacks() && (m.recordAt(mv.To) == nil || isVacated) {
+			way = words.MoveOrNone.With(strings.Join(flags, " "))
+		}
+		creates := lists.Filter(own.among(mv.To), func(it *plan.Item) bool { return it.Action == action.Create })
+		for _, it := range slices.Concat(followers[mv], creates) {
+			it.Block(verdict.ClaimedTwice, words.EntryNotFollowed.With(mv.From.ID, mv.To.In(m.stack.Name)), way)
+		}
+	}
+}
+
+// followersOf returns the users with a setting that goes from a move's source to its target. What another stack has yet to create is
+// not known here, so there any new value counts.
+func (m *maker) followersOf(own ends, mv record.Move) []*plan.Item {
+	source := own[mv.From]
+	old := m.recordAt(mv.From)
+	if source == nil || old == nil || !m.holdsAppData(old.Type) {
+		return nil
+	}
+	namesTarget := func(f diff.Field) bool {
+		if deployed := m.recordAt(mv.To); deployed != nil {
+			return move.Mentions(f.Desired, deployed)
+		}
+		return mv.BetweenStacks() || (own[mv.To] != nil && namesObject(f.Desired, own[mv.To]))
+	}
+	return lists.Filter(m.usersAmong(own, source), func(user *plan.Item) bool {
+		return slices.ContainsFunc(settingsLeaving(user, old), namesTarget)
+	})
+}
+
+// settingsLeaving returns the settings of a user that stop naming a record's object.
+func settingsLeaving(user *plan.Item, old *record.Record) []diff.Field {
+	return lists.Filter(user.Fields, func(f diff.Field) bool {
+		return f.Changes() && move.Mentions(f.Recorded, old) && !move.Mentions(f.Desired, old)
+	})
+}
+
+// guardLetGo marks a retained resource that leaves its template while its users switch.
+func (m *maker) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Item) {
+	others := lists.Map(users, func(user *plan.Item) *record.Record { return m.switchedTo(user, old) })
+	others = slices.DeleteFunc(others, func(r *record.Record) bool { return r == nil })
+	if len(others) == 0 {
+		return
+	}
+	how := func(other *record.Record) words.Fact {
+		return words.UsersSwitch.With(other.Address().In(m.stack.Name), m.schemaOf(old.Type).Data)
+	}
+	hasItsID := func(other *record.Record) bool {
+		return other.ID == old.ID || departureFrom(old, other.Address()) != nil
+	}
+	namesake := slices.IndexFunc(others, hasItsID)
+	if namesake < 0 || m.back != nil {
+		leaveData(it, how(others[0]))
+		return
+	}
+	needConsentToLeave(it, how(others[namesake]))
+	waitFor(it, users)
+}
+
+func (m *maker) switchesToNew(r *record.Record) bool {
+	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == r.Address() })
+}
+
+// blockCrossing blocks the users that the revert of a swap would send to each other's object.
+func (m *maker) blockCrossing(old *record.Record, users []*plan.Item) {
+	if m.opts.Move.None || m.back != nil || len(old.MovedFrom) == 0 {
+		return
+	}
+	for _, user := range lists.Filter(users, (*plan.Item).CanRun) {
+		other := m.switchedTo(user, old)
+		if other == nil || len(other.MovedFrom) == 0 {
+			continue
+		}
+		if was := departureFrom(old, other.Address()); was != nil && was.Execution != "" {
+			user.Block(verdict.ClaimedTwice, words.CrossesSwap.With(old.ID, other.ID, was.Execution, m.rollbackLine(was.Execution)))
+		}
+	}
+}
+
+// departureFrom returns the last move of a record away from an address, or nil.
+func departureFrom(r *record.Record, at record.Address) *record.Departure {
+	for _, was := range slices.Backward(r.MovedFrom) {
+		if was.From == at {
+			return &was
+		}
+	}
+	return nil
+}
+
+// switchedTo returns a record of the same type, in any stack, whose object a user's setting names in place of the old one. It may be nil.
+func (m *maker) switchedTo(user *plan.Item, old *record.Record) *record.Record {
+	for _, f := range settingsLeaving(user, old) {
+		for r := range m.state.All {
+			if r.Type == old.Type && r.Physical != "" && move.Mentions(f.Desired, r) && !move.Mentions(f.Recorded, r) {
+				return r
+			}
+		}
+	}
+	return nil
+}
