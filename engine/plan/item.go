@@ -68,7 +68,7 @@ type Item struct {
 	MaybeReplace []value.Path `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
 	MayNeed      []Grant      `json:"mayNeed,omitempty"`      // what that replacement would need
 	Incomplete   string       `json:"incomplete,omitempty"`   // the service's reason, if the object is half made
-	Old          string       `json:"old,omitempty"`          // physical ID of the replaced object
+	Old          string       `json:"old,omitempty"`          // physical ID of the replaced object, or of the one that a create leaves behind
 	OldType      string       `json:"oldType,omitempty"`      // its type, if the template has another
 	OldFate      string       `json:"oldFate,omitempty"`      // what becomes of the old object
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it

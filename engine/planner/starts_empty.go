@@ -56,7 +56,9 @@ func (m *maker) guardData(own ends) {
 	for _, s := range m.moves.Switches {
 		old := own[s.Old]
 		switch {
-		case old == nil, isGone(old):
+		case old == nil:
+			m.guardSuccessorsOfOtherStack(own, s)
+		case isGone(old):
 		case !s.Leaves:
 			for _, it := range lists.Filter(own.among(s.New...), func(it *plan.Item) bool { return it.Action == action.Create }) {
 				leaveData(it, words.StartsEmptyFor.With(old.ID, m.schemaOf(old.Type).Data))
@@ -93,6 +95,27 @@ func (m *maker) guardLeaving(own ends, s move.Switch) {
 	}
 }
 
+// guardSuccessorsOfOtherStack marks the new resources to which this stack's users switch from another stack's. That stack's approvals
+// do not reach this one, so if the old resource leaves its template, the new one needs its own.
+func (m *maker) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
+	old := m.recordAt(s.Old)
+	for _, it := range lists.Filter(own.among(s.New...), func(it *plan.Item) bool { return it.Action == action.Create }) {
+		for _, user := range own {
+			if !slices.Contains(user.DependsOn, it.ID) || settingsLeaving(user, old) == nil {
+				continue
+			}
+			it.Old = old.Physical
+			how := words.StartsEmptyFor.With(s.Old, m.schemaOf(old.Type).Data)
+			if s.Leaves && !s.Auxiliary {
+				needConsentToLeave(it, how)
+			} else {
+				leaveData(it, how)
+			}
+			break
+		}
+	}
+}
+
 // usersAmong returns the items of the records that use an item's object.
 func (m *maker) usersAmong(own ends, used *plan.Item) []*plan.Item {
 	return own.among(lists.Map(m.state.Users(used.Ref()), func(ref record.Ref) record.Address { return m.address(ref.ID) })...)
@@ -118,9 +141,9 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	schema := m.schemaOf(it.Type)
 	retained := schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)
 	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
-	namesIt := func(text string) bool { return strings.Contains(text, retained) }
+	it.Old = retained
 	for r := range m.state.All {
-		if slices.ContainsFunc(state.Scalars(value.OfMap(r.Params)), namesIt) {
+		if move.HasWord(value.OfMap(r.Params), retained) {
 			it.Needs = []plan.Grant{plan.GrantDataLoss} // Beside another need, --yes alone would start the item.
 		}
 	}
@@ -187,7 +210,7 @@ func leaveData(it *plan.Item, how words.Fact) {
 	it.Lose(append(lost, how)...) // An update of the object that it returns to may lose data too.
 }
 
-// needConsentToLeave is leaveData for a retained resource that a plain yes must not let go.
+// needConsentToLeave is leaveData for an item that a plain yes must not start.
 func needConsentToLeave(it *plan.Item, how words.Fact) {
 	leaveData(it, how)
 	it.Needs = []plan.Grant{plan.GrantDataLoss}

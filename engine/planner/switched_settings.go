@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -73,10 +72,7 @@ func (m *maker) markEmptyStandIns(own ends, old *record.Record, users []*plan.It
 
 // namesObject reports whether a planned value has the object that an item creates or takes back.
 func namesObject(v value.Value, it *plan.Item) bool {
-	hasName := func(text string) bool {
-		return text == it.Physical || (it.Name != "" && strings.Contains(text, it.Name))
-	}
-	return slices.Contains(plan.Awaited(v), it.ID) || slices.ContainsFunc(state.Scalars(v), hasName)
+	return slices.Contains(plan.Awaited(v), it.ID) || move.HasWord(v, it.Physical) || move.HasWord(v, it.Name)
 }
 
 // blockUnfollowedEntries blocks the users that would follow an entry under moved: while their data does not. That happens in an

@@ -215,7 +215,11 @@ func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
 		out.Section("", widget.Text{line(dim("… " + words.Count(len(equal), "equal setting") + ": x shows them"))})
 	}
 	out.Section("", s.relations(it))
-	out.Fact("ID in AWS", cmp.Or(it.Old, it.Physical))
+	if it.Action == action.Create {
+		out.Fact("ID in AWS", it.Physical)
+	} else {
+		out.Fact("ID in AWS", cmp.Or(it.Old, it.Physical))
+	}
 	out.Fact("type", it.Type)
 	return out
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // movesMeant returns a move for each recorded resource that a source has at another address, unless that address has a record too.
@@ -67,7 +68,9 @@ func moveFlags(moves []move) (flags []string) {
 
 // suspectsMove reports whether a plan waits to hear that nothing else has moved.
 func (p plan) suspectsMove() bool {
-	return slices.ContainsFunc(p.items, func(it item) bool { return it.Action == "blocked" && len(it.LooksMoved) > 0 })
+	return slices.ContainsFunc(p.items, func(it item) bool {
+		return it.Action == "blocked" && len(it.LooksMoved) > 0 && !it.says(words.BackMoveUnfinished)
+	})
 }
 
 // isMeant reports whether the operator means what an item loses. An update or a replacement follows from an edit, and so does the removal

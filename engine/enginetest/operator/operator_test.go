@@ -93,7 +93,10 @@ func (op *operator) prepare(w wish) order {
 		o.args = append(o.args, p.flags...)
 	}
 	o.leaves = lists.Filter(p.items, func(it item) bool { return it.Action == "retain" && it.isMeant(o.source) })
-	o.replaces = lists.Filter(p.items, func(it item) bool { return it.Action == "replace" && (!w.hasty || !it.needs("replace")) })
+	o.replaces = lists.Filter(p.items, func(it item) bool {
+		warnsOnly := it.Action == "create" && !it.needs("data-loss")
+		return warnsOnly || (it.Action == "replace" && (!w.hasty || !it.needs("replace")))
+	})
 	if !w.hasty {
 		o.approve(w.inApp)
 	}

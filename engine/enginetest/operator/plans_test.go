@@ -30,7 +30,7 @@ func (op *operator) checkWayBack(p plan, earlier release, records []record) {
 			fail("an existing object is called deleted", "%s is %s: %s", it.address(), id, it.Detail)
 		}
 		renamed := slices.ContainsFunc(records, func(r record) bool { return r.Physical == id && r.Stack.Name == it.stack && r.ID != it.ID })
-		if renamed && (it.Action == "create" || len(it.LooksMoved) > 0) {
+		if renamed && !it.says(words.BackMoveUnfinished) && (it.Action == "create" || len(it.LooksMoved) > 0) {
 			fail("going back does not reverse a move", "%s is %s: %s", it.address(), id, it.Detail)
 		}
 	}
@@ -46,5 +46,5 @@ func (op *operator) checkNothingIsCalledDeleted(p plan) {
 }
 
 func (it item) says(codes ...words.Code) bool {
-	return slices.ContainsFunc(it.Why, func(why fact) bool { return slices.Contains(codes, why.Code) })
+	return slices.ContainsFunc(it.Why, func(why struct{ Code words.Code }) bool { return slices.Contains(codes, why.Code) })
 }

@@ -76,18 +76,13 @@ type item struct {
 	ID, Action, Physical, Old string
 	Removal                   bool
 	Needs                     []string // without what reclaim.yaml allows
-	Why, Lost                 []fact
+	Why                       []struct{ Code words.Code }
 	Detail                    string
 	LooksMoved                []struct{}
 	MovesTo                   *struct{}
 	Result                    string
 
 	stack string
-}
-
-type fact struct {
-	Code words.Code
-	Args []string
 }
 
 func (it item) address() address { return address{it.stack, it.ID} }
@@ -101,9 +96,7 @@ func (it item) dropped() string {
 	switch {
 	case it.MovesTo != nil:
 		return ""
-	case len(it.Lost) > 0 && it.Lost[0].Code == words.EmptyBeside:
-		return it.Lost[0].Args[0]
-	case it.Action == "replace":
+	case it.Action == "replace", it.Action == "create":
 		return it.Old
 	case it.Action == "delete", it.Action == "retain", it.Removal && it.changes():
 		return it.Physical

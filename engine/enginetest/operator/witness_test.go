@@ -24,6 +24,7 @@ type licence struct {
 	// losses are the items that --allow-data-loss names.
 	losses []item
 	// replaces are the replacements that a flag or reclaim.yaml approves. Their users may leave the old object, also if it is retained.
+	// So may those of a create that names, under LOSES DATA, a retained object that nothing uses.
 	replaces []item
 	// leaves are the items that retain what the source no longer has.
 	leaves []item
