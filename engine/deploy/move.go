@@ -21,10 +21,12 @@ func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move,
 	}
 	grants := GrantsOf(r.Approvals)
 	starting := map[string]bool{}
-	for _, it := range r.part().Items {
-		if it.CanRun() && mayStart(&it, slices.Collect(maps.Keys(grants[it.ID]))) {
-			starting[it.ID] = true
-		}
+	part := r.part()
+	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, slices.Collect(maps.Keys(grants[it.ID]))) }
+	held := part.HeldBack(approved, func(*plan.Item) bool { return r.splits() })
+	for _, it := range lists.Where(part.Items, approved) {
+		isWaiting := held[it] != "" && r.skips.why == nil // What an automatic rollback skips may still let its dependents run.
+		starting[it.ID] = starting[it.ID] || !isWaiting
 	}
 	err := env.Store.Read(ctx, func(v record.View) error {
 		records, _, err := v.Records(r.Plan.Stack)

@@ -39,6 +39,11 @@ func (c Choice) Typed(m record.Move) record.Move {
 	return c.chooser.typed(m)
 }
 
+// IsOfFormerStack reports whether a move takes from a stack that has left the app. Such a move must be named.
+func (c Choice) IsOfFormerStack(m record.Move) bool {
+	return c.chooser != nil && c.chooser.stack(m.From.Stack).Left
+}
+
 // Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
 // elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {

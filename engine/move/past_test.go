@@ -365,3 +365,13 @@ func TestATableThatARollbackRetainedIsOfferedByAsOf(t *testing.T) {
 		}
 	})
 }
+
+// S67
+func TestGoingBackMovesNothingForWhatIsHeldBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		good := w.release("Carts", "id", standard)
+		w.release("Baskets", "sku", standard, "Carts=Baskets")
+		w.runUnderYes(w.planAsOf(good))
+		w.record("api", "Baskets")
+	})
+}

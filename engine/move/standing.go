@@ -100,7 +100,7 @@ func (c *chooser) declares(name Name) bool {
 func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 	for _, m := range moves {
 		switch {
-		case m.From == m.To, c.isRepeated(m):
+		case m.From == m.To, c.isRepeated(m), c.hasArrived(m):
 		case c.leaves(m.From): // The entry is for a later resource with this ID, which this environment has never had.
 		case c.stillWanted(m.From) && !c.makesRoom(m): // A new environment has both IDs, and nothing to move.
 			c.unapplied = append(c.unapplied, m)
@@ -111,6 +111,12 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 			c.moves = append(c.moves, m)
 		}
 	}
+}
+
+// hasArrived reports whether a move's target came from its source. What has that ID now is a later resource.
+func (c *chooser) hasArrived(m record.Move) bool {
+	there := c.records.newest(m.To)
+	return there != nil && !c.leaves(m.To) && slices.ContainsFunc(there.Arrivals(), func(d record.Departure) bool { return d.From == m.From })
 }
 
 // makesRoom reports whether a move frees its ID for another entry, whose source is deployed and leaves the template.

@@ -233,3 +233,18 @@ func TestUsersDoNotFollowAnEntryThatIsNotCarriedOut(t *testing.T) {
 		})
 	}
 }
+
+// S67
+func TestAnEntryThatIsCarriedOutDoesNotConcernANewResourceWithItsID(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Sessions", "id", standard)
+		w.writeFile("reclaim.yaml", project+"moved: [Sessions=Logins]\n")
+		w.release("Logins", "id", standard)
+		w.write("api", retainedTable("Logins", "id", standard), retainedTable("Sessions", "id", standard), parameter("Name", "!Ref Sessions"))
+		w.deploy("api")
+		w.write("api", retainedTable("Logins", "id", standard), parameter("Name", "!Ref Logins"))
+		if blocked := w.plan("api").Plan.CountBlocked(); blocked > 0 {
+			w.Errorf("%d resources are blocked", blocked)
+		}
+	})
+}

@@ -238,3 +238,16 @@ func TestTheRevertOfAReplacementNamesTheRetainedTable(t *testing.T) {
 		w.wantItem(w.plan("api"), "Carts", action.Replace, words.EarlierOne)
 	})
 }
+
+// S74
+func TestLeavingARetainedTableThatHasNoRecordIsShown(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", parameter("Name", w.tableInUse()))
+		w.deploy("api")
+		w.write("api", retainedTable("Baskets", "id", standard), parameter("Name", "!Ref Baskets"))
+		if it := w.plan("api").Plan.Item("Name", 0); !it.LeavesData {
+			w.Errorf("its user switches without a word: %s", it.Detail)
+		}
+	})
+}

@@ -74,8 +74,8 @@ func (m *maker) suggestTo(it *plan.Item, match move.Match, olds, news []record.A
 	for _, from := range olds[:min(len(olds), maxSuggestions)] {
 		for _, to := range news[:min(len(news), maxSuggestions)] {
 			mv := record.Move{From: from, To: to}
-			it.LooksMoved = append(it.LooksMoved,
-				plan.Suggestion{Move: mv, Typed: m.moves.Typed(mv), Certain: match.Certain(), Guessed: match.Evidence.Guessed()})
+			guessed := match.Evidence.Guessed() || m.moves.IsOfFormerStack(mv)
+			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{Move: mv, Typed: m.moves.Typed(mv), Certain: match.Certain(), Guessed: guessed})
 			flags = append(flags, m.flagsMakingRoom(mv))
 		}
 	}

@@ -164,11 +164,15 @@ func (m *maker) noteEarlierObjects(p *plan.Plan) {
 
 // wayBackTo names the object that a resource had until a run retained it, and the command that takes it back.
 func (m *maker) wayBackTo(note *record.Tombstone, id, run string) words.Fact {
-	line := m.rollbackLine(run)
-	if slices.ContainsFunc(m.runs, func(e record.Execution) bool { return e.ID == run && e.Of != "" }) { // A rollback cannot be rolled back.
-		line = m.env.Flags.Line("deploy", "--as-of", note.CreatedBy)
+	physical := m.schemaOf(note.Type).Physical(note.Key)
+	byRollback := slices.ContainsFunc(m.runs, func(e record.Execution) bool { return e.ID == run && e.Of != "" })
+	switch {
+	case !byRollback:
+		return words.EarlierOne.With(id, physical, run, m.rollbackLine(run))
+	case m.opts.Stored == nil: // A rollback cannot be rolled back.
+		return words.EarlierOne.With(id, physical, run, m.env.Flags.Line("deploy", "--as-of", note.CreatedBy))
 	}
-	return words.EarlierOne.With(id, m.schemaOf(note.Type).Physical(note.Key), run, line)
+	return words.EarlierOneStays.With(id, physical, run)
 }
 
 func (m *maker) rollbackLine(run string) string {

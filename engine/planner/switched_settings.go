@@ -39,6 +39,30 @@ func (m *maker) guardSettings(own ends) {
 			m.markReturnFromOtherStack(own, it)
 		}
 	}
+	for _, note := range m.history.Retained() {
+		if m.holdsAppData(note.Type) {
+			m.markLeavers(own, note)
+		}
+	}
+}
+
+// markLeavers marks the users that switch away from a retained object. It has no row of its own, unless a create stands beside it.
+func (m *maker) markLeavers(own ends, note *record.Tombstone) {
+	schema := m.schemaOf(note.Type)
+	retained := &record.Record{Physical: schema.Physical(note.Key)}
+	var leavers []*plan.Item
+	for _, it := range own {
+		if it.Old == retained.Physical {
+			return
+		}
+		switches := slices.ContainsFunc(settingsLeaving(it, retained), func(f diff.Field) bool { return !f.Desired.IsNil() })
+		if switches && it.CanRun() {
+			leavers = append(leavers, it)
+		}
+	}
+	for _, it := range leavers {
+		leaveData(it, words.LeavesRetained.With(retained.Physical, schema.Data))
+	}
 }
 
 // markReturnFromOtherStack marks a retained object that is taken back, if its users leave another stack's object for it.
@@ -112,7 +136,7 @@ func (m *maker) followersOf(own ends, mv record.Move) []*plan.Item {
 	}
 	namesTarget := func(f diff.Field) bool {
 		if deployed := m.recordAt(mv.To); deployed != nil {
-			return move.Mentions(f.Desired, deployed)
+			return move.Mentions(f.Desired, deployed) && !move.Mentions(f.Recorded, deployed)
 		}
 		return mv.BetweenStacks() || (own[mv.To] != nil && namesObject(f.Desired, own[mv.To]))
 	}

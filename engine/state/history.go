@@ -41,6 +41,7 @@ type History struct {
 	traces   map[string][]Fate      // by ID: the objects that have ever left it
 	earlier  map[string]Fate        // by ID: the object that had it before the undone runs, if it has left since
 	lastStep map[string]record.Step // by ID; only read where it matters
+	retained []*record.Tombstone    // of all stacks
 	unread   bool                   // another stack may have records or notes that are not known
 }
 
@@ -124,6 +125,9 @@ func (h *History) traceNote(note *record.Tombstone) {
 		if note.Why == record.WhyLetGo {
 			fate.Kind = LetGo
 		}
+		if fate.Kind == Retained {
+			h.retained = append(h.retained, note)
+		}
 		// A note follows a rename of its resource, so its own address may be none of those that it has left.
 		present := []record.Departure{{From: note.Address(), Execution: note.DroppedBy()}}
 		h.trace(fate, note.CreatedBy, note.MovedFrom, slices.Concat(note.DroppedFrom, present))
@@ -159,6 +163,9 @@ func (h *History) isUndone(run string) bool {
 	_, undone := h.undone[run]
 	return undone
 }
+
+// Retained returns the notes of the objects that a policy has kept, in all stacks of the scope.
+func (h *History) Retained() []*record.Tombstone { return h.retained }
 
 // AnyType asks about an object of whatever type.
 const AnyType = ""

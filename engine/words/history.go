@@ -17,7 +17,7 @@ var (
 	BackStillExists = defineRow("history.back-still-exists", "old one was retained", "The earlier one, %1, was retained, and is no longer managed.")
 	BackMovedOn     = defineRow("history.back-moved-on", "moved to %1", "The earlier one is %1 now.")
 	BackMovedAway   = defineRow("history.back-moved-away", "moved to %1",
-		"Run %2 moved it to %1, and going back moves nothing between stacks. To bring it back, deploy the earlier templates of both with %3")
+		"Run %2 moved it, and it is %1 now. Going back moves nothing between stacks. To bring it back, deploy the earlier templates of both with %3")
 	BackNoRecord   = defineRow("history.back-no-record", "no record", "The store no longer has a record of it, and a rollback creates nothing.")
 	BackRetakeWith = define("history.back-retake-with", "To take it back, add --undo-updates")
 	StaysRetained  = define("history.stays-retained", "%1: retained by %2, and no longer managed. A rollback with --undo-updates takes it back")
@@ -37,7 +37,10 @@ var (
 		"Its users go back to %1. What was written to this one since (%2) stays behind.")
 	UsersComeBack = defineRow("data.users-come-back", "in place of %1",
 		"Its users come back from %1. What was written to that one since (%2) stays behind.")
-	UsersSwitch = defineRow("data.users-switch", "its users switch to %1",
+	LeavesRetained = defineRow("data.leaves-retained", "leaves a retained one",
+		"It stops using %1, which was retained and is no longer managed. What is in that one (%2) stays behind.")
+	EarlierOneStays = define("data.earlier-one-stays", "%1 had the object %2 then, which run %3 retained. This plan keeps the newer one")
+	UsersSwitch     = defineRow("data.users-switch", "its users switch to %1",
 		"Its users switch to %1, which is another object. What is in this one (%2) stays behind.")
 	EmptyBeside = defineRow("data.empty-beside", "starts empty", "What is in the retained %1 (%2) stays behind.")
 	EarlierOne  = define("data.earlier-one", "%1 had the object %2 before, which run %3 retained. To return to that: %4")

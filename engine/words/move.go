@@ -11,7 +11,7 @@ var (
 	KeepByMoving     = define("move.keep", "To keep it, deploy with %1")
 	NotAMove         = define("move.not-a-move", "It may have moved between stacks. If not, say so with --move none.")
 	MovedAway        = defineRow("move.moved-away", "moved to %1",
-		"Run %2 moved it to %1, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+
+		"Run %2 moved it, and it is %1 now, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+
 			"If it is another resource, deploy with --move none")
 	MovesOut         = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
 	EntryNotFollowed = defineRow("move.entry-not-followed", "%1 is not moved",
