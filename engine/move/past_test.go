@@ -375,3 +375,17 @@ func TestGoingBackMovesNothingForWhatIsHeldBack(t *testing.T) {
 		w.record("api", "Baskets")
 	})
 }
+
+// S74
+func TestARollbackThatRestoresAVersionSaysWhatStaysInTheNewOne(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"), "Logs: {Type: AWS::Logs::LogGroup, DependsOn: Name}")
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
+		_, err := w.run(w.plan("api"))
+		w.must(err)
+		if p := w.planRollback(w.lastRun("api"), true).Plan; !p.Any(func(it *plan.Item) bool { return it.LeavesData }) {
+			w.Errorf("nothing is said to stay behind: %v", p.Counts())
+		}
+	})
+}

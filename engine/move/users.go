@@ -131,10 +131,16 @@ func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Addr
 }
 
 // uses reports whether a record or a deployed output of the stack uses a resource. Records depend only on those of their own stack,
-// so what was imported, or was used before its user moved here, shows only in the values.
+// so what was imported, or was used before one of the two moved here, shows only in the values.
 func (s *usedStack) uses(r *record.Record) bool {
+	namesIt := func(user record.Record) bool {
+		return user.Address() != r.Address() && Mentions(value.OfMap(user.Params), r)
+	}
 	if r.Stack != s.ID {
-		return slices.ContainsFunc(s.Records, func(user record.Record) bool { return Mentions(value.OfMap(user.Params), r) })
+		return slices.ContainsFunc(s.Records, namesIt)
+	}
+	if r.MovedIn() && slices.ContainsFunc(s.Records, namesIt) {
+		return true
 	}
 	for _, refs := range s.sources {
 		if slices.ContainsFunc(refs, func(ref record.Ref) bool { return ref.ID == r.ID }) {
@@ -217,11 +223,11 @@ func (f *switchFinder) bySameUser() (pairs []record.Move) {
 	return pairs
 }
 
-// byUserElsewhere is bySameUser for a user in another stack than the old resource.
+// byUserElsewhere is bySameUser for a user in another stack than the one where the old resource is, or was.
 func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
-			if to != from && Mentions(value.OfMap(u.params), old) {
+			if (to != from || old.MovedIn()) && Mentions(value.OfMap(u.params), old) {
 				pairs = append(pairs, to.successors(old, u.fresh)...)
 			}
 		}
@@ -276,6 +282,11 @@ func (s *usedStack) deployedAnswers() []resource.Answered {
 func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		kinds := from.leavingUsers(old)
+		for _, other := range lists.Filter(f.stacks, func(s *usedStack) bool { return s != from }) {
+			for _, r := range lists.Where(other.Records, func(r *record.Record) bool { return other.Graph.Resource(r.ID) == nil }) {
+				kinds[r.Type] = kinds[r.Type] || Mentions(value.OfMap(r.Params), old)
+			}
+		}
 		for _, u := range to.usersOfNew() {
 			if !u.deployed && kinds[u.kind] {
 				pairs = append(pairs, to.successors(old, u.fresh)...)

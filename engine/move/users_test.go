@@ -251,3 +251,18 @@ func TestLeavingARetainedTableThatHasNoRecordIsShown(t *testing.T) {
 		}
 	})
 }
+
+// S74
+func TestAUserWaitsAlthoughItsTableHasJustMovedIntoItsStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("data", retainedTable("Carts", "id", standard)+"\nOutputs: {Table: {Value: !Ref Carts}}")
+		w.write("api", parameter("Name", "{Fn::GetStackOutput: {StackName: data, OutputName: Table}}"))
+		w.deploy("data")
+		w.deploy("api")
+		w.write("data", logs("Logs"))
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.runUnderYes(w.plan("api", "data:Carts=api:Carts"), "Carts")
+		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
+		w.wantNothingUnderYes(w.plan("api"))
+	})
+}

@@ -123,6 +123,8 @@ type Item struct {
 	TakesBack bool `json:"takesBack,omitempty"`
 	// LeavesData is set if the users of an object with data switch to another, and the data stays behind. Lost says more.
 	LeavesData bool `json:"leavesData,omitempty"`
+	// BesideRetained is set on a create whose resource had the object Old before, which a take-over would use again.
+	BesideRetained bool `json:"besideRetained,omitempty"`
 	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.
 	Succeeds []record.Ref `json:"succeeds,omitempty"`
 	// OtherStore is the ID of another store whose tags claim the object for this very stack.

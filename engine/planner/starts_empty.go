@@ -118,7 +118,15 @@ func (m *maker) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
 
 // usersAmong returns the items of the records that use an item's object.
 func (m *maker) usersAmong(own ends, used *plan.Item) []*plan.Item {
-	return own.among(lists.Map(m.state.Users(used.Ref()), func(ref record.Ref) record.Address { return m.address(ref.ID) })...)
+	users := lists.Map(m.state.Users(used.Ref()), func(ref record.Ref) record.Address { return m.address(ref.ID) })
+	if old := m.state.Generation(used.Ref()); old != nil && old.MovedIn() { // Those that it had here before are not its dependents yet.
+		for _, r := range m.state.Records() {
+			if r.ID != old.ID && !slices.Contains(users, r.Address()) && move.Mentions(value.OfMap(r.Params), old) {
+				users = append(users, r.Address())
+			}
+		}
+	}
+	return own.among(users...)
 }
 
 // waitFor holds items back until the removal of old is approved.
@@ -142,6 +150,7 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	retained := schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)
 	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
 	it.Old = retained
+	it.BesideRetained = true
 	for r := range m.state.All {
 		if move.HasWord(value.OfMap(r.Params), retained) {
 			it.Needs = []plan.Grant{plan.GrantDataLoss} // Beside another need, --yes alone would start the item.
@@ -210,7 +219,7 @@ func (m *maker) noteRetainedVersion(it *plan.Item) {
 // leaveData puts an item among those that lose data, although it deletes none.
 func leaveData(it *plan.Item, how words.Fact) {
 	it.LeavesData = true
-	lost := words.Facts(it.Lost).Without(words.LeftUnused)
+	lost := it.Lost.Without(words.LeftUnused)
 	it.Lose(append(lost, how)...) // An update of the object that it returns to may lose data too.
 }
 

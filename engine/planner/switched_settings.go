@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -35,8 +36,8 @@ func (m *maker) guardSettings(own ends) {
 		}
 	}
 	for _, it := range own {
-		if it.TakesBack && !it.LeavesData && m.holdsAppData(it.Type) {
-			m.markReturnFromOtherStack(own, it)
+		if returns := it.TakesBack || it.Restores > 0; returns && !it.LeavesData && m.holdsAppData(it.Type) {
+			m.markReturn(own, it)
 		}
 	}
 	for _, note := range m.history.Retained() {
@@ -65,16 +66,17 @@ func (m *maker) markLeavers(own ends, note *record.Tombstone) {
 	}
 }
 
-// markReturnFromOtherStack marks a retained object that is taken back, if its users leave another stack's object for it.
-func (m *maker) markReturnFromOtherStack(own ends, it *plan.Item) {
-	for i := range m.state.Others {
-		other := &m.state.Others[i]
-		if other.Type != it.Type {
+// markReturn marks an earlier object that is taken back or made current again, if its users leave another one for it.
+func (m *maker) markReturn(own ends, it *plan.Item) {
+	for other := range m.state.All {
+		isDeleted := other.Stack == m.stack && !state.Keeps(other.DeletionPolicy) // That row is a loss already.
+		isMarked := own[other.Address()] != nil && own[other.Address()].LeavesData
+		if other.Type != it.Type || isDeleted || isMarked {
 			continue
 		}
 		for _, user := range own {
 			if slices.ContainsFunc(settingsLeaving(user, other), func(f diff.Field) bool { return namesObject(f.Desired, it) }) {
-				leaveData(it, words.UsersComeBack.With(other.Address(), m.schemaOf(it.Type).Data))
+				leaveData(it, words.UsersComeBack.With(other.Physical, m.schemaOf(it.Type).Data))
 				return
 			}
 		}

@@ -35,7 +35,7 @@ var (
 		"Its users switch to a new one, which starts empty. What is in %1 (%2) stays behind.")
 	UsersGoBack = defineRow("data.users-go-back", "its users go back to %1",
 		"Its users go back to %1. What was written to this one since (%2) stays behind.")
-	UsersComeBack = defineRow("data.users-come-back", "in place of %1",
+	UsersComeBack = defineRow("data.users-come-back", "its users come back",
 		"Its users come back from %1. What was written to that one since (%2) stays behind.")
 	LeavesRetained = defineRow("data.leaves-retained", "leaves a retained one",
 		"It stops using %1, which was retained and is no longer managed. What is in that one (%2) stays behind.")

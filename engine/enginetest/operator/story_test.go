@@ -121,13 +121,14 @@ func oddsOfFailure(earlier []step) int {
 	return 6
 }
 
-// makeFail turns a step into a release that fails and is rolled back. It replaces a table, or edits what was edited before.
+// makeFail turns a step into a release that fails and is rolled back. It replaces a table, or edits what was edited before,
+// or a neighbour of that.
 func (d dice) makeFail(s *step, earlier []step) {
 	s.manner = manner{flag: choose([]string{rollBackUpdates, rollBackUpdates, rollBackCreated}, d.Int()), mishap: mishap{refused, 1 + d.IntN(2)}}
 	s.edits[0].kind = replace
 	for _, e := range earlier {
 		if e.action == deployOnly {
-			s.edits[0] = edit{kind: change, target: e.edits[0].target}
+			s.edits[0] = edit{kind: change, target: e.edits[0].target + d.IntN(3)}
 			s.mishap.after = 0
 		}
 	}
