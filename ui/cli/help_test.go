@@ -75,7 +75,7 @@ func TestEveryHelpFitsEightyColumns(t *testing.T) {
 		if strings.Contains(c.CommandPath(), "completion") { // cobra's own texts
 			continue
 		}
-		for line := range strings.SplitSeq(c.Long+"\n"+wrapFlags(c, c.UsageString(), 80), "\n") {
+		for line := range strings.SplitSeq(c.Long+"\n"+arrangeFlags(c, c.UsageString(), 80), "\n") {
 			if utf8.RuneCountInString(line) > 80 {
 				t.Errorf("%s: %s", c.CommandPath(), line)
 			}

@@ -98,14 +98,6 @@ func flagHint(c *cobra.Command, name string) string {
 	return cmp.Or(hintFor(flagHints, name), "See: "+c.CommandPath()+" --help")
 }
 
-// wrapFlags fits the lists of flags in a help text to the terminal. A usage template could too, but would link in every method of the SDK.
-func wrapFlags(c *cobra.Command, help string, width int) string {
-	for _, flags := range []*pflag.FlagSet{c.LocalFlags(), c.InheritedFlags()} {
-		help = strings.Replace(help, strings.TrimSpace(flags.FlagUsages()), strings.TrimSpace(flags.FlagUsagesWrapped(width)), 1)
-	}
-	return help
-}
-
 // missingValue refuses a flag that swallowed the next flag as its value.
 func (s *session) missingValue(c *cobra.Command, _ []string) error {
 	args := s.typed

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// flagGroups sort the flags of a long help text. A flag that none names is a daily one, and stands first.
+var flagGroups = []struct{ heading, flags string }{
+	{"Approvals", "allow-delete allow-replace allow-data-loss allow-revisions all-or-nothing allow-overwrite allow-probably-yours ignore-protection"},
+	{"Renamed and existing resources", "move take-over decide ignore-cloudformation"},
+	{"Failures and the way back", "on-failure undo-updates as-of resume take-lock strict"},
+	{"More about what is planned", "plan exclusively tags config-env reset-parameter transform throwaway"},
+	{"Speed and progress", "no-refresh no-wait full-wait parallel timeout events"},
+}
+
+// mostUngrouped is how many flags a reader takes in as one list.
+const mostUngrouped = 12
+
+// arrangeFlags groups the lists of flags in a help text, and fits them to the terminal. A usage template could too, but would link in
+// every method of the SDK.
+func arrangeFlags(c *cobra.Command, help string, width int) string {
+	local, inherited := c.LocalFlags(), c.InheritedFlags()
+	help = strings.Replace(help, trimmed(local.FlagUsages()), groupedUsages(local, width), 1)
+	return strings.Replace(help, trimmed(inherited.FlagUsages()), trimmed(inherited.FlagUsagesWrapped(width)), 1)
+}
+
+func groupedUsages(all *pflag.FlagSet, width int) string {
+	var daily []string
+	all.VisitAll(func(f *pflag.Flag) { daily = append(daily, f.Name) })
+	if len(daily) <= mostUngrouped {
+		return trimmed(all.FlagUsagesWrapped(width))
+	}
+	var groups strings.Builder
+	for _, group := range flagGroups {
+		names := strings.Fields(group.flags)
+		daily = slices.DeleteFunc(daily, func(name string) bool { return slices.Contains(names, name) })
+		if usages := usagesOf(all, names, width); usages != "" {
+			groups.WriteString("\n\n" + group.heading + ":\n" + usages)
+		}
+	}
+	return usagesOf(all, daily, width) + groups.String()
+}
+
+// usagesOf lists those of the named flags that a command has, in the order of the names.
+func usagesOf(all *pflag.FlagSet, names []string, width int) string {
+	some := pflag.NewFlagSet("", pflag.ContinueOnError)
+	some.SortFlags = false
+	for _, name := range names {
+		if f := all.Lookup(name); f != nil {
+			some.AddFlag(f)
+		}
+	}
+	return trimmed(some.FlagUsagesWrapped(width))
+}
+
+func trimmed(usages string) string { return strings.TrimRight(usages, " \n") }
