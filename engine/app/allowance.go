@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -57,8 +58,14 @@ func (t Types) CheckPattern(entry string, grant plan.Grant) error {
 	return nil
 }
 
-// AllOrNothing reports whether reclaim.yaml forbids running a part of a plan.
-func (a *App) AllOrNothing() (bool, error) {
+// MustRunWhole reports whether no part of a plan may run alone. The flag overrides reclaim.yaml, which is only about deploys and destroys.
+func (a *App) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
+	switch {
+	case flags.AllOrNothing != nil:
+		return *flags.AllOrNothing, nil
+	case p.Verb == plan.VerbRollback || len(p.Only) > 0:
+		return false, nil
+	}
 	wd, err := a.Getwd()
 	if err != nil {
 		return false, err

@@ -68,26 +68,25 @@ type Env struct {
 
 // Options apply to every request. The zero value uses the defaults.
 type Options struct {
-	StorePath        string
-	ReadOnly         bool // never write to the store, not even a lock file
-	Offline          bool // read a team store from this machine's copy only
-	StaysOpen        bool // a UI: reads never wait for a team store
-	Region           string
-	Profile          string
-	Role             string        // assumed for every stack, but not for the store
-	Scope            string        // ACCOUNT/REGION; picks among stacks of one name
-	VisibilityDelay  time.Duration // the least time that AWS gets to show a new resource
-	Parallel         int           // the most calls that are under way at once; 0 for the default
-	NoRefresh        bool          // plans of templates read only what was edited, and what depends on that
-	Transform        bool          // plans may expand macros through CloudFormation
-	IgnoreProtection bool          // destroy stacks that have termination protection
-	Throwaway        bool          // this is "destroy --throwaway"
-	Declare          string        // a pattern for the names of the stacks that plans declare throwaway
-	Named            string        // the value of --stack; that stack may be deployed from another source than before
-	// IgnoreCloudFormation plans a new stack although CloudFormation has one of its name.
-	IgnoreCloudFormation bool
+	StorePath       string
+	ReadOnly        bool // never write to the store, not even a lock file
+	Offline         bool // read a team store from this machine's copy only
+	StaysOpen       bool // a UI: reads never wait for a team store
+	Region          string
+	Profile         string
+	Role            string        // assumed for every stack, but not for the store
+	Scope           string        // ACCOUNT/REGION; picks among stacks of one name
+	VisibilityDelay time.Duration // the least time that AWS gets to show a new resource
+	Parallel        int           // the most calls that are under way at once; 0 for the default
 	// Timeouts replace the deadlines of types.
 	Timeouts map[string]time.Duration
+	// Asked is the command line. Plans take their switches from it, and suggested commands repeat it.
+	Asked command.Invocation
+}
+
+// DestroysThrowaway reports whether this is "destroy --throwaway".
+func (a *App) DestroysThrowaway() bool {
+	return a.Asked.Verb == command.Destroy && a.Asked.Throwaway != ""
 }
 
 // Now returns the local time.

@@ -54,7 +54,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
-			o.Next = a.Suggest().NextAfterPlan(ctx, &Change{Plan: part}, "")
+			o.Advice = a.adviseOnIdle(ctx, c, part)
 			return Result{Outcome: o}, err
 		}
 	}
@@ -74,7 +74,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		Parallel:  a.Parallel,
 		Strict:    r.Strict,
 		Adopt:     c.takeOvers(grants),
-		NextArgs:  a.Suggest().retryArgs(c, r.Only),
+		Asked:     a.storedRequest(c),
 		FullWait:  r.FullWait,
 		NoWait:    skipped,
 		Waits:     a.Types.Wait,
@@ -87,9 +87,23 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 			Before:        func(ctx context.Context) error { return a.backUp(ctx, w, "rollback") },
 		}
 	}
-	result, err := execute(ctx, a, w, ctl, deploy.Run, request)
-	a.Suggest().refineRetry(ctx, c, &result.Outcome, &request, part)
-	return result, err
+	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
+		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
+			return a.adviseOnRun(ctx, e, &attempt{change: c, part: part, only: r.Only, grants: grants})
+		}
+		return deploy.Run(ctx, env, request)
+	}
+	return execute(ctx, a, w, ctl, run, request)
+}
+
+// Refuse notes that a deploy was refused before it began, if it has moves: a plan without them would offer to delete what they keep.
+func (a *App) Refuse(ctx context.Context, c *Change, why error) error {
+	if c.Plan.Verb != plan.VerbDeploy || len(c.Plan.Moves) == 0 || len(a.invocation(c).Moves) == 0 {
+		return nil
+	}
+	w := c.workspace
+	env := deploy.Env{Store: w.store, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner()}
+	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: a.storedRequest(c)}, why)
 }
 
 // takeOvers are those that the request named, and those of a saved plan that the user approved when asked.

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,9 +40,12 @@ func (up uploader) missingAssets(ctx context.Context, w *workspace, p *plan.Plan
 }
 
 // planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
-func (up uploader) planAssets(ctx context.Context, w *workspace, p *plan.Plan) (hashes map[string]string, notes []string) {
+func (up uploader) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []string) {
+	w := c.workspace
 	missing, err := up.missingAssets(ctx, w, p)
 	if err != nil {
+		why, _ := errors.AsType[words.Fact](err)
+		c.lacksBucket = why.Code == words.AssetBootstrap
 		return asset.Hashes(w.assetsFor(p)), []string{err.Error()}
 	}
 	var stores []string

@@ -41,7 +41,7 @@ func (bd binder) expand(ctx context.Context, w *workspace, t *target) func(templ
 	e.Frozen = t.basis != nil // a saved plan keeps the results that were reviewed
 	e.Consent = func(macros string) error {
 		file, err := bd.app.Project()
-		if err != nil || bd.app.Transform || file.Transform {
+		if err != nil || bd.app.Asked.Transform || file.Transform {
 			return err
 		}
 		return macroConsentError{words.MacroConsent.With(macros, w.stack.Scope)}

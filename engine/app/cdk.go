@@ -216,18 +216,6 @@ func appOf(p *plan.Plan) *plan.AppRef {
 	return nil
 }
 
-// appArgs name one stack of a CDK app, so that the command runs the app again.
-func appArgs(ref *plan.AppRef) []string {
-	return slices.Concat([]string{ref.Dir, ref.Stack}, exclusivelyArgs(ref.HasNeeds), command.Each("--context", ref.Context))
-}
-
-func exclusivelyArgs(exclusively bool) []string {
-	if exclusively {
-		return []string{"--exclusively"}
-	}
-	return nil
-}
-
 // rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
 func (ca cdkApps) rerunApp(ctx context.Context, t *target, c *Change) error {
 	ref := appOf(c.Plan)
@@ -308,7 +296,7 @@ func (t *target) appStacks() []string {
 // CheckUnprotected refuses a stack with termination protection.
 func (a *App) CheckUnprotected(ctx context.Context, id record.StackID) error {
 	runs, err := a.runs(ctx, id)
-	if record.Protected(runs) && !a.IgnoreProtection {
+	if record.Protected(runs) && !a.Asked.IgnoreProtection {
 		return words.StackProtected.With(id.Name, a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection")).AsRefusal()
 	}
 	return err

@@ -8,7 +8,7 @@
 //   - binder (bind*.go) reads the template and binds it.
 //   - connector (cloud.go) opens the workspace: the store from storeOpener (store*.go), and the verified cloud.
 //   - stackPlanner (plan.go) calls package planner and saves the plan.
-//   - [Suggester] (suggest*.go) builds the command to run next.
+//   - advice*.go choose the command to run next, from the invocation that invocation.go finds for a plan or a run.
 //
 // A plan may also come from a file (savedPlans, plan_saved.go) or from an earlier deploy (pastPlanner, plan_stored.go).
 // Several stacks are a [Selection] (selection*.go), and their plans a [Rollout] (rollout*.go).

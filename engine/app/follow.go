@@ -52,7 +52,7 @@ func (a *App) Follow(ctx context.Context, lock record.Lock, sink event.Sink) (de
 		o.Summary = end.Summary
 		o.Exit = end.Exit
 		o.Exits = end.Exits
-		o.Next = end.Next
+		o.Advice = end.Advice
 		return o, err
 	}
 	if err != nil {
@@ -64,7 +64,8 @@ func (a *App) Follow(ctx context.Context, lock record.Lock, sink event.Sink) (de
 // afterDeath is what Watch returns for a run whose process is gone.
 func (a *App) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome, error) {
 	name := a.ShortName(ctx, dead.Stack)
-	o := deploy.Outcome{Execution: dead.Execution, Next: []string{a.Line("status", name)}}
+	o := deploy.Outcome{Execution: dead.Execution}
+	o.Add(a.Line("status", name))
 	lock, err := a.Lock(ctx, dead.Stack)
 	if err != nil {
 		return o, err
@@ -73,7 +74,7 @@ func (a *App) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome,
 	if stillLocked {
 		o.Exit = deploy.ExitLocked
 		o.Exits = []int{deploy.ExitLocked}
-		o.Next = a.Suggest().nextAfterLock(name, lock)
+		o.Next = a.nextAfterLock(name, lock)
 	}
 	return o, &follow.DiedError{Execution: dead.Execution, Locked: stillLocked}
 }

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 )
 
 // lockedStore has one stack, with or without a lock.
@@ -62,7 +63,7 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 		return string(b)
 	}
 	began := line(1, event.Began{Verb: "deploy"})
-	ended := line(2, event.Ended{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}})
+	ended := line(2, event.Ended{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Advice: command.Advice{Next: []string{"reclaim recover orders"}}})
 	foreign := `{"n":2,"kind":"future-kind","data":{}}`
 	take := "reclaim recover orders --take-lock e-1"
 	for why, c := range map[string]struct {
@@ -74,17 +75,17 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 		events     int
 	}{
 		"it ends while it is followed": {[]string{began, ended}, []string{began, ended}, resource.Yes, &lock,
-			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}}, nil, 2},
+			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Advice: command.Advice{Next: []string{"reclaim recover orders"}}}, nil, 2},
 		"its end was written just before it was gone": {[]string{began}, []string{began, ended}, resource.No, nil,
-			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Next: []string{"reclaim recover orders"}}, nil, 2},
+			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Advice: command.Advice{Next: []string{"reclaim recover orders"}}}, nil, 2},
 		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &lock,
-			deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}}, &follow.DiedError{Execution: "e-1", Locked: true}, 1},
-		"it dies before its first event": {nil, nil, resource.No, &lock, deploy.Outcome{Exit: 5, Exits: []int{5}, Next: []string{take}},
+			deploy.Outcome{Exit: 5, Exits: []int{5}, Advice: command.Advice{Next: []string{take}}}, &follow.DiedError{Execution: "e-1", Locked: true}, 1},
+		"it dies before its first event": {nil, nil, resource.No, &lock, deploy.Outcome{Exit: 5, Exits: []int{5}, Advice: command.Advice{Next: []string{take}}},
 			&follow.DiedError{Execution: "e-1", Locked: true}, 0},
 		"it dies, and its lock was taken": {[]string{began}, []string{began}, resource.No, &next,
-			deploy.Outcome{Next: []string{"reclaim status orders"}}, &follow.DiedError{Execution: "e-1"}, 1},
+			deploy.Outcome{Advice: command.Advice{Next: []string{"reclaim status orders"}}}, &follow.DiedError{Execution: "e-1"}, 1},
 		"it dies, and its lock was cleared": {[]string{began}, []string{began}, resource.No, nil,
-			deploy.Outcome{Next: []string{"reclaim status orders"}}, &follow.DiedError{Execution: "e-1"}, 1},
+			deploy.Outcome{Advice: command.Advice{Next: []string{"reclaim status orders"}}}, &follow.DiedError{Execution: "e-1"}, 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			t.Log(why)

@@ -266,7 +266,7 @@ func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to actio
 func (a *App) PlanOrphanRemoval(ctx context.Context, list *OrphanList, ref record.Ref) (*Change, error) {
 	c, err := a.PlanRemoval(ctx, list.Stack, ref)
 	if err == nil {
-		c.args = list.query.resolveArgs(list.Stack, ref, action.Delete)
+		c.orphanArgs = list.query.resolveArgs(list.Stack, ref, action.Delete)
 	}
 	return c, err
 }

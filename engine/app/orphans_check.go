@@ -64,7 +64,7 @@ func (of orphanFinder) checkOrphan(ctx context.Context, w *workspace, o *Orphan,
 	if seen.Duplicate {
 		o.Physical = seen.Physical // the note may name the one that was deleted
 	}
-	o.Next = of.app.Suggest().nextAfterCheck(o, q)
+	o.Next = of.app.nextAfterCheck(o, q)
 	deletion := of.app.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
 	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
 	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && of.app.halfImported(ctx, o.Stack) { // it would be refused

@@ -48,7 +48,14 @@ type Change struct {
 	target    *target           // nil without a template
 	params    map[string]string // includes secrets, which the plan lacks
 	takeOver  map[string]string
-	args      []string // repeat the request on a command line
+
+	// These serve the advice.
+	asked       command.Invocation // it has no verb if only the plan is known
+	rollout     *Rollout           // nil unless it is one of several stacks
+	orphanArgs  []string           // repeat the removal of one orphan
+	lacksBucket bool               // for its assets
+	// withMoves plans the same with other values of --move, and saves nothing. It is nil for a saved plan.
+	withMoves func(context.Context, []string) (*plan.Plan, error)
 }
 
 // Plan plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
@@ -83,15 +90,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 		Selected: r.Only,
 	})
 	if c != nil {
-		if ref := c.Plan.Template.App; ref != nil {
-			t.args = appArgs(ref)
-			t.args[0] = relative(ref.Dir)
-		}
-		if a.stackPlanner().accepts(w.stack, c.Plan.Template.App) {
-			t.args = byFlag(t.args, t.name, c.Plan.Template.App)
-		}
-		request := a.Suggest().requestArgs(t, w.graph.Parameters, withoutRenamed(r.TakeOver, c.Plan))
-		c.args = slices.Concat(request, command.Each("--only", c.Plan.Selected), command.Each("--move", r.Moves))
+		c.asked = a.invocationOfRequest(c, r)
 	}
 	if err == nil && r.FailIfLocked {
 		if err := a.stackPlanner().checkMovesUnlocked(ctx, c.Plan); err != nil {
@@ -115,9 +114,11 @@ func (pl stackPlanner) withoutRemoved(ctx context.Context, w *workspace, only []
 
 // planTemplate plans a bound template, and saves the plan. It completes o with all that the target and the workspace know.
 func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target, moves []string, o planner.Options) (*Change, error) {
-	if err := pl.addMoveOptions(&o, w, t, moves); err != nil {
+	request, err := pl.moveRequest(moves)
+	if err != nil {
 		return nil, err
 	}
+	c := &Change{workspace: w, target: t, params: t.params.Values, takeOver: o.Adopt}
 	outdated, err := missingRuns(ctx, w.store, w.stack)
 	if err != nil {
 		return nil, err
@@ -135,7 +136,7 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	o.Notes = append(o.Notes, unmatched...)
 	pl.addThrowawayOptions(&o, w.stack)
 	if !o.Throwaway {
-		o.Notes = append(o.Notes, pl.renamedNotes(ctx, w, t, o.Move.Pairs)...)
+		o.Notes = append(o.Notes, pl.renamedNotes(ctx, w, t, request.Pairs)...)
 	}
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())
@@ -143,8 +144,8 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	o.Set = slices.Collect(maps.Keys(t.params.Values))
 	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
 	o.Notes = append(o.Notes, w.leftOutNotes()...)
-	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return pl.app.uploader().planAssets(ctx, w, p) }
-	o.NoRefresh = pl.app.NoRefresh
+	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return pl.app.uploader().planAssets(ctx, c, p) }
+	o.NoRefresh = pl.app.Asked.NoRefresh
 	o.Expansions = t.expansions
 	o.CDK = t.cdkBasis()
 	o.AppStacks = t.appStacks()
@@ -159,17 +160,35 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), pl.app.cdkApps().warnOfCleanUp(ctx, w.stack, o.CDK)) {
 		o.Notes = append(o.Notes, note.String())
 	}
-	if !pl.app.IgnoreCloudFormation {
+	if !pl.app.Asked.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
-	p, err := planner.Make(ctx, pl.app.planEnv(w), w.graph, w.stack, o)
-	if err != nil {
-		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+	return pl.makePlan(ctx, c, t, moves, o)
+}
+
+// makePlan gives a change its plan, and saves that. If only saving fails, it returns both the change and the error.
+func (pl stackPlanner) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) (*Change, error) {
+	w := c.workspace
+	c.withMoves = func(ctx context.Context, moves []string) (*plan.Plan, error) {
+		o := o
+		if err := pl.addMoveOptions(&o, w, t, moves); err != nil {
+			return nil, err
+		}
+		p, err := planner.Make(ctx, pl.app.planEnv(w), w.graph, w.stack, o)
+		if err != nil {
+			return nil, fmt.Errorf("plan %s: %w", w.stack, err)
+		}
+		return p, nil
 	}
-	if _, err := p.Select(nil); err != nil {
+	var err error
+	c.Plan, err = c.withMoves(ctx, moves)
+	if err == nil {
+		_, err = c.Plan.Select(nil)
+	}
+	if err != nil {
 		return nil, err
 	}
-	c := &Change{Plan: p, OnlyOutputs: pl.app.OnlyOutputs(ctx, p), workspace: w, target: t, params: t.params.Values, takeOver: o.Adopt}
+	c.OnlyOutputs = pl.app.OnlyOutputs(ctx, c.Plan)
 	return c, c.save(ctx)
 }
 
@@ -226,7 +245,7 @@ func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more map[str
 	for _, name := range t.planned.Keys() {
 		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.sealer.Seal(now)) {
 			pl.app.binder().forgetParameter(t, name)
-			return nil, words.LastPlanSecretDiffers.With(name, pl.app.Line(pl.app.Suggest().planArgs(p)...))
+			return nil, words.LastPlanSecretDiffers.With(name, pl.app.planCommand(p))
 		}
 	}
 	takeOver := p.TakeOvers()

@@ -17,13 +17,18 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
-func (pl stackPlanner) addMoveOptions(o *planner.Options, w *workspace, t *target, flags []string) error {
+// moveRequest joins the values of --move with the entries of reclaim.yaml.
+func (pl stackPlanner) moveRequest(flags []string) (move.Request, error) {
 	file, err := pl.app.Project()
 	if err != nil {
-		return err
+		return move.Request{}, err
 	}
-	request, err := move.ParseRequest(flags, file.Moved)
+	return move.ParseRequest(flags, file.Moved)
+}
+
+// addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
+func (pl stackPlanner) addMoveOptions(o *planner.Options, w *workspace, t *target, flags []string) error {
+	request, err := pl.moveRequest(flags)
 	o.Move = request
 	o.Neighbours = func(ctx context.Context, also []string) (planner.Neighbours, error) {
 		return pl.neighbours(ctx, w, t, request.Pairs, also)

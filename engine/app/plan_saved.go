@@ -60,7 +60,7 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 // r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
 func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change, error) {
 	if p.Verb != plan.VerbDeploy {
-		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, a.Line(a.Suggest().verbArgs(p)...))
+		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, a.Command(a.invocationOf(p)))
 	}
 	if p.Basis.AsOf != "" {
 		return a.pastPlanner().reopenStored(ctx, p, r)
@@ -138,7 +138,7 @@ func (sp savedPlans) targetOfPlan(ctx context.Context, p *plan.Plan, inherited v
 
 // stalePlan refuses a saved plan, and names the command that makes it again.
 func (sp savedPlans) stalePlan(p *plan.Plan, why words.Fact) error {
-	return blockedBy(words.SavedPlanStale.With(why, sp.app.Line(sp.app.Suggest().planArgs(p)...)))
+	return blockedBy(words.SavedPlanStale.With(why, sp.app.planCommand(p)))
 }
 
 func (sp savedPlans) checkTemplateUnchanged(p *plan.Plan) error {
@@ -207,7 +207,9 @@ func (sp savedPlans) checkIgnored(p *plan.Plan, w *workspace) error {
 // checkDeclared refuses a declaration that comes after the review of a saved plan.
 func (sp savedPlans) checkDeclared(p *plan.Plan) error {
 	if sp.app.stackPlanner().declares(p.Stack) && !p.Basis.Throwaway {
-		return words.ThrowawaySaved.With(sp.app.Line(append(sp.app.Suggest().planArgs(p), sp.app.Suggest().declareArgs()...)...))
+		inv := sp.app.invocationOf(p).As(command.Plan)
+		inv.Throwaway = sp.app.Asked.Throwaway
+		return words.ThrowawaySaved.With(sp.app.Command(inv))
 	}
 	return nil
 }

@@ -3,12 +3,12 @@ package app
 import (
 	"context"
 	"path/filepath"
-	"slices"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -31,7 +31,7 @@ func (pl stackPlanner) sourceOf(ctx context.Context, w *workspace, template stri
 
 // accepts reports whether --stack names a stack, by its name or its path in a CDK app. ref may be nil.
 func (pl stackPlanner) accepts(stack record.StackID, ref *plan.AppRef) bool {
-	named := pl.app.Named
+	named := pl.app.Asked.Stack
 	return named != "" && (stack.Matches(named) || (ref != nil && ref.Stack == named))
 }
 
@@ -40,26 +40,12 @@ func (a *App) CheckSource(p *plan.Plan) error {
 	if p.Template.Displaces == "" || a.stackPlanner().accepts(p.Stack, p.Template.App) {
 		return nil
 	}
-	return blockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, relative(p.Template.Path), a.Suggest().acceptCommand(p)))
+	return blockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, relative(p.Template.Path), a.acceptCommand(p)))
 }
 
 // acceptCommand plans a stack again, by the flag that accepts its source.
-func (sg Suggester) acceptCommand(p *plan.Plan) string {
-	args := sg.planArgs(p)
-	source, _ := sg.sourceArgs(p)
-	return sg.app.Line(slices.Concat(args[:1], byFlag(source, p.Stack.Name, p.Template.App), args[1+len(source):])...)
-}
-
-// byFlag rewrites the arguments that name one stack so that they do it with --stack. ref is nil unless it is of a CDK app.
-func byFlag(args []string, stack string, ref *plan.AppRef) []string {
-	if slices.Contains(args, "--stack") {
-		return args
-	}
-	if ref != nil {
-		stack = ref.Stack
-	}
-	if at := slices.Index(args, stack); at >= 0 {
-		return slices.Insert(slices.Clone(args), at, "--stack")
-	}
-	return append(slices.Clip(args), "--stack", stack)
+func (a *App) acceptCommand(p *plan.Plan) string {
+	inv := a.invocationOf(p).As(command.Plan)
+	nameByFlag(&inv, p)
+	return a.Command(inv)
 }

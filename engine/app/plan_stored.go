@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -205,22 +203,16 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r PlanRequest) (*Change, err
 		r.Only = pp.app.stackPlanner().withoutRemoved(ctx, w, r.Only)
 	}
 	o.Selected = r.Only
-	o.NoRefresh = pp.app.NoRefresh
+	o.NoRefresh = pp.app.Asked.NoRefresh
 	pp.app.stackPlanner().addThrowawayOptions(&o, w.stack)
-	if err := pp.app.stackPlanner().addMoveOptions(&o, w, &s.target, r.Moves); err != nil {
-		return nil, err
+	c, err := pp.app.stackPlanner().makePlan(ctx, &Change{workspace: w, params: s.params.Values, takeOver: r.TakeOver}, &s.target, r.Moves, o)
+	if c != nil {
+		c.asked = pp.app.invocationOfTarget(&s.target, w, r.TakeOver)
+		c.asked.AsOf = r.AsOf
+		c.asked.Only = r.Only
+		c.asked.Moves = r.Moves
 	}
-	p, err := planner.Make(ctx, pp.app.planEnv(w), w.graph, w.stack, o)
-	if err != nil {
-		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
-	}
-	if _, err := p.Select(nil); err != nil {
-		return nil, err
-	}
-	c := &Change{Plan: p, OnlyOutputs: pp.app.OnlyOutputs(ctx, p), workspace: w, params: s.params.Values, takeOver: r.TakeOver}
-	c.args = slices.Concat([]string{"--as-of", r.AsOf}, command.Each("--parameters", s.params.GivenArgs(w.graph.Parameters, filepath.Clean)),
-		takeOverArgs(r.TakeOver), command.Each("--only", r.Only), refreshArgs(pp.app.NoRefresh), command.Each("--move", r.Moves))
-	return c, c.save(ctx)
+	return c, err
 }
 
 // openAsOf opens the stack of a run, and loads that run's source.

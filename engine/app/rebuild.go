@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -57,7 +58,7 @@ func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*
 			takeOver[r.ID] = r.Physical
 		}
 	}
-	return &Rebuilding{survey, a.Line(append([]string{"plan"}, a.Suggest().requestArgs(t, w.graph.Parameters, takeOver)...)...)}, nil
+	return &Rebuilding{survey, a.Command(a.invocationOfTarget(t, w, takeOver).As(command.Plan))}, nil
 }
 
 // withSomeStore returns a, or an App on a temporary store if a has none. A new store in its place would hide that one was lost (S35).

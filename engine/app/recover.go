@@ -68,7 +68,7 @@ func (a *App) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
 		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: a.Who(), At: a.Now().UTC(), Looks: f.Looks}
 }
 
-// Recover saves the request's decisions and applies them. It sets r.NextArgs and r.Parallel itself.
+// Recover saves the request's decisions and applies them. It sets r.Parallel itself.
 func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control) (Result, error) {
 	w, err := a.connector().connect(ctx, r.Stack)
 	if err != nil {
@@ -78,11 +78,6 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 		return Result{}, err
 	}
 	a.binder().cleanUpMacros(ctx, w)
-	status, err := a.Status(ctx, r.Stack)
-	if err != nil {
-		return Result{}, err
-	}
-	r.NextArgs = status.PlanArgs
 	r.Parallel = a.Parallel
 	for _, d := range r.Decide {
 		if err := w.store.SaveDecision(ctx, d); err != nil {
@@ -97,10 +92,6 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 	result, err := execute(ctx, a, w, ctl, deploy.Recover, r)
 	if err == nil && ctx.Err() == nil {
 		result.Outcome = a.reportOvertaken(result.Outcome, r)
-		if len(result.Next) == 0 { // the interrupted run may have had more to do
-			after, _ := a.Status(ctx, r.Stack) // the recovery counts even if this read fails
-			result.Next = after.Next
-		}
 	}
 	return result, err
 }

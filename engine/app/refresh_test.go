@@ -69,7 +69,7 @@ func TestWithoutRefreshAPlanReadsTheEditsAndTheirDependents(t *testing.T) { // S
 	w := newWorld(t)
 	chain := after("Near", "G1") + after("Far", "Near") + after("Other", "G2")
 	w.apply(0, w.plan(groups(1, 1, 1)+chain))
-	w.NoRefresh = true
+	w.Asked.NoRefresh = true
 
 	var c *Change
 	if calls := w.callsOf(func() { c = w.plan(groups(1, 1, 1) + chain) }); len(calls) > 0 || !c.Plan.Unchanged() {
@@ -79,7 +79,7 @@ func TestWithoutRefreshAPlanReadsTheEditsAndTheirDependents(t *testing.T) { // S
 		t.Errorf("the plan does not say that it did not look for drift: %q", c.Plan.Notes)
 	}
 	w.apply(0, w.wantRead("Far G1 Near", func() *Change { return w.plan(groups(1, 3, 1) + chain) }))
-	w.NoRefresh = false
+	w.Asked.NoRefresh = false
 	if c := w.plan(groups(1, 3, 1) + chain); !c.Plan.Unchanged() {
 		t.Errorf("a full plan still has changes: %v", c.Plan.Counts())
 	}
@@ -89,9 +89,9 @@ func TestWithoutRefreshDriftStaysForTheNextFullPlan(t *testing.T) {
 	w := newWorld(t)
 	w.apply(0, w.plan(groups(1, 1)))
 	w.check(w.cloud.Do(awssim.Action{Op: "PutRetentionPolicy", Params: map[string]any{"logGroupName": "g0", "retentionInDays": 30}}))
-	w.NoRefresh = true
+	w.Asked.NoRefresh = true
 	w.apply(0, w.wantRead("G1", func() *Change { return w.plan(groups(1, 3)) }))
-	w.NoRefresh = false
+	w.Asked.NoRefresh = false
 	if it := w.plan(groups(1, 3)).Plan.Item("G0", 0); it.Action == action.Noop {
 		t.Errorf("the drift is forgotten: %s", it.Detail)
 	}
@@ -107,7 +107,7 @@ func TestAnUnfinishedRecordIsReadByEveryPlan(t *testing.T) { // S69
 		t.Fatal("the failed update has left no unfinished record")
 	}
 	w.wantRead("G1 G2", func() *Change { return w.planOnly(groups(1, 1, 1), "G2") })
-	w.NoRefresh = true
+	w.Asked.NoRefresh = true
 	w.wantRead("G1", func() *Change { return w.plan(groups(1, 1, 1)) })
 }
 
@@ -118,7 +118,7 @@ func TestWithoutRefreshNothingIsAddedToAStrangersObject(t *testing.T) { // S69
 	w.apply(0, w.plan(role))
 	w.check(w.cloud.Do(awssim.Action{Op: "DeleteRole", Params: map[string]any{"RoleName": "app"}}))
 	w.check(w.cloud.Do(awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": "app", "AssumeRolePolicyDocument": trust}}))
-	w.NoRefresh = true
+	w.Asked.NoRefresh = true
 	c := w.plan(role + `  Policy:
     Type: AWS::IAM::RolePolicy
     Properties: {RoleName: !Ref Role, PolicyName: all, PolicyDocument: {Statement: [{Effect: Allow, Action: "s3:*", Resource: "*"}]}}`)
@@ -175,11 +175,11 @@ func TestOnlyReadsTheOtherEditsIfOneMayBeInItsWay(t *testing.T) { // S60
 func TestASavedPlanRemembersThatItDidNotRefresh(t *testing.T) {
 	w := newWorld(t)
 	w.apply(0, w.plan(groups(1, 1)))
-	w.NoRefresh = true
+	w.Asked.NoRefresh = true
 	saved := must(plan.Decode(must(plan.Encode(w.plan(groups(1, 3)).Plan))))
-	w.NoRefresh = false
-	if !saved.NoRefresh || !slices.Contains(w.Suggest().planArgs(saved), "--no-refresh") {
-		t.Errorf("it is planned again by %q", w.Suggest().planArgs(saved))
+	w.Asked.NoRefresh = false
+	if !saved.NoRefresh || !slices.Contains(w.invocationOf(saved).Args(), "--no-refresh") {
+		t.Errorf("it is planned again by %q", w.invocationOf(saved).Args())
 	}
 	w.apply(0, &Change{Plan: saved})
 	if status := must(w.Status(w.ctx, saved.Stack)); slices.Contains(status.PlanArgs, "--no-refresh") {
@@ -201,7 +201,7 @@ func checkAssetsOfOneEdit(t *testing.T) {
 	}
 	w.apply(0, w.plan(template))
 	w.write("b/index.py", "print('edited')")
-	w.NoRefresh = true
+	w.Asked.NoRefresh = true
 	var checked []string
 	for _, call := range w.callsOf(func() { w.apply(0, w.plan(template)) }) {
 		if call.Service == "iam" {

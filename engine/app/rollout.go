@@ -6,10 +6,13 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -21,6 +24,31 @@ type Rollout struct {
 	Steps []*Step
 
 	selection *Selection
+	left      sync.Map // by stack: the *plan.Plan that its run has left to do
+}
+
+// adopt lets the changes of several stacks know that they belong together, so that the advice after each one's run is for all.
+func (r *Rollout) adopt() {
+	if len(r.Steps) < 2 {
+		return
+	}
+	for _, s := range r.Planned() {
+		s.Change.rollout = r
+	}
+}
+
+// noteLeft does nothing for a nil rollout.
+func (r *Rollout) noteLeft(left *plan.Plan) {
+	if r != nil {
+		r.left.Store(left.Stack, left)
+	}
+}
+
+// leftOf returns what is still to do of a stack's plan.
+func (r *Rollout) leftOf(p *plan.Plan) *plan.Plan {
+	stored, _ := r.left.Load(p.Stack)
+	left, _ := stored.(*plan.Plan)
+	return cmp.Or(left, p)
 }
 
 // A Step is one stack of a Rollout.
@@ -111,9 +139,26 @@ func (a *App) ReopenRollout(ctx context.Context, s *Selection) (*Rollout, error)
 		return err
 	})
 	if err != nil {
-		return nil, err
+		return nil, a.explainUsedUp(ctx, r, err)
 	}
+	r.adopt()
 	return r, nil
+}
+
+// explainUsedUp replaces a refusal of saved plans that have run in part, since their own run is then what no longer fits.
+func (a *App) explainUsedUp(ctx context.Context, r *Rollout, refusal error) error {
+	if !words.IsRefusal(refusal) {
+		return refusal
+	}
+	for _, s := range r.Steps {
+		runs, _ := a.runs(ctx, s.Saved.Stack) // the refusal stands if the store cannot say more
+		ranIt := func(e record.Execution) bool { return e.Plan == s.Saved.Fingerprint && !e.Refused }
+		if i := slices.IndexFunc(runs, ranIt); i >= 0 {
+			again := a.Command(a.invocationOfRollout(a.AsSaved(ctx, r.selection)).As(command.Plan))
+			return blockedBy(words.SavedPlanStale.With(words.PlanHasRun.With(runs[i].ID), again))
+		}
+	}
+	return refusal
 }
 
 func (r *Rollout) savedBefore(step *Step) plan.Earlier {

@@ -32,6 +32,7 @@ func (a *App) PlanRollout(ctx context.Context, s *Selection) *Rollout {
 	}
 	r.Steps = o.done
 	a.rolloutPlanner().tieToImporters(ctx, r.Planned(), (*Step).plannedStack)
+	r.adopt()
 	return r
 }
 
@@ -187,6 +188,7 @@ func (a *App) PlanDestroyAll(ctx context.Context, s *Selection) (*Rollout, error
 	if err != nil {
 		return nil, err
 	}
+	r.adopt()
 	return r, nil
 }
 

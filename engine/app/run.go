@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/follow"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -35,11 +35,11 @@ func execute[R any](ctx context.Context, a *App, w *workspace, ctl Control,
 	defer events.Close()
 	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive, Git: gitOf,
 		Flags: a.flags(), Ignored: w.ignores.For, Drain: ctl.Stop, Turns: &a.turns, Sink: follow.Tee(ctl.Sink, events)}
+	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice { return a.adviseOnRun(ctx, e, nil) }
 	o, err := run(ctx, env, request)
 	if locked, ok := errors.AsType[*record.LockedError](err); ok {
 		err = a.Locked(ctx, a.withLiveness(locked.Lock))
 	}
-	o.Next = slices.Concat(o.Next, a.Suggest().forgetCommands(w.stack, o.Items))
 	return Result{o, w.backup}, err
 }
 

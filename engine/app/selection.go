@@ -48,10 +48,8 @@ type Selection struct {
 	Members []*Member
 	File    string // the plan file that they come from, or ""
 
-	args    []string // select them again on a command line, together with context
-	context []string
-	moves   []string
-	clouds  *sharedClouds
+	named  command.Invocation // selects them again; its context may have secrets
+	clouds *sharedClouds
 }
 
 // A Member is one stack of an app.
@@ -139,20 +137,22 @@ func isBundle(args []string) bool { return len(args) == 1 && asset.IsBundleFile(
 // Select finds the stacks that a request names, and runs their CDK app if they have one. Ask NamesApp first.
 func (a *App) Select(ctx context.Context, r SelectRequest) (*Selection, error) {
 	file, _ := a.Project() // planning reports its problems
-	s := &Selection{args: slices.Concat(r.words(), exclusivelyArgs(r.Exclusively)), moves: r.Moves, clouds: newSharedClouds()}
+	s := &Selection{clouds: newSharedClouds()}
+	s.named.Targets = r.Args
+	s.named.Inputs = command.Inputs{Stack: r.Stack, Exclusively: r.Exclusively, Context: r.Context, Tags: r.Tags}
+	s.named.Moves = r.Moves
 	ctx = s.sharing(ctx)
 	var err error
 	switch listed := r.listed(file); {
 	case !isBundle(r.words()) && listed == nil:
 		s.Members, err = a.selector().cdkMembers(ctx, file, r)
-		s.context = r.Context
 	case len(r.Context) > 0 || r.Exclusively:
 		err = ErrNotCDK
 	case listed != nil && len(r.Args) == 0 && r.Unattended: // an unset shell variable must not deploy every stage
 		err = words.NameAllOrOne.With(project.FileName, ShortList(listed))
 	case listed != nil:
 		if len(r.Args) == 0 {
-			s.args = []string{project.FileName}
+			s.named.Targets = []string{project.FileName}
 		}
 		s.Members, err = a.selector().listedMembers(ctx, file, listed)
 	default:
@@ -162,7 +162,6 @@ func (a *App) Select(ctx context.Context, r SelectRequest) (*Selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.args = slices.Concat(s.args, command.Each("--tags", r.Tags))
 	return s, a.selector().distribute(ctx, s, r)
 }
 

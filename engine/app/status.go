@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 // Status is how one stack stands, from the store alone.
@@ -46,6 +47,7 @@ type Status struct {
 	Next       []string // commands
 
 	fingerprint string   // of the last plan of Template, or ""
+	retryArgs   []string // set if its last deploy did not get through
 	destroyArgs []string // set if it is Removed and has records
 }
 
@@ -109,7 +111,7 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s, apps)); err != nil {
 		return s, err
 	}
-	s.Next = a.Suggest().nextAfterStatus(shortName(v, id), &s)
+	s.Next = a.nextAfterStatus(shortName(v, id), &s)
 	return s, nil
 }
 
@@ -163,9 +165,10 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	}
 	s.HalfImported = record.HalfImported(runs)
 	if s.HalfImported && s.ResumeArgs == nil {
-		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, a.Suggest().regionArgs(s.ID.Scope)...)
+		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, command.Optional("--region", a.regionToName(s.ID.Scope))...)
 	}
-	s.PlanArgs = a.Suggest().replanArgs(v, s)
+	s.PlanArgs = a.replanArgs(v, s)
+	s.retryArgs = a.retryArgs(v, planned)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	return nil
@@ -186,11 +189,12 @@ func (a *App) plannedSince(v record.View, id record.StackID, at time.Time) bool 
 func (s *Status) addRest(r *record.Execution, name string) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	stoppedShort := r.Ended.IsZero() || r.Exit != deploy.ExitDone
-	if deletesAll && len(s.Counts) > 0 && stoppedShort {
+	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
+	if deletesAll && len(s.Counts) > 0 && stoppedShort && !neverBegan {
 		s.Unfinished = r
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {
-		s.ResumeArgs = deploy.ResumeArgs(*r, name)
+		s.ResumeArgs = r.ResumeArgs(name)
 	}
 }
 

@@ -55,7 +55,8 @@ type target struct {
 	file, name  string
 	region      string         // used unless a flag or reclaim.yaml names one
 	namedByFile bool           // the name comes from the file's name alone
-	args        []string       // name this file and stack on a command line
+	typed       []string       // the arguments that name it on a command line
+	typedStack  string         // the value of --stack beside them
 	recorded    record.StackID // set if the request named a stack in the store
 
 	template    *template.Template // nil until it is loaded
@@ -158,7 +159,8 @@ func (rs resolver) withTarget(ctx context.Context, r PlanRequest, file project.F
 func (t *target) resolveListed(listed project.Stack) {
 	t.file = listed.Template
 	t.name = listed.Name
-	t.args = []string{listed.Name}
+	t.typed = []string{listed.Name}
+	t.typedStack = ""
 	t.namedByFile = false
 	t.params.Listed = listed.Parameters
 	t.params.KeepLast = len(listed.Parameters) == 0
@@ -169,7 +171,8 @@ func (t *target) resolveFile(r PlanRequest, file project.File) error {
 	t.file = r.Target
 	t.name = cmp.Or(r.Stack, stem(r.Target))
 	t.namedByFile = r.Stack == ""
-	t.args = append([]string{r.Target}, command.Optional("--stack", r.Stack)...)
+	t.typed = []string{r.Target}
+	t.typedStack = r.Stack
 	info, err := os.Stat(t.file)
 	switch listed := file.Stacks[t.name].Template; {
 	case err == nil && info.IsDir():
@@ -246,7 +249,8 @@ func (rs resolver) resolveRecorded(ctx context.Context, t *target, r PlanRequest
 	}
 	t.file = relative(stack.Template)
 	t.name = stack.ID.Name
-	t.args = []string{r.Target}
+	t.typed = []string{r.Target}
+	t.typedStack = ""
 	t.recorded = stack.ID
 	t.region = stack.ID.Scope.Region
 	rs.app.notify(words.UsingRecorded.With(t.file, t.name))

@@ -80,7 +80,8 @@ func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r PlanRequest, 
 			return fmt.Errorf("stack_name in %s: %w", relative(path), err)
 		}
 		t.namedByFile = env == "" // the file may be meant for another template of its folder
-		t.args = []string{t.file}
+		t.typed = []string{t.file}
+		t.typedStack = ""
 		if listed := file.Stacks[t.name]; listed.Name != "" {
 			t.resolveListed(listed)
 		}
@@ -108,7 +109,8 @@ func (t *target) stayWith(known []Status, c *samconfig.Config, path string) {
 		t.recorded = known[i].ID
 		t.name = t.recorded.Name
 		t.region = t.recorded.Scope.Region
-		t.args = []string{t.file}
+		t.typed = []string{t.file}
+		t.typedStack = ""
 	}
 }
 

@@ -18,15 +18,15 @@ import (
 
 // declares reports whether the user declares a stack throwaway.
 func (pl stackPlanner) declares(stack record.StackID) bool {
-	pattern, _, _ := strings.Cut(pl.app.Declare, "@") // as destroy takes it
-	return pl.app.Declare != "" && names.Glob(pattern)(stack.Name)
+	pattern, _, _ := strings.Cut(pl.app.Asked.Throwaway, "@") // as destroy takes it
+	return pl.app.Asked.Throwaway != "" && names.Glob(pattern)(stack.Name)
 }
 
 func (pl stackPlanner) addThrowawayOptions(o *planner.Options, stack record.StackID) {
 	if pl.declares(stack) {
 		o.Throwaway = true
-	} else if pl.app.Declare != "" {
-		o.Notes = append(o.Notes, words.ThrowawayMisses.With(pl.app.Declare, stack.Name).String())
+	} else if pl.app.Asked.Throwaway != "" {
+		o.Notes = append(o.Notes, words.ThrowawayMisses.With(pl.app.Asked.Throwaway, stack.Name).String())
 	}
 }
 
@@ -56,7 +56,7 @@ func (a *App) SelectThrowaway(ctx context.Context, typed string) (*Selection, er
 		}
 	}
 	ordered, err := a.exportersFirst(ctx, declared)
-	return &Selection{Members: recordedMembers(ordered), args: []string{"--throwaway", typed}, clouds: newSharedClouds()}, err
+	return &Selection{Members: recordedMembers(ordered), clouds: newSharedClouds()}, err
 }
 
 // inScopes reports whether a stack is in one of a list of scopes. The empty list has all.

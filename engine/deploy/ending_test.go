@@ -16,7 +16,7 @@ func TestACleanUpOfSeveralOrphansIsNotResumedAsADestroy(t *testing.T) {
 	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Role", Gen: 1}, record.Ref{ID: "Api", Gen: 1})
 	must(t, err)
 	w.run(deploy.Request{Plan: p})
-	if args := deploy.ResumeArgs(w.executions()[1], "orders"); args[0] != "orphans" {
+	if args := w.executions()[1].ResumeArgs("orders"); args[0] != "orphans" {
 		t.Errorf("it suggests %q", args)
 	}
 }

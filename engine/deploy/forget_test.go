@@ -230,7 +230,7 @@ func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
 		"orphans resolve orders Api delete --gen 1": {Verb: "destroy", Only: []string{"Api"}, Gen: 1},
 		"rollback e-1": {Verb: "rollback", Of: "e-1"},
 	} {
-		if got := strings.Join(deploy.ResumeArgs(run, "orders"), " "); got != want {
+		if got := strings.Join(run.ResumeArgs("orders"), " "); got != want {
 			t.Errorf("%+v: got %q, want %q", run, got, want)
 		}
 	}

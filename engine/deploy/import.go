@@ -42,7 +42,6 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	defer s.watchDrain(ctx)()
-	s.resumeArgs = ResumeArgs(lock.Begun(), "")
 	items := s.tagImport(ctx, im.Records)
 	if err := im.Prove(ctx, s.env.forPlan()); err != nil {
 		s.out.emit(event.Warning{Text: err.Error()})

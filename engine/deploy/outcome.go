@@ -57,7 +57,7 @@ func Join(list ...Outcome) Outcome {
 		all.Items = append(all.Items, o.Items...)
 		all.Outputs = append(all.Outputs, o.Outputs...)
 		all.Exits = append(all.Exits, o.Exits...)
-		all.Next = append(all.Next, o.Next...)
+		all.Join(o.Advice)
 		all.Cause = cmp.Or(all.Cause, o.Cause)
 		all.Emergency = cmp.Or(all.Emergency, o.Emergency)
 		for _, it := range o.Items {
@@ -81,10 +81,9 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
-	if ids := s.unfinishedDeletes(); s.lock.Verb == recoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
+	if ids := s.unfinishedDeletes(); s.lock.Verb == RecoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
 		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
 	}
-	o.Next = s.nextCommands(o.Exits, counts, uncertain)
 	return s.conclude(ctx, o, counts)
 }
 
@@ -101,10 +100,8 @@ func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Re
 	o.Exit = FirstExit(o.Exits)
 	o.Cause = event.Cause(s.problems.first())
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
-	if o.Exit == ExitStore { // The lock stays, so no other command would work.
-		o.Next = append(s.renewal(), s.line("recover", s.stack.String(), "--take-lock", s.lock.Execution))
-	}
-	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Next: o.Next, Released: released})
+	o.Advice = s.advise(context.WithoutCancel(ctx), o, counts)
+	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Advice: o.Advice, Released: released})
 	return o
 }
 

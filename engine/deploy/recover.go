@@ -20,13 +20,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// recoverVerb is also the action of a record for which nothing was chosen.
-const recoverVerb = "recover"
+// RecoverVerb is also the action of a record for which nothing was chosen.
+const RecoverVerb = "recover"
 
 // Recover resolves a stack's uncertain records without a template, by the user's decisions and the automatic choices of S19.
 // It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
-	lock := env.newLock(r.Stack, recoverVerb)
+	lock := env.newLock(r.Stack, RecoverVerb)
 	ctx = trace.WithRun(ctx, lock.Execution)
 	var err error
 	if r.TakeLock != "" {
@@ -48,7 +48,6 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
-	sh.resumeArgs = r.NextArgs
 	return (&recoveryRun{activeRun: sh, req: r, items: moves}).run(ctx), nil
 }
 
@@ -65,7 +64,7 @@ func (c *recoveryRun) run(ctx context.Context) Outcome {
 	defer c.watchDrain(ctx)()
 	records := c.needingVerdict()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
-	began := event.Began{Stack: c.stack, Verb: recoverVerb, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
+	began := event.Began{Stack: c.stack, Verb: RecoverVerb, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
 	var nodes []schedule.Node
 	byName := map[string]*record.Record{}
 	for i := range records {
@@ -76,7 +75,7 @@ func (c *recoveryRun) run(ctx context.Context) Outcome {
 			n.After = append(n.After, nodeName(d))
 		}
 		nodes = append(nodes, n)
-		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: recoverVerb, Physical: rec.Physical})
+		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: RecoverVerb, Physical: rec.Physical})
 	}
 	c.announce(began, record.Names(c.atStart.Records()))
 	schedule.Run(ctx, nodes, c.taskLimit(), func(ctx context.Context, name string) {

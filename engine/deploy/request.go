@@ -40,8 +40,10 @@ type Env struct {
 	Alive func(record.Owner) resource.Tri
 	// Git tells which commit a template is of. It may be nil.
 	Git func(ctx context.Context, template string) record.Git
-	// Flags are added to suggested commands.
+	// Flags are added to the commands in messages.
 	Flags command.Flags
+	// Advise chooses the commands to suggest when a run has ended. It may be nil.
+	Advise func(context.Context, Ending) command.Advice
 	// Ignored serves the runs that have no plan, and may be nil.
 	Ignored decide.Ignored
 }
@@ -70,11 +72,11 @@ type Request struct {
 	Only      []string        // limits the run to these IDs and their dependencies
 	// Picked says that the user chose the approved items one by one. Like Only, it splits what a deploy otherwise holds back whole.
 	Picked    bool
-	Parallel  int               // calls at once, reads included; 0 for the default
-	Strict    bool              // recover nothing automatically (S19)
-	Adopt     map[string]string // ID → physical ID or "", as the plan was made with
-	NextArgs  []string          // arguments of the command to suggest next; may be nil
-	OnFailure *OnFailure        // nil: a failed run keeps what it created
+	Parallel  int                 // calls at once, reads included; 0 for the default
+	Strict    bool                // recover nothing automatically (S19)
+	Adopt     map[string]string   // ID → physical ID or "", as the plan was made with
+	Asked     *command.Invocation // is stored with the run; may be nil
+	OnFailure *OnFailure          // nil: a failed run keeps what it created
 	// NoWait says which types need not be waited for; nil for none.
 	NoWait func(typ string) bool
 	// Waits says what types need of each other meanwhile. It must be set with NoWait.
@@ -117,7 +119,6 @@ type RecoverRequest struct {
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).
 	AllowDataLoss []string
 	Parallel      int
-	NextArgs      []string // arguments of the command to suggest next; may be nil
 }
 
 // ItemResult is the result of one item.
@@ -141,8 +142,8 @@ type Outcome struct {
 	Exit      int             `json:"exit"`  // FirstExit of Exits
 	Exits     []int           `json:"exits"` // all that apply
 	Summary   string          `json:"summary"`
-	Cause     *record.Problem `json:"cause,omitempty"`     // the first failure
-	Next      []string        `json:"next,omitempty"`      // commands to run next
-	Emergency string          `json:"emergency,omitempty"` // file of S36
-	Rollback  *Outcome        `json:"rollback,omitempty"`  // after a failure
+	Cause     *record.Problem `json:"cause,omitempty"` // the first failure
+	command.Advice
+	Emergency string   `json:"emergency,omitempty"` // file of S36
+	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure
 }

@@ -59,21 +59,21 @@ func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome
 		err = plan.Save(ctx, env.Store, p)
 	}
 	if err != nil {
-		return rollbackFailed(env, execution, err)
+		return rollbackFailed(execution, err)
 	}
 	req, err := approveRollback(ctx, env, &r, p)
 	if err != nil {
-		return rollbackFailed(env, execution, err)
+		return rollbackFailed(execution, err)
 	}
 	req.Graph = graph
 	if before := r.OnFailure.Before; before != nil && len(req.Approvals) > 0 {
 		if err := before(ctx); err != nil {
-			return rollbackFailed(env, execution, err)
+			return rollbackFailed(execution, err)
 		}
 	}
 	o, err := Run(ctx, env, req)
 	if err != nil {
-		return rollbackFailed(env, execution, err)
+		return rollbackFailed(execution, err)
 	}
 	return o
 }
@@ -144,9 +144,8 @@ func gathersData(cloud resource.Cloud, typ string) bool {
 	return !ok || (p.Schema().DataBearing && !p.Schema().Revision)
 }
 
-func rollbackFailed(env Env, execution string, why error) Outcome {
-	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String(),
-		Next: []string{env.Flags.Line("rollback", execution)}}
+func rollbackFailed(execution string, why error) Outcome {
+	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String()}
 	if _, held := errors.AsType[*record.LockedError](why); held {
 		o.Exit = ExitLocked
 	}
@@ -154,12 +153,14 @@ func rollbackFailed(env Env, execution string, why error) Outcome {
 	return o
 }
 
-// addRollback adds a rollback's outcome, and removes line, the suggestion to roll back.
-func (o *Outcome) addRollback(r Outcome, line string) {
+// addRollback adds a rollback's outcome. If that has run, its advice is the later one.
+func (o *Outcome) addRollback(r Outcome) {
 	o.Rollback = &r
 	o.Exits = union(o.Exits, r.Exits)
 	o.Exit = FirstExit(o.Exits)
 	o.Emergency = cmp.Or(r.Emergency, o.Emergency)
-	o.Next = slices.DeleteFunc(o.Next, func(n string) bool { return n == line })
-	o.Next = union(o.Next, r.Next)
+	if r.Execution == "" {
+		o.Rollback.Advice = o.Advice
+	}
+	o.Advice = o.Rollback.Advice
 }

@@ -47,10 +47,9 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	sh.journal.wrote.Store(moved)
-	sh.resumeArgs = r.NextArgs
+	sh.plan = r.part()
 	sh.atStart.Only = r.Plan.Only
 	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone)
-	sh.leavesUpdates = r.Plan.LeavesUpdates
 	d := newDeployment(sh, r)
 	if err := d.guardExports(ctx); err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
@@ -60,7 +59,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	o := d.run(ctx)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
-		o.addRollback(rollBack(ctx, env, r, o.Execution), sh.rollbackLine())
+		o.addRollback(rollBack(ctx, env, r, o.Execution))
 		o.Outputs = d.outputsAfter(o.Rollback)
 	}
 	return o, nil
@@ -73,6 +72,7 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	lock.Plan = p.Fingerprint
 	lock.Of = p.RolledBackRun
 	lock.Only = r.Only
+	lock.Request = r.Asked
 	lock.Basis = p.Basis
 	deploysFiles := p.Verb == plan.VerbDeploy && p.Basis.AsOf == ""
 	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {

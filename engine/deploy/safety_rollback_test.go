@@ -376,8 +376,9 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 			t.Errorf("the lock does not say what is rolled back: %+v", h)
 		}
 		w.elapse()
-		if o := w.recover(deploy.RecoverRequest{Auto: true, TakeLock: h.Execution}); !slices.Contains(o.Next, "reclaim rollback "+execution) {
-			t.Errorf("recover does not say how the rollback goes on: %q", o.Next)
+		w.recover(deploy.RecoverRequest{Auto: true, TakeLock: h.Execution})
+		if args := new(h.Begun()).ResumeArgs(""); !slices.Equal(args, []string{"rollback", execution}) {
+			t.Errorf("the rollback goes on with %q", args)
 		}
 		if o := w.rollback(execution); o.Exit != 0 {
 			t.Fatalf("after %d acts: exit %d %+v", n, o.Exit, o.Items)
@@ -417,10 +418,6 @@ func TestAFailedRunIsRolledBackWhenAsked(t *testing.T) {
 			w.wantNames(c.left...)
 			if (o.Rollback != nil) != (c.how != nil) || !slices.Contains(o.Exits, deploy.ExitError) || w.state().Lock != nil {
 				t.Fatalf("%+v, rollback %+v", o, o.Rollback)
-			}
-			rollbackLine := slices.Contains(o.Next, "reclaim rollback "+o.Execution)
-			if done := o.Rollback != nil && o.Rollback.Exit == 0; rollbackLine == done {
-				t.Errorf("next are %q, and what was made is rolled back: %v", o.Next, done)
 			}
 			if o.Rollback != nil {
 				if all := w.executions(); all[len(all)-1].Of != o.Execution || all[len(all)-1].Verb != "rollback" {

@@ -262,7 +262,7 @@ func (t *task) end(e ending) ItemResult {
 		Result: e.result, Physical: t.planned.Physical, Reason: e.reason, Answer: t.answerIn(e.reason)}
 	switch {
 	case t.mode == recovering:
-		r.Action = cmp.Or(t.choice, recoverVerb)
+		r.Action = cmp.Or(t.choice, RecoverVerb)
 	case t.planned.Action == action.Wait, t.planned.Action == action.Noop:
 		r.Action = cmp.Or(t.firstAction, t.planned.Action)
 	}

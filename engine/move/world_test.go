@@ -112,7 +112,7 @@ func (w *world) wantSuggested(change *app.Change, want ...string) {
 	if !slices.Equal(got, want) {
 		w.Errorf("the plan suggests %q, want %q", got, want)
 	}
-	for _, line := range w.app.Suggest().NextAfterPlan(w.Context(), change, "") {
+	for _, line := range w.app.AdviseOnPlan(w.Context(), change, "").Next {
 		_, approvals, _ := strings.Cut(line, "--allow-")
 		approved := strings.Fields(strings.ReplaceAll(approvals, ",", " "))
 		for _, s := range change.Plan.Suggestions() {

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -62,6 +64,7 @@ func (b Bundle) Merged() *Plan {
 			for i := range it.DeletesFirst {
 				it.DeletesFirst[i].ID = qualify(it.DeletesFirst[i].ID)
 			}
+			it.Succeeds = lists.Map(it.Succeeds, func(old record.Ref) record.Ref { return record.Ref{ID: qualify(old.ID), Gen: old.Gen} })
 			if it.Group != "" {
 				it.Group = qualify(it.Group)
 			}

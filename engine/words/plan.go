@@ -65,5 +65,6 @@ var (
 	TemplateChanged       = define("plan.template-changed", "the template %1 has changed")
 	ParameterChanged      = define("plan.parameter-changed", "parameter %1 was %2 and is now %3")
 	SourcesChanged        = define("plan.sources-changed", "a nested template, local code or a stack tag has changed")
+	PlanHasRun            = define("plan.has-run", "run %1 has carried out a part of it")
 	NowIgnored            = define("plan.now-ignored", "it changes %1 of %2, which reclaim.yaml now ignores")
 )

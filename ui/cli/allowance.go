@@ -30,7 +30,7 @@ func (s *session) giveByKind(p *plan.Plan, g deploy.Grants) error {
 		return err
 	}
 	g.Allow(p, flags)
-	if s.app.Throwaway {
+	if s.app.DestroysThrowaway() {
 		g.GiveThrowaway(p)
 	}
 	standing, err := s.app.Standing(p)
@@ -111,17 +111,6 @@ func howToAllow(p *plan.Plan, g deploy.Grants) string {
 	return missing
 }
 
-// allOrNothing reports whether a plan must run whole. The flag overrides reclaim.yaml, which is only about deploys and destroys.
-func (s *session) allOrNothing(p *plan.Plan) (bool, error) {
-	switch {
-	case s.cmd.Flags().Changed("all-or-nothing"):
-		return s.opt.allOrNothing, nil
-	case p.Verb == plan.VerbRollback || len(p.Only) > 0:
-		return false, nil
-	}
-	return s.app.AllOrNothing()
-}
-
 // checkNoneBlocked is the part of all or nothing that no answer can change.
 func checkNoneBlocked(p *plan.Plan) error {
 	blocked := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })
@@ -153,7 +142,7 @@ func (s *session) checkAllPlanned(ctx context.Context, r *app.Rollout) error {
 		if !step.Deferred {
 			continue
 		}
-		whole, err := s.allOrNothing(&plan.Plan{Verb: plan.VerbDeploy})
+		whole, err := s.app.MustRunWhole(s.opt.Run, &plan.Plan{Verb: plan.VerbDeploy})
 		if err != nil {
 			return err
 		}
@@ -166,7 +155,7 @@ func (s *session) checkAllPlanned(ctx context.Context, r *app.Rollout) error {
 
 // checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
 func (s *session) checkNotOvertaken(ctx context.Context, p *plan.Plan) error {
-	whole, err := s.allOrNothing(p)
+	whole, err := s.app.MustRunWhole(s.opt.Run, p)
 	if !whole || err != nil {
 		return err
 	}

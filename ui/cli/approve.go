@@ -19,7 +19,7 @@ import (
 
 // approve asks for the grants that the flags do not give. It fails if nothing would run, or only a part where all must.
 func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
-	whole, err := s.allOrNothing(p)
+	whole, err := s.app.MustRunWhole(s.opt.Run, p)
 	if err == nil && s.watching != nil {
 		return s.approveWatched(ctx, p, g, whole)
 	}

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
 
@@ -66,7 +67,8 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		s.cmd = c
 		s.app.ReadOnly = !sp.writes && !s.opt.accept // drift only reads, unless it accepts
-		s.app.Named = s.opt.stack
+		s.app.Asked = s.opt.As(c.Name())
+		s.app.Parallel = cmp.Or(s.opt.Parallel, plan.DefaultParallel)
 		if sp.run == nil {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
 		}
@@ -92,8 +94,8 @@ func (s *session) setArgs(c *cobra.Command, args []string) {
 	if f := c.Flags().Lookup("stack"); f != nil && f.Hidden && f.Changed {
 		args = append([]string{f.Value.String()}, args...)
 	}
-	s.args, s.opt.parameters = splitParameters(args, s.opt.parameters, params.IsArgument)
-	s.opt.parameters = slices.Concat(lists.Map(s.opt.parameters, s.splitSAMPairs)...)
+	s.args, s.opt.Parameters = splitParameters(args, s.opt.Parameters, params.IsArgument)
+	s.opt.Parameters = slices.Concat(lists.Map(s.opt.Parameters, s.splitSAMPairs)...)
 }
 
 // arg returns an optional argument.

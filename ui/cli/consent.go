@@ -18,11 +18,10 @@ import (
 
 // consent is what the flags allow. --yes covers creates, updates and safe recovery (S19); the rest has its own flags.
 type consent struct {
-	yes          bool
-	force        bool
-	revisions    bool
-	allOrNothing bool
-	allow        string // the name that requireName needs
+	yes       bool
+	force     bool
+	revisions bool
+	allow     string // the name that requireName needs
 
 	// The values of the flags that approve something for named resources.
 	replaces      []string
@@ -120,7 +119,7 @@ func (s *session) dropSpentApprovals(ctx context.Context, p *plan.Plan) {
 	for _, ids := range []*[]string{&s.opt.deletes, &s.opt.losses, &s.opt.probablyYours} {
 		*ids = lists.Filter(*ids, func(id string) bool {
 			absent := !isPattern(id) && present().Lookup(id) == nil
-			spent := absent && (s.app.Throwaway || removed().Lookup(id) != nil)
+			spent := absent && (s.app.DestroysThrowaway() || removed().Lookup(id) != nil)
 			if spent {
 				s.note("%v", p.NoSuchItem("skipping the approval of", id))
 			}

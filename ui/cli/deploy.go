@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,15 +47,13 @@ A stack that was last deployed from another source needs --stack, once.` + appHe
 
 func (s *session) deploy(ctx context.Context) error {
 	o := &s.opt
-	s.app.Declare = o.throwaway
-	if err := oneOf("--on-failure", o.onFailure, "stop", "rollback"); err != nil {
+	if err := oneOf("--on-failure", cmp.Or(o.OnFailure, "stop"), "stop", "rollback"); err != nil {
 		return err
 	}
-	o.RollbackOnFailure = o.onFailure == "rollback"
-	if o.NoWait && (o.FullWait || o.RollbackOnFailure) {
+	if o.NoWait && (o.FullWait || o.RollsBack()) {
 		return errors.New("--no-wait cannot be combined with --full-wait or --on-failure rollback")
 	}
-	if o.UndoUpdates && !o.RollbackOnFailure {
+	if o.UndoUpdates && !o.RollsBack() {
 		return errors.New("--undo-updates needs --on-failure rollback")
 	}
 	if err := s.useUndoSetting(); err != nil {
@@ -102,13 +101,13 @@ func (s *session) deployStack(ctx context.Context) error {
 	if err == nil {
 		err = s.checkSource(ctx, c.Plan)
 	}
-	if err == nil && s.opt.plan != "" {
+	if err == nil && s.opt.SavedPlan != "" {
 		err = s.checkNotOvertaken(ctx, c.Plan)
 	}
 	if err != nil {
 		return err
 	}
-	return s.apply(ctx, c, s.opt.plan != "" && s.opt.yes)
+	return s.apply(ctx, c, s.opt.SavedPlan != "" && s.opt.yes)
 }
 
 // planDeploy reopens a saved plan, or makes one. If a dead run has the lock and the user agrees, it recovers first and plans again.
@@ -117,12 +116,12 @@ func (s *session) planDeploy(ctx context.Context) (*app.Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.opt.plan == "" && asset.IsPlanFile(r.Target) {
-		s.opt.plan = r.Target
+	if s.opt.SavedPlan == "" && asset.IsPlanFile(r.Target) {
+		s.opt.SavedPlan = r.Target
 		r.Target = ""
 	}
 	r.FailIfLocked = true
-	if s.opt.plan != "" {
+	if s.opt.SavedPlan != "" {
 		return s.reopen(ctx, r)
 	}
 	r.Only = s.opt.Only
@@ -141,7 +140,7 @@ func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, e
 	if r.Target != "" {
 		return nil, errors.New("deploy takes FILE or --plan, not both: the plan names its template")
 	}
-	p, err := s.app.LoadPlan(ctx, s.opt.plan)
+	p, err := s.app.LoadPlan(ctx, s.opt.SavedPlan)
 	if err != nil {
 		return nil, err
 	}
@@ -157,13 +156,13 @@ func (s *session) reopen(ctx context.Context, r app.PlanRequest) (*app.Change, e
 // checkFlagsOfSavedPlan refuses the flags that would need a new plan. next is the command that comes in place of --resume.
 func (s *session) checkFlagsOfSavedPlan(next string) error {
 	switch {
-	case len(s.opt.moves) > 0:
+	case len(s.opt.Moves) > 0:
 		return errors.New("--move cannot change a saved plan: give it to plan")
-	case s.opt.asOf != "":
+	case s.opt.AsOf != "":
 		return errors.New("--as-of cannot change a saved plan: give it to plan")
-	case len(s.opt.reset) > 0:
+	case len(s.opt.Reset) > 0:
 		return errors.New("--reset-parameter cannot change a saved plan: give it to plan")
-	case len(s.opt.tags) > 0 || s.opt.configEnv != "":
+	case len(s.opt.Tags) > 0 || s.opt.ConfigEnv != "":
 		return errors.New("--tags and --config-env cannot change a saved plan: give them to plan")
 	case s.opt.resume || s.opt.takeLock != "":
 		return fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+

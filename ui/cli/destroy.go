@@ -41,11 +41,11 @@ its last plan found that another store deployed it, the exit code is 4.` + appHe
 
 // destroy works out what the command line names: throwaway stacks by a pattern, the stacks of an app, or one stack.
 func (s *session) destroy(ctx context.Context) error {
-	if len(s.args) == 0 && strings.Contains(s.opt.throwaway, "*") {
+	if len(s.args) == 0 && strings.Contains(s.opt.Throwaway, "*") {
 		return s.destroyThrowaways(ctx)
 	}
-	if len(s.args) == 0 && s.opt.throwaway != "" {
-		return s.destroyStack(ctx, s.opt.throwaway)
+	if len(s.args) == 0 && s.opt.Throwaway != "" {
+		return s.destroyStack(ctx, s.opt.Throwaway)
 	}
 	ids, _ := s.app.StackIDs(ctx) // either path reports a missing store
 	name, _, _ := strings.Cut(s.arg(0), "@")
@@ -55,6 +55,9 @@ func (s *session) destroy(ctx context.Context) error {
 		sel, err := s.findApp(ctx, appUse{exclusively: true, namesOnly: true})
 		if err != nil {
 			return err
+		}
+		if sel != nil && s.opt.Throwaway != "" {
+			return errors.New("--throwaway takes no app. Give it a pattern for the names of the stacks, such as 'pr-7-*'")
 		}
 		if sel != nil {
 			return s.destroyApp(ctx, sel)
@@ -68,9 +71,6 @@ func (s *session) destroy(ctx context.Context) error {
 
 // destroyApp destroys the recorded ones among an app's stacks, each after those that need it.
 func (s *session) destroyApp(ctx context.Context, sel *selection) error {
-	if s.opt.throwaway != "" && !s.app.Throwaway {
-		return errors.New("--throwaway takes no app. Give it a pattern for the names of the stacks, such as 'pr-7-*'")
-	}
 	return s.changeApp(ctx, sel, func(todo *app.Selection) (*app.Rollout, error) {
 		return s.resuming(ctx, false, func() (*app.Rollout, error) { return s.app.PlanDestroyAll(ctx, todo) })
 	})
@@ -78,9 +78,8 @@ func (s *session) destroyApp(ctx context.Context, sel *selection) error {
 
 // approveThrowaway sets what --throwaway stands for.
 func (s *session) approveThrowaway() {
-	_, scope, _ := strings.Cut(s.opt.throwaway, "@")
+	_, scope, _ := strings.Cut(s.opt.Throwaway, "@")
 	s.app.Scope = cmp.Or(s.app.Scope, scope)
-	s.app.Throwaway = true
 	s.opt.yes = true
 }
 
@@ -90,12 +89,12 @@ func (s *session) destroyThrowaways(ctx context.Context) error {
 		return errors.New("--only needs one stack, and --throwaway has a pattern")
 	}
 	s.approveThrowaway()
-	selected, err := s.app.SelectThrowaway(ctx, s.opt.throwaway)
+	selected, err := s.app.SelectThrowaway(ctx, s.opt.Throwaway)
 	if err != nil {
 		return err
 	}
 	if len(selected.Members) == 0 {
-		s.printf("No throwaway stack that fits %s is left.", s.opt.throwaway)
+		s.printf("No throwaway stack that fits %s is left.", s.opt.Throwaway)
 		s.rep.result = stacksJSON{Stacks: []replyJSON{}}
 		return nil
 	}
@@ -111,10 +110,10 @@ func (s *session) destroyStack(ctx context.Context, typed string) error {
 	if err != nil {
 		return err
 	}
-	if len(s.opt.context) > 0 {
+	if len(s.opt.Context) > 0 {
 		s.note("--context has no effect: %s is in the store, so no CDK app was run", id.Name)
 	}
-	if name := s.opt.throwaway; name != "" {
+	if name := s.opt.Throwaway; name != "" {
 		if name != typed {
 			return fmt.Errorf("--throwaway names %s, not %s. Nothing was changed", name, typed)
 		}

@@ -14,33 +14,20 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 // options are the values of the flags. Those that a command does not take keep their defaults.
 type options struct {
 	consent
-	app.ApplyRequest
+	command.Invocation
 	orphans app.OrphanQuery
 	member  *app.Member // the stack of an app that these options are for
 
-	// What to plan.
-	file, stack string
-	plan        string // a saved one
-	asOf        string
-	configEnv   string
-	parameters  []string
-	reset       []string
-	context     []string
-	tags        []string
-	moves       []string
-	exclusively bool
-
-	// How to run.
-	resume    bool
-	takeLock  string
-	onFailure string
-	throwaway string
-	events    string
+	file     string // of --template-file
+	resume   bool
+	takeLock string
+	events   string
 
 	// What to print.
 	all, markdown, changes bool
@@ -92,20 +79,20 @@ func (s *session) flagSet() *pflag.FlagSet {
 	o := &s.opt
 
 	// What to plan.
-	f.StringVar(&o.stack, "stack", "", "`NAME` of the stack (default: the file's name)")
+	f.StringVar(&o.Stack, "stack", "", "`NAME` of the stack (default: the file's name)")
 	f.StringVarP(&o.file, "template-file", "t", "", "")
 	f.Lookup("template-file").Hidden = true
-	f.StringArrayVar(&o.parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON")
-	f.StringArrayVar(&o.tags, "tags", nil, "tag the stack's resources: one or more `KEY=VALUE`, kept until the next --tags")
-	f.StringVar(&o.configEnv, "config-env", "", "take stack name, region, parameters and tags from `ENV` in samconfig.toml")
-	f.StringSliceVar(&o.reset, "reset-parameter", nil, "set parameter `NAME` back to its default")
-	f.StringArrayVarP(&o.context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")
-	f.BoolVarP(&o.exclusively, "exclusively", "e", false, "leave out the CDK stacks that the named ones depend on")
-	f.BoolVar(&s.app.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
+	f.StringArrayVar(&o.Parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON")
+	f.StringArrayVar(&o.Tags, "tags", nil, "tag the stack's resources: one or more `KEY=VALUE`, kept until the next --tags")
+	f.StringVar(&o.ConfigEnv, "config-env", "", "take stack name, region, parameters and tags from `ENV` in samconfig.toml")
+	f.StringSliceVar(&o.Reset, "reset-parameter", nil, "set parameter `NAME` back to its default")
+	f.StringArrayVarP(&o.Context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")
+	f.BoolVarP(&o.Exclusively, "exclusively", "e", false, "leave out the CDK stacks that the named ones depend on")
+	f.BoolVar(&o.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
 	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before it")
-	f.BoolVar(&s.app.NoRefresh, "no-refresh", false, "do not check for drift: read only what was edited, and its dependents")
-	f.StringVar(&o.asOf, "as-of", "", "use the stored templates and parameters of `RUN`")
-	f.StringVar(&o.plan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
+	f.BoolVar(&o.NoRefresh, "no-refresh", false, "do not check for drift: read only what was edited, and its dependents")
+	f.StringVar(&o.AsOf, "as-of", "", "use the stored templates and parameters of `RUN`")
+	f.StringVar(&o.SavedPlan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 
 	// What is allowed.
 	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
@@ -120,21 +107,22 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
-	f.StringArrayVar(&o.moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
+	f.StringArrayVar(&o.Moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
 	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
-	f.StringVar(&o.throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
-	f.BoolVar(&o.allOrNothing, "all-or-nothing", false, "send nothing unless every change is approved and none is blocked")
-	f.BoolVar(&s.app.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
-	f.BoolVar(&s.app.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation has a stack of this name")
+	f.StringVar(&o.Throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
+	f.BoolFunc("all-or-nothing", "send nothing unless every change is approved and none is blocked", o.setAllOrNothing)
+	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
+	f.BoolVar(&o.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation has a stack of this name")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
 	f.StringVar(&o.takeLock, "take-lock", "", "in place of --resume, for a `RUN` elsewhere that has ended")
 	f.BoolVar(&o.force, "force", false, "remove it even if the process may be running")
 
 	// How to run.
-	s.app.Parallel = plan.DefaultParallel
-	f.Var((*positiveInt)(&s.app.Parallel), "parallel", "make at most `N` calls at once")
+	f.Var((*positiveInt)(&o.Parallel), "parallel", "make at most `N` calls at once")
+	f.Lookup("parallel").DefValue = strconv.Itoa(plan.DefaultParallel)
 	f.BoolVar(&o.Strict, "strict", false, "recover nothing automatically")
-	f.StringVar(&o.onFailure, "on-failure", "stop", "`ACTION` if a resource fails: stop, or rollback")
+	f.StringVar(&o.OnFailure, "on-failure", "", "`ACTION` if a resource fails: stop, or rollback")
+	f.Lookup("on-failure").DefValue = "stop"
 	f.BoolVar(&o.NoWait, "no-wait", false, "do not wait for slow resources that nothing needs ready")
 	f.BoolVar(&o.FullWait, "full-wait", false, "also wait until every change is visible")
 	f.Func("timeout", "how long to wait for a type: `TYPE=DURATION`", s.setTimeout)
@@ -200,7 +188,20 @@ func (s *session) setTimeout(typed string) error {
 		s.app.Timeouts = map[string]time.Duration{}
 	}
 	s.app.Timeouts[typ] = d
+	s.opt.Timeouts = append(s.opt.Timeouts, typed)
 	return nil
+}
+
+func (o *options) setAllOrNothing(typed string) error {
+	whole, err := strconv.ParseBool(typed)
+	o.AllOrNothing = &whole
+	return err
+}
+
+// applyRequest says how a plan is to run. It has no approvals yet.
+func (o *options) applyRequest() app.ApplyRequest {
+	return app.ApplyRequest{Only: o.Only, Strict: o.Strict, RollbackOnFailure: o.RollsBack(), UndoUpdates: o.UndoUpdates,
+		NoWait: o.NoWait, FullWait: o.FullWait}
 }
 
 // positiveInt is a flag value of at least 1.

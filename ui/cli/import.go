@@ -41,7 +41,7 @@ func (s *session) importStack(ctx context.Context) error {
 		return err
 	}
 	im, err := s.app.PlanImport(ctx,
-		app.ImportRequest{Stack: o.cloudFormation, Folder: o.out, Parameters: o.parameters, Attributes: attributes, AllowDrift: o.allowDrift})
+		app.ImportRequest{Stack: o.cloudFormation, Folder: o.out, Parameters: o.Parameters, Attributes: attributes, AllowDrift: o.allowDrift})
 	if err != nil {
 		return err
 	}

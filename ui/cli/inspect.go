@@ -78,7 +78,7 @@ func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string
 		return err
 	}
 	s.rep.result = inspectionJSON{in.Diagnosis, found}
-	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.Suggest().DryImportLine(in.Stack)))
+	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.DryImportLine(in.Stack)))
 	return nil
 }
 

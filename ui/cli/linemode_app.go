@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"reclaim/engine/app"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 )
 
@@ -24,7 +25,7 @@ func (s *session) openApp(request app.SelectRequest) step {
 				return err
 			}
 			shown = r
-			s.rep.text += s.page().Rollout(describe.RolloutOf(r, r.Selected()), nil)
+			s.rep.text += s.page().Rollout(describe.RolloutOf(r, r.Selected()), command.Advice{})
 			return nil
 		}
 		deploy := func(ctx context.Context) error {

@@ -93,7 +93,9 @@ func (s *session) stackMenu(id record.StackID) step {
 func (s *session) orphansMenu(stack string) step {
 	check := false // for the next listing only
 	list := func(ctx context.Context) error {
-		return s.call(orphansCommand, options{stack: stack, check: check})(ctx)
+		flags := options{check: check}
+		flags.Stack = stack
+		return s.call(orphansCommand, flags)(ctx)
 	}
 	checkNext := func(context.Context) error {
 		check = true

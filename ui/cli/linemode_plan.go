@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 func (s *session) openTemplate(r app.PlanRequest) step {
@@ -63,7 +64,7 @@ func (s *session) planMenu(c *app.Change) menu {
 			return nil, err
 		}
 		if shown != c { // repeating the plan would scroll an error or a result away
-			s.rep.text = s.page().Plan(part, nil)
+			s.rep.text = s.page().Plan(part, command.Advice{})
 			shown = c
 		}
 		entries := []entry{
@@ -124,6 +125,6 @@ func (s *session) showItem(ctx context.Context, p *plan.Plan) error {
 	}
 	pg := s.page()
 	pg.All = true
-	s.rep.text = pg.Plan(part, nil)
+	s.rep.text = pg.Plan(part, command.Advice{})
 	return nil
 }

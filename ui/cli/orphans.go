@@ -46,7 +46,7 @@ type orphansJSON struct {
 }
 
 func (s *session) orphans(ctx context.Context) error {
-	list, err := s.findOrphans(ctx, s.opt.stack)
+	list, err := s.findOrphans(ctx, s.opt.Stack)
 	if err == nil && s.opt.check {
 		err = cmp.Or(s.checkOrphans(ctx, list), s.app.ConfirmDeletes(ctx, list), s.app.FindDuplicates(ctx, list))
 	}
@@ -62,7 +62,7 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*app.OrphanLis
 	typ, _ := s.Types.Find(q.Type)
 	q.Type = cmp.Or(typ, q.Type)
 	q.Stack = stack
-	q.Parameters = s.opt.parameters
+	q.Parameters = s.opt.Parameters
 	if q.File == "" && len(q.Parameters) > 0 {
 		s.note("--parameters has no effect without --file")
 	}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -40,14 +41,14 @@ Exits 3 if resources are uncertain, and 4 if a change is blocked.` + appHelp,
 
 type planJSON struct {
 	*plan.Plan
-	OnlyOutputs bool     `json:"onlyOutputs,omitempty"`
-	Next        []string `json:"next"`
+	OnlyOutputs bool              `json:"onlyOutputs,omitempty"`
+	Next        []string          `json:"next"`
+	Loses       map[string]string `json:"loses,omitempty"` // see command.Advice
 	// Allowed has the approvals that reclaim.yaml adds to --yes, by logical ID.
 	Allowed map[string][]plan.Grant `json:"allowed,omitempty"`
 }
 
 func (s *session) plan(ctx context.Context) error {
-	s.app.Declare = s.opt.throwaway
 	if s.opt.markdown && s.json {
 		return errors.New("use --markdown or --json, not both")
 	}
@@ -123,12 +124,12 @@ func stackFile(file, path string) string {
 
 // reportRollout prints the plans of several stacks. file is where they are written, or "".
 func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Rollout, file string) {
-	sel.result.Next = s.app.Suggest().NextAfterRollout(ctx, r, file)
+	sel.result.Advice = s.app.AdviseOnRollout(ctx, r, file)
 	shown := describe.RolloutOf(r, r.Selected())
 	if s.opt.markdown {
-		s.rep.text += s.page().RolloutMarkdown(shown, sel.result.Next, s.showAllCommand)
+		s.rep.text += s.page().RolloutMarkdown(shown, sel.result.Advice, s.showAllCommand)
 	} else if !s.json {
-		s.rep.text += s.page().Rollout(shown, sel.result.Next)
+		s.rep.text += s.page().Rollout(shown, sel.result.Advice)
 	}
 }
 
@@ -141,26 +142,26 @@ func (s *session) presentPlan(ctx context.Context, c *app.Change, file string) e
 }
 
 // keepPlan checks the flags against a new plan, and writes it to a file unless that is "". It returns the commands to suggest.
-func (s *session) keepPlan(ctx context.Context, c *app.Change, file string) (next []string, _ error) {
+func (s *session) keepPlan(ctx context.Context, c *app.Change, file string) (next command.Advice, _ error) {
 	if _, err := s.grants(c.Plan); err != nil {
-		return nil, err
+		return next, err
 	}
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.Encode(c.Plan) }); err != nil {
-		return nil, err
+		return next, err
 	}
 	if c.Plan.Locked { // otherwise not worth it: a read after the plan was saved copies the whole store again
 		lock, err := s.app.Lock(ctx, c.Plan.Stack)
 		if err != nil {
-			return nil, err
+			return next, err
 		}
 		if lock != nil {
-			return s.app.Locked(ctx, lock).Next, nil
+			return command.Advice{Next: s.app.Locked(ctx, lock).Next}, nil
 		}
 	}
-	return s.app.Suggest().NextAfterPlan(ctx, c, file), nil
+	return s.app.AdviseOnPlan(ctx, c, file), nil
 }
 
-func (s *session) reportPlan(c *app.Change, next []string) error {
+func (s *session) reportPlan(c *app.Change, next command.Advice) error {
 	p, err := s.replyWithPlan(c, next)
 	if err != nil {
 		return err
@@ -180,13 +181,13 @@ func (s *session) showAllCommand(p *plan.Plan) string {
 }
 
 // replyWithPlan sets all of the reply except its text. It returns the part of the plan that was asked for.
-func (s *session) replyWithPlan(c *app.Change, next []string) (*plan.Plan, error) {
+func (s *session) replyWithPlan(c *app.Change, next command.Advice) (*plan.Plan, error) {
 	p, err := c.Plan.Select(nil)
 	if err != nil {
 		return nil, err
 	}
 	s.rep.stack = p.Stack.String()
-	s.rep.result = planJSON{p, c.OnlyOutputs, orEmpty(next), listGrants(s.standingGrants(p))}
+	s.rep.result = planJSON{p, c.OnlyOutputs, orEmpty(next.Next), next.Loses, listGrants(s.standingGrants(p))}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Action == action.Blocked {
 			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))

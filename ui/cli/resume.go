@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 )
 
@@ -29,7 +30,7 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 	r, err := s.execute(func(ctl app.Control) (app.Result, error) {
 		r, err := s.app.Recover(ctx, deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeLock: locked.Lock.Execution, Auto: finish}, ctl)
 		if !stopped(r) {
-			r.Next = nil
+			r.Advice = command.Advice{}
 		}
 		if !stopped(r) && !finish && r.Exit == deploy.ExitUncertain { // no failure: it was not asked to resolve anything
 			r.Summary = "Took the lock. The plan below deals with what is uncertain."

@@ -43,7 +43,7 @@ func (s *session) rollback(ctx context.Context) error {
 		return err
 	}
 	reviewed := s.interactive() && !s.opt.yes
-	r := app.RollbackRequest{Stack: id, Run: s.arg(0), UndoUpdates: s.opt.UndoUpdates || reviewed, Parameters: s.opt.parameters}
+	r := app.RollbackRequest{Stack: id, Run: s.arg(0), UndoUpdates: s.opt.UndoUpdates || reviewed, Parameters: s.opt.Parameters}
 	c, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.PlanRollback(ctx, r) })
 	if err != nil {
 		return err

@@ -11,6 +11,8 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -94,6 +96,10 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 				return nil
 			})
 		}
+		if s.isRefusal(err) {
+			sel.result.Advice = s.app.AdviseOnRollout(ctx, r, sel.File)
+			s.reportRefusal(ctx, sel.result.Advice, err, lists.Map(r.Planned(), func(step *app.Step) *app.Change { return step.Change })...)
+		}
 		return nil, err
 	}
 	for step, p := range proposals {
@@ -160,12 +166,12 @@ func (s *session) previewRollout(ctx context.Context, r *app.Rollout, proposals 
 	if reviewed {
 		s.rep.text += s.page().RolloutHead(shown)
 	} else {
-		s.rep.text += s.previewPage().Rollout(shown, nil)
+		s.rep.text += s.previewPage().Rollout(shown, command.Advice{})
 	}
 	var warnings []string
 	for _, step := range r.Planned() {
 		p := proposals[step]
-		if s.opt.RollbackOnFailure && p.part.HasChanges() {
+		if s.opt.RollsBack() && p.part.HasChanges() {
 			s.rep.text += "\n"
 			s.printf("in %s:", step.Path)
 			s.rep.text += s.page().OnFailure(p.part, s.Types.Lookup, p.request.AllowDataLoss, p.request.UndoUpdates)

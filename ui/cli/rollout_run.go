@@ -34,6 +34,7 @@ func (s *session) runRollout(ctx context.Context, sel *selection, r *app.Rollout
 	stacks := s.app.Dispatch(r.Steps)
 	report := &rolloutReport{session: s, sel: sel, unreported: r.Steps, ended: map[*app.Step]*stackRun{}, overlaps: stacks.Overlaps()}
 	ended := make(chan *stackRun)
+	var last *app.Result // of the latest run that has advice
 	for {
 		if s.interrupt.Code() != 0 {
 			stacks.Stop()
@@ -51,6 +52,9 @@ func (s *session) runRollout(ctx context.Context, sel *selection, r *app.Rollout
 		}
 		run := <-ended
 		report.ended[run.step] = run
+		if run.result != nil && len(run.result.Next) > 0 {
+			last = run.result
+		}
 		if run.outdated {
 			stacks.PutBack(run.step)
 		} else {
@@ -65,11 +69,14 @@ func (s *session) runRollout(ctx context.Context, sel *selection, r *app.Rollout
 	outputErr := output.close()
 	left := stacks.Left()
 	exit := deploy.FirstExit(append(report.exits, s.interrupt.Code()))
+	if exit != deploy.ExitDone {
+		report.adviseOnApp(ctx, r, last)
+	}
 	switch {
 	case len(left) == 0:
 		return nil, outputErr
 	case exit != deploy.ExitDone:
-		return nil, errors.Join(s.stopRollout(ctx, sel, r, exit, left), outputErr)
+		return nil, errors.Join(notStarted(exit, lists.Map(left, func(step *app.Step) *app.Member { return step.Member })), outputErr)
 	}
 	return r.Rest(left), outputErr
 }
@@ -172,11 +179,12 @@ func (s *session) reportStack(run *stackRun, needsHeading bool) error {
 	return run.err
 }
 
-// stopRollout names the stacks that did not start, and the command that goes on.
-func (s *session) stopRollout(ctx context.Context, sel *selection, r *app.Rollout, exit int, left []*app.Step) error {
-	if sel.File == "" { // a saved plan is stale by now
-		sel.result.Next = []string{s.app.Suggest().RolloutCommand(ctx, r, "")}
-		s.printf("for the whole app: %s", sel.result.Next[0])
+// adviseOnApp gives the app the advice of its last run, which is for all stacks. If no run has any, it prints that of the plans.
+func (r *rolloutReport) adviseOnApp(ctx context.Context, rollout *app.Rollout, last *app.Result) {
+	if last != nil {
+		r.sel.result.Advice = last.Advice
+		return
 	}
-	return notStarted(exit, lists.Map(left, func(step *app.Step) *app.Member { return step.Member }))
+	r.sel.result.Advice = r.app.AdviseOnRollout(ctx, rollout, "")
+	r.rep.text += r.page().Advice(r.sel.result.Advice)
 }

@@ -3,13 +3,14 @@ package cli
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"errors"
 	"slices"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -38,11 +39,11 @@ func (s *session) propose(ctx context.Context, c *app.Change) (*proposal, error)
 	}
 	if s.watching != nil {
 		s.names = part.Names()
-		return &proposal{change: c, part: part, grants: s.app.WatchGrants(part), request: s.opt.ApplyRequest}, s.watching.consider(part)
+		return &proposal{change: c, part: part, grants: s.app.WatchGrants(part), request: s.opt.applyRequest()}, s.watching.consider(part)
 	}
 	s.dropSpentApprovals(ctx, c.Plan)
 	grants, err := s.grants(part)
-	request := s.opt.ApplyRequest
+	request := s.opt.applyRequest()
 	request.AllowDataLoss = s.opt.losses
 	if first := s.opt.firstPlan; first != nil {
 		request.AllowDataLoss = first.UnusedLosses(request.AllowDataLoss)
@@ -75,13 +76,32 @@ func (s *session) apply(ctx context.Context, c *app.Change, reviewed bool) error
 	}
 	if err != nil {
 		s.rep.result = c.Plan // a script reads from it what is to approve
-		if s.app.Throwaway && s.checkScope(part.Stack.Scope) == nil {
-			return fmt.Errorf("%w. Next: %s", err, s.app.Suggest().DestroyCommand(part, s.opt.Only))
+		// The next command of a throwaway stack has the scope in the stack's name.
+		lacksScope := s.app.DestroysThrowaway() && s.app.Scope == ""
+		if s.isRefusal(err) || lacksScope {
+			advice := s.app.AdviseOnRefusal(ctx, c, part)
+			s.rep.result = planJSON{Plan: c.Plan, Next: orEmpty(advice.Next), Loses: advice.Loses}
+			s.reportRefusal(ctx, advice, err, c)
 		}
 		return err
 	}
 	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return p.apply(ctx, s.app, ctl) })
 	return err
+}
+
+// isRefusal reports whether an unattended run was refused for what it would do. A person who says no needs no advice.
+func (s *session) isRefusal(err error) bool {
+	return s.opt.yes && s.watching == nil && (app.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, errNotApproved))
+}
+
+// reportRefusal prints the advice, and has the store remember what was asked for.
+func (s *session) reportRefusal(ctx context.Context, advice command.Advice, why error, changes ...*app.Change) {
+	s.rep.text += s.page().Advice(advice)
+	for _, c := range changes {
+		if err := s.app.Refuse(ctx, c, why); err != nil {
+			s.note("the refusal is not in the history: %v", err)
+		}
+	}
 }
 
 // apply runs what is approved of a proposal.
@@ -99,9 +119,9 @@ func (s *session) preview(p plan.Plan, request app.ApplyRequest, reviewed bool) 
 	if reviewed {
 		s.rep.text += s.page().PlanHead(&p)
 	} else {
-		s.rep.text += s.previewPage().Plan(&p, nil)
+		s.rep.text += s.previewPage().Plan(&p, command.Advice{})
 	}
-	if s.opt.RollbackOnFailure {
+	if s.opt.RollsBack() {
 		s.rep.text += s.page().OnFailure(&p, s.Types.Lookup, request.AllowDataLoss, request.UndoUpdates)
 	}
 	s.rep.text += "\n"

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/asset"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
 
@@ -24,8 +25,8 @@ or a parameter is in more than one.`
 
 // stacksJSON is the result of a command on an app: one reply for each stack that it reached.
 type stacksJSON struct {
-	Stacks []replyJSON `json:"stacks"`
-	Next   []string    `json:"next,omitempty"` // for the app as a whole
+	Stacks         []replyJSON `json:"stacks"`
+	command.Advice             // for the app as a whole
 }
 
 // A selection is the stacks of an app that a command works on, with the flags and the reply of each.
@@ -48,33 +49,33 @@ type appUse struct {
 func (s *session) selectRequest(use appUse) (r app.SelectRequest, ok bool, err error) {
 	o := s.opt
 	assigns := func(arg string) bool { return strings.ContainsAny(arg, "=:") }
-	r = app.SelectRequest{Stack: o.stack, Exclusively: o.exclusively, Alone: use.exclusively, Context: o.context, Tags: o.tags,
-		Unattended: o.yes, Offline: use.offline, NamesOnly: use.namesOnly, Reset: o.reset, Only: o.Only}
-	r.Args, r.Parameters = splitParameters(s.args, o.parameters, assigns)
-	if len(r.Args) == 0 && o.plan != "" {
-		r.Args = []string{o.plan}
+	r = app.SelectRequest{Stack: o.Stack, Exclusively: o.Exclusively, Alone: use.exclusively, Context: o.Context, Tags: o.Tags,
+		Unattended: o.yes, Offline: use.offline, NamesOnly: use.namesOnly, Reset: o.Reset, Only: o.Only}
+	r.Args, r.Parameters = splitParameters(s.args, o.Parameters, assigns)
+	if len(r.Args) == 0 && o.SavedPlan != "" {
+		r.Args = []string{o.SavedPlan}
 	}
 	saved := len(r.Args) == 1 && asset.IsBundleFile(r.Args[0])
-	namesOnePlan := o.plan != "" && !saved
+	namesOnePlan := o.SavedPlan != "" && !saved
 	refusesSaved := saved && !use.saved
 	namesOneTemplate := o.file != "" || namesOnePlan
 	if namesOneTemplate || refusesSaved || !s.app.NamesApp(r) {
 		return r, false, nil
 	}
-	if o.configEnv != "" {
+	if o.ConfigEnv != "" {
 		return r, false, app.ErrConfigOfApp
 	}
 	if slices.Contains(lists.Map(r.Parameters, assigns), false) {
 		return r, false, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
 	}
-	r.Moves = o.moves
+	r.Moves = o.Moves
 	r.TakeOver, err = idValues("--take-over", o.takeOver)
 	return r, err == nil, err
 }
 
 // findApp selects the stacks that the arguments name. It returns nil if they mean one template.
 func (s *session) findApp(ctx context.Context, use appUse) (*selection, error) {
-	if s.opt.asOf != "" && s.opt.plan == "" { // the run names its stack
+	if s.opt.AsOf != "" && s.opt.SavedPlan == "" { // the run names its stack
 		return nil, nil
 	}
 	r, ok, err := s.selectRequest(use)

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 var showCommand = spec{
@@ -31,12 +32,12 @@ func (s *session) showPlans(ctx context.Context) error {
 	if asset.IsBundleFile(s.arg(0)) {
 		return s.showApp(ctx, s.arg(0))
 	}
-	p, err := s.findPlan(ctx, s.arg(0), s.opt.stack)
+	p, err := s.findPlan(ctx, s.arg(0), s.opt.Stack)
 	if err != nil {
 		return err
 	}
 	c := &app.Change{Plan: p, OnlyOutputs: s.app.OnlyOutputs(ctx, p)}
-	return s.reportPlan(c, s.app.Suggest().NextAfterPlan(ctx, c, s.arg(0)))
+	return s.reportPlan(c, s.app.AdviseOnPlan(ctx, c, s.arg(0)))
 }
 
 func (s *session) showApp(ctx context.Context, file string) error {
@@ -48,7 +49,7 @@ func (s *session) showApp(ctx context.Context, file string) error {
 	r := s.app.AsSaved(ctx, sel.Selection)
 	for _, step := range r.Steps {
 		s.forStack(sel, step.Member, func() error {
-			_, err := s.replyWithPlan(step.Change, nil)
+			_, err := s.replyWithPlan(step.Change, command.Advice{})
 			return err
 		})
 	}

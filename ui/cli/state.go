@@ -71,7 +71,7 @@ var stateShowCommand = spec{
 }
 
 func (s *session) stateShow(ctx context.Context) error {
-	stack := s.opt.stack
+	stack := s.opt.Stack
 	name := s.arg(0)
 	if len(s.args) == 2 {
 		stack = s.arg(0)

@@ -17,12 +17,12 @@ func (o *options) request(args []string) (app.PlanRequest, error) {
 		return o.member.Request, nil
 	}
 	takeOver, err := idValues("--take-over", o.takeOver)
-	r := app.PlanRequest{Parameters: o.parameters, Tags: o.tags, ConfigEnv: o.configEnv, Reset: o.reset, TakeOver: takeOver, AsOf: o.asOf, Moves: o.moves}
+	r := app.PlanRequest{Parameters: o.Parameters, Tags: o.Tags, ConfigEnv: o.ConfigEnv, Reset: o.Reset, TakeOver: takeOver, AsOf: o.AsOf, Moves: o.Moves}
 	if o.file != "" {
 		args = append(slices.Clip(args), strings.TrimPrefix(o.file, "file://"))
 	}
 	switch {
-	case len(o.context) > 0 || o.exclusively:
+	case len(o.Context) > 0 || o.Exclusively:
 		err = app.ErrNotCDK
 	case len(args) > 1:
 		err = fmt.Errorf("expected one template FILE or STACK, got %d arguments", len(args))
@@ -30,7 +30,7 @@ func (o *options) request(args []string) (app.PlanRequest, error) {
 		err = errors.New("expected a template FILE or STACK, got an empty argument")
 	default:
 		r.Target = at(args, 0)
-		r.Stack = o.stack
+		r.Stack = o.Stack
 	}
 	return r, err
 }

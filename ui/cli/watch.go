@@ -66,8 +66,7 @@ func (s *session) watch(ctx context.Context) error {
 	defer files.Close()
 	s.watching = &watching{files: files}
 	s.app.Reading = files.Add
-	s.app.NoRefresh = true
-	s.app.Declare = s.opt.throwaway
+	s.app.Asked.NoRefresh = true
 	flags := s.opt
 	for {
 		s.opt = flags // a deploy takes what is done out of them

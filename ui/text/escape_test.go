@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -48,7 +49,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	l.Close()
 	pg := Page{All: true, Now: noon}
 	for page, got := range map[string]string{
-		"plan": pg.Plan(p, []string{evil}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
+		"plan": pg.Plan(p, command.Advice{Next: []string{evil}}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
 		"status":  pg.Status([]app.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -41,9 +42,9 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 	pg := Page{Now: noon}
 	lock := sampleLock()
 	for name, got := range map[string]string{
-		"plan.golden":       pg.Plan(samplePlan(), []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}),
-		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(samplePlan(), nil),
-		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), nil),
+		"plan.golden":       pg.Plan(samplePlan(), command.Advice{Next: []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}}),
+		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(samplePlan(), command.Advice{}),
+		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), command.Advice{}),
 		"findings.golden": pg.Findings(stack, &lock, []recovery.Finding{sampleFinding()},
 			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"lock.golden": pg.Lock(lock, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
@@ -57,7 +58,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 			Items: []deploy.ItemResult{{ID: "A", Type: "Std::FS::File", Action: "create", Result: event.Done, Physical: "/tmp/a"},
 				{ID: "B", Type: "AWS::IAM::Role", Action: "create", Result: event.Uncertain, Reason: "CreateRole was sent, no answer recorded"},
 				{ID: "C", Type: "Std::FS::File", Action: "noop", Result: event.Unchanged}},
-			Next: []string{"reclaim recover orders-prod"}, Emergency: "/srv/.reclaim/emergency-e-77.json"}),
+			Advice: command.Advice{Next: []string{"reclaim recover orders-prod"}}, Emergency: "/srv/.reclaim/emergency-e-77.json"}),
 		"record.golden": pg.Record(&record.Record{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Rev: 4, Seq: 119,
 			Status: record.Creating, Intent: &record.Intent{Nonce: "5f0ea1", Execution: "e-9c41", At: noon,
 				Attempts: []record.Attempt{{N: 1, Execution: "e-9c41", SentAt: noon, Outcome: verdict.Sent}}},

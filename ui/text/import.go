@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -34,7 +35,7 @@ func (w *page) imported(p *plan.Plan) {
 	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{table.Of(it.ID), describe.Noun(it.Type), it.ExistingID()} }))
 	w.blank()
 	if p.Counts()[action.Noop] < len(p.Items) {
-		w.write("The next deploy would do this:\n" + w.Plan(p, nil))
+		w.write("The next deploy would do this:\n" + w.Plan(p, command.Advice{}))
 		return
 	}
 	w.notes(p.Notes)

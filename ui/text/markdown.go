@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
@@ -28,7 +29,7 @@ const listedRows = 25
 
 // Markdown is a plan for a pull request: one line for each edit, dangers first, and then the details, folded. Text from outside is inert
 // in Markdown and HTML. next are the commands to suggest, and all is the one that lists the whole plan.
-func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
+func (pg Page) Markdown(p *plan.Plan, next command.Advice, all string) string {
 	m := &markdown{all: all}
 	r := pg.review(p)
 	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(r))
@@ -44,8 +45,11 @@ func (pg Page) Markdown(p *plan.Plan, next []string, all string) string {
 	return m.b.String()
 }
 
-func (m *markdown) next(commands []string) {
-	for _, c := range commands {
+func (m *markdown) next(advice command.Advice) {
+	for _, c := range advice.Next {
+		if lost := advice.Loses[c]; lost != "" {
+			m.linef("\n**loses:** <code>%s</code>", inertUpTo(lost, commandRunes))
+		}
 		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -20,11 +21,18 @@ func (pg Page) Outcome(o *deploy.Outcome) string {
 		w.section(bold, "rollback of "+o.Execution)
 		w.outcome(o.Rollback)
 	}
-	w.next(o.Next)
+	w.advice(o.Advice)
 	if o.Emergency != "" {
 		w.line(bad, "EMERGENCY", "  the store could not be written; the evidence is in this file, keep it:")
 		w.line(plain, o.Emergency)
 	}
+	return w.String()
+}
+
+// Advice shows only the commands to suggest.
+func (pg Page) Advice(advice command.Advice) string {
+	w := pg.open()
+	w.advice(advice)
 	return w.String()
 }
 

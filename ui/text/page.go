@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
 )
@@ -107,7 +108,21 @@ func (w *page) section(t tone, title string) {
 func (w *page) para(indent int, t tone, text string) { w.facts(indent, 0).toned(t, "", text) }
 
 // next suggests commands.
-func (w *page) next(commands []string) { w.facts(0, 9).commands("next:", commands...) }
+func (w *page) next(commands []string) { w.advice(command.Advice{Next: commands}) }
+
+// advice writes the commands to suggest. One that loses data has a line before it that says which.
+func (w *page) advice(advice command.Advice) {
+	f := w.facts(0, 9)
+	label := "next:"
+	for _, line := range advice.Next {
+		if lost := advice.Loses[line]; lost != "" {
+			f.toned(bad, "loses:", lost)
+			label = "next:"
+		}
+		f.commands(label, line)
+		label = ""
+	}
+}
 
 // facts writes labels in one column and their texts in the next.
 type facts struct {

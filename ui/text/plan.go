@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -28,15 +29,15 @@ var actionTones = map[action.Kind]tone{
 }
 
 // Plan shows a plan: dangers first, each edit with what follows from it, unchanged resources as a count. next are the commands to suggest.
-func (pg Page) Plan(p *plan.Plan, next []string) string {
+func (pg Page) Plan(p *plan.Plan, next command.Advice) string {
 	w := pg.open()
 	r := pg.review(p)
 	w.planBody(r)
 	w.section(plain, pg.total(r))
-	if len(next) > 0 && p.ProposesNames() { // a deploy shows its own plan without next
+	if len(next.Next) > 0 && p.ProposesNames() { // a deploy shows its own plan without next
 		w.para(0, faint, words.NamesProposed.With(words.Short(p.Fingerprint)).String())
 	}
-	w.next(next)
+	w.advice(next)
 	return pg.PlanHead(p) + w.String()
 }
 

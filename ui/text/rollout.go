@@ -4,12 +4,13 @@ import (
 	"strings"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
 // Rollout shows the plans of an app as one list, with a heading for each stack and one total. next are the commands to suggest.
-func (pg Page) Rollout(r describe.Rollout, next []string) string {
+func (pg Page) Rollout(r describe.Rollout, next command.Advice) string {
 	w := pg.open()
 	w.notes(r.Notes())
 	reviews, whole := pg.reviewsOf(r)
@@ -24,7 +25,7 @@ func (pg Page) Rollout(r describe.Rollout, next []string) string {
 	}
 	pg.OnlyOutputs = len(r.OnlyOutputs) > 0
 	w.section(plain, "In "+words.Count(len(r.Plans), "stack")+": "+pg.total(whole)+withoutPlan(r))
-	w.next(next)
+	w.advice(next)
 	return pg.RolloutHead(r) + w.String()
 }
 
@@ -76,7 +77,7 @@ const stackOverhead = 1_000
 
 // RolloutMarkdown is Rollout for a pull request. all returns the command that lists the whole of one plan.
 // Each stack that changes gets an equal share of the room, so that one's details cannot crowd out another's losses.
-func (pg Page) RolloutMarkdown(r describe.Rollout, next []string, all func(*plan.Plan) string) string {
+func (pg Page) RolloutMarkdown(r describe.Rollout, next command.Advice, all func(*plan.Plan) string) string {
 	m := &markdown{}
 	reviews, whole := pg.reviewsOf(r)
 	m.linef("### reclaim %s: %s\n\n%s", inert(string(whole.Plan.Verb)), r.Count(), markdownCounts(whole))

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 )
 
@@ -31,7 +32,7 @@ func TestAnAppFitsOneCommentAndNoStackCrowdsOutALoss(t *testing.T) {
 			r.Plans = append(r.Plans, wordy(fmt.Sprint("Stack", i)))
 		}
 		r.Plans = append(r.Plans, loss)
-		got := new(Page).RolloutMarkdown(r, []string{"reclaim deploy"}, func(*plan.Plan) string { return "reclaim show" })
+		got := new(Page).RolloutMarkdown(r, command.Advice{Next: []string{"reclaim deploy"}}, func(*plan.Plan) string { return "reclaim show" })
 		if len(got) > markdownBytes || !strings.Contains(got, "1 loses data") || !strings.Contains(got, "next: ") {
 			t.Errorf("%d stacks: %d bytes, or the loss is not counted, or the command is missing", stacks, len(got))
 		}
@@ -47,7 +48,7 @@ func TestThePlanSaysWhereEachParameterCameFrom(t *testing.T) {
 		Origins:    map[string]plan.Origin{"Stage": plan.FromProject, "Size": plan.FromDefault, "Token": plan.FromEnvironment},
 	}}
 	const want = "parameters Token=… (from the environment); Stage=prod (from reclaim.yaml); Size=1 (default)\n"
-	if got := (Page{Width: 120}).Plan(p, nil); !strings.Contains(got, want) {
+	if got := (Page{Width: 120}).Plan(p, command.Advice{}); !strings.Contains(got, want) {
 		t.Errorf("want %sin:\n%s", want, got)
 	}
 }

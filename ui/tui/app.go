@@ -112,7 +112,7 @@ func (s *appScreen) show(plans *appPlans) {
 	s.rollout = plans.rollout
 	s.stacks = plans.stacks
 	s.overview = describe.RolloutOf(plans.rollout, plans.rollout.Selected())
-	s.command = s.app.Suggest().ReplanCommand(s.rollout)
+	s.command = s.app.ReplanCommand(s.rollout)
 	s.arrange()
 	if first := s.list.Current(); old == nil && !isPlanRow(&first) {
 		s.list.Seek(1, isPlanRow)

@@ -239,7 +239,7 @@ func (r *review) leftOut() (out widget.Text) {
 
 func (s *planScreen) spellCommand() {
 	if s.command == "" {
-		s.command = s.app.Suggest().ApplyCommand(s.change, lists.Map(s.selection.Ready, s.approval))
+		s.command = s.app.ApplyCommand(s.change, lists.Map(s.selection.Ready, s.approval))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/enginetest/library"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text"
 )
 
@@ -28,7 +29,7 @@ func TestThePullRequestCommentStartsWithAllEdits(t *testing.T) {
 		w.release(library.Mixed)
 		change, err := w.as("dev").Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
 		w.must(err)
-		comment := html.UnescapeString(text.Page{}.Markdown(change.Plan, nil, ""))
+		comment := html.UnescapeString(text.Page{}.Markdown(change.Plan, command.Advice{}, ""))
 		top := strings.Join(strings.SplitN(comment, "\n", 30)[:29], "\n")
 		for _, want := range []string{"6 edits", "Catalog<", "Waitlist<", "tcp 5432 from EVERYONE", "dynamodb:*", "2.8.0", "604800"} {
 			if !strings.Contains(top, want) {

@@ -45,7 +45,7 @@ func (s *appScreen) deploy(sending []*appStack) {
 		s.turnTo(st)
 		approvals := lists.Map(st.selection.Ready, st.approval)
 		screen, apply := s.prepareRun(st.change, approvals)
-		screen.command = s.app.Suggest().ApplyCommand(st.change, approvals)
+		screen.command = s.app.ApplyCommand(st.change, approvals)
 		screen.series = all
 		work := func(ctx context.Context, ctl app.Control) (app.Result, error) {
 			outdated, err := s.app.NeedsNewPlan(ctx, st.step)

@@ -69,7 +69,7 @@ func (pl *player) comparePlans(t template) string {
 			return fmt.Sprintf("--only %s plans\n%sand a full plan has\n%s", it.ID, got, want)
 		}
 	}
-	p.NoRefresh = true
+	p.Asked.NoRefresh = true
 	if got, want := changesOf(pl.plan(p, t).Plan), changesOf(full); got != want {
 		return fmt.Sprintf("--no-refresh plans\n%sand a full plan has\n%s", got, want)
 	}

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/command"
 )
 
 // Event is one of the types of this file; the set is closed.
@@ -124,12 +125,12 @@ type Draining struct {
 
 // Ended is the last event.
 type Ended struct {
-	Counts   map[Result]int `json:"counts"`
-	Exit     int            `json:"exit"`
-	Exits    []int          `json:"exits,omitempty"` // all that apply
-	Summary  string         `json:"summary"`
-	Next     []string       `json:"next,omitempty"` // commands to run next
-	Released bool           `json:"released"`       // the lock
+	Counts  map[Result]int `json:"counts"`
+	Exit    int            `json:"exit"`
+	Exits   []int          `json:"exits,omitempty"` // all that apply
+	Summary string         `json:"summary"`
+	command.Advice
+	Released bool `json:"released"` // the lock
 }
 
 func (Began) event() string    { return "began" }

@@ -1,6 +1,10 @@
 package record
 
-import "time"
+import (
+	"time"
+
+	"reclaim/engine/support/command"
+)
 
 // Owner says which process runs an execution.
 type Owner struct {
@@ -27,6 +31,8 @@ type Lock struct {
 	Only      []string  `json:"only,omitempty"`     // IDs that the run was limited to, to say what to run next; nil for all
 	Gen       int       `json:"gen,omitempty"`      // of Only[0], if the run removes single generations
 	Basis     Basis     `json:"basis,omitzero"`
+	// Request is what a deploy was asked for, without secrets. It is nil where an older version wrote the run.
+	Request *command.Invocation `json:"request,omitempty"`
 	// Source is the Source.Packed that Basis names. It is only handed to Store.Acquire, which keeps it apart from the lock.
 	Source []byte `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
@@ -36,7 +42,7 @@ type Lock struct {
 // Begun is the summary of the lock's run while it is unfinished.
 func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
-		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis}
+		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request}
 }
 
 // Fence is what the writes under the lock are checked against.
@@ -44,20 +50,21 @@ func (h Lock) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Executio
 
 // Execution is the summary of one run. It is written when the lock is taken and when it is released, so a run that died has no end.
 type Execution struct {
-	ID       string    `json:"id"`
-	Stack    StackID   `json:"stack"`
-	Verb     string    `json:"verb"`
-	Of       string    `json:"of,omitempty"` // of a rollback: the execution that was rolled back
-	Plan     string    `json:"plan,omitempty"`
-	Template string    `json:"template,omitempty"` // absolute path
-	Owner    Owner     `json:"owner"`
-	Began    time.Time `json:"began"`
-	Ended    time.Time `json:"ended,omitzero"`
-	Result   string    `json:"result,omitempty"` // for a person
-	Exit     int       `json:"exit"`             // once it has ended
-	Only     []string  `json:"only,omitempty"`   // IDs that it was limited to; empty: all
-	Gen      int       `json:"gen,omitempty"`    // of Only[0], if the run removes single generations
-	Basis    Basis     `json:"basis,omitzero"`
+	ID       string              `json:"id"`
+	Stack    StackID             `json:"stack"`
+	Verb     string              `json:"verb"`
+	Of       string              `json:"of,omitempty"` // of a rollback: the execution that was rolled back
+	Plan     string              `json:"plan,omitempty"`
+	Template string              `json:"template,omitempty"` // absolute path
+	Owner    Owner               `json:"owner"`
+	Began    time.Time           `json:"began"`
+	Ended    time.Time           `json:"ended,omitzero"`
+	Result   string              `json:"result,omitempty"` // for a person
+	Exit     int                 `json:"exit"`             // once it has ended
+	Only     []string            `json:"only,omitempty"`   // IDs that it was limited to; empty: all
+	Gen      int                 `json:"gen,omitempty"`    // of Only[0], if the run removes single generations
+	Basis    Basis               `json:"basis,omitzero"`
+	Request  *command.Invocation `json:"request,omitempty"` // see Lock
 	// Epoch is that of its lock. It is 0 where an older version wrote the run.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.

@@ -143,7 +143,7 @@ func TestThePrintedCommandAppliesTheSameItems(t *testing.T) {
 	w, a, _ := deployedPage(t, "--only", "Page")
 	c := planPage(w, a, "Text=new")
 	page := slices.DeleteFunc(approveOrdinary(c), func(one deploy.Approval) bool { return one.ID != "Page" })
-	r := w.startAs("sh", "-c", a.Suggest().ApplyCommand(c, page)).result()
+	r := w.startAs("sh", "-c", a.ApplyCommand(c, page)).result()
 	if got, _ := os.ReadFile(w.path("page")); r.code != 0 || string(got) != "new" || exists(w.path("other")) {
 		t.Errorf("the page has %q after %+v", got, r)
 	}

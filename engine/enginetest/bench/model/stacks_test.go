@@ -62,7 +62,7 @@ func (w *world) synthesize(stacks ...cdkStack) {
 // deployApp deploys the assembly as the command does, and returns its time and how many resources it has and changes.
 func (w *world) deployApp(noRefresh bool) (took time.Duration, resources, changes int) {
 	took = w.timed(func(a *app.App) {
-		a.NoRefresh = noRefresh
+		a.Asked.NoRefresh = noRefresh
 		selection, err := a.Select(w.Context(), app.SelectRequest{Args: []string{w.dir}})
 		w.must(err)
 		rollout := a.PlanRollout(w.Context(), selection)

@@ -3,41 +3,43 @@ package app
 import (
 	"strconv"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
-func (sg Suggester) nextAfterLock(stack string, lock *Lock) []string {
+func (a *App) nextAfterLock(stack string, lock *Lock) []string {
 	if lock.Alive == resource.Yes {
-		return []string{sg.app.Line("status", stack, "--follow")}
+		return []string{a.Line("status", stack, "--follow")}
 	}
-	return []string{sg.app.Line("recover", stack, "--take-lock", lock.Execution)}
+	return []string{a.Line("recover", stack, "--take-lock", lock.Execution)}
 }
 
 // nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
-func (sg Suggester) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
+func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 	switch state := o.Seen.State; {
 	case o.neverClears():
-		return []string{sg.app.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
+		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
 	case state == verdict.Unknown, state == verdict.NotVisible, o.Seen.Unproven:
 		return nil
 	case o.Kind == recovery.OrphanUnfinished && state != verdict.OrphanAbsent:
-		return []string{sg.app.Line("recover", o.Stack.String())}
+		return []string{a.Line("recover", o.Stack.String())}
 	case state == verdict.OrphanSeveral, state == verdict.OrphanAnother && o.Tombstone == nil:
 		return nil
 	}
 	for _, to := range o.Resolutions(o.Seen) {
 		if to != action.Abandon && (to != action.Reclaim || !o.superseded) {
-			next = append(next, sg.app.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))
+			next = append(next, a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))
 		}
 	}
 	if o.Tombstone != nil && o.Seen.State == verdict.OrphanFound {
-		forget := sg.app.Line("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))
+		forget := a.Line("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))
 		next = append(next, words.ForgetKeepsResource.With(forget).String())
 	}
 	return next
@@ -45,10 +47,10 @@ func (sg Suggester) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 
 // replanArgs plan a stack again, and point s at this checkout's template. They are nil if no template is known.
 // Unreadable plans are left for "state check" to report.
-func (sg Suggester) replanArgs(v record.View, s *Status) []string {
+func (a *App) replanArgs(v record.View, s *Status) []string {
 	if s.Template == "" {
 		if p, err := plan.Last(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
-			return sg.planArgs(withItsApp(p))
+			return a.invocationOfDeploy(withItsApp(p)).As(command.Plan).Args()
 		}
 		return nil
 	}
@@ -60,16 +62,39 @@ func (sg Suggester) replanArgs(v record.View, s *Status) []string {
 		if last := record.LastDeploy(runs); last != nil {
 			p.Basis.CDK = last.Basis.CDK
 		}
-		return sg.planArgs(p)
+		return a.invocationOfDeploy(p).As(command.Plan).Args()
 	}
 	p = withItsApp(p)
-	s.Template = sg.app.savedPlans().inThisCheckout(p).Template.Path
+	s.Template = a.savedPlans().inThisCheckout(p).Template.Path
 	// These were for that run only.
 	p.Template.Reset = nil
 	p.Selected = nil
 	p.NoRefresh = false
 	p.Moves = nil
-	return sg.planArgs(p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, s.ID, it) }))
+	return a.invocationOfDeploy(openTakeOvers(v, p)).As(command.Plan).Args()
+}
+
+// retryArgs repeat the request of a stack's last run, if that is a deploy which did not get through. last may be nil.
+func (a *App) retryArgs(v record.View, last *record.Execution) []string {
+	if last == nil || last.Request == nil {
+		return nil
+	}
+	p, err := plan.Load(v, last.Plan)
+	if gotThrough := !last.Ended.IsZero() && last.Exit == deploy.ExitDone; gotThrough || err != nil || p == nil {
+		return nil
+	}
+	inv := a.invocationOfRun(last, withItsApp(openTakeOvers(v, p)))
+	inv.NoRefresh = false
+	inv.Reset = nil
+	if inv.Fits(command.Plan) {
+		inv = inv.As(command.Plan)
+	}
+	return inv.Args()
+}
+
+// openTakeOvers returns the items of a plan whose take-over has not happened.
+func openTakeOvers(v record.View, p *plan.Plan) *plan.Plan {
+	return p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, p.Stack, it) })
 }
 
 // takenOver reports whether a planned take-over has happened, so that a suggested command need not repeat it.
@@ -81,20 +106,22 @@ func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
 	return r.Origin == record.ByAdopt && r.Rev != it.Rev
 }
 
-func (sg Suggester) nextAfterStatus(name string, s *Status) []string {
+func (a *App) nextAfterStatus(name string, s *Status) []string {
 	switch {
 	case len(s.Unreadable) > 0: // every run would refuse to start
-		return []string{sg.app.Line("state", "check")}
+		return []string{a.Line("state", "check")}
 	case s.Lock != nil:
-		return sg.nextAfterLock(name, s.Lock)
+		return a.nextAfterLock(name, s.Lock)
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
-		return []string{sg.app.Line("recover", name)}
+		return []string{a.Line("recover", name)}
 	case s.ResumeArgs != nil:
-		return []string{sg.app.Line(s.ResumeArgs...)}
+		return []string{a.Line(s.ResumeArgs...)}
 	case s.destroyArgs != nil:
-		return []string{sg.app.Line(s.destroyArgs...)}
+		return []string{a.Line(s.destroyArgs...)}
+	case s.retryArgs != nil && !s.Removed:
+		return []string{a.Line(s.retryArgs...)}
 	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
-		return []string{sg.app.Line(s.PlanArgs...)}
+		return []string{a.Line(s.PlanArgs...)}
 	default:
 		return nil
 	}

@@ -1,0 +1,237 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// The advice after a plan. advice_run.go has that after a run, and advice_status.go that from the store alone.
+
+// A prospect is what a suggested command would do: its changes, with the part of each plan that is still to run.
+type prospect struct {
+	inv     command.Invocation
+	changes []*Change
+	parts   plan.Bundle
+}
+
+func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
+	return prospect{inv: inv, changes: []*Change{c}, parts: plan.Bundle{{Plan: part}}}
+}
+
+// prospectOfRollout leaves out what the stacks' runs have done so far.
+func (a *App) prospectOfRollout(r *Rollout) prospect {
+	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected()}
+	for i, s := range r.Planned() {
+		p.changes = append(p.changes, s.Change)
+		p.parts[i].Plan = r.leftOf(p.parts[i].Plan)
+	}
+	return p
+}
+
+// AdviseOnPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
+func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.Advice {
+	part, err := c.Plan.Select(nil)
+	if err != nil {
+		part = c.Plan // it is already a part
+	}
+	fresh := a.invocationOf(c.Plan)
+	if c.asked.Verb != "" {
+		fresh = c.asked
+	}
+	run := fresh
+	if isSaved := file != "" || c.asked.Verb == ""; isSaved && part.Verb == plan.VerbDeploy {
+		run = a.invocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
+	}
+	return a.adviseOn(ctx, prospectOf(fresh, c, part), run)
+}
+
+// AdviseOnRollout is AdviseOnPlan for all stacks of an app.
+func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) command.Advice {
+	p := a.prospectOfRollout(r)
+	if r.Err() != nil {
+		return command.Advice{Next: a.preparations(ctx, p)}
+	}
+	run := p.inv
+	if file != "" {
+		run = command.Invocation{Verb: command.Deploy, Once: command.Once{TakeOver: p.inv.TakeOver}, Run: p.inv.Run}
+		run.SavedPlan = file
+		run.Parameters = r.each(func(s *Step) []string { return a.invocationOfSaved(s.Change.Plan, file).Parameters })
+	}
+	return a.adviseOn(ctx, p, run)
+}
+
+// adviseOn orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
+func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Advice {
+	advice := command.Advice{Next: a.preparations(ctx, p)}
+	if p.looksMoved() { // The missing approvals would delete it (S67).
+		a.addMoving(ctx, &advice, p)
+		return advice
+	}
+	merged := p.parts.Merged()
+	a.addTakingBack(&advice, p)
+	hasWork := merged.HasChanges() || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
+	switch {
+	case merged.LeavesUpdates:
+		run.UndoUpdates = true
+		a.addAllowing(&advice, run, merged)
+	case hasWork && !a.getsNowhere(run, merged):
+		a.addAllowing(&advice, run, merged)
+	}
+	advice.Add(a.recreateCommands(merged)...)
+	return advice
+}
+
+// preparations are the commands without which a plan cannot run whole.
+func (a *App) preparations(ctx context.Context, p prospect) (lines []string) {
+	for i, c := range p.changes {
+		part := p.parts[i].Plan
+		if part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
+			lines = append(lines, a.Line("recover", a.ShortName(ctx, part.Stack)))
+		}
+		if c.lacksBucket {
+			lines = append(lines, command.Shell("cdk", "bootstrap", "aws://"+part.Stack.Scope.Account+"/"+part.Stack.Scope.Region))
+		}
+	}
+	return slices.Compact(lines)
+}
+
+// getsNowhere reports whether a command would send nothing, even with all approvals, because of what is blocked.
+func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
+	if p.CountBlocked() == 0 {
+		return false
+	}
+	whole, _ := a.MustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
+	approved := func(*plan.Item) bool { return true }
+	return whole || (p.Verb == plan.VerbRollback && len(p.Approve(approved, plan.NoneChosen).Ready) == 0)
+}
+
+// addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
+func (a *App) addTakingBack(advice *command.Advice, p prospect) {
+	inv := p.inv
+	for _, e := range p.parts {
+		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.BesideRetained }) {
+			inv.TakeOver = append(slices.Clip(inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+it.Old)
+		}
+	}
+	if len(inv.TakeOver) > len(p.inv.TakeOver) {
+		a.addAllowing(advice, inv, p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained }))
+	}
+}
+
+// addAllowing adds a command with the approvals that a plan needs, and says which data those give up.
+func (a *App) addAllowing(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
+	advice.AddLosing(words.Join(" ", a.Command(inv), a.approvalFlags(p)), lostData(p))
+}
+
+// maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.
+const maxNamedRevisions = 3
+
+// approvalFlags returns the flags that a plan needs beside those of an invocation.
+func (a *App) approvalFlags(p *plan.Plan) string {
+	given := deploy.Grants{}
+	given.GiveAll(p, plan.GrantAdopt)
+	if a.DestroysThrowaway() {
+		given.GiveThrowaway(p)
+	}
+	revisions := plan.Allowance{Revisions: true}
+	covered := lists.Filter(slices.Collect(maps.Values(revisions.Grants(p))), func(grants []plan.Grant) bool { return len(grants) > 0 })
+	if len(covered) <= maxNamedRevisions || p.Verb == plan.VerbDestroy {
+		return given.MissingFlags(p)
+	}
+	given.Allow(p, revisions)
+	return words.Join(" ", plan.RevisionsFlag, given.MissingFlags(p))
+}
+
+// lostData names the data that a plan deletes or leaves behind, or is "".
+func lostData(p *plan.Plan) string {
+	losing := lists.Where(p.Items, func(it *plan.Item) bool {
+		return it.CanRun() && (it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss))
+	})
+	if len(losing) == 0 {
+		return ""
+	}
+	table := p.Names()
+	return ShortList(slices.Compact(lists.Map(losing, func(it *plan.Item) string {
+		what := it.Loss
+		if it.LeavesData {
+			what = it.Lost[len(it.Lost)-1].Row()
+		}
+		return table.Typed(it.ID) + " (" + what + ")"
+	})))
+}
+
+// recreateCommands is nil unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then.
+func (a *App) recreateCommands(p *plan.Plan) []string {
+	needsNewOne := func(it *plan.Item) bool {
+		creates := it.Intended() == action.Create || it.Intended() == action.Replace
+		return creates && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
+	}
+	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) {
+		return nil
+	}
+	return []string{a.Line("deploy", "--as-of", p.Basis.AsOf)}
+}
+
+// ReplanCommand returns the command that plans a rollout again. It does no I/O.
+func (a *App) ReplanCommand(r *Rollout) string {
+	return a.Command(a.invocationOfRollout(r).As(command.Plan))
+}
+
+// ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.
+func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
+	p := c.Plan
+	find := p.Finder()
+	if len(approvals) == 0 {
+		return a.Line("show", words.Short(p.Fingerprint))
+	}
+	line := func(args []string, items ...plan.Item) string {
+		args = slices.Concat(args, []string{"--yes"}, ScopeArgs(p.Stack.Scope))
+		return words.Join(" ", a.Line(args...), deploy.Grants{}.MissingFlags(&plan.Plan{Items: items}))
+	}
+	table := p.Names()
+	var only, removals []string
+	var risky []plan.Item
+	for _, approval := range approvals {
+		it := *find(approval.ID, approval.Gen)
+		it.Needs = approval.Grants
+		only = append(only, table.Typed(it.ID))
+		if len(p.Only) > 0 {
+			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, action.Delete), it))
+		} else if it.Approvals(nil) != nil {
+			risky = append(risky, it)
+		}
+	}
+	if len(removals) > 0 {
+		return strings.Join(removals, " && ")
+	}
+	inv := command.Invocation{Verb: command.Deploy}
+	if p.Verb == plan.VerbDeploy {
+		inv.SavedPlan = words.Short(p.Fingerprint)
+		inv.Parameters = p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
+	} else {
+		inv = a.invocationOf(p)
+	}
+	approved := deploy.GrantsOf(approvals)
+	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })
+	if yesRunsMore || p.SplitBy(approved.Covers) {
+		inv.Only = []string{strings.Join(only, ",")}
+	}
+	return line(inv.Args(), risky...)
+}
+
+// DryImportLine is the command that shows what an import of a stack would do.
+func (a *App) DryImportLine(stack string) string {
+	return a.Line("import", "--from-cloudformation", stack, "--dry-run")
+}

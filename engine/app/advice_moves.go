@@ -1,0 +1,156 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+func (p prospect) plans() []*plan.Plan {
+	return lists.Map(p.parts, func(e plan.Entry) *plan.Plan { return e.Plan })
+}
+
+func (p prospect) looksMoved() bool {
+	return slices.ContainsFunc(p.plans(), func(part *plan.Plan) bool { return len(part.Suggestions()) > 0 })
+}
+
+// maxMoveRounds limits how often a suggested move is planned, and found to suggest further ones.
+const maxMoveRounds = 3
+
+// addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
+// cannot be made here, the command only plans. There is none if only the user can choose.
+func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect) {
+	asked := len(p.inv.Moves)
+	for range maxMoveRounds {
+		values := moveValues(p.plans()...)
+		if len(values) == 0 {
+			break
+		}
+		p.inv.Moves = slices.Concat(p.inv.Moves, values)
+		if err := p.planAgain(ctx); err != nil {
+			break
+		}
+		if !p.looksMoved() {
+			a.addAllowing(advice, p.inv, p.parts.Merged())
+			return
+		}
+	}
+	if len(p.inv.Moves) > asked {
+		advice.Add(a.Command(p.inv.As(command.Plan)))
+	}
+}
+
+// planAgain replaces the parts by those of new plans with the invocation's moves. It saves nothing.
+func (p *prospect) planAgain(ctx context.Context) error {
+	parts := slices.Clone(p.parts)
+	for i, c := range p.changes {
+		if c.withMoves == nil {
+			return errSavedPlan
+		}
+		again, err := c.withMoves(ctx, p.inv.Moves)
+		if err == nil {
+			parts[i].Plan, err = again.Select(nil)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	p.parts = parts
+	return nil
+}
+
+var errSavedPlan = errors.New("a saved plan cannot get more moves")
+
+// maxNamedMoves is how many moves a suggested command spells out. For more it has --move detected.
+const maxNamedMoves = 5
+
+// moveValues returns the values of --move that keep what certainly looks moved in some plans.
+func moveValues(plans ...*plan.Plan) (values []string) {
+	var alike, guessed []record.Move
+	named := map[record.Move]bool{}
+	for _, p := range plans {
+		for _, s := range p.Suggestions() {
+			switch {
+			case !s.Certain || named[s.Move]:
+			case s.Guessed:
+				guessed = append(guessed, s.Typed)
+			default:
+				alike = append(alike, s.Typed)
+			}
+			named[s.Move] = true
+		}
+	}
+	if len(alike) > maxNamedMoves {
+		values = []string{plan.MoveDetected}
+		alike = nil
+	}
+	for _, m := range slices.Concat(alike, guessed) {
+		value := m.String()
+		if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; !stackIsClear && !m.BetweenStacks() {
+			value = m.From.Stack + ":" + value
+		}
+		values = append(values, value)
+	}
+	return values
+}
+
+// WithLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.
+func WithLastingSuggestions(p *plan.Plan, given deploy.Grants) *plan.Plan {
+	if len(p.Suggestions()) == 0 {
+		return p
+	}
+	held := p.HeldBack(given.Covers, plan.NoneChosen)
+	overtaken := map[record.Move]bool{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		createsNew := !it.Removal && given.Covers(it) && held[it] == ""
+		for _, s := range it.LooksMoved {
+			overtaken[s.Move] = overtaken[s.Move] || createsNew
+		}
+	}
+	return withoutSuggestions(p, overtaken)
+}
+
+// withoutAnswered returns a plan without the suggestions that the user has turned down, by allowing the removal by name.
+func withoutAnswered(p *plan.Plan, given deploy.Grants) *plan.Plan {
+	answered := map[record.Move]bool{}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return isTurnedDown(it, given) }) {
+		for _, s := range it.LooksMoved {
+			answered[s.Move] = true
+		}
+	}
+	return withoutSuggestions(p, answered)
+}
+
+func isTurnedDown(it *plan.Item, given deploy.Grants) bool {
+	return it.Removal && it.CanRun() && (given[it.ID][plan.GrantDelete] || given[it.ID][plan.GrantDataLoss])
+}
+
+func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {
+	kept := p.Filter(func(*plan.Item) bool { return true })
+	for i := range kept.Items {
+		it := &kept.Items[i]
+		it.LooksMoved = lists.Filter(it.LooksMoved, func(s plan.Suggestion) bool { return !dropped[s.Move] })
+	}
+	return kept
+}
+
+// MissingFlags returns the flags to name for the rest of a plan. While the user has not allowed the delete of what looks moved, those
+// are the moves alone, since only their plan knows the other approvals.
+func MissingFlags(given deploy.Grants, p *plan.Plan) string {
+	open := withoutAnswered(p, given)
+	if !open.Any(func(it *plan.Item) bool { return it.Removal && len(it.LooksMoved) > 0 }) {
+		return given.MissingFlags(p)
+	}
+	values := moveValues(open)
+	if slices.ContainsFunc(open.Suggestions(), func(s plan.Suggestion) bool { return !s.Certain }) {
+		values = append(values, "OLD=NEW")
+	}
+	return command.Shell(command.Each("--move", values)...)
+}

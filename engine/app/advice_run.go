@@ -1,0 +1,230 @@
+package app
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An attempt is a change with what its run was allowed. It is nil for a run without a plan, such as a recovery.
+type attempt struct {
+	change *Change
+	part   *plan.Plan
+	only   []string
+	grants deploy.Grants
+}
+
+// adviseOnRun returns the commands to suggest after a run, in the order in which to run them.
+func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Advice) {
+	stack := e.Run.Stack.String()
+	if e.Renew != "" {
+		advice.Add(e.Renew)
+	}
+	if e.Exit == deploy.ExitStore { // The lock stays, so no other command would work.
+		advice.Add(a.Line("recover", stack, "--take-lock", e.Run.ID))
+		return advice
+	}
+	var first []string
+	if slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain {
+		first = append(first, a.Line("recover", stack))
+	}
+	if slices.Contains(e.Exits, deploy.ExitLocked) {
+		first = append(first, a.Line("status", stack))
+	}
+	advice.Add(first...)
+	if at == nil {
+		a.addResumption(ctx, &advice, e)
+	} else {
+		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
+	}
+	if e.CanRollBack {
+		back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
+		back.UndoUpdates = !e.Created || a.Asked.UndoUpdates
+		advice.Add(a.Command(back))
+	}
+	advice.Add(a.forgetCommands(e.Run.Stack, e.Items)...)
+	return advice
+}
+
+// addResumption continues after a run without a plan: with that run, with the one that it interrupted, or as the stack's status says.
+func (a *App) addResumption(ctx context.Context, advice *command.Advice, e deploy.Ending) {
+	stack := e.Run.Stack.String()
+	before := len(advice.Next)
+	if e.Run.Verb == record.VerbImport && e.Exit != deploy.ExitDone {
+		advice.Add(a.Line(e.Run.ResumeArgs(stack)...))
+	}
+	if e.Interrupted != nil {
+		if args := e.Interrupted.ResumeArgs(stack); args != nil {
+			advice.Add(a.Line(args...))
+		}
+	}
+	waitsForOther := before > 0 && e.Renew == ""
+	if e.Run.Verb == deploy.RecoverVerb && len(advice.Next) == before && !waitsForOther {
+		status, _ := a.Status(ctx, e.Run.Stack) // the recovery counts even if this read fails
+		advice.Add(status.Next...)
+	}
+}
+
+// addGoingOn continues after a run of a plan. waits is set if another command must come first, which then says how to go on.
+func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.Ending, at *attempt, waits bool) {
+	left := remaining(at.part, &e.Outcome)
+	isAutomaticRollback := e.Plan.Verb != at.part.Verb
+	if isAutomaticRollback {
+		left = remaining(at.part, &deploy.Outcome{})
+	}
+	left = withoutAnswered(left, at.grants)
+	at.change.rollout.noteLeft(left)
+	stoppedShort := e.Exit != deploy.ExitDone
+	switch {
+	case at.part.Verb == plan.VerbRollback:
+	case waits, !stoppedShort && !isAutomaticRollback:
+	case len(at.part.Only) > 0:
+		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
+	default:
+		a.addRetry(ctx, advice, at, left)
+	}
+	if e.Plan.Verb == plan.VerbRollback && (stoppedShort || e.Plan.LeavesUpdates) {
+		a.addRestOfRollback(ctx, advice, e)
+	}
+}
+
+// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy that lacked no approval is planned first, unless
+// the plan would lose one of its flags.
+func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan) {
+	c := at.change
+	p := prospectOf(a.invocationOf(left), c, left)
+	if p.looksMoved() && c.asked.Verb != "" { // It is the command that the plan has suggested, too.
+		p.inv = c.asked
+	}
+	p.inv.Only = stillNamed(at.only, left)
+	p.inv.Moves = a.openMoves(ctx, c)
+	if c.rollout != nil {
+		p = a.prospectOfRollout(c.rollout)
+	}
+	p.inv.NoRefresh = false // What it did not read may be why it failed.
+	if p.looksMoved() {
+		if err := p.planAgain(ctx); err != nil { // The run may have overtaken a suggestion.
+			advice.Add(a.Command(p.inv.As(command.Plan)))
+			return
+		}
+	}
+	wasApproved := at.grants.MissingFlags(left) == ""
+	if left.Verb == plan.VerbDeploy && wasApproved && !p.looksMoved() && p.inv.Fits(command.Plan) {
+		advice.Add(a.Command(p.inv.As(command.Plan)))
+		return
+	}
+	rest := a.adviseOn(ctx, p, p.inv)
+	if len(rest.Next) == 0 && !p.looksMoved() { // Only what is blocked is left, which a person has to change first.
+		rest.Add(a.Command(p.inv))
+	}
+	advice.Join(rest)
+}
+
+// openMoves returns the values of --move that a change was asked for, unless its moves are carried out.
+func (a *App) openMoves(ctx context.Context, c *Change) []string {
+	values := a.invocation(c).Moves
+	pending, err := read(ctx, a, func(v record.View) ([]record.Move, error) { return move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves) })
+	if len(pending) > 0 || err != nil {
+		return values
+	}
+	return lists.Filter(values, func(value string) bool { return value == plan.MoveNone })
+}
+
+// addRestOfRollback finishes a rollback, by hand or automatic.
+func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e deploy.Ending) {
+	left := remaining(e.Plan, &e.Outcome)
+	inv := a.invocationOf(left)
+	inv.Only = stillNamed(e.Run.Only, left)
+	advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{}, left), inv))
+}
+
+// orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.
+func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) string {
+	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
+	if onlySkipped := slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused); onlySkipped {
+		status, err := a.Status(ctx, c.Plan.Stack)
+		if err == nil && status.PlanArgs != nil {
+			return a.Line(status.PlanArgs...)
+		}
+	}
+	if c.orphanArgs != nil {
+		return a.Line(c.orphanArgs...)
+	}
+	return a.Line("orphans", "--check", "--stack", c.Plan.Stack.String())
+}
+
+// stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.
+func stillNamed(only []string, left *plan.Plan) []string {
+	if open := lists.Filter(only, func(id string) bool { return left.Item(id, 0) != nil }); open != nil {
+		return open
+	}
+	return only
+}
+
+// remaining returns the part of a plan that a run has not done. A replacement is done only when its old version is gone too (S63).
+func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
+	done := map[record.Ref]bool{}
+	oldStays := map[string]bool{}
+	for _, it := range o.Items {
+		finished := it.Result == event.Done || it.Result == event.Kept
+		done[record.Ref{ID: it.ID, Gen: it.Gen}] = finished
+		if it.Action == action.Delete && !finished {
+			oldStays[it.ID] = true
+		}
+	}
+	left := p.Filter(func(it *plan.Item) bool { return !done[it.Ref()] || (it.Action == action.Replace && oldStays[it.ID]) })
+	if len(o.Items) > 0 { // The run has stored the parameters without these.
+		left.Template.Reset = nil
+	}
+	return left
+}
+
+// forgetCommands offer a way out of failed deletes that may never succeed.
+func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
+	var lines []string
+	for _, it := range items {
+		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < maxListed {
+			forget := a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
+			lines = append(lines, words.ForgetIfUndeletable.With(forget).String())
+		}
+	}
+	return lines
+}
+
+// adviseOnIdle is for a change that had nothing to run. Only a blocked resource, or the limits of a rollback, leave something to do.
+func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan) command.Advice {
+	if part.CountBlocked() == 0 && !part.LeavesUpdates {
+		return command.Advice{}
+	}
+	idle := *c
+	idle.OnlyOutputs = false
+	return a.AdviseOnRefusal(ctx, &idle, part)
+}
+
+// AdviseOnRefusal returns the commands that get further than one which sent nothing. part is what it selected of the change.
+func (a *App) AdviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) command.Advice {
+	switch {
+	case c.rollout != nil:
+		return a.AdviseOnRollout(ctx, c.rollout, c.rollout.selection.File)
+	case len(part.Only) > 0: // It removes orphans, and the refusal names the flags.
+		return command.Advice{}
+	}
+	fresh := a.invocation(c)
+	fresh.Only = firstGiven(fresh.Only, a.Asked.Only)
+	run := fresh
+	if c.asked.Verb == "" && part.Verb == plan.VerbDeploy {
+		run = a.invocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
+		run.Only = a.Asked.Only
+	}
+	return a.adviseOn(ctx, prospectOf(fresh, c, part), run)
+}

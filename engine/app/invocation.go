@@ -1,0 +1,302 @@
+package app
+
+import (
+	"cmp"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+)
+
+// This file has the only ways from a request, a plan or a run to the invocation that asks for it again. None has a secret (S32).
+
+// Command formats an invocation for the user to copy.
+func (a *App) Command(inv command.Invocation) string { return a.Line(inv.Args()...) }
+
+// repeated returns the typed flags that hold for any source.
+func (a *App) repeated(verb string) command.Invocation {
+	inv := command.Invocation{Verb: verb, Run: a.Asked.Run}
+	inv.IgnoreCloudFormation = a.Asked.IgnoreCloudFormation
+	inv.IgnoreProtection = a.Asked.IgnoreProtection
+	inv.NoRefresh = a.Asked.NoRefresh
+	inv.Throwaway = a.Asked.Throwaway
+	return inv
+}
+
+// invocationOfTarget repeats a request for one template, in the same folder.
+func (a *App) invocationOfTarget(t *target, w *workspace, takeOver map[string]string) command.Invocation {
+	inv := a.repeated(command.Deploy)
+	inv.Targets = t.typed
+	inv.Stack = t.typedStack
+	inv.Parameters = t.params.GivenArgs(w.graph.Parameters, filepath.Clean)
+	inv.Tags = t.tagArgs
+	inv.ConfigEnv = t.configEnv()
+	inv.Reset = t.params.Reset
+	inv.TakeOver = takeOverValues(takeOver)
+	inv.Transform = a.Asked.Transform && len(t.expansions) > 0
+	return inv
+}
+
+// invocationOfRequest repeats the request that a plan of a template was just made for.
+func (a *App) invocationOfRequest(c *Change, r PlanRequest) command.Invocation {
+	p := c.Plan
+	inv := a.invocationOfTarget(c.target, c.workspace, withoutRenamed(r.TakeOver, p))
+	inv.Only = p.Selected
+	inv.Moves = r.Moves
+	if ref := p.Template.App; ref != nil {
+		nameStackOfApp(&inv, ref, relative(ref.Dir))
+	}
+	if a.stackPlanner().accepts(p.Stack, p.Template.App) {
+		nameByFlag(&inv, p)
+	}
+	return inv
+}
+
+// invocationOf makes a plan again, from any folder.
+func (a *App) invocationOf(p *plan.Plan) command.Invocation {
+	inv := a.repeated(string(p.Verb))
+	switch p.Verb {
+	case plan.VerbRollback:
+		inv.Targets = []string{p.RolledBackRun}
+		inv.UndoUpdates = p.HasTemplate()
+		inv.Parameters = p.Template.Given
+	case plan.VerbDestroy:
+		if a.DestroysThrowaway() {
+			inv.Throwaway = p.Stack.String()
+		} else {
+			inv.Targets = []string{p.Stack.String()}
+		}
+	default:
+		return a.invocationOfDeploy(p)
+	}
+	return inv
+}
+
+// invocationOfDeploy deploys the template of a plan again, whatever that plan's own verb.
+func (a *App) invocationOfDeploy(p *plan.Plan) command.Invocation {
+	inv := a.repeated(command.Deploy)
+	a.nameSource(&inv, p)
+	inv.Tags = p.Template.Tags
+	inv.ConfigEnv = p.Template.ConfigEnv
+	inv.Once = command.Once{Reset: p.Template.Reset, TakeOver: takeOverValues(p.TakeOvers()), Only: p.Selected, Moves: p.MoveValues()}
+	inv.Region = a.regionToName(p.Stack.Scope)
+	inv.Transform = a.Asked.Transform && len(p.Template.Expansions) > 0
+	inv.NoRefresh = p.NoRefresh
+	inv.Throwaway = ""
+	if p.Basis.Throwaway { // No later deploy could make up for the declaration.
+		inv.Throwaway = p.Stack.Name
+	}
+	return inv
+}
+
+// planCommand is the command that makes the plan of a deploy again.
+func (a *App) planCommand(p *plan.Plan) string {
+	return a.Command(a.invocationOfDeploy(p).As(command.Plan))
+}
+
+// nameSource names a plan's template and parameters. It leaves out what reclaim.yaml or samconfig.toml provides.
+func (a *App) nameSource(inv *command.Invocation, p *plan.Plan) {
+	inv.Parameters = p.Template.Given
+	if p.Basis.AsOf != "" {
+		inv.AsOf = p.Basis.AsOf
+		return
+	}
+	p = a.savedPlans().inThisCheckout(p)
+	inv.Parameters = p.Template.Given
+	listed, _ := a.listed(p.Stack.Name)
+	switch ref := appOf(p); {
+	case listed.Template == p.Template.Path:
+		inv.Targets = []string{p.Stack.Name}
+	case ref != nil:
+		nameStackOfApp(inv, ref, ref.Dir)
+	case p.Template.ConfigEnv != "":
+		inv.Targets = []string{p.Template.Path}
+		inv.Stack = p.Stack.Name
+	default:
+		inv.Targets = []string{p.Template.Path}
+		inv.Parameters = slices.Concat(p.Template.Listed, p.Template.Given)
+		if stem(p.Template.Path) != p.Stack.Name {
+			inv.Stack = p.Stack.Name
+		}
+	}
+}
+
+// nameStackOfApp names one stack of a CDK app, so that the command runs the app again.
+func nameStackOfApp(inv *command.Invocation, ref *plan.AppRef, dir string) {
+	inv.Targets = []string{dir, ref.Stack}
+	inv.Stack = ""
+	inv.Exclusively = ref.HasNeeds
+	inv.Context = ref.Context
+}
+
+// nameByFlag names a plan's stack with --stack, which accepts its source.
+func nameByFlag(inv *command.Invocation, p *plan.Plan) {
+	if inv.Stack != "" {
+		return
+	}
+	inv.Stack = p.Stack.Name
+	if ref := p.Template.App; ref != nil {
+		inv.Stack = ref.Stack
+	}
+	inv.Targets = slices.DeleteFunc(slices.Clone(inv.Targets), func(word string) bool { return word == inv.Stack })
+}
+
+// regionToName is "" unless the shell is set to another region than a stack's.
+func (a *App) regionToName(scope resource.Scope) string {
+	if scope.IsLocal() || a.Region != "" || cmp.Or(a.Getenv("AWS_REGION"), a.Getenv("AWS_DEFAULT_REGION")) == scope.Region {
+		return ""
+	}
+	return scope.Region
+}
+
+// invocationOfSaved deploys a saved plan. name is its file or its fingerprint.
+func (a *App) invocationOfSaved(p *plan.Plan, name string) command.Invocation {
+	inv := command.Invocation{Verb: command.Deploy, Run: a.Asked.Run}
+	inv.SavedPlan = name
+	inv.Parameters = p.Secrets(a.invocationOf(p).Parameters)
+	inv.TakeOver = takeOverValues(p.TakeOvers())
+	return inv
+}
+
+// invocationOfRollout repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
+func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
+	inv := r.selection.named
+	plans := plansOf(r.Steps)
+	if r.selection.File != "" {
+		inv = a.nameSavedStacks(r)
+	}
+	typed := a.repeated(command.Deploy)
+	inv.Verb = command.Deploy
+	if len(plans) > 0 {
+		inv.Verb = string(plans[0].Verb)
+	}
+	inv.Run = typed.Run
+	inv.IgnoreCloudFormation = typed.IgnoreCloudFormation
+	inv.IgnoreProtection = typed.IgnoreProtection
+	inv.NoRefresh = typed.NoRefresh
+	inv.Throwaway = cmp.Or(typed.Throwaway, inv.Throwaway)
+	inv.Transform = a.Asked.Transform && slices.ContainsFunc(plans, func(p *plan.Plan) bool { return len(p.Template.Expansions) > 0 })
+	inv.Context = printableContext(inv.Context, r.conceals)
+	inv.Parameters = r.each(func(s *Step) []string { return s.Change.Plan.Template.Given })
+	inv.Reset = r.each(func(s *Step) []string { return r.leftOf(s.Change.Plan).Template.Reset })
+	inv.TakeOver = r.each(func(s *Step) []string { return takeOverValues(r.leftOf(s.Change.Plan).TakeOvers()) })
+	inv.Only = r.each(func(s *Step) []string { return firstGiven(s.Only, s.Change.Plan.Selected) })
+	return inv
+}
+
+// nameSavedStacks names the stacks of a plan file as their app does, with the moves and tags of their plans.
+func (a *App) nameSavedStacks(r *Rollout) command.Invocation {
+	first := a.invocationOf(r.Steps[0].Saved)
+	var inv command.Invocation
+	inv.Context = first.Context
+	inv.Tags = first.Tags
+	if appOf(r.Steps[0].Saved) != nil {
+		inv.Targets = []string{first.Targets[0]}
+	}
+	for _, s := range r.Steps {
+		inv.Targets = append(inv.Targets, s.Path)
+		for _, m := range s.Saved.Moves {
+			inv.Moves = append(inv.Moves, plan.Qualified(m.From.Stack, m.From.ID)+"="+plan.Qualified(m.To.Stack, m.To.ID))
+		}
+		if s.Saved.NothingElseMoved {
+			inv.Moves = append(inv.Moves, plan.MoveNone)
+		}
+		if s.Saved.Basis.Throwaway {
+			inv.Throwaway = "*"
+		}
+	}
+	inv.Moves = slices.Compact(slices.Sorted(slices.Values(inv.Moves)))
+	return inv
+}
+
+func firstGiven(first, second []string) []string {
+	if len(first) > 0 {
+		return first
+	}
+	return second
+}
+
+// conceals reports whether a text is a secret of one of the stacks.
+func (r *Rollout) conceals(text string) bool {
+	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+		w := s.Change.workspace
+		return w != nil && w.graph != nil && w.graph.Conceals(text)
+	})
+}
+
+// each returns the values of a flag for all planned steps, with the step's name in each.
+func (r *Rollout) each(valuesOf func(*Step) []string) (values []string) {
+	for _, s := range r.Planned() {
+		for _, v := range valuesOf(s) {
+			values = append(values, plan.Qualified(s.Path, v))
+		}
+	}
+	return values
+}
+
+// invocation repeats a change: with its whole app, as it was asked for, or else from its plan alone.
+func (a *App) invocation(c *Change) command.Invocation {
+	switch {
+	case c.rollout != nil:
+		return a.invocationOfRollout(c.rollout)
+	case c.asked.Verb != "":
+		return c.asked
+	}
+	return a.invocationOf(c.Plan)
+}
+
+// storedRequest is what a run keeps of its invocation, for status. For one stack that lacks the source, which the plan has for any checkout.
+func (a *App) storedRequest(c *Change) *command.Invocation {
+	if c.Plan.Verb != plan.VerbDeploy {
+		return nil
+	}
+	inv := a.invocation(c)
+	if c.rollout == nil {
+		return &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
+	}
+	return &inv
+}
+
+// invocationOfRun repeats a deploy that did not get through. p is its plan, in this checkout.
+func (a *App) invocationOfRun(run *record.Execution, p *plan.Plan) command.Invocation {
+	inv := *run.Request
+	if len(inv.Targets) == 0 {
+		inv = a.invocationOf(p)
+		inv.Moves = run.Request.Moves
+		inv.Run = run.Request.Run
+	} else if ref := appOf(a.savedPlans().inThisCheckout(p)); ref != nil {
+		inv.Targets = slices.Concat([]string{ref.Dir}, inv.Targets[1:])
+	}
+	return inv
+}
+
+func takeOverValues(takeOver map[string]string) (values []string) {
+	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
+		values = append(values, strings.TrimSuffix(id+"="+takeOver[id], "="))
+	}
+	return values
+}
+
+// withoutRenamed drops the take-overs that cannot work while the old logical ID has its record.
+func withoutRenamed(takeOver map[string]string, p *plan.Plan) map[string]string {
+	takeOver = maps.Clone(takeOver)
+	maps.DeleteFunc(takeOver, func(id, _ string) bool {
+		it := p.Item(id, 0)
+		return it != nil && len(it.LooksMoved) > 0 && it.Action == action.Blocked
+	})
+	return takeOver
+}
+
+// ScopeArgs returns the --scope flag that a change needs when there is no terminal.
+func ScopeArgs(scope resource.Scope) []string {
+	if scope.IsLocal() {
+		return nil
+	}
+	return []string{"--scope", scope.String()}
+}

@@ -1,0 +1,65 @@
+package deploy
+
+import (
+	"context"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+)
+
+// Ending is all that a run knows for the choice of the next command. It does not know what the user typed, so Env.Advise chooses.
+type Ending struct {
+	Outcome
+	Run  record.Execution
+	Plan *plan.Plan // nil if the run had none
+	// Interrupted is the run whose lock this one took, or nil.
+	Interrupted *record.Execution
+	Renew       string // the command that renews expired credentials, or ""
+	Uncertain   bool   // a record is left that needs a recovery
+	// CanRollBack is set if a resource has failed, and a rollback would have something to do. Created says whether that includes a delete.
+	CanRollBack, Created bool
+}
+
+// advise asks for the next commands, once the lock is released or lost.
+func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Result]int) command.Advice {
+	if s.env.Advise == nil {
+		return command.Advice{}
+	}
+	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny()}
+	e.Uncertain = len(s.records.Find((*record.Record).Uncertain)) > 0
+	e.CanRollBack = s.lock.Of == "" && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack()
+	if s.lock.Taken != nil {
+		e.Interrupted = new(s.lock.Taken.Begun())
+	}
+	if cloud, expires := s.env.Cloud.(resource.Expirer); expires && s.halt.draining() == whyExpired {
+		e.Renew = cloud.Renew()
+	}
+	return s.env.Advise(ctx, e)
+}
+
+// line formats a command for a message.
+func (s *activeRun) line(args ...string) string { return s.env.Flags.Line(args...) }
+
+// canRollBack reports whether a rollback of the run would have anything to do.
+func (s *activeRun) canRollBack() bool {
+	return s.journal.createdAny() || (s.canGoBack && s.journal.wrote.Load())
+}
+
+// Refuse records a deploy that was refused before it began, so that the stack's status can repeat what was asked for.
+func Refuse(ctx context.Context, env Env, r Request, why error) error {
+	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
+	env.describePlan(ctx, &lock, &r)
+	lock, err := env.Store.Acquire(ctx, lock)
+	if err != nil {
+		return err
+	}
+	e := lock.Begun()
+	e.Ended = env.Clock.Now().UTC()
+	e.Result = why.Error()
+	e.Exit = ExitBlocked
+	e.Refused = true
+	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
+}

@@ -1,0 +1,29 @@
+package record
+
+import (
+	"strconv"
+
+	"reclaim/engine/support/command"
+)
+
+// ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
+func (e *Execution) ResumeArgs(stack string) []string {
+	inv := command.Invocation{Verb: e.Verb, Once: command.Once{Only: e.Only}}
+	switch {
+	case e.Verb == VerbImport || e.Verb == VerbLetGo:
+		return []string{"import", "--from-cloudformation", e.Stack.Name}
+	case e.Of != "":
+		inv.Targets = []string{e.Of}
+		inv.UndoUpdates = e.Basis.AsOf != ""
+		return inv.As(command.Rollback).Args()
+	case e.Gen > 0 && len(e.Only) > 1: // This must never become a destroy, because other generations may be the live ones.
+		return []string{"orphans", "--check", "--stack", stack}
+	case e.Gen > 0:
+		return []string{"orphans", "resolve", stack, e.Only[0], "delete", "--gen", strconv.Itoa(e.Gen)}
+	case e.Verb == VerbDestroy:
+		inv.Targets = []string{stack}
+		return inv.Args()
+	default:
+		return nil
+	}
+}

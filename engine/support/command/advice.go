@@ -1,0 +1,30 @@
+package command
+
+// Advice is what to do next. Text, JSON, events and screens all show the same one.
+type Advice struct {
+	Next []string `json:"next,omitempty"` // commands, the best first
+	// Loses says, by the command, which data it would lose. Most commands lose none.
+	Loses map[string]string `json:"loses,omitempty"`
+}
+
+// Add appends commands that lose no data.
+func (a *Advice) Add(lines ...string) { a.Next = append(a.Next, lines...) }
+
+// Join appends the commands of another advice.
+func (a *Advice) Join(other Advice) {
+	for _, line := range other.Next {
+		a.AddLosing(line, other.Loses[line])
+	}
+}
+
+// AddLosing appends a command, with the data that it loses. That may be "".
+func (a *Advice) AddLosing(line, data string) {
+	a.Add(line)
+	if data == "" {
+		return
+	}
+	if a.Loses == nil {
+		a.Loses = map[string]string{}
+	}
+	a.Loses[line] = data
+}

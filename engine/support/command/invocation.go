@@ -1,0 +1,172 @@
+package command
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// The verbs of an Invocation.
+const (
+	Plan     = "plan"
+	Deploy   = "deploy"
+	Destroy  = "destroy"
+	Rollback = "rollback"
+)
+
+// Invocation is one plan, deploy, destroy or rollback as a user could type it, without the flags that only give consent.
+// Every suggested command of those verbs is made from one, so none can forget a flag. A run stores it, so its JSON must stay readable.
+type Invocation struct {
+	Verb    string   `json:"verb,omitempty"`
+	Targets []string `json:"targets,omitempty"` // a file, stacks, an app's folder with stacks, a run, or a saved plan
+	Inputs
+	Once
+	Run
+}
+
+// Inputs say what is planned.
+type Inputs struct {
+	Stack                string   `json:"stack,omitempty"`
+	Exclusively          bool     `json:"exclusively,omitempty"`
+	Context              []string `json:"context,omitempty"`
+	AsOf                 string   `json:"asOf,omitempty"`
+	SavedPlan            string   `json:"plan,omitempty"`
+	Parameters           []string `json:"parameters,omitempty"`
+	Tags                 []string `json:"tags,omitempty"`
+	ConfigEnv            string   `json:"configEnv,omitempty"`
+	Region               string   `json:"region,omitempty"` // of the stack, where the shell is set to another
+	Transform            bool     `json:"transform,omitempty"`
+	IgnoreCloudFormation bool     `json:"ignoreCloudFormation,omitempty"`
+	IgnoreProtection     bool     `json:"ignoreProtection,omitempty"`
+	Throwaway            string   `json:"throwaway,omitempty"` // the stacks that a deploy declares throwaway, or that a destroy takes as such
+	NoRefresh            bool     `json:"noRefresh,omitempty"`
+}
+
+// Once are the flags that a suggested command drops when their work is done.
+type Once struct {
+	Reset    []string `json:"reset,omitempty"`
+	TakeOver []string `json:"takeOver,omitempty"`
+	Only     []string `json:"only,omitempty"`
+	Moves    []string `json:"moves,omitempty"`
+}
+
+// Run says how a plan is carried out.
+type Run struct {
+	OnFailure    string   `json:"onFailure,omitempty"` // "" stands for stop
+	UndoUpdates  bool     `json:"undoUpdates,omitempty"`
+	AllOrNothing *bool    `json:"allOrNothing,omitempty"` // nil leaves it to reclaim.yaml
+	Strict       bool     `json:"strict,omitempty"`
+	NoWait       bool     `json:"noWait,omitempty"`
+	FullWait     bool     `json:"fullWait,omitempty"`
+	Timeouts     []string `json:"timeouts,omitempty"`
+	Parallel     int      `json:"parallel,omitempty"` // 0 stands for the default
+}
+
+// RollsBack reports whether a failed run is rolled back.
+func (r Run) RollsBack() bool { return r.OnFailure == Rollback }
+
+// A flag is one row of the table from which commands are written.
+type flag struct {
+	name  string
+	verbs string
+	value any
+}
+
+const (
+	planning = "plan deploy"
+	changing = "deploy destroy"
+	allVerbs = "plan deploy destroy rollback"
+)
+
+// flags returns the table, in the order in which a command has its flags.
+func (i *Invocation) flags() []flag {
+	return []flag{
+		{"stack", planning, i.Stack},
+		{"exclusively", planning, i.Exclusively},
+		{"context", "plan deploy destroy", i.Context},
+		{"as-of", planning, i.AsOf},
+		{"plan", "deploy", i.SavedPlan},
+		{"on-failure", "deploy", i.OnFailure},
+		{"undo-updates", "deploy rollback", i.UndoUpdates},
+		{"parameters", "plan deploy rollback", i.Parameters},
+		{"tags", planning, i.Tags},
+		{"config-env", planning, i.ConfigEnv},
+		{"reset-parameter", planning, i.Reset},
+		{"take-over", planning, i.TakeOver},
+		{"only", allVerbs, i.Only},
+		{"move", planning, i.Moves},
+		{"region", allVerbs, i.Region},
+		{"transform", planning, i.Transform},
+		{"ignore-cloudformation", planning, i.IgnoreCloudFormation},
+		{"throwaway", "plan deploy destroy", i.Throwaway},
+		{"ignore-protection", "destroy", i.IgnoreProtection},
+		{"no-refresh", planning, i.NoRefresh},
+		{"parallel", allVerbs, i.Parallel},
+		{"all-or-nothing", changing, i.AllOrNothing},
+		{"strict", "deploy", i.Strict},
+		{"no-wait", "deploy", i.NoWait},
+		{"full-wait", changing, i.FullWait},
+		{"timeout", changing, i.Timeouts},
+	}
+}
+
+func (f flag) isFor(verb string) bool { return slices.Contains(strings.Fields(f.verbs), verb) }
+
+// args returns the flag as it is typed, or nothing if it has its default.
+func (f flag) args() []string {
+	name := "--" + f.name
+	switch v := f.value.(type) {
+	case string:
+		return Optional(name, v)
+	case []string:
+		return Each(name, v)
+	case int:
+		if v != 0 {
+			return []string{name, strconv.Itoa(v)}
+		}
+	case bool:
+		if v {
+			return []string{name}
+		}
+	case *bool:
+		if v != nil && *v {
+			return []string{name}
+		}
+		if v != nil {
+			return []string{name + "=false"}
+		}
+	}
+	return nil
+}
+
+// As returns the invocation with another verb.
+func (i Invocation) As(verb string) Invocation {
+	i.Verb = verb
+	return i
+}
+
+// Args returns the words of the command. They have only the flags that its verb takes.
+func (i Invocation) Args() []string {
+	args := append([]string{i.Verb}, i.Targets...)
+	for _, f := range i.flags() {
+		if f.isFor(i.Verb) {
+			args = append(args, f.args()...)
+		}
+	}
+	return args
+}
+
+// Fits reports whether another verb takes all the flags of the command.
+func (i Invocation) Fits(verb string) bool {
+	return !slices.ContainsFunc(i.flags(), func(f flag) bool { return f.isFor(i.Verb) && !f.isFor(verb) && f.args() != nil })
+}
+
+// FlagsOf names the flags that an Invocation keeps for a verb.
+func FlagsOf(verb string) (names []string) {
+	for _, f := range new(Invocation).flags() {
+		if f.isFor(verb) {
+			names = append(names, f.name)
+		}
+	}
+	return names
+}
