@@ -79,7 +79,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		a.addMoving(ctx, &advice, p)
 		return advice
 	}
-	merged := p.parts.Merged()
+	merged := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.InDoubt() }) // Its row says what to do.
 	a.addTakingBack(&advice, p)
 	hasWork := merged.HasChanges() || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	switch {

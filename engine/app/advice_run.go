@@ -124,7 +124,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		return
 	}
 	rest := a.adviseOn(ctx, p, p.inv)
-	if len(rest.Next) == 0 && !p.looksMoved() { // Only what is blocked is left, which a person has to change first.
+	if len(rest.Next) == 0 && !p.looksMoved() && !left.Any((*plan.Item).InDoubt) { // Only what is blocked is left, which a person has to change first.
 		rest.Add(a.Command(p.inv))
 	}
 	advice.Join(rest)

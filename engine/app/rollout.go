@@ -139,14 +139,18 @@ func (a *App) ReopenRollout(ctx context.Context, s *Selection) (*Rollout, error)
 		return err
 	})
 	if err != nil {
-		return nil, a.explainUsedUp(ctx, r, err)
+		return nil, a.explainStale(ctx, r, err)
 	}
 	r.adopt()
 	return r, nil
 }
 
-// explainUsedUp replaces a refusal of saved plans that have run in part, since their own run is then what no longer fits.
-func (a *App) explainUsedUp(ctx context.Context, r *Rollout, refusal error) error {
+// explainStale names the whole app in the refusal of a stale plan. If the plans have run in part, that run is what no longer fits.
+func (a *App) explainStale(ctx context.Context, r *Rollout, refusal error) error {
+	again := a.Command(a.invocationOfRollout(a.AsSaved(ctx, r.selection)).As(command.Plan))
+	if stale, _ := errors.AsType[words.Fact](refusal); stale.Code == words.SavedPlanStale {
+		return blockedBy(words.SavedPlanStale.With(stale.Args[0], again))
+	}
 	if !words.IsRefusal(refusal) {
 		return refusal
 	}
@@ -154,7 +158,6 @@ func (a *App) explainUsedUp(ctx context.Context, r *Rollout, refusal error) erro
 		runs, _ := a.runs(ctx, s.Saved.Stack) // the refusal stands if the store cannot say more
 		ranIt := func(e record.Execution) bool { return e.Plan == s.Saved.Fingerprint && !e.Refused }
 		if i := slices.IndexFunc(runs, ranIt); i >= 0 {
-			again := a.Command(a.invocationOfRollout(a.AsSaved(ctx, r.selection)).As(command.Plan))
 			return blockedBy(words.SavedPlanStale.With(words.PlanHasRun.With(runs[i].ID), again))
 		}
 	}

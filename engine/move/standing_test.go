@@ -95,7 +95,11 @@ func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
 			w.write("data", parameter("Name", "y"))
 			w.write("api", parameter("Name", "x"), role("Role"))
 			w.deploy("api", "data:Role=api:Role")
-			wantUncovered(w, w.planAsOf(before).Plan, "Role")
+			back := w.planAsOf(before)
+			wantUncovered(w, back.Plan, "Role")
+			if next := w.app.AdviseOnPlan(w.Context(), back, "").Next; len(next) > 0 {
+				w.Errorf("it suggests %q", next)
+			}
 		})
 	})
 }

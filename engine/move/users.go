@@ -23,6 +23,8 @@ type Switch struct {
 	Leaves bool
 	// Auxiliary is set if the old resource only serves others, so that nothing waits for its sake.
 	Auxiliary bool
+	// Unsure is set if no user connects the two: one that was in use goes, and one of its type comes. That is only shown.
+	Unsure bool
 }
 
 // switchFinder compares who used what at the last deploy with what the templates say now.
@@ -61,20 +63,30 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 		}
 	}
 	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
-		paired := map[record.Address]bool{}
-		for _, s := range f.found {
-			paired[s.Old] = true
-			for _, at := range s.New {
-				paired[at] = true
-			}
-		}
-		for _, pair := range pairs {
-			if !paired[pair.From] && !paired[pair.To] && !unpaired[pair.From] && !unpaired[pair.To] {
-				f.add(pair)
-			}
-		}
+		f.addLeftOver(pairs, unpaired)
+	}
+	sure := len(f.found)
+	f.addLeftOver(f.bySameType(), unpaired)
+	for i := sure; i < len(f.found); i++ {
+		f.found[i].Unsure = true
 	}
 	return f.found
+}
+
+// addLeftOver adds the pairs of which neither end is in a switch already, or has to stay unpaired.
+func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Address]bool) {
+	taken := maps.Clone(unpaired)
+	for _, s := range f.found {
+		taken[s.Old] = true
+		for _, at := range s.New {
+			taken[at] = true
+		}
+	}
+	for _, pair := range pairs {
+		if !taken[pair.From] && !taken[pair.To] {
+			f.add(pair)
+		}
+	}
 }
 
 func holdsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
@@ -291,6 +303,16 @@ func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 			if !u.deployed && kinds[u.kind] {
 				pairs = append(pairs, to.successors(old, u.fresh)...)
 			}
+		}
+	})
+	return pairs
+}
+
+// bySameType pairs a used resource that leaves with each new one of its type that has a user.
+func (f *switchFinder) bySameType() (pairs []record.Move) {
+	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
+		for _, u := range to.usersOfNew() {
+			pairs = append(pairs, to.successors(old, u.fresh)...)
 		}
 	})
 	return pairs

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
@@ -264,5 +265,39 @@ func TestAUserWaitsAlthoughItsTableHasJustMovedIntoItsStack(t *testing.T) {
 		w.runUnderYes(w.plan("api", "data:Carts=api:Carts"), "Carts")
 		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
 		w.wantNothingUnderYes(w.plan("api"))
+	})
+}
+
+// S74
+func TestATableThatGoesWhileAnotherUserGetsANewOneIsShown(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("data", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.write("api", parameter("Name", "none"))
+		w.deploy("data")
+		w.deploy("api")
+		w.write("data", parameter("Name", "none"))
+		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
+		if it := w.plan("data").Plan.Item("Carts", 0); !it.LeavesData || !it.NeedsOnlyYes() {
+			w.Errorf("Carts needs %v, and loses %q", it.Needs, it.Loss)
+		}
+		w.deploy("api")
+	})
+}
+
+// S74
+func TestASwitchThatOnlyTheCloudShowsCountsToo(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
+		w.cloud.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied})
+		_, err := w.run(w.plan("api"))
+		w.must(err)
+		sent := map[string]any{"Name": w.record("api", "Name").Physical, "Value": w.record("api", "Baskets").Physical, "Overwrite": true}
+		w.must(w.cloud.Do(awssim.Action{Op: "PutParameter", Params: sent}))
+		time.Sleep(time.Hour)
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		if it := w.plan("api").Plan.Item("Baskets", 0); !it.LeavesData {
+			w.Errorf("nothing is said to stay in Baskets: %s", it.Detail)
+		}
 	})
 }

@@ -25,7 +25,7 @@ func (m *maker) matchesByUsers(own ends) (matches []move.Match) {
 		suggested := slices.ContainsFunc(m.moves.Matches, func(match move.Match) bool { return slices.Contains(match.Old, s.Old) })
 		news := lists.Filter(s.New, func(at record.Address) bool { return m.recordAt(at) == nil && !existsAlready(own[at]) })
 		goesAnyway := s.Auxiliary && m.deletesData(s.Old) // Its delete asks by name, and mostly the new one needs another name.
-		if suggested || !s.Leaves || goesAnyway || len(news) == 0 || isGone(own[s.Old]) {
+		if suggested || s.Unsure || !s.Leaves || goesAnyway || len(news) == 0 || isGone(own[s.Old]) {
 			continue
 		}
 		i := slices.IndexFunc(matches, func(match move.Match) bool { return slices.Equal(match.New, news) })
@@ -40,7 +40,7 @@ func (m *maker) matchesByUsers(own ends) (matches []move.Match) {
 
 // strandsData reports whether the users of a resource that leaves its template would switch to a new one, which must wait for that.
 func (m *maker) strandsData(at record.Address) bool {
-	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Leaves && !s.Auxiliary })
+	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Leaves && !s.Auxiliary && !s.Unsure })
 }
 
 // existsAlready reports whether an item, which may be nil, gets an object that is older than this plan and has no record.
@@ -56,6 +56,8 @@ func (m *maker) guardData(own ends) {
 	for _, s := range m.moves.Switches {
 		old := own[s.Old]
 		switch {
+		case s.Unsure:
+			m.warnOfPossibleSuccessor(old, s)
 		case old == nil:
 			m.guardSuccessorsOfOtherStack(own, s)
 		case isGone(old):
@@ -72,6 +74,15 @@ func (m *maker) guardData(own ends) {
 		m.guardSecondOne(it)
 	}
 	m.guardSettings(own)
+}
+
+// warnOfPossibleSuccessor marks a retained resource, whose item may be nil, beside a new one that may be meant to take its place.
+func (m *maker) warnOfPossibleSuccessor(old *plan.Item, s move.Switch) {
+	if old == nil || old.Action != action.Retain || s.Auxiliary || m.opts.Move.None || m.opts.Stored != nil {
+		return
+	}
+	flag := m.moveFlag(record.Move{From: s.Old, To: s.New[0]})
+	leaveData(old, words.MayStartEmptyAs.With(s.New[0].In(m.stack.Name), m.schemaOf(old.Type).Data, flag))
 }
 
 // guardLeaving marks the removal of a resource whose users switch, and makes them and the new resource wait for its approval.

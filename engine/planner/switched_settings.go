@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -29,7 +30,7 @@ func (m *maker) guardSettings(own ends) {
 		switch {
 		case it == nil, it.Gen != old.Gen, !m.holdsAppData(old.Type):
 		case it.Action == action.Retain && !m.switchesToNew(old):
-			m.guardLetGo(it, old, m.usersAmong(own, it))
+			m.guardLetGo(it, old, m.leaversOf(own, old))
 		case !it.Removal:
 			m.markEmptyStandIns(own, old, m.usersAmong(own, it))
 			m.blockCrossing(old, m.usersAmong(own, it))
@@ -138,7 +139,7 @@ func (m *maker) followersOf(own ends, mv record.Move) []*plan.Item {
 	}
 	namesTarget := func(f diff.Field) bool {
 		if deployed := m.recordAt(mv.To); deployed != nil {
-			return move.Mentions(f.Desired, deployed) && !move.Mentions(f.Recorded, deployed)
+			return move.Mentions(f.Desired, deployed) && !move.Mentions(present(f), deployed)
 		}
 		return mv.BetweenStacks() || (own[mv.To] != nil && namesObject(f.Desired, own[mv.To]))
 	}
@@ -150,8 +151,22 @@ func (m *maker) followersOf(own ends, mv record.Move) []*plan.Item {
 // settingsLeaving returns the settings of a user that stop naming a record's object.
 func settingsLeaving(user *plan.Item, old *record.Record) []diff.Field {
 	return lists.Filter(user.Fields, func(f diff.Field) bool {
-		return f.Changes() && move.Mentions(f.Recorded, old) && !move.Mentions(f.Desired, old)
+		return f.Changes() && move.Mentions(present(f), old) && !move.Mentions(f.Desired, old)
 	})
+}
+
+// present returns what a setting is now. The read knows better than the record, as after an update that was not answered.
+func present(f diff.Field) value.Value {
+	if f.Observed.IsNil() {
+		return f.Recorded
+	}
+	return f.Observed
+}
+
+// leaversOf returns the items with a setting that stops naming a record's object, whether or not their records say that they use it.
+func (m *maker) leaversOf(own ends, old *record.Record) []*plan.Item {
+	items := own.among(lists.Map(m.graph.Resources, func(r *template.Resource) record.Address { return m.address(r.ID) })...)
+	return lists.Filter(items, func(it *plan.Item) bool { return settingsLeaving(it, old) != nil })
 }
 
 // guardLetGo marks a retained resource that leaves its template while its users switch.
@@ -177,7 +192,7 @@ func (m *maker) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Item
 }
 
 func (m *maker) switchesToNew(r *record.Record) bool {
-	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == r.Address() })
+	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == r.Address() && !s.Unsure })
 }
 
 // blockCrossing blocks the users that the revert of a swap would send to each other's object.
@@ -210,7 +225,7 @@ func departureFrom(r *record.Record, at record.Address) *record.Departure {
 func (m *maker) switchedTo(user *plan.Item, old *record.Record) *record.Record {
 	for _, f := range settingsLeaving(user, old) {
 		for r := range m.state.All {
-			if r.Type == old.Type && r.Physical != "" && move.Mentions(f.Desired, r) && !move.Mentions(f.Recorded, r) {
+			if r.Type == old.Type && r.Physical != "" && move.Mentions(f.Desired, r) && !move.Mentions(present(f), r) {
 				return r
 			}
 		}
