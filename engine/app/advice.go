@@ -79,7 +79,10 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		a.addMoving(ctx, &advice, p)
 		return advice
 	}
-	merged := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.InDoubt() }) // Its row says what to do.
+	merged := p.parts.Merged()
+	if merged.Any(func(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }) {
+		return advice // Only a person may approve that, and its row says why.
+	}
 	a.addTakingBack(&advice, p)
 	hasWork := merged.HasChanges() || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	switch {

@@ -124,7 +124,8 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		return
 	}
 	rest := a.adviseOn(ctx, p, p.inv)
-	if len(rest.Next) == 0 && !p.looksMoved() && !left.Any((*plan.Item).InDoubt) { // Only what is blocked is left, which a person has to change first.
+	onlyBlockedIsLeft := len(rest.Next) == 0 && !p.looksMoved() && !left.Any((*plan.Item).InDoubt)
+	if onlyBlockedIsLeft { // This is the command to run once a person has changed that.
 		rest.Add(a.Command(p.inv))
 	}
 	advice.Join(rest)

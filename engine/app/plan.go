@@ -182,6 +182,7 @@ func (pl stackPlanner) makePlan(ctx context.Context, c *Change, t *target, moves
 	}
 	var err error
 	c.Plan, err = c.withMoves(ctx, moves)
+	o.Uploads = nil // Further plans only serve the advice, and may be made while other stacks run.
 	if err == nil {
 		_, err = c.Plan.Select(nil)
 	}

@@ -79,8 +79,9 @@ func (s *Subject) hasObject() bool { return s.wantsRecordedObject() && s.Finding
 // mayTakeBack reports whether a noted object may take the place of whatever the resource has now.
 func (s *Subject) mayTakeBack(note *record.Tombstone) bool {
 	r := s.Record
+	takesOverOther := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
 	switch {
-	case !s.Wanted, s.IsCustom(), s.adopt != nil, s.RefusedCreate != nil:
+	case !s.Wanted, s.IsCustom(), takesOverOther, s.RefusedCreate != nil:
 		return false
 	case r == nil:
 		return true

@@ -389,3 +389,17 @@ func TestARollbackThatRestoresAVersionSaysWhatStaysInTheNewOne(t *testing.T) {
 		}
 	})
 }
+
+// S73
+func TestATakeOverThatNamesNoObjectMakesNoEmptyOne(t *testing.T) {
+	inWorld(t, func(w *world) {
+		good := w.release("Carts", "id", standard)
+		w.write("api", parameter("Name", "none"))
+		w.deploy("api")
+		change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: good, TakeOver: map[string]string{"Carts": ""}})
+		w.must(err)
+		if it := change.Plan.Item("Carts", 0); it.Action == action.Create {
+			w.Errorf("it creates one: %s", it.Detail)
+		}
+	})
+}

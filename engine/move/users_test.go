@@ -301,3 +301,18 @@ func TestASwitchThatOnlyTheCloudShowsCountsToo(t *testing.T) {
 		}
 	})
 }
+
+// S72
+func TestOfTwoRetainedTablesNoneIsChosen(t *testing.T) {
+	inWorld(t, func(w *world) {
+		for range 2 {
+			w.release("Carts", "id", standard)
+			w.write("api", parameter("Name", "none"))
+			w.deploy("api")
+		}
+		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		if it := w.wantItem(w.plan("api"), "Carts", action.Create, words.MoreRetained); it.BesideRetained {
+			w.Errorf("it offers to take over %s", it.Old)
+		}
+	})
+}

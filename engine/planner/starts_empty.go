@@ -161,12 +161,29 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	retained := schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)
 	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
 	it.Old = retained
-	it.BesideRetained = true
+	others := m.retainedBeside(it, retained)
+	it.BesideRetained = len(others) == 0
+	if len(others) > 0 {
+		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
+	}
 	for r := range m.state.All {
 		if move.HasWord(value.OfMap(r.Params), retained) {
 			it.Needs = []plan.Grant{plan.GrantDataLoss} // Beside another need, --yes alone would start the item.
 		}
 	}
+}
+
+// retainedBeside names the further objects that the stack has retained under an item's ID. Only a person knows which has the data.
+func (m *maker) retainedBeside(it *plan.Item, named string) (others []string) {
+	for _, note := range m.state.Tombstones() {
+		if note.ID != it.ID || note.Type != it.Type || note.Why != record.WhyRetained {
+			continue
+		}
+		if physical := m.schemaOf(it.Type).Physical(note.Key); physical != named {
+			others = append(others, physical)
+		}
+	}
+	return others
 }
 
 // noteEarlierObjects names the retained objects that an earlier template had, where a deploy of it does not use them.

@@ -39,6 +39,7 @@ var (
 		"Its users come back from %1. What was written to that one since (%2) stays behind.")
 	MayStartEmptyAs = defineRow("data.may-start-empty-as", "may start empty as %1",
 		"Its users stop using it, and %1 is new and empty. What is in this one (%2) stays behind. If the two are one, deploy with %3")
+	MoreRetained   = define("data.more-retained", "Earlier runs also retained %1, which may be the one with the data.")
 	LeavesRetained = defineRow("data.leaves-retained", "leaves a retained one",
 		"It stops using %1, which was retained and is no longer managed. What is in that one (%2) stays behind.")
 	EarlierOneStays = define("data.earlier-one-stays", "%1 had the object %2 then, which run %3 retained. This plan keeps the newer one")

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -40,7 +41,7 @@ func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) er
 	case g.CoversAny(p) && !g.OnlyLetsGo(p):
 		if missing != "" {
 			s.flushText()
-			s.note("some changes are left out; to allow them, add %s", howToAllow(app.WithLastingSuggestions(p, g), g))
+			s.note("some changes are left out; to allow them, add %s", cmp.Or(howToAllow(app.WithLastingSuggestions(p, g), g), missing))
 		}
 		return nil
 	case !s.opt.yes:
