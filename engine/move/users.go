@@ -65,6 +65,13 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
 		f.addLeftOver(pairs, unpaired)
 	}
+	// Likeness may have given a new resource to another old one. What the users or the ID say of this one still holds.
+	isPaired := func(pair record.Move) bool {
+		return unpaired[pair.From] || unpaired[pair.To] || slices.ContainsFunc(f.found, func(s Switch) bool { return s.Old == pair.From })
+	}
+	for _, pair := range slices.DeleteFunc(slices.Concat(f.bySameUser(), f.byUserElsewhere(), f.bySameID()), isPaired) {
+		f.add(pair)
+	}
 	sure := len(f.found)
 	f.addLeftOver(f.bySameType(), unpaired)
 	for i := sure; i < len(f.found); i++ {

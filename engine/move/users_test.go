@@ -316,3 +316,15 @@ func TestOfTwoRetainedTablesNoneIsChosen(t *testing.T) {
 		}
 	})
 }
+
+// S74
+func TestALookAlikeElsewhereDoesNotHideASwitch(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("data", retainedTable("Orders", "id", infrequent), parameter("Name", "!Ref Orders"))
+		w.deploy("data")
+		w.release("Carts", "id", standard)
+		w.write("data", parameter("Name", "none"))
+		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
+		w.wantNothingUnderYes(w.plan("api", "none"))
+	})
+}

@@ -149,7 +149,7 @@ func (op *operator) deployApp(s step) (succeeded bool) {
 		fail("an ordinary release does not get through", "")
 	}
 	if succeeded {
-		op.witness.protectUsed()
+		op.witness.protectUsed(op.records())
 	}
 	return succeeded
 }

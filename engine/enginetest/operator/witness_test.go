@@ -76,10 +76,11 @@ func (w *witness) forgetReborn(before picture) {
 	}
 }
 
-// protectUsed is for when the whole app is deployed. A table that is in use then is wanted, whatever was agreed earlier.
-func (w *witness) protectUsed() {
+// protectUsed is for when the whole app is deployed. A managed table that is in use then is wanted, whatever was agreed earlier.
+// One that was replaced by name stays given up, although a weak user may follow only in the next deploy.
+func (w *witness) protectUsed(records []record) {
 	for _, o := range w.now {
-		if o.user != nil {
+		if o.user != nil && slices.ContainsFunc(records, func(r record) bool { return r.Physical == o.user.has }) {
 			delete(w.givenUp, o.user.has)
 		}
 	}
