@@ -403,3 +403,16 @@ func TestATakeOverThatNamesNoObjectMakesNoEmptyOne(t *testing.T) {
 		}
 	})
 }
+
+// S67
+func TestAsOfMakesNoEmptyTableForOneThatIsInAnotherStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		good := w.release("Carts", "id", standard)
+		w.write("api", logs("Logs"))
+		w.write("data", retainedTable("Carts", "id", standard))
+		w.deploy("data", "api:Carts=data:Carts")
+		change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: good, Moves: []string{"none"}})
+		w.must(err)
+		w.wantItem(change, "Carts", action.Blocked, words.BackMovedAway)
+	})
+}

@@ -49,8 +49,8 @@ func (m *maker) questionMoves(items []plan.Item) {
 	m.raiseDoubts(own)
 	if !m.opts.Move.None {
 		m.hintAtMoves(items)
-		m.blockMovedAway(items)
 	}
+	m.blockMovedAway(items)
 }
 
 func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
@@ -261,7 +261,9 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 func (m *maker) blockMovedAway(items []plan.Item) {
 	for i := range items {
 		it := &items[i]
-		if it.Removal || m.state.Peek(it.ID) != nil || len(it.LooksMoved) > 0 {
+		// An earlier deploy's template means that very object, so there --move none does not make it another one.
+		isAnother := m.opts.Move.None && (m.opts.Stored == nil || !m.holdsAppData(it.Type))
+		if it.Removal || isAnother || m.state.Peek(it.ID) != nil || len(it.LooksMoved) > 0 {
 			continue
 		}
 		fate := m.history.Fate(it.ID, it.Type)
