@@ -416,3 +416,19 @@ func TestAsOfMakesNoEmptyTableForOneThatIsInAnotherStack(t *testing.T) {
 		w.wantItem(change, "Carts", action.Blocked, words.BackMovedAway)
 	})
 }
+
+// S74
+func TestAsOfSaysThatItLetsGoOfATableFromAnotherStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		w.write("data", logs("Logs"))
+		w.deploy("data")
+		before := w.lastRun("data")
+		w.write("api", parameter("Name", "none"))
+		w.write("data", logs("Logs"), retainedTable("Carts", "id", standard))
+		w.deploy("data", "api:Carts=data:Carts")
+		if it := w.planAsOf(before).Plan.Item("Carts", 0); !it.LeavesData {
+			w.Errorf("it is an ordinary change: %s", it.Detail)
+		}
+	})
+}

@@ -229,6 +229,9 @@ func (m *maker) raiseDoubts(own ends) {
 		if i := slices.IndexFunc(arrivals, func(d record.Departure) bool { return d.From.Stack != m.stack.Name }); i >= 0 {
 			it.MayHaveMoved = true
 			it.Also(words.CameFromStack.With(arrivals[i].From))
+			if it.Action == action.Retain && !it.LeavesData && m.holdsAppData(it.Type) {
+				leaveData(it, words.LeftUnused.With(m.schemaOf(it.Type).Data))
+			}
 		}
 	}
 }

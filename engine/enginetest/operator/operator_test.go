@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // An operator gives the commands of a story.
@@ -92,7 +93,10 @@ func (op *operator) prepare(w wish) order {
 	if !w.saved {
 		o.args = append(o.args, p.flags...)
 	}
-	o.leaves = lists.Filter(p.items, func(it item) bool { return it.Action == "retain" && it.isMeant(o.source) })
+	o.leaves = lists.Filter(p.items, func(it item) bool {
+		warnsOnly := it.says(words.CameFromStack) && it.LeavesData && !it.needs("data-loss")
+		return it.Action == "retain" && (it.isMeant(o.source) || warnsOnly)
+	})
 	o.replaces = lists.Filter(p.items, func(it item) bool {
 		warnsOnly := it.Action == "create" && !it.needs("data-loss")
 		return warnsOnly || (it.Action == "replace" && (!w.hasty || !it.needs("replace")))

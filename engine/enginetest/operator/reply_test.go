@@ -74,7 +74,7 @@ func planIn(r reply) (p plan) {
 // An item is one of a plan or of a run's result.
 type item struct {
 	ID, Action, Physical, Old string
-	Removal                   bool
+	Removal, LeavesData       bool
 	Needs                     []string // without what reclaim.yaml allows
 	Why                       []struct{ Code words.Code }
 	Detail                    string

@@ -26,7 +26,7 @@ type licence struct {
 	// replaces are the replacements that a flag or reclaim.yaml approves. Their users may leave the old object, also if it is retained.
 	// So may those of a create that names, under LOSES DATA, a retained object that nothing uses.
 	replaces []item
-	// leaves are the items that retain what the source no longer has.
+	// leaves are the items that retain what the source no longer has, or say under LOSES DATA that going back lets go of it.
 	leaves []item
 	// back is the cloud as it was after the deploy to which the command goes back, or nil.
 	back picture
