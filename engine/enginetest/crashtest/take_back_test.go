@@ -47,7 +47,12 @@ func (w *simWorld) killTakeBack(good, bad string) {
 	}
 	w.writeStacks(good, onlyLogs)
 	w.exits(0, approving("deploy", "orders")...)
-	first := w.sim.State().LogGroups[0].Name
+	var first string
+	for _, role := range w.sim.State().Roles {
+		if role.Name != stranger {
+			first = *role.Description
+		}
+	}
 	w.writeStacks(bad, onlyLogs)
 	w.exits(0, approving("deploy", "orders")...)
 	w.writeStacks(good, onlyLogs)

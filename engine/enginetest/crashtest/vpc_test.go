@@ -96,7 +96,7 @@ func (w *networkWorld) logicalID(release, beginning string) string {
 }
 
 func (w *networkWorld) deploy(release string) []string {
-	return append([]string{"deploy", "out/" + release, "--allow-delete", "*"}, w.consent()...)
+	return append([]string{"deploy", "out/" + release, "--stack", "orders", "--allow-delete", "*"}, w.consent()...)
 }
 
 func (w *networkWorld) destroy() []string {
