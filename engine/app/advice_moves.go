@@ -129,7 +129,8 @@ func withoutAnswered(p *plan.Plan, given deploy.Grants) *plan.Plan {
 }
 
 func isTurnedDown(it *plan.Item, given deploy.Grants) bool {
-	return it.Removal && it.CanRun() && (given[it.ID][plan.GrantDelete] || given[it.ID][plan.GrantDataLoss])
+	isNamed := given[it.ID][plan.GrantDelete] || given[it.ID][plan.GrantDataLoss]
+	return it.Removal && it.CanRun() && isNamed
 }
 
 func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {

@@ -119,7 +119,9 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		}
 	}
 	wasApproved := at.grants.MissingFlags(left) == ""
-	if left.Verb == plan.VerbDeploy && wasApproved && !p.looksMoved() && p.inv.Fits(command.Plan) {
+	needsNoFlag := wasApproved && !p.looksMoved()
+	canBePlanned := left.Verb == plan.VerbDeploy && p.inv.Fits(command.Plan)
+	if needsNoFlag && canBePlanned {
 		advice.Add(a.Command(p.inv.As(command.Plan)))
 		return
 	}

@@ -79,8 +79,12 @@ func (a *App) retryArgs(v record.View, last *record.Execution) []string {
 	if last == nil || last.Request == nil {
 		return nil
 	}
+	gotThrough := !last.Ended.IsZero() && last.Exit == deploy.ExitDone
+	if gotThrough {
+		return nil
+	}
 	p, err := plan.Load(v, last.Plan)
-	if gotThrough := !last.Ended.IsZero() && last.Exit == deploy.ExitDone; gotThrough || err != nil || p == nil {
+	if err != nil || p == nil {
 		return nil
 	}
 	inv := a.invocationOfRun(last, withItsApp(openTakeOvers(v, p)))

@@ -190,7 +190,8 @@ func (s *Status) addRest(r *record.Execution, name string) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	stoppedShort := r.Ended.IsZero() || r.Exit != deploy.ExitDone
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
-	if deletesAll && len(s.Counts) > 0 && stoppedShort && !neverBegan {
+	leftWork := stoppedShort && len(s.Counts) > 0
+	if deletesAll && leftWork && !neverBegan {
 		s.Unfinished = r
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {

@@ -27,6 +27,9 @@ type Switch struct {
 	Unsure bool
 }
 
+// SurelyLeaves reports whether the old resource leaves its template, and its users are known to switch.
+func (s Switch) SurelyLeaves() bool { return s.Leaves && !s.Unsure }
+
 // switchFinder compares who used what at the last deploy with what the templates say now.
 type switchFinder struct {
 	env    Env

@@ -266,7 +266,8 @@ func (m *maker) blockMovedAway(items []plan.Item) {
 		it := &items[i]
 		// An earlier deploy's template means that very object, so there --move none does not make it another one.
 		isAnother := m.opts.Move.None && (m.opts.Stored == nil || !m.holdsAppData(it.Type))
-		if it.Removal || isAnother || m.state.Peek(it.ID) != nil || len(it.LooksMoved) > 0 {
+		isNew := !it.Removal && m.state.Peek(it.ID) == nil
+		if !isNew || isAnother || len(it.LooksMoved) > 0 {
 			continue
 		}
 		fate := m.history.Fate(it.ID, it.Type)

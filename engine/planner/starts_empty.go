@@ -25,7 +25,8 @@ func (m *maker) matchesByUsers(own ends) (matches []move.Match) {
 		suggested := slices.ContainsFunc(m.moves.Matches, func(match move.Match) bool { return slices.Contains(match.Old, s.Old) })
 		news := lists.Filter(s.New, func(at record.Address) bool { return m.recordAt(at) == nil && !existsAlready(own[at]) })
 		goesAnyway := s.Auxiliary && m.deletesData(s.Old) // Its delete asks by name, and mostly the new one needs another name.
-		if suggested || s.Unsure || !s.Leaves || goesAnyway || len(news) == 0 || isGone(own[s.Old]) {
+		isWorthKeeping := s.SurelyLeaves() && !goesAnyway && !isGone(own[s.Old])
+		if suggested || !isWorthKeeping || len(news) == 0 {
 			continue
 		}
 		i := slices.IndexFunc(matches, func(match move.Match) bool { return slices.Equal(match.New, news) })
@@ -40,7 +41,7 @@ func (m *maker) matchesByUsers(own ends) (matches []move.Match) {
 
 // strandsData reports whether the users of a resource that leaves its template would switch to a new one, which must wait for that.
 func (m *maker) strandsData(at record.Address) bool {
-	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Leaves && !s.Auxiliary && !s.Unsure })
+	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == at && s.SurelyLeaves() && !s.Auxiliary })
 }
 
 // existsAlready reports whether an item, which may be nil, gets an object that is older than this plan and has no record.
@@ -78,7 +79,9 @@ func (m *maker) guardData(own ends) {
 
 // warnOfPossibleSuccessor marks a retained resource, whose item may be nil, beside a new one that may be meant to take its place.
 func (m *maker) warnOfPossibleSuccessor(old *plan.Item, s move.Switch) {
-	if old == nil || old.Action != action.Retain || s.Auxiliary || m.opts.Move.None || m.opts.Stored != nil {
+	isRetained := old != nil && old.Action == action.Retain
+	movesAreSettled := m.opts.Move.None || m.opts.Stored != nil
+	if !isRetained || s.Auxiliary || movesAreSettled {
 		return
 	}
 	flag := m.moveFlag(record.Move{From: s.Old, To: s.New[0]})
