@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -143,7 +142,7 @@ const maxNamedRevisions = 3
 
 // approvalFlags returns the flags that a plan needs beside those of an invocation.
 func (a *App) approvalFlags(p *plan.Plan) string {
-	given := deploy.Grants{}
+	given := plan.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
 	if a.DestroysThrowaway() {
 		given.GiveThrowaway(p)
@@ -193,7 +192,7 @@ func (a *App) ReplanCommand(r *Rollout) string {
 }
 
 // ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.
-func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
+func (a *App) ApplyCommand(c *Change, approvals []plan.Approval) string {
 	p := c.Plan
 	find := p.Finder()
 	if len(approvals) == 0 {
@@ -201,7 +200,7 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 	}
 	line := func(args []string, items ...plan.Item) string {
 		args = slices.Concat(args, []string{"--yes"}, ScopeArgs(p.Stack.Scope))
-		return words.Join(" ", a.Line(args...), deploy.Grants{}.MissingFlags(&plan.Plan{Items: items}))
+		return words.Join(" ", a.Line(args...), plan.Grants{}.MissingFlags(&plan.Plan{Items: items}))
 	}
 	table := p.Names()
 	var only, removals []string
@@ -226,7 +225,7 @@ func (a *App) ApplyCommand(c *Change, approvals []deploy.Approval) string {
 	} else {
 		inv = a.invocationOf(p)
 	}
-	approved := deploy.GrantsOf(approvals)
+	approved := plan.GrantsOf(approvals)
 	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })
 	if yesRunsMore || p.SplitBy(approved.Covers) {
 		inv.Only = []string{strings.Join(only, ",")}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -101,7 +100,7 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 }
 
 // WithLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.
-func WithLastingSuggestions(p *plan.Plan, given deploy.Grants) *plan.Plan {
+func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 	if len(p.Suggestions()) == 0 {
 		return p
 	}
@@ -118,7 +117,7 @@ func WithLastingSuggestions(p *plan.Plan, given deploy.Grants) *plan.Plan {
 }
 
 // withoutAnswered returns a plan without the suggestions that the user has turned down, by allowing the removal by name.
-func withoutAnswered(p *plan.Plan, given deploy.Grants) *plan.Plan {
+func withoutAnswered(p *plan.Plan, given plan.Grants) *plan.Plan {
 	answered := map[record.Move]bool{}
 	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return isTurnedDown(it, given) }) {
 		for _, s := range it.LooksMoved {
@@ -128,7 +127,7 @@ func withoutAnswered(p *plan.Plan, given deploy.Grants) *plan.Plan {
 	return withoutSuggestions(p, answered)
 }
 
-func isTurnedDown(it *plan.Item, given deploy.Grants) bool {
+func isTurnedDown(it *plan.Item, given plan.Grants) bool {
 	isNamed := given[it.ID][plan.GrantDelete] || given[it.ID][plan.GrantDataLoss]
 	return it.Removal && it.CanRun() && isNamed
 }
@@ -144,7 +143,7 @@ func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {
 
 // MissingFlags returns the flags to name for the rest of a plan. While the user has not allowed the delete of what looks moved, those
 // are the moves alone, since only their plan knows the other approvals.
-func MissingFlags(given deploy.Grants, p *plan.Plan) string {
+func MissingFlags(given plan.Grants, p *plan.Plan) string {
 	open := withoutAnswered(p, given)
 	if !open.Any(func(it *plan.Item) bool { return it.Removal && len(it.LooksMoved) > 0 }) {
 		return given.MissingFlags(p)

@@ -21,7 +21,7 @@ type attempt struct {
 	change *Change
 	part   *plan.Plan
 	only   []string
-	grants deploy.Grants
+	grants plan.Grants
 }
 
 // adviseOnRun returns the commands to suggest after a run, in the order in which to run them.

@@ -16,10 +16,10 @@ import (
 
 // ApplyRequest says which part of a change may run.
 type ApplyRequest struct {
-	Approvals []deploy.Approval // items that lack a grant are left out
-	Only      []string          // limit the run to these resources and their dependencies
-	Picked    bool              // the user chose the approved items one by one; see deploy.Request
-	Strict    bool              // recover nothing automatically
+	Approvals []plan.Approval // items that lack a grant are left out
+	Only      []string        // limit the run to these resources and their dependencies
+	Picked    bool            // the user chose the approved items one by one; see deploy.Request
+	Strict    bool            // recover nothing automatically
 	// RollbackOnFailure deletes what the run created if a resource fails. Resources with data must be in AllowDataLoss.
 	RollbackOnFailure bool
 	UndoUpdates       bool // that rollback also takes plain updates back
@@ -48,7 +48,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		return Result{}, err
 	}
 	w := c.workspace
-	grants := deploy.GrantsOf(r.Approvals)
+	grants := plan.GrantsOf(r.Approvals)
 	if !part.HasChanges() {
 		needed, err := read(ctx, a, func(v record.View) (bool, error) { return deploy.NeedsRun(v, w.cloud, c.Plan, a.Now()) })
 		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
@@ -107,7 +107,7 @@ func (a *App) Refuse(ctx context.Context, c *Change, why error) error {
 }
 
 // takeOvers are those that the request named, and those of a saved plan that the user approved when asked.
-func (c *Change) takeOvers(grants deploy.Grants) map[string]string {
+func (c *Change) takeOvers(grants plan.Grants) map[string]string {
 	approved := c.Plan.TakeOvers()
 	maps.DeleteFunc(approved, func(id, _ string) bool { return !grants[id][plan.GrantAdopt] })
 	maps.Copy(approved, c.takeOver)
@@ -115,7 +115,7 @@ func (c *Change) takeOvers(grants deploy.Grants) map[string]string {
 }
 
 // beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
-func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants deploy.Grants, ctl Control) error {
+func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants plan.Grants, ctl Control) error {
 	c.workspace.backup = "" // of an earlier try
 	err := c.CheckStoreCurrent(ctx)
 	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && dropsRecord(it) }) {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -22,7 +21,7 @@ func (a *App) Identity(ctx context.Context, id record.StackID) string {
 
 // CredentialsWarning returns a warning if the credentials may expire before the approved items are done, or else "".
 // This is no error, because their source may renew them in time.
-func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []deploy.Approval) string {
+func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []plan.Approval) string {
 	w := c.workspace
 	if w == nil {
 		var err error
@@ -35,7 +34,7 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []dep
 	if !known {
 		return ""
 	}
-	approved := deploy.GrantsOf(approvals)
+	approved := plan.GrantsOf(approvals)
 	part := c.Plan.Filter(func(it *plan.Item) bool { return approved[it.ID] != nil })
 	left := max(0, at.Sub(a.Now()))
 	span := plan.Estimate(part, a.Types.Lookup, cmp.Or(a.Parallel, plan.DefaultParallel))

@@ -209,7 +209,7 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 			continue
 		}
 		if saw.Rev == 0 || saw.Rev == it.Rev {
-			r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
+			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
 		}
 	}
 	return cl.add(cl.Apply(ctx, c, r, cl.ctl))

@@ -54,7 +54,7 @@ func (w *world) unanswered(content, typ string, kind awssim.FaultKind, delay tim
 	w.t.Helper()
 	schema, _ := w.Types.Lookup(typ)
 	w.cloud.AddFault(awssim.Fault{Operation: schema.Create, Kind: kind, Delay: delay})
-	c, g := w.plan(content), deploy.Grants{}
+	c, g := w.plan(content), plan.Grants{}
 	g.GiveAll(c.Plan, plan.GrantChange)
 	must(w.Apply(w.ctx, c, ApplyRequest{Approvals: g.Approvals(c.Plan), Strict: true}, Control{}))
 	time.Sleep(10 * time.Minute)

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -138,7 +137,7 @@ func TestOnlyReadsItsSelectionHoweverMuchElseIsEdited(t *testing.T) { // S69
 			announced = len(began.Items)
 		}
 	})
-	grants := deploy.Grants{}
+	grants := plan.Grants{}
 	grants.GiveAll(c.Plan, plan.GrantChange)
 	calls := w.callsOf(func() {
 		must(w.Apply(w.ctx, c, ApplyRequest{Approvals: grants.Approvals(c.Plan)}, Control{Sink: sink}))

@@ -7,7 +7,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -134,7 +133,7 @@ func TestStacksThatAddToOneFunctionTakeTurnsAtIt(t *testing.T) { // S39, S71
 		w.check(r.Err())
 		w.cloud.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.AnsweredLate, Delay: time.Second, Times: -1})
 		w.check(w.rolloutPlanner().inOrder(r.Steps, func(step *Step) error {
-			grants := deploy.Grants{}
+			grants := plan.Grants{}
 			grants.GiveAll(step.Change.Plan, plan.GrantChange)
 			_, err := w.Apply(w.ctx, step.Change, ApplyRequest{Approvals: grants.Approvals(step.Change.Plan)}, Control{})
 			return err

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/input/params"
@@ -103,8 +102,8 @@ func IsNoSource(path string) bool {
 // WatchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and putting superseded revisions away.
 // Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else, not even a record
 // whose object would be retained, and the standing approvals of reclaim.yaml do not count (S70).
-func (a *App) WatchGrants(p *plan.Plan) deploy.Grants {
-	grants := deploy.Grants{}
+func (a *App) WatchGrants(p *plan.Plan) plan.Grants {
+	grants := plan.Grants{}
 	grants.GiveAll(p, plan.GrantChange)
 	grants.Allow(p, plan.Allowance{Revisions: true})
 	find := p.Finder()

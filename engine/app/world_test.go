@@ -67,7 +67,7 @@ func (w *world) plan(content string, parameters ...string) *Change {
 // apply runs a change with --yes and more grants, and checks the exit code.
 func (w *world) apply(exit int, c *Change, more ...plan.Grant) Result {
 	w.t.Helper()
-	g := deploy.Grants{}
+	g := plan.Grants{}
 	for _, grant := range append(more, plan.GrantChange) {
 		g.GiveAll(c.Plan, grant)
 	}

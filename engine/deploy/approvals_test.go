@@ -15,7 +15,7 @@ import (
 // allowing is the request for text as a command line makes it: --yes, and some grants for one resource.
 func (w *world) allowing(text, id string, given ...plan.Grant) deploy.Request {
 	r := w.request(text)
-	grants := deploy.Grants{}
+	grants := plan.Grants{}
 	grants.GiveAll(r.Plan, plan.GrantChange)
 	grants.Give(id, given...)
 	grants.FinishReplacements(r.Plan)

@@ -372,7 +372,7 @@ func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
 // S25: deleting an API deletes its retained children too, so it needs a data-loss approval.
 func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 	kept := strings.Replace(endpoint, "Properties", "DeletionPolicy: Retain\n    UpdateReplacePolicy: Retain\n    Properties", 1)
-	without := func(p *plan.Plan) []deploy.Approval {
+	without := func(p *plan.Plan) []plan.Approval {
 		all := approveAll(p)
 		for i := range all {
 			all[i].Grants = slices.DeleteFunc(slices.Clone(all[i].Grants), func(g plan.Grant) bool { return g == plan.GrantDataLoss })
@@ -432,7 +432,7 @@ func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
 	if !slices.Contains(it.Needs, plan.GrantDataLoss) || !testtool.Says(it.Loss, words.InsideOfStack.With("*", "*", "partner")) {
 		t.Errorf("it needs %v and loses %q", it.Needs, it.Loss)
 	}
-	o := w.run(deploy.Request{Plan: w.planDestroy(), Approvals: []deploy.Approval{{ID: "Api", Gen: 1, Grants: []plan.Grant{plan.GrantDelete}}}})
+	o := w.run(deploy.Request{Plan: w.planDestroy(), Approvals: []plan.Approval{{ID: "Api", Gen: 1, Grants: []plan.Grant{plan.GrantDelete}}}})
 	if o.Exit == 0 || len(w.routes()) != 1 {
 		t.Errorf("exit %d, %d routes", o.Exit, len(w.routes()))
 	}

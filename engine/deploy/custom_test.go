@@ -172,7 +172,7 @@ func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
 
 	g := w.graph(sized("a")) // the ID of generation 1 comes back
 	p := w.plan(g)
-	replace := deploy.Approval{ID: "Thing", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}}
+	replace := plan.Approval{ID: "Thing", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}}
 	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Approvals: append(approveAll(p), replace)}))
 	if d := w.got("Update", "Delete")[1]; d.PhysicalID != "b" || d.ResourceProperties["Size"] != "b" {
 		t.Errorf("%+v", d)
@@ -193,7 +193,7 @@ func TestTheRunNamesTheFlagsThatDeleteAnOldPhysicalID(t *testing.T) {
 		})
 		w.exits(0, w.deploy(customStack("Size: a")))
 		r := w.request(customStack("Size: b"))
-		r.Approvals = append(r.Approvals, deploy.Approval{ID: "Thing", Grants: given})
+		r.Approvals = append(r.Approvals, plan.Approval{ID: "Thing", Grants: given})
 		o := w.run(r)
 		w.got("Create", "Update")
 		want := words.CustomOldStays.With("a", flags).String()

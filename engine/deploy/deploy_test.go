@@ -292,7 +292,7 @@ func TestReplaceDeleteFirstNeedsEveryApproval(t *testing.T) {
 		p := w.plan(g)
 		before := len(w.sim.Log())
 		missing := slices.Delete(slices.Clone(needs), i, i+1)
-		o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []deploy.Approval{{ID: "Logs", Grants: missing}}})
+		o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []plan.Approval{{ID: "Logs", Grants: missing}}})
 		if o.Exit != deploy.ExitBlocked || len(w.changing(before)) > 0 {
 			t.Errorf("without %s: exit %d, sent %v", needs[i], o.Exit, w.changing(before))
 		}

@@ -34,18 +34,3 @@ func (t *task) permitEffect(it *plan.Item) ending {
 	}
 	return ends(event.Stale, words.RunOtherEffect.With(command.Shell(flags...)))
 }
-
-// WithdrawOutdated takes back the approvals that a stack's reviewed plan asked for, where its new plan needs them for another effect.
-// It returns their flags.
-func (g Grants) WithdrawOutdated(reviewed, p *plan.Plan) (flags []string) {
-	for i := range p.Items {
-		it := &p.Items[i]
-		for _, grant := range []plan.Grant{plan.GrantDataLoss, plan.GrantPresumed} {
-			if g[it.ID][grant] && it.Asks(grant) && reviewed.AskedForOther(it, grant) {
-				delete(g[it.ID], grant)
-				flags = append(flags, command.Shell(it.Approval(grant)...))
-			}
-		}
-	}
-	return flags
-}

@@ -72,7 +72,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 			t.Errorf("%d tables are left, %d deletes", len(w.sim.State().Tables), w.executed("DeleteTable"))
 		}
 	}
-	without := func(p *plan.Plan) []deploy.Approval {
+	without := func(p *plan.Plan) []plan.Approval {
 		out := approveAll(p)
 		for i := range out {
 			out[i].Grants = slices.DeleteFunc(slices.Clone(out[i].Grants), func(g plan.Grant) bool { return g == plan.GrantDataLoss })

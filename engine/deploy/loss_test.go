@@ -51,7 +51,7 @@ func TestAnUpdateThatLosesDataNeedsConsent(t *testing.T) {
 			g, before := w.graph(stack(c.to)), len(w.sim.Log())
 			p := w.plan(g)
 			it := p.Items[len(p.Items)-1]
-			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []deploy.Approval{{ID: it.ID, Grants: []plan.Grant{plan.GrantChange}}}})
+			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []plan.Approval{{ID: it.ID, Grants: []plan.Grant{plan.GrantChange}}}})
 			asks, held := strings.Contains(problems(o), "--allow-data-loss "+it.ID), len(w.changing(before)) == 0
 			if asks != c.loses || held != c.loses || (it.Loss != "") != c.loses {
 				t.Errorf("loss %q, sent %v: %s", it.Loss, w.changing(before), problems(o))

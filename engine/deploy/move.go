@@ -19,7 +19,7 @@ func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move,
 	if len(r.Plan.Moves) == 0 {
 		return nil, nil
 	}
-	grants := GrantsOf(r.Approvals)
+	grants := plan.GrantsOf(r.Approvals)
 	starting := map[string]bool{}
 	part := r.part()
 	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, slices.Collect(maps.Keys(grants[it.ID]))) }

@@ -163,7 +163,7 @@ func TestANatGatewayThatFailsSaysWhyAndIsReplaced(t *testing.T) {
 		t.Errorf("it is %s: %s", result(o, "Nat"), reason(o, "Nat"))
 	}
 	request := w.request(text)
-	request.Approvals = append(request.Approvals, deploy.Approval{ID: "Nat", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}})
+	request.Approvals = append(request.Approvals, plan.Approval{ID: "Nat", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}})
 	wantDone(t, w.run(request))
 	w.wantOneNetwork()
 }

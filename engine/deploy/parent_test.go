@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/words"
 )
@@ -120,7 +121,7 @@ func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
 			wantDone(t, w.deploy(stack(c.before, c.child)))
 			w.wantStopped(w.request(stack(c.after, c.child)), c.id, words.HasChildren)
 			unapproved := w.request(stack(c.after))
-			unapproved.Approvals = slices.DeleteFunc(unapproved.Approvals, func(a deploy.Approval) bool { return a.ID != c.id })
+			unapproved.Approvals = slices.DeleteFunc(unapproved.Approvals, func(a plan.Approval) bool { return a.ID != c.id })
 			if n := len(w.sim.Log()); w.run(unapproved).Exit != deploy.ExitBlocked || len(w.changing(n)) > 0 {
 				t.Errorf("the child stays, but the run sent %v", w.changing(n))
 			}

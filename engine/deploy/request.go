@@ -57,18 +57,11 @@ func (e Env) newLock(stack record.StackID, verb string) record.Lock {
 	return record.Lock{Stack: stack, Execution: NewExecution(), Verb: verb, Owner: e.Owner, Since: e.Clock.Now().UTC()}
 }
 
-// Approval gives one item of one plan its grants. IDs and generation must exist in the plan.
-type Approval struct {
-	ID     string
-	Gen    int
-	Grants []plan.Grant
-}
-
 // Request runs a plan.
 type Request struct {
 	Plan      *plan.Plan
 	Graph     *template.Graph // nil for destroy
-	Approvals []Approval      // items without all the grants they need are not run
+	Approvals []plan.Approval // items without all the grants they need are not run
 	Only      []string        // limits the run to these IDs and their dependencies
 	// Picked says that the user chose the approved items one by one. Like Only, it splits what a deploy otherwise holds back whole.
 	Picked    bool

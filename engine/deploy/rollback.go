@@ -112,7 +112,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 		case movesBack(env.Cloud, p, it):
 			req.inUse = append(req.inUse, it.Ref())
 		case covers(allowed, it.Needs):
-			req.Approvals = append(req.Approvals, Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			req.Approvals = append(req.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
 	return req, nil

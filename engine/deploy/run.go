@@ -121,7 +121,7 @@ type deployment struct {
 	req       Request
 	part      *plan.Plan                  // what Only selects of the plan
 	remover   func(record.Ref) *plan.Item // of part
-	approvals map[string][]Approval       // by ID
+	approvals map[string][]plan.Approval  // by ID
 	held      map[*plan.Item]string       // see plan.HeldBack
 	users     map[string][]string         // ID → items that depend on it
 	fillable  map[string]*fillable        // by ID
@@ -139,7 +139,7 @@ type deployment struct {
 }
 
 func newDeployment(sh *activeRun, r Request) *deployment {
-	d := &deployment{activeRun: sh, req: r, part: r.part(), approvals: map[string][]Approval{}, users: users(r.Plan),
+	d := &deployment{activeRun: sh, req: r, part: r.part(), approvals: map[string][]plan.Approval{}, users: users(r.Plan),
 		fillable: fillables(r.Graph), finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
 	d.items = make([]ItemResult, 0, len(d.part.Items))
 	d.foundGone = goneInPlan(r.Plan, sh.atStart)

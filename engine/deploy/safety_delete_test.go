@@ -216,10 +216,10 @@ func TestALeftoverGenerationNeedsItsOwnApproval(t *testing.T) {
 	}
 	g := w.graph(strings.Replace(pathed(stack(role, two)), "Path: /orders/", "Path: /again/", 1))
 	p := w.plan(g)
-	var grants []deploy.Approval
+	var grants []plan.Approval
 	for _, it := range p.Items {
 		if !it.Removal && it.CanRun() {
-			grants = append(grants, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			grants = append(grants, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
 	before := len(w.sim.Log())

@@ -262,7 +262,7 @@ func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 	back := w.planRollback(o.Execution)
 	r := deploy.Request{Plan: back}
 	for _, it := range back.Items {
-		r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: all})
+		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: all})
 	}
 	if o := w.run(r); o.Exit != deploy.ExitBlocked || result(o, "File") != event.Blocked ||
 		result(o, "Api") != event.Done || result(o, "Logs") != "" {
@@ -296,7 +296,7 @@ func TestARollbackNeedsApprovalForDataLoss(t *testing.T) {
 	p := w.planRollback(o.Execution)
 	r := deploy.Request{Plan: p}
 	for _, it := range p.Items {
-		r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: []plan.Grant{plan.GrantChange, plan.GrantDelete}})
+		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: []plan.Grant{plan.GrantChange, plan.GrantDelete}})
 	}
 	if o := w.run(r); o.Exit != deploy.ExitBlocked || !strings.Contains(reason(o, "Logs"), "--allow-data-loss Logs") {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)

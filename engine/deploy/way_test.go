@@ -54,7 +54,7 @@ func (w *world) live(typ string) (n int) {
 // withholding is the request for text without any approval for some resources.
 func (w *world) withholding(text string, ids ...string) deploy.Request {
 	r := w.request(text)
-	r.Approvals = slices.DeleteFunc(r.Approvals, func(a deploy.Approval) bool { return slices.Contains(ids, a.ID) })
+	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.Approval) bool { return slices.Contains(ids, a.ID) })
 	return r
 }
 

@@ -214,11 +214,11 @@ func (w *world) plan(g *template.Graph) *plan.Plan {
 }
 
 // approveAll gives every item the grants it needs.
-func approveAll(p *plan.Plan) []deploy.Approval {
-	var out []deploy.Approval
+func approveAll(p *plan.Plan) []plan.Approval {
+	var out []plan.Approval
 	for _, it := range p.Items {
 		if it.CanRun() {
-			out = append(out, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			out = append(out, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
 	return out
@@ -237,11 +237,11 @@ func (w *world) request(text string) deploy.Request {
 }
 
 // yes gives what --yes gives.
-func yes(p *plan.Plan) []deploy.Approval {
-	var out []deploy.Approval
+func yes(p *plan.Plan) []plan.Approval {
+	var out []plan.Approval
 	for _, it := range p.Items {
 		if slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
-			out = append(out, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			out = append(out, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
 	return out

@@ -271,7 +271,7 @@ func TestOnceTheNewResourceExistsNoMoveIsSuggested(t *testing.T) {
 		w.wantSuggested(source, "api:Role=data:Role")
 		w.deploy("data")
 
-		grants := deploy.Grants{}
+		grants := plan.Grants{}
 		grants.GiveAll(source.Plan, plan.GrantChange)
 		result, err := w.app.Apply(w.Context(), source, app.ApplyRequest{Approvals: grants.Approvals(source.Plan)}, app.Control{})
 		w.must(err)

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -64,7 +63,7 @@ func TestAMisspeltEntryHoldsBothEnds(t *testing.T) {
 func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
 	wantUncovered := func(w *world, p *plan.Plan, id string) {
 		w.Helper()
-		grants := deploy.Grants{}
+		grants := plan.Grants{}
 		grants.Allow(p, plan.Allowance{Deletes: []string{"AWS::*"}})
 		grants.GiveEveryDelete(p)
 		if it := p.Item(id, 0); it.Action != action.Delete || grants.Covers(it) {

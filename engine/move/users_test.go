@@ -17,7 +17,7 @@ import (
 // runUnderYes runs a part of a change with nothing but --yes.
 func (w *world) runUnderYes(change *app.Change, only ...string) app.Result {
 	w.Helper()
-	grants := deploy.Grants{}
+	grants := plan.Grants{}
 	grants.GiveAll(change.Plan, plan.GrantChange)
 	result, err := w.app.Apply(w.Context(), change, app.ApplyRequest{Approvals: grants.Approvals(change.Plan), Only: only}, app.Control{})
 	w.must(err)
@@ -153,7 +153,7 @@ func TestNoPatternApprovesThatARetainedTableStartsEmpty(t *testing.T) {
 		w.release("Carts", "id", standard)
 		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"))
 		p := w.plan("api").Plan
-		grants := deploy.Grants{}
+		grants := plan.Grants{}
 		grants.Allow(p, plan.Allowance{Replaces: []string{"*", "AWS::DynamoDB::Table"}})
 		if grants.Covers(p.Item("Carts", 0)) {
 			w.Errorf("a pattern gives %v", grants)

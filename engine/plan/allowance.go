@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/names"
+	"reclaim/engine/support/lists"
 )
 
 // An Allowance approves deletes and replacements by their kind, so that one fixed line fits every release.
@@ -97,4 +98,37 @@ func (i *Item) Routine() bool {
 	beyond := func(g Grant) bool { return g != GrantChange && g != GrantReplace && g != GrantDelete }
 	onlySupersedes := i.CanRun() && i.Superseded && !slices.ContainsFunc(i.Needs, beyond)
 	return i.NeedsOnlyYes() || onlySupersedes
+}
+
+// Allow adds what an allowance approves of a plan.
+func (g Grants) Allow(p *Plan, a Allowance) {
+	for id, grants := range a.Grants(p) {
+		g.Give(id, grants...)
+	}
+}
+
+// GiveEveryDelete adds what --allow-delete '*' stands for. Like any pattern, that covers nothing which may only have moved,
+// unless the resource is named in the consent to its loss (S25).
+func (g Grants) GiveEveryDelete(p *Plan) {
+	inDoubt := map[string]bool{}
+	for _, it := range lists.Where(p.Items, (*Item).InDoubt) {
+		inDoubt[it.ID] = !g[it.ID][GrantDataLoss]
+	}
+	g.GiveAll(p.Filter(func(it *Item) bool { return !inDoubt[it.ID] }), GrantDelete)
+}
+
+// GiveThrowaway adds what "destroy --throwaway" stands for: every delete, and the loss of what was declared throwaway (S25).
+// An approval counts for every version of a logical ID, so one version that was taken over withholds it from all.
+func (g Grants) GiveThrowaway(p *Plan) {
+	g.GiveAll(p, GrantDelete)
+	kept := map[string]bool{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		kept[it.ID] = kept[it.ID] || !it.Disposable
+	}
+	for i := range p.Items {
+		if it := &p.Items[i]; !kept[it.ID] && slices.Contains(it.Needs, GrantDataLoss) {
+			g.Give(it.ID, GrantDataLoss)
+		}
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -102,4 +103,19 @@ func (i *Item) MayCreate() bool {
 		return true
 	}
 	return slices.Contains(i.Needs, GrantReplace)
+}
+
+// WithdrawOutdated takes back the approvals that a stack's reviewed plan asked for, where its new plan needs them for another effect.
+// It returns their flags.
+func (g Grants) WithdrawOutdated(reviewed, p *Plan) (flags []string) {
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, grant := range []Grant{GrantDataLoss, GrantPresumed} {
+			if g[it.ID][grant] && it.Asks(grant) && reviewed.AskedForOther(it, grant) {
+				delete(g[it.ID], grant)
+				flags = append(flags, command.Shell(it.Approval(grant)...))
+			}
+		}
+	}
+	return flags
 }

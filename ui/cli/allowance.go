@@ -20,7 +20,7 @@ import (
 func isPattern(value string) bool { return names.IsPattern(nameOf(value)) }
 
 // giveByKind adds what --allow-revisions, patterns and --throwaway approve, and with --yes also what reclaim.yaml does.
-func (s *session) giveByKind(p *plan.Plan, g deploy.Grants) error {
+func (s *session) giveByKind(p *plan.Plan, g plan.Grants) error {
 	flags := plan.Allowance{
 		Revisions: s.opt.revisions,
 		Deletes:   lists.Filter(s.opt.deletes, isPattern),
@@ -37,7 +37,7 @@ func (s *session) giveByKind(p *plan.Plan, g deploy.Grants) error {
 	if s.opt.yes {
 		g.Allow(p, standing)
 	} else {
-		s.opt.standing = deploy.Grants{}
+		s.opt.standing = plan.Grants{}
 		s.opt.standing.Allow(p, standing)
 	}
 	return err
@@ -45,7 +45,7 @@ func (s *session) giveByKind(p *plan.Plan, g deploy.Grants) error {
 
 // standingGrants returns what reclaim.yaml approves of a plan, in order to show it. A mistake in the file approves nothing, and
 // giveByKind reports it before any run.
-func (s *session) standingGrants(p *plan.Plan) deploy.Grants {
+func (s *session) standingGrants(p *plan.Plan) plan.Grants {
 	if s.watching != nil { // watch does not use them (S70)
 		return nil
 	}
@@ -53,13 +53,13 @@ func (s *session) standingGrants(p *plan.Plan) deploy.Grants {
 	if err != nil {
 		return nil
 	}
-	grants := deploy.Grants{}
+	grants := plan.Grants{}
 	grants.Allow(p, standing)
 	return grants
 }
 
 // listGrants returns the grants of each logical ID in order.
-func listGrants(grants deploy.Grants) map[string][]plan.Grant {
+func listGrants(grants plan.Grants) map[string][]plan.Grant {
 	listed := map[string][]plan.Grant{}
 	for id, given := range grants {
 		if len(given) > 0 {
@@ -80,10 +80,10 @@ func (s *session) checkPatterns(grant plan.Grant, patterns []string) error {
 
 // coveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what reclaim.yaml approves.
 // It has only the resources that need nothing else, or need an ordinary change too.
-func (s *session) coveredByYes(p *plan.Plan, given deploy.Grants) deploy.Grants {
-	revisions := deploy.Grants{}
+func (s *session) coveredByYes(p *plan.Plan, given plan.Grants) plan.Grants {
+	revisions := plan.Grants{}
 	revisions.Allow(p, plan.Allowance{Revisions: true})
-	covered := deploy.Grants{}
+	covered := plan.Grants{}
 	for i := range p.Items {
 		it := &p.Items[i]
 		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !given[it.ID][need] })
@@ -103,7 +103,7 @@ func (s *session) coveredByYes(p *plan.Plan, given deploy.Grants) deploy.Grants 
 
 // howToAllow says which flags would let the rest of a plan run, or "". It names the fixed flag for revisions too, since
 // a pipeline cannot know their IDs in advance.
-func howToAllow(p *plan.Plan, g deploy.Grants) string {
+func howToAllow(p *plan.Plan, g plan.Grants) string {
 	missing := app.MissingFlags(g, p)
 	if p.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !g.Covers(it) }) {
 		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
@@ -122,7 +122,7 @@ func checkNoneBlocked(p *plan.Plan) error {
 }
 
 // checkAllApproved is the part of all or nothing that further flags can mend.
-func checkAllApproved(p *plan.Plan, g deploy.Grants) error {
+func checkAllApproved(p *plan.Plan, g plan.Grants) error {
 	left := lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && !g.Covers(it) })
 	if len(left) == 0 {
 		return nil

@@ -3,7 +3,6 @@ package cli
 import (
 	"testing"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
@@ -17,7 +16,7 @@ func TestYesOnATerminalCoversSupersededRevisionsAndNoOtherDelete(t *testing.T) {
 	}}
 	for typed, approved := range map[string]int{"yes": 2, "no": 0} {
 		s, _ := testSession(typed, 200)
-		g := deploy.Grants{}
+		g := plan.Grants{}
 		if err := s.askGrants(t.Context(), p, g); err != nil {
 			t.Fatal(err)
 		}

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
@@ -19,7 +18,7 @@ import (
 )
 
 // approve asks for the grants that the flags do not give. It fails if nothing would run, or only a part where all must.
-func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+func (s *session) approve(ctx context.Context, p *plan.Plan, g plan.Grants) error {
 	whole, err := s.app.MustRunWhole(s.opt.Run, p)
 	if err == nil && s.watching != nil {
 		return s.approveWatched(ctx, p, g, whole)
@@ -54,7 +53,7 @@ func (s *session) approve(ctx context.Context, p *plan.Plan, g deploy.Grants) er
 }
 
 // askGrants asks once for routine changes, once for other deletions, and then for each other risk by itself.
-func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+func (s *session) askGrants(ctx context.Context, p *plan.Plan, g plan.Grants) error {
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
 	if err := s.askForRoutine(ctx, p, g); err != nil {
 		return err
@@ -88,7 +87,7 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g deploy.Grants) 
 }
 
 // askForRoutine asks one question for all that a plain yes covers.
-func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g plan.Grants) error {
 	covered := s.coveredByYes(p, g)
 	items := lists.Where(p.Items, func(it *plan.Item) bool {
 		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered[it.ID][need] })
@@ -120,7 +119,7 @@ func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g deploy.Gran
 }
 
 // askForDeletes asks one question for all deletes. Its answer is the name of the only one, or else their number, and never yes.
-func (s *session) askForDeletes(ctx context.Context, p *plan.Plan, g deploy.Grants) error {
+func (s *session) askForDeletes(ctx context.Context, p *plan.Plan, g plan.Grants) error {
 	items := g.Lacking(p, plan.GrantDelete)
 	if len(items) == 0 {
 		return nil

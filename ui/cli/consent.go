@@ -9,7 +9,6 @@ import (
 	"sync"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
@@ -32,14 +31,14 @@ type consent struct {
 	decide        []string
 	takeOver      []string
 
-	standing deploy.Grants // what reclaim.yaml approves of the plan at hand, if the user says yes
+	standing plan.Grants // what reclaim.yaml approves of the plan at hand, if the user says yes
 	// firstPlan is what was shown of a stack of an app before it was planned again. The flags are for the effects in that plan.
 	firstPlan *plan.Plan
 }
 
 // grants checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
-func (c *consent) grants(p *plan.Plan) (deploy.Grants, error) {
-	g := deploy.Grants{}
+func (c *consent) grants(p *plan.Plan) (plan.Grants, error) {
+	g := plan.Grants{}
 	if c.yes {
 		g.GiveAll(p, plan.GrantChange)
 	}
@@ -74,7 +73,7 @@ func (c *consent) grants(p *plan.Plan) (deploy.Grants, error) {
 }
 
 // giveReplacements handles --allow-replace ID[=delete-first].
-func (c *consent) giveReplacements(p *plan.Plan, g deploy.Grants) error {
+func (c *consent) giveReplacements(p *plan.Plan, g plan.Grants) error {
 	replaces, err := idValues("--allow-replace", c.replaces)
 	for id, order := range replaces {
 		switch {
@@ -93,7 +92,7 @@ func (c *consent) giveReplacements(p *plan.Plan, g deploy.Grants) error {
 }
 
 // giveReclaims handles deploy's --decide, which can only confirm what the plan proposes to reclaim.
-func (c *consent) giveReclaims(p *plan.Plan, g deploy.Grants) error {
+func (c *consent) giveReclaims(p *plan.Plan, g plan.Grants) error {
 	for _, d := range c.decide {
 		id, choice, physical, err := parseDecision(d)
 		switch it := p.Item(id, 0); {
@@ -150,7 +149,7 @@ var grantEffects = map[plan.Grant]string{
 }
 
 // grants returns what the flags allow of a plan.
-func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
+func (s *session) grants(p *plan.Plan) (plan.Grants, error) {
 	s.names = p.Names()
 	mayUse := func(id string, grant plan.Grant) bool {
 		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
@@ -167,8 +166,8 @@ func (s *session) grants(p *plan.Plan) (deploy.Grants, error) {
 }
 
 // usedGrants returns those of the given grants that the plan has a use for. It leaves out --yes, which is never needless.
-func usedGrants(p *plan.Plan, given deploy.Grants) deploy.Grants {
-	used := deploy.Grants{}
+func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
+	used := plan.Grants{}
 	for i := range p.Items {
 		it := &p.Items[i]
 		for grant := range given[it.ID] {
@@ -184,7 +183,7 @@ func usedGrants(p *plan.Plan, given deploy.Grants) deploy.Grants {
 }
 
 // noteNeedless names the approvals that have no effect. They are no error, because pipelines repeat their flags.
-func (s *session) noteNeedless(p *plan.Plan, given deploy.Grants) {
+func (s *session) noteNeedless(p *plan.Plan, given plan.Grants) {
 	used := usedGrants(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		for _, grant := range lists.SortedKeys(given[id]) {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -113,7 +112,7 @@ func (s *session) applyRollout(ctx context.Context, sel *selection, r *app.Rollo
 // approveRollout shows all plans as one list and asks once. It is the last point before anything of an app is sent.
 func (s *session) approveRollout(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (map[*app.Step]*proposal, error) {
 	proposals := map[*app.Step]*proposal{}
-	standing := map[*app.Step]deploy.Grants{}
+	standing := map[*app.Step]plan.Grants{}
 	var parts plan.Bundle
 	for _, step := range r.Planned() {
 		err := s.withFlagsOf(sel, step.Member, func() (err error) {
@@ -130,8 +129,8 @@ func (s *session) approveRollout(ctx context.Context, sel *selection, r *app.Rol
 	if !merged.HasChanges() {
 		return proposals, nil
 	}
-	grants := deploy.Grants{}
-	s.opt.standing = deploy.Grants{}
+	grants := plan.Grants{}
+	s.opt.standing = plan.Grants{}
 	for i, step := range r.Planned() {
 		for id, given := range proposals[step].grants {
 			grants[parts.Qualify(parts[i], id)] = given

@@ -18,7 +18,7 @@ import (
 type proposal struct {
 	change  *app.Change
 	part    *plan.Plan // what --only selects
-	grants  deploy.Grants
+	grants  plan.Grants
 	request app.ApplyRequest // without the approvals
 	spent   bool             // all that --only names is removed already
 }

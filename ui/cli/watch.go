@@ -173,7 +173,7 @@ func (s *session) askToWatch(ctx context.Context) error {
 }
 
 // approveWatched is approve for a deploy that nobody reviews. It adds no grant.
-func (s *session) approveWatched(ctx context.Context, p *plan.Plan, g deploy.Grants, whole bool) error {
+func (s *session) approveWatched(ctx context.Context, p *plan.Plan, g plan.Grants, whole bool) error {
 	if err := s.askToWatch(ctx); err != nil {
 		return err
 	}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -35,7 +34,7 @@ type Page struct {
 	Names         *names.Table // for the reasons that a run gives; may be nil
 	Now           time.Time    // for ages; zero leaves ages out
 	// Standing returns what reclaim.yaml approves of a plan. It may be nil.
-	Standing func(*plan.Plan) deploy.Grants
+	Standing func(*plan.Plan) plan.Grants
 }
 
 func (pg Page) width() int { return max(cmp.Or(pg.Width, 80), 40) }

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -44,7 +43,7 @@ func (pg Page) Plan(p *plan.Plan, next command.Advice) string {
 // review is a plan's list, with what --yes alone would send of it.
 type review struct {
 	*describe.Review
-	standing deploy.Grants // what reclaim.yaml adds to --yes
+	standing plan.Grants // what reclaim.yaml adds to --yes
 	withYes  plan.Selection
 }
 

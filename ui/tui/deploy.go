@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -244,7 +243,7 @@ func (s *planScreen) spellCommand() {
 }
 
 // prepareRun returns the screen and the work of a run that sends what is ticked.
-func (s *planScreen) prepareRun(change *app.Change, approvals []deploy.Approval) (*runScreen, work) {
+func (s *planScreen) prepareRun(change *app.Change, approvals []plan.Approval) (*runScreen, work) {
 	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
 	r.replan = s.planner
 	r.plan = s.outline

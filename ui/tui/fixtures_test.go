@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
 )
@@ -121,7 +121,7 @@ func (w *world) deployCreates(file string, resources ...string) {
 	var r app.ApplyRequest
 	for _, it := range c.Plan.Items {
 		if it.Action == action.Create {
-			r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
 	_, err := a.Apply(w.Context(), c, r, app.Control{})

@@ -10,7 +10,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -269,10 +268,10 @@ func (s *planScreen) replacementCost(it *plan.Item) string {
 }
 
 // approval is what a tick gives an item.
-func (r *review) approval(it *plan.Item) deploy.Approval {
+func (r *review) approval(it *plan.Item) plan.Approval {
 	grants := slices.Clone(it.Needs)
 	if r.mayReplace[it] {
 		grants = append(grants, it.ReplacementGrants()...)
 	}
-	return deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
+	return plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
 }

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -148,7 +149,7 @@ func (w *world) begin(ctx context.Context, user, file string) (wait func()) {
 func (w *world) apply(ctx context.Context, a *app.App, c *app.Change) (wait func()) {
 	r := app.ApplyRequest{Strict: true}
 	for _, it := range c.Plan.Items {
-		r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 	}
 	var running sync.WaitGroup
 	running.Go(func() {

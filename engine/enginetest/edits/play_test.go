@@ -96,7 +96,7 @@ func (pl *player) lacksHandler() bool {
 
 // deploy plans a template, or the destroy, and runs the plan once. It gives the approvals of an earlier command line, or else those
 // that the plan asks for, and returns them.
-func (pl *player) deploy(t template, m mishap, grants deploy.Grants, meddled *meddledObject) deploy.Grants {
+func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *meddledObject) plan.Grants {
 	pl.tried = append(pl.tried, t)
 	pl.all = append(pl.all, t)
 	p := pl.start()
@@ -167,8 +167,8 @@ func (pl *player) wasEdited(t template, id string) bool {
 }
 
 // grantsFor returns what a plan asks for. Only a custom resource gets more, since no plan knows whether its handler will replace it.
-func grantsFor(change *app.Change) deploy.Grants {
-	grants := deploy.GrantsOf(rig.Approved(change).Approvals)
+func grantsFor(change *app.Change) plan.Grants {
+	grants := plan.GrantsOf(rig.Approved(change).Approvals)
 	for _, item := range change.Plan.Items {
 		if item.Type == kindNamed("Custom").typ && item.Action == action.Update {
 			grants.Give(item.ID, plan.GrantReplace, plan.GrantDataLoss)
@@ -178,8 +178,8 @@ func grantsFor(change *app.Change) deploy.Grants {
 }
 
 // withhold returns the grants without those for one replacement, if that is the mishap, and the resource that is held back so.
-func withhold(m mishap, change *app.Change, grants deploy.Grants) (given deploy.Grants, held string) {
-	replacements := deploy.Grants{}.Lacking(change.Plan, plan.GrantReplace)
+func withhold(m mishap, change *app.Change, grants plan.Grants) (given plan.Grants, held string) {
+	replacements := plan.Grants{}.Lacking(change.Plan, plan.GrantReplace)
 	if m.kind != withheld || len(replacements) == 0 {
 		return grants, ""
 	}

@@ -71,7 +71,7 @@ func (x *run) apply(p *process, made *plan.Plan) {
 			if len(it.MaybeReplace) > 0 {
 				grants = append(slices.Clone(grants), plan.GrantReplace, plan.GrantDeleteFirst)
 			}
-			r.Approvals = append(r.Approvals, deploy.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
+			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
 			o := x.cloud.at(it.Type, it.Key)
 			copied := o != nil && slices.Contains(grants, plan.GrantReclaim) && o.last().tags[resource.TagResource] == it.ID
 			if copied || o != nil && slices.Contains(grants, plan.GrantPresumed) {

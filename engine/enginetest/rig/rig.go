@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/providers"
 	"reclaim/store"
 )
@@ -75,7 +76,7 @@ func NewApp(dir string, cloud http.RoundTripper) *app.App {
 
 // Approved returns the request that gives each approval that a plan asks for, and no other.
 func Approved(c *app.Change) app.ApplyRequest {
-	grants := deploy.Grants{}
+	grants := plan.Grants{}
 	for _, item := range c.Plan.Items {
 		grants.Give(item.ID, item.Needs...)
 	}

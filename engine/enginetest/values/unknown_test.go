@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -141,7 +140,7 @@ func TestAForeseenReplacementNeedsItsApproval(t *testing.T) {
 		s.deploy(fmt.Sprintf(task, "one", "arn:aws:iam::123456789012:role/worker"))
 		change := s.plan(fmt.Sprintf(task, "two", "!GetAtt Role.Arn") + role)
 		request := rig.Approved(change)
-		request.Approvals = slices.DeleteFunc(request.Approvals, func(a deploy.Approval) bool { return a.ID == "Task" })
+		request.Approvals = slices.DeleteFunc(request.Approvals, func(a plan.Approval) bool { return a.ID == "Task" })
 		result, err := s.app.Apply(s.Context(), change, request, app.Control{})
 		s.must(err)
 		s.wantResult(result, "Task", event.Blocked)

@@ -140,7 +140,7 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 		w.deploy(fmt.Sprintf(alarm, 1))
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotUpdatable", Times: -1})
 		change := w.plan(fmt.Sprintf(alarm, 2) + failsAfter("Alarm"))
-		grants := deploy.GrantsOf(rig.Approved(change).Approvals)
+		grants := plan.GrantsOf(rig.Approved(change).Approvals)
 		grants.Give("Alarm", plan.GrantReplace)
 		r := app.ApplyRequest{Approvals: grants.Approvals(change.Plan), RollbackOnFailure: true, UndoUpdates: true}
 		w.wantRecords(w.run(change, r, deploy.ExitBlocked).Execution, "Alarm", "Alarm")

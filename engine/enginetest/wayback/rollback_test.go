@@ -63,7 +63,7 @@ func TestAValueThatSomebodyHasSetGoesBackOnlyByName(t *testing.T) { // S24
 
 		back := w.planRollback(run)
 		w.wantItem(back, "Queue", action.Update, words.BackThirdValue)
-		yes := deploy.Grants{}
+		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
 		w.run(back, app.ApplyRequest{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
 		w.wantQueue(7, 10)
@@ -148,7 +148,7 @@ func TestADeployReturnsToAVersionThatWasRolledBackAndKept(t *testing.T) { // S23
 	inWorld(t, func(w world) {
 		w.deploy(replaced("a"))
 		back := w.planRollback(w.fail(replaced("b") + failsAfter("Url")))
-		yes := deploy.Grants{}
+		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
 		w.run(back, app.ApplyRequest{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
 
@@ -265,7 +265,7 @@ func TestAHandlerGetsItsOldCodeAndThenItsOldProperties(t *testing.T) { // S48
 			return function("Code: {ZipFile: "+name+"}") + "\n  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn, Name: " + name + "}}"
 		}
 		mayReplace := func(change *app.Change) app.ApplyRequest {
-			grants := deploy.GrantsOf(rig.Approved(change).Approvals)
+			grants := plan.GrantsOf(rig.Approved(change).Approvals)
 			grants.Give("Thing", plan.GrantReplace, plan.GrantDataLoss)
 			return app.ApplyRequest{Approvals: grants.Approvals(change.Plan)}
 		}

@@ -55,8 +55,8 @@ func planPage(w *world, a *app.App, parameters ...string) *app.Change {
 	return c
 }
 
-func approveOrdinary(c *app.Change) []deploy.Approval {
-	g := deploy.Grants{}
+func approveOrdinary(c *app.Change) []plan.Approval {
+	g := plan.Grants{}
 	g.GiveAll(c.Plan, plan.GrantChange)
 	return g.Approvals(c.Plan)
 }
@@ -142,7 +142,7 @@ func TestTicksOutliveTheProcessAndBelongToOneUser(t *testing.T) {
 func TestThePrintedCommandAppliesTheSameItems(t *testing.T) {
 	w, a, _ := deployedPage(t, "--only", "Page")
 	c := planPage(w, a, "Text=new")
-	page := slices.DeleteFunc(approveOrdinary(c), func(one deploy.Approval) bool { return one.ID != "Page" })
+	page := slices.DeleteFunc(approveOrdinary(c), func(one plan.Approval) bool { return one.ID != "Page" })
 	r := w.startAs("sh", "-c", a.ApplyCommand(c, page)).result()
 	if got, _ := os.ReadFile(w.path("page")); r.code != 0 || string(got) != "new" || exists(w.path("other")) {
 		t.Errorf("the page has %q after %+v", got, r)

@@ -1,4 +1,4 @@
-package deploy
+package plan
 
 import (
 	"maps"
@@ -8,13 +8,19 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
 
+// Approval gives one item of one plan its grants. IDs and generation must exist in the plan.
+type Approval struct {
+	ID     string
+	Gen    int
+	Grants []Grant
+}
+
 // Grants holds what the user has allowed, by logical ID.
-type Grants map[string]map[plan.Grant]bool
+type Grants map[string]map[Grant]bool
 
 // GrantsOf is the reverse of Grants.Approvals.
 func GrantsOf(approvals []Approval) Grants {
@@ -26,9 +32,9 @@ func GrantsOf(approvals []Approval) Grants {
 }
 
 // Give adds grants for one resource.
-func (g Grants) Give(id string, grants ...plan.Grant) {
+func (g Grants) Give(id string, grants ...Grant) {
 	if g[id] == nil {
-		g[id] = map[plan.Grant]bool{}
+		g[id] = map[Grant]bool{}
 	}
 	for _, grant := range grants {
 		g[id][grant] = true
@@ -36,7 +42,7 @@ func (g Grants) Give(id string, grants ...plan.Grant) {
 }
 
 // GiveAll adds a grant for every item that can use it.
-func (g Grants) GiveAll(p *plan.Plan, grant plan.Grant) {
+func (g Grants) GiveAll(p *Plan, grant Grant) {
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() && it.MayUse(grant) {
 			g.Give(it.ID, grant)
@@ -45,8 +51,8 @@ func (g Grants) GiveAll(p *plan.Plan, grant plan.Grant) {
 }
 
 // Lacking returns the runnable items that still need a grant.
-func (g Grants) Lacking(p *plan.Plan, grant plan.Grant) []*plan.Item {
-	var out []*plan.Item
+func (g Grants) Lacking(p *Plan, grant Grant) []*Item {
+	var out []*Item
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() && slices.Contains(it.Needs, grant) && !g[it.ID][grant] {
 			out = append(out, it)
@@ -56,24 +62,24 @@ func (g Grants) Lacking(p *plan.Plan, grant plan.Grant) []*plan.Item {
 }
 
 // Covers reports whether an item can run and has every grant it needs.
-func (g Grants) Covers(it *plan.Item) bool {
-	return it.CanRun() && !slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g[it.ID][need] })
+func (g Grants) Covers(it *Item) bool {
+	return it.CanRun() && !slices.ContainsFunc(it.Needs, func(need Grant) bool { return !g[it.ID][need] })
 }
 
 // CoversAny reports whether any item would run.
-func (g Grants) CoversAny(p *plan.Plan) bool { return p.Any(g.Covers) }
+func (g Grants) CoversAny(p *Plan) bool { return p.Any(g.Covers) }
 
 // OnlyLetsGo reports whether a destroy or rollback would drop its retained resources although none of its deletes is approved.
-func (g Grants) OnlyLetsGo(p *plan.Plan) bool {
-	deletes := func(it *plan.Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
-	retains := func(it *plan.Item) bool { return it.Action == action.Retain }
-	mayDelete := func(it *plan.Item) bool { return deletes(it) && g.Covers(it) }
+func (g Grants) OnlyLetsGo(p *Plan) bool {
+	deletes := func(it *Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
+	retains := func(it *Item) bool { return it.Action == action.Retain }
+	mayDelete := func(it *Item) bool { return deletes(it) && g.Covers(it) }
 	noDeleteApproved := p.Any(deletes) && !p.Any(mayDelete)
 	return !p.HasTemplate() && p.Any(retains) && noDeleteApproved
 }
 
-// Approvals converts the grants for a Request. It passes on those that the plan does not need too, since the run may turn out to.
-func (g Grants) Approvals(p *plan.Plan) []Approval {
+// Approvals converts the grants for a run. It passes on those that the plan does not need too, since the run may turn out to.
+func (g Grants) Approvals(p *Plan) []Approval {
 	var out []Approval
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() || (it.Action == action.Noop && len(g[it.ID]) > 0) {
@@ -85,18 +91,18 @@ func (g Grants) Approvals(p *plan.Plan) []Approval {
 }
 
 // FinishReplacements lets the approval of a replacement cover its last step, the old version's delete, in a later run too.
-func (g Grants) FinishReplacements(p *plan.Plan) {
+func (g Grants) FinishReplacements(p *Plan) {
 	remover := sync.OnceValue(p.Remover)
-	for _, it := range g.Lacking(p, plan.GrantDelete) {
-		if hasSuccessor := remover()(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][plan.GrantReplace] {
+	for _, it := range g.Lacking(p, GrantDelete) {
+		if hasSuccessor := remover()(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][GrantReplace] {
 			//seed:finish-replacement
-			g.Give(it.ID, plan.GrantDelete)
+			g.Give(it.ID, GrantDelete)
 		}
 	}
 }
 
 // MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.
-func (g Grants) MissingFlags(p *plan.Plan) string {
+func (g Grants) MissingFlags(p *Plan) string {
 	values := map[string][]string{}
 	table := sync.OnceValue(p.Names)
 	for i := range p.Items {
@@ -111,7 +117,7 @@ func (g Grants) MissingFlags(p *plan.Plan) string {
 	var repeated, joined []string
 	for _, flag := range slices.Sorted(maps.Keys(values)) {
 		switch ids := slices.Compact(slices.Sorted(slices.Values(values[flag]))); {
-		case flag == plan.GrantDelete.Flag() && len(ids) > maxNamedDeletes && !p.Any((*plan.Item).InDoubt):
+		case flag == GrantDelete.Flag() && len(ids) > maxNamedDeletes && !p.Any((*Item).InDoubt):
 			joined = append(joined, flag, command.Quote("*"))
 		case strings.HasPrefix(flag, "--allow-"):
 			joined = append(joined, flag, strings.Join(ids, ","))
