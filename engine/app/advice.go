@@ -209,7 +209,7 @@ func (a *App) ApplyCommand(c *Change, approvals []plan.Approval) string {
 		it := *find(approval.ID, approval.Gen)
 		it.Needs = approval.Grants
 		only = append(only, table.Typed(it.ID))
-		if len(p.Only) > 0 {
+		if len(p.Removes) > 0 {
 			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, action.Delete), it))
 		} else if it.Approvals(nil) != nil {
 			risky = append(risky, it)

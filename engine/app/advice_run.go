@@ -88,7 +88,7 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	switch {
 	case at.part.Verb == plan.VerbRollback:
 	case waits, !stoppedShort && !isAutomaticRollback:
-	case len(at.part.Only) > 0:
+	case len(at.part.Removes) > 0:
 		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
 	default:
 		a.addRetry(ctx, advice, at, left)
@@ -219,7 +219,7 @@ func (a *App) AdviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) c
 	switch {
 	case c.rollout != nil:
 		return a.AdviseOnRollout(ctx, c.rollout, c.rollout.selection.File)
-	case len(part.Only) > 0: // It removes orphans, and the refusal names the flags.
+	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
 		return command.Advice{}
 	}
 	fresh := a.invocation(c)

@@ -63,7 +63,7 @@ func (a *App) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	switch {
 	case flags.AllOrNothing != nil:
 		return *flags.AllOrNothing, nil
-	case p.Verb == plan.VerbRollback || len(p.Only) > 0:
+	case p.Verb == plan.VerbRollback || len(p.Removes) > 0:
 		return false, nil
 	}
 	wd, err := a.Getwd()

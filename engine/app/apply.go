@@ -69,7 +69,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		Plan:      c.Plan,
 		Graph:     w.graph,
 		Approvals: r.Approvals,
-		Only:      r.Only,
+		Selected:  r.Only,
 		Picked:    r.Picked,
 		Parallel:  a.Parallel,
 		Strict:    r.Strict,

@@ -203,8 +203,8 @@ func (c *Change) save(ctx context.Context) error {
 // Replan makes a change again, from its own template file and parameters.
 func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
 	switch p := c.Plan; {
-	case len(p.Only) > 0:
-		return a.PlanRemoval(ctx, p.Stack, p.Only...)
+	case len(p.Removes) > 0:
+		return a.PlanRemoval(ctx, p.Stack, p.Removes...)
 	case p.Verb == plan.VerbDestroy:
 		return a.PlanDestroy(ctx, p.Stack)
 	case p.Verb == plan.VerbRollback:

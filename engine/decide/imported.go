@@ -14,7 +14,7 @@ import (
 // endsTrial reports whether this is a destroy of a stack that CloudFormation still has. Such a destroy only drops the records (S50).
 func (s *Subject) endsTrial() bool {
 	stack := s.shared.atStart
-	destroys := !s.Wanted && s.shared.graph == nil && s.Undo == nil && len(stack.Only) == 0
+	destroys := !s.Wanted && s.shared.graph == nil && s.Undo == nil && len(stack.Removes) == 0
 	return destroys && stack.InCloudFormation() && s.Record != nil
 }
 

@@ -231,7 +231,7 @@ func (x *explorer) deployAll(e deploy.Env, approved func(plan.Item) bool) {
 		grants = slices.DeleteFunc(grants, func(a plan.Approval) bool { return !approved(*p.Item(a.ID, a.Gen)) })
 		r.Strict = rapid.Bool().Draw(x.rt, "strict")
 		if id := p.Items[0].ID; rapid.Bool().Draw(x.rt, "only") {
-			r.Only = []string{id}
+			r.Selected = []string{id}
 		}
 	}
 	r.Approvals = grants

@@ -138,7 +138,7 @@ func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 	p := d.req.Plan
 	losesSource := slices.ContainsFunc(d.stored.sources[o.Name], func(ref record.Ref) bool { return doomed[ref] })
 	if !p.HasTemplate() {
-		wholeStack := p.Verb == plan.VerbDestroy && len(d.req.Only) == 0
+		wholeStack := p.Verb == plan.VerbDestroy && len(d.req.limits()) == 0
 		return losesSource || wholeStack
 	}
 	if slices.ContainsFunc(d.stored.sources[o.Name], func(ref record.Ref) bool { return d.req.skips.has(ref.ID) }) {

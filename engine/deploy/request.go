@@ -62,8 +62,8 @@ type Request struct {
 	Plan      *plan.Plan
 	Graph     *template.Graph // nil for destroy
 	Approvals []plan.Approval // items without all the grants they need are not run
-	Only      []string        // limits the run to these IDs and their dependencies
-	// Picked says that the user chose the approved items one by one. Like Only, it splits what a deploy otherwise holds back whole.
+	Selected  []string        // --only: limits the run to these IDs and their dependencies
+	// Picked says that the user chose the approved items one by one. Like Selected, it splits what a deploy otherwise holds back whole.
 	Picked    bool
 	Parallel  int                 // calls at once, reads included; 0 for the default
 	Strict    bool                // recover nothing automatically (S19)
@@ -81,15 +81,24 @@ type Request struct {
 	inUse []record.Ref // see movesBack
 }
 
-// splits reports whether the user has chosen a part of the plan knowingly.
-func (r *Request) splits() bool { return r.Picked || len(r.Only) > 0 }
+// limits returns the IDs that the run is limited to, by --only or because its plan removes only those. It is nil for the whole stack.
+func (r *Request) limits() []string {
+	if len(r.Selected) > 0 {
+		return r.Selected
+	}
+	return r.Plan.Limits()
+}
 
-// part returns what Only selects of the plan.
+// splits reports whether the user has chosen a part of the plan knowingly.
+func (r *Request) splits() bool { return r.Picked || len(r.limits()) > 0 }
+
+// part returns what the run is to do of the plan.
 func (r *Request) part() *plan.Plan {
-	if len(r.Only) == 0 {
+	ids := r.limits()
+	if len(ids) == 0 {
 		return r.Plan
 	}
-	selected, _ := r.Plan.WithDependencies(r.Only)
+	selected, _ := r.Plan.WithDependencies(ids)
 	return r.Plan.Filter(func(it *plan.Item) bool { return selected[it.ID] })
 }
 

@@ -21,9 +21,6 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err := checkRequest(env, r); err != nil {
 		return Outcome{}, err
 	}
-	if len(r.Only) == 0 {
-		r.Only = r.Plan.Limits() // Otherwise history would show one removal as a full destroy.
-	}
 	moves, err := neededMoves(ctx, env, &r)
 	if err != nil {
 		return Outcome{}, err
@@ -48,7 +45,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	sh.journal.wrote.Store(moved)
 	sh.plan = r.part()
-	sh.atStart.Only = r.Plan.Only
+	sh.atStart.Removes = r.Plan.Removes
 	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone)
 	d := newDeployment(sh, r)
 	if err := d.guardExports(ctx); err != nil {
@@ -71,15 +68,15 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	lock.Template = p.Template.Path
 	lock.Plan = p.Fingerprint
 	lock.Of = p.RolledBackRun
-	lock.Only = r.Only
+	lock.Only = r.limits() // Otherwise history would show one removal as a full destroy.
 	lock.Request = r.Asked
 	lock.Basis = p.Basis
 	deploysFiles := p.Verb == plan.VerbDeploy && p.Basis.AsOf == ""
 	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {
 		lock.Basis.Git = e.Git(ctx, lock.Template)
 	}
-	if len(p.Only) > 0 {
-		lock.Gen = p.Only[0].Gen
+	if len(p.Removes) > 0 {
+		lock.Gen = p.Removes[0].Gen
 	}
 	e.addSource(lock, r.Graph)
 }
@@ -109,7 +106,7 @@ func checkRequest(env Env, r Request) error {
 			return words.RunOtherTemplate.With(short, it.ID)
 		}
 	}
-	if _, unknown := r.Plan.WithDependencies(r.Only); len(unknown) > 0 {
+	if _, unknown := r.Plan.WithDependencies(r.Selected); len(unknown) > 0 {
 		return words.RunUnknownOnly.With(unknown[0])
 	}
 	return nil
@@ -119,7 +116,7 @@ func checkRequest(env Env, r Request) error {
 type deployment struct {
 	*activeRun
 	req       Request
-	part      *plan.Plan                  // what Only selects of the plan
+	part      *plan.Plan                  // see Request.part
 	remover   func(record.Ref) *plan.Item // of part
 	approvals map[string][]plan.Approval  // by ID
 	held      map[*plan.Item]string       // see plan.HeldBack

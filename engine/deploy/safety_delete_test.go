@@ -159,12 +159,12 @@ func TestOnlyKeepsAnOldObjectThatIsStillUsed(t *testing.T) {
 	moved := pathed(whole)
 	g := w.graph(moved)
 	p := w.plan(g)
-	w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Only: []string{"Role"}})
+	w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Selected: []string{"Role"}})
 	if roles := w.sim.State().Roles; len(roles) != 2 {
 		t.Fatalf("%d roles; the file still names %s", len(roles), old)
 	}
 	p = w.plan(g)
-	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Only: []string{"Role"}})
+	o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Selected: []string{"Role"}})
 	if slices.ContainsFunc(w.changing(0), func(c string) bool { return c == "DeleteRole "+old }) {
 		t.Fatalf("--only Role again deleted what File still depends on: %+v", o.Items)
 	}

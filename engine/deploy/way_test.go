@@ -105,7 +105,7 @@ func TestDeletesWaitForWhatIsHeldBackUnlessChosen(t *testing.T) {
 		want   event.Result
 	}{
 		"unchosen": {func(*deploy.Request) {}, event.Skipped},
-		"--only":   {func(r *deploy.Request) { r.Only = []string{"Old"} }, event.Done},
+		"--only":   {func(r *deploy.Request) { r.Selected = []string{"Old"} }, event.Done},
 		"a tick":   {func(r *deploy.Request) { r.Picked = true }, event.Done},
 	} {
 		w := newWorld(t)
@@ -265,7 +265,7 @@ func TestAChangeIsHeldBackWhole(t *testing.T) {
 		if note := words.ChangeTogether.With("Access, Worker").String(); !slices.Contains(r.Plan.Notes, note) {
 			t.Errorf("notes: %v", r.Plan.Notes)
 		}
-		r.Only = c.only
+		r.Selected = c.only
 		if o := w.run(r); result(o, "Access") != c.want || result(o, "Other") != event.Done {
 			t.Errorf("%s: %s", name, problems(o))
 		}

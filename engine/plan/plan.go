@@ -36,8 +36,8 @@ type Plan struct {
 	Undone []string `json:"undone,omitempty"`
 	// LeavesUpdates is set for a rollback that only removes, if one that returns to the earlier deploy would undo more.
 	LeavesUpdates bool `json:"leavesUpdates,omitempty"`
-	// Only limits a removal to these generations. Empty means the whole stack.
-	Only     []record.Ref `json:"only,omitempty"`
+	// Removes limits a removal to these generations. Empty means the whole stack.
+	Removes  []record.Ref `json:"only,omitempty"`
 	MadeAt   time.Time    `json:"madeAt"`
 	Template TemplateRef  `json:"template,omitzero"`
 	Items    []Item       `json:"items"` // in dependency order: what others wait for comes first (destroy: last)
@@ -83,7 +83,7 @@ func (p *Plan) UseFiles() {
 // Limits returns the IDs that the plan is limited to, or nil for the whole stack.
 func (p *Plan) Limits() []string {
 	var out []string
-	for _, r := range p.Only {
+	for _, r := range p.Removes {
 		if !slices.Contains(out, r.ID) {
 			out = append(out, r.ID)
 		}

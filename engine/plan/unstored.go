@@ -14,7 +14,7 @@ import (
 // OutputsDiffer reports whether a plan without changes must still run: a deploy to store new outputs or parameters, or a destroy to end
 // a stack that has no resources.
 func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
-	if p.Verb == VerbDestroy && len(p.Items) == 0 && len(p.Only) == 0 {
+	if p.Verb == VerbDestroy && len(p.Items) == 0 && len(p.Removes) == 0 {
 		runs, err := v.Executions(p.Stack)
 		return record.DeployedLast(runs), err
 	}

@@ -20,7 +20,7 @@ func UnfinishedImport(flags command.Flags, stack record.StackID) words.Fact {
 func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	switch {
 	case !m.state.InCloudFormation():
-	case p.Verb == plan.VerbDestroy && len(p.Only) == 0:
+	case p.Verb == plan.VerbDestroy && len(p.Removes) == 0:
 		p.Note(words.TrialEnds.With(decide.ImportCommand(m.env.Flags, m.stack)))
 	default:
 		p.Note(UnfinishedImport(m.env.Flags, m.stack))

@@ -31,7 +31,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if err != nil {
 		return nil, err
 	}
-	m.state.Only = only
+	m.state.Removes = only
 	var records []*record.Record
 	for i := range m.state.Records() {
 		if r := &m.state.Records()[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {
@@ -44,7 +44,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	}
 	blockDependents(items)
 	p := m.newPlan(plan.VerbDestroy, items)
-	p.Only = only
+	p.Removes = only
 	m.noteInCloudFormation(p)
 	if len(only) == 0 {
 		m.noteLost(p)

@@ -28,8 +28,8 @@ type Stack struct {
 	Unconfirmed []record.Tombstone
 	// Moving are the unfinished moves to and from other stacks. While there is one, the records do not say what the stack has.
 	Moving []record.Move
-	// Only has the generations that the user removes by name; see plan.Plan.
-	Only []record.Ref
+	// Removes has the generations that the user removes by name; see plan.Plan.
+	Removes []record.Ref
 
 	templateDirs map[string]string // by execution
 	openImports  map[string]bool   // by execution
@@ -70,7 +70,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 
 // Snapshot returns the stack as it is now. Later changes do not reach it.
 func (s *Stack) Snapshot() *Stack {
-	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Only: s.Only,
+	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
@@ -250,7 +250,7 @@ func (s *Stack) Users(of record.Ref) []record.Ref {
 // OverridesPolicy reports whether r is deleted although its policy retains it. That is so if the user has asked to delete a retained
 // object, whose tombstone became this record for just that purpose (S23).
 func (s *Stack) OverridesPolicy(r *record.Record) bool {
-	return r.ToDelete && slices.Contains(s.Only, r.Ref())
+	return r.ToDelete && slices.Contains(s.Removes, r.Ref())
 }
 
 // Put takes note of a committed record. It keeps r; do not change it afterwards.

@@ -126,7 +126,7 @@ func (s *planScreen) question() *question {
 
 // emptiesStack reports a destroy, or a deploy that amounts to one. Its question asks for the stack's name.
 func (r *review) emptiesStack() bool {
-	destroys := r.plan.Verb == plan.VerbDestroy && len(r.plan.Only) == 0
+	destroys := r.plan.Verb == plan.VerbDestroy && len(r.plan.Removes) == 0
 	removed := lists.Filter(r.selection.Ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
 	removesAll := len(removed) == len(r.plan.Items) && r.plan.Verb != plan.VerbRollback
 	return destroys || removesAll
