@@ -84,9 +84,7 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 	t.params.GiveExported(w.graph.Conceals)
 	c, err := a.stackPlanner().planTemplate(ctx, w, t, r.Moves, planner.Options{
 		Adopt:    r.TakeOver,
-		Given:    t.params.GivenArgs(w.graph.Parameters, absolute),
-		Kept:     t.params.Kept,
-		Reset:    r.Reset,
+		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, absolute), Kept: t.params.Kept, Reset: r.Reset},
 		Selected: r.Only,
 	})
 	if c != nil {
@@ -142,19 +140,19 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())
 	}
 	o.Set = slices.Collect(maps.Keys(t.params.Values))
-	o.Listed = append(o.Listed, t.params.ListedArgs(w.graph.Parameters)...)
+	o.Template.Listed = append(o.Template.Listed, t.params.ListedArgs(w.graph.Parameters)...)
 	o.Notes = append(o.Notes, w.leftOutNotes()...)
 	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return pl.app.uploader().planAssets(ctx, c, p) }
 	o.NoRefresh = pl.app.Asked.NoRefresh
-	o.Expansions = t.expansions
+	o.Template.Expansions = t.expansions
 	o.CDK = t.cdkBasis()
 	o.AppStacks = t.appStacks()
-	o.App = t.appRef(w.graph)
+	o.Template.App = t.appRef(w.graph)
 	o.Source = pl.sourceOf(ctx, w, w.graph.Path)
-	o.Source.Accepted = pl.accepts(w.stack, o.App)
-	o.Origins = t.origins()
-	o.ConfigEnv = t.configEnv()
-	o.GivenTags = t.tagArgs
+	o.Source.Accepted = pl.accepts(w.stack, o.Template.App)
+	o.Template.Origins = t.origins()
+	o.Template.ConfigEnv = t.configEnv()
+	o.Template.Tags = t.tagArgs
 	o.Tags = t.storedTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
 	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), pl.app.cdkApps().warnOfCleanUp(ctx, w.stack, o.CDK)) {
@@ -254,10 +252,7 @@ func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more map[str
 	moves = append(p.MoveValues(), moves...)
 	return pl.planTemplate(ctx, w, t, moves, planner.Options{
 		Adopt:     takeOver,
-		Given:     ref.Given,
-		Listed:    ref.Listed,
-		Kept:      ref.Kept,
-		Reset:     ref.Reset,
+		Template:  plan.TemplateRef{Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept, Reset: ref.Reset},
 		Selected:  p.Selected,
 		Throwaway: p.Basis.Throwaway,
 	})

@@ -142,8 +142,12 @@ func (pp pastPlanner) bindStored(ctx context.Context, w *workspace, s *stored, b
 // options are those of a plan of the stored target.
 func (s *stored) options(w *workspace) planner.Options {
 	set := slices.Concat(slices.Collect(maps.Keys(s.params.Values)), s.run.Basis.Parameters.Keys())
-	return planner.Options{Set: set, Notes: s.notes, App: s.app, Given: s.params.GivenArgs(w.graph.Parameters, absolute),
-		Stored: &planner.Stored{Run: s.run, MissingAsset: w.missingUpload}}
+	return planner.Options{
+		Template: plan.TemplateRef{App: s.app, Given: s.params.GivenArgs(w.graph.Parameters, absolute)},
+		Set:      set,
+		Notes:    s.notes,
+		Stored:   &planner.Stored{Run: s.run, MissingAsset: w.missingUpload},
+	}
 }
 
 // missingUpload is planner.Stored.MissingAsset.

@@ -181,7 +181,7 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 // checkCloudFormationExports refuses names that a CloudFormation stack exports.
 func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource.Lookup) error {
 	cloud, ok := m.env.Cloud.(resource.Answerer)
-	if !ok || len(names) == 0 || m.importing {
+	if !ok || len(names) == 0 || m.opts.importing {
 		return nil
 	}
 	found, err := cloud.Answer(ctx, names)

@@ -56,11 +56,12 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 
 // planWith plans a deploy as if the store had these records. With nil, it takes the store's own.
 func (im *Import) planWith(ctx context.Context, env decide.Env, stack record.StackID, records []record.Record) (*plan.Plan, error) {
-	m, err := newTemplateMaker(ctx, env, im.Graph, stack, im.Options)
+	o := im.Options
+	o.importing = true
+	m, err := newTemplateMaker(ctx, env, im.Graph, stack, o)
 	if err != nil {
 		return nil, err
 	}
-	m.importing = true
 	if records != nil {
 		m.state.Reset(records, m.state.Tombstones())
 		m.use(m.state)

@@ -19,7 +19,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	var halfImported bool
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
-		halfImported = record.HalfImported(runs) && !m.importing
+		halfImported = record.HalfImported(runs) && !m.opts.importing
 		last = record.LastWithParameters(runs)
 		if err == nil && len(p.Template.Parameters) > 0 {
 			previous, err = plan.LastParameters(v, m.stack)

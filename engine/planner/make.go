@@ -11,15 +11,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
@@ -27,11 +24,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// Options are what a caller adds to a deploy's plan. Many are only copied into it.
+// Options are what a caller adds to a deploy's plan.
 type Options struct {
 	Adopt map[string]string // ID → physical ID, or "" for what is at the key
-	// Given, Listed, Kept and Reset become TemplateRef's.
-	Given, Listed, Kept, Reset []string
+	// Template says how the template and its parameters were given. The plan adds what the graph knows, and the assets.
+	Template plan.TemplateRef
 	// Set names the parameters that are not left to their defaults.
 	Set []string
 	// Source says where the template is kept.
@@ -46,16 +43,10 @@ type Options struct {
 	NoRefresh bool
 	// Uploads is given the plan's items and selection. It returns TemplateRef.Assets, and notes about them. It may be nil.
 	Uploads func(*plan.Plan) (hashes map[string]string, notes []string)
-	// Expansions become TemplateRef's, and CDK and AppStacks Basis's.
-	Expansions map[string][]byte
-	CDK        record.CDK
-	AppStacks  []string
-	// App, Origins, GivenTags and ConfigEnv become TemplateRef's, and Tags Basis's.
-	GivenTags []string
-	ConfigEnv string
+	// CDK, AppStacks and Tags are copied into the plan's Basis.
+	CDK       record.CDK
+	AppStacks []string
 	Tags      map[string]string
-	App       *plan.AppRef
-	Origins   map[string]plan.Origin
 	// Stored is set if the graph is from an earlier run's source.
 	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
@@ -64,6 +55,9 @@ type Options struct {
 	Move move.Request
 	// Neighbours loads the other stacks of the app, and those among also that have left it. It is nil for a stack that has none.
 	Neighbours func(ctx context.Context, also []string) (Neighbours, error)
+
+	// importing says that CloudFormation is expected to have the stack and its exports still.
+	importing bool
 }
 
 // maker is the state of making one plan.
@@ -74,6 +68,7 @@ type maker struct {
 	state     *state.Stack
 	decisions *decide.Shared
 	known     *plan.Known
+	search    *search // nil without a template
 	graph     *template.Graph
 	undo      *rollback // of a rollback; nil otherwise
 	back      *back     // of one that returns to an earlier deploy
@@ -84,12 +79,6 @@ type maker struct {
 
 	moves      move.Choice
 	departures []plan.Item // of the resources that go to other stacks
-
-	importing    bool // CloudFormation still has the stack and its exports
-	ownStoreOnly bool // searches by tags ignore the objects of other stores
-
-	inventory  resource.Inventory // nil where the cloud has none
-	unsearched map[string]bool    // errors of inventory searches; guarded by mu
 
 	reading    *reading                      // nil if all is read
 	prefetched map[string]*decide.Prefetched // by ID
@@ -105,7 +94,6 @@ type maker struct {
 	memberTypes map[string]bool                // see findMemberTypes
 	desired     map[string]value.Map           // by ID: the params of resources of these types, since items drop them
 	users       map[string][]string            // see usersByID
-	twins       []string                       // IDs whose create may duplicate an existing object
 	err         error
 }
 
@@ -150,13 +138,9 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 		return nil, err
 	}
 	m.opts = o
+	m.search = newSearch(ctx, env.Cloud, m.state)
 	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the data that it has (S25).
 		return nil, words.ThrowawayTooLate.With(stack.Name)
-	}
-	// An unusable record may claim what a search finds, and stops a deploy anyway.
-	if l, ok := env.Cloud.(resource.Lister); ok && len(m.state.Bad) == 0 {
-		m.inventory = l.Inventory(ctx, stack.String())
-		m.unsearched = map[string]bool{}
 	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {
@@ -241,7 +225,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	}
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteMoves(p)
-	m.noteSearches(p)
+	m.search.addNotes(p)
 	m.noteLost(p)
 	noteGroups(p)
 	for _, n := range g.Notices {
@@ -255,32 +239,12 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 
 // templateRef says which template and inputs the plan is made from.
 func (m *maker) templateRef() plan.TemplateRef {
-	return plan.TemplateRef{
-		Path:       m.graph.Path,
-		SHA256:     m.graph.SHA256,
-		Sources:    m.graph.Sources,
-		Parameters: m.env.Sealer.SealMap(m.graph.Parameters),
-		Given:      m.opts.Given,
-		Listed:     m.opts.Listed,
-		Kept:       m.opts.Kept,
-		Reset:      m.opts.Reset,
-		Origins:    m.opts.Origins,
-		Tags:       m.opts.GivenTags,
-		ConfigEnv:  m.opts.ConfigEnv,
-		App:        m.opts.App,
-		Expansions: m.opts.Expansions,
-	}
-}
-
-// noteSearches warns of creates that may duplicate an existing object.
-func (m *maker) noteSearches(p *plan.Plan) {
-	if len(m.twins) > 0 {
-		slices.Sort(m.twins)
-		p.Note(words.SecondOne.With(strings.Join(m.twins, ", ")))
-	}
-	if len(m.unsearched) > 0 {
-		p.Note(words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(m.unsearched)), "; ")))
-	}
+	ref := m.opts.Template
+	ref.Path = m.graph.Path
+	ref.SHA256 = m.graph.SHA256
+	ref.Sources = m.graph.Sources
+	ref.Parameters = m.env.Sealer.SealMap(m.graph.Parameters)
+	return ref
 }
 
 // newMaker reads a stack's records. g is nil where there is no template.

@@ -117,7 +117,7 @@ func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
 
 // makeItem decides about a subject, and fits the item to the rest of the plan.
 func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, error) {
-	it, err := m.decide(ctx, s)
+	it, err := m.search.decide(ctx, s)
 	if err != nil {
 		return plan.Item{}, err
 	}
@@ -141,9 +141,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.keepSubject(&it, s)
 	m.publish(&it, s)
 	if it.Action == action.Create && len(s.Twins) > 0 {
-		m.mu.Lock()
-		m.twins = append(m.twins, it.ID)
-		m.mu.Unlock()
+		m.search.noteTwin(it.ID)
 	}
 	return it, nil
 }

@@ -14,12 +14,22 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
+// surveyor is the state of one survey. It walks through the template as a plan does, with a wider search.
+type surveyor struct {
+	*maker
+	result *plan.Survey // guarded by mu
+	proven *plan.Known  // the objects that outputs may use
+	tagged sync.Map     // see findUnderOtherNames
+}
+
 // MakeSurvey finds the objects of a stack that has no records. from is the ID of the lost store, or "" for any. It only reads.
 func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, from string) (*plan.Survey, error) {
-	m, err := newTemplateMaker(ctx, env, g, stack, Options{})
+	// The CloudFormation stack that it was imported from may still have its exports.
+	m, err := newTemplateMaker(ctx, env, g, stack, Options{importing: true})
 	if err != nil {
 		return nil, err
 	}
@@ -27,18 +37,15 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 		return nil, words.RebuildRecorded.With(stack.Name)
 	}
 	m.state.Stores = []string{from} // The lost store's tags count as ours.
-	m.ownStoreOnly = true
+	m.search.ownStoreOnly = true
 	m.decisions.SearchThoroughly()
 	sv := &plan.Survey{Stack: stack}
-	proven := plan.NewKnown() // the objects that outputs may use
-	var tagged sync.Map       // see findUnderOtherNames
-	m.templateItems(ctx, func(ctx context.Context, r *template.Resource) (plan.Item, error) {
-		return m.surveyResource(ctx, sv, proven, &tagged, r)
-	})
+	su := &surveyor{maker: m, result: sv, proven: plan.NewKnown()}
+	m.templateItems(ctx, su.surveyResource)
 	if m.err != nil {
 		return nil, m.err
 	}
-	if err := cmp.Or(ctx.Err(), m.addUnnamed(sv), m.addExports(ctx, sv, proven)); err != nil {
+	if err := cmp.Or(ctx.Err(), su.addUnnamed(), su.addExports(ctx)); err != nil {
 		return nil, err
 	}
 	slices.Sort(sv.Stores)
@@ -51,24 +58,24 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 	return sv, nil
 }
 
-// surveyResource is planResource with a wider search. It adds the result to sv.
-func (m *maker) surveyResource(ctx context.Context, sv *plan.Survey, proven *plan.Known, tagged *sync.Map, r *template.Resource) (plan.Item, error) {
-	s, err := m.observe(ctx, r)
+// surveyResource is planResource with a wider search.
+func (su *surveyor) surveyResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
+	s, err := su.observe(ctx, r)
 	if err != nil {
 		return plan.Item{}, err
 	}
-	if err := m.findUnderOtherNames(ctx, s, tagged); err != nil {
+	if err := su.findUnderOtherNames(ctx, s); err != nil {
 		return plan.Item{}, err
 	}
-	it, err := m.makeItem(ctx, s)
+	it, err := su.makeItem(ctx, s)
 	if err != nil {
 		return plan.Item{}, err
 	}
-	return it, m.addToSurvey(sv, proven, s)
+	return it, su.add(s)
 }
 
-// addToSurvey notes one resource. It fails rather than call something missing that it could not search for.
-func (m *maker) addToSurvey(sv *plan.Survey, proven *plan.Known, s *decide.Subject) error {
+// add notes one resource. It fails rather than call something missing that it could not search for.
+func (su *surveyor) add(s *decide.Subject) error {
 	schema := s.Provider.Schema()
 	obs := s.Look.Object()
 	switch {
@@ -85,24 +92,24 @@ func (m *maker) addToSurvey(sv *plan.Survey, proven *plan.Known, s *decide.Subje
 		}
 		return words.RebuildSeveral.With(s.ID, strings.Join(all, ", "))
 	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
+	su.mu.Lock()
+	defer su.mu.Unlock()
 	entry := plan.Surveyed{ID: s.ID, Type: schema.Type}
 	switch {
 	case obs != nil && s.OwnTags(obs.Owner):
 		entry.Physical = schema.Physical(obs.Key)
 		entry.CreatedAt = obs.CreatedAt
-		sv.Found = append(sv.Found, entry)
-		sv.Records = append(sv.Records, rebuilt(s, obs, m.lastParams(s, obs)))
-		sv.Stores = append(sv.Stores, obs.Owner[resource.TagStore])
+		su.result.Found = append(su.result.Found, entry)
+		su.result.Records = append(su.result.Records, rebuilt(s, obs, su.lastParams(s, obs)))
+		su.result.Stores = append(su.result.Stores, obs.Owner[resource.TagStore])
 		if !value.Of(s.Desired).HasUnknown() { // Otherwise the next plan may replace it, which an importer would block.
-			proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
+			su.proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
 		}
 	case s.IsCustom() && !resource.HandledByReclaim(s.Desired): // One that Reclaim handles itself is safe to repeat.
-		sv.Custom = append(sv.Custom, entry)
-		sv.Unproven = append(sv.Unproven, entry)
+		su.result.Custom = append(su.result.Custom, entry)
+		su.result.Unproven = append(su.result.Unproven, entry)
 	case s.IsCustom(), searchFinds(schema):
-		sv.Missing = append(sv.Missing, entry)
+		su.result.Missing = append(su.result.Missing, entry)
 	default:
 		if obs != nil {
 			entry.Physical = schema.Physical(obs.Key)
@@ -111,13 +118,13 @@ func (m *maker) addToSurvey(sv *plan.Survey, proven *plan.Known, s *decide.Subje
 			i := slices.IndexFunc(s.Look.Others, func(c resource.Candidate) bool { return schema.Physical(c.Key) == entry.Physical })
 			obs = &s.Look.Others[i].Observation
 		}
-		sv.Untagged = append(sv.Untagged, entry)
+		su.result.Untagged = append(su.result.Untagged, entry)
 		if s.MayDouble() {
-			sv.Unproven = append(sv.Unproven, entry)
+			su.result.Unproven = append(su.result.Unproven, entry)
 		}
 	}
 	if entry.Physical != "" { // With its values, what refers to it is found too.
-		m.known.Set(s.ID, schema, s.Desired, obs.Output)
+		su.known.Set(s.ID, schema, s.Desired, obs.Output)
 	}
 	return nil
 }
@@ -129,39 +136,39 @@ func searchFinds(schema *resource.Schema) bool {
 }
 
 // addExports adds what the stack imports, and the outputs that the found objects prove. The others return with the next deploy.
-func (m *maker) addExports(ctx context.Context, sv *plan.Survey, proven *plan.Known) error {
-	sv.Basis.Answers = slices.DeleteFunc(slices.Clone(m.graph.Answers), func(a resource.Answered) bool { return a.Kind != resource.LookupExport })
-	outputs, err := m.graph.ResolveOutputs(proven.Facts)
+func (su *surveyor) addExports(ctx context.Context) error {
+	isImport := func(a resource.Answered) bool { return a.Kind == resource.LookupExport }
+	su.result.Basis.Answers = lists.Filter(su.graph.Answers, isImport)
+	outputs, err := su.graph.ResolveOutputs(su.proven.Facts)
 	if err != nil {
 		return err
 	}
-	sv.Outputs = slices.DeleteFunc(outputs, func(o template.ResolvedOutput) bool { return o.Value.HasUnknown() })
-	m.importing = true // The CloudFormation stack that it was imported from may still have these exports.
-	return m.checkExports(ctx, &plan.Plan{Outputs: plan.AppendOutputs(nil, sv.Outputs, m.env.Sealer)})
+	su.result.Outputs = slices.DeleteFunc(outputs, func(o template.ResolvedOutput) bool { return o.Value.HasUnknown() })
+	return su.checkExports(ctx, &plan.Plan{Outputs: plan.AppendOutputs(nil, su.result.Outputs, su.env.Sealer)})
 }
 
 // addUnnamed adds the stack's other objects, so that none goes unmentioned.
-func (m *maker) addUnnamed(sv *plan.Survey) error {
-	for why := range m.unsearched {
-		return words.RebuildUnread.With(m.stack.Name, why)
+func (su *surveyor) addUnnamed() error {
+	for why := range su.search.failures {
+		return words.RebuildUnread.With(su.stack.Name, why)
 	}
-	if m.inventory == nil {
+	if su.search.inventory == nil {
 		return nil
 	}
-	listed, err := m.inventory("")
+	listed, err := su.search.inventory("")
 	if err != nil {
-		return words.RebuildUnread.With(m.stack.Name, err)
+		return words.RebuildUnread.With(su.stack.Name, err)
 	}
 	for _, l := range listed {
-		if !slices.ContainsFunc(sv.Found, func(f plan.Surveyed) bool { return f.ID == l.Resource }) {
-			sv.Unnamed = append(sv.Unnamed, l.ARN)
+		if !slices.ContainsFunc(su.result.Found, func(f plan.Surveyed) bool { return f.ID == l.Resource }) {
+			su.result.Unnamed = append(su.result.Unnamed, l.ARN)
 		}
 	}
 	return nil
 }
 
 // lastParams returns the little that is known of what was last written to an object.
-func (m *maker) lastParams(s *decide.Subject, obs *resource.Observation) (last value.Map) {
+func (su *surveyor) lastParams(s *decide.Subject, obs *resource.Observation) (last value.Map) {
 	schema := s.Provider.Schema()
 	if s.Generated {
 		last = last.With(schema.Name.Param, value.Of(s.Name))
@@ -176,7 +183,7 @@ func (m *maker) lastParams(s *decide.Subject, obs *resource.Observation) (last v
 	}
 	// A custom resource's answer may be secret, and only the lost record said so (S32).
 	fromHandler := slices.ContainsFunc(s.DependsOn, func(id string) bool {
-		r := m.graph.Resource(id)
+		r := su.graph.Resource(id)
 		return r != nil && resource.IsCustom(r.Type)
 	})
 	for name, v := range s.Desired {

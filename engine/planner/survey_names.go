@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/resource"
@@ -20,18 +19,18 @@ const cfnNameKept = 16
 // findUnderOtherNames searches a survey's inventory for a resource whose name the template does not give:
 // CloudFormation generated it, or it came from the lost AWS::StackId or from a custom resource. Only tags prove a find (S59).
 //
-// A moved resource has a name from its former address, so in the end every name counts that may have been generated. tagged keeps
+// A moved resource has a name from its former address, so in the end every name counts that may have been generated. su.tagged keeps
 // the logical ID of each object that was read, by type and name, so that one resource after another does not read them all.
-func (m *maker) findUnderOtherNames(ctx context.Context, s *decide.Subject, tagged *sync.Map) error {
-	if err := m.findAmong(ctx, s, resembles, tagged); err != nil || !s.Generated {
+func (su *surveyor) findUnderOtherNames(ctx context.Context, s *decide.Subject) error {
+	if err := su.findAmong(ctx, s, resembles); err != nil || !s.Generated {
 		return err
 	}
-	return m.findAmong(ctx, s, mayBeGenerated, tagged)
+	return su.findAmong(ctx, s, mayBeGenerated)
 }
 
 // findAmong reads the listed objects whose names are likely, unless the subject's is found already.
-func (m *maker) findAmong(ctx context.Context, s *decide.Subject, likely func(*decide.Subject, string) bool, tagged *sync.Map) error {
-	if m.inventory == nil || s.Look.Err != nil {
+func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely func(*decide.Subject, string) bool) error {
+	if su.search.inventory == nil || s.Look.Err != nil {
 		return nil
 	}
 	schema := s.Provider.Schema()
@@ -41,10 +40,10 @@ func (m *maker) findAmong(ctx context.Context, s *decide.Subject, likely func(*d
 		return nil
 	}
 	var found decide.Look
-	listed, failure := m.inventory(schema.Type)
+	listed, failure := su.search.inventory(schema.Type)
 	for _, name := range namesIn(s, listed, likely) {
 		object := schema.Type + " " + name
-		if id, read := tagged.Load(object); read && id != s.ID {
+		if id, read := su.tagged.Load(object); read && id != s.ID {
 			continue
 		}
 		at, err := decide.Observe(ctx, s.AsNamed(param, name))
@@ -59,7 +58,7 @@ func (m *maker) findAmong(ctx context.Context, s *decide.Subject, likely func(*d
 			failure = words.OwnerUnreadable.With()
 		}
 		if obs != nil && obs.Owner != nil {
-			tagged.Store(object, obs.Owner[resource.TagResource])
+			su.tagged.Store(object, obs.Owner[resource.TagResource])
 		}
 		if obs != nil && s.OwnTags(obs.Owner) && !slices.ContainsFunc(decide.KeysOf(found.Ours), obs.Key.Equal) {
 			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})

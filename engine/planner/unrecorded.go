@@ -2,28 +2,50 @@ package planner
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
+// search looks through the cloud's inventory for objects that no record knows, and keeps what a plan must say about that.
+type search struct {
+	inventory    resource.Inventory // nil where there is none to use
+	ownStoreOnly bool               // the objects of other stores are passed over
+
+	mu       sync.Mutex
+	failures map[string]bool // the errors of searches
+	twins    []string        // IDs whose create may duplicate an existing object
+}
+
+func newSearch(ctx context.Context, cloud resource.Cloud, records *state.Stack) *search {
+	se := &search{failures: map[string]bool{}}
+	// An unusable record may claim what a search finds, and stops a deploy anyway.
+	if l, ok := cloud.(resource.Lister); ok && len(records.Bad) == 0 {
+		se.inventory = l.Inventory(ctx, records.ID.String())
+	}
+	return se
+}
+
 // decide is Decide, after a search for what an unknown run created under another generated name (S5).
-func (m *maker) decide(ctx context.Context, s *decide.Subject) (plan.Item, error) {
+func (se *search) decide(ctx context.Context, s *decide.Subject) (plan.Item, error) {
 	s.TakeFoundName()
 	it := decide.Decide(s)
 	schema := s.Provider.Schema()
 	creates := it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
-	searchable := m.inventory != nil && schema.HasTags()
+	searchable := se.inventory != nil && schema.HasTags()
 	if !creates || !s.Generated || !searchable {
 		return it, nil
 	}
-	found, err := m.findUnrecorded(ctx, s)
+	found, err := se.findUnrecorded(ctx, s)
 	switch {
 	case err != nil:
 		return it, err
@@ -46,21 +68,21 @@ func (m *maker) decide(ctx context.Context, s *decide.Subject) (plan.Item, error
 }
 
 // findUnrecorded reads the listed names. Ours of the result has this resource's objects that no record or tombstone explains.
-func (m *maker) findUnrecorded(ctx context.Context, s *decide.Subject) (found decide.Look, err error) {
-	generated, guessed := m.listedNames(s)
+func (se *search) findUnrecorded(ctx context.Context, s *decide.Subject) (found decide.Look, err error) {
+	generated, guessed := se.listedNames(s)
 	for i, name := range slices.Concat(generated, guessed) {
 		at, err := decide.Observe(ctx, s.AsNamed(s.Provider.Schema().Name.Param, name))
 		if err != nil || (at.Look.Err != nil && i < len(generated)) {
 			return at.Look, err
 		}
 		if !resource.Is(at.Look.Err, resource.Rejected) { // A wrong guess may be no valid name.
-			m.noteUnsearched(at.Look.Err)
+			se.noteFailure(at.Look.Err)
 		}
 		obs := at.Look.Object()
 		if obs == nil {
 			continue
 		}
-		anyOwner := s.Record == nil && !m.ownStoreOnly // The other store may be lost, and this one its successor.
+		anyOwner := s.Record == nil && !se.ownStoreOnly // The other store may be lost, and this one its successor.
 		mayBeOurs := s.OwnTags(obs.Owner) || (anyOwner && s.TaggedByAStore(obs.Owner))
 		if !mayBeOurs {
 			continue
@@ -78,10 +100,10 @@ func (m *maker) findUnrecorded(ctx context.Context, s *decide.Subject) (found de
 }
 
 // listedNames are the other names in the inventory that s may have: those that Reclaim generates, and those that an import kept.
-func (m *maker) listedNames(s *decide.Subject) (generated, guessed []string) {
+func (se *search) listedNames(s *decide.Subject) (generated, guessed []string) {
 	schema := s.Provider.Schema()
-	listed, err := m.inventory(schema.Type)
-	m.noteUnsearched(err)
+	listed, err := se.inventory(schema.Type)
+	se.noteFailure(err)
 	head, end := decide.NameParts(s.Stack.Name, s.ID, schema.Name.For(s.Desired))
 	for _, l := range listed {
 		if l.Resource != "" && l.Resource != s.ID {
@@ -94,18 +116,35 @@ func (m *maker) listedNames(s *decide.Subject) (generated, guessed []string) {
 			}
 		}
 	}
-	if len(generated) == 0 && s.Record == nil && !m.ownStoreOnly { // A survey has made these guesses already.
+	if len(generated) == 0 && s.Record == nil && !se.ownStoreOnly { // A survey has made these guesses already.
 		guessed = namesIn(s, listed, namedByCloudFormation)
 	}
 	slices.Sort(generated)
 	return slices.Compact(generated), guessed
 }
 
-// noteUnsearched turns a failed search into a note.
-func (m *maker) noteUnsearched(err error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+// noteFailure turns a failed search into a note.
+func (se *search) noteFailure(err error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
 	if err != nil {
-		m.unsearched[err.Error()] = true
+		se.failures[err.Error()] = true
+	}
+}
+
+func (se *search) noteTwin(id string) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	se.twins = append(se.twins, id)
+}
+
+// addNotes warns of creates that may duplicate an existing object.
+func (se *search) addNotes(p *plan.Plan) {
+	if len(se.twins) > 0 {
+		slices.Sort(se.twins)
+		p.Note(words.SecondOne.With(strings.Join(se.twins, ", ")))
+	}
+	if len(se.failures) > 0 {
+		p.Note(words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(se.failures)), "; ")))
 	}
 }
