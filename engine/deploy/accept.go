@@ -39,6 +39,6 @@ func Accept(ctx context.Context, env Env, d *plan.Drift) (Outcome, error) {
 		if err := s.journal.commit(ctx, changes...); err != nil {
 			return s.writeFailed(err)
 		}
-		return done("")
+		return done
 	})
 }

@@ -24,7 +24,7 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	}
 	c := chosen(s.Finding)
 	if c == nil {
-		return ending{event.Uncertain, s.Finding.Summary}
+		return ends(event.Uncertain, s.Finding.Why)
 	}
 	if s.Finding.Verdict == verdict.Adopting {
 		return t.adoptObject(ctx, s.Record, c.Observation)
@@ -50,9 +50,9 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	case end.ended():
 		return end
 	case createdInThisRun: // No plan has shown how to finish it.
-		return failed(words.HalfMadeKept.With(rec.Incomplete, rec.ID))
+		return failed(words.HalfMadeKept.With(resource.Recorded(rec.Incomplete), rec.ID))
 	case t.unplanned():
-		return ends(event.Done, words.HalfMadeKept.With(rec.Incomplete, rec.ID))
+		return ends(event.Done, words.HalfMadeKept.With(resource.Recorded(rec.Incomplete), rec.ID))
 	}
 	return proceed
 }
@@ -71,7 +71,7 @@ func (t *task) takeOver(ctx context.Context, s *decide.Subject, it *plan.Item) e
 	if s.Finding != nil {
 		c := chosen(s.Finding)
 		if c == nil {
-			return ending{event.Uncertain, s.Finding.Summary}
+			return ends(event.Uncertain, s.Finding.Why)
 		}
 		return t.adoptObject(ctx, s.Record, c.Observation)
 	}

@@ -81,7 +81,7 @@ func (t *task) sendInTime(ctx context.Context, op string, at time.Time, send fun
 func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resource.Call) ending {
 	for _, c := range calls {
 		if err := t.halt.stopped(); err != nil {
-			return ending{event.Skipped, err.Error()}
+			return ends(event.Skipped, err)
 		}
 		if rec.Status == record.Created || rec.Status == record.Retired { // A retired record gets a call only if it is current again.
 			rec.Status = record.Updating

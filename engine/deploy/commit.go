@@ -29,7 +29,7 @@ func (t *task) dropRecord(ctx context.Context, rec *record.Record, tomb *record.
 		return t.commitFailed(err)
 	}
 	t.acted = true
-	return ending{r, why}
+	return ends(r, errors.New(why))
 }
 
 // dropChange is the change that drops a record together with the start of its successor.
@@ -56,7 +56,7 @@ func (t *task) commitFailed(err error) ending {
 	if errors.Is(err, record.ErrConflict) {
 		return ends(event.Stale, words.RunRecordChanged.With())
 	}
-	return ending{event.Skipped, err.Error()}
+	return ends(event.Skipped, err)
 }
 
 // writeFailed is commitFailed for a transaction that did not go through the journal, so it halts the run itself.
@@ -66,7 +66,7 @@ func (s *activeRun) writeFailed(err error) ending {
 		return ends(event.Stale, words.RunChangedMeanwhile.With(err))
 	}
 	if c, ok := errors.AsType[*record.ClaimedError](err); ok {
-		return ending{event.Blocked, c.Error()}
+		return ends(event.Blocked, c)
 	}
 	return failed(err)
 }

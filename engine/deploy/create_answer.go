@@ -41,7 +41,7 @@ func (t *task) recordAnswer(ctx context.Context, s *decide.Subject, rec *record.
 	last.Spent = requestEnded || turnedDown
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
-		return ending{event.Uncertain, werr.Error()}, false
+		return ends(event.Uncertain, werr), false
 	}
 	switch {
 	case ctx.Err() != nil && last.Outcome == verdict.MaybeRun:
@@ -110,7 +110,7 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	case complete:
 		t.publish(s.Desired, created.Output)
 		t.recordFirstEcho(ctx, rec, s.Desired)
-		return done("")
+		return done
 	case applied: // Only a read for the other outputs is left.
 		t.publish(s.Desired, created.Output)
 		t.releaseDependents()
@@ -166,7 +166,7 @@ func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Reco
 	}
 	t.publish(s.Desired, created.Output)
 	t.recordFirstEcho(ctx, rec, s.Desired)
-	return done("")
+	return done
 }
 
 // verifyUpsert polls after an upsert until a read shows our nonce or, without tags, an object where there was none (S9). Otherwise recovery judges it.
@@ -254,7 +254,7 @@ func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string
 			return end
 		}
 	}
-	return failed(words.HalfMadeKept.With(why, rec.ID))
+	return failed(words.HalfMadeKept.With(resource.Recorded(why), rec.ID))
 }
 
 // stillOurs reports whether a read shows the object that the create left, and not another one under its name.

@@ -24,11 +24,11 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
 	}
 	if t.attempts >= maxAttempts {
-		why := words.Facts{words.RunTooManyTries.With(t.attempts, s.Finding.Summary)}
+		why := words.Facts{words.RunTooManyTries.With(t.attempts, s.Finding.Why)}
 		if last := rec.Intent.Last(); last.Code != "" {
-			why = append(why, words.CreateEndedWith.With(last.Message))
+			why = append(why, words.CreateEndedWith.With(resource.Recorded(last.Message)))
 		}
-		return ending{event.Uncertain, why.String()}
+		return ends(event.Uncertain, why)
 	}
 	if s.Finding.Verdict == verdict.Replayable {
 		return t.replay(ctx, s)

@@ -32,7 +32,7 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	case s.Finding != nil && s.Look.Err == nil:
 		return c.resume(ctx)
 	case s.Finding == nil && t.mode == recovering:
-		return done("")
+		return done
 	case it.Action == action.Blocked || it.Action == action.Noop:
 		return steps[it.Action](t, ctx, s, it)
 	}
@@ -41,7 +41,7 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	switch {
 	case it.Action == action.Retain:
-		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ending{event.Kept, it.Detail})
+		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ends(event.Kept, it.Why))
 	case it.Action == action.Adopt:
 		return c.takeBack(ctx, it)
 	case s.Custom.Next.Type == "":
@@ -142,7 +142,7 @@ func (c *customStep) resume(ctx context.Context) ending {
 	case action.Abandon:
 		return c.giveUp(ctx, q, d)
 	}
-	return ending{event.Uncertain, c.s.Finding.Summary}
+	return ends(event.Uncertain, c.s.Finding.Why)
 }
 
 // choose returns the operator's decision if it still fits (S17), else the default where that needs no approval (S19).
@@ -153,7 +153,7 @@ func (c *customStep) choose() (record.Decision, ending) {
 	if d == nil {
 		if !f.Auto || !c.auto {
 			c.emitVerdict(f, "", "")
-			return record.Decision{}, ending{event.Uncertain, f.Summary}
+			return record.Decision{}, ends(event.Uncertain, f.Why)
 		}
 		c.emitVerdict(f, f.Default, "")
 		return record.Decision{Choice: f.Default}, proceed
@@ -188,7 +188,7 @@ func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Deci
 	}
 	tomb := c.tombstone(c.rec, "abandoned", d.Note)
 	tomb.Who = d.Who
-	return c.drop(ctx, tomb, done(why.String()))
+	return c.drop(ctx, tomb, ends(event.Done, why))
 }
 
 // save commits the record with other generations of it. Their secrets are written before, and the outdated ones deleted after.
@@ -220,7 +220,7 @@ func (c *customStep) save(ctx context.Context, why words.Fact, with ...change) e
 
 // drop ends the record and returns then, unless the store fails.
 func (c *customStep) drop(ctx context.Context, tomb *record.Tombstone, then ending) ending {
-	if end := c.dropRecord(ctx, c.rec, tomb, then.reason, ""); end.ended() {
+	if end := c.dropRecord(ctx, c.rec, tomb, then.reason(), ""); end.ended() {
 		return end
 	}
 	c.deleteSecrets(uncancelled(ctx, c.rec.ID), c.rec.Custom.Secrets)

@@ -33,7 +33,7 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 			return ends(event.Uncertain, words.CustomUnknown.With(q.Type, err))
 		case late:
 			c.warn(append(reply.Notes, recovery.HandlerLog(ctx, c.handler, &q)...)...)
-			return ending{event.Uncertain, recovery.TimedOut(&q).String()}
+			return ends(event.Uncertain, recovery.TimedOut(&q))
 		}
 	}
 	return ends(event.Uncertain, words.CustomStopped.With(q.Type))
@@ -63,7 +63,7 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 		c.warn(recovery.HandlerLog(ctx, c.handler, &q)...)
 		return failed(words.CustomFailed.With(q.Type, a.Failure))
 	case c.mode == recovering, removing && deleted:
-		return done("")
+		return done
 	case removing && c.rec.Gen != gen: // The answer brought a new ID, so now there are two to delete.
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
@@ -88,7 +88,7 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 	case a.Failure != "":
 		why = words.CustomFailed.With(q.Type, a.Failure)
 	case q.Type == resource.DeleteRequest:
-		return c.drop(ctx, nil, ending{reason: why.String()})
+		return c.drop(ctx, nil, ending{why: why})
 	case q.Type == resource.UpdateRequest && a.Physical != c.rec.Physical:
 		with = c.retire()
 	}

@@ -146,7 +146,7 @@ func (c *customStep) openMailbox(ctx context.Context, q *record.Request) (string
 // open commits the request that is about to be sent.
 func (c *customStep) open(ctx context.Context, q record.Request) ending {
 	if err := c.halt.stopped(); err != nil {
-		return ending{event.Skipped, err.Error()}
+		return ends(event.Skipped, err)
 	}
 	r := c.rec
 	r.SetRequest(q)

@@ -35,13 +35,13 @@ func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Ite
 	if f.Verdict == verdict.Gone { // The plan creates it again or drops its record.
 		t.emitVerdict(f, "", "")
 		if t.unplanned() {
-			return ends(event.Done, words.RunNothingToRecover.With(f.Summary))
+			return ends(event.Done, words.RunNothingToRecover.With(f.Why))
 		}
 		return proceed
 	}
 	if !f.Auto || !t.auto {
 		t.emitVerdict(f, "", "")
-		return ending{event.Uncertain, cmp.Or(f.Summary, string(f.Verdict))}
+		return ends(event.Uncertain, f.Why)
 	}
 	switch {
 	case f.Default == action.Wait:
@@ -63,7 +63,7 @@ func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.It
 	f := s.Finding
 	//seed:decision-facts
 	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != f.Verdict {
-		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Summary))
+		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Why))
 	}
 	if _, ok := f.Option(d.Choice, d.Physical); !ok {
 		return ends(event.Blocked, words.RunNotOffered.With(words.Choice(string(d.Choice)), words.Verdict(string(f.Verdict))))
@@ -95,7 +95,7 @@ func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.It
 		}
 		return cmp.Or(t.replaceFound(ctx, s), replan)
 	default:
-		return ends(event.Uncertain, words.RunLeftAlone.With(f.Summary))
+		return ends(event.Uncertain, words.RunLeftAlone.With(f.Why))
 	}
 	return proceed
 }
@@ -173,7 +173,7 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 	}
 	f := s.Finding
 	if f != nil && f.Verdict == verdict.Unknown {
-		return ending{event.Uncertain, f.Summary}
+		return ends(event.Uncertain, f.Why)
 	}
 	if f == nil || f.Rev != d.Rev || f.Facts != d.Facts {
 		return proceed // The first round reports that the decision is void.

@@ -106,15 +106,15 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 	}
 }
 
-// warnOfUnmoved says which values the service left as they were, although it acknowledged the write. It returns the last warning, or "".
-func (t *task) warnOfUnmoved(w diff.Write) (note string) {
+// warnOfUnmoved says which values the service left as they were, although it acknowledged the write. It returns the last warning, if any.
+func (t *task) warnOfUnmoved(w diff.Write) (note words.Fact) {
 	for _, fact := range []words.Fact{
 		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
 		words.NotApplied.With(plan.JoinPaths(w.Unmoved(diff.Lost))),
 	} {
 		if fact.Args[0] != "" {
 			t.warn(fact)
-			note = fact.String()
+			note = fact
 		}
 	}
 	return note

@@ -101,24 +101,24 @@ func (t *task) tagImported(ctx context.Context) ending {
 		return end
 	}
 	if !t.provider.Schema().HasTags() {
-		return done("")
+		return done
 	}
 	rec := t.record()
 	l := t.read(ctx, rec.Key)
 	if l.Obs == nil || rec.Identity.Differs(l.Obs.Identity) || l.Obs.Owner[resource.TagStore] != "" {
-		return done("") // The proof after the import judges it.
+		return done // The proof after the import judges it.
 	}
 	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: l.Obs.Params, Observed: l.Obs, Own: t.tags("")})
 	if err != nil {
 		return ends(event.Done, words.ImportNotTagged.With(err))
 	}
-	note := ""
+	var note words.Fact
 	if end := t.runCalls(ctx, rec, calls); end != proceed {
-		note = words.ImportNotTagged.With(end.reason).String()
+		note = words.ImportNotTagged.With(end.why)
 	}
 	rec.Status = record.Created
-	if end := t.save(uncancelled(ctx, rec.ID), rec, note); end.ended() {
+	if end := t.save(uncancelled(ctx, rec.ID), rec, note.String()); end.ended() {
 		return end
 	}
-	return done(note)
+	return ends(event.Done, note)
 }

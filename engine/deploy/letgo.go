@@ -38,13 +38,13 @@ func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Servi
 			// The import must be able to end, because nothing of the stack can be deleted until it does.
 			return ends(event.Done, words.LetGoLost.With(strings.Join(lost, ", "))), item
 		case err == nil:
-			return ending{event.Blocked, words.LetGoAgain.With(words.LetGoLost.With(strings.Join(lost, ", "))).String()}, item
+			return ends(event.Blocked, words.LetGoAgain.With(words.LetGoLost.With(strings.Join(lost, ", ")))), item
 		}
 		if _, refused := errors.AsType[words.Fact](err); refused {
-			return ending{event.Blocked, err.Error()}, item
+			return ends(event.Blocked, err), item
 		}
 		if errors.Is(err, errLetGoStopped) {
-			return ending{event.Skipped, err.Error()}, item
+			return ends(event.Skipped, err), item
 		}
 		return failed(err), item
 	})

@@ -26,7 +26,7 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 		if err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error { return s.recordSurvey(tx, sv) }); err != nil {
 			return s.writeFailed(err)
 		}
-		return done("")
+		return done
 	})
 }
 

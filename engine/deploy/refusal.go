@@ -26,7 +26,7 @@ func (t *task) settleRefusal(ctx context.Context, rec *record.Record, refusal er
 	last := rec.Intent.Last()
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); err != nil {
-		return ending{event.Uncertain, err.Error()}, false
+		return ends(event.Uncertain, err), false
 	}
 	return failed(refusal), retry || retries.shouldRetry(refusal)
 }
@@ -45,9 +45,9 @@ func (t *task) searchLeftover(ctx context.Context, rec *record.Record, refusal e
 		if finding.Refused || finding.Verdict != verdict.NotVisible {
 			return finding.Refused, proceed
 		}
-		status := words.SearchingLeftover.With(refusal).String()
+		status := words.SearchingLeftover.With(refusal)
 		until := later(t.now().Add(minWait()), finding.Until)
-		t.phase("wait", status, until)
+		t.phase("wait", status.String(), until)
 		if !t.sleep(ctx, until.Sub(t.now())) {
 			return false, ends(event.Uncertain, words.RunStoppedWaiting.With(status))
 		}

@@ -68,7 +68,7 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 	case err != nil:
 		return nil, failed(err)
 	case seen.Object == nil:
-		return nil, ending{event.Blocked, seen.Summary}
+		return nil, ends(event.Blocked, errors.New(seen.Summary))
 	}
 	gen := tomb.Gen
 	if s.records.Has(record.Ref{ID: tomb.ID, Gen: gen}) {

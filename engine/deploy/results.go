@@ -70,11 +70,3 @@ func bounded(text string) string {
 	}
 	return strings.ToValidUTF8(text[:maxProblemLength], "") + "…"
 }
-
-// answerIn returns AWS's last refusal if the reason quotes it. A refusal that a retry overcame is not why the task ended.
-func (t *task) answerIn(reason string) string {
-	if t.refusal == nil || t.refusal.Err == nil || !strings.Contains(reason, t.refusal.Err.Error()) {
-		return ""
-	}
-	return t.refusal.Answer()
-}

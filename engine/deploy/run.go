@@ -2,6 +2,7 @@ package deploy
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -254,9 +255,9 @@ func (d *deployment) ownObstacle(t *task) ending {
 	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
 		return ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
-		return ending{event.Uncertain, it.Detail}
+		return ends(event.Uncertain, errors.New(it.Detail))
 	case it.Action == action.Blocked:
-		return ending{event.Blocked, it.Detail}
+		return ends(event.Blocked, errors.New(it.Detail))
 	case slices.Contains(d.req.inUse, it.Ref()):
 		d.leftOut.Add(1)
 		return ends(event.Blocked, words.BackInUse.With())

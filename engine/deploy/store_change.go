@@ -41,7 +41,7 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 		o.Outputs = outputs
 	}
 	for _, it := range items {
-		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason}
+		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason()}
 		o.Items = append(o.Items, s.settle(r, false))
 	}
 	return s.conclude(ctx, o, counts), nil

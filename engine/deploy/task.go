@@ -3,7 +3,7 @@ package deploy
 import (
 	"cmp"
 	"context"
-	"strings"
+	"errors"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
@@ -105,22 +105,31 @@ func (t *task) unplanned() bool { return t.mode != runningItem }
 // ending is a step's result. Without a result, the task continues.
 type ending struct {
 	result event.Result
-	reason string
+	why    error // mostly a words.Fact, which keeps its cause; nil if the result says all
 }
 
 func (e ending) ended() bool { return e.result != "" }
+
+// reason is why, as a result shows it.
+func (e ending) reason() string {
+	if e.why == nil {
+		return ""
+	}
+	return e.why.Error()
+}
 
 // proceed lets the task continue.
 var proceed = ending{}
 
 // replan skips an update's remaining calls and starts the next round.
-var replan = ending{reason: "decided again"}
+var replan = ending{why: errors.New("decided again")}
 
-func done(reason string) ending { return ending{event.Done, reason} }
+// done ends a task that has nothing to add.
+var done = ending{result: event.Done}
 
-func failed(err error) ending { return ending{event.Failed, err.Error()} }
+func failed(why error) ending { return ending{event.Failed, why} }
 
-func ends(result event.Result, why words.Fact) ending { return ending{result, why.String()} }
+func ends(result event.Result, why error) ending { return ending{result, why} }
 
 // step runs one action.
 type step func(t *task, ctx context.Context, s *decide.Subject, it *plan.Item) ending
@@ -203,7 +212,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 // mayContinue ends a task if the run is stopping, and waits for an earlier run's call before the first round.
 func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if err := t.halt.stopped(); err != nil {
-		return ending{event.Skipped, err.Error()}
+		return ends(event.Skipped, err)
 	}
 	if ctx.Err() != nil {
 		return ends(event.Skipped, words.RunStopped.With())
@@ -231,18 +240,18 @@ func (t *task) record() *record.Record {
 // blocked ends a task that may not change anything.
 func (t *task) blocked(_ context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
-		return ending{event.Uncertain, it.Detail}
+		return ends(event.Uncertain, it.Why)
 	}
-	return ending{event.Blocked, it.Detail}
+	return ends(event.Blocked, it.Why)
 }
 
 // unchanged ends a task that has nothing left to do.
 func (t *task) unchanged(_ context.Context, s *decide.Subject, _ *plan.Item) ending {
 	t.publish(s.Desired, s.Look.Obs.Output)
 	if t.acted {
-		return done("")
+		return done
 	}
-	return ending{event.Unchanged, ""}
+	return ends(event.Unchanged, nil)
 }
 
 // publish lets dependents resolve their references to the resource.
@@ -253,13 +262,14 @@ func (t *task) publish(desired, output value.Map) {
 // end emits the task's result. A task that had begun counts as failed, not skipped, if the lock or store is lost.
 func (t *task) end(e ending) ItemResult {
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
-		e = failed(words.RunCutShort.With(e.reason))
+		e = failed(words.RunCutShort.With(e.why))
 	}
-	for _, note := range t.leftBehind {
-		e.reason = strings.TrimPrefix(e.reason+"; "+note, "; ")
-	}
+	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
-		Result: e.result, Physical: t.planned.Physical, Reason: e.reason, Answer: t.answerIn(e.reason)}
+		Result: e.result, Physical: t.planned.Physical, Reason: reason}
+	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
+		r.Answer = t.refusal.Answer()
+	}
 	switch {
 	case t.mode == recovering:
 		r.Action = cmp.Or(t.choice, RecoverVerb)

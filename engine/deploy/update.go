@@ -96,7 +96,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	}
 	note := t.warnOfUnmoved(u.Write)
 	if u.After == nil && impatient(ctx, obs) {
-		note = words.NotAwaited.With().String()
+		note = words.NotAwaited.With()
 	}
 	isFirstEcho := u.Own == diff.OwnsAll || rec.Echo == nil
 	t.recordWrite(s, u)
@@ -118,7 +118,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		return end
 	}
 	t.publish(s.Desired, output)
-	return done(note)
+	return ends(event.Done, note)
 }
 
 // recordWrite puts what an update has deployed into its record. A param that was not written, or not applied, keeps its value.

@@ -42,9 +42,9 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 	case t.sleep(ctx, until.Sub(t.now())):
 		return proceed
 	case s.Finding == nil && !t.acted: // No create is in doubt, and this run has sent nothing.
-		return ends(event.Skipped, words.RunStoppedWaiting.With(it.Detail))
+		return ends(event.Skipped, words.RunStoppedWaiting.With(it.Why))
 	}
-	return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Detail))
+	return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Why))
 }
 
 // awaitRequest polls a running request until it ends. A failed poll says nothing about the request.
@@ -128,7 +128,7 @@ func (t *task) awaitReady(ctx context.Context, rec *record.Record) (*resource.Ob
 			journaled = why
 		}
 		if err := t.halt.stopped(); err != nil {
-			return nil, ending{event.Skipped, err.Error()}
+			return nil, ends(event.Skipped, err)
 		}
 		if !t.poll(ctx, n) {
 			return nil, ends(event.Skipped, words.RunStoppedUnready.With())

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
@@ -83,7 +84,7 @@ func Judge(e Evidence) Finding {
 	f.Refused = q.failedWithoutTrace()
 	unexplained := slices.Contains([]verdict.Kind{verdict.Uncertain, verdict.Unknown, verdict.Unreadable, verdict.Unproven}, f.Verdict)
 	if said := q.lastFailure(); said != "" && unexplained {
-		f.setWhy(append(f.Why, words.CreateEndedWith.With(said))...)
+		f.setWhy(append(f.Why, words.CreateEndedWith.With(resource.Recorded(said)))...)
 	}
 	switch {
 	case f.Default == action.Later:

@@ -98,7 +98,7 @@ func (q *inquiry) reportOurs(f *Finding) {
 	switch {
 	case q.answer.failed() && q.answer.made(o.Key):
 		f.Incomplete = q.answer.why()
-		f.setWhy(words.HalfMadeKept.With(f.Incomplete, q.Record.ID))
+		f.setWhy(words.HalfMadeKept.With(resource.Recorded(f.Incomplete), q.Record.ID))
 	case !o.hasNonce && o.madeByRequest:
 		f.setWhy(words.RequestMadeIt.With())
 	default:
@@ -129,7 +129,7 @@ func (q *inquiry) reportHalfMade(f *Finding) {
 	f.Physical = o.physical
 	f.Incomplete = q.answer.why()
 	f.Circumstantial = true
-	f.setWhy(words.HalfMadeReview.With(f.Incomplete))
+	f.setWhy(words.HalfMadeReview.With(resource.Recorded(f.Incomplete)))
 	f.Offered = []Option{q.reclaimOption(o), q.deleteOption(o, o.physical), abandon()}
 	q.offerReplace(f, o, o.physical)
 }

@@ -68,6 +68,8 @@ func causeOf(arg any) error {
 	switch arg := arg.(type) {
 	case Fact:
 		return arg.cause
+	case Facts:
+		return arg.Unwrap()
 	case error:
 		return arg
 	}
@@ -145,6 +147,18 @@ func (list Facts) String() string {
 		texts[i] = f.String()
 	}
 	return strings.Join(texts, " ")
+}
+
+// Error makes facts an error, for code that returns one.
+func (list Facts) Error() string { return list.String() }
+
+// Unwrap returns the errors among their arguments, or nil.
+func (list Facts) Unwrap() error {
+	causes := make([]error, len(list))
+	for i, f := range list {
+		causes[i] = f.cause
+	}
+	return errors.Join(causes...)
 }
 
 // Row is the first short form in the list, or "".

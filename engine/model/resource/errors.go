@@ -104,6 +104,17 @@ func (e *Error) Answer() string {
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
+// Recorded is an Error as a record keeps it: the text of the error, or of its cause.
+type Recorded string
+
+func (r Recorded) Error() string { return string(r) }
+
+// Is reports whether target is the error that was recorded.
+func (r Recorded) Is(target error) bool {
+	e, ok := target.(*Error)
+	return ok && e.Err != nil && (string(r) == e.Error() || string(r) == e.Err.Error())
+}
+
 // KindOf returns the Kind of err, or "" for nil. Unclassified errors, cancellations and timeouts are Uncertain.
 func KindOf(err error) Kind {
 	if err == nil {
