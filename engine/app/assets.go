@@ -44,8 +44,7 @@ func (up uploader) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 	w := c.workspace
 	missing, err := up.missingAssets(ctx, w, p)
 	if err != nil {
-		why, _ := errors.AsType[words.Fact](err)
-		c.lacksBucket = why.Code == words.AssetBootstrap
+		_, c.lacksBucket = errors.AsType[asset.NoBootstrapError](err)
 		return asset.Hashes(w.assetsFor(p)), []string{err.Error()}
 	}
 	var stores []string

@@ -138,8 +138,16 @@ func (sp savedPlans) targetOfPlan(ctx context.Context, p *plan.Plan, inherited v
 
 // stalePlan refuses a saved plan, and names the command that makes it again.
 func (sp savedPlans) stalePlan(p *plan.Plan, why words.Fact) error {
-	return blockedBy(words.SavedPlanStale.With(why, sp.app.planCommand(p)))
+	return blockedBy(stalePlanError{words.SavedPlanStale.With(why, sp.app.planCommand(p)), why})
 }
+
+// stalePlanError keeps the reason apart, so that a rollout can name another command.
+type stalePlanError struct {
+	words.Fact
+	why words.Fact
+}
+
+func (e stalePlanError) Unwrap() error { return e.Fact }
 
 func (sp savedPlans) checkTemplateUnchanged(p *plan.Plan) error {
 	b, err := os.ReadFile(p.Template.Path)

@@ -148,8 +148,8 @@ func (a *App) ReopenRollout(ctx context.Context, s *Selection) (*Rollout, error)
 // explainStale names the whole app in the refusal of a stale plan. If the plans have run in part, that run is what no longer fits.
 func (a *App) explainStale(ctx context.Context, r *Rollout, refusal error) error {
 	again := a.Command(a.invocationOfRollout(a.AsSaved(ctx, r.selection)).As(command.Plan))
-	if stale, _ := errors.AsType[words.Fact](refusal); stale.Code == words.SavedPlanStale {
-		return blockedBy(words.SavedPlanStale.With(stale.Args[0], again))
+	if stale, ok := errors.AsType[stalePlanError](refusal); ok {
+		return blockedBy(words.SavedPlanStale.With(stale.why, again))
 	}
 	if !words.IsRefusal(refusal) {
 		return refusal
@@ -200,7 +200,7 @@ func (a *App) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	env := a.planEnv(s.Change.workspace)
 	env.Earlier = nil // Those plans have run, and what they left counts.
 	err := planner.CheckImportedValues(ctx, env, s.Change.Plan)
-	if refusal, _ := errors.AsType[words.Fact](err); refusal.Code == words.ImportStale && s.Saved == nil {
+	if _, changed := errors.AsType[planner.StaleImportError](err); changed && s.Saved == nil {
 		return true, nil
 	}
 	if err != nil || s.Saved != nil {

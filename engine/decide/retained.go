@@ -247,6 +247,6 @@ func (s *Subject) mentionRetained(it *plan.Item) {
 	if note == nil || !hidesIt || foundGone {
 		return
 	}
-	old := schema.Physical(note.Key)
-	it.Explain(words.TwinRetained.With(old), takeOver(s.ID, old))
+	it.Retained = schema.Physical(note.Key)
+	it.Explain(words.TwinRetained.With(it.Retained), takeOver(s.ID, it.Retained))
 }

@@ -123,6 +123,8 @@ type Item struct {
 	TakesBack bool `json:"takesBack,omitempty"`
 	// LeavesData is set if the users of an object with data switch to another, and the data stays behind. Lost says more.
 	LeavesData bool `json:"leavesData,omitempty"`
+	// Retained is the object that a created resource had before, and that is still there. Only the planner reads it.
+	Retained string `json:"-"`
 	// BesideRetained is set on a create whose resource had the object Old before, which a take-over would use again.
 	BesideRetained bool `json:"besideRetained,omitempty"`
 	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.

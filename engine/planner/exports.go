@@ -160,7 +160,13 @@ func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return CheckImportedValues(ctx, env, p)
 }
 
-// CheckImportedValues is the part of RecheckImports that concerns the values which the plan knew. It refuses with words.ImportStale.
+// StaleImportError means that an imported value has changed since the plan was made.
+type StaleImportError struct{ words.Fact }
+
+// Unwrap returns the sentence.
+func (e StaleImportError) Unwrap() error { return e.Fact }
+
+// CheckImportedValues is the part of RecheckImports that concerns the values which the plan knew. It refuses with a StaleImportError.
 func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && !a.Value.HasUnknown() })
 	if len(imports) == 0 {
@@ -172,7 +178,7 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 	}
 	for _, a := range imports {
 		if !value.Equal(a.Value, now[a.Lookup].Value) {
-			return words.ImportStale.With(a.Lookup).AsRefusal()
+			return StaleImportError{words.ImportStale.With(a.Lookup).AsRefusal()}
 		}
 	}
 	return nil

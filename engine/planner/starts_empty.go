@@ -155,13 +155,13 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 // guardSecondOne marks a create beside the retained object that the resource had before, as after the revert of its removal.
 // It waits only if something still uses that object.
 func (m *maker) guardSecondOne(it *plan.Item) {
-	isSecond := it.Action == action.Create && it.Why.Has(words.TwinRetained)
+	isSecond := it.Action == action.Create && it.Retained != ""
 	startsAfresh := len(m.state.Records()) == 0 // as after a destroy
 	if !isSecond || startsAfresh || !m.referenced[it.ID] || !m.holdsAppData(it.Type) {
 		return
 	}
 	schema := m.schemaOf(it.Type)
-	retained := schema.Physical(m.history.Fate(it.ID, it.Type).Note.Key)
+	retained := it.Retained
 	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
 	it.Old = retained
 	others := m.retainedBeside(it, retained)

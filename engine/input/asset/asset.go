@@ -197,3 +197,9 @@ func (u *uploads) publishImage(ctx context.Context, a Asset) error {
 	u.report(words.AssetBuilding.With(a.Name))
 	return a.push(ctx, u.to)
 }
+
+// NoBootstrapError means that an asset's bucket does not exist, because the account and Region are not bootstrapped.
+type NoBootstrapError struct{ words.Fact }
+
+// Unwrap returns the sentence.
+func (e NoBootstrapError) Unwrap() error { return e.Fact }
