@@ -2,7 +2,9 @@ package awssim
 
 import (
 	"encoding/xml"
+	"maps"
 	"net/http"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -215,6 +217,10 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		retag(r, tagPairs(several(sent["TagSet"], "Tag")), nil)
 		return reply{status: http.StatusNoContent}, nil
 	}
+	if word == "encryption" && isDefaultEncryption(sent) { // Every bucket has that, so S3 cannot tell it from one that never got a setting.
+		delete(r.Parts, partKey(c, word))
+		return reply{}, nil
+	}
 	r.Parts[partKey(c, word)] = body
 	return reply{}, nil
 }
@@ -298,6 +304,16 @@ var firstParts = map[string]string{
 	"ownershipControls": `<OwnershipControls><Rule><ObjectOwnership>BucketOwnerEnforced</ObjectOwnership></Rule></OwnershipControls>`,
 	"publicAccessBlock": `<PublicAccessBlockConfiguration><BlockPublicAcls>true</BlockPublicAcls><IgnorePublicAcls>true</IgnorePublicAcls>` +
 		`<BlockPublicPolicy>true</BlockPublicPolicy><RestrictPublicBuckets>true</RestrictPublicBuckets></PublicAccessBlockConfiguration>`,
+}
+
+// isDefaultEncryption reports whether a configuration asks for SSE-S3 and nothing else.
+func isDefaultEncryption(sent map[string]any) bool {
+	rule, _ := sent["Rule"].(map[string]any)
+	rule = maps.Clone(rule)
+	if rule["BucketKeyEnabled"] == "false" {
+		delete(rule, "BucketKeyEnabled")
+	}
+	return reflect.DeepEqual(rule, map[string]any{"ApplyServerSideEncryptionByDefault": map[string]any{"SSEAlgorithm": "AES256"}})
 }
 
 func (s *Server) deletePart(c *call, word string) (any, *failure) {
