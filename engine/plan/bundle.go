@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -106,7 +107,7 @@ func DecodeBundle(text []byte) (Bundle, error) {
 		Plan  json.RawMessage `json:"plan"`
 		After []string        `json:"after"`
 	}]
-	if err := json.Unmarshal(text, &file); err != nil || len(file.Stacks) == 0 {
+	if err := json.Unmarshal(template.AsUTF8(text), &file); err != nil || len(file.Stacks) == 0 {
 		return nil, words.NotAPlan.With()
 	}
 	if file.Schema > FormatVersion {

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -49,6 +50,7 @@ const noItems = `"items":null`
 
 // Decode reads what Encode wrote. It refuses other format versions, and content that does not match the fingerprint.
 func Decode(b []byte) (*Plan, error) {
+	b = template.AsUTF8(b)
 	var head struct {
 		Schema      int    `json:"schema"`
 		Fingerprint string `json:"fingerprint"`

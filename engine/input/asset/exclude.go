@@ -21,8 +21,8 @@ func isState(at string) bool {
 }
 
 var (
-	planHeader   = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*("stack":\s*\{|"stacks":\s*\[)`)
-	bundleHeader = regexp.MustCompile(`^\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stacks":`)
+	planHeader   = regexp.MustCompile(`^\x{feff}?\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*("stack":\s*\{|"stacks":\s*\[)`)
+	bundleHeader = regexp.MustCompile(`^\x{feff}?\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stacks":`)
 	eventHeader  = regexp.MustCompile(`^\{"n":1,"at":"[^"]*","execution":"e-`)
 	traceHeader  = regexp.MustCompile(`^\{"trace":\d+,"time":"`)
 )
