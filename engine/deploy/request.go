@@ -134,6 +134,8 @@ type ItemResult struct {
 	Name     string       `json:"name,omitempty"` // as a person wrote it, if that is not the ID
 	Reason   string       `json:"reason,omitempty"`
 	Answer   string       `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
+	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
+	Moved bool `json:"-"`
 }
 
 // Outcome is the result of a run.

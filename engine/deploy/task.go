@@ -266,7 +266,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
-		Result: e.result, Physical: t.planned.Physical, Reason: reason}
+		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != ""}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
 		r.Answer = t.refusal.Answer()
 	}

@@ -29,6 +29,7 @@ var (
 		"continue": "finish",
 		"look":     "check again",
 		"enter-id": "type its ID",
+		"restore":  "keep",
 	}
 	drops = map[string]string{
 		"":                  "let go",

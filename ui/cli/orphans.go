@@ -101,7 +101,7 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}
 	if j.Unconfirmed > 0 {
-		s.printf("%s deleted, to be confirmed by the next run or, once AWS has caught up, by: %s",
+		s.printf("%s deleted. The next run checks that AWS has finished. To check without a run: %s",
 			words.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
 	}
 }

@@ -79,7 +79,11 @@ const screenful = 20
 func (w *page) results(r event.Result, items []deploy.ItemResult) {
 	head := "  " + fit(describe.Result(r).Row, 10)
 	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
-		w.line(resultTone(r), head, tried(it.Action, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
+		what := it.Action
+		if it.Moved {
+			what = "move"
+		}
+		w.line(resultTone(r), head, tried(what, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
 		w.para(12, plain, w.reason(r, it.Reason))
 	})
 }

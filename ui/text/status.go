@@ -81,7 +81,7 @@ func (pg Page) stack(s app.Status) string {
 		f.toned(warn, "app", "no longer has this stack, unless other context values add it")
 	}
 	if s.Unconfirmed > 0 {
-		f.add("deleted", words.Count(s.Unconfirmed, "resource")+", to be confirmed by the next run")
+		f.add("deleted", words.Count(s.Unconfirmed, "resource")+"; the next run checks that AWS has finished")
 	}
 	if s.Notes > 0 {
 		f.add("orphans", words.Count(s.Notes, "note"))

@@ -78,8 +78,8 @@ func Counts[Code ~string](counts map[Code]int) string {
 var verbs = map[string]struct{ doing, done string }{
 	"deploy": {"deploying", "deployed"}, "destroy": {"destroying", "destroyed"}, "rollback": {"rolling back", "rolled back"},
 	"recover": {"recovering", "recovered"}, "import": {"importing", "imported"}, "clean-up": {"cleaning up", "cleaned up"},
-	"forget": {"forgetting", "forgotten"}, "restore": {"restoring", "restored"}, "accept": {"accepting drift", "drift accepted"},
-	"move": {"moving", "moved"}, record.VerbRebuild: {"rebuilding", "rebuilt"}, record.VerbLetGo: {"taking over", "taken over"},
+	"forget": {"forgetting", "forgotten"}, "restore": {"keeping", "kept"}, "accept": {"accepting drift", "drift accepted"},
+	"keep": {"keeping", "kept"}, "move": {"moving", "moved"}, record.VerbRebuild: {"rebuilding", "rebuilt"}, record.VerbLetGo: {"taking over", "taken over"},
 }
 
 // Doing is the word for a run that is under way.
@@ -131,7 +131,7 @@ func Step(s record.Step) string {
 	return cmp.Or(steps[kind], Status(record.Status(kind)))
 }
 
-var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "forget": "forgotten", "restore": "restored"}
+var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "forget": "forgotten", "restore": "kept"}
 
 // Who names the owner of a run.
 func Who(o record.Owner) string { return o.User + " on " + o.Host }
@@ -154,8 +154,11 @@ func Lock(h *record.Lock, alive resource.Tri) Text {
 		fmt.Sprintf("The %s by %s began on %s. This machine cannot see whether it still runs: ask %s first.", h.Verb, who, since, h.Owner.User)}
 }
 
-// Verb says what a run did. A destroy of only some resources is a clean-up.
+// Verb says what a run did. A destroy of only some resources is a clean-up. Only a store is restored, so an orphan is kept.
 func Verb(e *record.Execution) string {
+	if e.Verb == "restore" {
+		return "keep"
+	}
 	if e.Verb == "destroy" && len(e.Only) > 0 {
 		return "clean-up of " + strings.Join(e.Only, ", ")
 	}
