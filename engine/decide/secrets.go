@@ -117,29 +117,6 @@ func (s *Subject) WithoutHashes(params value.Map) value.Map {
 	return params
 }
 
-// noteListsHashedWhole warns of an edit to a secret list that an earlier release recorded without secretByMember.
-// No run can tell the members that the template has dropped from those of others, so they stay (S26).
-func (s *Subject) noteListsHashedWhole(it *plan.Item) {
-	objectStays := it.Action == action.Update || it.Action == action.Noop
-	if !s.Wanted || s.Record == nil || !objectStays {
-		return
-	}
-	params := s.Provider.Schema().Params
-	for i := range params {
-		f := &params[i]
-		if !f.Shared || f.Type != resource.TList {
-			continue
-		}
-		recorded := s.Record.Params[f.Name]
-		if recorded.Kind() != value.Hash {
-			continue
-		}
-		if unedited, _ := s.Sealer.Matches(recorded, s.Desired[f.Name]); !unedited {
-			it.Also(words.SecretListHashedWhole.With(f.Name))
-		}
-	}
-}
-
 // blockSecretName keeps a secret out of a new identifier, which is stored and shown in clear (S32).
 func (s *Subject) blockSecretName(it *plan.Item) {
 	if !s.Wanted || s.Undo != nil || !it.CanRun() {
