@@ -91,15 +91,20 @@ func newActiveRun(env Env, lock record.Lock, records *state.Stack, parallel int)
 
 // abort unlocks a run that could not start, and returns why.
 func abort(ctx context.Context, env Env, lock record.Lock, why error) error {
+	return errors.Join(why, releaseUnstarted(ctx, env, lock, why, words.IsRefusal(why)))
+}
+
+// releaseUnstarted ends a run that has sent nothing, and records why.
+func releaseUnstarted(ctx context.Context, env Env, lock record.Lock, why error, isRefusal bool) error {
 	e := lock.Begun()
 	e.Ended = env.Clock.Now().UTC()
 	e.Result = why.Error()
 	e.Exit = ExitError
-	if words.IsRefusal(why) {
+	if isRefusal {
 		e.Exit = ExitBlocked
 		e.Refused = true
 	}
-	return errors.Join(why, env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e))
+	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
 }
 
 // NewExecution returns a new run ID.

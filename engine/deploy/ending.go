@@ -56,10 +56,5 @@ func Refuse(ctx context.Context, env Env, r Request, why error) error {
 	if err != nil {
 		return err
 	}
-	e := lock.Begun()
-	e.Ended = env.Clock.Now().UTC()
-	e.Result = why.Error()
-	e.Exit = ExitBlocked
-	e.Refused = true
-	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
+	return releaseUnstarted(ctx, env, lock, why, true)
 }
