@@ -48,6 +48,7 @@ func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.
 	fresh := a.invocationOf(c.Plan)
 	if c.asked.Verb != "" {
 		fresh = c.asked
+		fresh.Out = file
 	}
 	run := fresh
 	if isSaved := file != "" || c.asked.Verb == ""; isSaved && part.Verb == plan.VerbDeploy {
@@ -63,6 +64,9 @@ func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) comm
 		return command.Advice{Next: a.preparations(ctx, p)}
 	}
 	run := p.inv
+	if r.selection.File == "" {
+		p.inv.Out = file
+	}
 	if file != "" {
 		run = command.Invocation{Verb: command.Deploy, Once: command.Once{TakeOver: p.inv.TakeOver}, Run: p.inv.Run}
 		run.SavedPlan = file
@@ -86,13 +90,35 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	hasWork := merged.HasChanges() || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	switch {
 	case merged.LeavesUpdates:
-		run.UndoUpdates = true
-		a.addAllowing(&advice, run, merged)
+		a.addUndoingUpdates(ctx, &advice, run, p)
 	case hasWork && !a.getsNowhere(run, merged):
 		a.addAllowing(&advice, run, merged)
 	}
 	advice.Add(a.recreateCommands(merged)...)
 	return advice
+}
+
+// addUndoingUpdates adds the rollback that goes further than one which only removes. It has a plan of its own, which may need other
+// approvals, or be blocked.
+func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Advice, inv command.Invocation, p prospect) {
+	inv.UndoUpdates = true
+	c, part := p.changes[0], p.parts[0].Plan
+	if c.workspace != nil && len(inv.Only) == 0 {
+		further, _, err := a.pastPlanner().rollbackAfter(c, true)(ctx, part.RolledBackRun)
+		if err == nil && !further.LeavesUpdates { // After an error, the command itself says what it lacks, such as a secret.
+			advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{}, further), inv))
+			return
+		}
+	}
+	a.addAllowing(advice, inv, part)
+}
+
+// planFirst is the command for a deploy whose approvals are not known. It only plans, unless that would drop a flag of the run.
+func (a *App) planFirst(inv command.Invocation) string {
+	if inv.Fits(command.Plan) {
+		inv = inv.As(command.Plan)
+	}
+	return a.Command(inv)
 }
 
 // preparations are the commands without which a plan cannot run whole.
@@ -116,7 +142,8 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	}
 	whole, _ := a.MustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
 	approved := func(*plan.Item) bool { return true }
-	return whole || (p.Verb == plan.VerbRollback && len(p.Approve(approved, plan.NoneChosen).Ready) == 0)
+	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
+	return whole || (goesBack && len(p.Approve(approved, plan.NoneChosen).Ready) == 0)
 }
 
 // addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
@@ -127,9 +154,22 @@ func (a *App) addTakingBack(advice *command.Advice, p prospect) {
 			inv.TakeOver = append(slices.Clip(inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+it.Old)
 		}
 	}
-	if len(inv.TakeOver) > len(p.inv.TakeOver) {
-		a.addAllowing(advice, inv, p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained }))
+	if len(inv.TakeOver) == len(p.inv.TakeOver) {
+		return
 	}
+	merged := p.parts.Merged()
+	if !a.getsNowhere(inv, merged) {
+		a.addNewWay(advice, inv, merged.Filter(func(it *plan.Item) bool { return !it.BesideRetained }))
+	}
+}
+
+// addNewWay adds a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.
+func (a *App) addNewWay(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
+	if inv.Out != "" {
+		advice.Add(a.Command(inv.As(command.Plan)))
+		return
+	}
+	a.addAllowing(advice, inv, p)
 }
 
 // addAllowing adds a command with the approvals that a plan needs, and says which data those give up.
@@ -174,13 +214,15 @@ func lostData(p *plan.Plan) string {
 	})))
 }
 
-// recreateCommands is nil unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then.
+// recreateCommands is nil unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,
+// unless a resource has gone to another stack, which blocks that deploy too.
 func (a *App) recreateCommands(p *plan.Plan) []string {
 	needsNewOne := func(it *plan.Item) bool {
 		creates := it.Intended() == action.Create || it.Intended() == action.Replace
 		return creates && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
-	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) {
+	isElsewhere := func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice }
+	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) || p.Any(isElsewhere) {
 		return nil
 	}
 	return []string{a.Line("deploy", "--as-of", p.Basis.AsOf)}

@@ -23,7 +23,7 @@ func (p prospect) looksMoved() bool {
 const maxMoveRounds = 3
 
 // addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
-// cannot be made here, the command only plans. There is none if only the user can choose.
+// cannot be made here, the command has none. There is none if only the user can choose.
 func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect) {
 	asked := len(p.inv.Moves)
 	for range maxMoveRounds {
@@ -36,12 +36,12 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 			break
 		}
 		if !p.looksMoved() {
-			a.addAllowing(advice, p.inv, p.parts.Merged())
+			a.addNewWay(advice, p.inv, p.parts.Merged())
 			return
 		}
 	}
 	if len(p.inv.Moves) > asked {
-		advice.Add(a.Command(p.inv.As(command.Plan)))
+		advice.Add(a.planFirst(p.inv))
 	}
 }
 

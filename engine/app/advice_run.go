@@ -47,7 +47,8 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 	} else {
 		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
 	}
-	if e.CanRollBack {
+	gaveAway := e.Plan != nil && slices.ContainsFunc(e.Plan.Items, func(it plan.Item) bool { return it.MovesTo != record.Address{} })
+	if e.CanRollBack && !gaveAway { // A rollback would be blocked by what has left the stack.
 		back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
 		back.UndoUpdates = !e.Created || a.Asked.UndoUpdates
 		advice.Add(a.Command(back))
@@ -91,16 +92,16 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	case len(at.part.Removes) > 0:
 		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
 	default:
-		a.addRetry(ctx, advice, at, left)
+		a.addRetry(ctx, advice, at, left, isAutomaticRollback)
 	}
 	if e.Plan.Verb == plan.VerbRollback && (stoppedShort || e.Plan.LeavesUpdates) {
-		a.addRestOfRollback(ctx, advice, e)
+		a.addRestOfRollback(ctx, advice, e, at.change)
 	}
 }
 
 // addRetry repeats a deploy or destroy without the flags whose work is done. A deploy that lacked no approval is planned first, unless
 // the plan would lose one of its flags.
-func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan) {
+func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, wasRolledBack bool) {
 	c := at.change
 	p := prospectOf(a.invocationOf(left), c, left)
 	if p.looksMoved() && c.asked.Verb != "" { // It is the command that the plan has suggested, too.
@@ -114,9 +115,12 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
 	if p.looksMoved() {
 		if err := p.planAgain(ctx); err != nil { // The run may have overtaken a suggestion.
-			advice.Add(a.Command(p.inv.As(command.Plan)))
+			advice.Add(a.planFirst(p.inv))
 			return
 		}
+	}
+	if wasRolledBack { // That may have retained what the run created, and then the retry starts empty beside it.
+		_ = p.planAgain(ctx) // The run's own plan serves if there is no new one, since a plan command would drop --on-failure.
 	}
 	wasApproved := at.grants.MissingFlags(left) == ""
 	needsNoFlag := wasApproved && !p.looksMoved()
@@ -144,11 +148,11 @@ func (a *App) openMoves(ctx context.Context, c *Change) []string {
 }
 
 // addRestOfRollback finishes a rollback, by hand or automatic.
-func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e deploy.Ending) {
+func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e deploy.Ending, c *Change) {
 	left := remaining(e.Plan, &e.Outcome)
 	inv := a.invocationOf(left)
 	inv.Only = stillNamed(e.Run.Only, left)
-	advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{}, left), inv))
+	advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{workspace: c.workspace}, left), inv))
 }
 
 // orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.

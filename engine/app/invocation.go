@@ -140,10 +140,12 @@ func nameByFlag(inv *command.Invocation, p *plan.Plan) {
 	if inv.Stack != "" {
 		return
 	}
-	inv.Stack = p.Stack.Name
 	if ref := p.Template.App; ref != nil {
 		inv.Stack = ref.Stack
+		inv.Targets = inv.Targets[:1] // the app's folder, which may have the stack's name
+		return
 	}
+	inv.Stack = p.Stack.Name
 	inv.Targets = slices.DeleteFunc(slices.Clone(inv.Targets), func(word string) bool { return word == inv.Stack })
 }
 
@@ -207,12 +209,32 @@ func (a *App) nameSavedStacks(r *Rollout) command.Invocation {
 		if s.Saved.NothingElseMoved {
 			inv.Moves = append(inv.Moves, plan.MoveNone)
 		}
-		if s.Saved.Basis.Throwaway {
-			inv.Throwaway = "*"
-		}
 	}
+	inv.Throwaway = throwawayPattern(r.Steps)
 	inv.Moves = slices.Compact(slices.Sorted(slices.Values(inv.Moves)))
 	return inv
+}
+
+// throwawayPattern matches the saved plans that declare their stacks throwaway, by what their names begin with. It is "" if they have
+// nothing in common, since '*' would declare every stack.
+func throwawayPattern(steps []*Step) string {
+	var names []string
+	for _, s := range steps {
+		if s.Saved.Basis.Throwaway {
+			names = append(names, s.Saved.Stack.Name)
+		}
+	}
+	if len(names) < 2 {
+		return strings.Join(names, "")
+	}
+	prefix := slices.Min(names)
+	for !strings.HasPrefix(slices.Max(names), prefix) {
+		prefix = prefix[:len(prefix)-1]
+	}
+	if prefix == "" {
+		return ""
+	}
+	return prefix + "*"
 }
 
 func firstGiven(first, second []string) []string {

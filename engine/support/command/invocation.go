@@ -22,6 +22,8 @@ type Invocation struct {
 	Inputs
 	Once
 	Run
+	// Out is the file that a plan was written to. Only the advice after that plan has it.
+	Out string `json:"-"`
 }
 
 // Inputs say what is planned.
@@ -107,6 +109,7 @@ func (i *Invocation) flags() []flag {
 		{"no-wait", "deploy", i.NoWait},
 		{"full-wait", changing, i.FullWait},
 		{"timeout", changing, i.Timeouts},
+		{"out", "plan", i.Out},
 	}
 }
 
