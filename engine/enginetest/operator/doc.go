@@ -23,9 +23,10 @@
 //
 // # The operator
 //
-// It reads the plan, and gives the approvals that the plan asks for. It refuses a loss that its edits did not mean, and gives the --move
-// that it meant. A hasty operator first tries --yes alone. After a kill it recovers, and after any stop it repeats its own command.
-// It never follows a suggested command.
+// It gives its own command with the moves that it means, a careful operator as a plan and a hasty one with --yes alone. After each stop it
+// runs the first suggested command, and adds only --yes and --scope. The flags that a plan does not take go to the first deploy after it.
+// After a kill it asks status. It declines a command that announces a loss, or names a move, that its edits did not mean. Once in a step
+// it may then say what has moved, and that nothing else has.
 //
 // # Checks
 //
@@ -40,6 +41,12 @@
 //
 //   - No existing object is called deleted.
 //   - A move that was asked for does not lapse, and going back reverses a rename.
+//
+// advice_test.go checks the suggested commands:
+//
+//   - They end within five steps in an empty plan of all that was asked for. They may end in a sentence only if the story needs a person.
+//   - None is malformed, drops a flag that makes a run safer, or loses data without saying so. No way back is wholly blocked.
+//   - The JSON has the same ones as the last event, and as the text of every fifth command, if that has changed nothing.
 //
 // Some steps have a check of their own. An ordinary release gets through, the plan of a branch changes nothing that orphans or status
 // shows, and a preview leaves only what is retained. No command prints the secret.

@@ -21,8 +21,11 @@ func movesMeant(source commit, records []record) (moves []move) {
 }
 
 // movesToGive returns the values of --move. A hasty operator gives only those that nobody else could know of.
-func (op *operator) movesToGive(w wish, records []record) []move {
-	return lists.Filter(movesMeant(w.source, records), func(m move) bool {
+func (op *operator) movesToGive(w wish) []move {
+	if w.goesBack() {
+		return nil
+	}
+	return lists.Filter(movesMeant(w.source, op.records()), func(m move) bool {
 		concernsStack := w.stack == "" || w.stack == m.from.stack || w.stack == m.to.stack
 		forgotten := w.hasty && !w.blind && op.canBeNoticed(m, w.source)
 		return concernsStack && !forgotten && !w.source.lists(m)
@@ -66,11 +69,17 @@ func moveFlags(moves []move) (flags []string) {
 	return flags
 }
 
-// suspectsMove reports whether a plan waits to hear that nothing else has moved.
-func (p plan) suspectsMove() bool {
-	return slices.ContainsFunc(p.items, func(it item) bool {
-		return it.Action == "blocked" && len(it.LooksMoved) > 0 && !it.says(words.BackMoveUnfinished)
+// canAnswer reports whether a course has stopped at a question about moves, which only the operator can answer: it has not typed
+// a move that it means, or something seems moved that is not.
+func (op *operator) canAnswer(c *course) bool {
+	careful := c.wish
+	careful.hasty = false
+	hasForgotten := slices.ContainsFunc(op.movesToGive(careful), func(m move) bool { return !slices.Contains(c.moves, m) })
+	seemsMoved := slices.ContainsFunc(slices.Concat(planIn(c.last).items, planIn(op.latest).items), func(it item) bool {
+		return len(it.LooksMoved) > 0 && !it.says(words.BackMoveUnfinished)
 	})
+	namesMove := slices.ContainsFunc(c.last.advice().suggestions(), func(s suggestion) bool { return len(s.moves(c.stack)) > len(c.moves) })
+	return !c.isRollback() && (hasForgotten || seemsMoved || namesMove)
 }
 
 // isMeant reports whether the operator means what an item loses. An update or a replacement follows from an edit, and so does the removal
@@ -78,42 +87,4 @@ func (p plan) suspectsMove() bool {
 func (it item) isMeant(source commit) bool {
 	r := source.find(numberIn(it.ID))
 	return it.dropped() == "" || r == nil || r.address() == it.address()
-}
-
-// approvalFlags has the flag for each approval that the operator gives. It takes over nothing, and overwrites nothing.
-var approvalFlags = map[string]string{
-	"delete":       "--allow-delete",
-	"replace":      "--allow-replace",
-	"delete-first": "--allow-replace",
-	"data-loss":    "--allow-data-loss",
-}
-
-// approve adds the approvals that the plan asks for, except those for a loss that the operator does not mean.
-func (o *order) approve(inApp bool) {
-	var refused []address
-	for _, it := range o.shown.items {
-		if it.needs("data-loss") && !it.isMeant(o.source) {
-			refused = append(refused, it.address())
-		}
-	}
-	for _, it := range o.shown.items {
-		if slices.Contains(refused, it.address()) {
-			continue
-		}
-		if it.needs("data-loss") {
-			o.losses = append(o.losses, it)
-		}
-		for _, need := range it.Needs {
-			name := it.ID
-			if inApp {
-				name = it.address().String()
-			}
-			if need == "delete-first" {
-				name += "=delete-first"
-			}
-			if flag := approvalFlags[need]; flag != "" {
-				o.args = append(o.args, flag, name)
-			}
-		}
-	}
 }

@@ -2,7 +2,6 @@ package operator
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -56,7 +55,7 @@ func (op *operator) deployBlog(stack string) {
 		"reclaim.yaml": {"stacks": tree{stack: tree{"template": file}}, "allow": tree{"delete": "*"}},
 		file:           {"Resources": tree{"Posts": tree{"Type": "AWS::SNS::Topic"}}},
 	})
-	op.give(order{args: slices.Concat([]string{"deploy", op.path(blog, "reclaim.yaml")}, unattended), licence: licence{app: blog}}, mishap{})
+	op.give(order{args: line{"deploy", op.path(blog, "reclaim.yaml")}, licence: licence{app: blog}}, mishap{})
 }
 
 // preview deploys a throwaway stack, uses it, and tears it down. Only what is retained may stay.
@@ -66,7 +65,7 @@ func (op *operator) preview(s step) {
 	op.write(previews, map[string]tree{"preview.json": previewTemplate(stack, retained, bit(s.target, 1))})
 	before := op.witness.now
 	args := []string{"deploy", op.path(previews, "preview.json"), "--stack", stack, "--throwaway", "pr-*"}
-	op.give(order{args: slices.Concat(args, unattended), licence: licence{app: previews}}, s.mishap)
+	op.give(order{args: args, licence: licence{app: previews}}, s.mishap)
 	if _, exists := op.witness.now[stack]; exists {
 		op.note("  the preview puts an object into its bucket")
 		check(op.cloud.Do(awssim.Action{Op: "PutObject", Params: tree{"Bucket": stack, "Key": "upload", "Body": "data"}}))

@@ -1,6 +1,8 @@
 package operator
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +21,7 @@ type operator struct {
 	releases []release
 	settled  bool   // the head is deployed whole, and nothing has happened since
 	saved    *order // the deploy of the last plan that was put aside
+	replies  int    // how many it has checked
 }
 
 // A release is one changing command of the operator's.
@@ -29,92 +32,58 @@ type release struct {
 	objects map[address]string // the physical IDs that it has left, as far as its plan and result tell
 }
 
-// A wish is what the operator wants a command to do.
-type wish struct {
-	plan, run []string // the command that prints the plan, and the one that carries it out
-	source    commit   // what is to be deployed, unless the plan goes back to an earlier run
-	stack     string   // the only one that it is about, or ""
-	inApp     bool     // flags have STACK:ID
-	goesBack  bool
-	blind     bool // the other stacks cannot be read
-	manner
-}
-
 // An order is a command that is ready to run.
 type order struct {
-	args   []string
+	args   line // without the flags of an unattended run
 	source commit
 	licence
 }
 
 var unattended = []string{"--yes", "--scope", scope}
 
-// maxTries is how often the operator gives a command before going on to the next step.
-const maxTries = 3
-
-// pursue gives a command until it succeeds, or until there is nothing else to try.
-func (op *operator) pursue(w wish) (succeeded bool) {
-	for range maxTries {
-		r := op.give(op.prepare(w), w.mishap)
-		isFutile := !w.hasty && w.mishap == (mishap{}) && !r.madeProgress()
-		if r.succeeded() || w.quits || isFutile {
-			return r.succeeded()
-		}
-		w.hasty = false
-		w.mishap = mishap{}
-	}
-	return false
-}
-
-// prepare reads the plan, and writes the command with the moves that the operator means and the approvals that the plan asks for.
-func (op *operator) prepare(w wish) order {
+// consider reads the plan of a command, and notes what the command allows. The operator declines a suggested one that loses what
+// its edits did not mean to lose, or moves what they did not move.
+func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool) {
 	records := op.records()
-	var moves []move
-	if !w.goesBack {
-		moves = op.movesToGive(w, records)
-	}
-	p := op.read(w, moveFlags(moves))
-	if !w.hasty && w.takesMoves() && p.suspectsMove() {
-		p = op.read(w, append(moveFlags(moves), "--move", "none"))
-	}
-
-	o := order{source: w.source, licence: licence{app: shop, shown: p}}
-	if w.goesBack {
-		earlier := op.releaseOf(w.stack, p.asOf)
+	p := planIn(op.read(s.preview()))
+	o = order{args: s.line, source: c.source, licence: licence{app: shop, shown: p}}
+	if c.goesBack() {
+		earlier := op.releaseOf(c.stack, p.asOf)
 		o.source = earlier.source
 		o.back = earlier.after
 		op.checkWayBack(p, earlier, records)
 	} else {
-		op.checkMovesHold(p, moves, w.source, records)
+		op.checkMovesHold(p, c.moves, c.source, records)
 	}
 	op.checkNothingIsCalledDeleted(p)
 
-	o.args = slices.Concat(w.run, unattended)
-	if !w.saved {
-		o.args = append(o.args, p.flags...)
-	}
+	o.losses = lists.Filter(p.items, func(it item) bool { return it.needs("data-loss") && s.names("--allow-data-loss", it) })
 	o.leaves = lists.Filter(p.items, func(it item) bool {
 		warnsOnly := it.says(words.CameFromStack) && it.LeavesData && !it.needs("data-loss")
 		return it.Action == "retain" && (it.isMeant(o.source) || warnsOnly)
 	})
 	o.replaces = lists.Filter(p.items, func(it item) bool {
 		warnsOnly := it.Action == "create" && !it.needs("data-loss")
-		return warnsOnly || (it.Action == "replace" && (!w.hasty || !it.needs("replace")))
+		return warnsOnly || (it.Action == "replace" && (s.names("--allow-replace", it) || !it.needs("replace")))
 	})
-	if !w.hasty {
-		o.approve(w.inApp)
+	if s.isOwn {
+		return o, true
 	}
-	return o
+	leavesUnasked := func(it item) bool { return it.LeavesData && it.changes() && !it.needs("data-loss") }
+	losing := slices.Concat(o.losses, lists.Filter(p.items, leavesUnasked))
+	c.checkKeepsFlags(s)
+	checkAnnounces(s, losing)
+	losesByMistake := slices.ContainsFunc(losing, func(it item) bool { return !it.isMeant(o.source) })
+	movesByMistake := slices.ContainsFunc(s.moves(c.stack), func(m move) bool { return numberIn(m.from.id) != numberIn(m.to.id) })
+	return o, !losesByMistake && !movesByMistake
 }
 
-func (w wish) takesMoves() bool { return w.run[0] == "deploy" }
-
-// read has a plan printed.
-func (op *operator) read(w wish, flags []string) plan {
-	p := planIn(op.reclaim(shop, slices.Concat(w.plan, flags), mishap{}))
-	p.flags = flags
-	op.notePlan(p)
-	return p
+// read runs a command that prints a plan. The same command is not run twice in a row.
+func (op *operator) read(l line) reply {
+	if !slices.Equal(l, op.latest.command) {
+		op.notePlan(planIn(op.reclaim(shop, l, mishap{})))
+	}
+	return op.latest
 }
 
 func (w *world) notePlan(p plan) {
@@ -126,24 +95,35 @@ func (w *world) notePlan(p plan) {
 	}
 }
 
-// give runs a command, recovers it if it is killed, and has the witness check the cloud.
+// give runs a command, and has the witness check the cloud. A command that is killed has the advice of its recovery.
 func (op *operator) give(o order, m mishap) reply {
 	began := time.Now()
 	args := o.args
 	if m != (mishap{}) {
-		args = slices.Concat(args, []string{"--parallel", "1"}) // so that the mishap hits the same call each time
+		args = args.with("--parallel", "1") // so that the mishap hits the same call each time
 		op.note("  if it comes to that, %s at occasion %d", m.kind, m.after+1)
 	}
-	r := op.reclaim(o.app, args, m)
-	op.noteEnd(r)
-	time.Sleep(rest)
+	r := op.change(o.app, args, m)
 	if r.killed {
-		op.recover()
+		r.Result = op.recover().Result
 	}
 	op.witness.observe(o.licence)
 	if o.app == shop {
 		op.releases = append(op.releases, release{began, o.source, op.witness.now, objectsAfter(o.shown, r)})
 	}
+	return r
+}
+
+// change runs a command unattended, and lets the cloud settle.
+func (w *world) change(in folder, l line, m mishap) reply {
+	events := filepath.Join(w.dir, "events.ndjson")
+	check(os.RemoveAll(events))
+	r := w.reclaim(in, l.with(unattended...).with("--events", events), m)
+	w.noteEnd(r)
+	if !r.killed {
+		checkEvents(r, events)
+	}
+	time.Sleep(rest)
 	return r
 }
 
@@ -154,26 +134,27 @@ func (w *world) noteEnd(r reply) {
 	}
 	var summaries []string
 	for _, one := range r.byStack() {
-		result := resultOf[struct {
-			Execution, Summary string
-			Rollback           struct{ Summary string }
-		}](one)
-		if result.Execution != "" {
-			summaries = append(summaries, stackName(one.Stack), result.Execution, result.Summary, result.Rollback.Summary)
+		result := resultOf[outcome](one)
+		for run := &result; run != nil && run.Execution != ""; run = run.Rollback {
+			summaries = append(summaries, stackName(one.Stack), run.Execution, run.Summary)
 		}
 	}
 	w.note("      exit %d %s", r.Exit, strings.Join(summaries, " "))
 }
 
-// recover takes the lock of each dead run, and does what is certain.
-func (op *operator) recover() {
+// recover runs what status suggests for each stack that a dead run has locked. It returns the reply of the last recovery.
+func (op *operator) recover() (last reply) {
 	for _, status := range resultOf[[]stackStatus](op.ask("status")) {
-		if status.Hold != nil {
-			args := []string{"recover", stackName(status.Stack), "--take-lock", status.Hold.Execution}
-			op.noteEnd(op.reclaim(shop, slices.Concat(args, unattended), mishap{}))
-			time.Sleep(rest)
+		if status.Hold == nil {
+			continue
 		}
+		offered := status.suggestions()
+		if len(offered) == 0 || offered[0].verb() != "recover" {
+			fail("status suggests no recovery of a dead run", "%v", status.Next)
+		}
+		last = op.change(shop, offered[0].line, mishap{})
 	}
+	return last
 }
 
 func objectsAfter(p plan, r reply) map[address]string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -15,15 +16,83 @@ type reply struct {
 	Exit     int
 	Stack    string // NAME@SCOPE
 	Result   json.RawMessage
-	Problems []struct{ Message string }
+	Problems []problem
 
-	killed bool // so it has printed nothing
+	command line
+	killed  bool // so it has printed nothing
+}
+
+type problem struct{ Message string }
+
+// problems returns those of the command and of its stacks.
+func (r reply) problems() []problem {
+	all := r.Problems
+	for _, one := range resultOf[struct{ Stacks []reply }](r).Stacks {
+		all = slices.Concat(all, lists.Filter(one.Problems, func(p problem) bool { return !slices.Contains(all, p) }))
+	}
+	return all
+}
+
+// isMalformed reports whether a command has failed before it had a result for any stack.
+func (r reply) isMalformed() bool {
+	hasResult := slices.ContainsFunc(r.byStack(), func(one reply) bool { return len(planIn(one).items) > 0 })
+	return !r.killed && r.Exit == 1 && !hasResult
+}
+
+// hasRun reports whether a command has got as far as a run.
+func (r reply) hasRun() bool {
+	return r.killed || slices.ContainsFunc(r.byStack(), func(one reply) bool { return resultOf[outcome](one).Execution != "" })
+}
+
+func (r reply) isEmptyPlan() bool {
+	changes := func(it item) bool { return it.Action != "noop" }
+	return r.command.verb() == "plan" && r.succeeded() && !slices.ContainsFunc(planIn(r).items, changes)
+}
+
+// advice returns what a command suggests last: for the app, or for its only stack, or after that stack's rollback.
+func (r reply) advice() advice {
+	own := resultOf[outcome](r).last().advice
+	if stacks := r.byStack(); len(own.Next) == 0 && len(stacks) == 1 {
+		return resultOf[outcome](stacks[0]).last().advice
+	}
+	return own
+}
+
+type advice struct {
+	Next  []string
+	Loses map[string]string
+}
+
+// A suggestion is a command, and what it is said to lose.
+type suggestion struct {
+	line
+	loses string
+	isOwn bool // the operator has thought of it
+}
+
+func (a advice) suggestions() []suggestion {
+	return lists.Map(a.Next, func(text string) suggestion { return suggestion{line: parseLine(text), loses: a.Loses[text]} })
+}
+
+// An outcome is the result of a run.
+type outcome struct {
+	Execution, Summary string
+	advice
+	Rollback *outcome
+}
+
+// last returns the outcome of the run's automatic rollback, if it had one.
+func (o outcome) last() outcome {
+	if o.Rollback != nil {
+		return *o.Rollback
+	}
+	return o
 }
 
 func (r reply) succeeded() bool { return !r.killed && r.Exit == 0 }
 
 func (r reply) madeProgress() bool {
-	return slices.ContainsFunc(planIn(r).items, func(it item) bool { return it.Result == "done" || it.Result == "kept" })
+	return r.killed || slices.ContainsFunc(planIn(r).items, func(it item) bool { return it.Result == "done" || it.Result == "kept" })
 }
 
 // resultOf decodes a reply's result, which is the zero value if there is none.
@@ -50,8 +119,7 @@ func stackName(stack string) string {
 // A plan is what a command would do, in all its stacks.
 type plan struct {
 	items []item
-	asOf  string   // the run to which it goes back
-	flags []string // those that it was made with, and that its deploy needs too
+	asOf  string // the run to which it goes back
 }
 
 func planIn(r reply) (p plan) {
@@ -80,7 +148,8 @@ type item struct {
 	Detail                    string
 	LooksMoved                []struct{}
 	MovesTo                   *struct{}
-	Result                    string
+	MayHaveMoved              bool
+	Result, Reason            string
 
 	stack string
 }
@@ -113,7 +182,8 @@ func (r record) address() address { return address{r.Stack.Name, r.ID} }
 
 type stackStatus struct {
 	Stack string
-	Hold  *struct{ Execution string }
+	Hold  *struct{}
+	advice
 }
 
 type run struct {

@@ -46,7 +46,7 @@ func (op *operator) begin() {
 
 	op.note("commit 0, %+v\n  %s", op.project, strings.Join(lists.Map(op.repo.head().resources, resource.String), "\n  "))
 	op.write(shop, op.project.files(op.repo.head()))
-	first := order{args: slices.Concat([]string{"deploy"}, op.target(""), unattended), source: op.repo.head(), licence: licence{app: shop}}
+	first := order{args: line{"deploy"}.with(op.target("")...), source: op.repo.head(), licence: licence{app: shop}}
 	op.settled = op.give(first, mishap{}).succeeded()
 	if !op.settled {
 		fail("the first deploy failed", "")
@@ -71,8 +71,7 @@ func (op *operator) take(s step) {
 	case deployAsOf, rollBack, rollBackCreates:
 		op.goBack(s)
 	case savePlan:
-		s.saved = true
-		op.saved = new(op.prepare(op.deploying("", s.manner)))
+		op.saved = op.savePlan(op.deploying("", s.manner))
 	case deploySaved:
 		if op.saved != nil {
 			op.give(*op.saved, s.mishap)
@@ -118,27 +117,9 @@ func (op *operator) target(stack string) []string {
 	return []string{stack}
 }
 
-// deploying returns the wish to deploy the head, to one stack or to all. The flags are for both the plan and the deploy.
+// deploying returns the wish to deploy the head, to one stack or to all.
 func (op *operator) deploying(stack string, m manner, flags ...string) wish {
-	w := wish{source: op.repo.head(), stack: stack, inApp: stack == "" || op.project.cdk, manner: m}
-	return op.withCommands(w, slices.Concat(op.target(stack), flags))
-}
-
-// withCommands gives a wish the commands that plan and deploy what some arguments name.
-func (op *operator) withCommands(w wish, what []string) wish {
-	runFlags := strings.Fields(w.flag)
-	if w.flag == noRefresh {
-		what = append(what, noRefresh)
-		runFlags = nil
-	}
-	w.plan = slices.Concat([]string{"plan"}, what)
-	if w.saved {
-		file := op.path(shop, "saved.plan")
-		w.plan = append(w.plan, "--out", file)
-		what = []string{file}
-	}
-	w.run = slices.Concat([]string{"deploy"}, what, runFlags)
-	return w
+	return wish{run: slices.Concat([]string{"deploy"}, op.target(stack), flags), source: op.repo.head(), stack: stack, manner: m}
 }
 
 // deployApp deploys all stacks. That must succeed after an ordinary edit, or the other checks would pass a program that refuses everything.
@@ -192,18 +173,17 @@ func (op *operator) goBack(s step) {
 	if len(deploys) < 2 {
 		return
 	}
-	w := wish{stack: stack, goesBack: true, manner: s.manner}
+	w := wish{stack: stack, manner: s.manner}
 	if s.action == deployAsOf {
 		complete := lists.Filter(deploys[1:], run.complete)
-		op.pursue(op.withCommands(w, []string{"--as-of", choose(complete, s.target/len(stacks)).ID}))
+		w.run = line{"deploy", "--as-of", choose(complete, s.target/len(stacks)).ID}
+		op.pursue(w)
 		return
 	}
-	w.saved = false
-	w.run = []string{"rollback", choose(deploys[:len(deploys)-1], s.target/len(stacks)).ID}
+	w.run = line{"rollback", choose(deploys[:len(deploys)-1], s.target/len(stacks)).ID}
 	if s.action == rollBack {
 		w.run = append(w.run, "--undo-updates")
 	}
-	w.plan = w.run // Without --yes, it prints its plan.
 	op.pursue(w)
 }
 
@@ -226,7 +206,7 @@ func (op *operator) planBranch(edits []edit) {
 	commits, abandoned := op.repo.commits, op.repo.abandoned
 	op.note("  on a branch:")
 	op.commit(edits)
-	op.read(op.deploying("", manner{}), nil)
+	op.read(op.deploying("", manner{}).run.preview())
 	op.repo.commits, op.repo.abandoned = commits, abandoned
 	op.commit(nil)
 
@@ -252,9 +232,8 @@ func (op *operator) moveTooLate() {
 	if old == "" || r == nil || r.address() != m.to {
 		return
 	}
-	w := op.deploying("", manner{hasty: true}, "--move", m.String())
-	late := op.give(op.prepare(w), mishap{})
-	if late.succeeded() && !op.witness.now.uses(old) {
+	c := op.newCourse(op.deploying("", manner{hasty: true, quits: true}, "--move", m.String()), nil)
+	if op.follow(c) == done && !op.witness.now.uses(old) {
 		fail("a move that was asked for has lapsed", "%s: nobody uses %s", m, old)
 	}
 }

@@ -42,11 +42,11 @@ const (
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
 type manner struct {
-	hasty  bool   // the first try has --yes and nothing else
+	hasty  bool   // the first try has --yes and nothing else, whatever a plan suggests
 	quits  bool   // there is no second try
 	saved  bool   // the deploy takes a plan file
 	flag   string // for a deploy
-	mishap mishap // of the first try
+	mishap mishap // of the first try that gets as far as a run
 }
 
 // A mishap is what goes wrong in one command. The zero value is nothing.

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -25,6 +24,7 @@ type world struct {
 	team    bool
 	machine int // whose copy of a team store the commands use
 	log     strings.Builder
+	latest  reply // of the last command in the log, unless the source or the cloud was changed since
 }
 
 // A folder has the source of one app.
@@ -36,7 +36,10 @@ const (
 	previews folder = "previews"
 )
 
-const scope = "123456789012/eu-west-1"
+const (
+	region = "eu-west-1"
+	scope  = "123456789012/" + region
+)
 
 // rest is longer than every delay of the cloud.
 const rest = time.Hour
@@ -55,6 +58,7 @@ func (w *world) close() { check(errors.Join(w.cloud.Close(), os.RemoveAll(w.dir)
 func (w *world) path(in folder, name string) string { return filepath.Join(w.dir, string(in), name) }
 
 func (w *world) write(in folder, files map[string]tree) {
+	w.latest = reply{}
 	for name, content := range files {
 		path := w.path(in, name)
 		check(os.MkdirAll(filepath.Dir(path), 0o700))
@@ -74,14 +78,28 @@ func (w *world) ask(args ...string) reply { return w.execute(shop, args, mishap{
 func (w *world) reclaim(in folder, args []string, m mishap) reply {
 	w.note("  $ reclaim %s", strings.Join(args, " "))
 	r := w.execute(in, args, m)
-	for _, problem := range r.Problems {
+	for _, problem := range r.problems() {
 		w.note("      ! %s", problem.Message)
+	}
+	for _, s := range r.advice().suggestions() {
+		w.note("      > %s %s", s, s.loses)
+	}
+	w.latest = r
+	return r
+}
+
+// execute runs a command with --json.
+func (w *world) execute(in folder, args line, m mishap) reply {
+	out := w.print(in, args.with("--json"), m)
+	r := reply{command: args, killed: out == "" && m.kind == killed}
+	if !r.killed {
+		check(json.Unmarshal([]byte(out), &r))
 	}
 	return r
 }
 
-// execute runs a command with --json, as a process of its own would.
-func (w *world) execute(in folder, args []string, m mishap) reply {
+// print runs a command as a process of its own would, and returns what it prints on stdout. That is nothing if it is killed.
+func (w *world) print(in folder, args []string, m mishap) string {
 	p := &process{cloud: w.cloud, mishap: m}
 	life, ctx := rig.NewLife(func() bool { return p.due(killed) })
 	p.life = life
@@ -92,22 +110,20 @@ func (w *world) execute(in folder, args []string, m mishap) reply {
 		rig.JoinTeam(a, w.dir, w.machine)
 	}
 	life.Bind(&a.Env)
-	variables := map[string]string{"RECLAIM_STORE": a.StorePath, "RECLAIM_PARAM_Password": password}
+	variables := map[string]string{"RECLAIM_STORE": a.StorePath, "RECLAIM_PARAM_Password": password, "AWS_REGION": region}
 	a.Getenv = func(name string) string { return variables[name] }
 	a.Getwd = func() (string, error) { return w.path(in, ""), nil }
 
 	var out strings.Builder
 	program := cli.App{Env: a.Env, Stdin: strings.NewReader(""), Stdout: &out, Stderr: io.Discard, Signals: noSignals}
-	program.Run(ctx, slices.Concat(args, []string{"--json"}))
+	program.Run(ctx, args)
 	if ctx.Err() != nil {
-		return reply{killed: true}
+		return ""
 	}
 	if strings.Contains(out.String(), password) {
 		fail("a command printed a secret", "reclaim %s", strings.Join(args, " "))
 	}
-	var r reply
-	check(json.Unmarshal([]byte(out.String()), &r))
-	return r
+	return out.String()
 }
 
 func noSignals() (<-chan os.Signal, func()) { return nil, func() {} }

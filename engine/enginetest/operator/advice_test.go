@@ -1,0 +1,202 @@
+package operator
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"reclaim/engine/support/lists"
+)
+
+// The checks of this file are about the commands that the program suggests.
+
+// saferFlags make a deploy safer, so no suggested one may lack those that the operator has typed.
+var saferFlags = []string{"--all-or-nothing", "--on-failure", "--undo-updates", "--only"}
+
+// checkKeepsFlags checks a suggested deploy against the operator's own command.
+func (c *course) checkKeepsFlags(s suggestion) {
+	if s.verb() != "deploy" || c.isRollback() {
+		return
+	}
+	for _, flag := range saferFlags {
+		isInPlan := flag == "--only" && s.isSaved()
+		if c.own.has(flag) && !s.has(flag) && !isInPlan {
+			fail("a suggested command drops a flag that makes a run safer", "%s", flag)
+		}
+	}
+	if c.saved && !c.hasTried && !s.isSaved() {
+		fail("a suggested command deploys a plan that was not saved, as was asked for", "%s", s)
+	}
+}
+
+// checkAnnounces checks that a suggested command says what it loses.
+func checkAnnounces(s suggestion, losing []item) {
+	for _, it := range losing {
+		if !strings.Contains(s.loses, it.ID) {
+			fail("a suggested command does not say what it loses", "%s, and it says %q", it.address(), s.loses)
+		}
+	}
+}
+
+// checkReply checks how a command of a course has ended, and what it suggests.
+func (op *operator) checkReply(c *course, s suggestion) {
+	r := c.last
+	if !s.isOwn && r.isMalformed() {
+		fail("a suggested command is malformed", "%s", s)
+	}
+	offered := r.advice().suggestions()
+	for i, other := range offered {
+		isWayBack := other.verb() == "rollback" || (other.has("--as-of") && !c.run.has("--as-of"))
+		isFollowed := i == 0 && other.verb() == "deploy" && !c.isRollback()
+		if isWayBack && !isFollowed {
+			op.checkGetsSomewhere(other)
+		}
+	}
+	op.replies++
+	if op.replies%textSample == 0 && !r.hasRun() {
+		op.checkText(r)
+	}
+}
+
+// checkGetsSomewhere checks a suggested way back, also one that the operator does not take.
+func (op *operator) checkGetsSomewhere(s suggestion) {
+	r := op.ask(s.preview()...)
+	items := planIn(r).items
+	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" })
+	if isBlocked && !slices.ContainsFunc(items, item.changes) {
+		fail("a suggested way back is wholly blocked", "%s: %v", s, r.Problems)
+	}
+}
+
+// textSample says of how many replies one is compared with its text, which costs a second run.
+const textSample = 5
+
+// checkText repeats a command that has changed nothing, without --json.
+func (op *operator) checkText(r reply) {
+	text := strings.Join(strings.Fields(op.print(shop, r.command, mishap{})), " ")
+	var want []string
+	for i, s := range r.advice().Next {
+		lost := r.advice().Loses[s]
+		if lost != "" {
+			want = append(want, "loses:", lost)
+		}
+		if lost != "" || i == 0 {
+			want = append(want, "next:")
+		}
+		want = append(want, s)
+	}
+	hasMore := len(want) == 0 && strings.Contains(text, " next: ")
+	if hasMore || !strings.Contains(text, strings.Join(want, " ")) {
+		fail("the text has other advice than the JSON", "%s\n%s", want, text)
+	}
+}
+
+// checkEvents checks that the last event of each run has the advice of its result, and that an app has the advice of its last run.
+func checkEvents(r reply, file string) {
+	content, _ := os.ReadFile(file) // A command that was refused has written none.
+	ended := map[string]advice{}
+	var last advice
+	for text := range bytes.Lines(content) {
+		var e struct {
+			Execution, Kind string
+			Data            json.RawMessage
+		}
+		check(json.Unmarshal(text, &e))
+		if e.Kind != "ended" {
+			continue
+		}
+		ended[e.Execution] = resultOf[advice](reply{Result: e.Data})
+		if len(ended[e.Execution].Next) > 0 {
+			last = ended[e.Execution]
+		}
+	}
+	for _, one := range r.byStack() {
+		result := resultOf[outcome](one).last()
+		if result.Execution != "" && !result.equal(ended[result.Execution]) {
+			fail("the last event has other advice than the JSON", "%v\n%v", ended[result.Execution], result.advice)
+		}
+	}
+	if len(last.Next) > 0 && !r.succeeded() && !slices.ContainsFunc(lists.Map(r.byStack(), reply.advice), r.advice().equal) {
+		fail("the last event has other advice than the JSON", "%v\n%v", last, r.advice())
+	}
+}
+
+func (a advice) equal(b advice) bool {
+	return slices.Equal(a.Next, b.Next) && maps.Equal(a.Loses, b.Loses)
+}
+
+// checkNothingIsLeft checks that the advice has led to all that the operator asked for.
+func (op *operator) checkNothingIsLeft(w wish) {
+	if w.isRollback() {
+		return
+	}
+	r := op.read(w.run.preview())
+	if !r.isEmptyPlan() {
+		fail("the advice ends before the plan is empty", "")
+	}
+}
+
+// checkPersonIsNeeded checks that the advice ends in a sentence, and only where the story has left a choice that no command can make.
+func (op *operator) checkPersonIsNeeded(c *course, end ending) {
+	hasReason := slices.ContainsFunc(planIn(c.last).items, func(it item) bool { return it.Reason != "" || it.MayHaveMoved })
+	if end == stuck && len(c.last.problems()) == 0 && !hasReason {
+		fail("the advice ends without a sentence for a person", "")
+	}
+	if !op.needsPerson(c) {
+		fail("the advice ends although no person is needed", "%s", end)
+	}
+}
+
+// needsPerson reports whether a template must change, or the operator must ask for more than a part of the app.
+func (op *operator) needsPerson(c *course) bool {
+	mustEdit := c.blind || c.source.find(strangersNumber) != nil || c.source.hasOutdatedEntry() || op.wantsTakenName(c)
+	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
+	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
+	return mustEdit || seemsMoved || needsOthers || c.run.has("--only")
+}
+
+// hasOutdatedEntry reports whether an entry under moved: leads to a resource that a later edit has removed.
+func (c commit) hasOutdatedEntry() bool {
+	return slices.ContainsFunc(c.moved, func(m move) bool { return c.find(numberIn(m.to.id)) == nil })
+}
+
+// wantsTakenName reports whether a table is blocked whose fixed name belongs to one that a run has kept. A plain deploy takes nothing back.
+func (op *operator) wantsTakenName(c *course) bool {
+	return slices.ContainsFunc(planIn(op.read(c.run.preview())).items, func(it item) bool {
+		r := c.source.find(numberIn(it.ID))
+		if it.Action != "blocked" || r == nil || !r.named {
+			return false
+		}
+		_, isTaken := op.witness.now[fixedName(*r)]
+		return isTaken
+	})
+}
+
+// changesTiesOf reports whether an edit has concerned both a stack and another one: it has moved a resource between them, or has changed
+// what one uses of the other.
+func (repo *repository) changesTiesOf(stack string) bool {
+	ties := func(c commit) (all []string) {
+		for _, user := range c.resources {
+			used := c.find(user.uses)
+			if used != nil && (user.stack == stack) != (used.stack == stack) {
+				all = append(all, exportFor(user, *used))
+			}
+		}
+		return all
+	}
+	for i, now := range repo.commits {
+		for _, earlier := range repo.commits[:i] {
+			hasCrossed := func(r resource) bool {
+				was := earlier.find(r.number)
+				return was != nil && (was.stack == stack) != (r.stack == stack)
+			}
+			if slices.ContainsFunc(now.resources, hasCrossed) || !slices.Equal(ties(earlier), ties(now)) {
+				return true
+			}
+		}
+	}
+	return false
+}

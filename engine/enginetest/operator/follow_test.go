@@ -1,0 +1,182 @@
+package operator
+
+import (
+	"slices"
+	"strings"
+)
+
+// A wish is what the operator wants a command to do.
+type wish struct {
+	run    line   // as the operator types it, without moves and without the flags of the manner
+	source commit // what is to be deployed, unless the plan goes back to an earlier run
+	stack  string // the only one that it is about, or ""
+	blind  bool   // the other stacks cannot be read
+	manner
+}
+
+func (w wish) isRollback() bool { return w.run.verb() == "rollback" }
+
+func (w wish) goesBack() bool { return w.isRollback() || w.run.has("--as-of") }
+
+// An ending is why the operator no longer follows the advice.
+type ending string
+
+const (
+	done     ending = "the wish is fulfilled"
+	quit     ending = "the operator quits"
+	declined ending = "the operator declines the suggested command"
+	stuck    ending = "no command leads on"
+)
+
+// maxSteps is how many suggested commands may follow one of the operator's own.
+const maxSteps = 5
+
+// pursue gives a command, and follows the advice. If that stops at a question about moves, the operator answers it and begins again.
+func (op *operator) pursue(w wish) (succeeded bool) {
+	c := op.newCourse(w, nil)
+	end := op.follow(c)
+	if end != done && end != quit && op.canAnswer(c) {
+		op.note("  %s, so the operator says what has moved", end)
+		w.hasty = false
+		w.mishap = c.mishap
+		c = op.newCourse(w, []string{"--move", "none"})
+		end = op.follow(c)
+	}
+	op.note("  %s", end)
+	switch end {
+	case done:
+		op.checkNothingIsLeft(w)
+	case declined, stuck:
+		op.checkPersonIsNeeded(c, end)
+	}
+	return end == done
+}
+
+// A course is the commands that follow from one of the operator's own.
+type course struct {
+	wish            // its mishap is taken out once that has had its chance
+	moves    []move // those that the operator has typed
+	opening  line   // the first command, which may only plan
+	own      line   // the operator's command to carry the wish out, without approvals
+	runFlags line   // those of own that a plan does not take
+
+	hasTried bool     // some command was to change something
+	futile   []string // the commands that have changed nothing, since the last one that did
+	last     reply
+}
+
+// newCourse writes the operator's own commands. more are flags for both the plan and the deploy.
+func (op *operator) newCourse(w wish, more []string) *course {
+	c := &course{wish: w, own: w.run, opening: w.run}
+	if w.isRollback() {
+		return c
+	}
+	c.moves = op.movesToGive(w)
+	c.runFlags = strings.Fields(w.flag)
+	if w.flag == noRefresh {
+		more = append(more, noRefresh)
+		c.runFlags = nil
+	}
+	c.own = w.run.with(moveFlags(c.moves)...).with(more...)
+	c.opening = c.own.preview()
+	if w.saved {
+		file := op.path(shop, "saved.plan")
+		c.opening = c.opening.with("--out", file)
+		c.own = line{"deploy", file}
+	}
+	c.own = c.own.with(c.runFlags...)
+	if w.hasty && !w.saved {
+		c.opening = c.own
+	}
+	return c
+}
+
+// follow gives the opening command, and after each stop the first suggested one.
+func (op *operator) follow(c *course) ending {
+	next := suggestion{line: c.opening, isOwn: true}
+	for steps := 0; steps <= maxSteps; {
+		end := op.carryOut(c, next)
+		if end != "" {
+			return end
+		}
+		next, end = c.choose()
+		if end != "" {
+			return end
+		}
+		if !next.isOwn {
+			steps++
+		}
+	}
+	fail("the advice does not end within five steps", "")
+	return stuck
+}
+
+// carryOut runs one command of a course. It returns "" if the course goes on.
+func (op *operator) carryOut(c *course, s suggestion) ending {
+	if s.verb() == "plan" {
+		c.last = op.read(s.line)
+		c.futile = append(c.futile, s.String())
+		op.checkReply(c, s)
+		return ""
+	}
+	o, isAccepted := op.consider(c, s)
+	if !isAccepted {
+		return declined
+	}
+	c.last = op.give(o, c.mishap)
+	c.hasTried = true
+	op.checkReply(c, s)
+	c.futile = append(c.futile, s.String())
+	hadItsMishap := c.mishap != (mishap{}) && c.last.hasRun()
+	if hadItsMishap || c.last.madeProgress() {
+		c.mishap = mishap{}
+		c.futile = nil
+	}
+	switch {
+	case c.last.succeeded():
+		return done
+	case c.quits:
+		return quit
+	}
+	return ""
+}
+
+// choose returns the command to run after the last one, or else how the course ends.
+func (c *course) choose() (suggestion, ending) {
+	offered := c.last.advice().suggestions()
+	own := suggestion{line: c.own, isOwn: true}
+	switch {
+	case !c.hasTried && (c.hasty || len(offered) == 0):
+		return own, ""
+	case c.last.killed && len(offered) == 0: // It has died without a lock, so there is no trace of it.
+		return own, ""
+	case len(offered) == 0 && c.last.isEmptyPlan():
+		return own, done
+	case len(offered) == 0:
+		return own, stuck
+	}
+	next := offered[0]
+	if !c.hasTried && next.verb() == "deploy" {
+		next.line = next.with(c.runFlags...)
+	}
+	if slices.Contains(c.futile, next.String()) { // It is the command to run once a person has changed something.
+		return next, stuck
+	}
+	return next, ""
+}
+
+// savePlan has a plan written, and returns the deploy that it suggests, or else a plain one.
+func (op *operator) savePlan(w wish) *order {
+	w.saved = true
+	c := op.newCourse(w, nil)
+	op.carryOut(c, suggestion{line: c.opening, isOwn: true})
+	next, _ := c.choose()
+	if !next.isSaved() {
+		next = suggestion{line: c.own, isOwn: true}
+	}
+	o, isAccepted := op.consider(c, next)
+	if !isAccepted {
+		return nil
+	}
+	return &o
+}
