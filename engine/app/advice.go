@@ -218,8 +218,7 @@ func lostData(p *plan.Plan) string {
 // unless a resource has gone to another stack, which blocks that deploy too.
 func (a *App) recreateCommands(p *plan.Plan) []string {
 	needsNewOne := func(it *plan.Item) bool {
-		creates := it.Intended() == action.Create || it.Intended() == action.Replace
-		return creates && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
+		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
 	isElsewhere := func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice }
 	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) || p.Any(isElsewhere) {
