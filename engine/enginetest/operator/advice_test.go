@@ -133,8 +133,11 @@ func (op *operator) checkNothingIsLeft(w wish) {
 	if w.isRollback() {
 		return
 	}
-	r := op.read(w.run.preview())
-	if !r.isEmptyPlan() {
+	planning := w.run.preview()
+	if w.flag == noRefresh { // The operator has chosen not to see what was deleted by hand.
+		planning = planning.with(noRefresh)
+	}
+	if !op.read(planning).isEmptyPlan() {
 		fail("the advice ends before the plan is empty", "")
 	}
 }

@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"os"
 	"slices"
 	"strings"
 )
@@ -81,6 +82,7 @@ func (op *operator) newCourse(w wish, more []string) *course {
 	c.opening = c.own.preview()
 	if w.saved {
 		file := op.path(shop, "saved.plan")
+		check(os.RemoveAll(file)) // A plan that fails would leave that of an earlier step.
 		c.opening = c.opening.with("--out", file)
 		c.own = line{"deploy", file}
 	}
