@@ -19,14 +19,15 @@ import (
 	"reclaim/providers/providertest"
 )
 
-func TestACDKNetworkOnMoto(t *testing.T) { liveNetwork(t, providertest.Moto(t)) }
+func TestACDKNetworkOnMoto(t *testing.T) { liveNetwork(t, providertest.Moto(t), "Web") }
 
 // ministack differs from AWS in two ways that matter here. It accepts a rule that the group has already, so it cannot show that EC2 refuses
-// a retry's duplicate. And it lacks the operations that change a rule's description, so the second release changes none.
-func TestACDKNetworkOnMinistack(t *testing.T) { liveNetwork(t, providertest.Ministack(t)) }
+// a retry's duplicate. And it lacks the operations that change a rule's description, so the second release changes none. For the same
+// reason the group that is killed is not Web, whose default rule would then only get its description.
+func TestACDKNetworkOnMinistack(t *testing.T) { liveNetwork(t, providertest.Ministack(t), "Worker1") }
 
 // liveNetwork deploys, updates and destroys the app of testdata/vpc, and kills each of these between a call and the record of its answer.
-func liveNetwork(t *testing.T, b *providertest.Backend) {
+func liveNetwork(t *testing.T, b *providertest.Backend, killedGroup string) {
 	scope, err := b.Session.Verify(t.Context())
 	must(t, err)
 	w := &networkWorld{world: newWorld(t, "0.05", "8"), emulator: openEmulator(t, b)}
@@ -34,10 +35,11 @@ func liveNetwork(t *testing.T, b *providertest.Backend) {
 	must(t, os.CopyFS(w.path("stack/out"), os.DirFS("../../../testdata/vpc/out")))
 
 	// With --only, no run gets past the resource of a later kill. The outbound rule is killed between its two calls.
-	for _, id := range []string{"Profile", "Vpc8", "VpcPublicSubnet1EIP", "Web", "Workerto", "Databasefrom"} {
+	for _, id := range []string{"Profile", "Vpc8", "VpcPublicSubnet1EIP", killedGroup, "Workerto", "Databasefrom"} {
 		id = w.logicalID("first", id)
 		w.killAndRecover(id, append(w.deploy("first"), "--only", id))
 	}
+	w.exits(0, append(w.deploy("first"), "--only", w.logicalID("first", "Web"))...) // so that no later kill meets it by chance
 	// Each of these needs the one before it. The rest of the stack is under way meanwhile.
 	for _, id := range []string{"VpcPublicSubnet1Subnet", "VpcPublicSubnet1NATGateway", "VpcPrivateSubnet1DefaultRoute"} {
 		w.killAndRecover(w.logicalID("first", id), w.deploy("first"))

@@ -115,10 +115,7 @@ func (p *groupProvider) Find(ctx context.Context, q resource.Query) ([]resource.
 // Sync implements resource.Provider. The default outbound rules go before the first own ones come.
 func (p *groupProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	defaults := unwantedDefaults(c)
-	if c.Spare { // A default rule that only makes way for the same traffic is no side effect.
-		defaults = slices.DeleteFunc(defaults, func(rule value.Map) bool { return egress.find(objects(c.Desired[egress.param()]), rule) == nil })
-	}
-	if len(defaults) == 0 {
+	if len(defaults) == 0 || c.Spare {
 		return p.provider.Sync(c)
 	}
 	var rest []value.Value
