@@ -14,22 +14,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// ApplyRequest says which part of a change may run.
-type ApplyRequest struct {
-	Approvals []plan.Approval // items that lack a grant are left out
-	Only      []string        // limit the run to these resources and their dependencies
-	Picked    bool            // the user chose the approved items one by one; see deploy.Request
-	Strict    bool            // recover nothing automatically
-	// RollbackOnFailure deletes what the run created if a resource fails. Resources with data must be in AllowDataLoss.
-	RollbackOnFailure bool
-	UndoUpdates       bool // that rollback also takes plain updates back
-	AllowDataLoss     []string
-	NoWait, FullWait  bool // see resource.Wait
-}
-
-// Apply runs the approved part of a change.
-func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control) (Result, error) {
-	c, err := a.Bind(ctx, c)
+// apply runs what is approved of one stack's change.
+func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, error) {
+	r := approved.Flags()
+	c, err := a.Bind(ctx, approved.Change)
 	if err != nil {
 		return Result{}, err
 	}
@@ -40,15 +28,13 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 			return Result{}, err
 		}
 	}
-	if len(r.Only) == 0 {
-		r.Only = c.Plan.Selected
-	}
-	part, err := c.Plan.Select(r.Only)
+	only := firstGiven(approved.only, c.Plan.Selected)
+	part, err := c.Plan.Select(only)
 	if err != nil {
 		return Result{}, err
 	}
 	w := c.workspace
-	grants := plan.GrantsOf(r.Approvals)
+	grants := plan.GrantsOf(approved.approvals)
 	if !part.HasChanges() {
 		needed, err := read(ctx, a, func(v record.View) (bool, error) { return deploy.NeedsRun(v, w.cloud, c.Plan, a.Now()) })
 		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
@@ -68,9 +54,9 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	request := deploy.Request{
 		Plan:      c.Plan,
 		Graph:     w.graph,
-		Approvals: r.Approvals,
-		Selected:  r.Only,
-		Picked:    r.Picked,
+		Approvals: approved.approvals,
+		Selected:  only,
+		Picked:    approved.picked,
 		Parallel:  a.Parallel,
 		Strict:    r.Strict,
 		Adopt:     c.takeOvers(grants),
@@ -79,9 +65,9 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 		NoWait:    skipped,
 		Waits:     a.Types.Wait,
 	}
-	if r.RollbackOnFailure {
+	if r.RollsBack() {
 		request.OnFailure = &deploy.OnFailure{
-			AllowDataLoss: r.AllowDataLoss,
+			AllowDataLoss: approved.AllowDataLoss,
 			UndoUpdates:   r.UndoUpdates,
 			Plan:          a.pastPlanner().rollbackAfter(c, r.UndoUpdates),
 			Before:        func(ctx context.Context) error { return a.backUp(ctx, w, "rollback") },
@@ -89,7 +75,7 @@ func (a *App) Apply(ctx context.Context, c *Change, r ApplyRequest, ctl Control)
 	}
 	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
 		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
-			return a.adviseOnRun(ctx, e, &attempt{change: c, part: part, only: r.Only, grants: grants})
+			return a.adviseOnRun(ctx, e, &attempt{change: c, part: part, only: only, grants: grants})
 		}
 		return deploy.Run(ctx, env, request)
 	}
@@ -117,7 +103,7 @@ func (c *Change) takeOvers(grants plan.Grants) map[string]string {
 // beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
 func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants plan.Grants, ctl Control) error {
 	c.workspace.backup = "" // of an earlier try
-	err := c.CheckStoreCurrent(ctx)
+	err := c.checkStoreCurrent(ctx)
 	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && dropsRecord(it) }) {
 		err = a.backUp(ctx, c.workspace, string(part.Verb))
 	}
@@ -133,9 +119,9 @@ func (a *App) Bind(ctx context.Context, c *Change) (*Change, error) {
 	case c.workspace != nil:
 		return c, nil
 	case c.Plan.Verb == plan.VerbDeploy:
-		return a.Reopen(ctx, c.Plan, PlanRequest{})
+		return a.reopen(ctx, c.Plan, request{})
 	case c.Plan.HasTemplate():
-		return a.pastPlanner().reopenStored(ctx, c.Plan, PlanRequest{})
+		return a.pastPlanner().reopenStored(ctx, c.Plan, request{})
 	}
 	w, err := a.connector().connect(ctx, c.Plan.Stack)
 	return &Change{Plan: c.Plan, workspace: w}, err
@@ -164,9 +150,8 @@ func checkNoRunMissing(ctx context.Context, st Store, stack record.StackID) erro
 	return WithExit(deploy.ExitBlocked, *outdated)
 }
 
-// CheckStoreCurrent lets an old backup only take resources back: the missing runs may have created, retained or imported anything (S35).
-// Apply checks this too. Call it earlier to fail before asking the user.
-func (c *Change) CheckStoreCurrent(ctx context.Context) error {
+// checkStoreCurrent lets an old backup only take resources back: the missing runs may have created, retained or imported anything (S35).
+func (c *Change) checkStoreCurrent(ctx context.Context) error {
 	changes := func(it *plan.Item) bool {
 		return it.CanRun() && it.Action != action.Reclaim && it.Action != action.Adopt
 	}
@@ -202,9 +187,9 @@ func dropsRecord(it *plan.Item) bool {
 
 // skippedWaits returns which types a run need not wait for, or nil if it waits for all.
 // A run that rolls back on a failure waits for all, because it would miss a failure otherwise.
-func (a *App) skippedWaits(c *Change, r ApplyRequest) (func(typ string) bool, error) {
+func (a *App) skippedWaits(c *Change, r command.Run) (func(typ string) bool, error) {
 	onlyRemoves := c.workspace.graph == nil // and a typo in reclaim.yaml must not stop a destroy
-	if r.FullWait || r.RollbackOnFailure || onlyRemoves {
+	if r.FullWait || r.RollsBack() || onlyRemoves {
 		return nil, nil
 	}
 	waits, err := a.waits()

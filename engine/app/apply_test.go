@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
 
@@ -38,7 +39,7 @@ func deployAfterRebuild(t *testing.T) {
 	})
 	w.apply(0, w.plan(content))
 	w.check(errors.Join(w.Close(), os.RemoveAll(".reclaim")))
-	found := must(w.PrepareRebuild(w.ctx, PlanRequest{Target: "app.yaml"}, ""))
+	found := must(w.PrepareRebuild(w.ctx, &Member{request: request{target: "app.yaml"}}, ""))
 	if r := must(w.Rebuild(w.ctx, found, Control{})); len(r.Items) != 4 {
 		t.Errorf("want one result for each record, got %+v", r.Items)
 	}
@@ -59,14 +60,14 @@ func TestPlanAndEventFilesAreNotPackagedAsCode(t *testing.T) {
 	w.write("ci.plan", string(must(plan.Encode(p))))
 	w.write("new.ndjson", "")
 	w.write("old.ndjson", string(must(json.Marshal(event.Envelope{N: 1, Execution: "e-1", Event: event.Began{}}))))
-	_, err := w.Reopen(w.ctx, p, PlanRequest{})
+	_, err := w.reopen(w.ctx, p, request{})
 	w.check(err)
-	notes := must(w.Plan(w.ctx, PlanRequest{Target: "app.yaml"})).Plan.Notes
+	notes := w.planOne(command.PlanOf("app.yaml", "")).Plan.Notes
 	if !strings.Contains(strings.Join(notes, " "), "ci.plan, new.ndjson, old.ndjson") {
 		t.Errorf("the plan does not name them: %q", notes)
 	}
 	w.write("data.ndjson", `{"schema": 1}`)
-	if _, err := w.Reopen(w.ctx, p, PlanRequest{}); ExitCode(err) != deploy.ExitBlocked {
+	if _, err := w.reopen(w.ctx, p, request{}); ExitCode(err) != deploy.ExitBlocked {
 		t.Errorf("after a change of the code: %v", err)
 	}
 }

@@ -48,8 +48,8 @@ func (bd binder) loadTemplate(t *target) (err error) {
 }
 
 // Validate checks a template offline, also without values for its parameters. It returns the file's name and its resources.
-func (a *App) Validate(ctx context.Context, r PlanRequest) (file string, g *template.Graph, err error) {
-	t, err := a.resolver().resolveTarget(ctx, r)
+func (a *App) Validate(ctx context.Context, m *Member) (file string, g *template.Graph, err error) {
+	t, err := a.resolver().resolveTarget(ctx, m.request)
 	if err != nil {
 		return "", nil, err
 	}

@@ -28,29 +28,29 @@ type cdkApps struct{ app *App }
 func (a *App) cdkApps() cdkApps { return cdkApps{a} }
 
 // cdkStacks runs an app or reads an assembly, and returns the stacks that match patterns in the order of their deploys.
-func (ca cdkApps) cdkStacks(ctx context.Context, dir string, patterns []string, r SelectRequest) ([]*assembly.Stack, error) {
-	all, err := ca.synthesize(ctx, dir, r)
+func (ca cdkApps) cdkStacks(ctx context.Context, dir string, patterns []string, in command.Inputs, use Use) ([]*assembly.Stack, error) {
+	all, err := ca.synthesize(ctx, dir, in, use)
 	if err != nil {
 		return nil, err
 	}
 	selected, err := all.Select(patterns)
-	if !r.Exclusively && !r.Alone {
+	if !in.Exclusively && !use.Alone {
 		selected = all.WithDependencies(selected)
 	}
 	notes := all.Notes
 	for _, s := range selected {
 		notes = append(notes, s.Notes...)
-		if r.Offline { // no plan follows, which would have them among its notes
+		if use.Offline { // no plan follows, which would have them among its notes
 			notes = append(notes, s.Annotations...)
 		}
 	}
-	if !r.Offline && (err != nil || len(selected) == len(all.Stacks)) {
+	if !use.Offline && (err != nil || len(selected) == len(all.Stacks)) {
 		notes = append(notes, ca.removedStacks(ctx, all)...)
 	}
 	for _, note := range notes {
 		ca.app.notify(note)
 	}
-	if err == nil && !r.NamesOnly {
+	if err == nil && !use.NamesOnly {
 		err = all.Check(selected...)
 	}
 	return selected, err
@@ -101,17 +101,17 @@ func deployedWithout(v record.View, stack, dir string) bool {
 }
 
 // synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
-func (ca cdkApps) synthesize(ctx context.Context, dir string, r SelectRequest) (*assembly.Assembly, error) {
+func (ca cdkApps) synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
 	if !assembly.IsApp(dir) {
-		if len(r.Context) > 0 {
+		if len(in.Context) > 0 {
 			return nil, words.ContextOfAssembly.With()
 		}
 		return assembly.Read(absolute(dir))
 	}
-	if i := slices.IndexFunc(r.Context, command.IsSecret); i >= 0 {
-		return nil, words.AppContextHidden.With(nameOf(r.Context[i]))
+	if i := slices.IndexFunc(in.Context, command.IsSecret); i >= 0 {
+		return nil, words.AppContextHidden.With(nameOf(in.Context[i]))
 	}
-	if err := ca.app.sourceLog().readsApp(dir, r); err != nil {
+	if err := ca.app.sourceLog().readsApp(dir, in.Parameters); err != nil {
 		return nil, err
 	}
 	output := &noteWriter{app: ca.app}
@@ -119,12 +119,12 @@ func (ca cdkApps) synthesize(ctx context.Context, dir string, r SelectRequest) (
 	cdk := assembly.App{
 		Dir:     absolute(dir),
 		Home:    ca.app.Getenv("HOME"),
-		Context: r.Context,
+		Context: in.Context,
 		Profile: ca.app.Profile,
 		Region:  cmp.Or(ca.app.Region, ca.app.Getenv("AWS_REGION")),
 		Output:  output,
 	}
-	if !r.Offline {
+	if !use.Offline {
 		cloud, caller, err := ca.app.connector().locate(ctx, "", "", ca.app.Types.anyCloudType())
 		if err != nil {
 			return nil, err
@@ -155,14 +155,14 @@ func (w *noteWriter) Write(b []byte) (int, error) {
 }
 
 // resolveCDK points t at one stack of a CDK app, if the request means one.
-func (ca cdkApps) resolveCDK(ctx context.Context, t *target, r PlanRequest, file project.File) error {
-	t.cdk = r.CDK
+func (ca cdkApps) resolveCDK(ctx context.Context, t *target, r request, file project.File) error {
+	t.cdk = r.cdk
 	if t.cdk == nil {
-		dir, patterns, ok := file.FindCDK(slices.DeleteFunc([]string{r.Target, r.Stack}, func(s string) bool { return s == "" }))
+		dir, patterns, ok := file.FindCDK(slices.DeleteFunc([]string{r.target, r.Stack}, func(s string) bool { return s == "" }))
 		if !ok {
 			return nil
 		}
-		stacks, err := ca.cdkStacks(ctx, dir, patterns, SelectRequest{Exclusively: true, NamesOnly: true})
+		stacks, err := ca.cdkStacks(ctx, dir, patterns, command.Inputs{}, Use{Alone: true, NamesOnly: true})
 		if err != nil {
 			return err
 		}
@@ -222,11 +222,11 @@ func (ca cdkApps) rerunApp(ctx context.Context, t *target, c *Change) error {
 	if ref == nil || !assembly.IsApp(ref.Dir) {
 		return nil
 	}
-	request := SelectRequest{Context: ref.Context}
+	in := command.Inputs{Context: ref.Context}
 	if c.target != nil && c.target.cdk.Assembly.AppDir != "" { // it has the secrets
-		request.Context = c.target.cdk.Assembly.Context
+		in.Context = c.target.cdk.Assembly.Context
 	}
-	all, err := ca.synthesize(ctx, relative(ref.Dir), request)
+	all, err := ca.synthesize(ctx, relative(ref.Dir), in, Use{})
 	if err != nil {
 		return err
 	}

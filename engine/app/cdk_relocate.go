@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 // relocated returns a saved plan with the paths of this checkout, if its template is no longer where it was planned.
@@ -29,7 +30,7 @@ func (ca cdkApps) relocated(ctx context.Context, p *plan.Plan) (*plan.Plan, erro
 		}
 		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
 		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && isInside(project.Root(absolute(".")), ref.Dir) {
-			_, err := ca.synthesize(ctx, relative(ref.Dir), SelectRequest{Context: ref.Context})
+			_, err := ca.synthesize(ctx, relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{})
 			return here, err
 		}
 	}

@@ -44,11 +44,11 @@ func (a *App) invocationOfTarget(t *target, w *workspace, takeOver map[string]st
 }
 
 // invocationOfRequest repeats the request that a plan of a template was just made for.
-func (a *App) invocationOfRequest(c *Change, r PlanRequest) command.Invocation {
+func (a *App) invocationOfRequest(c *Change, moves []string) command.Invocation {
 	p := c.Plan
-	inv := a.invocationOfTarget(c.target, c.workspace, withoutRenamed(r.TakeOver, p))
+	inv := a.invocationOfTarget(c.target, c.workspace, withoutRenamed(c.takeOver, p))
 	inv.Only = p.Selected
-	inv.Moves = r.Moves
+	inv.Moves = moves
 	if ref := p.Template.App; ref != nil {
 		nameStackOfApp(&inv, ref, relative(ref.Dir))
 	}
@@ -168,7 +168,7 @@ func (a *App) invocationOfSaved(p *plan.Plan, name string) command.Invocation {
 
 // invocationOfRollout repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
 func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
-	inv := r.selection.named
+	inv := r.selection.named()
 	plans := plansOf(r.Steps)
 	if r.selection.File != "" {
 		inv = a.nameSavedStacks(r)
@@ -188,7 +188,7 @@ func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
 	inv.Parameters = r.each(func(s *Step) []string { return s.Change.Plan.Template.Given })
 	inv.Reset = r.each(func(s *Step) []string { return r.leftOf(s.Change.Plan).Template.Reset })
 	inv.TakeOver = r.each(func(s *Step) []string { return takeOverValues(r.leftOf(s.Change.Plan).TakeOvers()) })
-	inv.Only = r.each(func(s *Step) []string { return firstGiven(s.Only, s.Change.Plan.Selected) })
+	inv.Only = r.each(func(s *Step) []string { return firstGiven(s.request.Only, s.Change.Plan.Selected) })
 	return inv
 }
 

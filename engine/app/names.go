@@ -65,10 +65,11 @@ func namesWithOrphans(records []record.Record, orphans []recovery.Orphan) *names
 	return state.Names()
 }
 
-// takeOversByID resolves the names in a request's TakeOver. Planning reports those that the template lacks.
-func takeOversByID(g *template.Graph, typed map[string]string) (map[string]string, error) {
-	if len(typed) == 0 {
-		return typed, nil
+// takeOversByID resolves the names in the values of --take-over. Planning reports those that the template lacks.
+func takeOversByID(g *template.Graph, values []string) (map[string]string, error) {
+	typed, err := Assignments("--take-over", values)
+	if len(typed) == 0 || err != nil {
+		return nil, err
 	}
 	table := plan.TemplateNames(g)
 	byID := map[string]string{}

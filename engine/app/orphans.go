@@ -262,9 +262,9 @@ func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to actio
 		command.Optional("--file", q.File), command.Each("--parameters", q.Parameters))
 }
 
-// PlanOrphanRemoval is PlanRemoval for one orphan of a list. If the run ends early, it suggests the same query.
+// PlanOrphanRemoval plans to delete one orphan of a list. If the run ends early, it suggests the same query.
 func (a *App) PlanOrphanRemoval(ctx context.Context, list *OrphanList, ref record.Ref) (*Change, error) {
-	c, err := a.PlanRemoval(ctx, list.Stack, ref)
+	c, err := a.planRemoval(ctx, list.Stack, ref)
 	if err == nil {
 		c.orphanArgs = list.query.resolveArgs(list.Stack, ref, action.Delete)
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"golang.org/x/sync/errgroup"
+
 	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -159,7 +160,7 @@ func (of orphanFinder) planRemovals(ctx context.Context, id record.StackID, orph
 	if len(records) == 0 {
 		return
 	}
-	c, err := of.app.PlanRemoval(ctx, id, slices.Collect(maps.Keys(records))...)
+	c, err := of.app.planRemoval(ctx, id, slices.Collect(maps.Keys(records))...)
 	for _, o := range records {
 		if err != nil {
 			o.Removal = &plan.Item{Action: action.Blocked, Detail: err.Error()}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -197,11 +198,11 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 	if len(cl.deletes) == 0 {
 		return nil
 	}
-	c, err := cl.PlanRemoval(ctx, id, cl.deletes...)
+	c, err := cl.planRemoval(ctx, id, cl.deletes...)
 	if err != nil {
 		return err
 	}
-	var r ApplyRequest
+	part := &Part{Step: Alone(c, command.Invocation{}).Steps[0]}
 	for _, it := range c.Plan.Items {
 		// A newer revision means that a deploy has used the record since (S17). A note had none.
 		saw := cl.consents[record.Ref{ID: it.ID, Gen: it.Gen}]
@@ -209,8 +210,8 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 			continue
 		}
 		if saw.Rev == 0 || saw.Rev == it.Rev {
-			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
+			part.approvals = append(part.approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
 		}
 	}
-	return cl.add(cl.Apply(ctx, c, r, cl.ctl))
+	return cl.add(cl.apply(ctx, part, cl.ctl))
 }

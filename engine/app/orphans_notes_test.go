@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
@@ -56,7 +57,7 @@ func (w *world) unanswered(content, typ string, kind awssim.FaultKind, delay tim
 	w.cloud.AddFault(awssim.Fault{Operation: schema.Create, Kind: kind, Delay: delay})
 	c, g := w.plan(content), plan.Grants{}
 	g.GiveAll(c.Plan, plan.GrantChange)
-	must(w.Apply(w.ctx, c, ApplyRequest{Approvals: g.Approvals(c.Plan), Strict: true}, Control{}))
+	must(w.App.apply(w.ctx, granted(c, g, command.Run{Strict: true}), Control{}))
 	time.Sleep(10 * time.Minute)
 	f := w.onlyOrphan().Seen.Finding
 	i := slices.IndexFunc(f.Offered, func(o recovery.Option) bool { return o.Choice == answer })

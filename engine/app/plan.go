@@ -18,28 +18,29 @@ import (
 	"reclaim/engine/words"
 )
 
-// PlanRequest names a template, its stack and its parameters.
-type PlanRequest struct {
-	Target       string            // a template file or a stack in reclaim.yaml; "" means the only one there is
-	Stack        string            // default: the file's name without its extension
-	Parameters   []string          // NAME=VALUE or file://FILE
-	Tags         []string          // the values of --tags; without any, the last deploy's stay
-	ConfigEnv    string            // the environment of samconfig.toml
-	Reset        []string          // parameters that go back to their defaults
-	TakeOver     map[string]string // logical ID → physical ID, or "" for whatever has its name
-	Moves        []string          // the values of --move
-	Only         []string          // limit the plan to these resources and their dependencies
-	SkipRemoved  bool              // Only may name what an earlier run has removed, so that a deploy can be repeated (S63)
-	AsOf         string            // a run whose stored templates and parameters take the place of Target
-	FailIfLocked bool              // return a *LockedError instead of planning
-	CDK          *assembly.Stack   // in place of Target and Stack
-	Earlier      plan.Earlier      // plans of the stacks that will be deployed first
+// A request is one stack's share of an invocation.
+type request struct {
+	command.Invocation
+	target  string          // a template file or a stack in reclaim.yaml; "" means the only one there is
+	cdk     *assembly.Stack // in place of target and Stack
+	earlier plan.Earlier    // plans of the stacks that will be deployed first
+	inApp   bool            // it is one of several stacks, which were named together
+}
 
-	inApp bool // it is one of several stacks, which were named together
+func requestFor(target, stack string) request {
+	r := request{target: target}
+	r.Stack = stack
+	return r
+}
+
+// deploys reports whether the plan is to run at once. Then a lock refuses it, and --only may name what an earlier run has removed,
+// so that the same command works again (S63).
+func deploys(inv command.Invocation) bool {
+	return inv.Verb == command.Deploy || inv.Verb == command.Watch
 }
 
 // A Change is a plan, bound to the template and parameters it was made from. Other people's plans never affect it.
-// &Change{Plan: saved} is valid too: Apply then loads the template and checks that it is unchanged.
+// &Change{Plan: saved} is valid too: its run then loads the template and checks that it is unchanged.
 type Change struct {
 	Plan        *plan.Plan
 	OnlyOutputs bool // no resource changes, but an output or export does
@@ -58,8 +59,8 @@ type Change struct {
 	withMoves func(context.Context, []string) (*plan.Plan, error)
 }
 
-// Plan plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
-func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
+// planDeploy plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
+func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	if r.AsOf != "" {
 		return a.pastPlanner().planAsOf(ctx, r)
 	}
@@ -68,29 +69,29 @@ func (a *App) Plan(ctx context.Context, r PlanRequest) (*Change, error) {
 		return nil, err
 	}
 	w, err := a.binder().openTemplate(ctx, t)
-	if err == nil && r.FailIfLocked {
+	if err == nil && deploys(r.Invocation) {
 		err = a.CheckUnlocked(ctx, w.stack)
 	}
 	if err != nil {
 		return nil, err
 	}
-	r.TakeOver, err = takeOversByID(w.graph, r.TakeOver)
+	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
-	if r.SkipRemoved {
+	if deploys(r.Invocation) {
 		r.Only = a.stackPlanner().withoutRemoved(ctx, w, r.Only)
 	}
 	t.params.GiveExported(w.graph.Conceals)
 	c, err := a.stackPlanner().planTemplate(ctx, w, t, r.Moves, planner.Options{
-		Adopt:    r.TakeOver,
+		Adopt:    takeOver,
 		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, absolute), Kept: t.params.Kept, Reset: r.Reset},
 		Selected: r.Only,
 	})
 	if c != nil {
-		c.asked = a.invocationOfRequest(c, r)
+		c.asked = a.invocationOfRequest(c, r.Moves)
 	}
-	if err == nil && r.FailIfLocked {
+	if err == nil && deploys(r.Invocation) {
 		if err := a.stackPlanner().checkMovesUnlocked(ctx, c.Plan); err != nil {
 			return nil, err
 		}
@@ -198,30 +199,23 @@ func (c *Change) save(ctx context.Context) error {
 	return nil
 }
 
-// Replan makes a change again, from its own template file and parameters.
-func (a *App) Replan(ctx context.Context, c *Change) (*Change, error) {
+// replan makes a change again, from its own template file and parameters. A deploy also gets more take-overs and moves.
+func (a *App) replan(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	switch p := c.Plan; {
 	case len(p.Removes) > 0:
-		return a.PlanRemoval(ctx, p.Stack, p.Removes...)
+		return a.planRemoval(ctx, p.Stack, p.Removes...)
 	case p.Verb == plan.VerbDestroy:
-		return a.PlanDestroy(ctx, p.Stack)
+		return a.stackPlanner().planDestroy(ctx, p.Stack, nil)
 	case p.Verb == plan.VerbRollback:
-		return a.PlanRollback(ctx, RollbackRequest{Stack: p.Stack, Run: p.RolledBackRun, UndoUpdates: p.HasTemplate()})
-	default:
-		return a.ReplanTakingOver(ctx, c, nil)
+		return a.planRollbackOf(ctx, p.Stack, command.Invocation{Targets: []string{p.RolledBackRun}, Run: command.Run{UndoUpdates: p.HasTemplate()}})
+	case p.Basis.AsOf != "":
+		return a.pastPlanner().replanAsOf(ctx, c, more)
 	}
-}
-
-// ReplanTakingOver is Replan for a deploy, with more resources to take over: logical ID → physical ID.
-func (a *App) ReplanTakingOver(ctx context.Context, c *Change, more map[string]string) (*Change, error) {
-	return a.stackPlanner().replanDeploy(ctx, c, more, nil)
+	return a.stackPlanner().replanDeploy(ctx, c, more)
 }
 
 // replanDeploy makes a deploy's plan again, with more take-overs and moves.
-func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more map[string]string, moves []string) (*Change, error) {
-	if c.Plan.Basis.AsOf != "" {
-		return pl.app.pastPlanner().replanAsOf(ctx, c, more, moves)
-	}
+func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	p := c.Plan
 	set := p.SetParameters()
 	t, err := pl.app.savedPlans().targetOfPlan(ctx, p, set)
@@ -247,10 +241,11 @@ func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more map[str
 			return nil, words.LastPlanSecretDiffers.With(name, pl.app.planCommand(p))
 		}
 	}
-	takeOver := p.TakeOvers()
-	maps.Copy(takeOver, more)
-	moves = append(p.MoveValues(), moves...)
-	return pl.planTemplate(ctx, w, t, moves, planner.Options{
+	takeOver, err := Assignments("--take-over", append(takeOverValues(p.TakeOvers()), more.TakeOver...))
+	if err != nil {
+		return nil, err
+	}
+	return pl.planTemplate(ctx, w, t, append(p.MoveValues(), more.Moves...), planner.Options{
 		Adopt:     takeOver,
 		Template:  plan.TemplateRef{Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept, Reset: ref.Reset},
 		Selected:  p.Selected,
@@ -299,7 +294,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	last.Selected = nil
 	last.UseFiles()
 	last.Moves = nil
-	return a.Replan(ctx, &Change{Plan: a.savedPlans().inThisCheckout(last)})
+	return a.replan(ctx, &Change{Plan: a.savedPlans().inThisCheckout(last)}, command.Once{})
 }
 
 // PlanRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
@@ -309,17 +304,13 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) 
 		return nil, err
 	}
 	if e := status.Unfinished; e != nil {
-		return a.Replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}})
+		return a.replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}}, command.Once{})
 	}
 	return a.PlanStack(ctx, id)
 }
 
-// PlanDestroy plans to delete a stack's resources, and saves the plan.
-func (a *App) PlanDestroy(ctx context.Context, id record.StackID) (*Change, error) {
-	return a.stackPlanner().planDestroy(ctx, id, nil)
-}
-
-// planDestroy assumes that the earlier plans have run, so that their stacks import nothing any more.
+// planDestroy plans to delete a stack's resources, and saves the plan.
+// It assumes that the earlier plans have run, so that their stacks import nothing any more.
 func (pl stackPlanner) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
 	if err := pl.app.CheckUnprotected(ctx, id); err != nil {
 		return nil, err
@@ -337,8 +328,8 @@ func (pl stackPlanner) planDestroy(ctx context.Context, id record.StackID, earli
 	return c, c.save(ctx)
 }
 
-// PlanRemoval plans to delete the given resources and nothing else. It does not save the plan.
-func (a *App) PlanRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
+// planRemoval plans to delete the given resources and nothing else. It does not save the plan.
+func (a *App) planRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
 	return a.stackPlanner().planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
 		return planner.MakeRemoval(ctx, env, id, refs...)
 	})

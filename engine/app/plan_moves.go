@@ -173,8 +173,3 @@ func (pl stackPlanner) checkMovesUnlocked(ctx context.Context, p *plan.Plan) err
 	}
 	return nil
 }
-
-// ReplanMoving is Replan for a deploy, with more values of --move.
-func (a *App) ReplanMoving(ctx context.Context, c *Change, values ...string) (*Change, error) {
-	return a.stackPlanner().replanDeploy(ctx, c, nil, values)
-}

@@ -16,32 +16,23 @@ import (
 	"reclaim/engine/words"
 )
 
-// RollbackRequest names a run to roll back.
-type RollbackRequest struct {
-	Stack record.StackID
-	Run   string
-	// UndoUpdates returns to the last complete deploy before the run. Otherwise the rollback only removes what the run created.
-	UndoUpdates bool
-	Parameters  []string // the secrets of that deploy: NAME=VALUE or file://FILE
-}
-
-// PlanRollback plans to roll a run back. It saves the plan unless it is empty.
-func (a *App) PlanRollback(ctx context.Context, r RollbackRequest) (*Change, error) {
-	given, err := params.Parse(r.Parameters)
+// planRollbackOf plans to roll back the run that an invocation names. It saves the plan unless it is empty.
+func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, inv command.Invocation) (*Change, error) {
+	given, err := params.Parse(inv.Parameters)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.CheckUnlocked(ctx, r.Stack); err != nil {
+	if err := a.CheckUnlocked(ctx, stack); err != nil {
 		return nil, err
 	}
-	w, err := a.connector().connect(ctx, r.Stack)
+	w, err := a.connector().connect(ctx, stack)
 	if err != nil {
 		return nil, err
 	}
 	a.binder().cleanUpMacros(ctx, w)
-	c, err := a.pastPlanner().planRollback(ctx, w, r, secrets{typed: given})
+	c, err := a.pastPlanner().planRollback(ctx, w, inv.Targets[0], inv.UndoUpdates, secrets{typed: given})
 	if err == nil && !c.Plan.HasTemplate() {
-		a.warnIfHalfImported(ctx, r.Stack)
+		a.warnIfHalfImported(ctx, stack)
 	}
 	if err != nil || len(c.Plan.Items) == 0 {
 		return c, err
@@ -50,20 +41,21 @@ func (a *App) PlanRollback(ctx context.Context, r RollbackRequest) (*Change, err
 }
 
 // planRollback binds w to the source that the rollback returns to, if it has one.
-func (pp pastPlanner) planRollback(ctx context.Context, w *workspace, r RollbackRequest, known secrets) (*Change, error) {
+// With undoUpdates that is the last complete deploy before the run. Otherwise the rollback only removes what the run created.
+func (pp pastPlanner) planRollback(ctx context.Context, w *workspace, run string, undoUpdates bool, known secrets) (*Change, error) {
 	env := pp.app.planEnv(w)
-	way, err := planner.FindWayBack(ctx, env, w.stack, r.Run)
+	way, err := planner.FindWayBack(ctx, env, w.stack, run)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 	}
 	var notes []string
-	if r.UndoUpdates && way.Target != nil {
+	if undoUpdates && way.Target != nil {
 		c, err := pp.planBack(ctx, w, way, known)
 		lacking, ok := errors.AsType[noSourceError](err)
 		if !ok {
 			return c, err
 		}
-		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, r.Run).String()}
+		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, run).String()}
 		way.Target = nil
 	}
 	p, err := planner.MakeUndoCreates(ctx, env, w.stack, way, notes)
@@ -107,16 +99,10 @@ func (pp pastPlanner) rollbackAfter(c *Change, undoUpdates bool) func(context.Co
 	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
 		w := *c.workspace
 		w.graph = nil
-		back, err := pp.planRollback(ctx, &w, RollbackRequest{Run: run, UndoUpdates: undoUpdates}, secrets{inMemory: c.params})
+		back, err := pp.planRollback(ctx, &w, run, undoUpdates, secrets{inMemory: c.params})
 		if err != nil {
 			return nil, nil, err
 		}
 		return back.Plan, w.graph, nil
 	}
-}
-
-// UndoesUpdates reports whether reclaim.yaml lets every rollback undo updates.
-func (a *App) UndoesUpdates() (bool, error) {
-	file, err := a.Project()
-	return file.UndoUpdates, err
 }

@@ -56,9 +56,9 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 	})
 }
 
-// Reopen binds a saved deploy plan. It checks that template, parameters, store, account and region are still the plan's.
+// reopen binds a saved deploy plan. It checks that template, parameters, store, account and region are still the plan's.
 // r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
-func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change, error) {
+func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, error) {
 	if p.Verb != plan.VerbDeploy {
 		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, a.Command(a.invocationOf(p)))
 	}
@@ -76,7 +76,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	t.basis = &p.Basis
 	t.region = "" // a plan file must not choose where calls go
 	t.expansions = p.Template.Expansions
-	t.earlier = r.Earlier
+	t.earlier = r.earlier
 	t.params.Values, err = params.Parse(r.Parameters)
 	if err := cmp.Or(err, a.savedPlans().checkTemplateUnchanged(p)); err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	if err := a.savedPlans().checkCanRun(ctx, p, w, t); err != nil {
 		return nil, err
 	}
-	r.TakeOver, err = takeOversByID(w.graph, r.TakeOver)
+	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func (a *App) Reopen(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change,
 	for _, fact := range changed {
 		a.notify(fact)
 	}
-	return &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: r.TakeOver}, err
+	return &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver}, err
 }
 
 // savedPlans finds the sources of a saved plan again, and checks that the plan still fits them.

@@ -164,7 +164,7 @@ func (w *workspace) missingUpload(ctx context.Context, texts []string) (string, 
 }
 
 // planAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
-func (pp pastPlanner) planAsOf(ctx context.Context, r PlanRequest) (*Change, error) {
+func (pp pastPlanner) planAsOf(ctx context.Context, r request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
@@ -173,7 +173,7 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r PlanRequest) (*Change, err
 	if err != nil {
 		return nil, err
 	}
-	if named := cmp.Or(r.Target, r.Stack); named != "" && !w.stack.Matches(named) {
+	if named := cmp.Or(r.target, r.Stack); named != "" && !w.stack.Matches(named) {
 		return nil, words.AsOfTemplate.With(r.AsOf, w.stack.Name, named)
 	}
 	if len(r.Reset) > 0 {
@@ -182,7 +182,7 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r PlanRequest) (*Change, err
 	if len(r.Tags) > 0 || r.ConfigEnv != "" {
 		return nil, words.AsOfSettings.With()
 	}
-	if r.FailIfLocked {
+	if deploys(r.Invocation) {
 		if err := pp.app.CheckUnlocked(ctx, w.stack); err != nil {
 			return nil, err
 		}
@@ -197,21 +197,21 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r PlanRequest) (*Change, err
 	if err != nil {
 		return nil, err
 	}
-	r.TakeOver, err = takeOversByID(w.graph, r.TakeOver)
+	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
 	o := s.options(w)
-	o.Adopt = r.TakeOver
-	if r.SkipRemoved {
+	o.Adopt = takeOver
+	if deploys(r.Invocation) {
 		r.Only = pp.app.stackPlanner().withoutRemoved(ctx, w, r.Only)
 	}
 	o.Selected = r.Only
 	o.NoRefresh = pp.app.Asked.NoRefresh
 	pp.app.stackPlanner().addThrowawayOptions(&o, w.stack)
-	c, err := pp.app.stackPlanner().makePlan(ctx, &Change{workspace: w, params: s.params.Values, takeOver: r.TakeOver}, &s.target, r.Moves, o)
+	c, err := pp.app.stackPlanner().makePlan(ctx, &Change{workspace: w, params: s.params.Values, takeOver: takeOver}, &s.target, r.Moves, o)
 	if c != nil {
-		c.asked = pp.app.invocationOfTarget(&s.target, w, r.TakeOver)
+		c.asked = pp.app.invocationOfTarget(&s.target, w, takeOver)
 		c.asked.AsOf = r.AsOf
 		c.asked.Only = r.Only
 		c.asked.Moves = r.Moves
@@ -253,7 +253,7 @@ func (pp pastPlanner) basisAsOf(ctx context.Context, run *record.Execution) (rec
 }
 
 // reopenStored binds a saved plan of a stored source.
-func (pp pastPlanner) reopenStored(ctx context.Context, p *plan.Plan, r PlanRequest) (*Change, error) {
+func (pp pastPlanner) reopenStored(ctx context.Context, p *plan.Plan, r request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
@@ -273,19 +273,21 @@ func (pp pastPlanner) reopenStored(ctx context.Context, p *plan.Plan, r PlanRequ
 	if err := pp.app.savedPlans().checkCanRun(ctx, p, w, &s.target); err != nil {
 		return nil, err
 	}
-	r.TakeOver, err = takeOversByID(w.graph, r.TakeOver)
+	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
 	_, err = planner.Overtaken(ctx, pp.app.planEnv(w), p) // the answers are meant to be old
-	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: r.TakeOver}, err
+	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: takeOver}, err
 }
 
 // replanAsOf makes a deploy of a stored source again.
-func (pp pastPlanner) replanAsOf(ctx context.Context, c *Change, more map[string]string, moves []string) (*Change, error) {
-	takeOver := c.Plan.TakeOvers()
-	maps.Copy(takeOver, more)
-	r := PlanRequest{AsOf: c.Plan.Basis.AsOf, TakeOver: takeOver, Only: c.Plan.Selected, Moves: append(c.Plan.MoveValues(), moves...)}
+func (pp pastPlanner) replanAsOf(ctx context.Context, c *Change, more command.Once) (*Change, error) {
+	var r request
+	r.AsOf = c.Plan.Basis.AsOf
+	r.TakeOver = append(takeOverValues(c.Plan.TakeOvers()), more.TakeOver...)
+	r.Only = c.Plan.Selected
+	r.Moves = append(c.Plan.MoveValues(), more.Moves...)
 	for _, arg := range c.Plan.Template.Given {
 		name, _, _ := strings.Cut(arg, "=")
 		if text, known := c.params[name]; known {

@@ -13,10 +13,10 @@ import (
 )
 
 // Policy returns the IAM policy that planning or deploying some stacks needs, with that of a team store.
-func (a *App) Policy(ctx context.Context, stacks []PlanRequest, planOnly bool) (access.Policy, error) {
+func (a *App) Policy(ctx context.Context, stacks []*Member, planOnly bool) (access.Policy, error) {
 	usage := access.Usage{PlanOnly: planOnly}
-	for _, r := range stacks {
-		if err := a.addUsage(ctx, &usage, r); err != nil {
+	for _, m := range stacks {
+		if err := a.addUsage(ctx, &usage, m.request); err != nil {
 			return access.Policy{}, err
 		}
 	}
@@ -29,7 +29,7 @@ func (a *App) Policy(ctx context.Context, stacks []PlanRequest, planOnly bool) (
 }
 
 // addUsage asks AWS only for what a template cannot tell by itself: the result of its macros, and its parts in S3.
-func (a *App) addUsage(ctx context.Context, u *access.Usage, r PlanRequest) error {
+func (a *App) addUsage(ctx context.Context, u *access.Usage, r request) error {
 	t, err := a.resolver().resolveTarget(ctx, r)
 	if err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 )
 
 const optionalFile = `Parameters: {Stage: {Type: String, Default: dev}, Key: {Type: String, NoEcho: true, Default: none}}
@@ -38,7 +39,7 @@ func TestPlanningAgainSeesAnEditOfReclaimYAML(t *testing.T) {
 	if listed := must(w.PlanStack(w.ctx, c.Plan.Stack)).Plan.Template.Listed; !slices.Equal(listed, []string{"Key=…", "Stage=prod"}) {
 		t.Errorf("the plan lists %q", listed)
 	}
-	w.apply(0, must(w.Replan(w.ctx, c)))
+	w.apply(0, must(w.replan(w.ctx, c, command.Once{})))
 	if got := string(must(os.ReadFile("page"))); got != "prod new" {
 		t.Errorf("deployed %q", got)
 	}

@@ -21,13 +21,13 @@ type Rebuilding struct {
 }
 
 // PrepareRebuild searches AWS for the objects of a template. from is the lost store's ID, or "". It creates no store.
-func (a *App) PrepareRebuild(ctx context.Context, r PlanRequest, from string) (*Rebuilding, error) {
+func (a *App) PrepareRebuild(ctx context.Context, m *Member, from string) (*Rebuilding, error) {
 	reader, discard, err := a.withSomeStore()
 	if err != nil {
 		return nil, err
 	}
 	defer discard()
-	t, err := reader.resolver().resolveTarget(ctx, r)
+	t, err := reader.resolver().resolveTarget(ctx, m.request)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -33,7 +34,9 @@ func after(id, dependency string) string {
 
 func (w *world) planOnly(content string, only ...string) *Change {
 	w.write("app.yaml", content)
-	return must(w.Plan(w.ctx, PlanRequest{Target: "app.yaml", Only: only}))
+	inv := command.PlanOf("app.yaml", "")
+	inv.Only = only
+	return w.planOne(inv)
 }
 
 // callsOf returns the calls that something makes, without the check of the identity.
@@ -140,7 +143,7 @@ func TestOnlyReadsItsSelectionHoweverMuchElseIsEdited(t *testing.T) { // S69
 	grants := plan.Grants{}
 	grants.GiveAll(c.Plan, plan.GrantChange)
 	calls := w.callsOf(func() {
-		must(w.Apply(w.ctx, c, ApplyRequest{Approvals: grants.Approvals(c.Plan)}, Control{Sink: sink}))
+		must(w.App.apply(w.ctx, granted(c, grants, command.Run{}), Control{Sink: sink}))
 	})
 	if announced != 1 {
 		t.Errorf("the run announced %d changes, want only that of its selection", announced)

@@ -18,8 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// A Rollout is the changes of an app's stacks, planned together so that they can be reviewed as one.
-// Each stack still has its own plan, lock and history: a Dispatcher says when to give each change to Apply.
+// A Rollout is the changes of some stacks, planned together so that they can be reviewed as one. A single stack is a rollout of one.
+// Each stack still has its own plan, lock and history.
 type Rollout struct {
 	Steps []*Step
 
@@ -27,13 +27,78 @@ type Rollout struct {
 	left      sync.Map // by stack: the *plan.Plan that its run has left to do
 }
 
-// adopt lets the changes of several stacks know that they belong together, so that the advice after each one's run is for all.
-func (r *Rollout) adopt() {
-	if len(r.Steps) < 2 {
-		return
+// Plan plans the selected stacks as their verb says, and saves the plans. Saved plans are only checked.
+// With an *UnplannedError it returns the rollout too, since the other stacks may have their plans.
+func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
+	ctx = s.sharing(ctx)
+	switch {
+	case s.asked.Verb == command.Destroy:
+		return a.planDestroys(ctx, s)
+	case s.asked.Verb == command.Rollback:
+		c, err := a.planRollbackOf(ctx, s.Members[0].ID, s.asked)
+		if err != nil {
+			return nil, err
+		}
+		return Alone(c, s.asked), nil
+	case s.IsSaved():
+		return a.reopenAll(ctx, s)
 	}
+	r := a.planDeploys(ctx, s)
+	return r, r.Err()
+}
+
+// Open is Select and Plan for a UI, which shows the plans before anything runs. With --stack, the arguments mean only that stack.
+func (a *App) Open(ctx context.Context, inv command.Invocation) (*Rollout, error) {
+	s, err := a.Select(ctx, inv, Use{OneTemplate: inv.Stack != ""})
+	if err != nil {
+		return nil, err
+	}
+	return a.Plan(ctx, s)
+}
+
+// Replan makes the plans of a rollout again, with more take-overs and moves. It runs their CDK app again.
+func (a *App) Replan(ctx context.Context, r *Rollout, more command.Once) (*Rollout, error) {
+	inv := r.selection.asked
+	if r.selection.OfApp {
+		inv.TakeOver = slices.Concat(inv.TakeOver, more.TakeOver)
+		inv.Moves = slices.Concat(inv.Moves, more.Moves)
+		return a.Open(ctx, inv)
+	}
+	c, err := a.replan(ctx, r.Steps[0].Change, more)
+	if err != nil {
+		return nil, err
+	}
+	return Alone(c, inv), nil
+}
+
+// Alone makes a rollout of one change. Of the invocation, only the flags that approve and run it count.
+func Alone(c *Change, inv command.Invocation) *Rollout {
+	s := &Selection{asked: inv, clouds: newSharedClouds()}
+	s.selectRecorded(c.Plan.Stack)
+	r := s.rollout()
+	r.Steps[0].Change = c
+	return r
+}
+
+// Selection returns the stacks that the rollout was made for.
+func (r *Rollout) Selection() *Selection { return r.selection }
+
+// Qualify names a resource of a step as the flags of the rollout's invocation do.
+func (r *Rollout) Qualify(s *Step, id string) string {
+	if r.selection.OfApp {
+		return plan.Qualified(s.Path, id)
+	}
+	return id
+}
+
+// adopt completes the planned steps. The changes of several learn that they belong together, so that the advice after each run is for all.
+func (r *Rollout) adopt() {
 	for _, s := range r.Planned() {
-		s.Change.rollout = r
+		s.Name = s.Change.Plan.Stack.Name
+		s.Path = cmp.Or(s.Path, s.Name)
+		if len(r.Steps) > 1 {
+			s.Change.rollout = r
+		}
 	}
 }
 
@@ -60,7 +125,7 @@ type Step struct {
 	After []*Step
 	// Deferred says that Err may pass once the steps in After are deployed, as when one of them writes an SSM parameter that it reads.
 	Deferred bool
-	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty: see RemoveIfOnlyPlanned.
+	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty, and its run only removes its plans.
 	OnlyPlanned bool
 
 	postponedAt int   // how many steps were planned when it last let others go first; -1 if it never has
@@ -71,7 +136,7 @@ type Step struct {
 type UnplannedError struct{ Steps []*Step }
 
 func (e *UnplannedError) Error() string {
-	return strings.Join(lists.Map(e.Steps, func(s *Step) string { return s.Path + ": " + s.Err.Error() }), "\n")
+	return strings.Join(lists.Map(e.Steps, func(s *Step) string { return words.Join(": ", s.Path, s.Err.Error()) }), "\n")
 }
 
 // Unwrap returns the error of each step.
@@ -100,8 +165,8 @@ func (r *Rollout) Bundle() plan.Bundle {
 	})
 }
 
-// Rest selects the stacks of some steps, to plan them again now that the others are deployed.
-func (r *Rollout) Rest(steps []*Step) *Selection {
+// rest selects the stacks of some steps, to plan them again now that the others are deployed.
+func (r *Rollout) rest(steps []*Step) *Selection {
 	rest := *r.selection
 	rest.Members = membersOf(steps)
 	return &rest
@@ -128,18 +193,20 @@ func (a *App) AsSaved(ctx context.Context, s *Selection) *Rollout {
 	return r
 }
 
-// ReopenRollout is Reopen for every plan of a plan file, so that a stale one is found before any runs.
-func (a *App) ReopenRollout(ctx context.Context, s *Selection) (*Rollout, error) {
-	ctx = s.sharing(ctx)
+// reopenAll binds every saved plan, so that a stale one is found before any runs.
+func (a *App) reopenAll(ctx context.Context, s *Selection) (*Rollout, error) {
 	r := s.rollout()
 	err := a.rolloutPlanner().inOrder(r.Steps, func(step *Step) (err error) {
-		request := step.Request
-		request.Earlier = r.savedBefore(step)
-		step.Change, err = a.Reopen(ctx, step.Saved, request)
+		request := step.request
+		request.earlier = r.savedBefore(step)
+		step.Change, err = a.reopen(ctx, step.Saved, request)
 		return err
 	})
+	if err != nil && s.OfApp {
+		err = a.explainStale(ctx, r, err)
+	}
 	if err != nil {
-		return nil, a.explainStale(ctx, r, err)
+		return nil, err
 	}
 	r.adopt()
 	return r, nil
@@ -188,9 +255,9 @@ func (a *App) CheckAssets(ctx context.Context, steps []*Step) error {
 	return cmp.Or(errs...)
 }
 
-// NeedsNewPlan reports whether a step that is next to run should be planned again first: it is deferred, or the steps before it have
+// needsNewPlan reports whether a step that is next to run should be planned again first: it is deferred, or the steps before it have
 // changed an outside value that it read. A saved plan keeps the values that were reviewed, so a changed import refuses it.
-func (a *App) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
+func (a *App) needsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if s.Change == nil {
 		return true, nil
 	}
@@ -230,7 +297,7 @@ func lacksValue(err error) bool {
 func (r *Rollout) Selected() plan.Bundle {
 	bundle := r.Bundle()
 	for i, s := range r.Planned() {
-		if part, err := s.Change.Plan.Select(s.Only); err == nil { // whoever uses the plan reports an unknown ID
+		if part, err := s.Change.Plan.Select(s.request.Only); err == nil { // whoever uses the plan reports an unknown ID
 			bundle[i].Plan = part
 		}
 	}

@@ -13,14 +13,12 @@ const mostStacksAtOnce = 16
 // stacksAtOnce is how many stacks are planned or run together. With --parallel 1 they take turns.
 func (a *App) stacksAtOnce() int { return min(mostStacksAtOnce, cmp.Or(a.Parallel, mostStacksAtOnce)) }
 
-// A Dispatcher says when each step of a rollout may run: as soon as all that it comes after have succeeded, and never after a failure.
-// It runs nothing itself, so the commands and the UI can each drive it from their own loop. It is not safe for concurrent use.
-type Dispatcher struct {
-	steps   []*Step
-	after   map[*Step][]*Step // however indirectly, and only those among steps
-	states  map[*Step]stepState
-	width   int
-	stopped bool
+// A dispatcher starts each step of a rollout as soon as all that it comes after have succeeded, and none after a failure.
+type dispatcher struct {
+	steps  []*Step
+	after  map[*Step][]*Step // however indirectly, and only those among steps
+	states map[*Step]stepState
+	width  int
 }
 
 type stepState int
@@ -29,58 +27,60 @@ const (
 	stepWaits stepState = iota
 	stepRuns
 	stepSucceeded
-	stepFailed
-	stepPutBack
+	stepFailed  // No further step starts, while those under way go on.
+	stepPutBack // It needs a new plan. Only the steps that come after it are held up.
 )
 
-// Dispatch returns a Dispatcher for some steps of a rollout, in its order. A step that is left out keeps none waiting.
-func (a *App) Dispatch(steps []*Step) *Dispatcher {
-	d := &Dispatcher{steps: steps, after: map[*Step][]*Step{}, states: map[*Step]stepState{}, width: a.stacksAtOnce()}
+// newDispatcher takes some steps of a rollout, in its order. A step that is left out keeps none waiting.
+func (a *App) newDispatcher(steps []*Step) *dispatcher {
+	d := &dispatcher{steps: steps, after: map[*Step][]*Step{}, states: map[*Step]stepState{}, width: a.stacksAtOnce()}
 	for _, s := range steps {
 		d.after[s] = lists.Filter(s.predecessors(), func(earlier *Step) bool { return slices.Contains(steps, earlier) })
 	}
 	return d
 }
 
-// Start returns the steps that may begin now. The caller runs each, and then calls End or PutBack.
-func (d *Dispatcher) Start() (ready []*Step) {
+// run returns when no step is under way and none may start. begin returns the work of a step, which gets a goroutine of its own,
+// or nil if nothing more is to start. end says how that work went. Both are called on the caller's goroutine.
+func (d *dispatcher) run(begin func(*Step) func(), end func(*Step) stepState) {
+	ended := make(chan *Step)
+	for {
+		for s := d.next(); s != nil; s = d.next() {
+			work := begin(s)
+			if work == nil {
+				break
+			}
+			d.states[s] = stepRuns
+			go func() {
+				work()
+				ended <- s
+			}()
+		}
+		if len(d.in(stepRuns)) == 0 {
+			return
+		}
+		s := <-ended
+		d.states[s] = end(s)
+	}
+}
+
+// next returns a step that may begin now, or nil.
+func (d *dispatcher) next() *Step {
+	if len(d.in(stepFailed)) > 0 || len(d.in(stepRuns)) == d.width {
+		return nil
+	}
 	unfinished := func(s *Step) bool { return d.states[s] != stepSucceeded }
 	for _, s := range d.in(stepWaits) {
-		if d.stopped || d.Running() == d.width {
-			break
-		}
 		if !slices.ContainsFunc(d.after[s], unfinished) {
-			d.states[s] = stepRuns
-			ready = append(ready, s)
+			return s
 		}
 	}
-	return ready
+	return nil
 }
 
-// End notes that a step's run is over. After one that did not succeed no further step starts, while those under way go on.
-func (d *Dispatcher) End(s *Step, succeeded bool) {
-	if succeeded {
-		d.states[s] = stepSucceeded
-		return
-	}
-	d.states[s] = stepFailed
-	d.Stop()
-}
-
-// PutBack notes that a step did not run because it needs a new plan. Only the steps that come after it are held up.
-func (d *Dispatcher) PutBack(s *Step) { d.states[s] = stepPutBack }
-
-// Stop lets no further step start.
-func (d *Dispatcher) Stop() { d.stopped = true }
-
-// Running counts the steps under way.
-func (d *Dispatcher) Running() int { return len(d.in(stepRuns)) }
-
-// Left returns the steps that have not run.
-func (d *Dispatcher) Left() []*Step { return d.in(stepWaits, stepPutBack) }
-
-// Overlaps reports whether two steps that change something can be under way together.
-func (d *Dispatcher) Overlaps() bool {
+// Overlap reports whether two of some steps change something and can be under way together.
+func (a *App) Overlap(steps []*Step) bool {
+	d := a.newDispatcher(steps)
 	changing := lists.Filter(d.steps, (*Step).changes)
 	for i := 1; i < len(changing) && d.width > 1; i++ {
 		if !slices.Contains(d.after[changing[i]], changing[i-1]) {
@@ -90,6 +90,6 @@ func (d *Dispatcher) Overlaps() bool {
 	return false
 }
 
-func (d *Dispatcher) in(states ...stepState) []*Step {
+func (d *dispatcher) in(states ...stepState) []*Step {
 	return lists.Filter(d.steps, func(s *Step) bool { return slices.Contains(states, d.states[s]) })
 }

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -26,31 +27,39 @@ func wantSteps(t *testing.T, got []*Step, want string) {
 	}
 }
 
+// startNow returns the steps that may begin, as if they had.
+func startNow(d *dispatcher) (started []*Step) {
+	for s := d.next(); s != nil; s = d.next() {
+		d.states[s] = stepRuns
+		started = append(started, s)
+	}
+	return started
+}
+
 func TestAStepWaitsAlsoThroughOneThatIsLeftOut(t *testing.T) {
 	a := stepAfter("a")
 	c := stepAfter("c", stepAfter("b", a))
-	d := (&App{}).Dispatch([]*Step{a, c})
-	wantSteps(t, d.Start(), "a")
-	d.End(a, true)
-	wantSteps(t, d.Start(), "c")
+	d := (&App{}).newDispatcher([]*Step{a, c})
+	wantSteps(t, startNow(d), "a")
+	d.states[a] = stepSucceeded
+	wantSteps(t, startNow(d), "c")
 }
 
 func TestAStepThatNeedsANewPlanHoldsUpOnlyItsDependents(t *testing.T) {
 	a, b := stepAfter("a"), stepAfter("b")
-	d := (&App{}).Dispatch([]*Step{a, b, stepAfter("after-a", a), stepAfter("after-b", b)})
-	wantSteps(t, d.Start(), "a b")
-	d.PutBack(a)
-	d.End(b, true)
-	wantSteps(t, d.Start(), "after-b")
-	wantSteps(t, d.Left(), "a after-a")
+	d := (&App{}).newDispatcher([]*Step{a, b, stepAfter("after-a", a), stepAfter("after-b", b)})
+	wantSteps(t, startNow(d), "a b")
+	d.states[a] = stepPutBack
+	d.states[b] = stepSucceeded
+	wantSteps(t, startNow(d), "after-b")
 }
 
 func TestWithOneCallAtATimeStacksTakeTurns(t *testing.T) {
 	a, b := stepAfter("a"), stepAfter("b")
-	d := (&App{Options: Options{Parallel: 1}}).Dispatch([]*Step{a, b})
-	wantSteps(t, d.Start(), "a")
-	d.End(a, false)
-	wantSteps(t, d.Start(), "")
+	d := (&App{Options: Options{Parallel: 1}}).newDispatcher([]*Step{a, b})
+	wantSteps(t, startNow(d), "a")
+	d.states[a] = stepFailed
+	wantSteps(t, startNow(d), "")
 }
 
 func TestStacksThatMoveResourcesIntoTheSameStackTakeTurns(t *testing.T) { // S68
@@ -69,13 +78,13 @@ func TestAnExporterWaitsForTheStackThatLetsGoOfItsExport(t *testing.T) { // S62
 	w.write("web.yaml", topic)
 	w.write("data.yaml", topic+"Outputs: {Topic: {Value: !Ref Topic, Export: {Name: topic}}}")
 	w.write("api.yaml", "Resources: {Topic: {Type: AWS::SNS::Topic, Properties: {Tags: [{Key: from, Value: !ImportValue topic}]}}}")
-	all := SelectRequest{Args: []string{"reclaim.yaml"}}
-	for _, step := range w.PlanRollout(w.ctx, must(w.Select(w.ctx, all))).Steps {
+	all := command.PlanOf("reclaim.yaml", "")
+	for _, step := range must(w.Open(w.ctx, all)).Steps {
 		w.apply(0, step.Change)
 	}
 
 	// An app that no longer declares the import lists the two in any order, and without a dependency.
-	s := must(w.Select(w.ctx, all))
+	s := must(w.Select(w.ctx, all, Use{}))
 	slices.SortFunc(s.Members, func(a, b *Member) int { return strings.Compare(a.Name, b.Name) })
 	for _, m := range s.Members {
 		m.needs = nil
@@ -83,10 +92,9 @@ func TestAnExporterWaitsForTheStackThatLetsGoOfItsExport(t *testing.T) { // S62
 	w.write("api.yaml", topic)
 	w.write("data.yaml", topic)
 	w.Parallel = 1
-	r := w.PlanRollout(w.ctx, s)
-	w.check(r.Err())
+	r := must(w.Plan(w.ctx, s))
 	w.Parallel = 0
-	wantSteps(t, w.Dispatch(r.Steps).Start(), "api web")
+	wantSteps(t, startNow(w.newDispatcher(r.Steps)), "api web")
 }
 
 // S12, S62: inside the window, the plans cannot yet tell that the exported object is gone and will be created again.
@@ -98,13 +106,12 @@ func TestAnImporterIsPlannedAgainIfTheRunChangesItsImport(t *testing.T) {
 Outputs: {Api: {Value: !Ref Api, Export: {Name: api}}}`)
 		w.write("web.yaml", "Resources: {Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue api}}}")
 		planBoth := func() (exporter, importer *Step) {
-			r := w.PlanRollout(w.ctx, must(w.Select(w.ctx, SelectRequest{Args: []string{"reclaim.yaml"}})))
-			w.check(r.Err())
+			r := must(w.Open(w.ctx, command.PlanOf("reclaim.yaml", "")))
 			return r.Steps[0], r.Steps[1]
 		}
 		exporter, importer := planBoth()
 		w.apply(0, exporter.Change)
-		if must(w.NeedsNewPlan(w.ctx, importer)) {
+		if must(w.needsNewPlan(w.ctx, importer)) {
 			t.Error("the first plan of the importer has foreseen the export, and is outdated all the same")
 		}
 		w.apply(0, importer.Change)
@@ -112,11 +119,11 @@ Outputs: {Api: {Value: !Ref Api, Export: {Name: api}}}`)
 		w.check(w.cloud.Do(awssim.Action{Op: "DeleteApi", Region: "eu-west-1", Params: map[string]any{"apiId": w.cloud.State().Apis[0].ID}}))
 		exporter, importer = planBoth()
 		w.apply(0, exporter.Change)
-		if !must(w.NeedsNewPlan(w.ctx, importer)) {
+		if !must(w.needsNewPlan(w.ctx, importer)) {
 			t.Error("the importer keeps the ID of the deleted API")
 		}
 		importer.Saved = importer.Change.Plan
-		if _, err := w.NeedsNewPlan(w.ctx, importer); err == nil || !testtool.Says(err.Error(), words.ImportStale.With("export api")) {
+		if _, err := w.needsNewPlan(w.ctx, importer); err == nil || !testtool.Says(err.Error(), words.ImportStale.With("export api")) {
 			t.Errorf("a saved plan of the importer gives %v", err)
 		}
 	})
@@ -129,13 +136,12 @@ func TestStacksThatAddToOneFunctionTakeTurnsAtIt(t *testing.T) { // S39, S71
 		w.write("reclaim.yaml", "stacks: {a: {template: grant.yaml}, b: {template: grant.yaml}}")
 		w.write("grant.yaml", `Resources:
   Grant: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !ImportValue fn, Action: lambda:InvokeFunction, Principal: sns.amazonaws.com}}`)
-		r := w.PlanRollout(w.ctx, must(w.Select(w.ctx, SelectRequest{Args: []string{"reclaim.yaml"}})))
-		w.check(r.Err())
+		r := must(w.Open(w.ctx, command.PlanOf("reclaim.yaml", "")))
 		w.cloud.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.AnsweredLate, Delay: time.Second, Times: -1})
 		w.check(w.rolloutPlanner().inOrder(r.Steps, func(step *Step) error {
 			grants := plan.Grants{}
 			grants.GiveAll(step.Change.Plan, plan.GrantChange)
-			_, err := w.Apply(w.ctx, step.Change, ApplyRequest{Approvals: grants.Approvals(step.Change.Plan)}, Control{})
+			_, err := w.App.apply(w.ctx, granted(step.Change, grants, command.Run{}), Control{})
 			return err
 		}))
 		added := lists.Filter(w.cloud.Log(), func(r awssim.Request) bool { return r.Operation == "AddPermission" })

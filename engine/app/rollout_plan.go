@@ -14,10 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// PlanRollout plans every selected stack, each with the exports that the plans before it will leave. An error of one stack does not
+// planDeploys plans every selected stack, each with the exports that the plans before it will leave. An error of one stack does not
 // keep the others from being planned: see Rollout.Err. The order changes where the plans show that another stack must go first.
-func (a *App) PlanRollout(ctx context.Context, s *Selection) *Rollout {
-	ctx = s.sharing(ctx)
+func (a *App) planDeploys(ctx context.Context, s *Selection) *Rollout {
 	r := s.rollout()
 	o := &ordering{todo: r.Steps}
 	for len(o.todo) > 0 {
@@ -43,9 +42,9 @@ func (a *App) rolloutPlanner() rolloutPlanner { return rolloutPlanner{a} }
 
 // planStep defers a step that lacks a value which an earlier stack may yet provide.
 func (rp rolloutPlanner) planStep(ctx context.Context, s *Step, earlier plan.Earlier) {
-	request := s.Request
-	request.Earlier = earlier
-	s.Change, s.Err = rp.app.Plan(ctx, request)
+	request := s.request
+	request.earlier = earlier
+	s.Change, s.Err = rp.app.planDeploy(ctx, request)
 	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Deferred })
 	s.Deferred = lacksValue(s.Err) && (waitsToo || s.followsChanges())
 }
@@ -59,7 +58,7 @@ func (o *ordering) nextWave(width int) []*Step {
 	var wave []*Step
 	for i, s := range o.todo {
 		waits := s.dependsOnAny(o.todo[:i])
-		if len(wave) == width || (waits && s.Request.CDK == nil) {
+		if len(wave) == width || (waits && s.request.cdk == nil) {
 			break
 		}
 		if !waits {
@@ -159,10 +158,9 @@ func without(steps []*Step, s *Step) []*Step {
 	return lists.Filter(steps, func(other *Step) bool { return other != s })
 }
 
-// PlanDestroyAll plans to destroy the recorded ones among the selected stacks, each after those that need it.
+// planDestroys plans to destroy the recorded ones among the selected stacks, each after those that need it.
 // It fails if one cannot be destroyed.
-func (a *App) PlanDestroyAll(ctx context.Context, s *Selection) (*Rollout, error) {
-	ctx = s.sharing(ctx)
+func (a *App) planDestroys(ctx context.Context, s *Selection) (*Rollout, error) {
 	r := &Rollout{selection: s}
 	stacks := map[*Step]record.StackID{}
 	for _, m := range slices.Backward(s.Members) {
@@ -207,22 +205,14 @@ func (rp rolloutPlanner) planDestroyStep(ctx context.Context, s *Step, id record
 
 // inOrder does something for each step, independent ones together. It starts none after an error, and returns that of the first step.
 func (rp rolloutPlanner) inOrder(steps []*Step, do func(*Step) error) error {
-	type ending struct {
-		step *Step
-		err  error
-	}
-	ended := make(chan ending)
 	errs := make([]error, len(steps))
-	d := rp.app.Dispatch(steps)
-	for {
-		for _, step := range d.Start() {
-			go func() { ended <- ending{step, do(step)} }()
+	rp.app.newDispatcher(steps).run(func(s *Step) func() {
+		return func() { errs[slices.Index(steps, s)] = do(s) }
+	}, func(s *Step) stepState {
+		if errs[slices.Index(steps, s)] != nil {
+			return stepFailed
 		}
-		if d.Running() == 0 {
-			return cmp.Or(errs...)
-		}
-		e := <-ended
-		errs[slices.Index(steps, e.step)] = e.err
-		d.End(e.step, e.err == nil)
-	}
+		return stepSucceeded
+	})
+	return cmp.Or(errs...)
 }

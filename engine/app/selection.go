@@ -1,9 +1,9 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"os"
 	"slices"
 	"sync"
@@ -21,53 +21,55 @@ import (
 	"reclaim/engine/words"
 )
 
-// ErrNotCDK refuses flags that only a CDK app takes.
-var ErrNotCDK = sentinel(words.FlagsOfCDK)
-
-// SelectRequest names stacks of an app: of a CDK app, of a reclaim.yaml, or of a plan file that holds several.
-type SelectRequest struct {
-	Args        []string // as on a command line: a folder or file, then stacks
-	Stack       string   // of --stack: a further one
-	Alone       bool     // like Exclusively, for a command that has no such flag
-	Exclusively bool     // leave out the CDK stacks that the named ones depend on
-	Context     []string // KEY=VALUE, for a CDK app
-	Tags        []string // the values of --tags, for every stack
-	Offline     bool     // run a CDK app without an account
-	Unattended  bool     // nobody will see the plans before they run
-	NamesOnly   bool     // accept an assembly that must not be deployed
-
-	// These are as in PlanRequest, but a name may have STACK: before it.
-	Parameters, Reset, Only []string
-	TakeOver                map[string]string
-	// Moves go to every stack, since a move may concern two.
-	Moves []string
+// Use says how much of an app a command needs.
+type Use struct {
+	Offline     bool // run a CDK app without an account
+	Alone       bool // like --exclusively, for a command that has no such flag
+	NamesOnly   bool // accept an assembly that must not be deployed
+	OneTemplate bool // the arguments mean one stack, even if they name an app
 }
 
-// A Selection is some stacks of an app, each after those that it is known to need.
+// A Selection is the stacks that an invocation names, each after those that it is known to need.
 type Selection struct {
 	Members []*Member
-	File    string // the plan file that they come from, or ""
+	// OfApp says that they are of a CDK app, a reclaim.yaml, a plan file for several stacks, or a pattern. That may be only one.
+	OfApp bool
+	File  string // the plan file for several stacks that they come from, or ""
 
-	named  command.Invocation // selects them again; its context may have secrets
+	asked  command.Invocation
 	clouds *sharedClouds
 }
 
-// A Member is one stack of an app.
-type Member struct {
-	Path    string      // names it in flags and headings: Prod/Base
-	Name    string      // in the account: Prod-Base
-	Request PlanRequest // plans it alone
-	Only    []string    // its share of SelectRequest.Only
-	Saved   *plan.Plan  // set if it comes from a plan file
+// IsSaved reports whether the stacks have their plans already.
+func (s *Selection) IsSaved() bool { return len(s.Members) > 0 && s.Members[0].Saved != nil }
 
-	id       record.StackID            // set if it was found in the store
+// Targets returns the words that name the stacks.
+func (s *Selection) Targets() []string { return s.asked.Targets }
+
+// named selects the stacks of an app again. Its context may have secrets.
+func (s *Selection) named() command.Invocation {
+	inv := command.Invocation{Targets: s.asked.Targets}
+	inv.Inputs = command.Inputs{Stack: s.asked.Stack, Exclusively: s.asked.Exclusively, Context: s.asked.Context, Tags: s.asked.Tags}
+	inv.Moves = s.asked.Moves
+	return inv
+}
+
+// A Member is one stack of a Selection. That of a single template has no path and no name until it is planned.
+type Member struct {
+	Path  string         // names it in flags and headings: Prod/Base
+	Name  string         // in the account: Prod-Base
+	ID    record.StackID // set if it was found in the store
+	Saved *plan.Plan     // set if its plan is a saved one
+
+	request  request
+	reviewed *plan.Plan                // what was approved of it before it was planned again; the flags are for the effects in that plan
 	needs    []string                  // paths of the members that go first
 	template func() *template.Template // nil if it is Saved, and returns nil for a broken file
 	names    *names.Table              // of that template; made on first use
 }
 
-func newMember(path, name, file string, r PlanRequest) *Member {
-	return &Member{Path: path, Name: name, Request: r, template: sync.OnceValue(func() *template.Template {
+func newMember(path, name, file string, r request) *Member {
+	return &Member{Path: path, Name: name, request: r, template: sync.OnceValue(func() *template.Template {
 		t, _ := template.ParseFile(file) // planning reports its problems
 		return t
 	})}
@@ -75,18 +77,18 @@ func newMember(path, name, file string, r PlanRequest) *Member {
 
 // region is the one that its CDK app names, or "".
 func (m *Member) region() string {
-	if m.Request.CDK == nil {
+	if m.request.cdk == nil {
 		return ""
 	}
-	return m.Request.CDK.Region
+	return m.request.cdk.Region
 }
 
 // checkScope refuses an account or region other than the one that its CDK app names.
 func (m *Member) checkScope(scope resource.Scope) error {
-	if m.Request.CDK == nil {
+	if m.request.cdk == nil {
 		return nil
 	}
-	return m.Request.CDK.CheckScope(scope)
+	return m.request.cdk.CheckScope(scope)
 }
 
 // Paths returns the path of each member.
@@ -94,75 +96,100 @@ func Paths(members []*Member) []string {
 	return lists.Map(members, func(m *Member) string { return m.Path })
 }
 
-// Keeping returns the request with the take-overs and moves that the user has chosen for one stack's plan.
-func (r SelectRequest) Keeping(path string, p *plan.Plan) SelectRequest {
-	takeOver := map[string]string{}
-	maps.Copy(takeOver, r.TakeOver)
-	for id, physical := range p.TakeOvers() {
-		takeOver[plan.Qualified(path, id)] = physical
+// Select finds the stacks that an invocation names, and runs their CDK app if they have one.
+func (a *App) Select(ctx context.Context, inv command.Invocation, use Use) (*Selection, error) {
+	if inv.Verb == command.Deploy || inv.Verb == command.Rollback {
+		file, err := a.Project()
+		if err != nil {
+			return nil, err
+		}
+		inv.UndoUpdates = inv.UndoUpdates || file.UndoUpdates
 	}
-	r.TakeOver = takeOver
-	r.Moves = slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.Moves, p.MoveValues()))))
-	return r
-}
-
-// NamesApp reports whether a request means an app rather than one template, without running anything.
-func (a *App) NamesApp(r SelectRequest) bool {
-	file, _ := a.Project() // planning reports its problems
-	_, _, cdk := file.FindCDK(r.words())
-	if slices.Contains(r.Args, "") { // an unset shell variable must not select every stack
-		return false
-	}
-	return isBundle(r.words()) || r.listed(file) != nil || cdk
-}
-
-// words returns the arguments together with the value of --stack.
-func (r SelectRequest) words() []string {
-	if r.Stack == "" {
-		return r.Args
-	}
-	return append(slices.Clip(r.Args), r.Stack)
-}
-
-// listed returns the stacks of a reclaim.yaml that the request names, or nil unless it means them as an app.
-func (r SelectRequest) listed(file project.File) []string {
-	if r.Stack != "" {
-		return nil
-	}
-	return file.Several(r.Args)
-}
-
-func isBundle(args []string) bool { return len(args) == 1 && asset.IsBundleFile(args[0]) }
-
-// Select finds the stacks that a request names, and runs their CDK app if they have one. Ask NamesApp first.
-func (a *App) Select(ctx context.Context, r SelectRequest) (*Selection, error) {
-	file, _ := a.Project() // planning reports its problems
-	s := &Selection{clouds: newSharedClouds()}
-	s.named.Targets = r.Args
-	s.named.Inputs = command.Inputs{Stack: r.Stack, Exclusively: r.Exclusively, Context: r.Context, Tags: r.Tags}
-	s.named.Moves = r.Moves
+	s := &Selection{asked: inv, clouds: newSharedClouds()}
 	ctx = s.sharing(ctx)
 	var err error
-	switch listed := r.listed(file); {
-	case !isBundle(r.words()) && listed == nil:
-		s.Members, err = a.selector().cdkMembers(ctx, file, r)
-	case len(r.Context) > 0 || r.Exclusively:
-		err = ErrNotCDK
-	case listed != nil && len(r.Args) == 0 && r.Unattended: // an unset shell variable must not deploy every stage
-		err = words.NameAllOrOne.With(project.FileName, ShortList(listed))
-	case listed != nil:
-		if len(r.Args) == 0 {
-			s.named.Targets = []string{project.FileName}
-		}
-		s.Members, err = a.selector().listedMembers(ctx, file, listed)
+	switch {
+	case inv.Verb == command.Rollback:
+		err = a.selectRun(ctx, s)
+	case inv.Verb == command.Destroy:
+		err = a.selectToDestroy(ctx, s)
+	case !use.OneTemplate && a.NamesApp(inv):
+		err = a.selectApp(ctx, s, use)
 	default:
-		s.File = r.Args[0]
-		s.Members, err = savedMembers(s.File)
+		err = a.selectTemplate(ctx, s)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return s, a.selector().distribute(ctx, s, r)
+	return s, nil
+}
+
+// NamesApp reports whether an invocation means an app rather than one template, without running anything.
+func (a *App) NamesApp(inv command.Invocation) bool {
+	if bundleOf(inv) != "" {
+		return deploys(inv) // Other commands refuse it as they do any saved plan.
+	}
+	namesItsStack := inv.SavedPlan != "" || inv.AsOf != ""
+	if namesItsStack || slices.Contains(inv.Targets, "") { // an unset shell variable must not select every stack
+		return false
+	}
+	file, _ := a.Project() // planning reports its problems
+	_, _, cdk := file.FindCDK(stackWords(inv))
+	return cdk || listedIn(file, inv) != nil
+}
+
+// stackWords returns the arguments together with the value of --stack.
+func stackWords(inv command.Invocation) []string {
+	if inv.Stack == "" {
+		return inv.Targets
+	}
+	return append(slices.Clip(inv.Targets), inv.Stack)
+}
+
+// listedIn returns the stacks of a reclaim.yaml that an invocation names, or nil unless it means them as an app.
+func listedIn(file project.File, inv command.Invocation) []string {
+	if inv.Stack != "" {
+		return nil
+	}
+	return file.Several(inv.Targets)
+}
+
+// bundleOf returns the plan file for several stacks that is all that an invocation names, or "".
+func bundleOf(inv command.Invocation) string {
+	if len(inv.Targets) == 0 && inv.SavedPlan != "" {
+		inv.Targets = []string{inv.SavedPlan}
+	}
+	if named := stackWords(inv); len(named) == 1 && asset.IsBundleFile(named[0]) {
+		return named[0]
+	}
+	return ""
+}
+
+func (a *App) selectApp(ctx context.Context, s *Selection, use Use) (err error) {
+	inv := s.asked
+	s.OfApp = true
+	s.File = bundleOf(inv)
+	file, _ := a.Project() // planning reports its problems
+	switch listed := listedIn(file, inv); {
+	case inv.ConfigEnv != "":
+		err = words.ConfigEnvOfSeveral.With()
+	case s.File == "" && listed == nil:
+		s.Members, err = a.selector().cdkMembers(ctx, file, inv, use)
+	case len(inv.Context) > 0 || inv.Exclusively:
+		err = words.FlagsOfCDK.With()
+	case s.File != "":
+		s.Members, err = savedMembers(s.File)
+		err = cmp.Or(err, checkFlagsOfSavedPlan(inv))
+	case len(inv.Targets) == 0 && inv.Yes: // an unset shell variable must not deploy every stage
+		err = words.NameAllOrOne.With(project.FileName, ShortList(listed))
+	default:
+		s.asked.Targets = firstGiven(inv.Targets, []string{project.FileName})
+		s.Members, err = a.selector().listedMembers(ctx, file, listed)
+	}
+	if err != nil {
+		return err
+	}
+	return a.selector().distribute(ctx, s)
 }
 
 // selector finds the stacks that a request for several names, and gives each its share of the flags.
@@ -170,11 +197,11 @@ type selector struct{ app *App }
 
 func (a *App) selector() selector { return selector{a} }
 
-func (se selector) cdkMembers(ctx context.Context, file project.File, r SelectRequest) ([]*Member, error) {
-	dir, patterns, _ := file.FindCDK(r.words())
-	stacks, err := se.app.cdkApps().cdkStacks(ctx, dir, patterns, r)
+func (se selector) cdkMembers(ctx context.Context, file project.File, inv command.Invocation, use Use) ([]*Member, error) {
+	dir, patterns, _ := file.FindCDK(stackWords(inv))
+	stacks, err := se.app.cdkApps().cdkStacks(ctx, dir, patterns, inv.Inputs, use)
 	return lists.Map(stacks, func(s *assembly.Stack) *Member {
-		m := newMember(s.Path, s.Name, s.Template, PlanRequest{CDK: s})
+		m := newMember(s.Path, s.Name, s.Template, request{cdk: s})
 		indirectToo := s.Assembly.WithDependencies(s.Needs) // a stack in between may not be selected
 		m.needs = assembly.Paths(indirectToo)
 		return m
@@ -191,7 +218,8 @@ func (se selector) listedMembers(ctx context.Context, file project.File, wanted 
 			return
 		}
 		seen[name] = true
-		m := newMember(name, name, file.Stacks[name].Template, PlanRequest{Stack: name, inApp: true})
+		m := newMember(name, name, file.Stacks[name].Template, requestFor("", name))
+		m.request.inApp = true
 		m.needs = se.exporters(ctx, file.Stacks[name])
 		for _, exporter := range m.needs {
 			add(exporter)
@@ -244,8 +272,8 @@ func savedMembers(file string) ([]*Member, error) {
 
 // recorded returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
 func (se selector) recorded(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
-	if !m.id.IsZero() {
-		return m.id, true, nil
+	if !m.ID.IsZero() {
+		return m.ID, true, nil
 	}
 	ids, err := se.app.StackIDs(ctx)
 	if err != nil {
@@ -253,7 +281,7 @@ func (se selector) recorded(ctx context.Context, m *Member) (id record.StackID, 
 	}
 	local := record.StackID{Name: m.Name, Scope: se.app.connector().localScope()}
 	inCloud := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == m.Name && !id.Scope.IsLocal() })
-	if m.Request.CDK == nil && !inCloud && slices.Contains(ids, local) { // as for a deploy, one in a cloud comes first
+	if m.request.cdk == nil && !inCloud && slices.Contains(ids, local) { // as for a deploy, one in a cloud comes first
 		return local, true, nil
 	}
 	_, id, err = se.app.connector().locate(ctx, m.Name, m.region(), se.app.Types.anyCloudType())
@@ -263,12 +291,11 @@ func (se selector) recorded(ctx context.Context, m *Member) (id record.StackID, 
 	return id, slices.Contains(ids, id), m.checkScope(id.Scope)
 }
 
-// KeepDeployed drops the members that the store has no deploy of, and returns the IDs of the others. It does not call AWS.
-func (a *App) KeepDeployed(ctx context.Context, s *Selection) (map[*Member]record.StackID, error) {
+// KeepDeployed drops the members that the store has no deploy of, and gives the others their IDs. It does not call AWS.
+func (a *App) KeepDeployed(ctx context.Context, s *Selection) error {
 	if _, err := a.StackIDs(ctx); err != nil {
-		return nil, err
+		return err
 	}
-	ids := map[*Member]record.StackID{}
 	for _, m := range s.Members {
 		listed, _ := a.listed(m.Name) // selecting has read the file
 		fitting := lists.Filter(a.named(ctx, m.Name), func(id record.StackID) bool {
@@ -281,15 +308,15 @@ func (a *App) KeepDeployed(ctx context.Context, s *Selection) (map[*Member]recor
 		}
 		switch {
 		case err != nil:
-			return nil, err
+			return err
 		case len(fitting) > 1:
-			return nil, severalStacks(m.Name, fitting)
+			return severalStacks(m.Name, fitting)
 		case len(fitting) == 1:
-			ids[m] = fitting[0]
+			m.ID = fitting[0]
 		default:
 			a.notify(words.NotDeployed.With(m.Path))
 		}
 	}
-	s.Members = lists.Filter(s.Members, func(m *Member) bool { return !ids[m].IsZero() })
-	return ids, nil
+	s.Members = lists.Filter(s.Members, func(m *Member) bool { return !m.ID.IsZero() })
+	return nil
 }

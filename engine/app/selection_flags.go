@@ -1,9 +1,10 @@
 package app
 
 import (
+	"cmp"
 	"context"
-	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/input/params"
@@ -15,51 +16,47 @@ import (
 	"reclaim/engine/words"
 )
 
-// distribute gives each member the values that are meant for it, and drops the members that Only excludes.
-func (se selector) distribute(ctx context.Context, s *Selection, r SelectRequest) error {
-	given, err := s.byStack("--parameters", r.Parameters, true, (*Member).takes)
-	if err != nil {
+// distribute gives each member its share of the flags, and drops the members that --only excludes.
+// Moves go to every stack, since a move may concern two.
+func (se selector) distribute(ctx context.Context, s *Selection) error {
+	inv := s.asked
+	given, givenErr := s.byStack("--parameters", inv.Parameters, true, (*Member).takes)
+	reset, resetErr := s.byStack("--reset-parameter", inv.Reset, true, (*Member).takes)
+	only, onlyErr := se.byResource(ctx, s, "--only", inv.Only)
+	if err := cmp.Or(givenErr, resetErr, onlyErr); err != nil {
 		return err
 	}
-	reset, err := s.byStack("--reset-parameter", r.Reset, true, (*Member).takes)
-	if err != nil {
-		return err
-	}
-	only, err := se.app.ByStack(ctx, s, "--only", r.Only)
-	if err != nil {
-		return err
+	if len(inv.Only) > 0 {
+		s.Members = lists.Filter(s.Members, func(m *Member) bool { return only[m] != nil })
 	}
 	for _, m := range s.Members {
-		m.Request.Parameters = given[m]
-		m.Request.Reset = reset[m]
-		m.Request.Tags = r.Tags
-		m.Request.Moves = r.Moves
-		m.Only = only[m]
-		m.Request.TakeOver = map[string]string{}
+		own := inv
+		own.Stack = m.request.Stack
+		own.Parameters = given[m]
+		own.Reset = reset[m]
+		own.Only = only[m]
+		m.request.Invocation = own
 	}
-	for _, id := range slices.Sorted(maps.Keys(r.TakeOver)) {
-		owners, err := se.app.ByStack(ctx, s, "--take-over", []string{id})
+	for i, flag := range approvingFlags(&inv) {
+		shares, err := se.byResource(ctx, s, flag.grant.Flag(), *flag.values)
 		if err != nil {
 			return err
 		}
-		for m, own := range owners {
-			m.Request.TakeOver[own[0]] = r.TakeOver[id]
+		for _, m := range s.Members {
+			*approvingFlags(&m.request.Invocation)[i].values = shares[m]
 		}
-	}
-	if len(r.Only) > 0 {
-		s.Members = lists.Filter(s.Members, func(m *Member) bool { return only[m] != nil })
 	}
 	return nil
 }
 
-// ByStack sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
+// byResource sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
 // A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
-func (a *App) ByStack(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
+func (se selector) byResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
 	has := func(m *Member, v string) bool {
-		return names.IsPattern(nameOf(v)) || a.selector().hasResource(ctx, m, nameOf(v))
+		return names.IsPattern(nameOf(v)) || se.hasResource(ctx, m, nameOf(v))
 	}
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
-		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), nameOf(v)) })
+		return slices.ContainsFunc(se.app.named(ctx, m.Name), func(id record.StackID) bool { return knows(se.app.RemovedNames(ctx, id), nameOf(v)) })
 	}
 	return s.byStack(flag, values, false, has, had)
 }
@@ -99,6 +96,19 @@ func (s *Selection) namedIn(v string) (*Member, string) {
 		}
 	}
 	return nil, v
+}
+
+// Assignments parses the values of a flag that have the form ID or ID=VALUE.
+func Assignments(flag string, given []string) (map[string]string, error) {
+	out := map[string]string{}
+	for _, g := range given {
+		id, v, _ := strings.Cut(g, "=")
+		if id == "" {
+			return nil, words.ExpectedAssignment.With(flag, strconv.Quote(g))
+		}
+		out[id] = v
+	}
+	return out, nil
 }
 
 func nameOf(assignment string) string {
@@ -149,7 +159,7 @@ func knows(table *names.Table, typed string) bool {
 
 // templateNames is nil for a template with problems, which planning reports.
 func (se selector) templateNames(m *Member) *names.Table {
-	in := se.app.binder().offlineBinding(&target{name: m.Name, cdk: m.Request.CDK, template: m.template()})
+	in := se.app.binder().offlineBinding(&target{name: m.Name, cdk: m.request.cdk, template: m.template()})
 	in.MayLackParameters = true
 	g, err := m.template().Bind(in)
 	if err != nil {

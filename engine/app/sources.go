@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/words"
 )
@@ -64,13 +63,13 @@ func (sl sourceLog) readsContents(g *template.Graph) {
 }
 
 // readsApp names the sources of a CDK app.
-func (sl sourceLog) readsApp(dir string, r SelectRequest) error {
+func (sl sourceLog) readsApp(dir string, parameters []string) error {
 	if sl.app.Reading == nil {
 		return nil
 	}
 	watched, err := assembly.WatchedIn(absolute(dir))
 	sl.app.Reading(filewatch.Source{Path: absolute(dir), Skip: watched.Skips})
-	sl.readsSettings(r.Parameters)
+	sl.readsSettings(parameters)
 	return err
 }
 
@@ -97,24 +96,4 @@ func IsNoSource(path string) bool {
 	}
 	isOutput := name == "cdk.out" || name == "__pycache__"
 	return isOutput || slices.ContainsFunc(editorFiles, fits) || asset.IsNoCode(path)
-}
-
-// WatchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and putting superseded revisions away.
-// Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else, not even a record
-// whose object would be retained, and the standing approvals of reclaim.yaml do not count (S70).
-func (a *App) WatchGrants(p *plan.Plan) plan.Grants {
-	grants := plan.Grants{}
-	grants.GiveAll(p, plan.GrantChange)
-	grants.Allow(p, plan.Allowance{Revisions: true})
-	find := p.Finder()
-	for i := range p.Items {
-		it := &p.Items[i]
-		schema, known := a.Types.Lookup(it.Type)
-		isRevision := known && schema.Revision
-		leavesStack := find(it.ID, 0).Removal && it.MovesTo.ID == ""
-		if leavesStack && !isRevision {
-			delete(grants, it.ID)
-		}
-	}
-	return grants
 }

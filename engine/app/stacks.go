@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -139,27 +140,27 @@ func plannedByMistake(v record.View, id record.StackID, all []record.StackID) bo
 	})
 }
 
-// RemoveIfOnlyPlanned removes a stack that this store never deployed, and reports whether it did.
-// If another store did, it also returns an error, because the resources are still there.
-func (a *App) RemoveIfOnlyPlanned(ctx context.Context, id record.StackID) (bool, error) {
+// removeIfOnlyPlanned removes a stack that this store never deployed. Its result is nil if the stack has more than plans.
+// If another store deployed it, it also fails, because the resources are still there.
+func (a *App) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*Result, error) {
 	st, err := a.Store()
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	if planned, err := read(ctx, a, func(v record.View) (bool, error) { return onlyPlanned(v, id) }); !planned || err != nil {
-		return false, err
+		return nil, err
 	}
 	if err := checkNoRunMissing(ctx, st, id); err != nil {
-		return false, err
+		return nil, err
 	}
 	last, _ := read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Last(v, id) }) // an unreadable plan goes too
 	if err := st.ForgetPlans(ctx, id); err != nil {
-		return false, err
+		return nil, err
 	}
 	if other := deployedBy(last); other != "" {
-		return true, blockedBy(words.DeployedByOther.With(other, id))
+		return nil, blockedBy(words.DeployedByOther.With(other, id))
 	}
-	return true, nil
+	return &Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: words.RemovedPlans.With(id).String()}}, nil
 }
 
 // deployedBy returns the store whose tags for this stack a plan has found, or "".

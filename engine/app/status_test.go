@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 func TestAStackIsNotPlannedWithWhatWasRolledBack(t *testing.T) {
@@ -20,7 +21,7 @@ Resources:
 		w.apply(0, w.plan(content))
 		c := w.plan(content, "More=yes")
 		id, run := c.Plan.Stack, w.apply(0, c).Execution
-		w.apply(0, must(w.PlanRollback(w.ctx, RollbackRequest{Stack: id, Run: run})), plan.GrantDelete)
+		w.apply(0, w.planOne(command.Invocation{Verb: command.Rollback, Targets: []string{run}}), plan.GrantDelete)
 		if args := must(w.Status(w.ctx, id)).PlanArgs; args == nil || slices.Contains(args, "More=yes") {
 			t.Errorf("status suggests %q", args)
 		}

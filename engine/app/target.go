@@ -84,14 +84,14 @@ type resolver struct{ app *App }
 func (a *App) resolver() resolver { return resolver{a} }
 
 // resolveTarget finds a request's template and stack, and the settings that come with them.
-func (rs resolver) resolveTarget(ctx context.Context, r PlanRequest) (*target, error) {
+func (rs resolver) resolveTarget(ctx context.Context, r request) (*target, error) {
 	file, err := rs.app.Project()
 	if err != nil {
 		return nil, err
 	}
-	namesTemplate := r.Target != "" || len(file.Stacks) > 0
+	namesTemplate := r.target != "" || len(file.Stacks) > 0
 	if r.ConfigEnv != "" && !namesTemplate {
-		r.Target, err = rs.templateOfConfig(r.ConfigEnv)
+		r.target, err = rs.templateOfConfig(r.ConfigEnv)
 	}
 	if err != nil {
 		return nil, err
@@ -107,12 +107,12 @@ func (rs resolver) resolveTarget(ctx context.Context, r PlanRequest) (*target, e
 }
 
 // findTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
-func (rs resolver) findTarget(ctx context.Context, r PlanRequest, file project.File) (*target, error) {
+func (rs resolver) findTarget(ctx context.Context, r request, file project.File) (*target, error) {
 	values, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
 	}
-	t := &target{params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.Earlier}
+	t := &target{params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.earlier}
 	if err := rs.app.cdkApps().resolveCDK(ctx, t, r, file); err != nil || t.cdk != nil {
 		return t, err
 	}
@@ -120,9 +120,9 @@ func (rs resolver) findTarget(ctx context.Context, r PlanRequest, file project.F
 	if err != nil {
 		return nil, err
 	}
-	listed, err := file.Pick(r.Target, r.Stack)
+	listed, err := file.Pick(r.target, r.Stack)
 	if err == nil && listed.Name == "" {
-		if stack, ok := rs.recordedTarget(ctx, r.Target); ok {
+		if stack, ok := rs.recordedTarget(ctx, r.target); ok {
 			return t, rs.resolveRecorded(ctx, t, r, stack)
 		}
 		err = t.resolveFile(r, file)
@@ -139,17 +139,17 @@ func (rs resolver) findTarget(ctx context.Context, r PlanRequest, file project.F
 }
 
 // withTarget completes a request that names no template, where only one can be meant.
-func (rs resolver) withTarget(ctx context.Context, r PlanRequest, file project.File) (_ PlanRequest, err error) {
+func (rs resolver) withTarget(ctx context.Context, r request, file project.File) (_ request, err error) {
 	switch {
-	case r.Target != "":
+	case r.target != "":
 	case r.Stack == "":
-		r.Target, r.Stack, err = rs.soleTarget(ctx, file.Names())
+		r.target, r.Stack, err = rs.soleTarget(ctx, file.Names())
 	case len(file.Stacks) == 0:
 		sole, stack, soleErr := rs.soleTarget(ctx, nil)
 		if soleErr == nil && (stack == "" || stack == r.Stack) { // a typo must not make a second stack
-			r.Target = sole
+			r.target = sole
 		} else if _, ok := rs.recordedTarget(ctx, r.Stack); ok {
-			r.Target = r.Stack
+			r.target = r.Stack
 		}
 	}
 	return r, err
@@ -167,11 +167,11 @@ func (t *target) resolveListed(listed project.Stack) {
 }
 
 // resolveFile points t at a template file.
-func (t *target) resolveFile(r PlanRequest, file project.File) error {
-	t.file = r.Target
-	t.name = cmp.Or(r.Stack, stem(r.Target))
+func (t *target) resolveFile(r request, file project.File) error {
+	t.file = r.target
+	t.name = cmp.Or(r.Stack, stem(r.target))
 	t.namedByFile = r.Stack == ""
-	t.typed = []string{r.Target}
+	t.typed = []string{r.target}
 	t.typedStack = r.Stack
 	info, err := os.Stat(t.file)
 	switch listed := file.Stacks[t.name].Template; {
@@ -237,7 +237,7 @@ func (rs resolver) recordedTarget(ctx context.Context, arg string) (stack Status
 
 // resolveRecorded points t at the template of a stack's last deploy.
 // It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
-func (rs resolver) resolveRecorded(ctx context.Context, t *target, r PlanRequest, stack Status) error {
+func (rs resolver) resolveRecorded(ctx context.Context, t *target, r request, stack Status) error {
 	last, err := rs.app.lastDeploy(ctx, stack.ID)
 	switch name := stack.ID.Name; {
 	case err != nil:
@@ -249,7 +249,7 @@ func (rs resolver) resolveRecorded(ctx context.Context, t *target, r PlanRequest
 	}
 	t.file = relative(stack.Template)
 	t.name = stack.ID.Name
-	t.typed = []string{r.Target}
+	t.typed = []string{r.target}
 	t.typedStack = ""
 	t.recorded = stack.ID
 	t.region = stack.ID.Scope.Region

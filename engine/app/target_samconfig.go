@@ -19,9 +19,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// ErrConfigOfApp refuses --config-env for several stacks.
-var ErrConfigOfApp = sentinel(words.ConfigEnvOfSeveral)
-
 // templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
 func (rs resolver) templateOfConfig(env string) (string, error) {
 	path := samconfig.In(absolute("."))
@@ -42,7 +39,7 @@ func (rs resolver) templateOfConfig(env string) (string, error) {
 
 // joinSAMConfig lets a samconfig.toml fill in what a request leaves open. Without --config-env it does so only for a stack that is new
 // and has no other name, since the file must never send a command that worked before to another stack.
-func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r PlanRequest, file project.File) error {
+func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r request, file project.File) error {
 	env := r.ConfigEnv
 	named := r.Stack != "" || !t.recorded.IsZero() || file.Stacks[t.name].Name != ""
 	listsTemplate := slices.ContainsFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template == absolute(t.file) })
@@ -52,7 +49,7 @@ func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r PlanRequest, 
 	}
 	switch {
 	case t.cdk != nil && env != "":
-		return ErrConfigOfApp
+		return words.ConfigEnvOfSeveral.With()
 	case path == "" && env != "":
 		return words.ConfigMissing.With()
 	case path == "" || t.cdk != nil:
@@ -76,7 +73,7 @@ func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r PlanRequest, 
 		return err
 	}
 	if !named && c.Stack != "" {
-		if err := t.resolveFile(PlanRequest{Target: t.file, Stack: c.Stack}, file); err != nil {
+		if err := t.resolveFile(requestFor(t.file, c.Stack), file); err != nil {
 			return fmt.Errorf("stack_name in %s: %w", relative(path), err)
 		}
 		t.namedByFile = env == "" // the file may be meant for another template of its folder

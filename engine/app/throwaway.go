@@ -30,25 +30,29 @@ func (pl stackPlanner) addThrowawayOptions(o *planner.Options, stack record.Stac
 	}
 }
 
-// SelectThrowaway selects the stacks that were declared throwaway and fit NAME[@ACCOUNT/REGION,…], where NAME is a pattern.
+// selectThrowaway selects the stacks that were declared throwaway and fit NAME[@ACCOUNT/REGION,…], where NAME is a pattern.
 // The selection has no members if all that fit are destroyed already, or were not declared.
-func (a *App) SelectThrowaway(ctx context.Context, typed string) (*Selection, error) {
+func (a *App) selectThrowaway(ctx context.Context, s *Selection) error {
+	if len(s.asked.Only) > 0 {
+		return words.OnlyOfPattern.With()
+	}
+	typed := s.asked.Throwaway
 	ids, err := a.StackIDs(ctx)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	pattern, scopes, _ := strings.Cut(typed, "@")
 	fits := names.Glob(pattern)
 	ids = lists.Filter(ids, func(id record.StackID) bool { return fits(id.Name) && inScopes(id, cmp.Or(scopes, a.Scope)) })
 	if len(ids) == 0 {
-		return nil, words.NoStackFits.With(typed, a.Line("status"))
+		return words.NoStackFits.With(typed, a.Line("status"))
 	}
 	var declared []record.StackID
 	for _, id := range ids {
 		found, err := a.Records(ctx, id)
 		switch {
 		case err != nil:
-			return nil, err
+			return err
 		case state.New(found.Records, nil).Throwaway():
 			declared = append(declared, id)
 		case len(found.Records) > 0:
@@ -56,7 +60,12 @@ func (a *App) SelectThrowaway(ctx context.Context, typed string) (*Selection, er
 		}
 	}
 	ordered, err := a.exportersFirst(ctx, declared)
-	return &Selection{Members: recordedMembers(ordered), clouds: newSharedClouds()}, err
+	s.OfApp = true
+	s.Members = recordedMembers(ordered)
+	if len(ordered) == 0 || err != nil {
+		return err
+	}
+	return a.selector().distribute(ctx, s)
 }
 
 // inScopes reports whether a stack is in one of a list of scopes. The empty list has all.
@@ -100,7 +109,7 @@ func (a *App) exportersFirst(ctx context.Context, ids []record.StackID) ([]recor
 // recordedMembers are stacks that no app names. Namesakes in several regions go by their whole IDs.
 func recordedMembers(ids []record.StackID) []*Member {
 	return lists.Map(ids, func(id record.StackID) *Member {
-		m := &Member{Path: id.Name, Name: id.Name, id: id, template: func() *template.Template { return nil }}
+		m := &Member{Path: id.Name, Name: id.Name, ID: id, template: func() *template.Template { return nil }}
 		if slices.ContainsFunc(ids, func(other record.StackID) bool { return other != id && other.Name == id.Name }) {
 			m.Path = id.String()
 		}

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -61,7 +62,18 @@ func (w *world) write(name, content string) { w.check(os.WriteFile(name, []byte(
 // plan plans a template as app.yaml.
 func (w *world) plan(content string, parameters ...string) *Change {
 	w.write("app.yaml", content)
-	return must(w.Plan(w.ctx, PlanRequest{Target: "app.yaml", Parameters: parameters}))
+	inv := command.PlanOf("app.yaml", "")
+	inv.Parameters = parameters
+	return w.planOne(inv)
+}
+
+func (w *world) planOne(inv command.Invocation) *Change {
+	return must(w.Open(w.ctx, inv)).Steps[0].Change
+}
+
+// granted is a change of which the grants approve a part.
+func granted(c *Change, g plan.Grants, flags command.Run) *Part {
+	return &Part{Step: Alone(c, command.Invocation{Run: flags}).Steps[0], approvals: g.Approvals(c.Plan)}
 }
 
 // apply runs a change with --yes and more grants, and checks the exit code.
@@ -71,7 +83,7 @@ func (w *world) apply(exit int, c *Change, more ...plan.Grant) Result {
 	for _, grant := range append(more, plan.GrantChange) {
 		g.GiveAll(c.Plan, grant)
 	}
-	r := must(w.Apply(w.ctx, c, ApplyRequest{Approvals: g.Approvals(c.Plan)}, Control{}))
+	r := must(w.App.apply(w.ctx, granted(c, g, command.Run{}), Control{}))
 	if r.Exit != exit {
 		w.t.Fatalf("want exit %d, got %+v", exit, r)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -273,7 +274,7 @@ func TestOnceTheNewResourceExistsNoMoveIsSuggested(t *testing.T) {
 
 		grants := plan.Grants{}
 		grants.GiveAll(source.Plan, plan.GrantChange)
-		result, err := w.app.Apply(w.Context(), source, app.ApplyRequest{Approvals: grants.Approvals(source.Plan)}, app.Control{})
+		result, err := rig.Apply(w.Context(), w.app, source, rig.Consent{Approvals: grants.Approvals(source.Plan)}, app.Control{})
 		w.must(err)
 		if len(result.Next) != 1 || !strings.HasSuffix(result.Next[0], "--allow-delete Role") {
 			w.Errorf("next is %q", result.Next)
@@ -312,7 +313,7 @@ func TestARollbackOfEitherStackLeavesWhatHasMovedBetweenThem(t *testing.T) {
 			id := w.record(stack, "Name").Stack
 			status, err := w.app.Status(w.Context(), id)
 			w.must(err)
-			change, err := w.app.PlanRollback(w.Context(), app.RollbackRequest{Stack: id, Run: status.Last.ID, UndoUpdates: true})
+			change, err := rig.PlanRollback(w.Context(), w.app, status.Last.ID, true)
 			w.must(err)
 			_, err = w.run(change)
 			w.must(err)

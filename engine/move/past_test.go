@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -48,16 +49,14 @@ func (w *world) tableInUse() string { return w.record("api", "Name").Params.Text
 
 func (w *world) planAsOf(run string) *app.Change {
 	w.Helper()
-	change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: run})
+	change, err := rig.Plan(w.Context(), w.app, rig.Request{AsOf: run})
 	w.must(err)
 	return change
 }
 
 func (w *world) planRollback(run string, undoUpdates bool) *app.Change {
 	w.Helper()
-	stack, err := w.app.FindRun(w.Context(), run)
-	w.must(err)
-	change, err := w.app.PlanRollback(w.Context(), app.RollbackRequest{Stack: stack, Run: run, UndoUpdates: undoUpdates})
+	change, err := rig.PlanRollback(w.Context(), w.app, run, undoUpdates)
 	w.must(err)
 	return change
 }
@@ -280,7 +279,7 @@ func TestAsOfReversesARenameAlthoughNothingElseHasMoved(t *testing.T) {
 	inWorld(t, func(w *world) {
 		good := w.release("Carts", "id", standard)
 		w.release("Baskets", "id", standard, "Carts=Baskets")
-		change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: good, Moves: []string{plan.MoveNone}})
+		change, err := rig.Plan(w.Context(), w.app, rig.Request{AsOf: good, Moves: []string{plan.MoveNone}})
 		w.must(err)
 		if moves := change.Plan.Moves; len(moves) != 1 || moves[0].String() != "Baskets=Carts" {
 			w.Errorf("the moves are %v", moves)
@@ -297,7 +296,7 @@ func TestASavedPlanDoesNotCreateAgainWhatHasMovedSince(t *testing.T) {
 		w.release("Carts", "id", standard)
 		w.release("Baskets", "id", standard, "Carts=Baskets")
 		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
-		_, err := w.app.Reopen(w.Context(), saved, app.PlanRequest{})
+		_, err := rig.Reopen(w.Context(), w.app, saved)
 		w.wantRefused(err, words.PlanOlderThanMove)
 	})
 }
@@ -396,7 +395,7 @@ func TestATakeOverThatNamesNoObjectMakesNoEmptyOne(t *testing.T) {
 		good := w.release("Carts", "id", standard)
 		w.write("api", parameter("Name", "none"))
 		w.deploy("api")
-		change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: good, TakeOver: map[string]string{"Carts": ""}})
+		change, err := rig.Plan(w.Context(), w.app, rig.Request{AsOf: good, TakeOver: []string{"Carts"}})
 		w.must(err)
 		if it := change.Plan.Item("Carts", 0); it.Action == action.Create {
 			w.Errorf("it creates one: %s", it.Detail)
@@ -411,7 +410,7 @@ func TestAsOfMakesNoEmptyTableForOneThatIsInAnotherStack(t *testing.T) {
 		w.write("api", logs("Logs"))
 		w.write("data", retainedTable("Carts", "id", standard))
 		w.deploy("data", "api:Carts=data:Carts")
-		change, err := w.app.Plan(w.Context(), app.PlanRequest{AsOf: good, Moves: []string{"none"}})
+		change, err := rig.Plan(w.Context(), w.app, rig.Request{AsOf: good, Moves: []string{"none"}})
 		w.must(err)
 		w.wantItem(change, "Carts", action.Blocked, words.BackMovedAway)
 	})

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -19,7 +20,7 @@ func (w *world) runUnderYes(change *app.Change, only ...string) app.Result {
 	w.Helper()
 	grants := plan.Grants{}
 	grants.GiveAll(change.Plan, plan.GrantChange)
-	result, err := w.app.Apply(w.Context(), change, app.ApplyRequest{Approvals: grants.Approvals(change.Plan), Only: only}, app.Control{})
+	result, err := rig.Apply(w.Context(), w.app, change, rig.Consent{Approvals: grants.Approvals(change.Plan), Only: only}, app.Control{})
 	w.must(err)
 	return result
 }

@@ -64,7 +64,7 @@ func (w *world) write(stack string, resources ...string) {
 }
 
 func (w *world) tryPlan(stack string, moves ...string) (*app.Change, error) {
-	return w.app.Plan(w.Context(), app.PlanRequest{Target: stack, Moves: moves})
+	return rig.Plan(w.Context(), w.app, rig.Request{Target: stack, Moves: moves})
 }
 
 func (w *world) plan(stack string, moves ...string) *app.Change {
@@ -76,7 +76,7 @@ func (w *world) plan(stack string, moves ...string) *app.Change {
 
 func (w *world) run(change *app.Change) (app.Result, error) {
 	defer time.Sleep(time.Hour)
-	return w.app.Apply(w.Context(), change, rig.Approved(change), app.Control{})
+	return rig.Apply(w.Context(), w.app, change, rig.Approved(change), app.Control{})
 }
 
 func (w *world) succeed(change *app.Change) {

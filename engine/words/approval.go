@@ -12,3 +12,27 @@ var (
 		"%1 has resources already, and only its first deploy can declare a stack throwaway. Leave --throwaway out, or name another stack")
 	ThrowawayMisses = define("throwaway.misses", "--throwaway %1 does not fit %2, so it does not make that a throwaway stack.")
 )
+
+// Why the flags of a command approve nothing, or not enough.
+var (
+	NotApproved      = define("approval.none", "nothing was approved, and nothing was changed")
+	StackNotApproved = define("approval.none-of-stack", "none of the changes of %1 is approved")
+	SomeLeftOut      = define("approval.some", "some changes are left out; to allow them, add %1")
+	WatchLeavesOut   = define("approval.watch", "watch deletes, replaces and takes over nothing, so %1 must wait for an ordinary deploy")
+
+	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
+	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
+	WholeNeedsFlags = define("approval.whole-flags", "%1; to allow all, add %2")
+	WholeDeferred   = define("approval.whole-deferred", "%1 can be planned only after the stacks before it. Deploy those first, by their names")
+	WholeOvertaken  = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Plan again")
+
+	ApprovalPattern     = define("approval.pattern", "%1 %2: this takes the name of each resource, and no pattern")
+	ApprovalOrder       = define("approval.order", "--allow-replace %1=%2: expected ID or ID=%3")
+	DecideOnlyReclaim   = define("approval.decide-choice", "--decide %1: deploy only takes reclaim. Use recover for the other answers")
+	DecideOtherObject   = define("approval.decide-object", "--decide %1: the plan would reclaim %2, not %3")
+	OnlySpent           = define("approval.only-spent", "--only %1: it is removed already")
+	NeedlessIfBlocked   = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
+	Needless            = define("approval.needless", "%1 %2 has no effect: this plan does not %3")
+	NeedlessDeleteFirst = define("approval.needless-order",
+		"--allow-replace %1=delete-first allows that order but does not force it: this plan creates the new %1 first. To delete the old one first: %2")
+)

@@ -80,3 +80,20 @@ var (
 	CredentialsRenewal    = define("credentials.renewal",
 		"%1. If the SDK cannot renew them, the run records what it has done and stops. To renew them first: %2")
 )
+
+// Arguments and flags that do not go together.
+var (
+	ExpectedAssignment = define("flag.assignment", "%1 %2: expected ID or ID=VALUE")
+	ExpectedDecision   = define("flag.decision", "--decide %1: expected ID=CHOICE or ID=CHOICE:PHYSICAL")
+	SeveralTemplates   = define("flag.several-templates", "expected one template FILE or STACK, got %1 arguments")
+	EmptyTemplate      = define("flag.empty-template", "expected a template FILE or STACK, got an empty argument")
+	PlanIsNoTemplate   = define("flag.plan-as-template", "%1 is a saved plan, not a template. Next: %2")
+	PlanAndTemplate    = define("flag.plan-and-template", "deploy takes FILE or --plan, not both: the plan names its template")
+	PlanOfOtherStack   = define("flag.plan-of-other-stack", "--stack says %1, but the plan is for %2. Nothing was changed")
+	FlagNeedsNewPlan   = define("flag.needs-new-plan", "%1 cannot change a saved plan: give it to plan")
+	SettingsNeedPlan   = define("flag.settings-need-plan", "--tags and --config-env cannot change a saved plan: give them to plan")
+	ThrowawayOfApp     = define("flag.throwaway-of-app", "--throwaway takes no app. Give it a pattern for the names of the stacks, such as 'pr-7-*'")
+	ThrowawayOfOther   = define("flag.throwaway-of-other", "--throwaway names %1, not %2. Nothing was changed")
+	OnlyOfPattern      = define("flag.only-of-pattern", "--only needs one stack, and --throwaway has a pattern")
+	ContextUnused      = define("flag.context-unused", "--context has no effect: %1 is in the store, so no CDK app was run")
+)

@@ -45,3 +45,6 @@ var (
 	LockNextIfEnded = define("lock.next-if-ended", "Next, once you know that it has ended: %1")
 	LockUnreadable  = define("lock.unreadable", "the lock of %1 cannot be read: %2")
 )
+
+// RemovedPlans is the result of destroying a stack that was only planned.
+var RemovedPlans = define("stack.plans-removed", "Removed %1 and its plans. This store never deployed it, so no resource was deleted.")

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/model/action"
 	"reclaim/engine/support/lists"
 )
 
@@ -33,11 +32,6 @@ var flagAliases = map[string]string{
 	"template":             "template-file",
 	"template-body":        "template-file",
 	"var":                  "parameters",
-}
-
-// choiceAliases let --decide and "orphans resolve" take the words that the screens use.
-var choiceAliases = map[string]action.Kind{
-	"keep": action.Reclaim, "take-over": action.Adopt, "let-go": action.Abandon, "check": action.Recheck,
 }
 
 func resolveFlagAlias(_ *pflag.FlagSet, name string) pflag.NormalizedName {

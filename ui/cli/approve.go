@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,45 +18,54 @@ import (
 	"reclaim/engine/words"
 )
 
-// approve asks for the grants that the flags do not give. It fails if nothing would run, or only a part where all must.
-func (s *session) approve(ctx context.Context, p *plan.Plan, g plan.Grants) error {
-	whole, err := s.app.MustRunWhole(s.opt.Run, p)
-	if err == nil && s.watching != nil {
-		return s.approveWatched(ctx, p, g, whole)
+// approve asks for the grants that the flags do not give. It fails if the proposal may not run.
+func (s *session) approve(ctx context.Context, p *app.Proposal) error {
+	if !p.Plan.HasChanges() {
+		return s.checkScopeOfOnly(p)
 	}
-	if err == nil {
-		err = s.checkUnattended(s.opt.yes, p.Stack.Scope, howToAllow(p, g))
+	if err := s.askConsent(ctx, p); err != nil {
+		return err
 	}
-	if err == nil && whole {
-		err = checkNoneBlocked(p)
-	}
-	if err == nil && !s.opt.yes {
-		err = s.askGrants(ctx, p, g)
-	}
-	switch missing := howToAllow(p, g); {
+	switch err := p.Check(); {
+	case errors.Is(err, app.ErrNotApproved) && s.opt.Yes && s.interactive():
+		return fmt.Errorf("%w; to allow it, add %s", err, p.HowToAllow())
+	case errors.Is(err, app.ErrNotApproved) && s.opt.Yes:
+		return app.Blocked("%w; to allow it, add %s", err, p.HowToAllow())
 	case err != nil:
 		return err
-	case whole && (s.opt.yes || g.CoversAny(p)):
-		return checkAllApproved(p, g)
-	case g.CoversAny(p) && !g.OnlyLetsGo(p):
-		if missing != "" {
-			s.flushText()
-			s.note("some changes are left out; to allow them, add %s", cmp.Or(howToAllow(app.WithLastingSuggestions(p, g), g), missing))
-		}
-		return nil
-	case !s.opt.yes:
-		return errNotApproved
-	case s.interactive():
-		return fmt.Errorf("%w; to allow it, add %s", errNotApproved, missing)
-	default:
-		return app.Blocked("%w; to allow it, add %s", errNotApproved, missing)
 	}
+	if note := p.LeftOut(); note != "" {
+		s.flushText()
+		s.note("%s", note)
+	}
+	return nil
+}
+
+// checkScopeOfOnly checks --scope for a single stack. Those of an app were checked before their plans were shown.
+func (s *session) checkScopeOfOnly(p *app.Proposal) error {
+	if p.Rollout.Selection().OfApp {
+		return nil
+	}
+	return s.checkScope(p.Plan.Stack.Scope)
+}
+
+func (s *session) askConsent(ctx context.Context, p *app.Proposal) error {
+	if s.watching != nil {
+		return s.consentToWatch(ctx, p.Plan.Stack.Scope)
+	}
+	err := cmp.Or(s.checkUnattended(s.opt.Yes, p.Plan.Stack.Scope, p.HowToAllow()), p.CheckNoneBlocked())
+	if err != nil || s.opt.Yes {
+		return err
+	}
+	return s.askGrants(ctx, p)
 }
 
 // askGrants asks once for routine changes, once for other deletions, and then for each other risk by itself.
-func (s *session) askGrants(ctx context.Context, p *plan.Plan, g plan.Grants) error {
+func (s *session) askGrants(ctx context.Context, proposal *app.Proposal) error {
+	p := proposal.Plan
+	g := proposal.Given
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
-	if err := s.askForRoutine(ctx, p, g); err != nil {
+	if err := s.askForRoutine(ctx, p, g, proposal.CoveredByYes()); err != nil {
 		return err
 	}
 	if err := s.askForDeletes(ctx, p, g); err != nil {
@@ -87,8 +97,7 @@ func (s *session) askGrants(ctx context.Context, p *plan.Plan, g plan.Grants) er
 }
 
 // askForRoutine asks one question for all that a plain yes covers.
-func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g plan.Grants) error {
-	covered := s.coveredByYes(p, g)
+func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g, covered plan.Grants) error {
 	items := lists.Where(p.Items, func(it *plan.Item) bool {
 		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered[it.ID][need] })
 	})

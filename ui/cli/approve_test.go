@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/app"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
@@ -23,7 +24,7 @@ func TestARefusedResourceIsNotAskedAboutAgain(t *testing.T) {
 	always := []string{"Integ", "Old", "Table", "Queue"}
 	for typed, more := range map[string][]string{"": nil, "yes\n\nTable": {"Table"}, "\nOld": {"Old"}} {
 		s, out := testSession(typed, 200)
-		if err := s.askGrants(t.Context(), p, plan.Grants{}); err != nil {
+		if err := s.askGrants(t.Context(), &app.Proposal{Plan: p, Given: plan.Grants{}}); err != nil {
 			t.Fatal(err)
 		}
 		var asked []string
@@ -75,7 +76,7 @@ func TestOneQuestionShowsTheLossesOfAllVersions(t *testing.T) {
 		{ID: "Logs", Gen: 1, Action: action.Delete, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "log events", Physical: "/old"},
 	}}
 	s, out := testSession("Logs", 200)
-	if err := s.askGrants(t.Context(), p, plan.Grants{}); err != nil {
+	if err := s.askGrants(t.Context(), &app.Proposal{Plan: p, Given: plan.Grants{}}); err != nil {
 		t.Fatal(err)
 	}
 	if question, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(question, "/new") || !strings.Contains(question, "/old") {

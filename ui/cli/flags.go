@@ -19,12 +19,12 @@ import (
 
 // options are the values of the flags. Those that a command does not take keep their defaults.
 type options struct {
-	consent
 	command.Invocation
 	orphans app.OrphanQuery
-	member  *app.Member // the stack of an app that these options are for
 
 	file     string // of --template-file
+	force    bool
+	allow    string // the name that requireName needs
 	resume   bool
 	takeLock string
 	events   string
@@ -95,20 +95,20 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.SavedPlan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 
 	// What is allowed.
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
+	f.BoolVarP(&o.Yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
 	f.StringVar(&s.app.Scope, "scope", "", "fail unless calls go to `ACCOUNT/REGION`; required without a terminal")
-	f.StringSliceVar(&o.deletes, "allow-delete", nil, "allow deleting `ID`, or all that fit a type or a pattern with *; does not cover data")
-	f.StringSliceVar(&o.replaces, "allow-replace", nil, "allow replacing `ID`, a type or a pattern; ID=delete-first also allows downtime")
-	f.BoolVar(&o.revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
-	f.StringSliceVar(&o.losses, "allow-data-loss", nil, "allow losing the data of `ID`")
-	f.StringSliceVar(&o.probablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
-	f.StringSliceVar(&o.overwrites, "allow-overwrite", nil, "allow rolling `ID` back over a value that somebody has set since")
+	f.StringSliceVar(&o.Deletes, "allow-delete", nil, "allow deleting `ID`, or all that fit a type or a pattern with *; does not cover data")
+	f.StringSliceVar(&o.Replaces, "allow-replace", nil, "allow replacing `ID`, a type or a pattern; ID=delete-first also allows downtime")
+	f.BoolVar(&o.Revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
+	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`")
+	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
+	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow rolling `ID` back over a value that somebody has set since")
 	f.BoolVar(&o.UndoUpdates, "undo-updates", false, "let the rollback undo updates too")
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
-	f.StringArrayVar(&o.takeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
+	f.StringArrayVar(&o.TakeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
 	f.StringArrayVar(&o.Moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
-	f.StringArrayVar(&o.decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
+	f.StringArrayVar(&o.Decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
 	f.StringVar(&o.Throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
 	f.BoolFunc("all-or-nothing", "send nothing unless every change is approved and none is blocked", o.setAllOrNothing)
 	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "also destroy CDK stacks that have termination protection")
@@ -198,12 +198,6 @@ func (o *options) setAllOrNothing(typed string) error {
 	return err
 }
 
-// applyRequest says how a plan is to run. It has no approvals yet.
-func (o *options) applyRequest() app.ApplyRequest {
-	return app.ApplyRequest{Only: o.Only, Strict: o.Strict, RollbackOnFailure: o.RollsBack(), UndoUpdates: o.UndoUpdates,
-		NoWait: o.NoWait, FullWait: o.FullWait}
-}
-
 // positiveInt is a flag value of at least 1.
 type positiveInt int
 
@@ -218,19 +212,6 @@ func (p *positiveInt) Set(s string) error {
 	}
 	*p = positiveInt(n)
 	return nil
-}
-
-// idValues parses flag values of the form ID or ID=VALUE.
-func idValues(flag string, given []string) (map[string]string, error) {
-	out := map[string]string{}
-	for _, g := range given {
-		id, v, _ := strings.Cut(g, "=")
-		if id == "" {
-			return nil, fmt.Errorf("%s %q: expected ID or ID=VALUE", flag, g)
-		}
-		out[id] = v
-	}
-	return out, nil
 }
 
 // splitParameters finds the further values of a --parameters, which the parser leaves among the arguments.

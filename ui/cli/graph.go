@@ -1,12 +1,12 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 
 	"reclaim/engine/app"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text"
 )
 
@@ -24,11 +24,10 @@ points from a resource to one that waits for it.`,
 }
 
 func (s *session) graph(ctx context.Context) error {
-	r, err := s.opt.request(s.args)
-	if err := cmp.Or(err, oneOf("--format", s.opt.format, "mermaid", "dot")); err != nil {
+	if err := oneOf("--format", s.opt.format, "mermaid", "dot"); err != nil {
 		return err
 	}
-	whole, err := s.planToDraw(ctx, r)
+	whole, err := s.planToDraw(ctx)
 	if err != nil {
 		return err
 	}
@@ -48,16 +47,20 @@ func (s *session) graph(ctx context.Context) error {
 }
 
 // planToDraw reads a plan file, or plans a template.
-func (s *session) planToDraw(ctx context.Context, r app.PlanRequest) (*plan.Plan, error) {
-	if asset.IsPlanFile(r.Target) {
-		if r.Stack != "" || len(r.Parameters) > 0 {
+func (s *session) planToDraw(ctx context.Context) (*plan.Plan, error) {
+	if inv := s.invocation(command.Plan); len(inv.Targets) == 1 && asset.IsPlanFile(inv.Targets[0]) {
+		if inv.Stack != "" || len(inv.Parameters) > 0 {
 			s.note("--stack and --parameters have no effect on a saved plan")
 		}
-		return s.app.LoadPlan(ctx, r.Target)
+		return s.app.LoadPlan(ctx, inv.Targets[0])
 	}
-	c, err := s.planAsking(ctx, r)
+	sel, err := s.selectStacks(ctx, command.Plan, app.Use{OneTemplate: true})
 	if err != nil {
 		return nil, err
 	}
-	return c.Plan, nil
+	r, err := s.planAsking(ctx, sel.Selection)
+	if err != nil {
+		return nil, err
+	}
+	return r.Steps[0].Change.Plan, nil
 }

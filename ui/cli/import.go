@@ -36,7 +36,7 @@ func (s *session) importStack(ctx context.Context) error {
 		return errors.New("import takes --from-cloudformation STACK. To take over one resource: " +
 			s.app.Line("deploy", "FILE", "--take-over", "ID=PHYSICAL"))
 	}
-	attributes, err := idValues("--attribute", o.attributes)
+	attributes, err := app.Assignments("--attribute", o.attributes)
 	if err != nil {
 		return err
 	}

@@ -46,7 +46,6 @@ func TestAnInvocationIsReadBackFromItsWords(t *testing.T) {
 		}
 		read := s.opt.As(verb)
 		read.Targets = c.Flags().Args()
-		read.TakeOver = s.opt.takeOver
 		if !reflect.DeepEqual(read.Args(), words) {
 			t.Errorf("%q is read as %q", words, read.Args())
 		}

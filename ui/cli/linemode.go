@@ -4,9 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
-	"reclaim/engine/app"
+	"reclaim/engine/support/command"
 )
 
 // Line mode is the UI for screen readers. Each screen prints what a command prints, and a numbered menu. Nothing is redrawn.
@@ -25,17 +26,14 @@ var (
 	errQuit = errors.New("quit") // ends all menus
 )
 
-// lineMode starts with the plans of whole, or else with that of r. Both may be nil.
-// Without a terminal it prints the status.
-func (s *session) lineMode(ctx context.Context, r *app.PlanRequest, whole *app.SelectRequest) (err error) {
+// lineMode starts with the plans of first, which may be nil. Without a terminal it prints the status.
+func (s *session) lineMode(ctx context.Context, first *command.Invocation) (err error) {
 	if !s.interactive() {
 		return s.status(ctx)
 	}
 	s.opt = options{}
-	if whole != nil {
-		err = s.openApp(*whole)(ctx)
-	} else if r != nil {
-		err = s.openTemplate(*r)(ctx)
+	if first != nil {
+		err = s.openNamed(*first)(ctx)
 	}
 	if err == nil {
 		err = s.runMenu(ctx, "q quits", s.stacksMenu)
@@ -68,6 +66,17 @@ func listing[T any](s *session, run step, entries func(T) []entry) step {
 		result, _ := s.rep.result.(T)
 		return entries(result), err
 	})
+}
+
+// backAfter leaves the menu once a step has removed its subject, which is unless it has a problem to show.
+func (s *session) backAfter(run step) step {
+	return func(ctx context.Context) error {
+		err := run(ctx)
+		if err != nil || slices.ContainsFunc(s.rep.problems, func(p Problem) bool { return !p.shown }) {
+			return err
+		}
+		return errBack
+	}
 }
 
 func (s *session) submenu(m menu) step {

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -61,11 +62,11 @@ func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) 
 		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
 	for _, whole := range project.Apps(templates) {
-		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openApp(app.SelectRequest{Args: []string{whole.Path}})})
+		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openNamed(command.PlanOf(whole.Path, ""))})
 	}
 	for _, t := range lists.Filter(templates, func(t project.Template) bool { return !t.IsApp() }) {
 		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), words.Count(t.Resources, "resource"))
-		entries = append(entries, entry{label, s.openTemplate(app.PlanRequest{Target: t.Path, Stack: t.Stack})})
+		entries = append(entries, entry{label, s.openNamed(command.PlanOf(t.Path, t.Stack))})
 	}
 	return entries, err
 }
@@ -74,14 +75,14 @@ func (s *session) stackMenu(id record.StackID) step {
 	name := id.String()
 	return listing(s, s.call(statusCommand, options{}, name), func(status []stackJSON) []entry {
 		entries := []entry{
-			{"plan and deploy", s.openPlan(func(ctx context.Context) (*app.Change, error) { return s.lastDeployPlan(ctx, id) })},
+			{"plan and deploy", s.openLastDeploy(id)},
 			s.entry("recover uncertain resources", recoverCommand, name),
 			{"orphans", s.orphansMenu(name)},
 			{"history", s.historyMenu(name)},
 			{"resources", s.resourcesMenu(name)},
 			s.entry("outputs", outputCommand, name),
 			s.entry("check for drift", driftCommand, name),
-			{"destroy: shows the plan and asks", func(ctx context.Context) error { return cmp.Or(s.destroyStack(ctx, name), errBack) }},
+			{"destroy: shows the plan and asks", s.backAfter(s.call(spec{run: destroyRecorded}, options{}, name))},
 		}
 		if len(status) > 0 && status[0].Lock != nil {
 			entries = append(entries, entry{"watch the current run", s.call(statusCommand, options{follow: true}, name)})
@@ -89,6 +90,8 @@ func (s *session) stackMenu(id record.StackID) step {
 		return entries
 	})
 }
+
+func destroyRecorded(s *session, ctx context.Context) error { return s.change(ctx, command.Destroy) }
 
 func (s *session) orphansMenu(stack string) step {
 	check := false // for the next listing only
@@ -113,7 +116,7 @@ func (s *session) orphansMenu(stack string) step {
 func (s *session) orphanEntry(o orphanJSON) entry {
 	answers := lists.Map(resolutions, func(to string) entry {
 		resolve := s.call(resolveCommand, options{gen: o.Gen}, o.Stack, o.ID, to)
-		return entry{describe.Resolution(action.Kind(to)).Row, func(ctx context.Context) error { return cmp.Or(resolve(ctx), errBack) }}
+		return entry{describe.Resolution(action.Kind(to)).Row, s.backAfter(resolve)}
 	})
 	return entry{fmt.Sprintf("resolve %s, version %d", o.Label(), o.Gen), s.submenu(func(context.Context) ([]entry, error) {
 		s.rep.text = s.page().Orphans([]app.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)

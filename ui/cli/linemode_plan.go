@@ -10,19 +10,26 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/ui/text/describe"
 )
 
-func (s *session) openTemplate(r app.PlanRequest) step {
-	return s.openPlan(func(ctx context.Context) (*app.Change, error) { return s.planAsking(ctx, r) })
-}
-
-func (s *session) openPlan(prepare func(context.Context) (*app.Change, error)) step {
+func (s *session) openNamed(inv command.Invocation) step {
 	return func(ctx context.Context) error {
-		c, err := prepare(ctx)
+		r, err := asking(ctx, s, func() (*app.Rollout, error) { return s.app.Open(ctx, inv) })
 		if err != nil {
 			return err
 		}
-		return s.submenu(s.planMenu(c))(ctx)
+		return s.submenu((&planMenu{session: s, rollout: r}).entries)(ctx)
+	}
+}
+
+func (s *session) openLastDeploy(id record.StackID) step {
+	return func(ctx context.Context) error {
+		c, err := s.lastDeployPlan(ctx, id)
+		if err != nil {
+			return err
+		}
+		return s.submenu((&planMenu{session: s, rollout: app.Alone(c, command.Invocation{})}).entries)(ctx)
 	}
 }
 
@@ -40,64 +47,75 @@ func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*app.C
 	return withParameters(ctx, s, func() (*app.Change, error) { return s.app.PlanStack(ctx, id) })
 }
 
-// planMenu stays with its own change, whatever others plan meanwhile.
-func (s *session) planMenu(c *app.Change) menu {
-	refresh := func(ctx context.Context) error {
-		fresh, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.Replan(ctx, c) })
-		c = cmp.Or(fresh, c)
-		return err
+// A planMenu stays with its own plans, whatever others plan meanwhile.
+type planMenu struct {
+	*session
+	rollout *app.Rollout
+	shown   *app.Rollout // repeating the plans would scroll an error or a result away
+}
+
+func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
+	r := m.rollout
+	parts := r.Selected()
+	if m.shown != r && r.Selection().OfApp {
+		m.rep.text = m.page().Rollout(describe.RolloutOf(r, parts), command.Advice{})
+	} else if m.shown != r {
+		m.rep.text = m.page().Plan(parts[0].Plan, command.Advice{})
 	}
-	apply := func(ctx context.Context) error {
-		locked := s.app.CheckUnlocked(ctx, c.Plan.Stack)
-		if locked == nil {
-			return s.applyShown(ctx, c)
-		}
-		if err := s.resume(ctx, locked, true); err != nil {
-			return err
-		}
-		return refresh(ctx)
+	m.shown = r
+	entries := []entry{
+		{"refresh: plan again", m.replan(command.Once{})},
+		{"one resource in full", func(ctx context.Context) error { return m.showItem(ctx, r.Bundle().Merged()) }},
 	}
-	var shown *app.Change
-	return func(ctx context.Context) ([]entry, error) {
-		part, err := c.Plan.Select(nil)
-		if err != nil {
-			return nil, err
-		}
-		if shown != c { // repeating the plan would scroll an error or a result away
-			s.rep.text = s.page().Plan(part, command.Advice{})
-			shown = c
-		}
-		entries := []entry{
-			{"refresh: plan again", refresh},
-			{"one resource in full", func(ctx context.Context) error { return s.showItem(ctx, c.Plan) }},
-		}
-		run, err := s.app.RunOf(ctx, c.Plan)
+	for _, e := range parts {
+		run, err := m.app.RunOf(ctx, e.Plan)
 		if run != nil {
-			s.printf("This plan was applied by run %s. Refresh to plan again.", run.ID)
+			m.printf("This plan was applied by run %s. Refresh to plan again.", run.ID)
 			return entries, nil
 		}
-		entries = append(entries, entry{"deploy: asks first", apply})
-		for _, suggested := range part.Suggestions() {
-			entries = append(entries, entry{"keep it: move " + suggested.Typed.String(), func(ctx context.Context) error {
-				fresh, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.ReplanMoving(ctx, c, suggested.String()) })
-				c = cmp.Or(fresh, c)
-				return err
-			}})
+		if err := cmp.Or(err, m.reportSince(ctx, e.Plan)); err != nil {
+			return nil, err
 		}
-		return entries, cmp.Or(err, s.reportSince(ctx, c.Plan))
+	}
+	entries = append(entries, entry{"deploy: asks first", m.deployShown})
+	for _, e := range parts {
+		for _, suggested := range e.Plan.Suggestions() {
+			keep := command.Once{Moves: []string{suggested.From.String() + "=" + suggested.To.String()}}
+			entries = append(entries, entry{"keep it: move " + suggested.Typed.String(), m.replan(keep)})
+		}
+	}
+	return entries, nil
+}
+
+func (m *planMenu) replan(more command.Once) step {
+	return func(ctx context.Context) error {
+		fresh, err := asking(ctx, m.session, func() (*app.Rollout, error) { return m.app.Replan(ctx, m.rollout, more) })
+		if err == nil {
+			m.rollout = fresh
+		}
+		return err
 	}
 }
 
-// applyShown first asks for the secrets that a saved plan lacks.
-func (s *session) applyShown(ctx context.Context, c *app.Change) error {
-	bound, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.Bind(ctx, c) })
-	if err == nil {
-		err = s.checkSource(ctx, c.Plan)
+// deployShown first asks for a dead run's lock, after which it only plans again, and for the secrets that a saved plan lacks.
+func (m *planMenu) deployShown(ctx context.Context) error {
+	for _, step := range m.rollout.Planned() {
+		if locked := m.app.CheckUnlocked(ctx, step.Change.Plan.Stack); locked != nil {
+			if err := m.resume(ctx, locked, true); err != nil {
+				return err
+			}
+			return m.replan(command.Once{})(ctx)
+		}
+		bound, err := withParameters(ctx, m.session, func() (*app.Change, error) { return m.app.Bind(ctx, step.Change) })
+		if err != nil {
+			return err
+		}
+		step.Change = bound
 	}
-	if err != nil {
+	if err := m.checkSources(ctx, m.rollout); err != nil {
 		return err
 	}
-	return s.apply(ctx, bound, true)
+	return m.applyAlone(ctx, m.rollout, true)
 }
 
 func (s *session) reportSince(ctx context.Context, p *plan.Plan) error {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -34,7 +33,7 @@ var resolutions = []string{"reclaim", "delete", "forget"}
 
 // resolveOrphan has no way of its own to change anything: a delete becomes a plan, and an unfinished create a recovery.
 func (s *session) resolveOrphan(ctx context.Context) error {
-	to := cmp.Or(choiceAliases[s.arg(2)], action.Kind(s.arg(2)))
+	to := action.Named(s.arg(2))
 	if !slices.Contains(resolutions, string(to)) {
 		return oneOf("orphans resolve", s.arg(2), resolutions...)
 	}
@@ -54,7 +53,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 		return fmt.Errorf("%s has a record, not a note. Delete it, or as a last resort: %s", id,
 			s.app.Line("state", "forget", list.Stack.String(), id, "--gen", strconv.Itoa(orphan.Gen)))
 	case orphan.Kind == recovery.OrphanUnfinished:
-		s.opt.decide = []string{id + "=reclaim"}
+		s.opt.Decide = []string{id + "=reclaim"}
 		return s.recover(ctx, list.Stack)
 	default:
 		return fmt.Errorf("%s is still part of the stack. To keep it, add it to the template", id)
@@ -113,7 +112,7 @@ func (s *session) resolveOrphanName(list *app.OrphanList, name string) (string, 
 	if err != nil {
 		return "", err
 	}
-	return id, s.opt.resolveNames(s.names, func(other string, _ plan.Grant) bool { return other == id })
+	return id, app.ResolveNames(&s.opt.Invocation, s.names, func(other string, _ plan.Grant) bool { return other == id })
 }
 
 func (s *session) deleteOrphan(ctx context.Context, list *app.OrphanList, ref record.Ref) error {
@@ -121,7 +120,7 @@ func (s *session) deleteOrphan(ctx context.Context, list *app.OrphanList, ref re
 	if err != nil {
 		return err
 	}
-	return s.apply(ctx, c, false)
+	return s.applyAlone(ctx, app.Alone(c, s.opt.Invocation), false)
 }
 
 // resolveNotes answers for a resource of which the store has only notes.
@@ -155,17 +154,17 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 	}
 	id := note.ID
 	data := s.Types.Data(note.Type)
-	allowed := slices.Contains(s.opt.deletes, id) || slices.Contains(s.opt.deletes, "*")
+	allowed := slices.Contains(s.opt.Deletes, id) || slices.Contains(s.opt.Deletes, "*")
 	switch {
-	case !s.interactive() && (!s.opt.yes || !allowed):
+	case !s.interactive() && (!s.opt.Yes || !allowed):
 		return noTerminal(command.Shell("--yes", "--allow-delete", id))
-	case !s.interactive() && data != "" && !slices.Contains(s.opt.losses, id):
+	case !s.interactive() && data != "" && !slices.Contains(s.opt.Losses, id):
 		return app.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
 	case !allowed:
-		if err := s.require(ctx, "Delete "+note.Label()+"? This cannot be undone.", s.names.Typed(id), errNotApproved); err != nil {
+		if err := s.require(ctx, "Delete "+note.Label()+"? This cannot be undone.", s.names.Typed(id), app.ErrNotApproved); err != nil {
 			return err
 		}
-		s.opt.deletes = append(s.opt.deletes, id)
+		s.opt.Deletes = append(s.opt.Deletes, id)
 	}
 	r, err := s.app.Restore(ctx, note, action.Delete, app.Control{}) // unreported: "restore" reads like the opposite of a delete
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 // withParameters repeats try, and asks for each parameter that it lacks. An empty answer gives up.
 func withParameters[T any](ctx context.Context, s *session, try func() (T, error)) (T, error) {
 	inPipeline := !s.app.StaysOpen && s.Getenv("CI") != "" // some CI jobs have a terminal
-	attended := s.interactive() && !s.opt.yes && !inPipeline
+	attended := s.interactive() && !s.opt.Yes && !inPipeline
 	var asked string
 	for {
 		result, err := try()
@@ -39,4 +39,20 @@ func (s *session) askParameter(ctx context.Context, missing app.ParameterError) 
 		return s.askSecret(ctx, prompt+" (hidden; empty cancels): ")
 	}
 	return s.ask(ctx, prompt+" ("+words.Join("; ", clean.Clean(missing.Choices()), "empty cancels")+"): ")
+}
+
+// asking plans. It asks for missing parameters, and for the project's consent if a template has macros.
+func asking[T any](ctx context.Context, s *session, makePlan func() (T, error)) (T, error) {
+	made, err := withParameters(ctx, s, makePlan)
+	question, needed := app.TransformQuestion(err)
+	if !needed {
+		return made, err
+	}
+	if err := s.require(ctx, question, "yes", err); err != nil {
+		return made, err
+	}
+	if err := s.app.AllowTransform(); err != nil {
+		return made, err
+	}
+	return withParameters(ctx, s, makePlan)
 }

@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app"
@@ -55,45 +57,35 @@ func (s *session) plan(ctx context.Context) error {
 	if err := checkOverwrite("--out", s.opt.out, asset.IsPlanFile); err != nil { // before the work of planning
 		return err
 	}
-	sel, err := s.findApp(ctx, appUse{})
+	sel, err := s.selectStacks(ctx, command.Plan, app.Use{})
 	if err != nil {
 		return err
 	}
-	if sel != nil {
-		return s.planApp(ctx, sel)
-	}
-	r, err := s.request()
-	if err != nil {
-		return err
-	}
-	r.Only = s.opt.Only
-	c, saveErr := s.planAsking(ctx, r)
-	if c == nil {
-		return saveErr
-	}
-	return cmp.Or(s.presentPlan(ctx, c, s.opt.out), saveErr) // reading a plan needs no write access, so it is shown anyway
-}
-
-// planApp plans each stack with the exports that the plans before it will leave.
-func (s *session) planApp(ctx context.Context, sel *selection) error {
-	for _, m := range sel.Members {
-		m.Request.Only = m.Only
-	}
-	r, err := s.planRollout(ctx, sel.Selection)
+	r, err := s.planAsking(ctx, sel.Selection)
 	if _, ofStacks := errors.AsType[*app.UnplannedError](err); err != nil && !ofStacks {
 		return err
 	}
+	return s.presentPlans(ctx, sel, r)
+}
+
+// planAsking plans some stacks, and asks for what they lack. It returns the rollout even if some could not be planned.
+func (s *session) planAsking(ctx context.Context, stacks *app.Selection) (*app.Rollout, error) {
+	return asking(ctx, s, func() (*app.Rollout, error) { return s.app.Plan(ctx, stacks) })
+}
+
+// presentPlans shows and writes the plans. One that could not be saved is shown too, since reading it needs no write access.
+func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollout) error {
 	defer s.endStacks(sel)
 	file := s.opt.out
 	for _, step := range r.Steps {
-		s.forStack(sel, step.Member, func() error {
+		s.forStack(sel, func() error {
 			if step.Change == nil {
 				return step.Err
 			}
 			if len(r.Steps) == 1 {
-				return cmp.Or(s.presentPlan(ctx, step.Change, file), step.Err)
+				return cmp.Or(s.presentPlan(ctx, step, file), step.Err)
 			}
-			next, err := s.keepPlan(ctx, step.Change, stackFile(file, step.Path))
+			next, err := s.keepPlan(ctx, step, stackFile(file, step.Path))
 			if err == nil {
 				_, err = s.replyWithPlan(step.Change, next)
 			}
@@ -133,17 +125,19 @@ func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Roll
 	}
 }
 
-func (s *session) presentPlan(ctx context.Context, c *app.Change, file string) error {
-	next, err := s.keepPlan(ctx, c, file)
+func (s *session) presentPlan(ctx context.Context, step *app.Step, file string) error {
+	next, err := s.keepPlan(ctx, step, file)
 	if err != nil {
 		return err
 	}
-	return s.reportPlan(c, next)
+	return s.reportPlan(step.Change, next)
 }
 
 // keepPlan checks the flags against a new plan, and writes it to a file unless that is "". It returns the commands to suggest.
-func (s *session) keepPlan(ctx context.Context, c *app.Change, file string) (next command.Advice, _ error) {
-	if _, err := s.grants(c.Plan); err != nil {
+func (s *session) keepPlan(ctx context.Context, step *app.Step, file string) (next command.Advice, _ error) {
+	c := step.Change
+	s.names = c.Plan.Names()
+	if err := s.app.CheckFlags(step); err != nil {
 		return next, err
 	}
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.Encode(c.Plan) }); err != nil {
@@ -215,4 +209,30 @@ func (s *session) writePlan(path string, encode func() ([]byte, error)) error {
 	}
 	s.note("wrote the plan to %s", path)
 	return nil
+}
+
+// standingGrants returns what reclaim.yaml approves of a plan, in order to show it. A mistake in the file approves nothing, and
+// app.Propose reports it before any run.
+func (s *session) standingGrants(p *plan.Plan) plan.Grants {
+	if s.watching != nil { // watch does not use them (S70)
+		return nil
+	}
+	standing, err := s.app.Standing(p)
+	if err != nil {
+		return nil
+	}
+	grants := plan.Grants{}
+	grants.Allow(p, standing)
+	return grants
+}
+
+// listGrants returns the grants of each logical ID in order.
+func listGrants(grants plan.Grants) map[string][]plan.Grant {
+	listed := map[string][]plan.Grant{}
+	for id, given := range grants {
+		if len(given) > 0 {
+			listed[id] = slices.Sorted(maps.Keys(given))
+		}
+	}
+	return listed
 }

@@ -6,7 +6,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/access"
-	"reclaim/engine/support/lists"
+	"reclaim/engine/support/command"
 )
 
 var policyCommand = spec{
@@ -34,11 +34,11 @@ type policyJSON struct {
 
 func (s *session) policy(ctx context.Context) error {
 	planOnly := s.opt.planOnly
-	stacks, err := s.requests(ctx)
+	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Offline: true})
 	if err != nil {
 		return err
 	}
-	policy, err := s.app.Policy(ctx, stacks, planOnly)
+	policy, err := s.app.Policy(ctx, sel.Members, planOnly)
 	if err != nil {
 		return err
 	}
@@ -57,17 +57,4 @@ func (s *session) policy(ctx context.Context) error {
 	s.rep.result = policyJSON{policy, parts}
 	s.rep.text = escapeJSON(string(text)) + "\n"
 	return nil
-}
-
-// requests returns one request for a template, or one for each selected stack of an app.
-func (s *session) requests(ctx context.Context) ([]app.PlanRequest, error) {
-	sel, err := s.findApp(ctx, appUse{offline: true})
-	if err != nil {
-		return nil, err
-	}
-	if sel == nil {
-		r, err := s.request()
-		return []app.PlanRequest{r}, err
-	}
-	return lists.Map(sel.Members, func(m *app.Member) app.PlanRequest { return m.Request }), nil
 }

@@ -25,13 +25,6 @@ func (n *noteWriter) Write(p []byte) (int, error) {
 	return n.stderr.Write(p)
 }
 
-// previewPage is the layout for the plan that a run prints before it starts.
-func (s *session) previewPage() text.Page {
-	pg := s.page()
-	pg.Brief = true
-	return pg
-}
-
 // mayRedraw reports whether stdout is a terminal that can take lines back. A screen reader would read each one out.
 func (s *session) mayRedraw() bool {
 	capable := s.Terminal.Out && s.Terminal.Width > 0 && s.Getenv("TERM") != "dumb"

@@ -19,8 +19,6 @@ import (
 	"reclaim/ui/text/clean"
 )
 
-var errNotApproved = errors.New("nothing was approved, and nothing was changed")
-
 // ask reads one line. The end of input counts as an empty line.
 func (s *session) ask(ctx context.Context, prompt string) (string, error) {
 	line, err := s.askWith(ctx, prompt, func() (string, bool) {
@@ -140,10 +138,10 @@ func (s *session) require(ctx context.Context, question, want string, refused er
 
 // requireYes needs --yes and --scope, or the answer to a question.
 func (s *session) requireYes(ctx context.Context, scope resource.Scope, question, want string) error {
-	if err := s.checkUnattended(s.opt.yes, scope, ""); err != nil || s.opt.yes {
+	if err := s.checkUnattended(s.opt.Yes, scope, ""); err != nil || s.opt.Yes {
 		return err
 	}
-	return s.require(ctx, question, want, errNotApproved)
+	return s.require(ctx, question, want, app.ErrNotApproved)
 }
 
 // requireName needs a name, as the value of flag or as the answer to a question.
@@ -152,7 +150,7 @@ func (s *session) requireName(ctx context.Context, flag, question, name string) 
 	case allow == "" && !s.interactive():
 		return noTerminal(command.Shell(flag, name))
 	case allow == "":
-		return s.require(ctx, question, name, errNotApproved)
+		return s.require(ctx, question, name, app.ErrNotApproved)
 	case allow != name:
 		return fmt.Errorf("%s names %s, not %s. Nothing was changed", flag, allow, name)
 	}

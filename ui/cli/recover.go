@@ -61,20 +61,20 @@ type evidenceJSON struct {
 
 // recover only reports the evidence, unless flags or a person at a terminal can say what to do.
 func (s *session) recover(ctx context.Context, id record.StackID) error {
-	automatic := s.opt.yes && len(s.opt.decide) == 0 // then the run itself asks AWS, under the lock
+	automatic := s.opt.Yes && len(s.opt.Decide) == 0 // then the run itself asks AWS, under the lock
 	e, err := s.gatherEvidence(ctx, id, !automatic)
 	if err == nil && len(e.findings) > 0 {
 		s.names = e.findings[0].Names
-		err = s.opt.resolveNames(s.names, e.isAbout)
+		err = app.ResolveNames(&s.opt.Invocation, s.names, e.isAbout)
 	}
-	hasAnswers := s.opt.yes || len(s.opt.decide) > 0 || s.interactive()
+	hasAnswers := s.opt.Yes || len(s.opt.Decide) > 0 || s.interactive()
 	switch {
 	case err != nil:
 		return err
 	case e.isEmpty():
 		e.unreachable = nil // there was nothing to ask
 		s.reportEvidence(ctx, e)
-		_, err := s.decisionsFromFlags(ctx, s.opt.decide, e)
+		_, err := s.decisionsFromFlags(ctx, s.opt.Decide, e)
 		return err
 	case e.unreachable != nil || !hasAnswers:
 		s.reportEvidence(ctx, e)
@@ -158,16 +158,16 @@ func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error)
 	if err := cmp.Or(s.checkTakeLock(ctx, e.lock), s.checkUnattended(true, e.stack.Scope, "")); err != nil {
 		return err
 	}
-	r := deploy.RecoverRequest{Stack: e.stack, TakeLock: s.opt.takeLock, Auto: s.opt.yes, AllowDataLoss: s.opt.losses}
-	if s.opt.yes || len(s.opt.decide) > 0 {
-		r.Decide, err = s.decisionsFromFlags(ctx, s.opt.decide, e)
+	r := deploy.RecoverRequest{Stack: e.stack, TakeLock: s.opt.takeLock, Auto: s.opt.Yes, AllowDataLoss: s.opt.Losses}
+	if s.opt.Yes || len(s.opt.Decide) > 0 {
+		r.Decide, err = s.decisionsFromFlags(ctx, s.opt.Decide, e)
 	} else {
 		err = s.askRecovery(ctx, e, &r)
 	}
 	if err != nil {
 		return err
 	}
-	if len(s.opt.decide) > 0 && s.refuseDataLoss(ctx, e, r.Decide) {
+	if len(s.opt.Decide) > 0 && s.refuseDataLoss(ctx, e, r.Decide) {
 		return nil
 	}
 	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Recover(ctx, r, ctl) })

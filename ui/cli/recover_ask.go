@@ -98,7 +98,7 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 // askChoice takes an answer's number, or CHOICE[:PHYSICAL].
 func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice action.Kind, physical string, err error) {
 	line, err := s.ask(ctx, "Your answer: ")
-	choice, physical = parseChoice(line)
+	choice, physical = app.ParseChoice(line)
 	for _, a := range describe.Answers(f) {
 		if line == strconv.Itoa(a.Key) {
 			choice = a.Option.Choice

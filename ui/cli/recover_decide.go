@@ -17,21 +17,6 @@ import (
 	"reclaim/ui/text"
 )
 
-// parseDecision parses ID=CHOICE[:PHYSICAL].
-func parseDecision(s string) (id string, choice action.Kind, physical string, err error) {
-	id, rest, _ := strings.Cut(s, "=")
-	if id == "" || rest == "" {
-		return "", "", "", fmt.Errorf("--decide %q: expected ID=CHOICE or ID=CHOICE:PHYSICAL", s)
-	}
-	choice, physical = parseChoice(rest)
-	return id, choice, physical, nil
-}
-
-func parseChoice(s string) (choice action.Kind, physical string) {
-	name, physical, _ := strings.Cut(s, ":")
-	return cmp.Or(choiceAliases[name], action.Kind(name)), physical
-}
-
 // offeredChoices lists what --decide takes for a finding.
 func offeredChoices(f *recovery.Finding) string {
 	var out []string
@@ -50,7 +35,7 @@ func offeredChoices(f *recovery.Finding) string {
 // decisionsFromFlags turns the values of --decide into decisions. Each must be one that its finding offers.
 func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evidence) (decisions []record.Decision, _ error) {
 	for _, flag := range flags {
-		id, choice, physical, err := parseDecision(flag)
+		id, choice, physical, err := app.ParseDecision(flag)
 		if err != nil {
 			return nil, err
 		}
@@ -84,7 +69,7 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 // The run would block only those and carry out the others, and then the command could not be repeated with the flag.
 func (s *session) refuseDataLoss(ctx context.Context, e *evidence, decisions []record.Decision) (refused bool) {
 	var lacking []recovery.Finding
-	losses := slices.Clone(s.opt.losses)
+	losses := slices.Clone(s.opt.Losses)
 	for _, d := range decisions {
 		f := e.findings[slices.IndexFunc(e.findings, func(f recovery.Finding) bool { return f.ID == d.ID })]
 		option, _ := f.Option(d.Choice, d.Physical)
@@ -110,10 +95,10 @@ func (s *session) refuseDataLoss(ctx context.Context, e *evidence, decisions []r
 func (s *session) recoverLine(ctx context.Context, stack record.StackID, losses []string) string {
 	args := slices.Concat([]string{"recover", s.app.ShortName(ctx, stack)},
 		command.Optional("--take-lock", s.opt.takeLock), app.ScopeArgs(stack.Scope))
-	if s.opt.yes {
+	if s.opt.Yes {
 		args = append(args, "--yes")
 	}
-	for _, flag := range s.opt.decide {
+	for _, flag := range s.opt.Decide {
 		id, choice, _ := strings.Cut(flag, "=")
 		args = append(args, "--decide", s.names.Typed(id)+"="+choice)
 	}

@@ -13,6 +13,34 @@ import (
 	"reclaim/ui/text/describe"
 )
 
+// planResuming plans again after taking each dead run's lock that stops it. For a deploy it also finishes what is certain.
+func (s *session) planResuming(ctx context.Context, verb string, stacks *app.Selection) (*app.Rollout, error) {
+	if stacks.IsSaved() && (s.opt.resume || s.opt.takeLock != "") {
+		next := s.app.Line("recover", stacks.Members[0].Saved.Stack.String())
+		if stacks.OfApp {
+			next = s.app.Line("status")
+		}
+		return nil, fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
+			"Recover first, then plan and review again. Next: %s", next)
+	}
+	finish := (verb == command.Deploy || verb == command.Watch) && !s.opt.Strict
+	var taken string // the run whose lock was taken last
+	for {
+		r, err := s.planAsking(ctx, stacks)
+		locked, ok := errors.AsType[*app.LockedError](err)
+		if !ok || locked.Lock.Execution == taken || stacks.IsSaved() {
+			return r, err
+		}
+		switch resumeErr := s.resume(ctx, locked, finish); {
+		case errors.Is(resumeErr, locked): // the lock stays, and err names all stacks that have no plan
+			return r, err
+		case resumeErr != nil:
+			return r, resumeErr
+		}
+		taken = locked.Lock.Execution
+	}
+}
+
 // resume takes the lock of a dead run, if err is about one and the user agrees. Otherwise it returns err.
 // With finish it also does what is certain. Resources may stay uncertain: the next plan blocks those, and the rest can run.
 func (s *session) resume(ctx context.Context, err error, finish bool) error {
@@ -54,8 +82,8 @@ func (s *session) approveResume(ctx context.Context, locked *app.LockedError, fi
 	case lock.Alive == resource.Yes, o.takeLock != "" && o.takeLock != lock.Execution:
 		return locked
 	case o.takeLock != "", o.resume && lock.Alive == resource.No:
-		return s.checkUnattended(o.yes, lock.Stack.Scope, "")
-	case lock.Alive != resource.No, o.yes, !s.interactive():
+		return s.checkUnattended(o.Yes, lock.Stack.Scope, "")
+	case lock.Alive != resource.No, o.Yes, !s.interactive():
 		return locked // it names the next step
 	}
 	if err := s.checkScope(lock.Stack.Scope); err != nil {

@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 
-	"reclaim/engine/app"
+	"reclaim/engine/support/command"
 )
 
 var rollbackCommand = spec{
@@ -32,28 +32,7 @@ If a rollback is cut off, run it again. "reclaim history STACK" lists the runs.`
 }
 
 func (s *session) rollback(ctx context.Context) error {
-	if err := s.useUndoSetting(); err != nil {
-		return err
-	}
-	id, err := s.app.FindRun(ctx, s.arg(0))
-	if err == nil {
-		err = s.resume(ctx, s.app.CheckUnlocked(ctx, id), false)
-	}
-	if err != nil {
-		return err
-	}
-	reviewed := s.interactive() && !s.opt.yes
-	r := app.RollbackRequest{Stack: id, Run: s.arg(0), UndoUpdates: s.opt.UndoUpdates || reviewed, Parameters: s.opt.Parameters}
-	c, err := withParameters(ctx, s, func() (*app.Change, error) { return s.app.PlanRollback(ctx, r) })
-	if err != nil {
-		return err
-	}
-	return s.apply(ctx, c, false)
-}
-
-// useUndoSetting lets reclaim.yaml stand in for --undo-updates.
-func (s *session) useUndoSetting() error {
-	always, err := s.app.UndoesUpdates()
-	s.opt.UndoUpdates = s.opt.UndoUpdates || always
-	return err
+	isReviewed := s.interactive() && !s.opt.Yes
+	s.opt.UndoUpdates = s.opt.UndoUpdates || isReviewed
+	return s.change(ctx, command.Rollback)
 }

@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/support/command"
 	"reclaim/ui/tui"
 )
 
@@ -77,34 +78,23 @@ func (s *session) root() *cobra.Command {
 // ui opens the terminal UI, or line mode with --plain. A FILE or --stack opens that plan first.
 func (s *session) ui(ctx context.Context) error {
 	s.app.StaysOpen = true
-	r, err := s.request()
-	var first *app.PlanRequest
-	if r.Target+r.Stack != "" || len(r.Parameters) > 0 {
-		first = &r
-	}
-	var whole *app.SelectRequest
-	selected, isApp, appErr := s.selectRequest(appUse{})
-	mayNameApp := first != nil && r.Stack == ""
-	if mayNameApp && (isApp || appErr != nil) {
-		whole = &selected
-		err = appErr
-	}
+	first, err := s.firstPlan(ctx)
 	switch {
 	case err != nil:
 		return err
 	case s.json:
 		return fmt.Errorf("--json needs a command, for example: %s", s.app.Line("status", "--json"))
 	case first != nil && !s.interactive():
-		return fmt.Errorf("the UI needs a terminal. Next: %s", s.app.Line("plan", cmp.Or(r.Target, r.Stack, "FILE")))
+		return fmt.Errorf("the UI needs a terminal. Next: %s", s.app.Line("plan", cmp.Or(at(first.Targets, 0), first.Stack, "FILE")))
 	case s.plain:
-		return s.lineMode(ctx, first, whole)
+		return s.lineMode(ctx, first)
 	}
 	in, _ := s.Stdin.(*os.File)
 	out, _ := s.Stdout.(*os.File)
 	if !s.interactive() || in == nil || out == nil {
 		return tui.ErrNoTerminal
 	}
-	o := tui.Options{Plan: first, App: whole, AfterDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
+	o := tui.Options{Plan: first, AfterDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
 	if self, err := os.Executable(); err == nil {
 		o.Demo = func() *exec.Cmd { return exec.Command(self, "demo") }
 	}
@@ -114,6 +104,20 @@ func (s *session) ui(ctx context.Context) error {
 		return app.WithExit(deploy.ExitInterrupted, err)
 	}
 	return err
+}
+
+// firstPlan returns what the UI opens with, or nil. It reports a mistake in the arguments before the UI takes the screen.
+func (s *session) firstPlan(ctx context.Context) (*command.Invocation, error) {
+	inv, err := s.appInvocation(command.Plan)
+	namesPlan := len(inv.Targets) > 0 || inv.Stack != "" || len(inv.Parameters) > 0
+	namesApp := namesPlan && inv.Stack == "" && s.app.NamesApp(inv)
+	if err == nil && !namesApp {
+		_, err = s.app.Select(ctx, inv, app.Use{OneTemplate: true})
+	}
+	if err != nil || !namesPlan {
+		return nil, err
+	}
+	return &inv, nil
 }
 
 var versionCommand = spec{use: "version", short: "Show the version", run: (*session).version}

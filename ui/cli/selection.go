@@ -2,17 +2,12 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/input/asset"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/lists"
 )
 
 // appHelp ends the help of the commands that take several stacks.
@@ -29,119 +24,49 @@ type stacksJSON struct {
 	command.Advice             // for the app as a whole
 }
 
-// A selection is the stacks of an app that a command works on, with the flags and the reply of each.
+// A selection is the stacks that a command works on, with the replies so far.
 type selection struct {
 	*app.Selection
-	options map[*app.Member]options
 
 	merged reply
 	result stacksJSON
 }
 
-// appUse says how much of an app a command needs.
-type appUse struct {
-	offline, exclusively bool
-	namesOnly            bool // the assembly's errors do not matter
-	saved                bool // a plan file will do
+func newSelection(stacks *app.Selection) *selection {
+	return &selection{Selection: stacks, result: stacksJSON{Stacks: []replyJSON{}}}
 }
 
-// selectRequest reads the command line as naming stacks of an app. ok is false if it means one template.
-func (s *session) selectRequest(use appUse) (r app.SelectRequest, ok bool, err error) {
-	o := s.opt
-	assigns := func(arg string) bool { return strings.ContainsAny(arg, "=:") }
-	r = app.SelectRequest{Stack: o.Stack, Exclusively: o.Exclusively, Alone: use.exclusively, Context: o.Context, Tags: o.Tags,
-		Unattended: o.yes, Offline: use.offline, NamesOnly: use.namesOnly, Reset: o.Reset, Only: o.Only}
-	r.Args, r.Parameters = splitParameters(s.args, o.Parameters, assigns)
-	if len(r.Args) == 0 && o.SavedPlan != "" {
-		r.Args = []string{o.SavedPlan}
-	}
-	saved := len(r.Args) == 1 && asset.IsBundleFile(r.Args[0])
-	namesOnePlan := o.SavedPlan != "" && !saved
-	refusesSaved := saved && !use.saved
-	namesOneTemplate := o.file != "" || namesOnePlan
-	if namesOneTemplate || refusesSaved || !s.app.NamesApp(r) {
-		return r, false, nil
-	}
-	if o.ConfigEnv != "" {
-		return r, false, app.ErrConfigOfApp
-	}
-	if slices.Contains(lists.Map(r.Parameters, assigns), false) {
-		return r, false, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
-	}
-	r.Moves = o.Moves
-	r.TakeOver, err = idValues("--take-over", o.takeOver)
-	return r, err == nil, err
-}
-
-// findApp selects the stacks that the arguments name. It returns nil if they mean one template.
-func (s *session) findApp(ctx context.Context, use appUse) (*selection, error) {
-	if s.opt.AsOf != "" && s.opt.SavedPlan == "" { // the run names its stack
-		return nil, nil
-	}
-	r, ok, err := s.selectRequest(use)
-	if !ok {
-		return nil, err
-	}
-	return s.selectApp(ctx, r)
-}
-
-func (s *session) selectApp(ctx context.Context, r app.SelectRequest) (*selection, error) {
-	selected, err := s.app.Select(ctx, r)
+// selectStacks finds the stacks that the command line names.
+func (s *session) selectStacks(ctx context.Context, verb string, use app.Use) (*selection, error) {
+	inv, err := s.appInvocation(verb)
 	if err != nil {
 		return nil, err
 	}
-	return s.shareFlags(ctx, selected)
-}
-
-// shareFlags gives each selected stack the approvals that are meant for it.
-func (s *session) shareFlags(ctx context.Context, selected *app.Selection) (*selection, error) {
-	byFlag := map[string]map[*app.Member][]string{}
-	given := s.opt.approvals()
-	for _, flag := range slices.Sorted(maps.Keys(given)) {
-		shares, err := s.app.ByStack(ctx, selected, flag, *given[flag])
-		if err != nil {
-			return nil, err
-		}
-		byFlag[flag] = shares
+	use.OneTemplate = use.OneTemplate || s.opt.file != ""
+	stacks, err := s.app.Select(ctx, inv, use)
+	if err != nil {
+		return nil, err
 	}
-	sel := &selection{Selection: selected, options: map[*app.Member]options{}, result: stacksJSON{Stacks: []replyJSON{}}}
-	for _, m := range selected.Members {
-		own := s.opt
-		own.member = m
-		own.Only = m.Only
-		for flag, values := range own.approvals() {
-			*values = byFlag[flag][m]
-		}
-		sel.options[m] = own
+	if !stacks.OfApp && !stacks.Members[0].ID.IsZero() {
+		s.rep.stack = stacks.Members[0].ID.String()
 	}
-	return sel, nil
-}
-
-// approvals returns the flags whose values have the form [STACK:]ID[=VALUE].
-func (c *consent) approvals() map[string]*[]string {
-	return map[string]*[]string{
-		"--take-over": &c.takeOver, "--decide": &c.decide, "--allow-replace": &c.replaces, "--allow-delete": &c.deletes,
-		"--allow-data-loss": &c.losses, "--allow-probably-yours": &c.probablyYours,
-	}
+	return newSelection(stacks), nil
 }
 
 func stackList(members []*app.Member) string { return app.ShortList(app.Paths(members)) }
 
-// withFlagsOf does something with one stack's share of the flags.
-func (s *session) withFlagsOf(sel *selection, m *app.Member, do func() error) error {
-	all := s.opt
-	defer func() { s.opt = all }()
-	s.opt = sel.options[m]
-	return do()
-}
-
-// forStack runs a command for one stack, prints its text and keeps its reply. It returns the stack's exit code.
-// The replies become the command's with endStacks.
-func (s *session) forStack(sel *selection, m *app.Member, run func() error) int {
-	s.flushText()
-	s.rep = reply{}
-	s.fail(s.withFlagsOf(sel, m, run))
+// forStack runs a command for one stack, and returns that stack's exit code. A single template's reply is the command's own.
+// That of an app's stack is printed and kept, and becomes a part of the command's with endStacks.
+func (s *session) forStack(sel *selection, run func() error) int {
+	if sel.OfApp {
+		s.flushText()
+		s.rep = reply{}
+	}
+	s.fail(run())
 	exit := deploy.FirstExit([]int{s.rep.exitCode(), s.interrupt.Code()})
+	if !sel.OfApp {
+		return exit
+	}
 	sel.result.Stacks = append(sel.result.Stacks, s.rep.toJSON(commandName(s.cmd)))
 	sel.merged.codes = append(sel.merged.codes, exit)
 	sel.merged.problems = append(sel.merged.problems, s.rep.problems...)
@@ -167,14 +92,11 @@ func (s *session) endStacks(sel *selection) {
 	}
 }
 
-// eachStack runs a command that changes no resource for each stack. Without an app it just runs the command.
-func (s *session) eachStack(ctx context.Context, sel *selection, run step) error {
-	if sel == nil {
-		return run(ctx)
-	}
+// eachStack runs a command that changes no resource for each stack.
+func (s *session) eachStack(sel *selection, run func(*app.Member) error) error {
 	defer s.endStacks(sel)
 	for i, m := range sel.Members {
-		s.forStack(sel, m, func() error { return run(ctx) })
+		s.forStack(sel, func() error { return run(m) })
 		if code := s.interrupt.Code(); code != 0 && i+1 < len(sel.Members) {
 			return notStarted(code, sel.Members[i+1:])
 		}

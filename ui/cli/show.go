@@ -41,14 +41,15 @@ func (s *session) showPlans(ctx context.Context) error {
 }
 
 func (s *session) showApp(ctx context.Context, file string) error {
-	sel, err := s.selectApp(ctx, app.SelectRequest{Args: []string{file}})
+	stacks, err := s.app.Select(ctx, command.Invocation{Verb: command.Deploy, Targets: []string{file}}, app.Use{})
 	if err != nil {
 		return err
 	}
+	sel := newSelection(stacks)
 	defer s.endStacks(sel)
 	r := s.app.AsSaved(ctx, sel.Selection)
 	for _, step := range r.Steps {
-		s.forStack(sel, step.Member, func() error {
+		s.forStack(sel, func() error {
 			_, err := s.replyWithPlan(step.Change, command.Advice{})
 			return err
 		})

@@ -3,9 +3,10 @@ package cli
 import (
 	"context"
 	"fmt"
-	"slices"
 
+	"reclaim/engine/app"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 )
 
 const deployedAppHelp = `
@@ -16,14 +17,15 @@ folder you can leave that out.`
 // readsStack is a command that reads one recorded stack.
 type readsStack = func(*session, context.Context, record.StackID) error
 
-// findDeployedApp is findApp for a command that needs no template. It returns nil if the arguments fit one recorded stack,
+// findDeployedApp selects stacks for a command that needs no template. It returns nil if the arguments fit one recorded stack,
 // which spares running the app. maxArgs is how many arguments the command takes with one stack.
 func (s *session) findDeployedApp(ctx context.Context, maxArgs int) (*selection, error) {
 	_, notOne := s.app.InferStack(ctx, s.arg(0))
-	if (notOne == nil && len(s.args) <= maxArgs) || slices.Contains(s.args, "") {
+	fitsOne := notOne == nil && len(s.args) <= maxArgs
+	if fitsOne || !s.app.NamesApp(s.invocation(command.Plan)) {
 		return nil, nil
 	}
-	return s.findApp(ctx, appUse{exclusively: true, namesOnly: true})
+	return s.selectStacks(ctx, command.Plan, app.Use{Alone: true, NamesOnly: true})
 }
 
 // onStackOrApp is onInferredStack for a command that also takes an app. It then reads each stack that is deployed.
@@ -44,17 +46,15 @@ func onStackOrApp(maxArgs int, read readsStack) body {
 }
 
 func (s *session) readEach(ctx context.Context, sel *selection, read readsStack) error {
-	ids, err := s.app.KeepDeployed(ctx, sel.Selection)
-	if err != nil {
+	if err := s.app.KeepDeployed(ctx, sel.Selection); err != nil {
 		return err
 	}
-	if len(ids) == 0 {
+	if len(sel.Members) == 0 {
 		return fmt.Errorf("none of these stacks is deployed. Next: %s", s.app.Line("status"))
 	}
 	s.args = nil // they have named the app
-	return s.eachStack(ctx, sel, func(ctx context.Context) error {
-		id := ids[s.opt.member]
-		s.rep.stack = id.String()
-		return read(s, ctx, id)
+	return s.eachStack(sel, func(m *app.Member) error {
+		s.rep.stack = m.ID.String()
+		return read(s, ctx, m.ID)
 	})
 }

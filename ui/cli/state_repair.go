@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -79,11 +80,14 @@ type rebuiltJSON struct {
 }
 
 func (s *session) stateRebuild(ctx context.Context) error {
-	request, err := s.oneStackRequest(ctx)
+	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Alone: true})
 	if err != nil {
 		return err
 	}
-	r, err := s.app.PrepareRebuild(ctx, request, s.opt.from)
+	if len(sel.Members) != 1 {
+		return fmt.Errorf("name one stack: %s", stackList(sel.Members))
+	}
+	r, err := s.app.PrepareRebuild(ctx, sel.Members[0], s.opt.from)
 	if err != nil {
 		return err
 	}
@@ -96,20 +100,6 @@ func (s *session) stateRebuild(ctx context.Context) error {
 	result, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Rebuild(ctx, r, ctl) })
 	s.rep.result = rebuiltJSON{result.Outcome, r.Survey}
 	return err
-}
-
-// oneStackRequest takes a template, or a CDK app and one of its stacks.
-func (s *session) oneStackRequest(ctx context.Context) (app.PlanRequest, error) {
-	switch sel, err := s.findApp(ctx, appUse{exclusively: true}); {
-	case err != nil:
-		return app.PlanRequest{}, err
-	case sel == nil:
-		return s.request()
-	case len(sel.Members) != 1:
-		return app.PlanRequest{}, fmt.Errorf("name one stack: %s", stackList(sel.Members))
-	default:
-		return sel.Members[0].Request, nil
-	}
 }
 
 var stateEvidenceCommand = spec{

@@ -49,7 +49,7 @@ func onStore(run func(s *session, ctx context.Context, admin app.StoreAdmin, loc
 }
 
 func (s *session) approveStore(ctx context.Context, format string, args ...any) error {
-	if s.opt.yes {
+	if s.opt.Yes {
 		return nil
 	}
 	what := fmt.Sprintf(format, args...)

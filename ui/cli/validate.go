@@ -4,7 +4,9 @@ import (
 	"context"
 	"path/filepath"
 
+	"reclaim/engine/app"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -47,19 +49,15 @@ type resourceJSON struct {
 }
 
 func (s *session) validate(ctx context.Context) error {
-	sel, err := s.findApp(ctx, appUse{offline: true})
+	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Offline: true})
 	if err != nil {
 		return err
 	}
-	return s.eachStack(ctx, sel, s.validateStack)
+	return s.eachStack(sel, func(m *app.Member) error { return s.validateStack(ctx, m) })
 }
 
-func (s *session) validateStack(ctx context.Context) error {
-	r, err := s.request()
-	if err != nil {
-		return err
-	}
-	file, g, err := s.app.Validate(ctx, r)
+func (s *session) validateStack(ctx context.Context, m *app.Member) error {
+	file, g, err := s.app.Validate(ctx, m)
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/support/lists"
 )
@@ -67,9 +68,7 @@ func (s *session) watch(ctx context.Context) error {
 	s.watching = &watching{files: files}
 	s.app.Reading = files.Add
 	s.app.Asked.NoRefresh = true
-	flags := s.opt
 	for {
-		s.opt = flags // a deploy takes what is done out of them
 		err := s.deploySources(ctx)
 		if s.watching.refusal != nil {
 			s.rep = reply{text: s.rep.text}
@@ -91,8 +90,8 @@ func (s *session) watch(ctx context.Context) error {
 
 // deploySources is one deploy.
 func (s *session) deploySources(ctx context.Context) error {
-	err := s.deployNamed(ctx)
-	if err != nil {
+	err := s.change(ctx, command.Watch)
+	if err != nil || s.watching.refusal != nil {
 		return err
 	}
 	return s.askToWatch(ctx) // a deploy without changes has not asked yet, and later nobody may be looking
@@ -133,14 +132,17 @@ func (s *session) shortPath(path string) string {
 	return path
 }
 
-// consider notes a stack that is about to be deployed.
-func (w *watching) consider(p *plan.Plan) error {
+// consider notes the stacks that are about to be deployed.
+func (w *watching) consider(p *app.Proposal) error {
 	if w.files.Empty() {
 		w.refusal = app.ErrNoSources
 	}
-	known := slices.Contains(w.allowed, p.Stack) || slices.Contains(w.unasked, p.Stack)
-	if !known && !p.Basis.Throwaway {
-		w.unasked = append(w.unasked, p.Stack)
+	for _, part := range p.Parts {
+		stack := part.Plan.Stack
+		known := slices.Contains(w.allowed, stack) || slices.Contains(w.unasked, stack)
+		if !known && !part.Plan.Basis.Throwaway {
+			w.unasked = append(w.unasked, stack)
+		}
 	}
 	return w.refusal
 }
@@ -153,17 +155,17 @@ func (s *session) askToWatch(ctx context.Context) error {
 		return nil
 	}
 	for _, stack := range w.unasked {
-		w.refusal = s.checkUnattended(s.opt.yes, stack.Scope, "")
+		w.refusal = s.checkUnattended(s.opt.Yes, stack.Scope, "")
 		if w.refusal != nil {
 			return w.refusal
 		}
 	}
-	if !s.opt.yes {
+	if !s.opt.Yes {
 		stacks := strings.Join(lists.Map(w.unasked, record.StackID.String), ", ")
 		question := "Deploy " + stacks + " now and after every change, without asking again? Nothing is deleted or replaced but superseded revisions."
 		yes, err := s.confirm(ctx, question, "yes")
 		if err == nil && !yes {
-			err = errNotApproved
+			err = app.ErrNotApproved
 		}
 		w.refusal = err
 	}
@@ -172,27 +174,11 @@ func (s *session) askToWatch(ctx context.Context) error {
 	return w.refusal
 }
 
-// approveWatched is approve for a deploy that nobody reviews. It adds no grant.
-func (s *session) approveWatched(ctx context.Context, p *plan.Plan, g plan.Grants, whole bool) error {
+// consentToWatch takes the place of the questions about a plan.
+func (s *session) consentToWatch(ctx context.Context, scope resource.Scope) error {
 	if err := s.askToWatch(ctx); err != nil {
 		return err
 	}
-	s.watching.refusal = s.checkUnattended(true, p.Stack.Scope, "") // also for a throwaway stack
-	if s.watching.refusal != nil {
-		return s.watching.refusal
-	}
-	left := lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && !g.Covers(it) })
-	why := "watch deletes, replaces and takes over nothing, so " + app.ShortList(s.typedNames(left)) + " must wait for an ordinary deploy"
-	switch {
-	case len(left) > 0 && whole:
-		return nothingSent(why)
-	case whole:
-		return checkNoneBlocked(p)
-	case !g.CoversAny(p):
-		return app.Blocked("%s", why)
-	case len(left) > 0:
-		s.flushText()
-		s.note("%s", why)
-	}
-	return nil
+	s.watching.refusal = s.checkUnattended(true, scope, "") // also for a throwaway stack
+	return s.watching.refusal
 }

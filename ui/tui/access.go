@@ -24,7 +24,7 @@ type accessScreen struct {
 }
 
 // accessKey opens the sheet of the plan under review.
-func (s *planScreen) accessKey() widget.Key {
+func (s *stackPlan) accessKey() widget.Key {
 	open := func() { s.openAccess(s.plan, s.goTo) }
 	return widget.Key{Names: "a", Word: "access", Help: "all that changes access", Do: open}.InFooterIf(s.changesAccess)
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
 
@@ -31,7 +31,7 @@ Resources:
 }
 
 func (w *world) openApp() *user {
-	return w.start(Options{App: &app.SelectRequest{Args: []string{"reclaim.yaml"}}})
+	return w.start(Options{Plan: new(command.PlanOf("reclaim.yaml", ""))})
 }
 
 func TestAnAppIsOneListAndOneQuestion(t *testing.T) {

@@ -20,25 +20,58 @@ import (
 
 const deployedMeanwhile = "Somebody deployed meanwhile. enter shows what changed."
 
-func (s *planScreen) verb() string {
+func (s *stackPlan) verb() string {
 	if s.plan.Verb == plan.VerbRollback {
 		return "roll back"
 	}
 	return string(s.plan.Verb)
 }
 
+// sending returns the stacks that D would run. One without changes runs if its outputs get a value from another that does.
+func (s *planScreen) sending() (stacks []*stackPlan) {
+	for _, st := range s.stacks {
+		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
+		onlyGetsValues := awaited && st.plan.Unchanged()
+		if len(st.selection.Ready) > 0 || st.onlyOutputs || onlyGetsValues {
+			stacks = append(stacks, st)
+		}
+	}
+	return stacks
+}
+
 func (s *planScreen) whyNoDeploy() string {
-	if why := cmp.Or(s.waiting(), s.whyOutdated()); why != "" {
+	if why := s.waiting(); why != "" {
 		return why
 	}
-	if s.outline.Size.Runnable() == 0 && !s.onlyOutputs {
+	sending := s.sending()
+	if !s.ofApp() {
+		if why := s.stacks[0].whyOutdated(); why != "" {
+			return why
+		}
+	}
+	if s.size().Runnable() == 0 && len(sending) == 0 {
 		return "Nothing in this plan can run. r plans again."
+	}
+	for _, st := range sending {
+		if why := cmp.Or(st.whyOutdated(), st.whyLacksValues(sending)); why != "" {
+			return st.path() + ": " + why
+		}
 	}
 	return ""
 }
 
+// whyLacksValues refuses a stack that imports new values from one that would not run.
+func (s *stackPlan) whyLacksValues(sending []*stackPlan) string {
+	from := s.plan.Awaits()
+	exporterRuns := slices.ContainsFunc(sending, func(other *stackPlan) bool { return other.plan.Stack.Name == from })
+	if from == "" || exporterRuns {
+		return ""
+	}
+	return "It needs values from " + from + ". Tick that too, or untick this stack."
+}
+
 // whyOutdated says what has happened since the plan that keeps it from running.
-func (s *planScreen) whyOutdated() string {
+func (s *stackPlan) whyOutdated() string {
 	locked := s.home.lookup(s.stack).whyLocked()
 	ran := slices.ContainsFunc(s.since.Runs, func(e record.Execution) bool { return e.Plan == s.plan.Fingerprint })
 	switch {
@@ -52,43 +85,77 @@ func (s *planScreen) whyOutdated() string {
 	return ""
 }
 
-// askDeploy lists all that would be sent, whatever the filter shows.
+// askDeploy lists all that would be sent, whatever the filter shows, and asks once for all stacks.
 func (s *planScreen) askDeploy() {
-	if waiting := s.itemsWhere(s.waits); len(s.selection.Ready) == 0 && len(waiting) > 0 {
-		s.tell("Nothing can be sent yet: " + s.nameOf(waiting[0]) + " waits for " + s.names.Of(s.selection.Waits[waiting[0]].LeftOut) + ". Tick that too.")
+	sending := s.sending()
+	if len(sending) == 0 {
+		s.tell(s.whyNothingIsSent())
 		return
 	}
-	if len(s.selection.Ready) == 0 && !s.onlyOutputs {
-		s.tell("Nothing is ticked. space ticks a row, B all ordinary ones.")
-		return
+	ticked := lists.Map(sending, (*stackPlan).chosenRows)
+	stale := s.staleCount()
+	var q *question
+	if s.ofApp() {
+		q = s.appQuestion(sending)
+		s.confirm(q)
+		q.command = "" // no one command has the ticks of several stacks
+	} else {
+		q = sending[0].askAlone()
 	}
-	change := s.change
-	approvals := lists.Map(s.selection.Ready, s.approval)
-	stale := len(s.stale)
-	q := s.question()
-	q.yes = func() {
-		run, apply := s.prepareRun(change, approvals)
-		run.start(apply)
-	}
+	proposal := app.ProposeTicked(s.rollout, ticked)
+	q.yes = func() { s.deploy(proposal, sending) }
 	q.refusal = func() string {
-		why := s.whyNoDeploy()
-		if why == "" && len(s.stale) != stale {
+		switch why := s.whyNoDeploy(); {
+		case why != "":
+			return why
+		case s.staleCount() != stale:
 			return deployedMeanwhile
+		case q.err != nil:
+			return "Nothing can be sent until that is mended."
 		}
-		return why
+		return ""
 	}
+	load(&q.view, "checking your credentials", func(ctx context.Context) (warning string, _ error) {
+		for _, part := range proposal.Parts {
+			warning = cmp.Or(warning, s.app.CredentialsWarning(ctx, part.Change, proposal.Approvals(part)))
+		}
+		return warning, s.app.CheckAssets(ctx, stepsOf(sending))
+	}, func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
+}
+
+func (s *planScreen) whyNothingIsSent() string {
+	for _, st := range s.stacks {
+		if waiting := st.itemsWhere(st.waits); len(waiting) > 0 {
+			needed := st.names.Of(st.selection.Waits[waiting[0]].LeftOut)
+			return "Nothing can be sent yet: " + st.nameOf(waiting[0]) + " waits for " + needed + ". Tick that too."
+		}
+	}
+	return "Nothing is ticked. space ticks a row, B all ordinary ones."
+}
+
+// askAlone opens the question for a stack that is no part of an app.
+func (s *stackPlan) askAlone() *question {
+	q := s.question()
 	s.spellCommand()
 	s.confirm(q)
-	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, change.Plan.Stack), nil },
+	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, s.stack), nil },
 		func(arn string, _ error) { q.facts = s.circumstances(arn[strings.LastIndex(arn, ":")+1:]) })
-	check := func(ctx context.Context) (string, error) {
-		return s.app.CredentialsWarning(ctx, change, approvals), nil
+	return q
+}
+
+func stepsOf(stacks []*stackPlan) []*app.Step {
+	return lists.Map(stacks, func(st *stackPlan) *app.Step { return st.step })
+}
+
+func (s *planScreen) staleCount() (n int) {
+	for _, st := range s.stacks {
+		n += len(st.stale)
 	}
-	load(&q.view, "checking your credentials", check, func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
+	return n
 }
 
 // question lists what would be sent, with the dangers apart from the rest.
-func (s *planScreen) question() *question {
+func (s *stackPlan) question() *question {
 	size := s.outline.Size
 	q := &question{verb: s.verb(), facts: s.circumstances("")}
 	q.title = fmt.Sprintf("%s %s?   %d of %s", capital(s.verb()), s.stack.Name, len(s.selection.Ready), words.Count(size.Runnable(), "change"))
@@ -142,7 +209,7 @@ func (r *review) harmless() bool {
 }
 
 // entries lists what would be sent, by class. What needed a tick of its own also has its name in AWS.
-func (s *planScreen) entries() (lines [describe.Unchanged]widget.Text, items [describe.Unchanged][]*plan.Item) {
+func (s *stackPlan) entries() (lines [describe.Unchanged]widget.Text, items [describe.Unchanged][]*plan.Item) {
 	add := func(c describe.Class, same []*plan.Item, sign, what string) {
 		entry(&lines[c], roleOf(c), sign, rowName(len(same), s.nameOf(same[0]), same[0].Type), what)
 		items[c] = append(items[c], same...)
@@ -184,7 +251,7 @@ func (r *review) splitWarning() (out widget.Text) {
 }
 
 // circumstances are the facts below the list of a question. user is "" until AWS has said who the credentials belong to.
-func (s *planScreen) circumstances(user string) widget.Text {
+func (s *stackPlan) circumstances(user string) widget.Text {
 	out := s.leftOut()
 	set := s.plan.SetParameters()
 	out.Fact("where", whereExactly(s.stack)+labelled(", as ", user))
@@ -208,6 +275,18 @@ func byType(items []*plan.Item) (out widget.Text) {
 }
 
 func (s *planScreen) wouldSend() widget.Detail {
+	d := widget.Detail{Title: "D would send now"}
+	for _, st := range s.stacks {
+		if !s.ofApp() {
+			d.Facts = st.sentText()
+		} else if st.outline.Size.Changes > 0 {
+			d.Facts.Section(st.path(), st.sentText())
+		}
+	}
+	return d
+}
+
+func (s *stackPlan) sentText() widget.Text {
 	if s.preview == nil {
 		var calls widget.Text
 		for _, it := range s.selection.Ready[:min(len(s.selection.Ready), 100)] {
@@ -218,7 +297,7 @@ func (s *planScreen) wouldSend() widget.Detail {
 		s.preview.Section("", calls)
 		s.preview.Section("", s.leftOut())
 	}
-	return widget.Detail{Title: "D would send now", Facts: s.preview}
+	return s.preview
 }
 
 // leftOut names what is not ticked, and what is held back together with it.
@@ -236,21 +315,18 @@ func (r *review) leftOut() (out widget.Text) {
 	return out
 }
 
-func (s *planScreen) spellCommand() {
+func (s *stackPlan) spellCommand() {
 	if s.command == "" {
-		s.command = s.app.ApplyCommand(s.change, lists.Map(s.selection.Ready, s.approval))
+		s.command = s.app.ApplyCommand(s.change, s.chosenRows().Approvals())
 	}
 }
 
-// prepareRun returns the screen and the work of a run that sends what is ticked.
-func (s *planScreen) prepareRun(change *app.Change, approvals []plan.Approval) (*runScreen, work) {
-	r := s.newRun(s.stack, string(s.plan.Verb), s.command)
-	r.replan = s.planner
+// prepareRun returns the screen of a run that sends what is ticked.
+func (s *stackPlan) prepareRun() *runScreen {
+	r := s.newRun(s.stack, string(s.plan.Verb), s.app.ApplyCommand(s.change, s.chosenRows().Approvals()))
 	r.plan = s.outline
 	for _, it := range s.itemsWhere(s.omits) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
 	}
-	return r, func(ctx context.Context, ctl app.Control) (app.Result, error) {
-		return s.app.Apply(ctx, change, app.ApplyRequest{Approvals: approvals, Picked: true}, ctl)
-	}
+	return r
 }

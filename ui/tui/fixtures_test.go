@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -118,13 +119,13 @@ func (w *world) deployCreates(file string, resources ...string) {
 	w.write(file, resources...)
 	a := w.as("ops")
 	c := w.plan(a, file)
-	var r app.ApplyRequest
+	var r rig.Consent
 	for _, it := range c.Plan.Items {
 		if it.Action == action.Create {
 			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
-	_, err := a.Apply(w.Context(), c, r, app.Control{})
+	_, err := rig.Apply(w.Context(), a, c, r, app.Control{})
 	w.must(err)
 }
 

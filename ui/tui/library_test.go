@@ -7,6 +7,8 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/enginetest/library"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
 
@@ -25,7 +27,7 @@ func (w *world) deployRelease(r library.Release) {
 	w.release(r)
 	over := time.After(time.Hour)
 	a := w.as("ops")
-	change, err := a.Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+	change, err := rig.Plan(w.Context(), a, rig.Request{Target: library.Assembly, Stack: library.Stack})
 	w.must(err)
 	w.apply(w.Context(), a, change)()
 	<-over
@@ -66,7 +68,7 @@ func (w *world) tamper() {
 
 // openLibrary opens the plan of the release that is checked out.
 func (w *world) openLibrary() *user {
-	return w.openWith(&app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+	return w.openWith(new(command.PlanOf(library.Assembly, library.Stack)))
 }
 
 // crashLibrary kills the first deploy of some of the app's resources while their creates are under way. The role's never reaches AWS,
@@ -76,7 +78,7 @@ func (w *world) crashLibrary() {
 	w.release(library.First)
 	a := w.as("ci")
 	only := []string{"Loans", "Notices", "Overdue/Role", "Search/Logs"}
-	change, err := a.Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack, Only: only})
+	change, err := rig.Plan(w.Context(), a, rig.Request{Target: library.Assembly, Stack: library.Stack, Only: only})
 	w.must(err)
 	logs := change.Plan.Item(change.Plan.Names().Lookup("Search/Logs")[0], 0)
 	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: time.Hour,

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -27,56 +28,101 @@ const largePlan = 1000
 
 const onlyOutputsTitle = "Only outputs or parameters change"
 
-// planScreen shows one plan and collects ticks for it. Only r replaces the plan, and only from its own template.
+// planScreen shows the plans of one stack or of an app as one list, and collects ticks for them.
+// Only r replaces the plans, and only from their own source.
 type planScreen struct {
 	view
-	*review   // nil until the first plan is there
-	planner   planner
-	sincePoll poller
-	listing   listing
-	whole     *appScreen // set if the plan is one of several, which that screen lists and plans together
+	planner planner
+	listing listing
+
+	rollout  *app.Rollout // nil until the first plans are there
+	overview describe.Rollout
+	stacks   []*stackPlan
+	stackOf  map[string]*stackPlan // by the key of a row
 }
 
-// tick notices what others deploy. When a wait of the plan is over it plans again, unless that would cost a tick given by hand.
+// stackPlan is one stack of a planScreen. It has all that concerns a row.
+type stackPlan struct {
+	*planScreen
+	*review
+	stack     record.StackID
+	step      *app.Step
+	sincePoll poller
+}
+
+func (s *planScreen) ofApp() bool { return s.rollout.Selection().OfApp }
+
+// focused returns the stack under the cursor, or the first one if the row is of none. It is nil without plans.
+func (s *planScreen) focused() *stackPlan {
+	if len(s.stacks) == 0 {
+		return nil
+	}
+	return cmp.Or(s.stackOf[s.list.Current().Key], s.stacks[0])
+}
+
+func (s *planScreen) subject() record.StackID {
+	if st := s.focused(); st != nil {
+		return st.stack
+	}
+	return s.stack
+}
+
+// tick notices what others deploy. When a wait of a plan is over it plans again, unless that would cost a tick given by hand.
 func (s *planScreen) tick() {
-	r := s.review
-	if r == nil || s.busy != "" {
+	if s.busy != "" {
 		return
 	}
-	s.pollSince(r, &s.sincePoll)
-	wouldBeLost := func(it *plan.Item) bool { return (s.ticked[it] && !it.Routine()) || s.mayReplace[it] }
-	if s.refreshDue(r.due) && len(s.itemsWhere(wouldBeLost)) == 0 {
+	var due []time.Time
+	for _, st := range s.stacks {
+		st.pollSince()
+		due = append(due, st.due...)
+	}
+	if s.refreshDue(due) && !slices.ContainsFunc(s.stacks, (*stackPlan).hasTicksByHand) {
 		s.refresh()
 	}
 }
 
-// pollSince keeps a review up to date with what others deploy.
-func (s *planScreen) pollSince(r *review, pace *poller) {
-	poll(&s.view, pace, func(ctx context.Context) (app.Since, error) { return s.app.ChangedSince(ctx, r.plan) },
+func (s *stackPlan) hasTicksByHand() bool {
+	return s.plan.Any(func(it *plan.Item) bool { return (s.ticked[it] && !it.Routine()) || s.mayReplace[it] })
+}
+
+// pollSince keeps the review up to date with what others deploy.
+func (s *stackPlan) pollSince() {
+	poll(&s.view, &s.sincePoll, func(ctx context.Context) (app.Since, error) { return s.app.ChangedSince(ctx, s.plan) },
 		func(since app.Since, err error) {
 			if err != nil { // the run checks every resource again anyway
 				return
 			}
-			changed := len(since.Changed) != len(r.stale)
-			r.setSince(since)
+			changed := len(since.Changed) != len(s.stale)
+			s.setSince(since)
 			if changed {
 				s.arrange()
 			}
 		})
 }
 
+func (s *planScreen) size() (size describe.Size) {
+	for _, st := range s.stacks {
+		size = size.Plus(st.outline.Size)
+	}
+	return size
+}
+
 func (s *planScreen) arrange() {
-	if s.whole != nil {
-		s.whole.arrange()
+	if s.rollout == nil {
 		return
 	}
-	if s.review == nil {
-		return
+	for _, st := range s.stacks {
+		st.ticksChanged()
 	}
-	s.ticksChanged()
-	size := s.outline.Size
-	s.listing.unchanged = s.showsAll() || size.Changes == 0
-	rows := append(s.rows(s.listing), noteRows("note", s.notes())...)
+	size := s.size()
+	s.listing.unchanged = s.showsAll() || (size.Changes == 0 && !s.ofApp())
+	var rows []widget.Row
+	if s.ofApp() {
+		rows = s.appRows()
+	} else {
+		rows = append(s.stacks[0].rows(s.listing), noteRows("note", s.stacks[0].notes())...)
+	}
 	if size.Unchanged > 0 && !s.listing.unchanged {
 		rows = append(rows, unchangedRow(size.Unchanged))
 	}
@@ -95,9 +141,9 @@ func unchangedRow(n int) widget.Row {
 }
 
 // ticksChanged updates all that follows from the ticks, except for the rows.
-func (s *planScreen) ticksChanged() {
+func (s *stackPlan) ticksChanged() {
 	s.sortOut()
-	if s.whole != nil { // no one command has the ticks of several stacks
+	if s.ofApp() { // no one command has the ticks of several stacks
 		return
 	}
 	s.command = ""
@@ -108,41 +154,54 @@ func (s *planScreen) ticksChanged() {
 	}
 }
 
-func (s *planScreen) notes() []string { return lists.Map(s.plan.Notes, s.noteText) }
+func (s *stackPlan) notes() []string { return lists.Map(s.plan.Notes, s.noteText) }
 
 // noteText names files relative to the working folder.
-func (s *planScreen) noteText(note string) string {
+func (s *stackPlan) noteText(note string) string {
 	return s.names.In(strings.ReplaceAll(note, " "+s.folder+"/", " "))
 }
 
 func (s *planScreen) frame() widget.Frame {
 	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope()), ListFirst: true}
-	if s.review == nil {
+	st := s.focused()
+	if st == nil {
 		f.Detail.Lead.Say(theme.Plain, "Comparing with what exists. This only reads.")
 		return f
 	}
-	f.Place = place(s.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(s.plan.Template.Path), s.canvas.Width/3)))
-	size := s.outline.Size
-	switch {
-	case s.onlyOutputs:
-		f.Title = onlyOutputsTitle
-	case size.Changes == 0:
-		f.Title = "Nothing to change: " + words.Count(len(s.plan.Items), "resource")
-	case s.plan.Verb == plan.VerbDeploy:
-		f.Title = "Plan: " + size.String()
-	default:
-		f.Title = capital(s.verb()) + ": " + size.String()
+	s.stack = st.stack
+	f.Title = s.title()
+	f.Place = place(st.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(st.plan.Template.Path), s.canvas.Width/3)))
+	if s.ofApp() {
+		f.Place = place(st.path(), s.scope(), plain(s.overview.Count()+" of "+s.appName()))
+	} else if st.outside > 0 {
+		f.Count = text.OutsideCount(st.outside)
 	}
-	f.Status = s.status()
-	f.Detail = s.detail()
-	if s.outside > 0 {
-		f.Count = text.OutsideCount(s.outside)
-	}
-	if size.Runnable() > 0 {
-		f.Count = tickCount(len(s.selection.Ready), len(s.selection.Waits), size.Runnable())
+	f.Status = st.status()
+	f.Detail = st.detail()
+	if runnable := s.size().Runnable(); runnable > 0 {
+		var ready, waiting int
+		for _, st := range s.stacks {
+			ready += len(st.selection.Ready)
+			waiting += len(st.selection.Waits)
+		}
+		f.Count = tickCount(ready, waiting, runnable)
 		f.Side = s.wouldSend
 	}
 	return f
+}
+
+func (s *planScreen) title() string {
+	size := s.size()
+	switch first := s.stacks[0]; {
+	case size.Changes == 0 && len(s.sending()) > 0:
+		return onlyOutputsTitle
+	case size.Changes == 0:
+		return "Nothing to change: " + words.Count(size.Unchanged, "resource")
+	case first.plan.Verb == plan.VerbDeploy:
+		return "Plan: " + size.String()
+	default:
+		return capital(first.verb()) + ": " + size.String()
+	}
 }
 
 // tickCount counts the ticks, and what would really be sent if that is less.
@@ -154,7 +213,7 @@ func tickCount(ready, waiting, runnable int) string {
 	return count
 }
 
-func (s *planScreen) status() widget.Span {
+func (s *stackPlan) status() widget.Span {
 	switch st := s.home.lookup(s.stack); {
 	case st.Lock != nil:
 		return warn(st.lock().Row + st.howFar())
@@ -167,7 +226,7 @@ func (s *planScreen) status() widget.Span {
 	return dim("planned " + s.ago(s.plan.MadeAt))
 }
 
-func (s *planScreen) detail() (d widget.Detail) {
+func (s *stackPlan) detail() (d widget.Detail) {
 	r := current[*planRow](&s.view)
 	if r == nil {
 		note := current[string](&s.view)
@@ -228,7 +287,7 @@ func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
 }
 
 // item is the first resource of the row under the cursor, one that can run if there is any. It is empty if the row has none.
-func (s *planScreen) item() *plan.Item {
+func (s *stackPlan) item() *plan.Item {
 	r := current[*planRow](&s.view)
 	if r == nil {
 		return &plan.Item{Action: action.Noop}
@@ -237,9 +296,13 @@ func (s *planScreen) item() *plan.Item {
 }
 
 func (s *planScreen) copies() []clip {
-	if s.review == nil {
-		return nil
+	if st := s.focused(); st != nil {
+		return st.rowClips()
 	}
+	return nil
+}
+
+func (s *stackPlan) rowClips() []clip {
 	it := s.item()
 	out := slices.Concat(nameClips(s.nameOf(it), it.ID), []clip{{"ID", it.Physical}},
 		attributes(s.recordOf(it)), outputClips(s.plan.Outputs))
@@ -260,9 +323,14 @@ func (s *planScreen) keys() widget.Keys {
 		return widget.Keys{{Names: "enter", Word: "type " + missing.Name, Help: "type the parameter", Do: func() { s.askParameter(missing) }},
 			s.refreshKey(s.refresh), s.editKey()}
 	}
-	if s.review == nil {
+	if s.rollout == nil {
 		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
 	}
+	return s.focused().rowKeys()
+}
+
+// rowKeys act on the row under the cursor, or on its stack. D and U act on all stacks.
+func (s *stackPlan) rowKeys() widget.Keys {
 	it := s.item()
 	wait := s.waiting()
 	noTick := cmp.Or(wait, s.whyNoTick(it))
@@ -282,8 +350,7 @@ func (s *planScreen) keys() widget.Keys {
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
 		widget.Key{Names: "B", Word: "tick deletes", Help: "tick all of its kind", Effect: widget.Chooses, Off: wait, Do: s.tickAll}.
 			InFooterIf(!s.plan.HasTemplate()),
-		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait,
-			Do: func() { s.setTicks(s.itemsWhere((*plan.Item).CanRun), false) }},
+		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait, Do: s.untickAll},
 		s.foldKey(""),
 		s.switchKey("T", "", "tree or list", &s.listing.flat),
 		s.switchKey("v", "", "sort by danger or order", &s.listing.runOrder),
@@ -292,12 +359,12 @@ func (s *planScreen) keys() widget.Keys {
 }
 
 // goTo puts the cursor on the row of an item, and opens the folds around it.
-func (s *planScreen) goTo(it *plan.Item) {
+func (s *stackPlan) goTo(it *plan.Item) {
 	entry := s.outline.Entry(it)
 	s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[entry] })
 }
 
-func (s *planScreen) enter() {
+func (s *stackPlan) enter() {
 	switch r := current[*planRow](&s.view); {
 	case r == nil:
 		s.zoom()
@@ -311,11 +378,13 @@ func (s *planScreen) enter() {
 // editKey opens the file that has a problem at that problem, or else the plan's template at the row's resource.
 func (s *planScreen) editKey() widget.Key {
 	var at template.Problem
+	var id string
 	if problems, _ := errors.AsType[template.Problems](s.err); len(problems) > 0 {
 		at = problems[0]
-	} else if s.review != nil {
-		at.File = s.plan.Template.Path
+	} else if st := s.focused(); st != nil {
+		at.File = st.plan.Template.Path
+		id = st.item().ID
 	}
-	edit := widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() { s.editTemplate(at.File, at.Line, s.item().ID) }}
+	edit := widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() { s.editTemplate(at.File, at.Line, id) }}
 	return edit.InFooterIf(s.err != nil).OffIf(at.File == "", "There is no template to edit.")
 }

@@ -26,19 +26,19 @@ func title(id, typ, physical string) string {
 }
 
 // itemTitle ends with the place in the template, or else with the object's ID.
-func (s *planScreen) itemTitle(it *plan.Item) string {
+func (s *stackPlan) itemTitle(it *plan.Item) string {
 	if source := it.Source.String(); source != "" {
 		return title(s.names.Of(it.ID), it.Type, "  "+source)
 	}
 	return s.objectTitle(it)
 }
 
-func (s *planScreen) objectTitle(it *plan.Item) string {
+func (s *stackPlan) objectTitle(it *plan.Item) string {
 	return title(s.names.Of(it.ID), it.Type, cmp.Or(it.Old, it.Physical, it.Name))
 }
 
 // warnings stand above an item's diff: its blocked fields, what it destroys, and why it cannot run.
-func (s *planScreen) warnings(it *plan.Item) widget.Text {
+func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 	var out widget.Text
 	for _, c := range describe.BlockedFields(it.Fields) {
 		out.Say(theme.Warn, "blocked "+c.Label+": "+c.Why)
@@ -65,13 +65,13 @@ func sentences(it *plan.Item) (above, below []string) {
 }
 
 // explanation is what follows an item's diff.
-func (s *planScreen) explanation(it *plan.Item) widget.Text {
+func (s *stackPlan) explanation(it *plan.Item) widget.Text {
 	_, below := sentences(it)
 	return paragraphs(s.names.In(strings.Join(below, "\n")))
 }
 
 // itemDetail describes a resource of the plan.
-func (s *planScreen) itemDetail(it *plan.Item) widget.Detail {
+func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
 	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Facts: changeText(it)}
 	d.Facts.Section("", s.explanation(it))
 	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
@@ -135,7 +135,7 @@ func changeText(it *plan.Item) widget.Text {
 	return out
 }
 
-func (s *planScreen) relations(it *plan.Item) widget.Text {
+func (s *stackPlan) relations(it *plan.Item) widget.Text {
 	var out widget.Text
 	out.Fact("follows", some(s.names.OfEach(it.Follows)))
 	out.Fact("calls", describe.Calls(it))
@@ -171,7 +171,7 @@ func leftAlone(it *plan.Item) (out widget.Text) {
 }
 
 // openItem shows everything about one resource.
-func (s *planScreen) openItem(it *plan.Item) {
+func (s *stackPlan) openItem(it *plan.Item) {
 	p := s.openPage(func(p *page) widget.Detail {
 		d := widget.Detail{Title: s.itemTitle(it)}
 		if s.ticked[it] {
@@ -194,7 +194,7 @@ func (s *planScreen) openItem(it *plan.Item) {
 	}
 }
 
-func (s *planScreen) itemText(it *plan.Item, all bool) widget.Text {
+func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
 	out := s.warnings(it)
 	out.Section("", choiceText(s.waysOut(it)))
 	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))

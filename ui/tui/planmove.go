@@ -1,17 +1,16 @@
 package tui
 
 import (
-	"context"
 	"slices"
 
-	"reclaim/engine/app"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 )
 
 // moveChoices are the answers for a removal or a new resource that looks moved. Where several fit, each has its own number.
-func (s *planScreen) moveChoices(it *plan.Item) []choice {
+func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 	noun := describe.Noun(it.Type)
 	var choices []choice
 	for _, m := range it.LooksMoved {
@@ -50,13 +49,12 @@ func (s *planScreen) moveChoices(it *plan.Item) []choice {
 	return append(choices, choice{number: 0, name: "later", effect: "leaves out all that belongs to this", do: func() { s.setTicks(both, false) }})
 }
 
-func (s *planScreen) replanMoving(value string) {
-	change := s.change
-	s.replan(func(ctx context.Context) (*app.Change, error) { return s.app.ReplanMoving(ctx, change, value) })
+func (s *stackPlan) replanMoving(value string) {
+	s.replanWith(command.Once{Moves: []string{value}})
 }
 
 // goToNewMove puts the cursor on the resource that the user has just kept, since the row that it was on is gone.
-func (s *planScreen) goToNewMove(old *plan.Plan) {
+func (s *stackPlan) goToNewMove(old *plan.Plan) {
 	for _, m := range s.plan.Moves {
 		if m.To.Stack != s.stack.Name || slices.Contains(old.Moves, m) {
 			continue
@@ -69,7 +67,7 @@ func (s *planScreen) goToNewMove(old *plan.Plan) {
 }
 
 // tickReplacing ticks a delete with the create that takes its place. Data still has to be named.
-func (s *planScreen) tickReplacing(old *plan.Item, both []*plan.Item) {
+func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
 	tick := func() { s.setTicks(both, true) }
 	if !needsName(old) {
 		tick()

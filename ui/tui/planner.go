@@ -2,13 +2,17 @@ package tui
 
 import (
 	"context"
+	"slices"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
 )
 
-// planner makes or reads a plan.
-type planner func(context.Context) (*app.Change, error)
+// planner makes or reads the plans of some stacks.
+type planner func(context.Context) (*app.Rollout, error)
 
 func (m *model) openPlan(id record.StackID, first planner) {
 	s := &planScreen{view: m.newView(id), planner: first}
@@ -16,13 +20,25 @@ func (m *model) openPlan(id record.StackID, first planner) {
 	s.refresh()
 }
 
-func (m *model) openTemplate(r app.PlanRequest) {
-	m.openPlan(record.StackID{}, func(ctx context.Context) (*app.Change, error) { return m.app.Plan(ctx, r) })
+// openNamed plans what an invocation names. id is its stack, if that is known already.
+func (m *model) openNamed(id record.StackID, inv command.Invocation) {
+	m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) { return m.app.Open(ctx, inv) })
+}
+
+// openChange opens a plan that only the store can name.
+func (m *model) openChange(id record.StackID, find func(context.Context, record.StackID) (*app.Change, error)) {
+	m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) {
+		c, err := find(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		return app.Alone(c, command.Invocation{}), nil
+	})
 }
 
 // openSavedPlan shows the stack's last plan, or makes one if there is none.
 func (m *model) openSavedPlan(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
+	m.openChange(id, func(ctx context.Context, id record.StackID) (*app.Change, error) {
 		p, err := m.app.LastPlan(ctx, id)
 		if p == nil && err == nil {
 			return m.app.PlanStack(ctx, id)
@@ -31,63 +47,87 @@ func (m *model) openSavedPlan(id record.StackID) {
 	})
 }
 
-func (m *model) openStackPlan(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanStack(ctx, id) })
-}
+func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.PlanStack) }
+
+// openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
+func (m *model) openRest(id record.StackID) { m.openChange(id, m.app.PlanRest) }
 
 func (m *model) openDestroy(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanDestroy(ctx, id) })
+	m.openNamed(id, command.Invocation{Verb: command.Destroy, Targets: []string{id.String()}})
 }
 
 func (m *model) openRollback(id record.StackID, run string) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) {
-		return m.app.PlanRollback(ctx, app.RollbackRequest{Stack: id, Run: run, UndoUpdates: true})
-	})
+	m.openNamed(id, command.Invocation{Verb: command.Rollback, Targets: []string{run}, Run: command.Run{UndoUpdates: true}})
 }
 
-// openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
-func (m *model) openRest(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*app.Change, error) { return m.app.PlanRest(ctx, id) })
+func (s *planScreen) refresh() { s.replan(s.planner) }
+
+// replanWith plans again with a choice that the user has made. All stacks follow, since they may import from the one that it is about.
+func (s *planScreen) replanWith(chosen command.Once) {
+	r := s.rollout
+	s.replan(func(ctx context.Context) (*app.Rollout, error) { return s.app.Replan(ctx, r, chosen) })
 }
 
-func (s *planScreen) refresh() {
-	if s.whole != nil {
-		s.whole.refresh()
-		return
-	}
-	s.replan(s.planner)
+// reviewed is a rollout with the review of each stack that has a plan.
+type reviewed struct {
+	rollout *app.Rollout
+	reviews []*review
 }
 
-// replan replaces the plan, and keeps the ticks that still hold. It first waits until the last ticks are saved,
-// since the new review reads them from the store.
-func (s *planScreen) replan(makePlan planner) {
-	if s.whole != nil {
-		s.whole.replanAfter(makePlan)
-		return
-	}
+// replan replaces the plans. It first waits until the last ticks are saved, since the new reviews read them from the store.
+func (s *planScreen) replan(makePlans planner) {
 	saved := s.saved
-	load(&s.view, "planning", func(ctx context.Context) (*review, error) {
-		c, err := makePlan(ctx)
+	load(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
+		r, err := makePlans(ctx)
 		if text, ok := app.TransformQuestion(err); ok {
-			return nil, consentError{text}
+			return reviewed{}, consentError{text}
 		}
 		if err != nil {
-			return nil, err
+			return reviewed{}, err
 		}
 		<-saved
-		return readReview(ctx, s.app, c)
-	}, func(r *review) {
-		s.uncover()
-		old := s.review
-		s.review = r
-		s.stack = r.plan.Stack
-		s.planner = func(ctx context.Context) (*app.Change, error) { return s.app.Replan(ctx, r.change) }
-		s.arrange()
-		if old != nil {
-			s.carryTicks(old)
+		plans := reviewed{rollout: r}
+		for _, step := range r.Planned() {
+			own, err := readReview(ctx, s.app, step.Change)
+			if err != nil {
+				return reviewed{}, err
+			}
+			plans.reviews = append(plans.reviews, own)
 		}
-		s.home.refresh()
-	})
+		return plans, nil
+	}, s.show)
+}
+
+// show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.
+func (s *planScreen) show(plans reviewed) {
+	s.uncover()
+	old := s.stacks
+	r := plans.rollout
+	s.rollout = r
+	s.planner = func(ctx context.Context) (*app.Rollout, error) { return s.app.Replan(ctx, r, command.Once{}) }
+	s.stacks = nil
+	for i, step := range r.Planned() {
+		s.stacks = append(s.stacks, &stackPlan{planScreen: s, review: plans.reviews[i], step: step, stack: step.Change.Plan.Stack})
+	}
+	if s.ofApp() {
+		s.overview = describe.RolloutOf(r, r.Selected())
+		s.command = s.app.ReplanCommand(r)
+	}
+	s.arrange()
+	if first := s.list.Current(); old == nil && s.ofApp() && !isPlanRow(&first) {
+		s.list.Seek(1, isPlanRow)
+	}
+	for _, st := range s.stacks {
+		if i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); i >= 0 {
+			st.carryTicks(old[i].review)
+		}
+	}
+	s.home.refresh()
+}
+
+func isPlanRow(r *widget.Row) bool {
+	_, is := r.Data.(*planRow)
+	return is
 }
 
 func (s *planScreen) askParameter(missing app.ParameterError) {

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -33,7 +33,7 @@ func needsName(it *plan.Item) bool {
 	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim)
 }
 
-func (s *planScreen) whyNoTick(it *plan.Item) string {
+func (s *stackPlan) whyNoTick(it *plan.Item) string {
 	switch {
 	case s.stale[it.ID] != nil:
 		return "It changed after you planned. r plans again."
@@ -46,7 +46,7 @@ func (s *planScreen) whyNoTick(it *plan.Item) string {
 }
 
 // toggle ticks or unticks the row under the cursor, or all within it, and moves on.
-func (s *planScreen) toggle() {
+func (s *stackPlan) toggle() {
 	row := current[*planRow](&s.view)
 	items := lists.Filter(row.Items, (*plan.Item).CanRun)
 	on := !s.allTicked(items)
@@ -68,7 +68,7 @@ func (s *planScreen) toggle() {
 }
 
 // splitIfHeld lets an item that was just ticked by hand go without the rest of its change. It still waits for what it depends on.
-func (s *planScreen) splitIfHeld(it *plan.Item) {
+func (s *stackPlan) splitIfHeld(it *plan.Item) {
 	wait := s.selection.Waits[it]
 	if wait.For == "" {
 		return
@@ -84,7 +84,7 @@ func (s *planScreen) splitIfHeld(it *plan.Item) {
 }
 
 // askDeletes asks for their number before several deletes are ticked at once.
-func (s *planScreen) askDeletes(deletes []*plan.Item, tick func()) {
+func (s *stackPlan) askDeletes(deletes []*plan.Item, tick func()) {
 	s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+s.someOf(deletes)+". Losses of data are ticked one by one.",
 		strconv.Itoa(len(deletes)), tick)
 }
@@ -106,7 +106,7 @@ func cost(it *plan.Item) string {
 }
 
 // tickAll ticks the ordinary rows in view. On a delete, or in a plan that only removes, it ticks the deletes that lose no data.
-func (s *planScreen) tickAll() {
+func (s *stackPlan) tickAll() {
 	inView := func(match func(*plan.Item) bool) (items []*plan.Item) {
 		for _, row := range s.list.Rows() {
 			r, ok := row.Data.(*planRow)
@@ -131,7 +131,13 @@ func (s *planScreen) tickAll() {
 	}
 }
 
-func (s *planScreen) setTicks(items []*plan.Item, on bool) {
+func (s *planScreen) untickAll() {
+	for _, st := range s.stacks {
+		st.setTicks(st.itemsWhere((*plan.Item).CanRun), false)
+	}
+}
+
+func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
 		s.ticked[it] = on
 		s.mayReplace[it] = on && s.mayReplace[it]
@@ -142,7 +148,7 @@ func (s *planScreen) setTicks(items []*plan.Item, on bool) {
 }
 
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
-func (s *planScreen) saveTicks() {
+func (s *stackPlan) saveTicks() {
 	p := s.plan
 	unticked := lists.Map(s.itemsWhere(func(it *plan.Item) bool { return !s.ticked[it] && it.Routine() }), itemID)
 	before := s.saved
@@ -164,7 +170,7 @@ func (s *planScreen) saveTicks() {
 }
 
 // carryTicks keeps a tick only where the change is still the same, and never that of a loss.
-func (s *planScreen) carryTicks(old *review) {
+func (s *stackPlan) carryTicks(old *review) {
 	find := old.plan.Finder()
 	edited := old.plan.Template.SHA256 != s.plan.Template.SHA256
 	moved := !slices.Equal(old.plan.MoveValues(), s.plan.MoveValues())
@@ -210,7 +216,7 @@ func sameChange(a, b *plan.Item) bool {
 }
 
 // waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
-func (s *planScreen) waysOut(it *plan.Item) []choice {
+func (s *stackPlan) waysOut(it *plan.Item) []choice {
 	if len(it.LooksMoved) > 0 {
 		return s.moveChoices(it)
 	}
@@ -220,7 +226,6 @@ func (s *planScreen) waysOut(it *plan.Item) []choice {
 	if !describe.AdvisesTakeOver(it) {
 		return nil
 	}
-	change := s.change
 	ifLeft := "it stays blocked"
 	if s.outline.Size.Runnable() > 0 {
 		ifLeft = "the rest can be deployed"
@@ -230,14 +235,12 @@ func (s *planScreen) waysOut(it *plan.Item) []choice {
 			do: func() { s.tell(s.nameOf(it) + " stays out of this deploy.") }},
 		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: s.editKey().Do},
 		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
-			s.replan(func(ctx context.Context) (*app.Change, error) {
-				return s.app.ReplanTakingOver(ctx, change, map[string]string{it.ID: it.Physical})
-			})
+			s.replanWith(command.Once{TakeOver: []string{s.rollout.Qualify(s.step, it.ID) + "=" + it.Physical}})
 		}},
 	}
 }
 
-func (s *planScreen) replacementChoices(it *plan.Item) []choice {
+func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 	allow := func(on bool) {
 		s.mayReplace[it] = on
 		s.setTicks([]*plan.Item{it}, on || s.ticked[it])
@@ -259,7 +262,7 @@ func mayLoseData(it *plan.Item) bool {
 	return slices.Contains(it.ReplacementGrants(), plan.GrantDataLoss)
 }
 
-func (s *planScreen) replacementCost(it *plan.Item) string {
+func (s *stackPlan) replacementCost(it *plan.Item) string {
 	var data string
 	if mayLoseData(it) {
 		data = " with its data (" + s.app.Types.Data(it.Type) + ")"
@@ -267,11 +270,7 @@ func (s *planScreen) replacementCost(it *plan.Item) string {
 	return fmt.Sprintf("If needed, deletes %s%s and creates a new one.", it.ExistingID(), data)
 }
 
-// approval is what a tick gives an item.
-func (r *review) approval(it *plan.Item) plan.Approval {
-	grants := slices.Clone(it.Needs)
-	if r.mayReplace[it] {
-		grants = append(grants, it.ReplacementGrants()...)
-	}
-	return plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
+// chosenRows returns what D would send of the stack.
+func (s *stackPlan) chosenRows() app.Ticked {
+	return app.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace}
 }

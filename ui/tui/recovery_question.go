@@ -61,7 +61,7 @@ func (s *recoveryScreen) askRecover() {
 	if st.PlanArgs != nil && st.ResumeArgs == nil {
 		q.offer("P", capital(q.verb)+", then plan the rest", func() {
 			run.then = func() {
-				s.openPlan(s.stack, func(ctx context.Context) (*app.Change, error) { return s.app.PlanStack(ctx, s.stack) })
+				s.openStackPlan(s.stack)
 			}
 			q.yes()
 		})

@@ -7,8 +7,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/app"
 	"reclaim/engine/enginetest/library"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text"
 )
@@ -27,7 +27,7 @@ func TestThePullRequestCommentStartsWithAllEdits(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deployLibrary()
 		w.release(library.Mixed)
-		change, err := w.as("dev").Plan(w.Context(), app.PlanRequest{Target: library.Assembly, Stack: library.Stack})
+		change, err := rig.Plan(w.Context(), w.as("dev"), rig.Request{Target: library.Assembly, Stack: library.Stack})
 		w.must(err)
 		comment := html.UnescapeString(text.Page{}.Markdown(change.Plan, command.Advice{}, ""))
 		top := strings.Join(strings.SplitN(comment, "\n", 30)[:29], "\n")

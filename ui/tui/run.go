@@ -31,18 +31,16 @@ type runScreen struct {
 	plan     *describe.Review     // nil if the run has none, or it is not read yet
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool
-	replan   planner // makes the run's plan again; nil if we do not have it
 	then     func()  // opens the screen that follows a success; may be nil
-	series   *series // nil unless it is one of the runs of an app
+	series   *series // nil unless it is ours and has a plan
 
 	live      bool
 	outcome   app.Result
 	failure   error
 	missing   int // resources that the stack still lacks after a recovery
 	stopAsked bool
-	drain     chan struct{}      // nil unless the run is ours
-	abort     context.CancelFunc // nil unless the run is ours
-	film      *film              // nil unless it is played again
+	control   *control // nil unless the run is ours
+	film      *film    // nil unless it is played again
 
 	superseded bool   // it is a past run, and others have followed it
 	gaps       string // what is no longer known of a past run
@@ -71,39 +69,65 @@ func (m *model) newRun(id record.StackID, verb, command string) *runScreen {
 
 // runOf returns our run on a stack, or nil.
 func (m *model) runOf(id record.StackID) *runScreen {
-	if i := slices.IndexFunc(m.runs, func(r *runScreen) bool { return r.timeline.Began.Stack == id }); i >= 0 {
+	if i := slices.IndexFunc(m.runs, func(r *runScreen) bool { return r.live && r.timeline.Began.Stack == id }); i >= 0 {
 		return m.runs[i]
 	}
 	return nil
 }
 
-// work is what a run does.
+// work is what a run without a plan does.
 type work func(context.Context, app.Control) (app.Result, error)
 
-// start launches the run in place of the screen on top, whose choices are used up.
+// control stops a run of ours. The runs of a series share one.
+type control struct {
+	drain chan struct{}
+	abort context.CancelFunc
+	stop  func() // closes drain
+}
+
+// newControl returns the context of a run. A signal does not cancel that; model.leave lets the run finish.
+func (m *model) newControl() (context.Context, *control) {
+	ctx, abort := context.WithCancel(context.WithoutCancel(m.ctx))
+	drain := make(chan struct{})
+	return ctx, &control{drain: drain, abort: abort, stop: sync.OnceFunc(func() { close(drain) })}
+}
+
+// start runs what has no plan, in place of the screen on top, whose choices are used up.
 func (r *runScreen) start(work work) {
+	ctx, own := r.newControl()
+	r.enlist(own)
+	r.timeline.Since = r.now()
 	r.show()
-	r.launch(work)
+	r.follow(func(sink event.Sink) (app.Result, error) {
+		defer own.abort()
+		return work(ctx, app.Control{Sink: sink, Stop: own.drain})
+	})
+}
+
+// enlist makes the run one of ours, which keeps the UI from ending until it is retired.
+func (r *runScreen) enlist(c *control) {
+	r.control = c
+	r.cancel = func() {}
+	r.runs = append(r.runs, r)
+}
+
+func (r *runScreen) retire() {
+	r.runs = slices.DeleteFunc(r.runs, func(other *runScreen) bool { return other == r })
+	if r.leaving {
+		r.leave()
+	}
+}
+
+func (r *runScreen) begin() {
+	r.timeline.Since = r.now()
+	r.live = true
+	r.arrange()
 }
 
 // show puts the run in place of the screen on top.
 func (r *runScreen) show() {
 	r.back()
 	r.open(r)
-}
-
-// launch is the only place where the UI changes resources. A signal does not cancel the run; model.leave lets it finish.
-func (r *runScreen) launch(work work) {
-	ctx, abort := context.WithCancel(context.WithoutCancel(r.ctx))
-	r.drain = make(chan struct{})
-	r.abort = abort
-	r.cancel = func() {}
-	r.timeline.Since = r.now()
-	r.runs = append(r.runs, r)
-	r.follow(func(sink event.Sink) (app.Result, error) {
-		defer abort()
-		return work(ctx, app.Control{Sink: sink, Stop: r.drain})
-	})
 }
 
 // watch shows the run that has a stack's lock: ours, or that of another process.
@@ -128,64 +152,18 @@ func (m *model) watch(st *stack) {
 	})
 }
 
-// stream carries events to the UI without ever blocking the run.
-type stream struct {
-	mu     sync.Mutex
-	events []event.Envelope
-	end    func() // set once the run is over
-	ready  chan struct{}
-}
-
-// Emit implements event.Sink.
-func (s *stream) Emit(e event.Envelope) { s.put(func() { s.events = append(s.events, e) }) }
-
-// put changes the stream and wakes the listener, unless that has been woken already.
-func (s *stream) put(change func()) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	change()
-	select {
-	case s.ready <- struct{}{}:
-	default:
-	}
-}
-
 // follow runs work in its own goroutine, and shows the events that it emits.
 func (r *runScreen) follow(work func(event.Sink) (app.Result, error)) {
-	s := &stream{ready: make(chan struct{}, 1)}
 	r.live = true
 	r.arrange()
+	updates := r.relay(r.arrange)
 	r.working.Go(func() {
-		result, err := work(s)
-		s.put(func() { s.end = func() { r.end(result, err) } })
-	})
-	r.listen(s)
-}
-
-// listen takes events in batches, so that a large run costs a few redraws a second.
-func (r *runScreen) listen(s *stream) {
-	r.do(func() tea.Msg {
-		<-s.ready
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		events := s.events
-		end := s.end
-		s.events = nil
-		return step(func() {
-			for _, e := range events {
-				r.timeline.Add(e)
-			}
-			if end != nil {
-				end()
-				return
-			}
-			r.arrange()
-			r.after(50*time.Millisecond, func() { r.listen(s) })
-		})
+		result, err := work(eventsOf{r, updates})
+		updates.end(func() { r.end(result, err) })
 	})
 }
 
-// end shows the result of a run. After one of ours, it also goes on to what follows: the next stacks, the next screen, or the exit.
+// end shows the result of a run. After one of ours, it also goes on to what follows: the next screen, or the exit.
 func (r *runScreen) end(result app.Result, err error) {
 	r.live = false
 	r.outcome = result
@@ -198,11 +176,11 @@ func (r *runScreen) end(result app.Result, err error) {
 	r.unfolded = false
 	r.arrange()
 	r.home.refresh()
-	if r.drain == nil {
+	if r.control == nil {
 		return
 	}
 	r.runsEnded++
-	r.runs = slices.DeleteFunc(r.runs, func(other *runScreen) bool { return other == r })
+	r.retire()
 	if !slices.Contains(r.screens, screen(r)) {
 		notice := r.name() + ": " + r.ending().Text
 		if err != nil { // the history lacks a run that never began
@@ -210,10 +188,8 @@ func (r *runScreen) end(result app.Result, err error) {
 		}
 		r.tell(notice)
 	}
-	r.series.goOn(r)
 	switch onTop := r.screens[len(r.screens)-1] == screen(r); {
 	case r.leaving:
-		r.leave()
 	case r.then != nil && r.succeeded() && onTop:
 		r.close(r)
 		r.then()
@@ -235,10 +211,8 @@ func (r *runScreen) died() bool {
 }
 
 func (r *runScreen) stop() {
-	if !r.stopAsked {
-		r.stopAsked = true
-		close(r.drain)
-	}
+	r.stopAsked = true
+	r.control.stop()
 }
 
 func (r *runScreen) askStop() {
@@ -250,9 +224,7 @@ func (r *runScreen) askStop() {
 	}
 	abortAll := func() {
 		stopAll()
-		for _, run := range runs() {
-			run.abort()
-		}
+		r.control.abort()
 	}
 	subject := r.name()
 	if n := len(runs()); n > 1 {
@@ -281,7 +253,7 @@ func (r *runScreen) askStop() {
 }
 
 // anyLive reports whether the run, or another of its app, is under way.
-func (r *runScreen) anyLive() bool { return r.live || len(r.series.running()) > 0 }
+func (r *runScreen) anyLive() bool { return r.live || (r.series != nil && r.series.live) }
 
 func (r *runScreen) underWay() []string {
 	return lists.Map(lists.Filter(r.timeline.Tasks, (*follow.Task).Busy), (*follow.Task).Label)
@@ -293,7 +265,7 @@ func (r *runScreen) keys() widget.Keys {
 		{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter},
 		widget.Key{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop}.
 			OffIf(!r.anyLive(), "It has ended.").
-			OffIf(r.drain == nil, "You are only watching."),
+			OffIf(r.control == nil, "You are only watching."),
 		r.foldKey("show all").InFooterIf(r.live),
 	})
 }

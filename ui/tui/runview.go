@@ -92,7 +92,7 @@ func (r *runScreen) frame() widget.Frame {
 		f.Message = line(dim(position))
 	case r.timeline.Stopping != nil:
 		f.Message = line(warn(describe.Stopping(*r.timeline.Stopping).Full))
-	case r.drain == nil:
+	case r.control == nil:
 		f.Message = line(dim("you are watching " + describe.Who(r.timeline.Began.Owner) + ": no key here changes anything"))
 	default:
 		f.Message = line(dim("you can leave with esc: it keeps running"))
@@ -116,7 +116,7 @@ func (r *runScreen) activity() widget.Span {
 		return plain("waiting " + describe.Countdown(r.waits()))
 	case r.silent():
 		return warn("AWS does not answer, " + describe.Stopwatch(r.story.Now.Sub(r.silence)))
-	case r.drain == nil:
+	case r.control == nil:
 		return plain(r.timeline.Began.Owner.User + " is " + verb)
 	}
 	return plain(verb)
@@ -161,14 +161,14 @@ func (r *runScreen) detail() (d widget.Detail) {
 		d.Title = "AWS does not answer"
 		d.Lead.Say(theme.Plain, "No answer since "+r.clock(r.silence)+". Nothing is lost: every request is written down.")
 		outlook := "It goes on by itself when AWS answers."
-		if r.drain != nil {
+		if r.control != nil {
 			outlook += " Or S stops it, and R finds out later what happened."
 		}
 		d.Facts.Say(theme.Plain, outlook)
 		d.Facts.Fact("last error", cmp.Or(t, &follow.Task{}).Lost)
 	case t != nil:
 		return r.taskDetail(t, false)
-	case len(r.timeline.Tasks) == 0 && r.drain != nil:
+	case len(r.timeline.Tasks) == 0 && r.control != nil:
 		d.Lead.Say(theme.Plain, "Starting.")
 	case len(r.timeline.Tasks) == 0:
 		d.Lead.Say(theme.Plain, "This run has reported nothing here yet.")
@@ -326,12 +326,9 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 
 // planAgain opens the plan of what the run has left to do.
 func (r *runScreen) planAgain() {
-	switch {
-	case r.series != nil:
-		r.series.again()
-	case r.replan != nil:
-		r.openPlan(r.stack, r.replan)
-	default:
+	if r.series == nil {
 		r.openRest(r.stack)
+		return
 	}
+	r.series.again()
 }

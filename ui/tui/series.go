@@ -7,17 +7,19 @@ import (
 	"slices"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/event"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
-// A series is the runs of an app's stacks. Independent ones are under way together. The screen shows one, with a line for each above it.
-// Its methods take nil for a run that is no part of an app.
+// A series is the runs of the stacks that were approved together. Independent ones are under way together. The screen shows one, with a line for each above it.
+// Its methods take nil for a run that has no plan, or is not ours.
 type series struct {
 	runs     []*seriesRun // in the order of the rollout
-	dispatch *app.Dispatcher
+	overlaps bool
+	live     bool     // a run is under way, or may yet start
 	deferred []string // stacks that had no plan yet
 	again    func()   // plans the app again
 }
@@ -25,7 +27,6 @@ type series struct {
 type seriesRun struct {
 	*runScreen
 	step    *app.Step
-	work    work
 	started bool
 }
 
@@ -37,50 +38,95 @@ func (r *seriesRun) done() bool { return r.started && r.succeeded() }
 
 func (r *seriesRun) failed() bool { return r.started && !r.live && !r.succeeded() }
 
-// deploy prepares a run for each stack that sends something, and starts those that wait for no other.
-func (s *appScreen) deploy(sending []*appStack) {
-	all := &series{deferred: s.overview.Deferred, again: func() { s.openApp(s.request) }}
-	all.dispatch = s.app.Dispatch(stepsOf(sending))
+// deploy runs a proposal, with a screen for each stack that sends something.
+func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
+	again := s.planner
+	stack := s.subject()
+	all := &series{deferred: s.overview.Deferred, overlaps: s.app.Overlap(stepsOf(sending)), live: true}
+	all.again = func() { s.openPlan(stack, again) }
+	ctx, shared := s.newControl()
 	for _, st := range sending {
-		s.turnTo(st)
-		approvals := lists.Map(st.selection.Ready, st.approval)
-		screen, apply := s.prepareRun(st.change, approvals)
-		screen.command = s.app.ApplyCommand(st.change, approvals)
+		screen := st.prepareRun()
 		screen.series = all
-		work := func(ctx context.Context, ctl app.Control) (app.Result, error) {
-			outdated, err := s.app.NeedsNewPlan(ctx, st.step)
-			if outdated || err != nil {
-				return app.Result{}, cmp.Or[error](err, words.StackReadsNew.With(st.path()))
-			}
-			return apply(ctx, ctl)
-		}
-		all.runs = append(all.runs, &seriesRun{runScreen: screen, step: st.step, work: work})
+		screen.enlist(shared)
+		all.runs = append(all.runs, &seriesRun{runScreen: screen, step: st.step})
 	}
+	all.runs[0].begin()
 	all.runs[0].show()
-	all.launchReady()
+
+	updates := s.relay(all.arrange)
+	hooks := app.Hooks{Stop: shared.drain}
+	hooks.Began = func(step *app.Step) event.Sink {
+		r := all.runOf(step)
+		updates.put(func() { all.begin(r) })
+		return eventsOf{r.runScreen, updates}
+	}
+	hooks.Ended = func(run *app.StackRun) { updates.put(func() { all.end(run) }) }
+	s.working.Go(func() {
+		defer shared.abort()
+		_, err := s.app.Run(ctx, p, hooks)
+		updates.end(func() { all.finish(err) })
+	})
 }
 
-func (s *series) launchReady() {
-	ready := s.dispatch.Start()
-	for _, r := range s.runs {
-		if slices.Contains(ready, r.step) {
-			r.started = true
-			r.launch(r.work)
-		}
+func (r *seriesRun) begin() {
+	if !r.started {
+		r.started = true
+		r.runScreen.begin()
 	}
 }
 
-// goOn starts the runs that have waited for one that has ended. If that one is on top and has succeeded, it makes room
-// for a run that has failed, or else for one that is under way.
-func (s *series) goOn(ended *runScreen) {
-	if s == nil {
+func (s *series) runOf(step *app.Step) *seriesRun {
+	return s.runs[slices.IndexFunc(s.runs, func(r *seriesRun) bool { return r.step == step })]
+}
+
+func (s *series) arrange() {
+	for _, r := range lists.Filter(s.runs, (*seriesRun).underWay) {
+		r.arrange()
+	}
+}
+
+func (s *series) begin(r *seriesRun) {
+	r.begin()
+	s.showNext()
+}
+
+// end takes the result of one stack. One that needs a new plan counts as not started.
+func (s *series) end(run *app.StackRun) {
+	r := s.runOf(run.Step)
+	if run.Outdated {
+		r.started = false
+		r.live = false
+		r.tell(words.StackReadsNew.With(r.path()).String())
+	} else {
+		r.end(*cmp.Or(run.Result, &app.Result{}), run.Err)
+	}
+	s.showNext()
+}
+
+// finish lets go of the stacks that have not run. err says why none could start.
+func (s *series) finish(err error) {
+	s.live = false
+	if first := s.runs[0]; first.live { // It was shown before it began.
+		first.end(app.Result{}, cmp.Or(err, context.Canceled))
+	}
+	for _, r := range s.runs {
+		r.retire()
+	}
+}
+
+// showNext lets a run on top that has succeeded make room for one that has failed, or else for one that is under way.
+// A stack that did not run after all has nothing to show, so it makes room for any.
+func (s *series) showNext() {
+	i := slices.IndexFunc(s.runs, func(r *seriesRun) bool { return r.top() == screen(r.runScreen) })
+	if i < 0 || s.runs[i].live || s.runs[i].failed() {
 		return
 	}
-	goesOn := ended.succeeded() && !ended.stopAsked && !ended.leaving
-	s.dispatch.End(s.runs[s.index(ended)].step, goesOn)
-	s.launchReady()
 	next := slices.Concat(lists.Filter(s.runs, (*seriesRun).failed), lists.Filter(s.runs, (*seriesRun).underWay))
-	if len(next) > 0 && ended.succeeded() && ended.top() == screen(ended) {
+	if !s.runs[i].started {
+		next = append(next, lists.Filter(s.runs, (*seriesRun).done)...)
+	}
+	if len(next) > 0 {
 		next[0].show()
 	}
 }
@@ -142,7 +188,7 @@ func (s *series) others(of *runScreen) (out widget.Text) {
 
 // overview has a line for each stack, if they run together. Those that need attention come first, since the room may not hold all.
 func (s *series) overview(shown *runScreen) (d widget.Detail) {
-	if s == nil || !s.dispatch.Overlaps() {
+	if s == nil || !s.overlaps {
 		return d
 	}
 	d.Title = "Stacks"

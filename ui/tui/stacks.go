@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -188,9 +189,9 @@ func (s *stacksScreen) enter() {
 	case *stack:
 		s.enterStack(row)
 	case project.Template:
-		s.openTemplate(app.PlanRequest{Target: row.Path, Stack: row.Stack})
+		s.openNamed(record.StackID{}, command.PlanOf(row.Path, row.Stack))
 	case project.App:
-		s.openApp(app.SelectRequest{Args: []string{row.Path}})
+		s.openNamed(record.StackID{}, command.PlanOf(row.Path, ""))
 	case func() *exec.Cmd:
 		s.do(s.exec(row(), func(err error) tea.Msg {
 			if err == nil {

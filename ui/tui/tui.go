@@ -24,18 +24,18 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
 // Options say how the UI starts.
 type Options struct {
-	Plan      *app.PlanRequest   // opens this plan at once; may be nil
-	App       *app.SelectRequest // opens the plans of these stacks instead; may be nil
-	Inspect   *Inspect           // shows CloudFormation's stacks in place of the store's; may be nil
-	AfterDemo bool               // the first screen tells what the demo did
-	Demo      func() *exec.Cmd   // runs the demo; may be nil
-	Theme     string             // auto, dark, light, none or a file; "" is auto
+	Plan      *command.Invocation // opens these plans at once; may be nil
+	Inspect   *Inspect            // shows CloudFormation's stacks in place of the store's; may be nil
+	AfterDemo bool                // the first screen tells what the demo did
+	Demo      func() *exec.Cmd    // runs the demo; may be nil
+	Theme     string              // auto, dark, light, none or a file; "" is auto
 	NoColor   bool
 	In, Out   *os.File
 }
@@ -137,10 +137,8 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		return m, nil
 	}
 	m.openStacks(o)
-	if o.App != nil {
-		m.openApp(*o.App)
-	} else if o.Plan != nil {
-		m.openTemplate(*o.Plan)
+	if o.Plan != nil {
+		m.openNamed(record.StackID{}, *o.Plan)
 	}
 	return m, nil
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
@@ -25,7 +26,7 @@ func TestAKilledDestroyNamesItsDeleteAndIsResumed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin))
 		a := w.as("ci")
-		c, err := a.PlanDestroy(w.Context(), w.open("").m.home.subject())
+		c, err := rig.PlanDestroy(w.Context(), a, w.open("").m.home.subject())
 		w.must(err)
 		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, a, c) }, "DeleteApi")
 		time.Sleep(time.Hour)

@@ -10,7 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/app"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -30,10 +30,10 @@ func (w *world) open(file string) *user {
 	if file == "" {
 		return w.openWith(nil)
 	}
-	return w.openWith(&app.PlanRequest{Target: file})
+	return w.openWith(new(command.PlanOf(file, "")))
 }
 
-func (w *world) openWith(plan *app.PlanRequest) *user {
+func (w *world) openWith(plan *command.Invocation) *user {
 	return w.start(Options{Plan: plan})
 }
 

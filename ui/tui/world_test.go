@@ -13,10 +13,12 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -134,7 +136,7 @@ func (w *world) write(file string, resources ...string) {
 func (w *world) plan(a *app.App, file string) *app.Change {
 	w.Helper()
 	time.Sleep(time.Second)
-	c, err := a.Plan(w.Context(), app.PlanRequest{Target: file, Stack: strings.TrimSuffix(filepath.Base(file), ".yaml")})
+	c, err := rig.Plan(w.Context(), a, rig.Request{Target: file, Stack: strings.TrimSuffix(filepath.Base(file), ".yaml")})
 	w.must(err)
 	return c
 }
@@ -147,13 +149,13 @@ func (w *world) begin(ctx context.Context, user, file string) (wait func()) {
 }
 
 func (w *world) apply(ctx context.Context, a *app.App, c *app.Change) (wait func()) {
-	r := app.ApplyRequest{Strict: true}
+	r := rig.Consent{Run: command.Run{Strict: true}}
 	for _, it := range c.Plan.Items {
 		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 	}
 	var running sync.WaitGroup
 	running.Go(func() {
-		if _, err := a.Apply(ctx, c, r, app.Control{}); err != nil && ctx.Err() == nil {
+		if _, err := rig.Apply(ctx, a, c, r, app.Control{}); err != nil && ctx.Err() == nil {
 			w.Errorf("%s %s: %v", c.Plan.Verb, c.Plan.Stack, err)
 		}
 	})

@@ -27,7 +27,7 @@ func TestAnUnchangedResourceAllocatesWithinItsBudget(t *testing.T) {
 // allocatedByPlan deploys n files, and returns the bytes that planning them again allocates.
 func allocatedByPlan(t *testing.T, n int) uint64 {
 	dir := t.TempDir()
-	request := app.PlanRequest{Target: filepath.Join(dir, "files.yaml")}
+	request := rig.Request{Target: filepath.Join(dir, "files.yaml")}
 	if err := os.WriteFile(request.Target, filesTemplate(n), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -36,21 +36,21 @@ func allocatedByPlan(t *testing.T, n int) uint64 {
 	a := rig.NewApp(dir, nil)
 	defer a.Close()
 	before := allocatedSoFar()
-	change, err := a.Plan(t.Context(), request)
+	change, err := rig.Plan(t.Context(), a, request)
 	if err != nil || change.Plan.HasChanges() {
 		t.Fatalf("want a plan without changes: %v", err)
 	}
 	return allocatedSoFar() - before
 }
 
-func deployAll(t *testing.T, dir string, request app.PlanRequest) {
+func deployAll(t *testing.T, dir string, request rig.Request) {
 	a := rig.NewApp(dir, nil)
 	defer a.Close()
-	change, err := a.Plan(t.Context(), request)
+	change, err := rig.Plan(t.Context(), a, request)
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := a.Apply(t.Context(), change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(t.Context(), a, change, rig.Approved(change), app.Control{})
 	if err != nil || result.Exit != deploy.ExitDone {
 		t.Fatalf("%v: %s", err, result.Summary)
 	}

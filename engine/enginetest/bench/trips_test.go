@@ -42,14 +42,14 @@ func (s shape) countRoundTrips(t *testing.T) {
 		a, began := rig.NewApp(dir, cloud), time.Now()
 		var change *app.Change
 		if verb == "destroy" {
-			change, err = a.PlanDestroy(t.Context(), stack)
+			change, err = rig.PlanDestroy(t.Context(), a, stack)
 		} else {
-			change, err = a.Plan(t.Context(), app.PlanRequest{Target: path})
+			change, err = rig.Plan(t.Context(), a, rig.Request{Target: path})
 		}
 		must(err)
 		stack = change.Plan.Stack
 		if verb != "plan" {
-			result, err := a.Apply(t.Context(), change, rig.Approved(change), app.Control{})
+			result, err := rig.Apply(t.Context(), a, change, rig.Approved(change), app.Control{})
 			if err != nil || result.Exit != deploy.ExitDone {
 				t.Fatalf("%s: %v\n%+v", verb, err, result.Items)
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 )
@@ -106,7 +107,7 @@ func (pl *player) changeStack(m mishap) {
 
 	p := pl.start()
 	defer p.end()
-	pl.apply(p, must(p.PlanDestroy(p.ctx, source)), app.ApplyRequest{})
+	pl.apply(p, must(rig.PlanDestroy(p.ctx, p.App, source)), rig.Consent{})
 }
 
 // otherStack is the source of a move between stacks, which a recovery has to see to as well.

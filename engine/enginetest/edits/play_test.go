@@ -119,7 +119,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 
 	before := pl.objects(p)
 	p.expect(m)
-	result := pl.apply(p, change, app.ApplyRequest{Approvals: given.Approvals(change.Plan)})
+	result := pl.apply(p, change, rig.Consent{Approvals: given.Approvals(change.Plan)})
 	p.end()
 	time.Sleep(rest)
 

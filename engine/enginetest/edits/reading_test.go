@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
@@ -64,7 +64,7 @@ func (pl *player) comparePlans(t template) string {
 			continue
 		}
 		only := []string{it.ID}
-		narrow := must(p.Plan(p.ctx, app.PlanRequest{Target: full.Template.Path, Only: only})).Plan
+		narrow := must(rig.Plan(p.ctx, p.App, rig.Request{Target: full.Template.Path, Only: only})).Plan
 		if got, want := changesOf(must(narrow.Select(only))), changesOf(must(full.Select(only))); got != want {
 			return fmt.Sprintf("--only %s plans\n%sand a full plan has\n%s", it.ID, got, want)
 		}

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -84,13 +85,13 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	pl.all = append(pl.all, good.template)
 	p := pl.start()
 	defer p.end()
-	change := must(p.PlanRollback(p.ctx, app.RollbackRequest{Stack: pl.stack, Run: run, UndoUpdates: true}))
+	change := must(rig.PlanRollback(p.ctx, p.App, run, true))
 	pl.notePlan(change)
 	before := pl.objects(p)
 	checkRollbackPlan(change.Plan, good, before, must(p.Records(p.ctx, pl.stack)).Records)
 
 	p.expect(m)
-	result := pl.apply(p, change, app.ApplyRequest{Approvals: grantsFor(change).Approvals(change.Plan)})
+	result := pl.apply(p, change, rig.Consent{Approvals: grantsFor(change).Approvals(change.Plan)})
 	p.end()
 	time.Sleep(rest)
 	pl.checkOnlyWentBack(good, before)

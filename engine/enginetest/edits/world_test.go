@@ -70,7 +70,7 @@ func (w *world) note(format string, args ...any) { fmt.Fprintf(&w.log, format+"\
 // plan plans a template, or the destroy if there is none.
 func (w *world) plan(p *process, t template) *app.Change {
 	if t == nil {
-		return must(p.PlanDestroy(p.ctx, w.stack))
+		return must(rig.PlanDestroy(p.ctx, p.App, w.stack))
 	}
 	change := must(w.planText(p, w.name, t.String(), w.moves...))
 	if change.Plan.Any(func(it *plan.Item) bool { return it.Why.Has(words.NotMovedAtAll) }) { // The user wants no move back.
@@ -81,13 +81,13 @@ func (w *world) plan(p *process, t template) *app.Change {
 }
 
 func (w *world) planText(p *process, stack, text string, moves ...string) (*app.Change, error) {
-	return p.Plan(p.ctx, app.PlanRequest{Target: w.write(stack+".yaml", text), Moves: moves})
+	return rig.Plan(p.ctx, p.App, rig.Request{Target: w.write(stack+".yaml", text), Moves: moves})
 }
 
 // apply runs a plan, and notes the changing calls and the result.
-func (w *world) apply(p *process, change *app.Change, request app.ApplyRequest) app.Result {
+func (w *world) apply(p *process, change *app.Change, request rig.Consent) app.Result {
 	calls := len(w.cloud.Log())
-	result, err := p.Apply(p.ctx, change, request, app.Control{})
+	result, err := rig.Apply(p.ctx, p.App, change, request, app.Control{})
 	w.noteCalls(calls)
 	if p.ctx.Err() != nil {
 		w.note("  killed")

@@ -107,7 +107,7 @@ func New(t *testing.T) *World {
 // Plan checks out a release and plans one of its stacks.
 func (w *World) Plan(r Release, stack string) *app.Change {
 	w.Helper()
-	change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: Checkout(w, w.Dir, r), Stack: stack})
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: Checkout(w, w.Dir, r), Stack: stack})
 	must(w, err)
 	return change
 }
@@ -116,7 +116,7 @@ func (w *World) Plan(r Release, stack string) *app.Change {
 func (w *World) Deploy(r Release, stack string) *app.Change {
 	w.Helper()
 	change := w.Plan(r, stack)
-	result, err := w.App.Apply(w.Context(), change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(w.Context(), w.App, change, rig.Approved(change), app.Control{})
 	must(w, err)
 	if result.Exit != deploy.ExitDone {
 		w.Fatalf("deploy of %s: exit %d: %s\n%+v", r, result.Exit, result.Summary, result.Items)

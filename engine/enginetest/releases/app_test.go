@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
+	"reclaim/engine/support/command"
 )
 
 // eachApp runs a test on every release's stores of the app. Its last commit is checked out, which the release deployed as version 4.
@@ -61,12 +63,12 @@ func TestAnAppOfAReleaseHasNoChangeAndNoDrift(t *testing.T) {
 
 func TestTheSavedPlanOfAnAppIsDeployed(t *testing.T) {
 	eachApp(t, func(p *pinned) {
-		selection, err := p.app.Select(p.Context(), app.SelectRequest{Args: []string{p.path("app.plan")}})
+		selection, err := p.app.Select(p.Context(), command.PlanOf(p.path("app.plan"), "").As(command.Deploy), app.Use{})
 		must(p.T, err)
 		for _, member := range selection.Members {
 			member.Saved.Template.Path = p.path(member.Name + ".yaml") // A plan names its template by the path on the machine that made it.
 		}
-		rollout, err := p.app.ReopenRollout(p.Context(), selection)
+		rollout, err := p.app.Plan(p.Context(), selection)
 		must(p.T, err)
 		for _, step := range rollout.Steps {
 			p.deploy(step.Change)
@@ -80,7 +82,7 @@ func TestOneStackOfASavedAppIsDeployed(t *testing.T) {
 		saved, err := p.app.LoadPlan(p.Context(), p.path("app.data.plan"))
 		must(p.T, err)
 		saved.Template.Path = p.path("data.yaml")
-		change, err := p.app.Reopen(p.Context(), saved, app.PlanRequest{})
+		change, err := rig.Reopen(p.Context(), p.app, saved)
 		must(p.T, err)
 		p.deploy(change)
 		p.wantSettled(p.plan("data", "Version=5"))
@@ -108,7 +110,7 @@ func TestAThrowawayStackOfAReleaseGoesWithItsData(t *testing.T) {
 		if !state.New(p.state("pr-7").Records, nil).Throwaway() {
 			p.Fatal("the stack is no longer throwaway")
 		}
-		destroy, err := p.app.PlanDestroy(p.Context(), p.stack("pr-7"))
+		destroy, err := rig.PlanDestroy(p.Context(), p.app, p.stack("pr-7"))
 		must(p.T, err)
 		for _, item := range destroy.Plan.Items {
 			if !item.Disposable {
@@ -131,10 +133,10 @@ func (p *pinned) state(stack string) app.State {
 
 func (p *pinned) planApp(version string) []*app.Change {
 	p.Helper()
-	selection, err := p.app.Select(p.Context(), app.SelectRequest{Args: []string{p.path("reclaim.yaml")}, Parameters: []string{"Version=" + version}})
+	inv := command.PlanOf(p.path("reclaim.yaml"), "")
+	inv.Parameters = []string{"Version=" + version}
+	rollout, err := p.app.Open(p.Context(), inv)
 	must(p.T, err)
-	rollout := p.app.PlanRollout(p.Context(), selection)
-	must(p.T, rollout.Err())
 	var changes []*app.Change
 	for _, step := range rollout.Steps {
 		changes = append(changes, step.Change)
@@ -147,7 +149,7 @@ func (p *pinned) planApp(version string) []*app.Change {
 
 func (p *pinned) planPreview() *app.Change {
 	p.Helper()
-	change, err := p.app.Plan(p.Context(), app.PlanRequest{Target: p.path("preview.yaml"), Stack: "pr-7"})
+	change, err := rig.Plan(p.Context(), p.app, rig.Request{Target: p.path("preview.yaml"), Stack: "pr-7"})
 	must(p.T, err)
 	return change
 }

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
@@ -118,7 +119,7 @@ func (p *pinned) editAndDestroyNetwork() {
 	p.deploy(edit)
 	p.wantSettled(p.planNetwork("3"))
 
-	destroy, err := p.app.PlanDestroy(p.Context(), p.stack("network"))
+	destroy, err := rig.PlanDestroy(p.Context(), p.app, p.stack("network"))
 	must(p.T, err)
 	p.deploy(destroy)
 	for _, object := range p.cloud.State().Resources {

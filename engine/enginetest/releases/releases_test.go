@@ -84,7 +84,7 @@ func TestASavedPlanIsDeployed(t *testing.T) {
 			}
 		}
 		saved.Template.Path = p.path("shop.yaml") // A plan names its template by the path on the machine that made it.
-		change, err := p.app.Reopen(p.Context(), saved, app.PlanRequest{Parameters: []string{password}})
+		change, err := rig.Reopen(p.Context(), p.app, saved, password)
 		must(p.T, err)
 		p.deploy(change)
 		p.wantSettled(p.planShop("3"))
@@ -104,7 +104,7 @@ func TestWhatAReleaseDeployedIsEditedAndDestroyed(t *testing.T) {
 
 		p.finishJobs()
 		for _, name := range []string{"jobs", "shop"} {
-			destroy, err := p.app.PlanDestroy(p.Context(), p.stack(name))
+			destroy, err := rig.PlanDestroy(p.Context(), p.app, p.stack(name))
 			must(p.T, err)
 			p.deploy(destroy)
 		}
@@ -135,7 +135,7 @@ func (p *pinned) stack(name string) record.StackID {
 
 func (p *pinned) plan(stack string, parameters ...string) *app.Change {
 	p.Helper()
-	change, err := p.app.Plan(p.Context(), app.PlanRequest{Target: p.path(stack + ".yaml"), Stack: stack, Parameters: parameters})
+	change, err := rig.Plan(p.Context(), p.app, rig.Request{Target: p.path(stack + ".yaml"), Stack: stack, Parameters: parameters})
 	must(p.T, err)
 	return change
 }
@@ -150,8 +150,7 @@ func (p *pinned) planRollback(stack string, secrets ...string) *app.Change {
 	p.Helper()
 	status, err := p.app.Status(p.Context(), p.stack(stack))
 	must(p.T, err)
-	request := app.RollbackRequest{Stack: status.ID, Run: status.Last.ID, UndoUpdates: true, Parameters: secrets}
-	change, err := p.app.PlanRollback(p.Context(), request)
+	change, err := rig.PlanRollback(p.Context(), p.app, status.Last.ID, true, secrets...)
 	must(p.T, err)
 	return change
 }
@@ -159,7 +158,7 @@ func (p *pinned) planRollback(stack string, secrets ...string) *app.Change {
 // deploy runs a plan with its approvals, and lets the cloud come to rest.
 func (p *pinned) deploy(change *app.Change) {
 	p.Helper()
-	result, err := p.app.Apply(p.Context(), change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(p.Context(), p.app, change, rig.Approved(change), app.Control{})
 	must(p.T, err)
 	if result.Exit != deploy.ExitDone {
 		p.Fatalf("exit %d: %s\n%+v", result.Exit, result.Summary, result.Items)

@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
 	"reclaim/providers"
 	"reclaim/store"
 )
@@ -72,13 +71,4 @@ func NewApp(dir string, cloud http.RoundTripper) *app.App {
 			Alive:     func(record.Owner) resource.Tri { return resource.No },
 		},
 	}
-}
-
-// Approved returns the request that gives each approval that a plan asks for, and no other.
-func Approved(c *app.Change) app.ApplyRequest {
-	grants := plan.Grants{}
-	for _, item := range c.Plan.Items {
-		grants.Give(item.ID, item.Needs...)
-	}
-	return app.ApplyRequest{Approvals: grants.Approvals(c.Plan)}
 }

@@ -56,7 +56,7 @@ func (a *account) plan(program *app.App, s stack, source string) *app.Change {
 	a.Helper()
 	file := filepath.Join(a.dir, s.file)
 	a.must(os.WriteFile(file, []byte(source), 0o600))
-	change, err := program.Plan(a.Context(), app.PlanRequest{Target: file, Parameters: s.parameters})
+	change, err := rig.Plan(a.Context(), program, rig.Request{Target: file, Parameters: s.parameters})
 	a.must(err)
 	a.stack = change.Plan.Stack
 	return change
@@ -65,7 +65,7 @@ func (a *account) plan(program *app.App, s stack, source string) *app.Change {
 // apply runs a plan with the approvals that it lists.
 func (a *account) apply(program *app.App, change *app.Change) {
 	a.Helper()
-	result, err := program.Apply(a.Context(), change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(a.Context(), program, change, rig.Approved(change), app.Control{})
 	a.must(err)
 	if result.Exit == deploy.ExitDone {
 		return
@@ -105,7 +105,7 @@ func (a *account) checkSettled(s stack, source string) {
 func (a *account) destroy() {
 	a.Helper()
 	a.run(func(program *app.App) {
-		change, err := program.PlanDestroy(a.Context(), a.stack)
+		change, err := rig.PlanDestroy(a.Context(), program, a.stack)
 		a.must(err)
 		a.apply(program, change)
 	})

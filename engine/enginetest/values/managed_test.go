@@ -106,7 +106,7 @@ func TestAnEditOfAManagedValueIsSent(t *testing.T) {
 func (s *stack) reopen(change *app.Change) (*app.Change, error) {
 	saved, err := s.app.LoadPlan(s.Context(), change.Plan.Fingerprint)
 	s.must(err)
-	return s.app.Reopen(s.Context(), saved, app.PlanRequest{})
+	return rig.Reopen(s.Context(), s.app, saved)
 }
 
 // S17
@@ -226,7 +226,7 @@ func TestARecoveryLeavesAnIgnoredValueAlone(t *testing.T) {
 		s.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.ExecutedUnanswered})
 		request := rig.Approved(change)
 		request.Strict = true
-		result, err := s.app.Apply(s.Context(), change, request, app.Control{})
+		result, err := rig.Apply(s.Context(), s.app, change, request, app.Control{})
 		s.must(err)
 		s.wantResult(result, "Role", event.Uncertain)
 		s.must(s.cloud.Do(awssim.Action{Op: "UpdateRole", Params: map[string]any{"RoleName": "worker", "Description": "theirs"}}))

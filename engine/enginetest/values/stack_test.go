@@ -64,13 +64,13 @@ func (s *stack) plan(resources string) *app.Change {
 }
 
 func (s *stack) planAgain() (*app.Change, error) {
-	return s.app.Plan(s.Context(), app.PlanRequest{Target: filepath.Join(s.dir, "web.yaml")})
+	return rig.Plan(s.Context(), s.app, rig.Request{Target: filepath.Join(s.dir, "web.yaml")})
 }
 
 // run runs a plan with its own approvals and no others, and lets the cloud come to rest.
 func (s *stack) run(change *app.Change) app.Result {
 	s.Helper()
-	result, err := s.app.Apply(s.Context(), change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(s.Context(), s.app, change, rig.Approved(change), app.Control{})
 	s.must(err)
 	time.Sleep(time.Hour)
 	return result

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
 
@@ -31,7 +32,7 @@ func (w world) deployOnly(change *app.Change, id string) {
 func (w world) failAndRollBack(change *app.Change, exit int, losses ...string) app.Result {
 	w.Helper()
 	r := rig.Approved(change)
-	r.RollbackOnFailure = true
+	r.OnFailure = command.Rollback
 	r.UndoUpdates = true
 	r.AllowDataLoss = losses
 	return w.run(change, r, exit)
@@ -39,7 +40,7 @@ func (w world) failAndRollBack(change *app.Change, exit int, losses ...string) a
 
 func (w world) planMoving(template string, moves ...string) *app.Change {
 	w.Helper()
-	change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: w.write("web.yaml", template), Moves: moves})
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("web.yaml", template), Moves: moves})
 	w.must(err)
 	return change
 }
@@ -142,7 +143,7 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 		change := w.plan(fmt.Sprintf(alarm, 2) + failsAfter("Alarm"))
 		grants := plan.GrantsOf(rig.Approved(change).Approvals)
 		grants.Give("Alarm", plan.GrantReplace)
-		r := app.ApplyRequest{Approvals: grants.Approvals(change.Plan), RollbackOnFailure: true, UndoUpdates: true}
+		r := rig.Consent{Approvals: grants.Approvals(change.Plan), Run: command.Run{OnFailure: command.Rollback, UndoUpdates: true}}
 		w.wantRecords(w.run(change, r, deploy.ExitBlocked).Execution, "Alarm", "Alarm")
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -65,7 +66,7 @@ func TestAValueThatSomebodyHasSetGoesBackOnlyByName(t *testing.T) { // S24
 		w.wantItem(back, "Queue", action.Update, words.BackThirdValue)
 		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
-		w.run(back, app.ApplyRequest{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
+		w.run(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
 		w.wantQueue(7, 10)
 
 		w.rollBack(run)
@@ -115,7 +116,7 @@ func TestGoingBackToAShorterRetentionLosesData(t *testing.T) { // S25
 		w.deploy(fmt.Sprintf(logs, 30))
 		change := w.plan(fmt.Sprintf(logs, 90) + failsAfter("Logs"))
 		r := rig.Approved(change)
-		r.RollbackOnFailure = true
+		r.OnFailure = command.Rollback
 		r.UndoUpdates = true
 		run := w.run(change, r, deploy.ExitBlocked).Execution
 		if it := w.wantItem(w.planRollback(run), "Logs", action.Update); !slices.Contains(it.Needs, plan.GrantDataLoss) {
@@ -150,7 +151,7 @@ func TestADeployReturnsToAVersionThatWasRolledBackAndKept(t *testing.T) { // S23
 		back := w.planRollback(w.fail(replaced("b") + failsAfter("Url")))
 		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
-		w.run(back, app.ApplyRequest{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
+		w.run(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
 
 		again := w.plan(replaced("b"))
 		w.wantItem(again, "Queue", action.Replace, words.ReturnsToOld)
@@ -192,7 +193,7 @@ func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
 		}
 		w.wantItem(back, "Url", action.Blocked)
 
-		again, err := w.App.Plan(w.Context(), app.PlanRequest{AsOf: good})
+		again, err := rig.Plan(w.Context(), w.App, rig.Request{AsOf: good})
 		w.must(err)
 		w.apply(again, deploy.ExitDone)
 		w.wantNothingToDo(w.plan(replaced("a")))
@@ -204,7 +205,7 @@ func TestWhatWasTakenOverStays(t *testing.T) { // S4
 		w.deploy(queue(1, 10))
 		w.must(w.Cloud.Do(awssim.Action{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": "/theirs"}}))
 		file := w.write("web.yaml", queue(2, 10)+"\n  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: /theirs}}")
-		change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: file, TakeOver: map[string]string{"Logs": ""}})
+		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file, TakeOver: []string{"Logs"}})
 		w.must(err)
 		back := w.planRollback(w.apply(change, deploy.ExitDone))
 		if back.Plan.Item("Logs", 0) != nil || !says(back.Plan.Notes, words.BackNotCreated.With("Logs")) {
@@ -218,7 +219,7 @@ func TestAnExportThatAnotherStackHasImportedStays(t *testing.T) { // S62
 		w.deploy(queue(1, 10))
 		run := w.fail(queue(2, 10) + failsAfter("Queue") + "\nOutputs: {Url: {Value: !Ref Queue, Export: {Name: url}}}")
 		file := w.write("user.yaml", "Resources: {P: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue url}}}")
-		user, err := w.App.Plan(w.Context(), app.PlanRequest{Target: file})
+		user, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file})
 		w.must(err)
 		w.apply(user, deploy.ExitDone)
 		if _, err := w.tryRollback(run); err == nil || !testtool.Says(err.Error(), words.ExportInUse.With("url", "user")) {
@@ -235,7 +236,7 @@ Resources:
   Queue: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: !Ref Delay, VisibilityTimeout: !Ref Timeout}}`
 		publish := func(latest string) {
 			text := "Resources: {P: {Type: AWS::SSM::Parameter, Properties: {Name: /latest, Type: String, Value: '" + latest + "'}}}"
-			change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: w.write("vendor.yaml", text)})
+			change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("vendor.yaml", text)})
 			w.must(err)
 			w.apply(change, deploy.ExitDone)
 		}
@@ -264,10 +265,10 @@ func TestAHandlerGetsItsOldCodeAndThenItsOldProperties(t *testing.T) { // S48
 		custom := func(name string) string {
 			return function("Code: {ZipFile: "+name+"}") + "\n  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn, Name: " + name + "}}"
 		}
-		mayReplace := func(change *app.Change) app.ApplyRequest {
+		mayReplace := func(change *app.Change) rig.Consent {
 			grants := plan.GrantsOf(rig.Approved(change).Approvals)
 			grants.Give("Thing", plan.GrantReplace, plan.GrantDataLoss)
-			return app.ApplyRequest{Approvals: grants.Approvals(change.Plan)}
+			return rig.Consent{Approvals: grants.Approvals(change.Plan)}
 		}
 		w.deploy(custom("a"))
 		change := w.plan(custom("b") + failsAfter("Thing"))
@@ -306,7 +307,7 @@ func TestAMoveIsReversedAndItsObjectStays(t *testing.T) { // S24
 				good := fmt.Sprintf(two, "A", "B", 1)
 				w.deploy(good)
 				file := w.write("web.yaml", fmt.Sprintf(two, c.first, c.second, 2)+failsAfter(c.first+", "+c.second))
-				change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: file, Moves: c.moves})
+				change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file, Moves: c.moves})
 				w.must(err)
 				run := w.apply(change, deploy.ExitError)
 				before := len(w.Cloud.Log())
@@ -325,7 +326,7 @@ func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
 	inWorld(t, func(w world) {
 		const moved = "Resources:\n  Moved: {Type: AWS::SQS::Queue}"
 		w.deploy("Resources:\n  Jobs: {Type: AWS::SQS::Queue}")
-		change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: w.write("web.yaml", moved), Moves: []string{"Jobs=Moved"}})
+		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("web.yaml", moved), Moves: []string{"Jobs=Moved"}})
 		w.must(err)
 		run := w.apply(change, deploy.ExitDone)
 		w.deploy(moved + "\n  Jobs: {Type: AWS::SQS::Queue}")

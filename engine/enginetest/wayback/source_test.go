@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -62,7 +62,7 @@ func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 		good := w.deploy(withSecret("one", "old"), "Key=swordfish")
 		change := w.plan(withSecret("one", "old")+failsAfter("Fn"), "Key=rotated-key")
 		r := rig.Approved(change)
-		r.RollbackOnFailure = true
+		r.OnFailure = command.Rollback
 		r.UndoUpdates = true
 		run := w.run(change, r, deploy.ExitBlocked).Execution
 		w.wantInCloud(`"KEY":"rotated-key"`)
@@ -82,7 +82,7 @@ func TestARollbackAfterAFailureHasTheRunsSecrets(t *testing.T) {
 		w.deploy(withSecret("one", "old"), "Key=swordfish")
 		change := w.plan(withSecret("two", "old")+failsAfter("Fn"), "Key=swordfish")
 		r := rig.Approved(change)
-		r.RollbackOnFailure = true
+		r.OnFailure = command.Rollback
 		r.UndoUpdates = true
 		w.run(change, r, deploy.ExitError)
 		w.wantInCloud(`"KEY":"swordfish"`, `"LEVEL":"one"`)
@@ -141,7 +141,7 @@ func TestWithoutItsSourceARollbackOnlyRemoves(t *testing.T) {
 		if p := w.planRollback(run).Plan; p.HasTemplate() || !says(p.Notes, words.BackNoSource.With(oldest, pruned, run)) {
 			w.Errorf("%+v, with the notes %q", p.Items, p.Notes)
 		}
-		if _, err := w.App.Plan(w.Context(), app.PlanRequest{AsOf: oldest}); err == nil || !says([]string{err.Error()}, pruned) {
+		if _, err := rig.Plan(w.Context(), w.App, rig.Request{AsOf: oldest}); err == nil || !says([]string{err.Error()}, pruned) {
 			w.Errorf("got %v", err)
 		}
 	})

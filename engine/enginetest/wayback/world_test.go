@@ -49,15 +49,15 @@ func (w world) write(name, text string) string {
 
 func (w world) plan(template string, parameters ...string) *app.Change {
 	w.Helper()
-	change, err := w.App.Plan(w.Context(), app.PlanRequest{Target: w.write("web.yaml", template), Parameters: parameters})
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("web.yaml", template), Parameters: parameters})
 	w.must(err)
 	return change
 }
 
 // run runs a request, lets the cloud come to rest, and wants an exit code.
-func (w world) run(change *app.Change, r app.ApplyRequest, exit int) app.Result {
+func (w world) run(change *app.Change, r rig.Consent, exit int) app.Result {
 	w.Helper()
-	result, err := w.App.Apply(w.Context(), change, r, app.Control{})
+	result, err := rig.Apply(w.Context(), w.App, change, r, app.Control{})
 	w.must(err)
 	if result.Exit != exit {
 		w.Fatalf("exit %d, want %d: %s\n%+v", result.Exit, exit, result.Summary, result.Items)
@@ -84,9 +84,7 @@ func (w world) fail(template string, parameters ...string) string {
 
 func (w world) tryRollback(run string, secrets ...string) (*app.Change, error) {
 	w.Helper()
-	stack, err := w.App.FindRun(w.Context(), run)
-	w.must(err)
-	return w.App.PlanRollback(w.Context(), app.RollbackRequest{Stack: stack, Run: run, UndoUpdates: true, Parameters: secrets})
+	return rig.PlanRollback(w.Context(), w.App, run, true, secrets...)
 }
 
 func (w world) planRollback(run string, secrets ...string) *app.Change {

@@ -12,9 +12,10 @@ const (
 	Deploy   = "deploy"
 	Destroy  = "destroy"
 	Rollback = "rollback"
+	Watch    = "watch" // a deploy that nobody reviews
 )
 
-// Invocation is one plan, deploy, destroy or rollback as a user could type it, without the flags that only give consent.
+// Invocation is one plan, deploy, destroy or rollback as a user could type it.
 // Every suggested command of those verbs is made from one, so none can forget a flag. A run stores it, so its JSON must stay readable.
 type Invocation struct {
 	Verb    string   `json:"verb,omitempty"`
@@ -22,6 +23,7 @@ type Invocation struct {
 	Inputs
 	Once
 	Run
+	Allow `json:"-"`
 	// Out is the file that a plan was written to. Only the advice after that plan has it.
 	Out string `json:"-"`
 }
@@ -62,6 +64,15 @@ type Run struct {
 	FullWait     bool     `json:"fullWait,omitempty"`
 	Timeouts     []string `json:"timeouts,omitempty"`
 	Parallel     int      `json:"parallel,omitempty"` // 0 stands for the default
+}
+
+// Allow is the consent that flags give. It is neither stored nor repeated, since a suggested command gets its own from its plan.
+type Allow struct {
+	Yes       bool // covers creates, updates and safe recovery (S19)
+	Revisions bool
+
+	// These name resources.
+	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Decide []string
 }
 
 // RollsBack reports whether a failed run is rolled back.
@@ -140,6 +151,15 @@ func (f flag) args() []string {
 		}
 	}
 	return nil
+}
+
+// PlanOf returns the invocation that plans a template or an app. Each of target and stack may be "".
+func PlanOf(target, stack string) Invocation {
+	inv := Invocation{Verb: Plan, Inputs: Inputs{Stack: stack}}
+	if target != "" {
+		inv.Targets = []string{target}
+	}
+	return inv
 }
 
 // As returns the invocation with another verb.

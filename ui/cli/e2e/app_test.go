@@ -35,7 +35,7 @@ func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
 
 func TestLineModePlansAnAppAsOne(t *testing.T) {
 	w := twoStacks(t)
-	code, out, asked := person(t, w.dir, []string{"2", "no", "2", "3", "q"}, "reclaim.yaml", "--plain")
+	code, out, asked := person(t, w.dir, []string{"3", "no", "3", "3", "q"}, "reclaim.yaml", "--plain")
 	if code != 0 || strings.Count(out, "In 2 stacks: 3 changes.") != 1 || w.sent("CreateLogGroup") != 2 {
 		t.Errorf("exit %d after %d creates\n%s%s", code, w.sent("CreateLogGroup"), out, asked)
 	}

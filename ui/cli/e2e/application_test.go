@@ -13,11 +13,13 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 const pageTemplate = `Parameters:
@@ -50,7 +52,7 @@ func deployedPage(t *testing.T, flags ...string) (*world, *app.App, record.Stack
 
 func planPage(w *world, a *app.App, parameters ...string) *app.Change {
 	w.t.Helper()
-	c, err := a.Plan(w.t.Context(), app.PlanRequest{Target: w.path("page.yaml"), Parameters: parameters})
+	c, err := rig.Plan(w.t.Context(), a, rig.Request{Target: w.path("page.yaml"), Parameters: parameters})
 	must(w.t, err)
 	return c
 }
@@ -81,15 +83,19 @@ func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
 	if err != nil || since.Edited || len(since.Changed) != 1 || since.Changed[0].ID != "Page" || since.Changed[0].Run.ID != w.status().Last.ID {
 		t.Errorf("since the plan: %+v, %v", since, err)
 	}
-	fresh, err := a.Replan(t.Context(), mine)
-	if err != nil || fresh.Plan.Template.Path != mine.Plan.Template.Path {
-		t.Fatalf("replanned %+v, %v", fresh, err)
+	again, err := a.Replan(t.Context(), app.Alone(mine, command.Invocation{}), command.Once{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	fresh := again.Steps[0].Change
+	if fresh.Plan.Template.Path != mine.Plan.Template.Path {
+		t.Fatalf("replanned %s", fresh.Plan.Template.Path)
 	}
 	w.file("page.yaml", strings.ReplaceAll(pageTemplate, "!Ref Text", "edited"))
 	if since, err := a.ChangedSince(t.Context(), fresh.Plan); err != nil || !since.Edited || len(since.Changed) > 0 {
 		t.Errorf("since the new plan: %+v, %v", since, err)
 	}
-	if r, err := a.Apply(t.Context(), fresh, app.ApplyRequest{Approvals: approveOrdinary(fresh)}, app.Control{}); err != nil || r.Exit != 0 {
+	if r, err := rig.Apply(t.Context(), a, fresh, rig.Consent{Approvals: approveOrdinary(fresh)}, app.Control{}); err != nil || r.Exit != 0 {
 		t.Fatalf("%+v, %v", r, err)
 	}
 	for name, want := range map[string]string{"page": "mine", "other": "swordfish"} {
@@ -157,7 +163,7 @@ func TestTheStoreCanBeReadDuringARun(t *testing.T) {
 	var run errgroup.Group
 	run.Go(func() error {
 		ctl := app.Control{Sink: event.SinkFunc(func(event.Envelope) { pause() })}
-		_, err := a.Apply(t.Context(), c, app.ApplyRequest{Approvals: approveOrdinary(c)}, ctl)
+		_, err := rig.Apply(t.Context(), a, c, rig.Consent{Approvals: approveOrdinary(c)}, ctl)
 		return err
 	})
 	<-began

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/app"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
 )
 
@@ -20,15 +21,15 @@ func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
 	if err != nil || len(found) != 1 {
 		t.Fatal(found, err)
 	}
-	request := app.PlanRequest{Target: found[0].Path, Stack: found[0].Stack}
-	_, err = a.Plan(ctx, request)
+	request := rig.Request{Target: found[0].Path, Stack: found[0].Stack}
+	_, err = rig.Plan(ctx, a, request)
 	if _, asks := app.TransformQuestion(err); !asks || w.changes() > 0 || a.AllowTransform() != nil {
 		t.Fatalf("before the consent: %v", err)
 	}
-	c, err := a.Plan(ctx, request)
+	c, err := rig.Plan(ctx, a, request)
 	must(t, err)
 	saved := &app.Change{Plan: c.Plan}
-	if r, err := a.Apply(ctx, saved, app.ApplyRequest{Approvals: approveOrdinary(c)}, app.Control{}); err != nil || r.Exit != 0 {
+	if r, err := rig.Apply(ctx, a, saved, rig.Consent{Approvals: approveOrdinary(c)}, app.Control{}); err != nil || r.Exit != 0 {
 		t.Fatal(r, err)
 	}
 	w.file("source", `{"Resources": {"Second": {"Type": "AWS::Logs::LogGroup"}}}`)

@@ -18,6 +18,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/support/command"
 	"reclaim/providers"
 	"reclaim/store"
 	"reclaim/ui/tui"
@@ -68,7 +69,7 @@ func review(b *testing.B, path string) func(tea.Msg) {
 		},
 	}}
 	b.Cleanup(func() { a.Close() })
-	m, err := tui.New(b.Context(), a, tui.Options{Plan: &app.PlanRequest{Target: path}, Theme: "dark"})
+	m, err := tui.New(b.Context(), a, tui.Options{Plan: new(command.PlanOf(path, "")), Theme: "dark"})
 	must(b, err)
 	untilPlanned := tea.WithFilter(func(m tea.Model, msg tea.Msg) tea.Msg {
 		if text := m.View().Content; strings.Contains(text, "ticked") {

@@ -82,12 +82,12 @@ func (w *world) deploy(template string, noWait bool) (p *plan.Plan, took time.Du
 	w.Helper()
 	path := w.write("app.yaml", template)
 	took = w.timed(func(a *app.App) {
-		change, err := a.Plan(w.Context(), app.PlanRequest{Target: path})
+		change, err := rig.Plan(w.Context(), a, rig.Request{Target: path})
 		w.must(err)
 		p = change.Plan
 		request := rig.Approved(change)
 		request.NoWait = noWait
-		result, err := a.Apply(w.Context(), change, request, app.Control{})
+		result, err := rig.Apply(w.Context(), a, change, request, app.Control{})
 		w.must(err)
 		if result.Exit != deploy.ExitDone {
 			w.Fatalf("exit %d: %s\n%+v", result.Exit, result.Summary, result.Items)

@@ -11,8 +11,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
-	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
 
@@ -63,40 +62,25 @@ func (w *world) synthesize(stacks ...cdkStack) {
 func (w *world) deployApp(noRefresh bool) (took time.Duration, resources, changes int) {
 	took = w.timed(func(a *app.App) {
 		a.Asked.NoRefresh = noRefresh
-		selection, err := a.Select(w.Context(), app.SelectRequest{Args: []string{w.dir}})
+		rollout, err := a.Open(w.Context(), command.PlanOf(w.dir, ""))
 		w.must(err)
-		rollout := a.PlanRollout(w.Context(), selection)
-		w.must(rollout.Err())
-		w.must(a.CheckAssets(w.Context(), rollout.Steps))
-		for _, item := range rollout.Bundle().Merged().Items {
+		proposal, err := a.Propose(w.Context(), rollout)
+		w.must(err)
+		for _, item := range proposal.Plan.Items {
+			proposal.Given.Give(item.ID, item.Needs...)
 			resources++
 			if item.CanRun() {
 				changes++
 			}
 		}
-		w.run(a, a.Dispatch(rollout.Steps))
+		_, err = a.Run(w.Context(), proposal, app.Hooks{Ended: func(run *app.StackRun) {
+			if !run.Succeeded() {
+				w.Errorf("%s: %v\n%+v", run.Step.Path, run.Err, run.Result)
+			}
+		}})
+		w.must(err)
 	})
 	return took, resources, changes
-}
-
-// run applies each step with all approvals, as soon as it may start.
-func (w *world) run(a *app.App, stacks *app.Dispatcher) {
-	ended := make(chan *app.Step)
-	for {
-		for _, step := range stacks.Start() {
-			go func() {
-				result, err := a.Apply(w.Context(), step.Change, rig.Approved(step.Change), app.Control{})
-				if err != nil || result.Exit != deploy.ExitDone {
-					w.Errorf("%s: %v\n%+v", step.Path, err, result.Items)
-				}
-				ended <- step
-			}()
-		}
-		if stacks.Running() == 0 {
-			return
-		}
-		stacks.End(<-ended, !w.Failed())
-	}
 }
 
 const smallStack = `Resources:

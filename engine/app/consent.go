@@ -1,0 +1,211 @@
+package app
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// consent is what an invocation and reclaim.yaml approve of one plan.
+type consent struct {
+	given    plan.Grants
+	standing plan.Grants // counts once a person says yes; with --yes it is a part of given
+	losses   []string    // the IDs that --allow-data-loss names
+}
+
+// consentTo checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
+func (a *App) consentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
+	mayUse := func(id string, grant plan.Grant) bool {
+		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
+	}
+	table := p.Names()
+	if err := ResolveNames(&inv, table, mayUse); err != nil {
+		return consent{}, err
+	}
+	given, err := grantsByName(p, inv)
+	if err != nil {
+		return consent{}, err
+	}
+	for _, note := range a.needless(p, given) {
+		a.passOn(table.In(note.String()))
+	}
+	c := consent{given: given, standing: plan.Grants{}, losses: inv.Losses}
+	return c, a.giveByKind(p, inv.Allow, c)
+}
+
+// CheckFlags reports the mistakes that a deploy of a step would find in its approvals, and notes the needless ones.
+func (a *App) CheckFlags(s *Step) error {
+	_, err := a.consentTo(s.Change.Plan, s.request.Invocation)
+	return err
+}
+
+// An approvingFlag has values of the form [STACK:]NAME[=VALUE].
+type approvingFlag struct {
+	grant  plan.Grant
+	values *[]string
+}
+
+func approvingFlags(inv *command.Invocation) []approvingFlag {
+	return []approvingFlag{
+		{plan.GrantDelete, &inv.Deletes},
+		{plan.GrantReplace, &inv.Replaces},
+		{plan.GrantDataLoss, &inv.Losses},
+		{plan.GrantPresumed, &inv.ProbablyYours},
+		{plan.GrantOverwrite, &inv.Overwrites},
+		{plan.GrantAdopt, &inv.TakeOver},
+		{plan.GrantReclaim, &inv.Decide},
+	}
+}
+
+// ResolveNames puts logical IDs in place of the names in the flags that approve something. Of two resources at one path, a name
+// means the one that the approval can be about, so "--allow-delete Api/Deployment" fits every release.
+func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id string, grant plan.Grant) bool) error {
+	for _, flag := range approvingFlags(inv) {
+		resolved := slices.Clone(*flag.values)
+		for i, v := range resolved {
+			name := nameOf(v)
+			id, err := table.Resolve(name, func(id string) bool { return mayUse(id, flag.grant) })
+			if err != nil {
+				return fmt.Errorf("%s %w", flag.grant.Flag(), err)
+			}
+			resolved[i] = id + v[len(name):]
+		}
+		*flag.values = resolved
+	}
+	return nil
+}
+
+// isPattern reports whether the value of an approving flag, NAME or NAME=VALUE, stands for a kind of resources.
+func isPattern(value string) bool { return names.IsPattern(nameOf(value)) }
+
+// grantsByName returns what --yes and the logical IDs in the flags approve.
+func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
+	g := plan.Grants{}
+	if inv.Yes {
+		g.GiveAll(p, plan.GrantChange)
+	}
+	give := func(grant plan.Grant, ids []string) error {
+		for _, id := range ids {
+			switch {
+			case id == "*" && grant == plan.GrantDelete:
+				g.GiveEveryDelete(p)
+			case isPattern(id) && grant == plan.GrantDelete: // see giveByKind
+			case isPattern(id):
+				return words.ApprovalPattern.With(grant.Flag(), id)
+			case p.Item(id, 0) == nil:
+				return p.NoSuchItem(grant.Flag(), id)
+			default:
+				g.Give(id, grant)
+			}
+		}
+		return nil
+	}
+	takeOvers, err := Assignments("--take-over", inv.TakeOver)
+	for id, physical := range takeOvers {
+		grant := plan.GrantAdopt
+		if it := p.Item(id, 0); it != nil && it.Physical == physical && slices.Contains(it.Needs, plan.GrantReclaim) {
+			grant = plan.GrantReclaim // the named resource turned out to be ours
+		}
+		g.Give(id, grant)
+	}
+	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(plan.GrantOverwrite, inv.Overwrites),
+		give(plan.GrantDelete, inv.Deletes), giveReplacements(p, g, inv.Replaces), giveReclaims(p, g, inv.Decide))
+	g.FinishReplacements(p)
+	return g, err
+}
+
+// giveReplacements handles --allow-replace ID[=delete-first].
+func giveReplacements(p *plan.Plan, g plan.Grants, values []string) error {
+	replaces, err := Assignments("--allow-replace", values)
+	for id, order := range replaces {
+		switch {
+		case isPattern(id): // see giveByKind
+		case p.Item(id, 0) == nil:
+			return p.NoSuchItem("--allow-replace", id)
+		case order == "":
+			g.Give(id, plan.GrantReplace)
+		case order == string(plan.DeleteFirst):
+			g.Give(id, plan.GrantReplace, plan.GrantDeleteFirst)
+		default:
+			return words.ApprovalOrder.With(id, order, plan.DeleteFirst)
+		}
+	}
+	return err
+}
+
+// giveReclaims handles deploy's --decide, which can only confirm what the plan proposes to reclaim.
+func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
+	for _, d := range decisions {
+		id, choice, physical, err := ParseDecision(d)
+		switch it := p.Item(id, 0); {
+		case err != nil:
+			return err
+		case it == nil:
+			return p.NoSuchItem("--decide", id)
+		case choice != action.Reclaim:
+			return words.DecideOnlyReclaim.With(d)
+		case physical != "" && physical != it.Physical:
+			return blockedBy(words.DecideOtherObject.With(id, it.Physical, physical))
+		}
+		g.Give(id, plan.GrantReclaim)
+	}
+	return nil
+}
+
+// giveByKind adds what --allow-revisions, patterns, --throwaway and reclaim.yaml approve.
+func (a *App) giveByKind(p *plan.Plan, allow command.Allow, c consent) error {
+	flags := plan.Allowance{
+		Revisions: allow.Revisions,
+		Deletes:   lists.Filter(allow.Deletes, isPattern),
+		Replaces:  lists.Filter(allow.Replaces, isPattern),
+	}
+	if err := cmp.Or(a.checkPatterns(plan.GrantDelete, flags.Deletes), a.checkPatterns(plan.GrantReplace, flags.Replaces)); err != nil {
+		return err
+	}
+	c.given.Allow(p, flags)
+	if a.DestroysThrowaway() {
+		c.given.GiveThrowaway(p)
+	}
+	standing, err := a.Standing(p)
+	c.standing.Allow(p, standing)
+	if allow.Yes {
+		c.given.Allow(p, standing)
+	}
+	return err
+}
+
+func (a *App) checkPatterns(grant plan.Grant, patterns []string) error {
+	for _, pattern := range patterns {
+		if err := a.Types.CheckPattern(pattern, grant); err != nil {
+			return fmt.Errorf("%s: %w", grant.Flag(), err)
+		}
+	}
+	return nil
+}
+
+// watchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and putting superseded revisions away.
+// Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else, not even a record
+// whose object would be retained, and the standing approvals of reclaim.yaml do not count (S70).
+func (a *App) watchGrants(p *plan.Plan) plan.Grants {
+	grants := plan.Grants{}
+	grants.GiveAll(p, plan.GrantChange)
+	grants.Allow(p, plan.Allowance{Revisions: true})
+	find := p.Finder()
+	for i := range p.Items {
+		it := &p.Items[i]
+		schema, known := a.Types.Lookup(it.Type)
+		isRevision := known && schema.Revision
+		leavesStack := find(it.ID, 0).Removal && it.MovesTo.ID == ""
+		if leavesStack && !isRevision {
+			delete(grants, it.ID)
+		}
+	}
+	return grants
+}

@@ -1,0 +1,92 @@
+package app
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Pipelines repeat their flags, and a killed command is typed again. So a flag whose work is done, or that has none, is no error.
+
+// withoutSpentApprovals drops the approvals of what is gone. A typo stays an error, except for a throwaway stack, whose deploy may
+// have ended early. This can only approve less.
+func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
+	present := sync.OnceValue(p.Names)
+	removed := sync.OnceValue(func() *names.Table { return a.RemovedNames(ctx, p.Stack) })
+	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours} {
+		*ids = lists.Filter(*ids, func(id string) bool {
+			absent := !isPattern(id) && present().Lookup(id) == nil
+			spent := absent && (a.DestroysThrowaway() || removed().Lookup(id) != nil)
+			if spent {
+				a.passOn(p.NoSuchItem("skipping the approval of", id).Error())
+			}
+			return !spent
+		})
+	}
+	return inv
+}
+
+// withoutSpentSelection takes what an earlier run has removed out of --only.
+func (a *App) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []string) []string {
+	if len(only) == 0 {
+		return nil
+	}
+	_, unknown := p.WithDependencies(only)
+	removed := sync.OnceValue(func() *names.Table { return a.RemovedNames(ctx, p.Stack) })
+	return lists.Filter(only, func(id string) bool {
+		spent := slices.Contains(unknown, id) && knows(removed(), id)
+		if spent {
+			a.notify(words.OnlySpent.With(id))
+		}
+		return !spent
+	})
+}
+
+var grantEffects = map[plan.Grant]string{
+	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
+}
+
+// needless names the approvals that have no effect.
+func (a *App) needless(p *plan.Plan, given plan.Grants) (notes []words.Fact) {
+	used := usedGrants(p, given)
+	for _, id := range slices.Sorted(maps.Keys(given)) {
+		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
+		for _, grant := range lists.SortedKeys(given[id]) {
+			switch {
+			case grant == plan.GrantChange, used[id][grant]:
+			case grantEffects[grant] != "" && p.Any(isBlocked):
+				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
+			case grantEffects[grant] != "":
+				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
+			case grant == plan.GrantDeleteFirst && used[id][plan.GrantReplace]:
+				notes = append(notes, words.NeedlessDeleteFirst.With(id, a.Line("destroy", p.Stack.String(), "--only", id)))
+			}
+		}
+	}
+	return notes
+}
+
+// usedGrants returns those of the given grants that the plan has a use for. It leaves out --yes, which is never needless.
+func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
+	used := plan.Grants{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		for grant := range given[it.ID] {
+			// --allow-replace also finishes a replacement, and is how delete-first is given.
+			viaReplace := (it.MayUse(plan.GrantDelete) && given[it.ID][plan.GrantDelete]) || it.MayUse(plan.GrantDeleteFirst)
+			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace)
+			if hasUse && grant != plan.GrantChange {
+				used.Give(it.ID, grant)
+			}
+		}
+	}
+	return used
+}

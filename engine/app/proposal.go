@@ -1,0 +1,182 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Proposal is a rollout as far as it is selected and approved. A UI may ask for more approvals, and then gives it to Run.
+type Proposal struct {
+	Rollout *Rollout
+	Parts   []*Part
+	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
+	Given   plan.Grants // by the IDs of Plan
+
+	steps    []*Step     // that are to run, with those that have no plan yet
+	standing plan.Grants // what reclaim.yaml approves once a person says yes
+	whole    bool        // all or nothing (S61)
+	picked   bool
+}
+
+// A Part is what a proposal has of one stack.
+type Part struct {
+	*Step
+	Plan          *plan.Plan // what --only selects
+	Spent         bool       // all that --only names is removed already
+	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
+
+	only      []string
+	approvals []plan.Approval // set by ticks, or else when it runs
+	picked    bool            // see deploy.Request
+}
+
+// Flags say how the part is carried out.
+func (p *Part) Flags() command.Run { return p.request.Run }
+
+// Propose applies --only, the approving flags and reclaim.yaml to the plans of a rollout. It asks nothing.
+// It refuses at once what would stop a later stack, since by then an earlier one has changed.
+func (a *App) Propose(ctx context.Context, r *Rollout) (*Proposal, error) {
+	if err := a.checkAllPlanned(ctx, r); err != nil {
+		return nil, err
+	}
+	p := &Proposal{Rollout: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
+	var consents []consent
+	for _, step := range r.Planned() {
+		part, given, err := a.proposePart(ctx, step)
+		if err != nil && len(r.Steps) > 1 {
+			err = fmt.Errorf("%s: %w", step.Path, err)
+		}
+		if err != nil {
+			return nil, err
+		}
+		p.Parts = append(p.Parts, part)
+		consents = append(consents, given)
+	}
+	parts := p.Bundle()
+	p.Plan = parts.Merged()
+	for i, e := range parts {
+		for id, grants := range consents[i].given {
+			p.Given[parts.Qualify(e, id)] = grants
+		}
+		for id, grants := range consents[i].standing {
+			p.standing[parts.Qualify(e, id)] = grants
+		}
+	}
+	var err error
+	if p.Plan.HasChanges() {
+		p.whole, err = a.MustRunWhole(r.selection.asked.Run, p.Plan)
+	}
+	if err == nil && r.selection.OfApp {
+		err = a.CheckAssets(ctx, r.Planned())
+	}
+	return p, err
+}
+
+func (a *App) proposePart(ctx context.Context, step *Step) (*Part, consent, error) {
+	whole := step.Change.Plan
+	if err := step.Change.checkStoreCurrent(ctx); err != nil {
+		return nil, consent{}, err
+	}
+	inv := step.request.Invocation
+	part := &Part{Step: step, only: a.withoutSpentSelection(ctx, whole, inv.Only)}
+	if len(inv.Only) > 0 && len(part.only) == 0 {
+		part.Spent = true
+		part.Plan = whole.Filter(func(*plan.Item) bool { return false })
+		part.Plan.Outputs = nil
+		return part, consent{}, nil
+	}
+	var err error
+	part.Plan, err = whole.Select(part.only)
+	if err != nil {
+		return nil, consent{}, err
+	}
+	if inv.Verb == command.Watch {
+		return part, consent{given: a.watchGrants(part.Plan)}, nil
+	}
+	c, err := a.consentTo(part.Plan, a.withoutSpentApprovals(ctx, whole, inv))
+	part.AllowDataLoss = c.losses
+	if step.reviewed != nil && err == nil {
+		part.AllowDataLoss = step.reviewed.UnusedLosses(c.losses)
+		for _, flag := range c.given.WithdrawOutdated(step.reviewed, part.Plan) {
+			a.notify(words.ApprovalOutdated.With(flag))
+		}
+	}
+	return part, c, err
+}
+
+// Ticked is what a person has chosen of one stack's plan, row by row.
+type Ticked struct {
+	Step       *Step
+	Items      []*plan.Item
+	MayReplace map[*plan.Item]bool // allowed in case it turns out to be needed
+}
+
+// Approvals gives each ticked item what its row has shown.
+func (t Ticked) Approvals() []plan.Approval {
+	return lists.Map(t.Items, func(it *plan.Item) plan.Approval {
+		grants := slices.Clone(it.Needs)
+		if t.MayReplace[it] {
+			grants = append(grants, it.ReplacementGrants()...)
+		}
+		return plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
+	})
+}
+
+// ProposeTicked proposes only the given stacks, and of those only what is ticked. A person who has chosen each row has chosen a part
+// knowingly, so all or nothing does not apply (S61).
+func ProposeTicked(r *Rollout, stacks []Ticked) *Proposal {
+	p := &Proposal{Rollout: r, picked: true}
+	for _, t := range stacks {
+		p.steps = append(p.steps, t.Step)
+		p.Parts = append(p.Parts, &Part{Step: t.Step, Plan: t.Step.Change.Plan, approvals: t.Approvals(), picked: true})
+	}
+	return p
+}
+
+// Bundle returns the plans of the parts.
+func (p *Proposal) Bundle() plan.Bundle {
+	return lists.Map(p.Parts, func(part *Part) plan.Entry { return plan.Entry{Path: part.Path, Plan: part.Plan} })
+}
+
+// Approvals returns what is approved of one part so far.
+func (p *Proposal) Approvals(part *Part) []plan.Approval {
+	if p.picked {
+		return part.approvals
+	}
+	parts := p.Bundle()
+	own := plan.Grants{}
+	for i := range part.Plan.Items {
+		id := part.Plan.Items[i].ID
+		own[id] = p.Given[parts.Qualify(plan.Entry{Path: part.Path}, id)]
+	}
+	return own.Approvals(part.Plan)
+}
+
+// CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what reclaim.yaml approves.
+// It has only the resources that need nothing else, or need an ordinary change too.
+func (p *Proposal) CoveredByYes() plan.Grants {
+	revisions := plan.Grants{}
+	revisions.Allow(p.Plan, plan.Allowance{Revisions: true})
+	covered := plan.Grants{}
+	for i := range p.Plan.Items {
+		it := &p.Plan.Items[i]
+		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given[it.ID][need] })
+		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
+			return need != plan.GrantChange && !revisions[it.ID][need] && !p.standing[it.ID][need]
+		})
+		switch {
+		case !it.CanRun() || len(open) == 0:
+		case !beyond:
+			covered.Give(it.ID, open...)
+		case slices.Contains(open, plan.GrantChange):
+			covered.Give(it.ID, plan.GrantChange)
+		}
+	}
+	return covered
+}

@@ -1,0 +1,139 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ErrNotApproved means that nothing which is worth a run is approved.
+var ErrNotApproved = sentinel(words.NotApproved)
+
+// Check fails if nothing would run, or only a part where all must. Run calls it too.
+func (p *Proposal) Check() error {
+	if p.picked || !p.Plan.HasChanges() {
+		return nil
+	}
+	asked := p.Rollout.selection.asked
+	if asked.Verb == command.Watch {
+		return p.checkWatched()
+	}
+	saidNo := !asked.Yes && !p.Given.CoversAny(p.Plan)
+	switch err := p.CheckNoneBlocked(); {
+	case err != nil:
+		return err
+	case p.whole && !saidNo:
+		return p.checkAllApproved()
+	case !isWorthARun(p.Given, p.Plan):
+		return ErrNotApproved
+	}
+	return nil
+}
+
+func isWorthARun(g plan.Grants, p *plan.Plan) bool { return g.CoversAny(p) && !g.OnlyLetsGo(p) }
+
+// CheckNoneBlocked is the part of all or nothing that no answer can change, so a UI can spare its questions.
+func (p *Proposal) CheckNoneBlocked() error {
+	blocked := lists.Where(p.Plan.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })
+	if !p.whole || len(blocked) == 0 {
+		return nil
+	}
+	ids := slices.Compact(lists.Map(blocked, func(it *plan.Item) string { return it.ID }))
+	return nothingSent(words.WholeBlocked.With(words.Plural(len(ids), "resource is", "resources are"), ShortList(ids)))
+}
+
+// checkAllApproved is the part of all or nothing that further flags can mend.
+func (p *Proposal) checkAllApproved() error {
+	left := p.unapproved()
+	if len(left) == 0 {
+		return nil
+	}
+	why := words.WholeUnapproved.With(words.Plural(len(left), "change is", "changes are"))
+	if missing := p.HowToAllow(); missing != "" {
+		why = words.WholeNeedsFlags.With(why, missing)
+	}
+	return nothingSent(why)
+}
+
+func (p *Proposal) checkWatched() error {
+	switch {
+	case p.whole && len(p.unapproved()) > 0:
+		return nothingSent(p.leftForDeploy())
+	case p.whole:
+		return p.CheckNoneBlocked()
+	case !p.Given.CoversAny(p.Plan):
+		return blockedBy(p.leftForDeploy())
+	}
+	return nil
+}
+
+func (p *Proposal) leftForDeploy() words.Fact {
+	table := p.Plan.Names()
+	typed := lists.Map(p.unapproved(), func(it *plan.Item) string { return table.Typed(it.ID) })
+	return words.WatchLeavesOut.With(ShortList(slices.Compact(slices.Sorted(slices.Values(typed)))))
+}
+
+func (p *Proposal) unapproved() []*plan.Item {
+	return lists.Where(p.Plan.Items, func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
+}
+
+// LeftOut says what a run would leave out for want of an approval, or is "".
+func (p *Proposal) LeftOut() string {
+	if p.Rollout.selection.asked.Verb == command.Watch && len(p.unapproved()) > 0 {
+		return p.leftForDeploy().String()
+	}
+	missing := p.HowToAllow()
+	if missing == "" {
+		return ""
+	}
+	return words.SomeLeftOut.With(cmp.Or(howToAllow(WithLastingSuggestions(p.Plan, p.Given), p.Given), missing)).String()
+}
+
+// HowToAllow says which flags would let the rest run, or is "".
+func (p *Proposal) HowToAllow() string { return howToAllow(p.Plan, p.Given) }
+
+// howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
+func howToAllow(p *plan.Plan, g plan.Grants) string {
+	missing := MissingFlags(g, p)
+	if p.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !g.Covers(it) }) {
+		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
+	}
+	return missing
+}
+
+// checkAllPlanned is all or nothing for stacks that have no plan yet, or a saved one.
+func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
+	for _, step := range r.Steps {
+		if !step.Deferred && step.Saved == nil {
+			continue
+		}
+		whole, err := a.MustRunWhole(r.selection.asked.Run, &plan.Plan{Verb: plan.VerbDeploy})
+		if !whole || err != nil {
+			return err
+		}
+		if step.Deferred {
+			return nothingSent(words.WholeDeferred.With(step.Path))
+		}
+		if err := a.checkNotOvertaken(ctx, step.Change.Plan); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
+func (a *App) checkNotOvertaken(ctx context.Context, p *plan.Plan) error {
+	since, err := a.ChangedSince(ctx, p)
+	if len(since.Changed) == 0 || err != nil {
+		return err
+	}
+	return nothingSent(words.WholeOvertaken.With(ShortList(lists.Map(since.Changed, func(c RecordChange) string { return c.ID }))))
+}
+
+func nothingSent(why words.Fact) error { return blockedBy(words.NothingSent.With(why)) }

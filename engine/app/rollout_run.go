@@ -1,0 +1,126 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// Hooks connect Run to its caller, and are called on its goroutine. Each may be nil.
+type Hooks struct {
+	Began func(*Step) event.Sink
+	Ended func(*StackRun)
+	// Stop, once closed, lets running calls finish and starts no new ones. Cancelling the context stops at once.
+	Stop <-chan struct{}
+}
+
+// A StackRun says what became of one stack of a proposal.
+type StackRun struct {
+	Step     *Step
+	Part     *Part   // nil if the stack has no plan yet
+	Result   *Result // nil if it has none, as when the stack was left out
+	Outdated bool    // it did not run, because it needs a new plan
+	Err      error
+}
+
+// Run carries out what is approved of a proposal, independent stacks together. Its error says why nothing could start.
+// It returns the stacks that have not run, or nil: those that need a new plan first, and all that a failure has held up.
+func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, err error) {
+	if err := p.Check(); err != nil {
+		return nil, err
+	}
+	runs := map[*Step]*StackRun{}
+	for _, step := range p.steps {
+		runs[step] = &StackRun{Step: step}
+	}
+	for _, part := range p.Parts {
+		part.approvals = p.Approvals(part)
+		part.reviewed = cmp.Or(part.reviewed, part.Plan)
+		runs[part.Step].Part = part
+	}
+	begin := func(step *Step) func() {
+		if isClosed(h.Stop) || ctx.Err() != nil {
+			return nil
+		}
+		ctl := Control{Stop: h.Stop}
+		if h.Began != nil {
+			ctl.Sink = h.Began(step)
+		}
+		return func() { a.runStack(ctx, runs[step], ctl) }
+	}
+	end := func(step *Step) stepState {
+		if h.Ended != nil {
+			h.Ended(runs[step])
+		}
+		return runs[step].state()
+	}
+	stacks := a.newDispatcher(p.steps)
+	stacks.run(begin, end)
+	if left := stacks.in(stepWaits, stepPutBack); len(left) > 0 {
+		return p.Rollout.rest(left), nil
+	}
+	return nil, nil
+}
+
+func isClosed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
+// runStack fills in how a stack's run has ended. If a person's answers leave nothing of it, the others go on without it.
+func (a *App) runStack(ctx context.Context, r *StackRun, ctl Control) {
+	r.Outdated, r.Err = a.needsNewPlan(ctx, r.Step)
+	switch {
+	case r.Outdated || r.Err != nil:
+	case r.Step.OnlyPlanned:
+		r.Result, r.Err = a.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
+	case r.Part.Spent:
+		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
+	case r.LeftOut() && r.Step.request.Yes:
+		r.Err = blockedBy(words.StackNotApproved.With(r.Step.Path))
+	case !r.LeftOut():
+		result, err := a.apply(ctx, r.Part, ctl)
+		r.Err = err
+		if err == nil {
+			r.Result = &result
+		}
+	}
+}
+
+// LeftOut reports whether the stack has changes, and nothing that is worth a run is approved.
+func (r *StackRun) LeftOut() bool {
+	p := r.Part
+	return !p.picked && p.Plan.HasChanges() && !isWorthARun(plan.GrantsOf(p.approvals), p.Plan)
+}
+
+// Succeeded reports whether the stacks after it may go on. What a person has not ticked does not hold them up.
+func (r *StackRun) Succeeded() bool {
+	switch {
+	case r.Err != nil:
+		return false
+	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
+		return true
+	}
+	ticked := plan.GrantsOf(r.Part.approvals)
+	isUndone := func(it deploy.ItemResult) bool { return ticked[it.ID] != nil && !it.Result.Succeeded() }
+	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
+}
+
+func (r *StackRun) state() stepState {
+	switch {
+	case r.Outdated:
+		return stepPutBack
+	case r.Succeeded():
+		return stepSucceeded
+	}
+	return stepFailed
+}

@@ -1,0 +1,106 @@
+package rig
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+)
+
+// These take one stack along the road of the commands, for tests that are about its plan or its run.
+
+// Request names a template, or an earlier run in AsOf, with some flags of plan.
+type Request struct {
+	Target, Stack, AsOf               string
+	Parameters, TakeOver, Moves, Only []string
+}
+
+// Plan plans a deploy.
+func Plan(ctx context.Context, a *app.App, r Request) (*app.Change, error) {
+	inv := command.PlanOf(r.Target, r.Stack)
+	inv.AsOf = r.AsOf
+	inv.Parameters = r.Parameters
+	inv.Once = command.Once{TakeOver: r.TakeOver, Moves: r.Moves, Only: r.Only}
+	return planOne(ctx, a, inv)
+}
+
+// PlanDestroy plans to delete a stack's resources.
+func PlanDestroy(ctx context.Context, a *app.App, stack record.StackID) (*app.Change, error) {
+	return planOne(ctx, a, command.Invocation{Verb: command.Destroy, Targets: []string{stack.String()}})
+}
+
+// PlanRollback plans to roll a run back. secrets are NAME=VALUE.
+func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool, secrets ...string) (*app.Change, error) {
+	inv := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
+	inv.UndoUpdates = undoUpdates
+	inv.Parameters = secrets
+	return planOne(ctx, a, inv)
+}
+
+// Reopen checks a saved plan as its deploy does. secrets are NAME=VALUE.
+func Reopen(ctx context.Context, a *app.App, saved *plan.Plan, secrets ...string) (*app.Change, error) {
+	inv := command.Invocation{Verb: command.Deploy}
+	inv.Parameters = secrets
+	stacks := app.Alone(&app.Change{Plan: saved}, inv).Selection()
+	stacks.Members[0].Saved = saved
+	return only(a.Plan(ctx, stacks))
+}
+
+func planOne(ctx context.Context, a *app.App, inv command.Invocation) (*app.Change, error) {
+	stacks, err := a.Select(ctx, inv, app.Use{OneTemplate: true})
+	if err != nil {
+		return nil, err
+	}
+	return only(a.Plan(ctx, stacks))
+}
+
+func only(r *app.Rollout, err error) (*app.Change, error) {
+	if r == nil {
+		return nil, err
+	}
+	return r.Steps[0].Change, r.Steps[0].Err
+}
+
+// Consent says which part of a change may run, and how.
+type Consent struct {
+	Approvals           []plan.Approval
+	Only, AllowDataLoss []string
+	command.Run
+}
+
+// Approved gives each approval that a plan asks for, and no other.
+func Approved(c *app.Change) Consent {
+	grants := plan.Grants{}
+	for _, item := range c.Plan.Items {
+		grants.Give(item.ID, item.Needs...)
+	}
+	return Consent{Approvals: grants.Approvals(c.Plan)}
+}
+
+// Apply runs the approved part of a change. The result is that of a blocked run if no part is.
+func Apply(ctx context.Context, a *app.App, c *app.Change, consent Consent, ctl app.Control) (result app.Result, _ error) {
+	inv := command.Invocation{Verb: string(c.Plan.Verb), Once: command.Once{Only: consent.Only}, Run: consent.Run}
+	p, err := a.Propose(ctx, app.Alone(c, inv))
+	if err != nil {
+		return result, err
+	}
+	p.Given = plan.GrantsOf(consent.Approvals)
+	p.Parts[0].AllowDataLoss = consent.AllowDataLoss
+	run := &app.StackRun{Err: context.Canceled}
+	_, err = a.Run(ctx, p, app.Hooks{
+		Began: func(*app.Step) event.Sink { return ctl.Sink },
+		Ended: func(ended *app.StackRun) { run = ended },
+		Stop:  ctl.Stop,
+	})
+	if errors.Is(err, app.ErrNotApproved) {
+		result.Exit = deploy.ExitBlocked
+		return result, nil
+	}
+	return *cmp.Or(run.Result, &result), cmp.Or(err, run.Err)
+}

@@ -1,0 +1,173 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+)
+
+// change plans, shows, approves and runs all stacks that the command line names as one. Stacks that can be planned only after others
+// have run get a further round, with its own review.
+func (s *session) change(ctx context.Context, verb string) error {
+	sel, err := s.selectStacks(ctx, verb, app.Use{})
+	if err != nil {
+		return err
+	}
+	if len(sel.Members) == 0 {
+		s.printf("No throwaway stack that fits %s is left.", s.opt.Throwaway)
+		s.rep.result = sel.result
+		return nil
+	}
+	defer s.endStacks(sel)
+	for todo := sel.Selection; todo != nil; {
+		r, err := s.planResuming(ctx, verb, todo)
+		if err == nil {
+			err = s.checkSources(ctx, r)
+		}
+		if err != nil {
+			return s.reportUnplanned(sel, err)
+		}
+		todo, err = s.apply(ctx, sel, r, sel.IsSaved() && s.opt.Yes)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// reportUnplanned gives each stack that could not be planned its reply. It returns an error that is of no stack.
+func (s *session) reportUnplanned(sel *selection, err error) error {
+	unplanned, ok := errors.AsType[*app.UnplannedError](err)
+	if !ok {
+		return err
+	}
+	for _, step := range unplanned.Steps {
+		s.forStack(sel, func() error { return step.Err })
+	}
+	return nil
+}
+
+// apply shows plans, has them approved, and runs them. Those that were already reviewed get only their heading.
+// It returns the stacks that need a new plan first, or nil.
+func (s *session) apply(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (*app.Selection, error) {
+	p, err := s.propose(ctx, r)
+	if err == nil {
+		s.preview(ctx, p, reviewed)
+		err = s.approve(ctx, p)
+	}
+	if err != nil {
+		return nil, s.reportRefusal(ctx, sel, r, p, err)
+	}
+	return s.run(ctx, sel, p)
+}
+
+// applyAlone is apply for plans that no command line has selected.
+func (s *session) applyAlone(ctx context.Context, r *app.Rollout, reviewed bool) error {
+	sel := newSelection(r.Selection())
+	defer s.endStacks(sel)
+	rest, err := s.apply(ctx, sel, r, reviewed)
+	if rest != nil {
+		s.note("refresh to plan %s", stackList(rest.Members))
+	}
+	return err
+}
+
+// propose applies the flags to the plans. It asks nothing.
+func (s *session) propose(ctx context.Context, r *app.Rollout) (*app.Proposal, error) {
+	if err := s.checkScopes(r); err != nil {
+		return nil, err
+	}
+	p, err := s.app.Propose(ctx, r)
+	if err != nil {
+		s.names = r.Bundle().Merged().Names()
+		return nil, err
+	}
+	s.names = p.Plan.Names()
+	if s.watching != nil {
+		err = s.watching.consider(p)
+	}
+	return p, err
+}
+
+// checkScopes checks --scope for all stacks of an app before the first is changed. That of a single stack comes after its plan.
+func (s *session) checkScopes(r *app.Rollout) error {
+	if !r.Selection().OfApp {
+		return nil
+	}
+	var needed []string
+	covered := true
+	for _, step := range r.Planned() {
+		scope := step.Change.Plan.Stack.Scope
+		if scope.IsLocal() && len(r.Steps) > 1 {
+			continue
+		}
+		covered = covered && s.checkScope(scope) == nil
+		if !slices.Contains(needed, scope.String()) {
+			needed = append(needed, scope.String())
+		}
+	}
+	list := strings.Join(needed, ",")
+	severalUnnamed := s.app.Scope == "" && !s.interactive() && len(needed) > 1
+	switch {
+	case !covered:
+		return fmt.Errorf("--scope says %s, but the stacks go to %s. Nothing was changed", s.app.Scope, list)
+	case severalUnnamed && s.opt.Yes:
+		return noTerminal("--scope " + list)
+	case severalUnnamed && r.Bundle().Merged().HasChanges():
+		return noTerminal("--yes --scope " + list)
+	}
+	return nil
+}
+
+// reportRefusal makes the reply for plans that did not run, and has the store remember what was asked for.
+// p is nil if the flags do not fit the plans. It returns the error unless the reply of the only stack has it.
+func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Rollout, p *app.Proposal, why error) error {
+	if p == nil {
+		return why
+	}
+	// The next command of a throwaway stack has the scope in the stack's name.
+	lacksScope := s.app.DestroysThrowaway() && s.app.Scope == ""
+	isAdvised := s.isRefusal(why) || lacksScope
+	if isAdvised {
+		sel.result.Advice = s.app.AdviseOnRefusal(ctx, p.Parts[0].Change, p.Parts[0].Plan)
+	}
+	advice := sel.result.Advice
+	isAlone := len(r.Steps) == 1
+	if isAlone {
+		s.rep.text += s.page().Advice(advice)
+	}
+	for _, part := range p.Parts {
+		s.forStack(sel, func() error {
+			s.rep.stack = part.Plan.Stack.String()
+			s.rep.result = part.Change.Plan // a script reads from it what is to approve
+			if !isAlone {
+				return nil
+			}
+			if isAdvised {
+				s.rep.result = planJSON{Plan: part.Change.Plan, Next: orEmpty(advice.Next), Loses: advice.Loses}
+			}
+			return why
+		})
+		if !isAdvised {
+			continue
+		}
+		if err := s.app.Refuse(ctx, part.Change, why); err != nil {
+			s.note("the refusal is not in the history: %v", err)
+		}
+	}
+	if isAlone {
+		return nil
+	}
+	s.rep.text += s.page().Advice(advice)
+	return why
+}
+
+// isRefusal reports whether an unattended run was refused for what it would do. A person who says no needs no advice.
+func (s *session) isRefusal(err error) bool {
+	return s.opt.Yes && s.watching == nil && (app.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, app.ErrNotApproved))
+}

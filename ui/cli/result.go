@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
+)
+
+// execute runs what has no plan with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
+func (s *session) execute(run func(app.Control) (app.Result, error)) (app.Result, error) {
+	output, err := s.openRunOutput()
+	if err != nil {
+		return app.Result{}, err
+	}
+	r, err := run(app.Control{Sink: output.sink(""), Stop: s.interrupt.graceful()})
+	s.interrupt.reset()
+	if err == nil {
+		s.reportResult(&r)
+	}
+	s.fail(output.close())
+	return r, err
+}
+
+var exitOfResult = map[event.Result]int{
+	event.Uncertain: deploy.ExitUncertain, event.Blocked: deploy.ExitBlocked, event.Stale: deploy.ExitBlocked, event.Failed: deploy.ExitError,
+}
+
+// reportResult makes the outcome of a run, and of its rollback, the reply.
+func (s *session) reportResult(r *app.Result) {
+	for o := &r.Outcome; o != nil; o = o.Rollback {
+		s.useSignalCode(o)
+		for _, it := range o.Items {
+			if code, bad := exitOfResult[it.Result]; bad && it.Reason != "" {
+				s.rep.shown(code, it.ID, it.Reason)
+			}
+		}
+	}
+	if r.Emergency != "" {
+		s.rep.shown(deploy.ExitStore, "", "the store could not be written; the evidence is in "+r.Emergency)
+	}
+	if r.Backup != "" {
+		s.printf("backup %s", r.Backup)
+	}
+	pg := s.page()
+	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
+	s.rep.text += pg.Outcome(&r.Outcome)
+	s.rep.result = r
+	s.rep.codes = append(slices.Clone(r.Exits), r.Exit)
+}
+
+// useSignalCode corrects the exit code of an interrupted run: the engine does not know which signal came.
+func (s *session) useSignalCode(o *deploy.Outcome) {
+	code := cmp.Or(s.interrupt.Code(), deploy.ExitInterrupted)
+	if i := slices.Index(o.Exits, deploy.ExitInterrupted); i >= 0 {
+		o.Exits[i] = code
+	}
+	if o.Exit == deploy.ExitInterrupted {
+		o.Exit = code
+	}
+}
