@@ -104,7 +104,7 @@ func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Advice, inv
 	inv.UndoUpdates = true
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.workspace != nil && len(inv.Only) == 0 {
-		further, _, err := a.pastPlanner().rollbackAfter(c, true)(ctx, part.RolledBackRun)
+		further, _, err := a.rollbackAfter(c, true)(ctx, part.RolledBackRun)
 		if err == nil && !further.LeavesUpdates { // After an error, the command itself says what it lacks, such as a secret.
 			advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{}, further), inv))
 			return

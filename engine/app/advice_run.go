@@ -154,7 +154,7 @@ func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e d
 	inv.Only = stillNamed(e.Run.Only, left)
 	wasBlocked := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Result == event.Blocked })
 	if wasBlocked && len(inv.Only) == 0 { // The run may have met what its plan could not know, and the same command would stop there again.
-		again, _, err := a.pastPlanner().rollbackAfter(c, inv.UndoUpdates)(ctx, left.RolledBackRun)
+		again, _, err := a.rollbackAfter(c, inv.UndoUpdates)(ctx, left.RolledBackRun)
 		if err == nil {
 			left = again
 		}

@@ -65,7 +65,7 @@ func (a *App) replanArgs(v record.View, s *Status) []string {
 		return a.invocationOfDeploy(p).As(command.Plan).Args()
 	}
 	p = withItsApp(p)
-	s.Template = a.savedPlans().inThisCheckout(p).Template.Path
+	s.Template = a.inThisCheckout(p).Template.Path
 	// These were for that run only.
 	p.Template.Reset = nil
 	p.Selected = nil

@@ -23,7 +23,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 	}
 	awaitsImports := c.Plan.Awaits() != ""
 	if awaitsImports {
-		c, err = a.savedPlans().settled(ctx, c)
+		c, err = a.withImportsSettled(ctx, c)
 		if err != nil {
 			return Result{}, err
 		}
@@ -69,7 +69,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		request.OnFailure = &deploy.OnFailure{
 			AllowDataLoss: approved.AllowDataLoss,
 			UndoUpdates:   r.UndoUpdates,
-			Plan:          a.pastPlanner().rollbackAfter(c, r.UndoUpdates),
+			Plan:          a.rollbackAfter(c, r.UndoUpdates),
 			Before:        func(ctx context.Context) error { return a.backUp(ctx, w, "rollback") },
 		}
 	}
@@ -108,7 +108,7 @@ func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan,
 		err = a.backUp(ctx, c.workspace, string(part.Verb))
 	}
 	if err == nil && grants.CoversAny(part) {
-		err = a.uploader().publishAssets(ctx, c.workspace, c.Plan, ctl)
+		err = a.publishAssets(ctx, c.workspace, c.Plan, ctl)
 	}
 	return err
 }
@@ -121,9 +121,9 @@ func (a *App) Bind(ctx context.Context, c *Change) (*Change, error) {
 	case c.Plan.Verb == plan.VerbDeploy:
 		return a.reopen(ctx, c.Plan, request{})
 	case c.Plan.HasTemplate():
-		return a.pastPlanner().reopenStored(ctx, c.Plan, request{})
+		return a.reopenStored(ctx, c.Plan, request{})
 	}
-	w, err := a.connector().connect(ctx, c.Plan.Stack)
+	w, err := a.connect(ctx, c.Plan.Stack)
 	return &Change{Plan: c.Plan, workspace: w}, err
 }
 

@@ -18,31 +18,26 @@ func (w *workspace) hasAssets() bool {
 	return w.graph != nil && len(w.graph.Assets) > 0 && !w.graph.Stored()
 }
 
-// uploader finds the assets that a plan needs, and publishes them.
-type uploader struct{ app *App }
-
-func (a *App) uploader() uploader { return uploader{a} }
-
 // publisher is the same for a plan and its deploy.
-func (up uploader) publisher(w *workspace) asset.Publisher {
+func (a *App) publisher(w *workspace) asset.Publisher {
 	if w.publisher == nil {
-		w.publisher = &recentAnswers{Publisher: w.cloud.Publisher(), now: up.app.Now}
+		w.publisher = &recentAnswers{Publisher: w.cloud.Publisher(), now: a.Now}
 	}
 	return w.publisher
 }
 
 // missingAssets returns what the deploy of a plan would upload.
-func (up uploader) missingAssets(ctx context.Context, w *workspace, p *plan.Plan) ([]asset.Asset, error) {
+func (a *App) missingAssets(ctx context.Context, w *workspace, p *plan.Plan) ([]asset.Asset, error) {
 	if !w.hasAssets() {
 		return nil, nil
 	}
-	return asset.Missing(ctx, up.publisher(w), w.assetsFor(p))
+	return asset.Missing(ctx, a.publisher(w), w.assetsFor(p))
 }
 
 // planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
-func (up uploader) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []string) {
+func (a *App) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []string) {
 	w := c.workspace
-	missing, err := up.missingAssets(ctx, w, p)
+	missing, err := a.missingAssets(ctx, w, p)
 	if err != nil {
 		_, c.lacksBucket = errors.AsType[asset.NoBootstrapError](err)
 		return asset.Hashes(w.assetsFor(p)), []string{err.Error()}
@@ -71,7 +66,7 @@ func (w *workspace) leftOutNotes() (notes []string) {
 }
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
-func (up uploader) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, ctl Control) error {
+func (a *App) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, ctl Control) error {
 	if !w.hasAssets() {
 		return nil
 	}
@@ -88,7 +83,7 @@ func (up uploader) publishAssets(ctx context.Context, w *workspace, p *plan.Plan
 	for i := range assets {
 		assets[i].Planned = p.Template.Assets[assets[i].Destination()]
 	}
-	return asset.Publish(ctx, up.publisher(w), assets, up.app.notify)
+	return asset.Publish(ctx, a.publisher(w), assets, a.notify)
 }
 
 func (w *workspace) assets() []asset.Asset {

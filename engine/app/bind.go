@@ -15,47 +15,42 @@ import (
 	"reclaim/engine/words"
 )
 
-// binder reads a target's template, and binds it to its parameters and its stack.
-type binder struct{ app *App }
-
-func (a *App) binder() binder { return binder{a} }
-
 // loadTemplate is the only place that loads a template for use. Binding it reports all problems except broken syntax.
-func (bd binder) loadTemplate(t *target) (err error) {
+func (a *App) loadTemplate(t *target) (err error) {
 	if err := t.joinAssembly(); err != nil {
 		return err
 	}
-	bd.app.sourceLog().readsTemplate(t)
+	a.readsTemplate(t)
 	t.template, err = template.ParseFile(absolute(t.file))
 	if t.template == nil {
 		return err
 	}
-	file, err := bd.app.Project()
+	file, err := a.Project()
 	if err != nil {
 		return err
 	}
 	t.listedTags = file.Tags(t.name)
 	t.listSAMParameters()
-	variables, err := t.params.Merge(t.template.Parameters(), bd.app.Getenv)
+	variables, err := t.params.Merge(t.template.Parameters(), a.Getenv)
 	if len(variables) > 0 {
-		bd.app.notify(words.UsingVariables.With(ShortList(variables)))
+		a.notify(words.UsingVariables.With(ShortList(variables)))
 	}
-	for _, doubt := range t.params.Doubts(t.template.Parameters(), bd.app.Getenv) {
-		bd.app.notify(doubt)
+	for _, doubt := range t.params.Doubts(t.template.Parameters(), a.Getenv) {
+		a.notify(doubt)
 	}
-	bd.recallParameters(t)
+	a.recallParameters(t)
 	return err
 }
 
 // Validate checks a template offline, also without values for its parameters. It returns the file's name and its resources.
 func (a *App) Validate(ctx context.Context, m *Member) (file string, g *template.Graph, err error) {
-	t, err := a.resolver().resolveTarget(ctx, m.request)
+	t, err := a.resolveTarget(ctx, m.request)
 	if err != nil {
 		return "", nil, err
 	}
-	g, err = a.binder().bindOffline(t)
+	g, err = a.bindOffline(t)
 	if err == nil {
-		a.binder().checkMovedTargets(t)
+		a.checkMovedTargets(t)
 	}
 	problems, _ := errors.AsType[template.Problems](err)
 	for _, typ := range a.Types.outdated(err) {
@@ -67,55 +62,55 @@ func (a *App) Validate(ctx context.Context, m *Member) (file string, g *template
 }
 
 // bindOffline loads a template and binds it as far as that works without an account and without values for its parameters.
-func (bd binder) bindOffline(t *target) (*template.Graph, error) {
-	if err := bd.loadTemplate(t); err != nil {
+func (a *App) bindOffline(t *target) (*template.Graph, error) {
+	if err := a.loadTemplate(t); err != nil {
 		return nil, err
 	}
-	in := bd.offlineBinding(t)
+	in := a.offlineBinding(t)
 	in.MayLackParameters = true
 	return t.template.Bind(in)
 }
 
 // openTemplate loads a template and binds it to its stack. It finds the template's problems before it creates a store.
-func (bd binder) openTemplate(ctx context.Context, t *target) (w *workspace, err error) {
-	defer func() { err = bd.askable(t, t.relabel(err)) }()
+func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err error) {
+	defer func() { err = a.askable(t, t.relabel(err)) }()
 	var ahead sync.WaitGroup
 	defer ahead.Wait()
 	ahead.Go(func() { // no migration, because the template may still turn out to be invalid
-		if st, err := bd.app.storeOpener().openStore(StoreOptions{AsItIs: true}); err == nil {
+		if st, err := a.openStore(StoreOptions{AsItIs: true}); err == nil {
 			_ = st.ReadAhead(ctx, t.name) // errors come up again on first use
 		}
 	})
-	if err := bd.loadTemplate(t); err != nil {
+	if err := a.loadTemplate(t); err != nil {
 		return nil, err
 	}
-	graph, err := bd.checkTemplate(ctx, t)
+	graph, err := a.checkTemplate(ctx, t)
 	if err == nil && t.basis == nil {
-		_, err = bd.app.storeOpener().createStore(false)
+		_, err = a.createStore(false)
 	}
 	if err != nil {
 		return nil, err
 	}
-	w, err = bd.app.connector().openNamed(ctx, t.name, t.fallbackRegion(), bd.typesOf(t))
+	w, err = a.openNamed(ctx, t.name, t.fallbackRegion(), a.typesOf(t))
 	if err != nil {
 		return nil, err
 	}
 	w.graph = graph
 	w.earlier = t.earlier
-	if err := bd.bindToStack(ctx, w, t); err != nil {
-		return w, bd.app.cdkApps().blameUndeployed(ctx, t, err)
+	if err := a.bindToStack(ctx, w, t); err != nil {
+		return w, a.blameUndeployed(ctx, t, err)
 	}
-	bd.app.connector().showToTracer(ctx, w)
-	bd.app.sourceLog().readsContents(w.graph)
+	a.showToTracer(ctx, w)
+	a.readsContents(w.graph)
 	return w, nil
 }
 
 // checkTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.
-func (bd binder) checkTemplate(ctx context.Context, t *target) (*template.Graph, error) {
+func (a *App) checkTemplate(ctx context.Context, t *target) (*template.Graph, error) {
 	bind := func(t *target) (*template.Graph, error) {
-		graph, err := t.template.Bind(bd.offlineBinding(t))
-		if bd.fetchSchemas(ctx, t, bd.app.Types.outdated(err)) {
-			return t.template.Bind(bd.offlineBinding(t))
+		graph, err := t.template.Bind(a.offlineBinding(t))
+		if a.fetchSchemas(ctx, t, a.Types.outdated(err)) {
+			return t.template.Bind(a.offlineBinding(t))
 		}
 		return graph, err
 	}
@@ -125,7 +120,7 @@ func (bd binder) checkTemplate(ctx context.Context, t *target) (*template.Graph,
 	}
 	// An older store is migrated only if its parameters may be all that the template lacks.
 	mayLack := slices.ContainsFunc(t.template.Parameters(), func(p template.Parameter) bool { return t.params.MayKeep(p) && !p.Default.IsSet() })
-	_, storeErr := bd.app.storeOpener().openStore(StoreOptions{AsItIs: !mayLack})
+	_, storeErr := a.openStore(StoreOptions{AsItIs: !mayLack})
 	if mayLack && errors.Is(storeErr, record.ErrOlder) {
 		return nil, storeErr
 	}
@@ -133,9 +128,9 @@ func (bd binder) checkTemplate(ctx context.Context, t *target) (*template.Graph,
 		return nil, err
 	}
 	// Only AWS can tell which stack of this name is meant, so the parameters of any of them will do for now.
-	for _, id := range bd.app.named(ctx, t.name) {
+	for _, id := range a.named(ctx, t.name) {
 		candidate := *t
-		if _, lastErr := bd.keepParameters(ctx, id, &candidate); lastErr != nil || len(candidate.params.Kept) == 0 {
+		if _, lastErr := a.keepParameters(ctx, id, &candidate); lastErr != nil || len(candidate.params.Kept) == 0 {
 			continue
 		}
 		_, err = bind(&candidate)
@@ -147,56 +142,56 @@ func (bd binder) checkTemplate(ctx context.Context, t *target) (*template.Graph,
 }
 
 // offlineBinding leaves account and region unknown.
-func (bd binder) offlineBinding(t *target) template.Binding {
+func (a *App) offlineBinding(t *target) template.Binding {
 	var scope resource.Scope
-	if types := bd.typesOf(t); len(types) > 0 && bd.app.Types.allLocal(types) {
-		scope = bd.app.connector().localScope()
+	if types := a.typesOf(t); len(types) > 0 && a.Types.allLocal(types) {
+		scope = a.localScope()
 	}
-	return bd.binding(t, scope)
+	return a.binding(t, scope)
 }
 
-func (bd binder) binding(t *target, scope resource.Scope) template.Binding {
+func (a *App) binding(t *target, scope resource.Scope) template.Binding {
 	in := template.Binding{
 		Stack:      t.name,
 		Scope:      scope,
 		Parameters: t.params.Values,
 		Tags:       t.tags(),
-		Schemas:    bd.app.Types.Lookup,
-		Known:      bd.app.Types.Names,
-		Refused:    bd.app.Types.Refused,
+		Schemas:    a.Types.Lookup,
+		Known:      a.Types.Names,
+		Refused:    a.Types.Refused,
 	}
 	if t.cdk != nil {
 		in.Assets = t.cdk.Assets
 		in.MayBeEmpty = true
 	} else {
-		in.Reading = bd.app.sourceLog().reads
+		in.Reading = a.reads
 	}
 	return in
 }
 
 // typesOf decides whether a stack needs AWS. One of a CDK app does, even if it is empty.
-func (bd binder) typesOf(t *target) []string {
+func (a *App) typesOf(t *target) []string {
 	if t.cdk != nil {
-		return append(t.template.Types(), bd.app.Types.anyCloudType()...)
+		return append(t.template.Types(), a.Types.anyCloudType()...)
 	}
 	return t.template.Types()
 }
 
 // bindToStack binds again if the stack's scope, lookups or kept parameters change the graph.
-func (bd binder) bindToStack(ctx context.Context, w *workspace, t *target) error {
+func (a *App) bindToStack(ctx context.Context, w *workspace, t *target) error {
 	if t.recorded.Name != "" && t.recorded != w.stack { // a stack's name alone must not create a second one elsewhere
 		return wrongScope(t.recorded, w.stack.Scope)
 	}
-	if err := bd.app.cdkApps().checkCDKStack(ctx, w, t); err != nil {
+	if err := a.checkCDKStack(ctx, w, t); err != nil {
 		return err
 	}
-	bd.warnOfNamesake(ctx, w.stack)
-	bd.warnOfSameFile(ctx, w.stack, t)
-	last, err := bd.keepParameters(ctx, w.stack, t)
+	a.warnOfNamesake(ctx, w.stack)
+	a.warnOfSameFile(ctx, w.stack, t)
+	last, err := a.keepParameters(ctx, w.stack, t)
 	if err := cmp.Or(err, t.params.CheckSecrets(t.template.Parameters(), last, w.sealer)); err != nil {
 		return err
 	}
-	keepsTags, err := bd.keepTags(ctx, w.stack, t)
+	keepsTags, err := a.keepTags(ctx, w.stack, t)
 	if err != nil {
 		return err
 	}
@@ -205,11 +200,11 @@ func (bd binder) bindToStack(ctx context.Context, w *workspace, t *target) error
 	if boundToScope && !keepsValues && len(w.graph.Lookups) == 0 {
 		return nil
 	}
-	in := bd.binding(t, w.stack.Scope)
-	in.Expand = bd.expand(ctx, w, t)
-	w.graph, err = planner.Bind(ctx, bd.app.planEnv(w), t.template, in, w.stack, t.basis)
+	in := a.binding(t, w.stack.Scope)
+	in.Expand = a.expand(ctx, w, t)
+	w.graph, err = planner.Bind(ctx, a.planEnv(w), t.template, in, w.stack, t.basis)
 	if err != nil && len(t.params.Kept) > 0 {
-		bd.app.notify(words.ParametersKept.With(ShortList(t.params.Kept)))
+		a.notify(words.ParametersKept.With(ShortList(t.params.Kept)))
 	}
 	return err
 }
@@ -231,24 +226,24 @@ func (t *target) relabel(err error) error {
 }
 
 // fetchSchemas asks AWS for current schemas, and reports whether any was new.
-func (bd binder) fetchSchemas(ctx context.Context, t *target, types []string) (updated bool) {
+func (a *App) fetchSchemas(ctx context.Context, t *target, types []string) (updated bool) {
 	if len(types) == 0 {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, schemaTimeout)
 	defer cancel()
-	listed, err := bd.app.listed(t.name)
+	listed, err := a.listed(t.name)
 	if err != nil {
 		return false // locate reports it
 	}
-	cloud, err := bd.app.connector().openCloud(ctx, listed, t.region, types)
+	cloud, err := a.openCloud(ctx, listed, t.region, types)
 	for i := 0; err == nil && i < len(types); i++ {
 		var learned bool
 		learned, err = cloud.Learn(ctx, types[i])
 		updated = updated || learned
 	}
 	if err != nil {
-		bd.app.notify(words.TypeSchemasUnread.With(strings.Join(types, ", "), err))
+		a.notify(words.TypeSchemasUnread.With(strings.Join(types, ", "), err))
 	}
 	return updated
 }

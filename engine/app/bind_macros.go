@@ -14,25 +14,25 @@ import (
 )
 
 // expander returns nil for a stack outside AWS.
-func (bd binder) expander(w *workspace) *macro.Expander {
+func (a *App) expander(w *workspace) *macro.Expander {
 	if w.stack.Scope.IsLocal() {
 		return nil
 	}
 	return &macro.Expander{Service: w.cloud.Macros, Scope: w.stack.Scope, Dir: filepath.Join(w.store.Dir(), "macros"), Sealer: w.sealer,
-		Owner: bd.app.Owner, Alive: bd.app.alive, Now: bd.app.Now, Notify: bd.app.notify, Results: map[string][]byte{}}
+		Owner: a.Owner, Alive: a.alive, Now: a.Now, Notify: a.notify, Results: map[string][]byte{}}
 }
 
 // cleanUpMacros deletes the temporary stacks of killed plans.
-func (bd binder) cleanUpMacros(ctx context.Context, w *workspace) {
-	if e := bd.expander(w); e != nil && !bd.app.ReadOnly {
+func (a *App) cleanUpMacros(ctx context.Context, w *workspace) {
+	if e := a.expander(w); e != nil && !a.ReadOnly {
 		e.CleanUp(ctx)
 	}
 }
 
 // expand returns the function that expands a target's macros, and collects the results in t.expansions.
-func (bd binder) expand(ctx context.Context, w *workspace, t *target) func(template.Expansion) ([]byte, error) {
-	bd.cleanUpMacros(ctx, w)
-	e := bd.expander(w)
+func (a *App) expand(ctx context.Context, w *workspace, t *target) func(template.Expansion) ([]byte, error) {
+	a.cleanUpMacros(ctx, w)
+	e := a.expander(w)
 	if e == nil {
 		return nil
 	}
@@ -40,8 +40,8 @@ func (bd binder) expand(ctx context.Context, w *workspace, t *target) func(templ
 	t.expansions = e.Results
 	e.Frozen = t.basis != nil // a saved plan keeps the results that were reviewed
 	e.Consent = func(macros string) error {
-		file, err := bd.app.Project()
-		if err != nil || bd.app.Asked.Transform || file.Transform {
+		file, err := a.Project()
+		if err != nil || a.Asked.Transform || file.Transform {
 			return err
 		}
 		return macroConsentError{words.MacroConsent.With(macros, w.stack.Scope)}

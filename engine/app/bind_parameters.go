@@ -16,16 +16,16 @@ import (
 )
 
 // keepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
-func (bd binder) keepParameters(ctx context.Context, id record.StackID, t *target) (value.Map, error) {
+func (a *App) keepParameters(ctx context.Context, id record.StackID, t *target) (value.Map, error) {
 	declared := t.template.Parameters()
 	if !slices.ContainsFunc(declared, t.params.MayKeep) {
 		return nil, nil
 	}
-	basis, err := read(ctx, bd.app, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, id) })
+	basis, err := read(ctx, a, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, id) })
 	if err != nil {
 		return nil, err
 	}
-	last, err := bd.decrypted(ctx, id, basis.Parameters, basis)
+	last, err := a.decryptedParameters(ctx, id, basis.Parameters, basis)
 	t.params.Keep(declared, last)
 	return last, err
 }
@@ -33,8 +33,8 @@ func (bd binder) keepParameters(ctx context.Context, id record.StackID, t *targe
 // parameterKey limits a remembered value to one stack, so that no other gets its secret.
 type parameterKey struct{ stack, region, file, name string }
 
-func (bd binder) parameterKey(t *target, name string) parameterKey {
-	return parameterKey{t.name, cmp.Or(t.region, bd.app.Region, bd.app.Getenv("AWS_REGION")), absolute(t.file), name}
+func (a *App) parameterKey(t *target, name string) parameterKey {
+	return parameterKey{t.name, cmp.Or(t.region, a.Region, a.Getenv("AWS_REGION")), absolute(t.file), name}
 }
 
 // ParameterError means that a plan needs a value that the user can be asked for.
@@ -62,17 +62,17 @@ func (e ParameterError) Stack() string { return e.key.stack }
 func (a *App) Supply(e ParameterError, value string) { a.supplied.Store(e.key, value) }
 
 // forgetParameter drops a mistyped secret, so that the next try asks for it.
-func (bd binder) forgetParameter(t *target, name string) {
-	bd.app.supplied.Delete(bd.parameterKey(t, name))
+func (a *App) forgetParameter(t *target, name string) {
+	a.supplied.Delete(a.parameterKey(t, name))
 }
 
 // recallParameters remembers a UI's secrets, and fills in what it was given earlier.
-func (bd binder) recallParameters(t *target) {
+func (a *App) recallParameters(t *target) {
 	for _, p := range t.template.Parameters() {
 		v, given := t.params.Values[p.Name]
-		switch earlier, known := bd.app.supplied.Load(bd.parameterKey(t, p.Name)); {
-		case given && p.NoEcho && bd.app.StaysOpen:
-			bd.app.supplied.Store(bd.parameterKey(t, p.Name), v)
+		switch earlier, known := a.supplied.Load(a.parameterKey(t, p.Name)); {
+		case given && p.NoEcho && a.StaysOpen:
+			a.supplied.Store(a.parameterKey(t, p.Name), v)
 		case known && t.params.Omits(p.Name):
 			t.params.Values[p.Name] = earlier.(string)
 			t.params.Given = append(slices.Clip(t.params.Given), p.Name+"="+t.params.Values[p.Name]) // for suggested commands
@@ -81,41 +81,41 @@ func (bd binder) recallParameters(t *target) {
 }
 
 // askable turns the lack of a parameter, or a supplied value that is refused, into a ParameterError.
-func (bd binder) askable(t *target, err error) error {
+func (a *App) askable(t *target, err error) error {
 	if t.template == nil {
 		return err
 	}
 	for _, p := range t.template.Parameters() {
-		if bd.needsValue(t, p, err) {
-			return ParameterError{cmp.Or[error](err, words.SecretNeeded.With(p.Name)), p, bd.parameterKey(t, p.Name)}
+		if a.needsValue(t, p, err) {
+			return ParameterError{cmp.Or[error](err, words.SecretNeeded.With(p.Name)), p, a.parameterKey(t, p.Name)}
 		}
 	}
 	return err
 }
 
 // needsValue reports whether to ask the user for a parameter, after binding has ended with err.
-func (bd binder) needsValue(t *target, p template.Parameter, err error) bool {
+func (a *App) needsValue(t *target, p template.Parameter, err error) bool {
 	_, given := t.params.Values[p.Name]
 	if err == nil { // a UI that plans again must not let a secret fall back to its default
-		return bd.app.StaysOpen && !given && t.planned[p.Name].HasSensitive()
+		return a.StaysOpen && !given && t.planned[p.Name].HasSensitive()
 	}
 	if needed, ok := errors.AsType[params.SecretNeededError](err); ok && needed.Name == p.Name {
 		return true
 	}
 	problems, _ := errors.AsType[template.Problems](err)
 	refused := slices.ContainsFunc(problems, func(x template.Problem) bool { return strings.TrimPrefix(x.Where, "Parameters.") == p.Name })
-	_, answeredBefore := bd.app.supplied.Load(bd.parameterKey(t, p.Name))
+	_, answeredBefore := a.supplied.Load(a.parameterKey(t, p.Name))
 	missing := !given && !p.Default.IsSet()
 	return refused && (answeredBefore || missing)
 }
 
-// decrypted returns parameters with the values that a basis keeps encrypted. One that the store's key cannot read stays a hash,
+// decryptedParameters returns parameters with the values that a basis keeps encrypted. One that the store's key cannot read stays a hash,
 // and must be given again like a NoEcho value.
-func (bd binder) decrypted(ctx context.Context, id record.StackID, parameters value.Map, basis record.Basis) (value.Map, error) {
+func (a *App) decryptedParameters(ctx context.Context, id record.StackID, parameters value.Map, basis record.Basis) (value.Map, error) {
 	if len(basis.Encrypted) == 0 {
 		return parameters, nil
 	}
-	st, err := bd.app.Store()
+	st, err := a.Store()
 	if err != nil {
 		return nil, err
 	}

@@ -29,7 +29,7 @@ func (t *target) ownTags() map[string]string {
 }
 
 // keepTags gives a target the last deploy's own tags unless it has new ones, and reports whether there were any.
-func (bd binder) keepTags(ctx context.Context, id record.StackID, t *target) (bool, error) {
+func (a *App) keepTags(ctx context.Context, id record.StackID, t *target) (bool, error) {
 	if t.ownTags() != nil {
 		return false, nil
 	}
@@ -37,7 +37,7 @@ func (bd binder) keepTags(ctx context.Context, id record.StackID, t *target) (bo
 		t.keptTags = t.basis.Tags
 		return len(t.keptTags) > 0, nil
 	}
-	runs, err := bd.app.runs(ctx, id)
+	runs, err := a.runs(ctx, id)
 	if last := record.LastWithParameters(runs); last != nil {
 		t.keptTags = last.Basis.Tags
 	}

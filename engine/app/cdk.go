@@ -22,14 +22,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// cdkApps runs CDK apps and checks their stacks.
-type cdkApps struct{ app *App }
-
-func (a *App) cdkApps() cdkApps { return cdkApps{a} }
-
 // cdkStacks runs an app or reads an assembly, and returns the stacks that match patterns in the order of their deploys.
-func (ca cdkApps) cdkStacks(ctx context.Context, dir string, patterns []string, in command.Inputs, use Use) ([]*assembly.Stack, error) {
-	all, err := ca.synthesize(ctx, dir, in, use)
+func (a *App) cdkStacks(ctx context.Context, dir string, patterns []string, in command.Inputs, use Use) ([]*assembly.Stack, error) {
+	all, err := a.synthesize(ctx, dir, in, use)
 	if err != nil {
 		return nil, err
 	}
@@ -45,10 +40,10 @@ func (ca cdkApps) cdkStacks(ctx context.Context, dir string, patterns []string, 
 		}
 	}
 	if !use.Offline && (err != nil || len(selected) == len(all.Stacks)) {
-		notes = append(notes, ca.removedStacks(ctx, all)...)
+		notes = append(notes, a.removedStacks(ctx, all)...)
 	}
 	for _, note := range notes {
-		ca.app.notify(note)
+		a.notify(note)
 	}
 	if err == nil && !use.NamesOnly {
 		err = all.Check(selected...)
@@ -57,15 +52,15 @@ func (ca cdkApps) cdkStacks(ctx context.Context, dir string, patterns []string, 
 }
 
 // removedStacks names the stacks that were deployed from an assembly and have left it.
-func (ca cdkApps) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
-	ids, _ := ca.app.StackIDs(ctx) // the plan reports an unreadable store
+func (a *App) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
+	ids, _ := a.StackIDs(ctx) // the plan reports an unreadable store
 	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return !all.Has(id.Name) }) {
-		if last, _ := ca.app.lastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
+		if last, _ := a.lastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
 			continue
 		}
-		needed, _ := read(ctx, ca.app, func(v record.View) (bool, error) { return stillNeeded(ctx, v, id, all), nil })
-		if state, _ := ca.app.Records(ctx, id); len(state.Records) > 0 && !needed {
-			notes = append(notes, words.StackRemoved.With(id.Name, ca.app.Line("destroy", ca.app.ShortName(ctx, id))))
+		needed, _ := read(ctx, a, func(v record.View) (bool, error) { return stillNeeded(ctx, v, id, all), nil })
+		if state, _ := a.Records(ctx, id); len(state.Records) > 0 && !needed {
+			notes = append(notes, words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
 		}
 	}
 	return notes
@@ -101,7 +96,7 @@ func deployedWithout(v record.View, stack, dir string) bool {
 }
 
 // synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
-func (ca cdkApps) synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
+func (a *App) synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
 	if !assembly.IsApp(dir) {
 		if len(in.Context) > 0 {
 			return nil, words.ContextOfAssembly.With()
@@ -111,21 +106,21 @@ func (ca cdkApps) synthesize(ctx context.Context, dir string, in command.Inputs,
 	if i := slices.IndexFunc(in.Context, command.IsSecret); i >= 0 {
 		return nil, words.AppContextHidden.With(nameOf(in.Context[i]))
 	}
-	if err := ca.app.sourceLog().readsApp(dir, in.Parameters); err != nil {
+	if err := a.readsApp(dir, in.Parameters); err != nil {
 		return nil, err
 	}
-	output := &noteWriter{app: ca.app}
+	output := &noteWriter{app: a}
 	defer fmt.Fprintln(output) // ends an unfinished line
 	cdk := assembly.App{
 		Dir:     absolute(dir),
-		Home:    ca.app.Getenv("HOME"),
+		Home:    a.Getenv("HOME"),
 		Context: in.Context,
-		Profile: ca.app.Profile,
-		Region:  cmp.Or(ca.app.Region, ca.app.Getenv("AWS_REGION")),
+		Profile: a.Profile,
+		Region:  cmp.Or(a.Region, a.Getenv("AWS_REGION")),
 		Output:  output,
 	}
 	if !use.Offline {
-		cloud, caller, err := ca.app.connector().locate(ctx, "", "", ca.app.Types.anyCloudType())
+		cloud, caller, err := a.locate(ctx, "", "", a.Types.anyCloudType())
 		if err != nil {
 			return nil, err
 		}
@@ -133,7 +128,7 @@ func (ca cdkApps) synthesize(ctx context.Context, dir string, in command.Inputs,
 		cdk.Region = caller.Scope.Region
 		cdk.Lookup = cloud.ContextValue
 	}
-	ca.app.notify(words.AppRunning.With(filepath.Join(dir, "cdk.json")))
+	a.notify(words.AppRunning.With(filepath.Join(dir, "cdk.json")))
 	return cdk.Synthesize(ctx)
 }
 
@@ -155,14 +150,14 @@ func (w *noteWriter) Write(b []byte) (int, error) {
 }
 
 // resolveCDK points t at one stack of a CDK app, if the request means one.
-func (ca cdkApps) resolveCDK(ctx context.Context, t *target, r request, file project.File) error {
+func (a *App) resolveCDK(ctx context.Context, t *target, r request, file project.File) error {
 	t.cdk = r.cdk
 	if t.cdk == nil {
 		dir, patterns, ok := file.FindCDK(slices.DeleteFunc([]string{r.target, r.Stack}, func(s string) bool { return s == "" }))
 		if !ok {
 			return nil
 		}
-		stacks, err := ca.cdkStacks(ctx, dir, patterns, command.Inputs{}, Use{Alone: true, NamesOnly: true})
+		stacks, err := a.cdkStacks(ctx, dir, patterns, command.Inputs{}, Use{Alone: true, NamesOnly: true})
 		if err != nil {
 			return err
 		}
@@ -217,7 +212,7 @@ func appOf(p *plan.Plan) *plan.AppRef {
 }
 
 // rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
-func (ca cdkApps) rerunApp(ctx context.Context, t *target, c *Change) error {
+func (a *App) rerunApp(ctx context.Context, t *target, c *Change) error {
 	ref := appOf(c.Plan)
 	if ref == nil || !assembly.IsApp(ref.Dir) {
 		return nil
@@ -226,7 +221,7 @@ func (ca cdkApps) rerunApp(ctx context.Context, t *target, c *Change) error {
 	if c.target != nil && c.target.cdk.Assembly.AppDir != "" { // it has the secrets
 		in.Context = c.target.cdk.Assembly.Context
 	}
-	all, err := ca.synthesize(ctx, relative(ref.Dir), in, Use{})
+	all, err := a.synthesize(ctx, relative(ref.Dir), in, Use{})
 	if err != nil {
 		return err
 	}
@@ -237,15 +232,15 @@ func (ca cdkApps) rerunApp(ctx context.Context, t *target, c *Change) error {
 }
 
 // blameUndeployed explains a missing export by the stacks that a CDK stack needs and that were never deployed.
-func (ca cdkApps) blameUndeployed(ctx context.Context, t *target, err error) error {
+func (a *App) blameUndeployed(ctx context.Context, t *target, err error) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	for i := range problems {
 		if t.cdk == nil || problems[i].Kind != template.MissingOutsideValue {
 			continue
 		}
 		undeployed := lists.Filter(t.cdk.Needs, func(s *assembly.Stack) bool {
-			return !slices.ContainsFunc(ca.app.named(ctx, s.Name), func(id record.StackID) bool {
-				last, _ := ca.app.lastDeploy(ctx, id) // the plan reports an unreadable store
+			return !slices.ContainsFunc(a.named(ctx, s.Name), func(id record.StackID) bool {
+				last, _ := a.lastDeploy(ctx, id) // the plan reports an unreadable store
 				return last.ID != ""
 			})
 		})
@@ -257,11 +252,11 @@ func (ca cdkApps) blameUndeployed(ctx context.Context, t *target, err error) err
 }
 
 // checkCDKStack refuses the wrong account, and a template file that another run of the app has given to another stack.
-func (ca cdkApps) checkCDKStack(ctx context.Context, w *workspace, t *target) error {
+func (a *App) checkCDKStack(ctx context.Context, w *workspace, t *target) error {
 	if w.stack.Scope.IsLocal() {
 		return nil
 	}
-	last, err := ca.app.lastDeploy(ctx, w.stack)
+	last, err := a.lastDeploy(ctx, w.stack)
 	if was := last.Basis.CDK.Stack; was != "" && last.Template == absolute(t.file) && was != t.cdkBasis().Stack {
 		return words.AssemblyMoved.With(t.file, was)
 	}
@@ -309,11 +304,11 @@ func (t *target) hasBootstrapAssets() bool {
 
 // warnOfCleanUp warns of cdk gc until a stack has been deployed with assets. That command takes an asset for unused if no template
 // of a CloudFormation stack names it: https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
-func (ca cdkApps) warnOfCleanUp(ctx context.Context, id record.StackID, planned record.CDK) words.Facts {
+func (a *App) warnOfCleanUp(ctx context.Context, id record.StackID, planned record.CDK) words.Facts {
 	if !planned.HasAssets {
 		return nil
 	}
-	if last, _ := ca.app.lastDeploy(ctx, id); last.Basis.CDK.HasAssets { // the plan reports an unreadable store
+	if last, _ := a.lastDeploy(ctx, id); last.Basis.CDK.HasAssets { // the plan reports an unreadable store
 		return nil
 	}
 	return words.Facts{words.AssetsCollectable.With()}

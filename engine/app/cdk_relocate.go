@@ -14,9 +14,9 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// relocated returns a saved plan with the paths of this checkout, if its template is no longer where it was planned.
+// relocatedPlan returns a saved plan with the paths of this checkout, if its template is no longer where it was planned.
 // The template is recognized by its content. The copy keeps the fingerprint, so it is for one run and must not be saved.
-func (ca cdkApps) relocated(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
+func (a *App) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
 	if hasPlannedTemplate(p) {
 		return p, nil
 	}
@@ -30,7 +30,7 @@ func (ca cdkApps) relocated(ctx context.Context, p *plan.Plan) (*plan.Plan, erro
 		}
 		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
 		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && isInside(project.Root(absolute(".")), ref.Dir) {
-			_, err := ca.synthesize(ctx, relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{})
+			_, err := a.synthesize(ctx, relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{})
 			return here, err
 		}
 	}

@@ -63,19 +63,14 @@ type workspace struct {
 	backup    string          // path of the first copy that backUp made
 }
 
-// connector opens a workspace: a stack's store together with its cloud.
-type connector struct{ app *App }
-
-func (a *App) connector() connector { return connector{a} }
-
 // newWorkspace leaves the sealer to openNamed if the stack has no scope yet.
-func (cn connector) newWorkspace(ctx context.Context, id record.StackID) (*workspace, error) {
-	st, err := cn.app.Store()
+func (a *App) newWorkspace(ctx context.Context, id record.StackID) (*workspace, error) {
+	st, err := a.Store()
 	if err != nil {
 		return nil, err
 	}
 	w := &workspace{store: st, stack: id}
-	if err := cn.app.refreshCopy(ctx); err != nil {
+	if err := a.refreshCopy(ctx); err != nil {
 		return w, err
 	}
 	if id.Scope != (resource.Scope{}) {
@@ -100,9 +95,9 @@ type UnreachableError struct{ error }
 func (e UnreachableError) Unwrap() error { return e.error }
 
 // connect opens a recorded stack and checks that calls go to its account and region.
-func (cn connector) connect(ctx context.Context, id record.StackID) (*workspace, error) {
-	w, err := cn.openOffline(ctx, id)
-	scope := cn.localScope()
+func (a *App) connect(ctx context.Context, id record.StackID) (*workspace, error) {
+	w, err := a.openOffline(ctx, id)
+	scope := a.localScope()
 	if err == nil && !id.Scope.IsLocal() {
 		scope, err = verify(ctx, w.cloud)
 	}
@@ -130,110 +125,110 @@ func verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 }
 
 // openOffline opens a recorded stack in its own region, without any call.
-func (cn connector) openOffline(ctx context.Context, id record.StackID) (*workspace, error) {
-	w, err := cn.newWorkspace(ctx, id)
+func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, error) {
+	w, err := a.newWorkspace(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	w.ignores, err = cn.app.ignores(id.Name)
+	w.ignores, err = a.ignores(id.Name)
 	if err != nil {
 		return nil, err
 	}
 	if id.Scope.IsLocal() {
-		w.cloud, err = cn.openCloud(ctx, project.Stack{}, "", nil)
+		w.cloud, err = a.openCloud(ctx, project.Stack{}, "", nil)
 		return w, err
 	}
-	listed, err := cn.app.listed(id.Name)
+	listed, err := a.listed(id.Name)
 	switch {
 	case err != nil:
 		return nil, err
-	case cn.app.Region != "" && id.Scope.Region != "" && cn.app.Region != id.Scope.Region:
-		return nil, words.OtherRegion.With(id, id.Scope.Region, cn.app.Region)
+	case a.Region != "" && id.Scope.Region != "" && a.Region != id.Scope.Region:
+		return nil, words.OtherRegion.With(id, id.Scope.Region, a.Region)
 	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
 		listed = project.Stack{}
 	}
-	cn.showToTracer(ctx, w)
-	w.cloud, err = cn.openCloud(ctx, listed, id.Scope.Region, cn.app.Types.anyCloudType())
+	a.showToTracer(ctx, w)
+	w.cloud, err = a.openCloud(ctx, listed, id.Scope.Region, a.Types.anyCloudType())
 	return w, err
 }
 
 // openCloud takes profile, role and region from the flags, then from reclaim.yaml. region is the fallback.
-func (cn connector) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
+func (a *App) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
 	config := CloudConfig{
-		Region:    cmp.Or(cn.app.Region, listed.Region, region),
-		Profile:   cmp.Or(cn.app.Profile, listed.Profile),
-		Role:      cmp.Or(cn.app.Role, listed.Role),
-		Machine:   cn.app.MachineID(),
-		MinWindow: cn.app.VisibilityDelay,
-		Timeouts:  cn.app.Timeouts,
-		Pace:      cn.sharedPace(),
+		Region:    cmp.Or(a.Region, listed.Region, region),
+		Profile:   cmp.Or(a.Profile, listed.Profile),
+		Role:      cmp.Or(a.Role, listed.Role),
+		Machine:   a.MachineID(),
+		MinWindow: a.VisibilityDelay,
+		Timeouts:  a.Timeouts,
+		Pace:      a.sharedPace(),
 	}
 	open := func() (Cloud, error) {
-		cloud, err := cn.app.OpenCloud(ctx, config, types)
+		cloud, err := a.OpenCloud(ctx, config, types)
 		if err != nil {
 			return nil, fmt.Errorf("connect to AWS: %w", err)
 		}
 		return cloud, nil
 	}
 	shared := sharedCloudsOf(ctx)
-	if shared == nil || cn.app.Types.allLocal(types) {
+	if shared == nil || a.Types.allLocal(types) {
 		return open()
 	}
 	return shared.get(ctx, cloudKey{profile: config.Profile, role: config.Role, region: config.Region}, open)
 }
 
 // sharedPace makes --parallel one limit for all stacks, accounts and roles.
-func (cn connector) sharedPace() *pace.Control {
-	cn.app.pacing.Do(func() { cn.app.pace = pace.New(cmp.Or(cn.app.Parallel, pace.DefaultParallel)) })
-	return cn.app.pace
+func (a *App) sharedPace() *pace.Control {
+	a.pacing.Do(func() { a.pace = pace.New(cmp.Or(a.Parallel, pace.DefaultParallel)) })
+	return a.pace
 }
 
 // locate opens the cloud for a template's types, and finds the scope that its stack would have. It needs no store.
-func (cn connector) locate(ctx context.Context, name, region string, types []string) (cloud Cloud, id record.StackID, _ error) {
-	id = record.StackID{Name: name, Scope: cn.localScope()}
-	listed, err := cn.app.listed(name)
+func (a *App) locate(ctx context.Context, name, region string, types []string) (cloud Cloud, id record.StackID, _ error) {
+	id = record.StackID{Name: name, Scope: a.localScope()}
+	listed, err := a.listed(name)
 	if err == nil {
-		cloud, err = cn.openCloud(ctx, listed, region, types)
+		cloud, err = a.openCloud(ctx, listed, region, types)
 	}
-	if err == nil && !cn.app.Types.allLocal(types) {
+	if err == nil && !a.Types.allLocal(types) {
 		id.Scope, err = verify(ctx, cloud)
 	}
 	return cloud, id, cmp.Or(err, listed.CheckScope(id.Scope))
 }
 
 // openNamed opens a stack that may be new, wherever calls go to.
-func (cn connector) openNamed(ctx context.Context, name, region string, types []string) (*workspace, error) {
-	w, openErr := cn.newWorkspace(ctx, record.StackID{})
-	ids, err := cn.app.StackIDs(ctx)
+func (a *App) openNamed(ctx context.Context, name, region string, types []string) (*workspace, error) {
+	w, openErr := a.newWorkspace(ctx, record.StackID{})
+	ids, err := a.StackIDs(ctx)
 	if err := cmp.Or(openErr, err); err != nil {
 		return nil, err
 	}
 	exists := func(local bool) bool {
 		return slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && id.Scope.IsLocal() == local })
 	}
-	w.ignores, err = cn.app.ignores(name)
+	w.ignores, err = a.ignores(name)
 	if err != nil {
 		return nil, err
 	}
 	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
 	// A template that creates nothing is one for AWS too, unless it empties a local stack.
 	if exists(false) || (len(types) == 0 && !exists(true)) {
-		types = slices.Concat(types, cn.app.Types.anyCloudType())
+		types = slices.Concat(types, a.Types.anyCloudType())
 	}
-	w.cloud, w.stack, err = cn.locate(ctx, name, region, types)
+	w.cloud, w.stack, err = a.locate(ctx, name, region, types)
 	if err == nil {
 		w.sealer, err = w.store.SealerOf(ctx, w.stack)
 	}
 	return w, err
 }
 
-func (cn connector) localScope() resource.Scope {
-	return resource.Scope{Partition: resource.LocalPartition, Account: cn.app.MachineID()}
+func (a *App) localScope() resource.Scope {
+	return resource.Scope{Partition: resource.LocalPartition, Account: a.MachineID()}
 }
 
 // Inspector opens the cloud for package inspect, so that it refuses all but reads. It uses neither a store nor reclaim.yaml.
 func (a *App) Inspector(ctx context.Context) (inspect.Env, error) {
-	cloud, err := a.connector().openCloud(ctx, project.Stack{}, "", a.Types.anyCloudType())
+	cloud, err := a.openCloud(ctx, project.Stack{}, "", a.Types.anyCloudType())
 	if err != nil {
 		return inspect.Env{}, err
 	}

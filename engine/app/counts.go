@@ -28,11 +28,11 @@ type Counts struct {
 // Counts reads only the store.
 func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 	return read(ctx, a, func(v record.View) (c Counts, _ error) {
-		last := a.savedPlans().current(v, id)
+		last := a.currentPlan(v, id)
 		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := runsOf(v, id)
 		records, _, recordErr := v.Records(id)
-		orphans, orphanErr := recovery.Orphans(v, id, a.orphanFinder().namedByDeploy(v, id, records), a.alive)
+		orphans, orphanErr := recovery.Orphans(v, id, a.namedByDeploy(v, id, records), a.alive)
 		if last != nil {
 			c.countPlan(last, deploys && runOf(runs, last) == nil)
 		}

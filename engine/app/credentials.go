@@ -12,7 +12,7 @@ import (
 
 // Identity returns the ARN of the signed-in user or role. It is "" for a local stack, or if AWS cannot be asked.
 func (a *App) Identity(ctx context.Context, id record.StackID) string {
-	w, err := a.connector().connect(ctx, id)
+	w, err := a.connect(ctx, id)
 	if err != nil {
 		return ""
 	}
@@ -25,7 +25,7 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []pla
 	w := c.workspace
 	if w == nil {
 		var err error
-		w, err = a.connector().openOffline(ctx, c.Plan.Stack)
+		w, err = a.openOffline(ctx, c.Plan.Stack)
 		if err != nil {
 			return "" // Apply reports it
 		}

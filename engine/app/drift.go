@@ -15,7 +15,7 @@ import (
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
 func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next []string, err error) {
-	w, err := a.connector().connect(ctx, id)
+	w, err := a.connect(ctx, id)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -38,7 +38,7 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 
 // AcceptDrift records what a drift check found set outside the template, so that later checks no longer report those values.
 func (a *App) AcceptDrift(ctx context.Context, d *plan.Drift, ctl Control) (Result, error) {
-	w, err := a.connector().connect(ctx, d.Stack)
+	w, err := a.connect(ctx, d.Stack)
 	if err != nil {
 		return Result{}, err
 	}

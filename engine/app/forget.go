@@ -49,7 +49,7 @@ func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, 
 	state, err := a.State(ctx, r.Stack)
 	if err == nil && r.Note && r.Gen > 0 { // only a check lists these, and it names the version
 		var late []record.Tombstone
-		late, err = a.orphanFinder().lateNotes(ctx, r.Stack)
+		late, err = a.lateNotes(ctx, r.Stack)
 		state.Notes = append(state.Notes, late...)
 	}
 	if err != nil {

@@ -137,8 +137,8 @@ func stillNeeded(ctx context.Context, v record.View, old record.StackID, all *as
 }
 
 // renamedNotes mentions the move that would keep the resources of a stack's former name, unless a pair names that stack.
-func (pl stackPlanner) renamedNotes(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (notes []string) {
-	file, _ := pl.app.Project() // the plan reports its problems
+func (a *App) renamedNotes(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (notes []string) {
+	file, _ := a.Project() // the plan reports its problems
 	s, inApp := stackOfApp(t, file)
 	if !inApp {
 		return nil

@@ -93,10 +93,10 @@ func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
 	if !project.ValidStackName(name) {
 		return nil, words.BadCloudFormationName.With(strconv.Quote(name))
 	}
-	if _, err := a.storeOpener().createStore(false); err != nil {
+	if _, err := a.createStore(false); err != nil {
 		return nil, err
 	}
-	w, err := a.connector().openNamed(ctx, name, "", a.Types.anyCloudType())
+	w, err := a.openNamed(ctx, name, "", a.Types.anyCloudType())
 	if err != nil {
 		return nil, err
 	}
@@ -144,13 +144,13 @@ func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err e
 	if err := t.params.Import(t.template.Parameters(), stacks[0].Parameters, a.Getenv); err != nil {
 		return err
 	}
-	if _, err := a.binder().checkTemplate(ctx, t); err != nil {
+	if _, err := a.checkTemplate(ctx, t); err != nil {
 		return err
 	}
 	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
-	source := planner.Source{BesideStore: a.stackPlanner().sourceOf(ctx, w, absolute(t.file)).BesideStore}
+	source := planner.Source{BesideStore: a.sourceOf(ctx, w, absolute(t.file)).BesideStore}
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.params.Values))}
-	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binder().binding(t, w.stack.Scope), w.stack, t.basis)
+	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)
 	return err
 }
 

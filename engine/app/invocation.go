@@ -52,7 +52,7 @@ func (a *App) invocationOfRequest(c *Change, moves []string) command.Invocation 
 	if ref := p.Template.App; ref != nil {
 		nameStackOfApp(&inv, ref, relative(ref.Dir))
 	}
-	if a.stackPlanner().accepts(p.Stack, p.Template.App) {
+	if a.acceptsSource(p.Stack, p.Template.App) {
 		nameByFlag(&inv, p)
 	}
 	return inv
@@ -107,7 +107,7 @@ func (a *App) nameSource(inv *command.Invocation, p *plan.Plan) {
 		inv.AsOf = p.Basis.AsOf
 		return
 	}
-	p = a.savedPlans().inThisCheckout(p)
+	p = a.inThisCheckout(p)
 	inv.Parameters = p.Template.Given
 	listed, _ := a.listed(p.Stack.Name)
 	switch ref := appOf(p); {
@@ -292,7 +292,7 @@ func (a *App) invocationOfRun(run *record.Execution, p *plan.Plan) command.Invoc
 		inv = a.invocationOf(p)
 		inv.Moves = run.Request.Moves
 		inv.Run = run.Request.Run
-	} else if ref := appOf(a.savedPlans().inThisCheckout(p)); ref != nil {
+	} else if ref := appOf(a.inThisCheckout(p)); ref != nil {
 		inv.Targets = slices.Concat([]string{ref.Dir}, inv.Targets[1:])
 	}
 	return inv

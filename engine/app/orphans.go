@@ -77,12 +77,12 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	}
 	var wanted *recovery.Named
 	if err == nil && q.File != "" {
-		wanted, list.query.Parameters, err = a.orphanFinder().namedByFile(ctx, list.Stack, q)
+		wanted, list.query.Parameters, err = a.namedByFile(ctx, list.Stack, q)
 	}
 	if err != nil {
 		return nil, err
 	}
-	found, err := a.orphanFinder().orphansOf(ctx, wanted, ids...)
+	found, err := a.orphansOf(ctx, wanted, ids...)
 	for _, o := range found {
 		note := cmp.Or(o.Tombstone, &record.Tombstone{})
 		unconfirmed := note.Unconfirmed()
@@ -102,19 +102,14 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	return list, err
 }
 
-// orphanFinder finds a stack's orphans, and checks them in the cloud.
-type orphanFinder struct{ app *App }
-
-func (a *App) orphanFinder() orphanFinder { return orphanFinder{a} }
-
 // orphansOf includes unconfirmed deletes and late requests.
-func (of orphanFinder) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
-	return read(ctx, of.app, func(v record.View) (all []Orphan, _ error) {
+func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
+	return read(ctx, a, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
 			records, _, recordErr := v.Records(id)
-			found, err := recovery.Orphans(v, id, cmp.Or(wanted, of.namedByDeploy(v, id, records)), of.app.alive)
-			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, of.app.Types.Lookup)
-			late, lateErr := recovery.LateRequests(v, id, of.app.Types.Lookup)
+			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByDeploy(v, id, records)), a.alive)
+			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, a.Types.Lookup)
+			late, lateErr := recovery.LateRequests(v, id, a.Types.Lookup)
 			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {
 				return nil, err
 			}
@@ -126,7 +121,7 @@ func (of orphanFinder) orphansOf(ctx context.Context, wanted *recovery.Named, id
 			table := namesWithOrphans(records, found)
 			for _, o := range found {
 				o.Naming = recovery.NamingOf(table, o.ID)
-				if schema, ok := of.app.Types.Lookup(o.Type); ok && o.Tombstone != nil {
+				if schema, ok := a.Types.Lookup(o.Type); ok && o.Tombstone != nil {
 					o.Physical = nameInNote(schema, o.Tombstone)
 				}
 				all = append(all, Orphan{Orphan: o, superseded: o.Tombstone != nil && recorded[o.ID]})
@@ -144,14 +139,14 @@ func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {
 }
 
 // namedByDeploy returns the resources that the deployed template wants, or nil if that is not known.
-func (of orphanFinder) namedByDeploy(v record.View, id record.StackID, records []record.Record) *recovery.Named {
+func (a *App) namedByDeploy(v record.View, id record.StackID, records []record.Record) *recovery.Named {
 	deployed, _ := plan.LastDeployed(v, id) // "state check" reports an unreadable plan
 	if deployed == nil {
 		return nil
 	}
 	run := deployed.Run
-	source := words.OrphanByDeploy.With(run.ID, filepath.Base(run.Template), words.Age(of.app.Now(), run.Began))
-	named := of.namedByItems(id.Scope, deployed.Items, source.String())
+	source := words.OrphanByDeploy.With(run.ID, filepath.Base(run.Template), words.Age(a.Now(), run.Began))
+	named := a.namedByItems(id.Scope, deployed.Items, source.String())
 	dropped := deployed.Dropped()
 	for i := range records {
 		// That deploy says nothing about what came later, such as a resource that moved here from another stack.
@@ -163,7 +158,7 @@ func (of orphanFinder) namedByDeploy(v record.View, id record.StackID, records [
 }
 
 // namedByItems returns the logical IDs and the objects that a template's items stand for.
-func (of orphanFinder) namedByItems(scope resource.Scope, items []plan.Item, source string) *recovery.Named {
+func (a *App) namedByItems(scope resource.Scope, items []plan.Item, source string) *recovery.Named {
 	wanted := lists.Where(items, func(it *plan.Item) bool { return !it.Removal })
 	ids := map[string]bool{}
 	for _, it := range wanted {
@@ -178,7 +173,7 @@ func (of orphanFinder) namedByItems(scope resource.Scope, items []plan.Item, sou
 		}
 	}
 	claim := func(typ string, key resource.Key) string {
-		if schema, ok := of.app.Types.Lookup(typ); ok && len(key) > 0 {
+		if schema, ok := a.Types.Lookup(typ); ok && len(key) > 0 {
 			return schema.Claim(scope, key)
 		}
 		return ""
@@ -201,9 +196,9 @@ func (of orphanFinder) namedByItems(scope resource.Scope, items []plan.Item, sou
 }
 
 // namedByFile takes parameters as a plan does: with their defaults, a condition could turn a resource in use into an orphan.
-func (of orphanFinder) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery) (named *recovery.Named, redacted []string, _ error) {
+func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery) (named *recovery.Named, redacted []string, _ error) {
 	values, parseErr := params.Parse(q.Parameters)
-	listed, err := of.app.listed(id.Name)
+	listed, err := a.listed(id.Name)
 	t := &target{file: q.File, name: id.Name, params: params.Set{Values: values, Given: q.Parameters, KeepLast: true}}
 	if listed.Template == absolute(q.File) {
 		t.params.Listed = listed.Parameters
@@ -211,11 +206,11 @@ func (of orphanFinder) namedByFile(ctx context.Context, id record.StackID, q Orp
 	if err := cmp.Or(parseErr, err); err != nil {
 		return nil, nil, t.relabel(err)
 	}
-	if err := of.app.binder().loadTemplate(t); err != nil {
+	if err := a.loadTemplate(t); err != nil {
 		return nil, nil, t.relabel(err)
 	}
-	last, lastErr := of.app.binder().keepParameters(ctx, id, t)
-	g, err := t.template.Bind(of.app.binder().binding(t, id.Scope))
+	last, lastErr := a.keepParameters(ctx, id, t)
+	g, err := t.template.Bind(a.binding(t, id.Scope))
 	if err := cmp.Or(lastErr, err); err != nil {
 		return nil, nil, t.relabel(err)
 	}
@@ -223,16 +218,16 @@ func (of orphanFinder) namedByFile(ctx context.Context, id record.StackID, q Orp
 		return nil, nil, words.OrphanPartial.With(q.File)
 	}
 	t.params.GiveExported(g.Conceals)
-	named, err = of.namedByGraph(ctx, id, t, g, last)
+	named, err = a.namedByGraph(ctx, id, t, g, last)
 	return named, t.params.GivenArgs(g.Parameters, filepath.Clean), t.relabel(err)
 }
 
 // namedByGraph returns the resources that a bound template wants. last has the parameters of the last deploy.
-func (of orphanFinder) namedByGraph(
+func (a *App) namedByGraph(
 	ctx context.Context, id record.StackID, t *target, g *template.Graph, last value.Map,
 ) (*recovery.Named, error) {
-	w, openErr := of.app.connector().openOffline(ctx, id)
-	state, err := of.app.Records(ctx, id)
+	w, openErr := a.openOffline(ctx, id)
+	state, err := a.Records(ctx, id)
 	if err := cmp.Or(openErr, err); err != nil {
 		return nil, err
 	}
@@ -243,7 +238,7 @@ func (of orphanFinder) namedByGraph(
 		}
 	}
 	items, err := move.Outline(ctx, move.Env{Cloud: w.cloud, Sealer: w.sealer}, move.Stack{ID: id, Graph: g, Records: state.Records})
-	return of.namedByItems(id.Scope, items, t.file), err
+	return a.namedByItems(id.Scope, items, t.file), err
 }
 
 // CheckArgs are the arguments of the command that lists the same orphans and asks AWS about them.

@@ -35,7 +35,7 @@ func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(
 	for i := range list.Orphans {
 		o := &list.Orphans[i]
 		if _, tried := workspaces[o.Stack]; !tried {
-			workspaces[o.Stack], unreachable[o.Stack] = a.connector().connect(ctx, o.Stack)
+			workspaces[o.Stack], unreachable[o.Stack] = a.connect(ctx, o.Stack)
 		}
 		w := workspaces[o.Stack]
 		if err := unreachable[o.Stack]; err != nil {
@@ -43,7 +43,7 @@ func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(
 			continue
 		}
 		checks.Go(func() error {
-			err := a.orphanFinder().checkOrphan(ctx, w, o, &list.query)
+			err := a.checkOrphan(ctx, w, o, &list.query)
 			mu.Lock()
 			defer mu.Unlock()
 			done++
@@ -56,8 +56,8 @@ func (a *App) CheckOrphans(ctx context.Context, list *OrphanList, progress func(
 	return checks.Wait()
 }
 
-func (of orphanFinder) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *OrphanQuery) error {
-	seen, err := of.app.gatherer(w).CheckOrphan(ctx, &o.Orphan)
+func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *OrphanQuery) error {
+	seen, err := a.gatherer(w).CheckOrphan(ctx, &o.Orphan)
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
 	}
@@ -65,11 +65,11 @@ func (of orphanFinder) checkOrphan(ctx context.Context, w *workspace, o *Orphan,
 	if seen.Duplicate {
 		o.Physical = seen.Physical // the note may name the one that was deleted
 	}
-	o.Next = of.app.nextAfterCheck(o, q)
-	deletion := of.app.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
+	o.Next = a.nextAfterCheck(o, q)
+	deletion := a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
 	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
-	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && of.app.halfImported(ctx, o.Stack) { // it would be refused
-		o.Next[at] = decide.ImportCommand(of.app.flags(), o.Stack)
+	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && a.halfImported(ctx, o.Stack) { // it would be refused
+		o.Next[at] = decide.ImportCommand(a.flags(), o.Stack)
 	}
 	return nil
 }
@@ -89,7 +89,7 @@ func (a *App) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	due := &OrphanList{query: list.query}
 	var open []Orphan
 	for _, notes := range lists.GroupBy(list.Unconfirmed, func(o Orphan) record.StackID { return o.Stack }) {
-		w, err := a.connector().openOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
+		w, err := a.openOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
 		for _, o := range notes {
 			if err == nil && deploy.Confirmable(w.cloud, o.Tombstone, a.Now()) {
 				due.Orphans = append(due.Orphans, o)
@@ -138,14 +138,14 @@ func (a *App) AllOrphans(ctx context.Context, check bool) (all []*plan.CheckedOr
 		if err != nil {
 			return nil, err
 		}
-		a.orphanFinder().planRemovals(ctx, orphans[0].Stack, orphans)
+		a.planRemovals(ctx, orphans[0].Stack, orphans)
 		plan.AllowAnswers(orphans, state.Records)
 	}
 	return all, nil
 }
 
 // planRemovals finds out what deleting each orphan of a stack would cost. A note cannot be planned, so its type decides.
-func (of orphanFinder) planRemovals(ctx context.Context, id record.StackID, orphans []*plan.CheckedOrphan) {
+func (a *App) planRemovals(ctx context.Context, id record.StackID, orphans []*plan.CheckedOrphan) {
 	records := map[record.Ref]*plan.CheckedOrphan{}
 	for _, o := range orphans {
 		if o.Record != nil {
@@ -153,14 +153,14 @@ func (of orphanFinder) planRemovals(ctx context.Context, id record.StackID, orph
 			continue
 		}
 		o.Removal = &plan.Item{ID: o.ID, Physical: o.Name(), Needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}}
-		if of.app.Types.Data(o.Type) != "" {
+		if a.Types.Data(o.Type) != "" {
 			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
 		}
 	}
 	if len(records) == 0 {
 		return
 	}
-	c, err := of.app.planRemoval(ctx, id, slices.Collect(maps.Keys(records))...)
+	c, err := a.planRemoval(ctx, id, slices.Collect(maps.Keys(records))...)
 	for _, o := range records {
 		if err != nil {
 			o.Removal = &plan.Item{Action: action.Blocked, Detail: err.Error()}
@@ -189,9 +189,9 @@ func (a *App) FindDuplicates(ctx context.Context, list *OrphanList) error {
 }
 
 // lateNotes returns the notes that stand for a stack's late requests.
-func (of orphanFinder) lateNotes(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
-	return read(ctx, of.app, func(v record.View) (notes []record.Tombstone, _ error) {
-		late, err := recovery.LateRequests(v, id, of.app.Types.Lookup)
+func (a *App) lateNotes(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
+	return read(ctx, a, func(v record.View) (notes []record.Tombstone, _ error) {
+		late, err := recovery.LateRequests(v, id, a.Types.Lookup)
 		for _, o := range late {
 			notes = append(notes, *o.Tombstone)
 		}

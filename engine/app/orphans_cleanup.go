@@ -59,7 +59,7 @@ type cleaner struct {
 }
 
 func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer) error {
-	w, err := cl.connector().connect(ctx, id)
+	w, err := cl.connect(ctx, id)
 	if err := cmp.Or(err, cl.CheckUnlocked(ctx, id)); err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (cl *cleaner) deleteLater(c Answer, gen int) {
 
 // resolveRecords handles all unfinished creates in one recovery.
 func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answers []Answer) error {
-	current, err := cl.orphanFinder().orphansOf(ctx, nil, id)
+	current, err := cl.orphansOf(ctx, nil, id)
 	if err != nil {
 		return err
 	}
@@ -158,7 +158,7 @@ func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace, group []Answe
 // currentNotes reads a group's notes again, and fails if they are not the ones that the user answered for (S17).
 func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Orphan, _ error) {
 	first := group[0]
-	all, err := cl.orphanFinder().orphansOf(ctx, nil, first.Stack)
+	all, err := cl.orphansOf(ctx, nil, first.Stack)
 	if err != nil {
 		return nil, err
 	}

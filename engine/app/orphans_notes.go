@@ -33,7 +33,7 @@ type NoteCheck struct {
 
 // CheckNotes asks AWS about the notes of one version of a resource, and fills in their Seen. It fails if they do not allow the answer.
 func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c NoteCheck, _ error) {
-	w, err := a.connector().connect(ctx, notes[0].Stack)
+	w, err := a.connect(ctx, notes[0].Stack)
 	if err != nil {
 		return c, err
 	}
@@ -41,7 +41,7 @@ func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c
 	why := words.NoteCheckedGone
 	for i := range notes {
 		note := &notes[i]
-		if err := a.orphanFinder().checkOrphan(ctx, w, note, &OrphanQuery{}); err != nil {
+		if err := a.checkOrphan(ctx, w, note, &OrphanQuery{}); err != nil {
 			return c, err
 		}
 		if offered := note.Resolutions(note.Seen); slices.Contains(offered, action.Reclaim) {
@@ -82,7 +82,7 @@ func nextOf(note *Orphan) string {
 
 // Restore turns a note back into a record, in order to reclaim or delete its resource.
 func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind, ctl Control) (Result, error) {
-	w, err := a.connector().connect(ctx, note.Stack)
+	w, err := a.connect(ctx, note.Stack)
 	if err == nil && to == action.Delete {
 		err = checkNoRunMissing(ctx, w.store, w.stack)
 	}

@@ -62,13 +62,13 @@ type Change struct {
 // planDeploy plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
 func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	if r.AsOf != "" {
-		return a.pastPlanner().planAsOf(ctx, r)
+		return a.planAsOf(ctx, r)
 	}
-	t, err := a.resolver().resolveTarget(ctx, r)
+	t, err := a.resolveTarget(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	w, err := a.binder().openTemplate(ctx, t)
+	w, err := a.openTemplate(ctx, t)
 	if err == nil && deploys(r.Invocation) {
 		err = a.CheckUnlocked(ctx, w.stack)
 	}
@@ -80,10 +80,10 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		return nil, err
 	}
 	if deploys(r.Invocation) {
-		r.Only = a.stackPlanner().withoutRemoved(ctx, w, r.Only)
+		r.Only = a.withoutRemoved(ctx, w, r.Only)
 	}
 	t.params.GiveExported(w.graph.Conceals)
-	c, err := a.stackPlanner().planTemplate(ctx, w, t, r.Moves, planner.Options{
+	c, err := a.planTemplate(ctx, w, t, r.Moves, planner.Options{
 		Adopt:    takeOver,
 		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, absolute), Kept: t.params.Kept, Reset: r.Reset},
 		Selected: r.Only,
@@ -92,28 +92,23 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		c.asked = a.invocationOfRequest(c, r.Moves)
 	}
 	if err == nil && deploys(r.Invocation) {
-		if err := a.stackPlanner().checkMovesUnlocked(ctx, c.Plan); err != nil {
+		if err := a.checkMovesUnlocked(ctx, c.Plan); err != nil {
 			return nil, err
 		}
 	}
 	return c, err
 }
 
-// stackPlanner gathers what package planner needs for one stack, and saves the plan.
-type stackPlanner struct{ app *App }
-
-func (a *App) stackPlanner() stackPlanner { return stackPlanner{a} }
-
 // withoutRemoved drops the names of what a stack once had, and neither it nor its template has now.
-func (pl stackPlanner) withoutRemoved(ctx context.Context, w *workspace, only []string) []string {
+func (a *App) withoutRemoved(ctx context.Context, w *workspace, only []string) []string {
 	return lists.Filter(only, func(name string) bool {
-		return w.graph.Resource(name) != nil || knows(plan.TemplateNames(w.graph), name) || !knows(pl.app.RemovedNames(ctx, w.stack), name)
+		return w.graph.Resource(name) != nil || knows(plan.TemplateNames(w.graph), name) || !knows(a.RemovedNames(ctx, w.stack), name)
 	})
 }
 
 // planTemplate plans a bound template, and saves the plan. It completes o with all that the target and the workspace know.
-func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target, moves []string, o planner.Options) (*Change, error) {
-	request, err := pl.moveRequest(moves)
+func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves []string, o planner.Options) (*Change, error) {
+	request, err := a.moveRequest(moves)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +120,7 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	if outdated != nil {
 		o.Notes = []string{outdated.String()}
 	}
-	if _, err := pl.app.waits(); err != nil { // so that a typo shows before the approval
+	if _, err := a.waits(); err != nil { // so that a typo shows before the approval
 		return nil, err
 	}
 	unmatched, err := w.ignores.Check(w.graph)
@@ -133,9 +128,9 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 		return nil, err
 	}
 	o.Notes = append(o.Notes, unmatched...)
-	pl.addThrowawayOptions(&o, w.stack)
+	a.addThrowawayOptions(&o, w.stack)
 	if !o.Throwaway {
-		o.Notes = append(o.Notes, pl.renamedNotes(ctx, w, t, request.Pairs)...)
+		o.Notes = append(o.Notes, a.renamedNotes(ctx, w, t, request.Pairs)...)
 	}
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())
@@ -143,37 +138,37 @@ func (pl stackPlanner) planTemplate(ctx context.Context, w *workspace, t *target
 	o.Set = slices.Collect(maps.Keys(t.params.Values))
 	o.Template.Listed = append(o.Template.Listed, t.params.ListedArgs(w.graph.Parameters)...)
 	o.Notes = append(o.Notes, w.leftOutNotes()...)
-	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return pl.app.uploader().planAssets(ctx, c, p) }
-	o.NoRefresh = pl.app.Asked.NoRefresh
+	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return a.planAssets(ctx, c, p) }
+	o.NoRefresh = a.Asked.NoRefresh
 	o.Template.Expansions = t.expansions
 	o.CDK = t.cdkBasis()
 	o.AppStacks = t.appStacks()
 	o.Template.App = t.appRef(w.graph)
-	o.Source = pl.sourceOf(ctx, w, w.graph.Path)
-	o.Source.Accepted = pl.accepts(w.stack, o.Template.App)
+	o.Source = a.sourceOf(ctx, w, w.graph.Path)
+	o.Source.Accepted = a.acceptsSource(w.stack, o.Template.App)
 	o.Template.Origins = t.origins()
 	o.Template.ConfigEnv = t.configEnv()
 	o.Template.Tags = t.tagArgs
 	o.Tags = t.storedTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), pl.app.cdkApps().warnOfCleanUp(ctx, w.stack, o.CDK)) {
+	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
 		o.Notes = append(o.Notes, note.String())
 	}
-	if !pl.app.Asked.IgnoreCloudFormation {
+	if !a.Asked.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
-	return pl.makePlan(ctx, c, t, moves, o)
+	return a.makePlan(ctx, c, t, moves, o)
 }
 
 // makePlan gives a change its plan, and saves that. If only saving fails, it returns both the change and the error.
-func (pl stackPlanner) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) (*Change, error) {
+func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) (*Change, error) {
 	w := c.workspace
 	c.withMoves = func(ctx context.Context, moves []string) (*plan.Plan, error) {
 		o := o
-		if err := pl.addMoveOptions(&o, w, t, moves); err != nil {
+		if err := a.addMoveOptions(&o, w, t, moves); err != nil {
 			return nil, err
 		}
-		p, err := planner.Make(ctx, pl.app.planEnv(w), w.graph, w.stack, o)
+		p, err := planner.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
 		if err != nil {
 			return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 		}
@@ -188,7 +183,7 @@ func (pl stackPlanner) makePlan(ctx context.Context, c *Change, t *target, moves
 	if err != nil {
 		return nil, err
 	}
-	c.OnlyOutputs = pl.app.OnlyOutputs(ctx, c.Plan)
+	c.OnlyOutputs = a.OnlyOutputs(ctx, c.Plan)
 	return c, c.save(ctx)
 }
 
@@ -205,22 +200,22 @@ func (a *App) replan(ctx context.Context, c *Change, more command.Once) (*Change
 	case len(p.Removes) > 0:
 		return a.planRemoval(ctx, p.Stack, p.Removes...)
 	case p.Verb == plan.VerbDestroy:
-		return a.stackPlanner().planDestroy(ctx, p.Stack, nil)
+		return a.planDestroy(ctx, p.Stack, nil)
 	case p.Verb == plan.VerbRollback:
 		return a.planRollbackOf(ctx, p.Stack, command.Invocation{Targets: []string{p.RolledBackRun}, Run: command.Run{UndoUpdates: p.HasTemplate()}})
 	case p.Basis.AsOf != "":
-		return a.pastPlanner().replanAsOf(ctx, c, more)
+		return a.replanAsOf(ctx, c, more)
 	}
-	return a.stackPlanner().replanDeploy(ctx, c, more)
+	return a.replanDeploy(ctx, c, more)
 }
 
 // replanDeploy makes a deploy's plan again, with more take-overs and moves.
-func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more command.Once) (*Change, error) {
+func (a *App) replanDeploy(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	p := c.Plan
 	set := p.SetParameters()
-	t, err := pl.app.savedPlans().targetOfPlan(ctx, p, set)
+	t, err := a.targetOfPlan(ctx, p, set)
 	if err == nil {
-		err = pl.app.cdkApps().rerunApp(ctx, t, c)
+		err = a.rerunApp(ctx, t, c)
 	}
 	if err != nil {
 		return nil, err
@@ -228,7 +223,7 @@ func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more command
 	maps.Copy(t.params.Inherited, c.params)
 	t.lastOrigins = p.Template.Origins
 	ref := t.relist(p.Template)
-	w, err := pl.app.binder().openTemplate(ctx, t)
+	w, err := a.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}
@@ -237,15 +232,15 @@ func (pl stackPlanner) replanDeploy(ctx context.Context, c *Change, more command
 	}
 	for _, name := range t.planned.Keys() {
 		if now := w.graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.sealer.Seal(now)) {
-			pl.app.binder().forgetParameter(t, name)
-			return nil, words.LastPlanSecretDiffers.With(name, pl.app.planCommand(p))
+			a.forgetParameter(t, name)
+			return nil, words.LastPlanSecretDiffers.With(name, a.planCommand(p))
 		}
 	}
 	takeOver, err := Assignments("--take-over", append(takeOverValues(p.TakeOvers()), more.TakeOver...))
 	if err != nil {
 		return nil, err
 	}
-	return pl.planTemplate(ctx, w, t, append(p.MoveValues(), more.Moves...), planner.Options{
+	return a.planTemplate(ctx, w, t, append(p.MoveValues(), more.Moves...), planner.Options{
 		Adopt:     takeOver,
 		Template:  plan.TemplateRef{Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept, Reset: ref.Reset},
 		Selected:  p.Selected,
@@ -294,7 +289,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	last.Selected = nil
 	last.UseFiles()
 	last.Moves = nil
-	return a.replan(ctx, &Change{Plan: a.savedPlans().inThisCheckout(last)}, command.Once{})
+	return a.replan(ctx, &Change{Plan: a.inThisCheckout(last)}, command.Once{})
 }
 
 // PlanRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
@@ -311,16 +306,16 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) 
 
 // planDestroy plans to delete a stack's resources, and saves the plan.
 // It assumes that the earlier plans have run, so that their stacks import nothing any more.
-func (pl stackPlanner) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
-	if err := pl.app.CheckUnprotected(ctx, id); err != nil {
+func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
+	if err := a.CheckUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
-	c, err := pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
 		env.Earlier = earlier
 		return planner.MakeDestroy(ctx, env, id)
 	})
 	if err == nil {
-		err = pl.app.checkCanLeaveToCloudFormation(ctx, c.workspace)
+		err = a.checkCanLeaveToCloudFormation(ctx, c.workspace)
 	}
 	if err != nil {
 		return nil, err
@@ -330,18 +325,18 @@ func (pl stackPlanner) planDestroy(ctx context.Context, id record.StackID, earli
 
 // planRemoval plans to delete the given resources and nothing else. It does not save the plan.
 func (a *App) planRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
-	return a.stackPlanner().planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+	return a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
 		return planner.MakeRemoval(ctx, env, id, refs...)
 	})
 }
 
-func (pl stackPlanner) planRecords(ctx context.Context, id record.StackID, build func(decide.Env) (*plan.Plan, error)) (*Change, error) {
-	w, err := pl.app.connector().connect(ctx, id)
+func (a *App) planRecords(ctx context.Context, id record.StackID, build func(decide.Env) (*plan.Plan, error)) (*Change, error) {
+	w, err := a.connect(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	pl.app.binder().cleanUpMacros(ctx, w)
-	p, err := build(pl.app.planEnv(w))
+	a.cleanUpMacros(ctx, w)
+	p, err := build(a.planEnv(w))
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", id, err)
 	}

@@ -14,21 +14,21 @@ import (
 // Two projects can have the same path, so the template must also fit the stack.
 
 // inThisCheckout returns a teammate's plan with this checkout's paths, for planning again. If there are none, it returns p.
-func (sp savedPlans) inThisCheckout(p *plan.Plan) *plan.Plan {
+func (a *App) inThisCheckout(p *plan.Plan) *plan.Plan {
 	theirs, inProject := strings.CutSuffix(p.Template.Path, "/"+p.Basis.Template)
-	if sp.app.teamStore() == nil || !inProject {
+	if a.teamStore() == nil || !inProject {
 		return p
 	}
 	root := project.Root(absolute("."))
-	if here := movedPlan(p, theirs, root); root != theirs && sp.templateFits(here) {
+	if here := movedPlan(p, theirs, root); root != theirs && a.templateFits(here) {
 		return here
 	}
 	return p
 }
 
 // templateFits reports whether the file that a plan names is that stack's template, even if it has been edited since.
-func (sp savedPlans) templateFits(p *plan.Plan) bool {
-	if listed, _ := sp.app.listed(p.Stack.Name); listed.Template != "" {
+func (a *App) templateFits(p *plan.Plan) bool {
+	if listed, _ := a.listed(p.Stack.Name); listed.Template != "" {
 		return listed.Template == p.Template.Path
 	}
 	text, err := os.ReadFile(p.Template.Path)

@@ -12,14 +12,14 @@ import (
 // CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
 // another template, and never ran. Then it is the plan that ran last.
 func (a *App) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
-	return read(ctx, a, func(v record.View) (*plan.Plan, error) { return a.savedPlans().current(v, id), nil })
+	return read(ctx, a, func(v record.View) (*plan.Plan, error) { return a.currentPlan(v, id), nil })
 }
 
-// current is App.CurrentPlan. It leaves what cannot be read for "state check" to report.
-func (sp savedPlans) current(v record.View, id record.StackID) *plan.Plan {
+// currentPlan is App.CurrentPlan. It leaves what cannot be read for "state check" to report.
+func (a *App) currentPlan(v record.View, id record.StackID) *plan.Plan {
 	last, _ := plan.Last(v, id)
 	runs, _ := v.Executions(id)
-	if last != nil && sp.isOfThisCheckout(last, record.LastWithParameters(runs)) {
+	if last != nil && a.isOfThisCheckout(last, record.LastWithParameters(runs)) {
 		return last
 	}
 	for _, run := range slices.Backward(runs) {
@@ -34,11 +34,11 @@ func (sp savedPlans) current(v record.View, id record.StackID) *plan.Plan {
 }
 
 // isOfThisCheckout reports whether a plan is of the stack's own template, as that file is here and now. deployed may be nil.
-func (sp savedPlans) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
+func (a *App) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
 	switch {
 	case p.Verb != plan.VerbDeploy:
 		return true
-	case sp.checkTemplateUnchanged(p) != nil:
+	case a.checkTemplateUnchanged(p) != nil:
 		return false
 	case deployed == nil || deployed.Verb == record.VerbImport || deployed.Template == p.Template.Path:
 		return true

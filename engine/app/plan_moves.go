@@ -18,8 +18,8 @@ import (
 )
 
 // moveRequest joins the values of --move with the entries of reclaim.yaml.
-func (pl stackPlanner) moveRequest(flags []string) (move.Request, error) {
-	file, err := pl.app.Project()
+func (a *App) moveRequest(flags []string) (move.Request, error) {
+	file, err := a.Project()
 	if err != nil {
 		return move.Request{}, err
 	}
@@ -27,24 +27,24 @@ func (pl stackPlanner) moveRequest(flags []string) (move.Request, error) {
 }
 
 // addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
-func (pl stackPlanner) addMoveOptions(o *planner.Options, w *workspace, t *target, flags []string) error {
-	request, err := pl.moveRequest(flags)
+func (a *App) addMoveOptions(o *planner.Options, w *workspace, t *target, flags []string) error {
+	request, err := a.moveRequest(flags)
 	o.Move = request
 	o.Neighbours = func(ctx context.Context, also []string) (planner.Neighbours, error) {
-		return pl.neighbours(ctx, w, t, request.Pairs, also)
+		return a.neighbours(ctx, w, t, request.Pairs, also)
 	}
 	return err
 }
 
 // neighbours returns the other stacks of a CDK app, or of reclaim.yaml. The sources of pairs, and the stacks in also, count even if they
 // have left it.
-func (pl stackPlanner) neighbours(ctx context.Context, w *workspace, own *target, pairs []move.Pair, also []string) (planner.Neighbours, error) {
-	file, err := pl.app.Project()
+func (a *App) neighbours(ctx context.Context, w *workspace, own *target, pairs []move.Pair, also []string) (planner.Neighbours, error) {
+	file, err := a.Project()
 	stack, inApp := stackOfApp(own, file)
 	if err != nil || !inApp {
 		return planner.Neighbours{}, err
 	}
-	n := &neighbourhood{app: pl.app, workspace: w}
+	n := &neighbourhood{app: a, workspace: w}
 	if own.cdk != nil {
 		n.addAssembly(ctx, own.cdk)
 	} else {
@@ -138,23 +138,23 @@ func (n *neighbourhood) add(ctx context.Context, t *target, s move.Stack, inScop
 		n.Elsewhere = append(n.Elsewhere, t.name, cmp.Or(s.Path, t.name))
 		return
 	}
-	s.Graph = n.app.stackPlanner().bindNeighbour(ctx, n.workspace, t)
+	s.Graph = n.app.bindNeighbour(ctx, n.workspace, t)
 	n.Stacks = append(n.Stacks, s)
 }
 
 // bindNeighbour binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
 // Problems are left for that stack's own plan: they must not stop this one.
-func (pl stackPlanner) bindNeighbour(ctx context.Context, w *workspace, t *target) *template.Graph {
+func (a *App) bindNeighbour(ctx context.Context, w *workspace, t *target) *template.Graph {
 	stack := record.StackID{Name: t.name, Scope: w.stack.Scope}
-	if pl.app.binder().loadTemplate(t) != nil {
+	if a.loadTemplate(t) != nil {
 		return nil
 	}
-	if _, err := pl.app.binder().keepParameters(ctx, stack, t); err != nil {
+	if _, err := a.keepParameters(ctx, stack, t); err != nil {
 		return nil
 	}
-	in := pl.app.binder().binding(t, stack.Scope)
+	in := a.binding(t, stack.Scope)
 	in.MayLackParameters = true
-	g, err := planner.Bind(ctx, pl.app.planEnv(w), t.template, in, stack, nil)
+	g, err := planner.Bind(ctx, a.planEnv(w), t.template, in, stack, nil)
 	if err != nil { // it may import what this stack is about to export
 		g, err = t.template.Bind(in)
 	}
@@ -165,9 +165,9 @@ func (pl stackPlanner) bindNeighbour(ctx context.Context, w *workspace, t *targe
 }
 
 // checkMovesUnlocked returns a *LockedError if another stack that the plan's moves change is locked.
-func (pl stackPlanner) checkMovesUnlocked(ctx context.Context, p *plan.Plan) error {
+func (a *App) checkMovesUnlocked(ctx context.Context, p *plan.Plan) error {
 	for _, stack := range move.Stacks(p.Stack.Scope, p.Moves) {
-		if err := pl.app.CheckUnlocked(ctx, stack); err != nil {
+		if err := a.CheckUnlocked(ctx, stack); err != nil {
 			return err
 		}
 	}

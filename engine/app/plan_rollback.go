@@ -25,12 +25,12 @@ func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, inv comm
 	if err := a.CheckUnlocked(ctx, stack); err != nil {
 		return nil, err
 	}
-	w, err := a.connector().connect(ctx, stack)
+	w, err := a.connect(ctx, stack)
 	if err != nil {
 		return nil, err
 	}
-	a.binder().cleanUpMacros(ctx, w)
-	c, err := a.pastPlanner().planRollback(ctx, w, inv.Targets[0], inv.UndoUpdates, secrets{typed: given})
+	a.cleanUpMacros(ctx, w)
+	c, err := a.planRollback(ctx, w, inv.Targets[0], inv.UndoUpdates, secrets{typed: given})
 	if err == nil && !c.Plan.HasTemplate() {
 		a.warnIfHalfImported(ctx, stack)
 	}
@@ -42,15 +42,15 @@ func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, inv comm
 
 // planRollback binds w to the source that the rollback returns to, if it has one.
 // With undoUpdates that is the last complete deploy before the run. Otherwise the rollback only removes what the run created.
-func (pp pastPlanner) planRollback(ctx context.Context, w *workspace, run string, undoUpdates bool, known secrets) (*Change, error) {
-	env := pp.app.planEnv(w)
+func (a *App) planRollback(ctx context.Context, w *workspace, run string, undoUpdates bool, known secrets) (*Change, error) {
+	env := a.planEnv(w)
 	way, err := planner.FindWayBack(ctx, env, w.stack, run)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 	}
 	var notes []string
 	if undoUpdates && way.Target != nil {
-		c, err := pp.planBack(ctx, w, way, known)
+		c, err := a.planBack(ctx, w, way, known)
 		lacking, ok := errors.AsType[noSourceError](err)
 		if !ok {
 			return c, err
@@ -66,8 +66,8 @@ func (pp pastPlanner) planRollback(ctx context.Context, w *workspace, run string
 }
 
 // planBack plans the way back to an earlier deploy's stored source.
-func (pp pastPlanner) planBack(ctx context.Context, w *workspace, way planner.WayBack, known secrets) (*Change, error) {
-	s, err := pp.loadStored(ctx, w, way.Target)
+func (a *App) planBack(ctx context.Context, w *workspace, way planner.WayBack, known secrets) (*Change, error) {
+	s, err := a.loadStored(ctx, w, way.Target)
 	if err != nil {
 		return nil, err
 	}
@@ -76,18 +76,18 @@ func (pp pastPlanner) planBack(ctx context.Context, w *workspace, way planner.Wa
 			return nil, words.NotASecret.With(name)
 		}
 	}
-	pp.giveSecrets(w, s, known)
+	a.giveSecrets(w, s, known)
 	for _, name := range slices.Sorted(maps.Keys(known.typed)) {
 		s.params.Given = append(s.params.Given, command.Secret(name))
 	}
-	basis, err := planner.WithPresentOutputs(ctx, pp.app.planEnv(w), w.stack.Scope, way.Target.Basis)
+	basis, err := planner.WithPresentOutputs(ctx, a.planEnv(w), w.stack.Scope, way.Target.Basis)
 	if err == nil {
-		err = pp.bindStored(ctx, w, s, basis)
+		err = a.bindStored(ctx, w, s, basis)
 	}
 	if err != nil {
 		return nil, err
 	}
-	p, err := planner.MakeBack(ctx, pp.app.planEnv(w), w.graph, w.stack, way, s.options(w))
+	p, err := planner.MakeBack(ctx, a.planEnv(w), w.graph, w.stack, way, s.options(w))
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 	}
@@ -95,11 +95,11 @@ func (pp pastPlanner) planBack(ctx context.Context, w *workspace, way planner.Wa
 }
 
 // rollbackAfter returns what plans the rollback of a change's run, if that fails. The run's own secrets serve where they are the old ones.
-func (pp pastPlanner) rollbackAfter(c *Change, undoUpdates bool) func(context.Context, string) (*plan.Plan, *template.Graph, error) {
+func (a *App) rollbackAfter(c *Change, undoUpdates bool) func(context.Context, string) (*plan.Plan, *template.Graph, error) {
 	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
 		w := *c.workspace
 		w.graph = nil
-		back, err := pp.planRollback(ctx, &w, run, undoUpdates, secrets{inMemory: c.params})
+		back, err := a.planRollback(ctx, &w, run, undoUpdates, secrets{inMemory: c.params})
 		if err != nil {
 			return nil, nil, err
 		}

@@ -63,13 +63,13 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, a.Command(a.invocationOf(p)))
 	}
 	if p.Basis.AsOf != "" {
-		return a.pastPlanner().reopenStored(ctx, p, r)
+		return a.reopenStored(ctx, p, r)
 	}
-	p, err := a.cdkApps().relocated(ctx, p)
+	p, err := a.relocatedPlan(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	t, err := a.savedPlans().targetOfPlan(ctx, p, p.Template.Parameters)
+	t, err := a.targetOfPlan(ctx, p, p.Template.Parameters)
 	if err != nil {
 		return nil, err
 	}
@@ -78,17 +78,17 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 	t.expansions = p.Template.Expansions
 	t.earlier = r.earlier
 	t.params.Values, err = params.Parse(r.Parameters)
-	if err := cmp.Or(err, a.savedPlans().checkTemplateUnchanged(p)); err != nil {
+	if err := cmp.Or(err, a.checkTemplateUnchanged(p)); err != nil {
 		return nil, err
 	}
-	w, err := a.binder().openTemplate(ctx, t)
+	w, err := a.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}
 	if was := p.Basis.CDK.Stack; was != "" && was != t.cdkBasis().Stack {
 		return nil, blockedBy(words.AssemblyMoved.With(t.file, was))
 	}
-	if err := a.savedPlans().checkCanRun(ctx, p, w, t); err != nil {
+	if err := a.checkCanRun(ctx, p, w, t); err != nil {
 		return nil, err
 	}
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
@@ -102,43 +102,38 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 	return &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver}, err
 }
 
-// savedPlans finds the sources of a saved plan again, and checks that the plan still fits them.
-type savedPlans struct{ app *App }
-
-func (a *App) savedPlans() savedPlans { return savedPlans{a} }
-
-// settled returns the change with the imports filled in that its plan waits for.
-func (sp savedPlans) settled(ctx context.Context, c *Change) (*Change, error) {
+// withImportsSettled returns the change with the imports filled in that its plan waits for.
+func (a *App) withImportsSettled(ctx context.Context, c *Change) (*Change, error) {
 	w := *c.workspace
 	t := *c.target
 	t.basis = &c.Plan.Basis // no macro runs again
-	in := sp.app.binder().binding(&t, w.stack.Scope)
-	in.Expand = sp.app.binder().expand(ctx, &w, &t)
+	in := a.binding(&t, w.stack.Scope)
+	in.Expand = a.expand(ctx, &w, &t)
 	settled := *c
 	settled.workspace = &w
 	var err error
-	settled.Plan, w.graph, err = planner.Settle(ctx, sp.app.planEnv(&w), t.template, in, c.Plan)
+	settled.Plan, w.graph, err = planner.Settle(ctx, a.planEnv(&w), t.template, in, c.Plan)
 	return &settled, t.relabel(err)
 }
 
 // targetOfPlan returns the template and the settings that a plan was made from. Omitted parameters get the inherited values.
-func (sp savedPlans) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Map) (*target, error) {
-	inherited, err := sp.app.binder().decrypted(ctx, p.Stack, inherited, p.Basis)
+func (a *App) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Map) (*target, error) {
+	inherited, err := a.decryptedParameters(ctx, p.Stack, inherited, p.Basis)
 	if err != nil {
 		return nil, err
 	}
 	t := &target{file: p.Template.Path, name: p.Stack.Name, region: p.Stack.Scope.Region, planned: p.SetParameters(),
 		params: params.Set{Values: map[string]string{}, Inherited: params.Readable(inherited)}}
-	listed, err := sp.app.listed(t.name)
+	listed, err := a.listed(t.name)
 	if listed.Template == t.file {
 		t.params.Listed = listed.Parameters // may have the secrets
 	}
-	return t, cmp.Or(err, t.giveTags(p.Template.Tags), sp.app.resolver().rejoinSAMConfig(t, p.Template))
+	return t, cmp.Or(err, t.giveTags(p.Template.Tags), a.rejoinSAMConfig(t, p.Template))
 }
 
 // stalePlan refuses a saved plan, and names the command that makes it again.
-func (sp savedPlans) stalePlan(p *plan.Plan, why words.Fact) error {
-	return blockedBy(stalePlanError{words.SavedPlanStale.With(why, sp.app.planCommand(p)), why})
+func (a *App) stalePlan(p *plan.Plan, why words.Fact) error {
+	return blockedBy(stalePlanError{words.SavedPlanStale.With(why, a.planCommand(p)), why})
 }
 
 // stalePlanError keeps the reason apart, so that a rollout can name another command.
@@ -149,13 +144,13 @@ type stalePlanError struct {
 
 func (e stalePlanError) Unwrap() error { return e.Fact }
 
-func (sp savedPlans) checkTemplateUnchanged(p *plan.Plan) error {
+func (a *App) checkTemplateUnchanged(p *plan.Plan) error {
 	b, err := os.ReadFile(p.Template.Path)
 	if err != nil {
-		return blockedBy(words.PlanNeedsTemplate.With(err, sp.app.Line("plan", "FILE", "--stack", p.Stack.Name)))
+		return blockedBy(words.PlanNeedsTemplate.With(err, a.Line("plan", "FILE", "--stack", p.Stack.Name)))
 	}
 	if digest(b) != p.Template.SHA256 {
-		return sp.stalePlan(p, words.TemplateChanged.With(p.Template.Path))
+		return a.stalePlan(p, words.TemplateChanged.With(p.Template.Path))
 	}
 	return nil
 }
@@ -163,12 +158,12 @@ func (sp savedPlans) checkTemplateUnchanged(p *plan.Plan) error {
 func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
-func (sp savedPlans) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace, t *target) error {
-	return cmp.Or(sp.checkPlanFits(p, w, t), sp.checkIgnored(p, w), sp.checkDeclared(p), sp.app.CheckUnlocked(ctx, w.stack))
+func (a *App) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace, t *target) error {
+	return cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.checkDeclared(p), a.CheckUnlocked(ctx, w.stack))
 }
 
 // checkPlanFits refuses a saved plan unless store, stack, parameters and nested sources are still those that it was made with.
-func (sp savedPlans) checkPlanFits(p *plan.Plan, w *workspace, t *target) error {
+func (a *App) checkPlanFits(p *plan.Plan, w *workspace, t *target) error {
 	if p.StoreID != w.store.ID() {
 		return blockedBy(words.PlanOfOtherStore.With(p.StoreID, w.store.Dir(), w.store.ID()))
 	}
@@ -181,21 +176,21 @@ func (sp savedPlans) checkPlanFits(p *plan.Plan, w *workspace, t *target) error 
 		case value.Equal(now[name], planned):
 		case value.Equal(w.graph.Parameters[name], planned): // an earlier release took only NoEcho parameters for secrets
 		case now[name].HasSensitive():
-			sp.app.binder().forgetParameter(t, name)
+			a.forgetParameter(t, name)
 			return blockedBy(words.PlanSecretDiffers.With(name, command.Secret(name)))
 		default:
-			return sp.stalePlan(p, words.ParameterChanged.With(name, planned, now[name]))
+			return a.stalePlan(p, words.ParameterChanged.With(name, planned, now[name]))
 		}
 	}
 	if w.graph.Sources != p.Template.Sources {
-		return sp.stalePlan(p, words.SourcesChanged.With())
+		return a.stalePlan(p, words.SourcesChanged.With())
 	}
 	return nil
 }
 
 // checkIgnored refuses a saved plan that would write a path which reclaim.yaml has come to ignore since.
 // Other edits of the file do not matter, because the plan names the paths that it leaves alone.
-func (sp savedPlans) checkIgnored(p *plan.Plan, w *workspace) error {
+func (a *App) checkIgnored(p *plan.Plan, w *workspace) error {
 	for i := range p.Items {
 		it := &p.Items[i]
 		r := w.graph.Resource(it.ID)
@@ -205,7 +200,7 @@ func (sp savedPlans) checkIgnored(p *plan.Plan, w *workspace) error {
 		for _, ignored := range w.ignores.For(r.ID, r.Construct(), r.Schema) {
 			writes := func(f diff.Field) bool { return f.Changes() && f.Path.Overlaps(ignored.Path) }
 			if !it.Manages(ignored.Path) && slices.ContainsFunc(it.Fields, writes) {
-				return sp.stalePlan(p, words.NowIgnored.With(ignored.Path, it.ID))
+				return a.stalePlan(p, words.NowIgnored.With(ignored.Path, it.ID))
 			}
 		}
 	}
@@ -213,11 +208,11 @@ func (sp savedPlans) checkIgnored(p *plan.Plan, w *workspace) error {
 }
 
 // checkDeclared refuses a declaration that comes after the review of a saved plan.
-func (sp savedPlans) checkDeclared(p *plan.Plan) error {
-	if sp.app.stackPlanner().declares(p.Stack) && !p.Basis.Throwaway {
-		inv := sp.app.invocationOf(p).As(command.Plan)
-		inv.Throwaway = sp.app.Asked.Throwaway
-		return words.ThrowawaySaved.With(sp.app.Command(inv))
+func (a *App) checkDeclared(p *plan.Plan) error {
+	if a.declaresThrowaway(p.Stack) && !p.Basis.Throwaway {
+		inv := a.invocationOf(p).As(command.Plan)
+		inv.Throwaway = a.Asked.Throwaway
+		return words.ThrowawaySaved.With(a.Command(inv))
 	}
 	return nil
 }

@@ -13,9 +13,9 @@ import (
 )
 
 // sourceOf says where a workspace's template is kept.
-func (pl stackPlanner) sourceOf(ctx context.Context, w *workspace, template string) planner.Source {
+func (a *App) sourceOf(ctx context.Context, w *workspace, template string) planner.Source {
 	checkout := project.CheckoutOf(ctx, template)
-	isLocal := pl.app.teamStore() == nil
+	isLocal := a.teamStore() == nil
 	top := project.Root(filepath.Dir(template)) // where the project's local store would be
 	if isLocal {
 		top = filepath.Dir(absolute(w.store.Dir()))
@@ -29,15 +29,15 @@ func (pl stackPlanner) sourceOf(ctx context.Context, w *workspace, template stri
 	return source
 }
 
-// accepts reports whether --stack names a stack, by its name or its path in a CDK app. ref may be nil.
-func (pl stackPlanner) accepts(stack record.StackID, ref *plan.AppRef) bool {
-	named := pl.app.Asked.Stack
+// acceptsSource reports whether --stack names a stack, by its name or its path in a CDK app. ref may be nil.
+func (a *App) acceptsSource(stack record.StackID, ref *plan.AppRef) bool {
+	named := a.Asked.Stack
 	return named != "" && (stack.Matches(named) || (ref != nil && ref.Stack == named))
 }
 
 // CheckSource refuses a plan of a stack that belongs to another source, unless --stack names it.
 func (a *App) CheckSource(p *plan.Plan) error {
-	if p.Template.Displaces == "" || a.stackPlanner().accepts(p.Stack, p.Template.App) {
+	if p.Template.Displaces == "" || a.acceptsSource(p.Stack, p.Template.App) {
 		return nil
 	}
 	return blockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, relative(p.Template.Path), a.acceptCommand(p)))

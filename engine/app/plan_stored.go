@@ -38,13 +38,8 @@ type secrets struct {
 	inMemory map[string]string
 }
 
-// pastPlanner plans from what the store keeps of an earlier deploy, for --as-of and for rollbacks.
-type pastPlanner struct{ app *App }
-
-func (a *App) pastPlanner() pastPlanner { return pastPlanner{a} }
-
 // loadStored reads a run's source and parameters.
-func (pp pastPlanner) loadStored(ctx context.Context, w *workspace, run *record.Execution) (*stored, error) {
+func (a *App) loadStored(ctx context.Context, w *workspace, run *record.Execution) (*stored, error) {
 	if run.Basis.Source == "" {
 		return nil, noSourceError{words.SourceNone.With()}
 	}
@@ -52,7 +47,7 @@ func (pp pastPlanner) loadStored(ctx context.Context, w *workspace, run *record.
 	var packed []byte
 	err := w.store.Read(ctx, func(v record.View) (err error) {
 		if p, _ := plan.Load(v, run.Plan); p != nil { // without it, the path stays that of the machine that deployed
-			here := pp.app.savedPlans().inThisCheckout(p).Template
+			here := a.inThisCheckout(p).Template
 			s.file = here.Path
 			s.app = here.App
 		}
@@ -75,12 +70,12 @@ func (pp pastPlanner) loadStored(ctx context.Context, w *workspace, run *record.
 	if err != nil {
 		return nil, noSourceError{err}
 	}
-	return s, pp.useParameters(ctx, w, s, run.Basis)
+	return s, a.useParameters(ctx, w, s, run.Basis)
 }
 
 // useParameters gives a stored target the parameters of a basis.
-func (pp pastPlanner) useParameters(ctx context.Context, w *workspace, s *stored, basis record.Basis) error {
-	set, err := pp.app.binder().decrypted(ctx, w.stack, basis.Parameters, basis)
+func (a *App) useParameters(ctx context.Context, w *workspace, s *stored, basis record.Basis) error {
+	set, err := a.decryptedParameters(ctx, w.stack, basis.Parameters, basis)
 	s.params.Values = params.Readable(set)
 	s.withheld = value.Map{}
 	for _, p := range s.template.Parameters() {
@@ -98,15 +93,15 @@ func (pp pastPlanner) useParameters(ctx context.Context, w *workspace, s *stored
 func (s *stored) withholds(name string) bool { return s.withheld[name].IsSet() }
 
 // giveSecrets fills in the withheld parameters whose values are known. Only the value of that time counts, whatever its origin.
-func (pp pastPlanner) giveSecrets(w *workspace, s *stored, known secrets) {
-	listed, _ := pp.app.listed(s.name) // the workspace has read the file
+func (a *App) giveSecrets(w *workspace, s *stored, known secrets) {
+	listed, _ := a.listed(s.name) // the workspace has read the file
 	for _, p := range s.template.Parameters() {
 		if !s.withholds(p.Name) {
 			continue
 		}
-		supplied, _ := pp.app.supplied.Load(pp.app.binder().parameterKey(&s.target, p.Name))
+		supplied, _ := a.supplied.Load(a.parameterKey(&s.target, p.Name))
 		answered, _ := supplied.(string)
-		exported := pp.app.Getenv(params.Variable(p.Name))
+		exported := a.Getenv(params.Variable(p.Name))
 		candidates := []string{known.typed[p.Name], known.inMemory[p.Name], exported, listed.Parameters[p.Name], answered}
 		i := slices.IndexFunc(candidates, func(text string) bool { return p.Hashes(text, s.withheld[p.Name], w.sealer) })
 		if i >= 0 {
@@ -118,22 +113,22 @@ func (pp pastPlanner) giveSecrets(w *workspace, s *stored, known secrets) {
 }
 
 // bindStored gives the workspace its graph. basis has the answers to its lookups, so that no latest image or zone moves.
-func (pp pastPlanner) bindStored(ctx context.Context, w *workspace, s *stored, basis record.Basis) (err error) {
-	in := pp.app.binder().binding(&s.target, w.stack.Scope)
+func (a *App) bindStored(ctx context.Context, w *workspace, s *stored, basis record.Basis) (err error) {
+	in := a.binding(&s.target, w.stack.Scope)
 	in.Source = s.source
 	in.Withheld = s.withheld
-	w.graph, err = planner.Bind(ctx, pp.app.planEnv(w), s.template, in, w.stack, &basis)
-	if pp.app.binder().fetchSchemas(ctx, &s.target, pp.app.Types.outdated(err)) { // this machine has never seen one of the types
-		w.graph, err = planner.Bind(ctx, pp.app.planEnv(w), s.template, in, w.stack, &basis)
+	w.graph, err = planner.Bind(ctx, a.planEnv(w), s.template, in, w.stack, &basis)
+	if a.fetchSchemas(ctx, &s.target, a.Types.outdated(err)) { // this machine has never seen one of the types
+		w.graph, err = planner.Bind(ctx, a.planEnv(w), s.template, in, w.stack, &basis)
 	}
 	if err == nil {
-		pp.app.connector().showToTracer(ctx, w)
+		a.showToTracer(ctx, w)
 		return nil
 	}
 	needed, ok := errors.AsType[template.SecretDecidesError](err)
 	for _, p := range s.template.Parameters() {
 		if ok && needed.Parameter == p.Name {
-			return ParameterError{err, p, pp.app.binder().parameterKey(&s.target, p.Name)}
+			return ParameterError{err, p, a.parameterKey(&s.target, p.Name)}
 		}
 	}
 	return err
@@ -164,12 +159,12 @@ func (w *workspace) missingUpload(ctx context.Context, texts []string) (string, 
 }
 
 // planAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
-func (pp pastPlanner) planAsOf(ctx context.Context, r request) (*Change, error) {
+func (a *App) planAsOf(ctx context.Context, r request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
 	}
-	w, s, err := pp.openAsOf(ctx, r.AsOf)
+	w, s, err := a.openAsOf(ctx, r.AsOf)
 	if err != nil {
 		return nil, err
 	}
@@ -183,16 +178,16 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r request) (*Change, error) 
 		return nil, words.AsOfSettings.With()
 	}
 	if deploys(r.Invocation) {
-		if err := pp.app.CheckUnlocked(ctx, w.stack); err != nil {
+		if err := a.CheckUnlocked(ctx, w.stack); err != nil {
 			return nil, err
 		}
 	}
-	pp.giveSecrets(w, s, secrets{})
+	a.giveSecrets(w, s, secrets{})
 	maps.Copy(s.params.Values, given)
 	s.params.Given = r.Parameters
-	basis, err := pp.basisAsOf(ctx, s.run)
+	basis, err := a.basisAsOf(ctx, s.run)
 	if err == nil {
-		err = pp.bindStored(ctx, w, s, basis)
+		err = a.bindStored(ctx, w, s, basis)
 	}
 	if err != nil {
 		return nil, err
@@ -204,14 +199,14 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r request) (*Change, error) 
 	o := s.options(w)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {
-		r.Only = pp.app.stackPlanner().withoutRemoved(ctx, w, r.Only)
+		r.Only = a.withoutRemoved(ctx, w, r.Only)
 	}
 	o.Selected = r.Only
-	o.NoRefresh = pp.app.Asked.NoRefresh
-	pp.app.stackPlanner().addThrowawayOptions(&o, w.stack)
-	c, err := pp.app.stackPlanner().makePlan(ctx, &Change{workspace: w, params: s.params.Values, takeOver: takeOver}, &s.target, r.Moves, o)
+	o.NoRefresh = a.Asked.NoRefresh
+	a.addThrowawayOptions(&o, w.stack)
+	c, err := a.makePlan(ctx, &Change{workspace: w, params: s.params.Values, takeOver: takeOver}, &s.target, r.Moves, o)
 	if c != nil {
-		c.asked = pp.app.invocationOfTarget(&s.target, w, takeOver)
+		c.asked = a.invocationOfTarget(&s.target, w, takeOver)
 		c.asked.AsOf = r.AsOf
 		c.asked.Only = r.Only
 		c.asked.Moves = r.Moves
@@ -220,30 +215,30 @@ func (pp pastPlanner) planAsOf(ctx context.Context, r request) (*Change, error) 
 }
 
 // openAsOf opens the stack of a run, and loads that run's source.
-func (pp pastPlanner) openAsOf(ctx context.Context, id string) (*workspace, *stored, error) {
-	stack, err := pp.app.FindRun(ctx, id)
+func (a *App) openAsOf(ctx context.Context, id string) (*workspace, *stored, error) {
+	stack, err := a.FindRun(ctx, id)
 	if err != nil {
 		return nil, nil, err
 	}
-	w, err := pp.app.connector().connect(ctx, stack)
+	w, err := a.connect(ctx, stack)
 	if err != nil {
 		return nil, nil, err
 	}
-	runs, err := pp.app.runs(ctx, stack)
+	runs, err := a.runs(ctx, stack)
 	if err != nil {
 		return nil, nil, err
 	}
 	run := &runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })]
-	s, err := pp.loadStored(ctx, w, run)
+	s, err := a.loadStored(ctx, w, run)
 	if lacking, ok := errors.AsType[noSourceError](err); ok {
-		err = words.SourceUnusable.With(id, lacking, pp.app.Line("history", pp.app.ShortName(ctx, stack)))
+		err = words.SourceUnusable.With(id, lacking, a.Line("history", a.ShortName(ctx, stack)))
 	}
 	return w, s, err
 }
 
 // basisAsOf returns a run's basis for a new deploy. What other stacks export is asked again, since their old values may name nothing.
-func (pp pastPlanner) basisAsOf(ctx context.Context, run *record.Execution) (record.Basis, error) {
-	runs, err := pp.app.runs(ctx, run.Stack)
+func (a *App) basisAsOf(ctx context.Context, run *record.Execution) (record.Basis, error) {
+	runs, err := a.runs(ctx, run.Stack)
 	basis := run.Basis
 	basis.StackID = cmp.Or(record.StackIDOf(runs), basis.StackID)
 	basis.Answers = slices.DeleteFunc(slices.Clone(basis.Answers), func(a resource.Answered) bool {
@@ -253,36 +248,36 @@ func (pp pastPlanner) basisAsOf(ctx context.Context, run *record.Execution) (rec
 }
 
 // reopenStored binds a saved plan of a stored source.
-func (pp pastPlanner) reopenStored(ctx context.Context, p *plan.Plan, r request) (*Change, error) {
+func (a *App) reopenStored(ctx context.Context, p *plan.Plan, r request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
 	}
-	w, s, err := pp.openAsOf(ctx, p.Basis.AsOf)
+	w, s, err := a.openAsOf(ctx, p.Basis.AsOf)
 	if err == nil {
-		err = pp.useParameters(ctx, w, s, p.Basis)
+		err = a.useParameters(ctx, w, s, p.Basis)
 	}
 	if err != nil {
 		return nil, err
 	}
-	pp.giveSecrets(w, s, secrets{})
+	a.giveSecrets(w, s, secrets{})
 	maps.Copy(s.params.Values, given)
-	if err := pp.bindStored(ctx, w, s, p.Basis); err != nil {
+	if err := a.bindStored(ctx, w, s, p.Basis); err != nil {
 		return nil, err
 	}
-	if err := pp.app.savedPlans().checkCanRun(ctx, p, w, &s.target); err != nil {
+	if err := a.checkCanRun(ctx, p, w, &s.target); err != nil {
 		return nil, err
 	}
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
-	_, err = planner.Overtaken(ctx, pp.app.planEnv(w), p) // the answers are meant to be old
+	_, err = planner.Overtaken(ctx, a.planEnv(w), p) // the answers are meant to be old
 	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: takeOver}, err
 }
 
 // replanAsOf makes a deploy of a stored source again.
-func (pp pastPlanner) replanAsOf(ctx context.Context, c *Change, more command.Once) (*Change, error) {
+func (a *App) replanAsOf(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	var r request
 	r.AsOf = c.Plan.Basis.AsOf
 	r.TakeOver = append(takeOverValues(c.Plan.TakeOvers()), more.TakeOver...)
@@ -296,5 +291,5 @@ func (pp pastPlanner) replanAsOf(ctx context.Context, c *Change, more command.On
 			r.Parameters = append(r.Parameters, arg)
 		}
 	}
-	return pp.planAsOf(ctx, r)
+	return a.planAsOf(ctx, r)
 }

@@ -75,7 +75,7 @@ func TestAnInvalidTemplateDoesNotMigrateTheStore(t *testing.T) {
 			}
 			return nil, errMigrated
 		}}}
-	_, err := a.binder().openTemplate(t.Context(), &target{file: filepath.Join(dir, "none.yaml"), name: "none"})
+	_, err := a.openTemplate(t.Context(), &target{file: filepath.Join(dir, "none.yaml"), name: "none"})
 	if err == nil || len(opened) != 1 || !opened[0].AsItIs || opened[0].ReadOnly || opened[0].Create {
 		t.Fatalf("the store was opened %+v, %v", opened, err)
 	}
@@ -89,7 +89,7 @@ func TestTheVisibilityDelayReachesTheCloudAndPrintedCommands(t *testing.T) {
 	var got CloudConfig
 	a := &App{Options: Options{VisibilityDelay: 2 * time.Minute}, Env: Env{MachineID: func() string { return "m1" },
 		OpenCloud: func(_ context.Context, c CloudConfig, _ []string) (Cloud, error) { got = c; return nil, nil }}}
-	if _, err := a.connector().openCloud(t.Context(), project.Stack{}, "eu-west-1", nil); err != nil || got.MinWindow != 2*time.Minute {
+	if _, err := a.openCloud(t.Context(), project.Stack{}, "eu-west-1", nil); err != nil || got.MinWindow != 2*time.Minute {
 		t.Errorf("got %+v, %v", got, err)
 	}
 	if line := a.Line("status"); line != "reclaim status --visibility-delay 2m0s" {
@@ -105,7 +105,7 @@ func TestAllCloudsShareTheLimitOnCalls(t *testing.T) {
 		return nil, nil
 	}
 	for _, profile := range []string{"test", "production"} {
-		if _, err := a.connector().openCloud(t.Context(), project.Stack{Profile: profile}, "eu-west-1", nil); err != nil {
+		if _, err := a.openCloud(t.Context(), project.Stack{Profile: profile}, "eu-west-1", nil); err != nil {
 			t.Fatal(err)
 		}
 	}

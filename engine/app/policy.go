@@ -24,22 +24,22 @@ func (a *App) Policy(ctx context.Context, stacks []*Member, planOnly bool) (acce
 	if err != nil {
 		return access.Policy{}, err
 	}
-	forStore, err := a.NewStoreAdmin(a.storeOpener().storeOptions(StoreOptions{})).Permissions(location, planOnly)
+	forStore, err := a.NewStoreAdmin(a.storeOptions(StoreOptions{})).Permissions(location, planOnly)
 	return access.NewPolicy(slices.Concat(a.Types.Permissions(usage), forStore)), err
 }
 
 // addUsage asks AWS only for what a template cannot tell by itself: the result of its macros, and its parts in S3.
 func (a *App) addUsage(ctx context.Context, u *access.Usage, r request) error {
-	t, err := a.resolver().resolveTarget(ctx, r)
+	t, err := a.resolveTarget(ctx, r)
 	if err != nil {
 		return err
 	}
-	g, err := a.binder().bindOffline(t)
+	g, err := a.bindOffline(t)
 	if err != nil {
 		return t.relabel(err)
 	}
 	if len(g.Unread) > 0 {
-		w, err := a.binder().openTemplate(ctx, t)
+		w, err := a.openTemplate(ctx, t)
 		if err != nil {
 			return err
 		}

@@ -27,11 +27,11 @@ func (a *App) PrepareRebuild(ctx context.Context, m *Member, from string) (*Rebu
 		return nil, err
 	}
 	defer discard()
-	t, err := reader.resolver().resolveTarget(ctx, m.request)
+	t, err := reader.resolveTarget(ctx, m.request)
 	if err != nil {
 		return nil, err
 	}
-	w, err := reader.binder().openTemplate(ctx, t)
+	w, err := reader.openTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func (a *App) Rebuild(ctx context.Context, r *Rebuilding, ctl Control) (Result, 
 	if err := a.descendFrom(ctx, r.Stores); err != nil {
 		return Result{}, err
 	}
-	w, err := a.connector().newWorkspace(ctx, r.Stack)
+	w, err := a.newWorkspace(ctx, r.Stack)
 	if err != nil {
 		return Result{}, err
 	}
@@ -90,7 +90,7 @@ func (a *App) Rebuild(ctx context.Context, r *Rebuilding, ctl Control) (Result, 
 
 // descendFrom makes the lost stores ancestors of this one, unless an earlier rebuild has.
 func (a *App) descendFrom(ctx context.Context, lost []string) error {
-	st, err := a.storeOpener().createStore(true)
+	st, err := a.createStore(true)
 	if err != nil {
 		return err
 	}

@@ -15,9 +15,9 @@ import (
 
 // Findings examines a stack's uncertain resources. With check it asks AWS; without, it reads only the store.
 func (a *App) Findings(ctx context.Context, id record.StackID, check bool) ([]recovery.Finding, error) {
-	open := a.connector().openOffline
+	open := a.openOffline
 	if check {
-		open = a.connector().connect
+		open = a.connect
 	}
 	w, err := open(ctx, id)
 	if err != nil {
@@ -39,7 +39,7 @@ func (a *App) Findings(ctx context.Context, id record.StackID, check bool) ([]re
 
 // Identify examines an uncertain resource again, with a physical ID that the user typed (S15). It changes nothing.
 func (a *App) Identify(ctx context.Context, f *recovery.Finding, physical string) (recovery.Finding, error) {
-	w, err := a.connector().connect(ctx, f.Stack)
+	w, err := a.connect(ctx, f.Stack)
 	if err != nil {
 		return recovery.Finding{}, err
 	}
@@ -70,14 +70,14 @@ func (a *App) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
 
 // Recover saves the request's decisions and applies them. It sets r.Parallel itself.
 func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control) (Result, error) {
-	w, err := a.connector().connect(ctx, r.Stack)
+	w, err := a.connect(ctx, r.Stack)
 	if err != nil {
 		return Result{}, err
 	}
 	if err := a.limitOlderCopy(ctx, w, &r); err != nil {
 		return Result{}, err
 	}
-	a.binder().cleanUpMacros(ctx, w)
+	a.cleanUpMacros(ctx, w)
 	r.Parallel = a.Parallel
 	for _, d := range r.Decide {
 		if err := w.store.SaveDecision(ctx, d); err != nil {

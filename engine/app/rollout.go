@@ -196,7 +196,7 @@ func (a *App) AsSaved(ctx context.Context, s *Selection) *Rollout {
 // reopenAll binds every saved plan, so that a stale one is found before any runs.
 func (a *App) reopenAll(ctx context.Context, s *Selection) (*Rollout, error) {
 	r := s.rollout()
-	err := a.rolloutPlanner().inOrder(r.Steps, func(step *Step) (err error) {
+	err := a.inOrder(r.Steps, func(step *Step) (err error) {
 		request := step.request
 		request.earlier = r.savedBefore(step)
 		step.Change, err = a.reopen(ctx, step.Saved, request)
@@ -249,7 +249,7 @@ func (a *App) CheckAssets(ctx context.Context, steps []*Step) error {
 	errs := make([]error, len(steps))
 	schedule.Each(ctx, len(steps), a.stacksAtOnce(), func(i int) {
 		if w := steps[i].Change.workspace; w != nil {
-			_, errs[i] = a.uploader().missingAssets(ctx, w, steps[i].Change.Plan)
+			_, errs[i] = a.missingAssets(ctx, w, steps[i].Change.Plan)
 		}
 	})
 	return cmp.Or(errs...)

@@ -138,7 +138,7 @@ func TestStacksThatAddToOneFunctionTakeTurnsAtIt(t *testing.T) { // S39, S71
   Grant: {Type: AWS::Lambda::Permission, Properties: {FunctionName: !ImportValue fn, Action: lambda:InvokeFunction, Principal: sns.amazonaws.com}}`)
 		r := must(w.Open(w.ctx, command.PlanOf("reclaim.yaml", "")))
 		w.cloud.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.AnsweredLate, Delay: time.Second, Times: -1})
-		w.check(w.rolloutPlanner().inOrder(r.Steps, func(step *Step) error {
+		w.check(w.inOrder(r.Steps, func(step *Step) error {
 			grants := plan.Grants{}
 			grants.GiveAll(step.Change.Plan, plan.GrantChange)
 			_, err := w.App.apply(w.ctx, granted(step.Change, grants, command.Run{}), Control{})

@@ -24,27 +24,22 @@ func (a *App) planDeploys(ctx context.Context, s *Selection) *Rollout {
 		earlier := plansOf(o.done)
 		var planning sync.WaitGroup
 		for _, step := range wave {
-			planning.Go(func() { a.rolloutPlanner().planStep(ctx, step, earlier) })
+			planning.Go(func() { a.planStep(ctx, step, earlier) })
 		}
 		planning.Wait()
 		o.place(wave)
 	}
 	r.Steps = o.done
-	a.rolloutPlanner().tieToImporters(ctx, r.Planned(), (*Step).plannedStack)
+	a.tieToImporters(ctx, r.Planned(), (*Step).plannedStack)
 	r.adopt()
 	return r
 }
 
-// rolloutPlanner plans the steps of a rollout, and puts them in order.
-type rolloutPlanner struct{ app *App }
-
-func (a *App) rolloutPlanner() rolloutPlanner { return rolloutPlanner{a} }
-
 // planStep defers a step that lacks a value which an earlier stack may yet provide.
-func (rp rolloutPlanner) planStep(ctx context.Context, s *Step, earlier plan.Earlier) {
+func (a *App) planStep(ctx context.Context, s *Step, earlier plan.Earlier) {
 	request := s.request
 	request.earlier = earlier
-	s.Change, s.Err = rp.app.planDeploy(ctx, request)
+	s.Change, s.Err = a.planDeploy(ctx, request)
 	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Deferred })
 	s.Deferred = lacksValue(s.Err) && (waitsToo || s.followsChanges())
 }
@@ -164,7 +159,7 @@ func (a *App) planDestroys(ctx context.Context, s *Selection) (*Rollout, error) 
 	r := &Rollout{selection: s}
 	stacks := map[*Step]record.StackID{}
 	for _, m := range slices.Backward(s.Members) {
-		id, recorded, err := a.selector().recorded(ctx, m)
+		id, recorded, err := a.recordedID(ctx, m)
 		if err != nil {
 			return nil, err
 		}
@@ -180,9 +175,8 @@ func (a *App) planDestroys(ctx context.Context, s *Selection) (*Rollout, error) 
 	if len(r.Steps) == 0 {
 		return nil, words.NothingToDestroy.With(a.Line("status"))
 	}
-	rp := a.rolloutPlanner()
-	rp.tieToImporters(ctx, r.Steps, func(step *Step) record.StackID { return stacks[step] })
-	err := rp.inOrder(r.Steps, func(step *Step) error { return rp.planDestroyStep(ctx, step, stacks[step]) })
+	a.tieToImporters(ctx, r.Steps, func(step *Step) record.StackID { return stacks[step] })
+	err := a.inOrder(r.Steps, func(step *Step) error { return a.planDestroyStep(ctx, step, stacks[step]) })
 	if err != nil {
 		return nil, err
 	}
@@ -190,23 +184,23 @@ func (a *App) planDestroys(ctx context.Context, s *Selection) (*Rollout, error) 
 	return r, nil
 }
 
-func (rp rolloutPlanner) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (err error) {
-	if err := rp.app.CheckUnlocked(ctx, id); err != nil {
+func (a *App) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (err error) {
+	if err := a.CheckUnlocked(ctx, id); err != nil {
 		return err
 	}
-	s.OnlyPlanned, err = read(ctx, rp.app, func(v record.View) (bool, error) { return onlyPlanned(v, id) })
+	s.OnlyPlanned, err = read(ctx, a, func(v record.View) (bool, error) { return onlyPlanned(v, id) })
 	if s.OnlyPlanned || err != nil {
 		s.Change = &Change{Plan: &plan.Plan{Stack: id, Verb: plan.VerbDestroy}}
 		return err
 	}
-	s.Change, err = rp.app.stackPlanner().planDestroy(ctx, id, plansOf(s.After))
+	s.Change, err = a.planDestroy(ctx, id, plansOf(s.After))
 	return err
 }
 
 // inOrder does something for each step, independent ones together. It starts none after an error, and returns that of the first step.
-func (rp rolloutPlanner) inOrder(steps []*Step, do func(*Step) error) error {
+func (a *App) inOrder(steps []*Step, do func(*Step) error) error {
 	errs := make([]error, len(steps))
-	rp.app.newDispatcher(steps).run(func(s *Step) func() {
+	a.newDispatcher(steps).run(func(s *Step) func() {
 		return func() { errs[slices.Index(steps, s)] = do(s) }
 	}, func(s *Step) stepState {
 		if errs[slices.Index(steps, s)] != nil {

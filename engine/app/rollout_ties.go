@@ -57,9 +57,9 @@ func (s *Step) locks() []string {
 }
 
 // tieToImporters makes each step wait for the earlier ones whose deployed stacks import from it. stackOf gives a step's stack.
-func (rp rolloutPlanner) tieToImporters(ctx context.Context, steps []*Step, stackOf func(*Step) record.StackID) {
+func (a *App) tieToImporters(ctx context.Context, steps []*Step, stackOf func(*Step) record.StackID) {
 	for i, importer := range steps[:max(len(steps)-1, 0)] {
-		runs, err := rp.app.runs(ctx, stackOf(importer))
+		runs, err := a.runs(ctx, stackOf(importer))
 		used := record.Used(runs)
 		for _, later := range steps[i+1:] {
 			if err != nil || importsFrom(used, later.Name) { // if the store cannot tell, keep the order

@@ -174,7 +174,7 @@ func (a *App) selectApp(ctx context.Context, s *Selection, use Use) (err error) 
 	case inv.ConfigEnv != "":
 		err = words.ConfigEnvOfSeveral.With()
 	case s.File == "" && listed == nil:
-		s.Members, err = a.selector().cdkMembers(ctx, file, inv, use)
+		s.Members, err = a.cdkMembers(ctx, file, inv, use)
 	case len(inv.Context) > 0 || inv.Exclusively:
 		err = words.FlagsOfCDK.With()
 	case s.File != "":
@@ -184,22 +184,17 @@ func (a *App) selectApp(ctx context.Context, s *Selection, use Use) (err error) 
 		err = words.NameAllOrOne.With(project.FileName, ShortList(listed))
 	default:
 		s.asked.Targets = firstGiven(inv.Targets, []string{project.FileName})
-		s.Members, err = a.selector().listedMembers(ctx, file, listed)
+		s.Members, err = a.listedMembers(ctx, file, listed)
 	}
 	if err != nil {
 		return err
 	}
-	return a.selector().distribute(ctx, s)
+	return a.distributeFlags(ctx, s)
 }
 
-// selector finds the stacks that a request for several names, and gives each its share of the flags.
-type selector struct{ app *App }
-
-func (a *App) selector() selector { return selector{a} }
-
-func (se selector) cdkMembers(ctx context.Context, file project.File, inv command.Invocation, use Use) ([]*Member, error) {
+func (a *App) cdkMembers(ctx context.Context, file project.File, inv command.Invocation, use Use) ([]*Member, error) {
 	dir, patterns, _ := file.FindCDK(stackWords(inv))
-	stacks, err := se.app.cdkApps().cdkStacks(ctx, dir, patterns, inv.Inputs, use)
+	stacks, err := a.cdkStacks(ctx, dir, patterns, inv.Inputs, use)
 	return lists.Map(stacks, func(s *assembly.Stack) *Member {
 		m := newMember(s.Path, s.Name, s.Template, request{cdk: s})
 		indirectToo := s.Assembly.WithDependencies(s.Needs) // a stack in between may not be selected
@@ -209,7 +204,7 @@ func (se selector) cdkMembers(ctx context.Context, file project.File, inv comman
 }
 
 // listedMembers go by the imports of their last deploys, since reclaim.yaml names no order. Planning finds the new ones.
-func (se selector) listedMembers(ctx context.Context, file project.File, wanted []string) ([]*Member, error) {
+func (a *App) listedMembers(ctx context.Context, file project.File, wanted []string) ([]*Member, error) {
 	var members []*Member
 	seen := map[string]bool{}
 	var add func(name string)
@@ -220,7 +215,7 @@ func (se selector) listedMembers(ctx context.Context, file project.File, wanted 
 		seen[name] = true
 		m := newMember(name, name, file.Stacks[name].Template, requestFor("", name))
 		m.request.inApp = true
-		m.needs = se.exporters(ctx, file.Stacks[name])
+		m.needs = a.lastExporters(ctx, file.Stacks[name])
 		for _, exporter := range m.needs {
 			add(exporter)
 		}
@@ -232,14 +227,14 @@ func (se selector) listedMembers(ctx context.Context, file project.File, wanted 
 		}
 		add(name)
 	}
-	se.app.notify(words.UsingStacks.With(ShortList(Paths(members)), file.Path))
+	a.notify(words.UsingStacks.With(ShortList(Paths(members)), file.Path))
 	return members, nil
 }
 
-// exporters names the stacks that a listed stack imported from when it was last deployed.
-func (se selector) exporters(ctx context.Context, listed project.Stack) (stacks []string) {
-	for _, id := range se.app.named(ctx, listed.Name) {
-		last, _ := se.app.lastDeploy(ctx, id) // the plan reports an unreadable store
+// lastExporters names the stacks that a listed stack imported from when it was last deployed.
+func (a *App) lastExporters(ctx context.Context, listed project.Stack) (stacks []string) {
+	for _, id := range a.named(ctx, listed.Name) {
+		last, _ := a.lastDeploy(ctx, id) // the plan reports an unreadable store
 		for _, answer := range last.Basis.Answers {
 			if answer.From != "" && listed.CheckScope(id.Scope) == nil {
 				stacks = append(stacks, answer.From)
@@ -270,21 +265,21 @@ func savedMembers(file string) ([]*Member, error) {
 	return members, nil
 }
 
-// recorded returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
-func (se selector) recorded(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
+// recordedID returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
+func (a *App) recordedID(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
 	if !m.ID.IsZero() {
 		return m.ID, true, nil
 	}
-	ids, err := se.app.StackIDs(ctx)
+	ids, err := a.StackIDs(ctx)
 	if err != nil {
 		return id, false, err
 	}
-	local := record.StackID{Name: m.Name, Scope: se.app.connector().localScope()}
+	local := record.StackID{Name: m.Name, Scope: a.localScope()}
 	inCloud := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == m.Name && !id.Scope.IsLocal() })
 	if m.request.cdk == nil && !inCloud && slices.Contains(ids, local) { // as for a deploy, one in a cloud comes first
 		return local, true, nil
 	}
-	_, id, err = se.app.connector().locate(ctx, m.Name, m.region(), se.app.Types.anyCloudType())
+	_, id, err = a.locate(ctx, m.Name, m.region(), a.Types.anyCloudType())
 	if err != nil {
 		return id, false, err
 	}

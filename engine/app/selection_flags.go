@@ -16,13 +16,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// distribute gives each member its share of the flags, and drops the members that --only excludes.
+// distributeFlags gives each member its share of the flags, and drops the members that --only excludes.
 // Moves go to every stack, since a move may concern two.
-func (se selector) distribute(ctx context.Context, s *Selection) error {
+func (a *App) distributeFlags(ctx context.Context, s *Selection) error {
 	inv := s.asked
 	given, givenErr := s.byStack("--parameters", inv.Parameters, true, (*Member).takes)
 	reset, resetErr := s.byStack("--reset-parameter", inv.Reset, true, (*Member).takes)
-	only, onlyErr := se.byResource(ctx, s, "--only", inv.Only)
+	only, onlyErr := a.byResource(ctx, s, "--only", inv.Only)
 	if err := cmp.Or(givenErr, resetErr, onlyErr); err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func (se selector) distribute(ctx context.Context, s *Selection) error {
 		m.request.Invocation = own
 	}
 	for i, flag := range approvingFlags(&inv) {
-		shares, err := se.byResource(ctx, s, flag.grant.Flag(), *flag.values)
+		shares, err := a.byResource(ctx, s, flag.grant.Flag(), *flag.values)
 		if err != nil {
 			return err
 		}
@@ -51,12 +51,12 @@ func (se selector) distribute(ctx context.Context, s *Selection) error {
 
 // byResource sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
 // A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
-func (se selector) byResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
+func (a *App) byResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
 	has := func(m *Member, v string) bool {
-		return names.IsPattern(nameOf(v)) || se.hasResource(ctx, m, nameOf(v))
+		return names.IsPattern(nameOf(v)) || a.hasResource(ctx, m, nameOf(v))
 	}
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
-		return slices.ContainsFunc(se.app.named(ctx, m.Name), func(id record.StackID) bool { return knows(se.app.RemovedNames(ctx, id), nameOf(v)) })
+		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), nameOf(v)) })
 	}
 	return s.byStack(flag, values, false, has, had)
 }
@@ -134,20 +134,20 @@ func (m *Member) takes(arg string) bool {
 }
 
 // hasResource reports whether a logical ID or a name fits the stack's saved plan, or else its template or its records.
-func (se selector) hasResource(ctx context.Context, m *Member, typed string) bool {
+func (a *App) hasResource(ctx context.Context, m *Member, typed string) bool {
 	if m.Saved != nil {
 		return knows(m.Saved.Names(), typed)
 	}
 	if t := m.template(); t != nil {
 		if m.names == nil {
-			m.names = se.templateNames(m)
+			m.names = a.templateNames(m)
 		}
 		if t.Line(typed) > 0 || knows(m.names, typed) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(se.app.named(ctx, m.Name), func(stack record.StackID) bool {
-		state, _ := se.app.Records(ctx, stack) // the plan reports an unreadable stack
+	return slices.ContainsFunc(a.named(ctx, m.Name), func(stack record.StackID) bool {
+		state, _ := a.Records(ctx, stack) // the plan reports an unreadable stack
 		return m.checkScope(stack.Scope) == nil && knows(record.Names(state.Records), typed)
 	})
 }
@@ -158,8 +158,8 @@ func knows(table *names.Table, typed string) bool {
 }
 
 // templateNames is nil for a template with problems, which planning reports.
-func (se selector) templateNames(m *Member) *names.Table {
-	in := se.app.binder().offlineBinding(&target{name: m.Name, cdk: m.request.cdk, template: m.template()})
+func (a *App) templateNames(m *Member) *names.Table {
+	in := a.offlineBinding(&target{name: m.Name, cdk: m.request.cdk, template: m.template()})
 	in.MayLackParameters = true
 	g, err := m.template().Bind(in)
 	if err != nil {

@@ -27,7 +27,7 @@ type RecordChange struct {
 
 // ChangedSince returns what happened after a plan was made. It does not call AWS.
 func (a *App) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error) {
-	since := Since{Edited: p.Verb == plan.VerbDeploy && p.Basis.AsOf == "" && a.savedPlans().checkTemplateUnchanged(p) != nil}
+	since := Since{Edited: p.Verb == plan.VerbDeploy && p.Basis.AsOf == "" && a.checkTemplateUnchanged(p) != nil}
 	return read(ctx, a, func(v record.View) (Since, error) {
 		runs, err := runsOf(v, p.Stack)
 		lock, lockErr := a.lockOf(v, p.Stack)

@@ -122,7 +122,7 @@ func (a *App) ImportStore(ctx context.Context, file string) (*ImportedStore, err
 	if err != nil {
 		return nil, err
 	}
-	st, err := a.storeOpener().createStore(true)
+	st, err := a.createStore(true)
 	if err != nil {
 		return nil, err
 	}

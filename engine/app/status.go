@@ -181,7 +181,7 @@ func (s *Status) leavesNothing() bool {
 
 // plannedSince reports whether a deploy of the stack was planned after a time.
 func (a *App) plannedSince(v record.View, id record.StackID, at time.Time) bool {
-	p := a.savedPlans().current(v, id)
+	p := a.currentPlan(v, id)
 	return p != nil && p.Verb == plan.VerbDeploy && p.MadeAt.After(at)
 }
 

@@ -66,71 +66,66 @@ type StoreOptions struct {
 }
 
 // Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.
-func (a *App) Store() (Store, error) { return a.storeOpener().openStore(StoreOptions{}) }
-
-// storeOpener finds the store, and opens or creates it.
-type storeOpener struct{ app *App }
-
-func (a *App) storeOpener() storeOpener { return storeOpener{a} }
+func (a *App) Store() (Store, error) { return a.openStore(StoreOptions{}) }
 
 // openStore is the only place that opens a store.
-func (so storeOpener) openStore(o StoreOptions) (Store, error) {
-	so.app.mu.Lock()
-	defer so.app.mu.Unlock()
-	if so.app.store != nil || so.app.teamErr != nil {
-		return so.app.store, so.app.teamErr
+func (a *App) openStore(o StoreOptions) (Store, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.store != nil || a.teamErr != nil {
+		return a.store, a.teamErr
 	}
-	location, found, err := so.app.StoreLocation()
+	location, found, err := a.StoreLocation()
 	team := project.IsURL(location)
-	mayWrite := !so.app.ReadOnly && !so.app.StaysOpen // a UI may be opened offline, and is refused only when it writes
+	mayWrite := !a.ReadOnly && !a.StaysOpen // a UI may be opened offline, and is refused only when it writes
 	switch {
 	case err != nil:
 		return nil, err
 	case !o.Create && !found:
-		return nil, so.noStore(location)
-	case team && so.app.Offline && mayWrite:
+		return nil, a.noStore(location)
+	case team && a.Offline && mayWrite:
 		return nil, errOfflineWrite
 	}
-	if err := so.refuseSecondStore(location); err != nil {
+	if err := a.refuseSecondStore(location); err != nil {
 		return nil, err
 	}
-	st, err := so.app.OpenStore(location, so.storeOptions(o))
+	st, err := a.OpenStore(location, a.storeOptions(o))
 	if err != nil {
-		err = so.explainOpen(location, err)
-		if team && !so.app.StaysOpen { // a command waits for the bucket only once
-			so.app.teamErr = err
+		err = a.explainOpen(location, err)
+		if team && !a.StaysOpen { // a command waits for the bucket only once
+			a.teamErr = err
 		}
 		return nil, err
 	}
-	so.app.store = st
+	a.store = st
 	if team {
-		so.app.team.Store(st)
+		a.team.Store(st)
 	}
 	return st, nil
 }
 
-func (so storeOpener) explainOpen(location string, err error) error {
+func (a *App) explainOpen(location string, err error) error {
 	team := project.IsURL(location)
 	missing := errors.Is(err, record.ErrNoStore)
 	switch {
 	case missing && team: // a plain error, because no plan creates a team store
 		return errors.New(err.Error())
 	case missing:
-		return so.noStore(location)
+		return a.noStore(location)
 	case !team && (errors.Is(err, record.ErrDamaged) || errors.Is(err, record.ErrNewer)): // these name the file
 		return err
 	}
 	return fmt.Errorf("open store %s: %w", StoreName(location), err)
 }
 
-func (so storeOpener) storeOptions(o StoreOptions) StoreOptions {
-	o.ReadOnly = so.app.ReadOnly
-	o.Offline = so.app.Offline
-	o.Background = so.app.StaysOpen
-	o.Region = so.app.Region
-	o.Profile = so.app.Profile
-	o.Tracer = so.app.Tracer
-	o.Note = so.app.passOn
+func (a *App) storeOptions(o StoreOptions) StoreOptions {
+	o.ReadOnly = a.ReadOnly
+	o.Offline = a.Offline
+	o.Background = a.StaysOpen
+	o.Region = a.Region
+	o.Profile = a.Profile
+	o.Tracer = a.Tracer
+	o.Note = a.passOn
 	return o
 }
 
@@ -152,28 +147,28 @@ type noStoreError struct{ error }
 
 func (noStoreError) Unwrap() error { return record.ErrNoStore }
 
-func (so storeOpener) noStore(location string) error {
-	return noStoreError{words.NoStoreHere.With(location, so.app.Line("plan", "FILE"))}
+func (a *App) noStore(location string) error {
+	return noStoreError{words.NoStoreHere.With(location, a.Line("plan", "FILE"))}
 }
 
 // createStore opens the store or creates it (S35). It warns about one that would vanish with the CI runner.
-func (so storeOpener) createStore(evenIfLost bool) (Store, error) {
-	location, _, err := so.app.StoreLocation()
-	if err == nil && so.vanishesWithRunner(location) {
-		so.app.warnedOfCI.Do(func() {
-			so.app.notify(words.StoreInWorkspace.With(location))
+func (a *App) createStore(evenIfLost bool) (Store, error) {
+	location, _, err := a.StoreLocation()
+	if err == nil && a.vanishesWithRunner(location) {
+		a.warnedOfCI.Do(func() {
+			a.notify(words.StoreInWorkspace.With(location))
 		})
 	}
-	return so.openStore(StoreOptions{Create: true, Import: evenIfLost})
+	return a.openStore(StoreOptions{Create: true, Import: evenIfLost})
 }
 
 // vanishesWithRunner reports whether this is a CI job whose store lies in its workspace.
-func (so storeOpener) vanishesWithRunner(location string) bool {
-	if so.app.Getenv("CI") == "" || project.IsURL(location) {
+func (a *App) vanishesWithRunner(location string) bool {
+	if a.Getenv("CI") == "" || project.IsURL(location) {
 		return false
 	}
-	wd, err := so.app.Getwd()
-	return err == nil && (so.namedStore() == "" || isInside(wd, location))
+	wd, err := a.Getwd()
+	return err == nil && (a.namedStore() == "" || isInside(wd, location))
 }
 
 // read runs f on a consistent view of the store. f must not call the store.

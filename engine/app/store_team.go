@@ -29,7 +29,7 @@ func (a *App) Admin() (StoreAdmin, error) {
 	if a.Offline {
 		return nil, errOfflineWrite
 	}
-	return a.NewStoreAdmin(a.storeOpener().storeOptions(StoreOptions{})), nil
+	return a.NewStoreAdmin(a.storeOptions(StoreOptions{})), nil
 }
 
 // teamStore returns the open store if it is a team store. It never waits, so it is safe inside a read.

@@ -78,27 +78,22 @@ type target struct {
 	expansions map[string][]byte
 }
 
-// resolver finds the template, the stack and the settings that a request means.
-type resolver struct{ app *App }
-
-func (a *App) resolver() resolver { return resolver{a} }
-
 // resolveTarget finds a request's template and stack, and the settings that come with them.
-func (rs resolver) resolveTarget(ctx context.Context, r request) (*target, error) {
-	file, err := rs.app.Project()
+func (a *App) resolveTarget(ctx context.Context, r request) (*target, error) {
+	file, err := a.Project()
 	if err != nil {
 		return nil, err
 	}
 	namesTemplate := r.target != "" || len(file.Stacks) > 0
 	if r.ConfigEnv != "" && !namesTemplate {
-		r.target, err = rs.templateOfConfig(r.ConfigEnv)
+		r.target, err = a.templateOfConfig(r.ConfigEnv)
 	}
 	if err != nil {
 		return nil, err
 	}
-	t, err := rs.findTarget(ctx, r, file)
+	t, err := a.findTarget(ctx, r, file)
 	if err == nil {
-		err = rs.joinSAMConfig(ctx, t, r, file)
+		err = a.joinSAMConfig(ctx, t, r, file)
 	}
 	if err == nil {
 		err = t.giveTags(r.Tags)
@@ -107,23 +102,23 @@ func (rs resolver) resolveTarget(ctx context.Context, r request) (*target, error
 }
 
 // findTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
-func (rs resolver) findTarget(ctx context.Context, r request, file project.File) (*target, error) {
+func (a *App) findTarget(ctx context.Context, r request, file project.File) (*target, error) {
 	values, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
 	}
 	t := &target{params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.earlier}
-	if err := rs.app.cdkApps().resolveCDK(ctx, t, r, file); err != nil || t.cdk != nil {
+	if err := a.resolveCDK(ctx, t, r, file); err != nil || t.cdk != nil {
 		return t, err
 	}
-	r, err = rs.withTarget(ctx, r, file)
+	r, err = a.withTarget(ctx, r, file)
 	if err != nil {
 		return nil, err
 	}
 	listed, err := file.Pick(r.target, r.Stack)
 	if err == nil && listed.Name == "" {
-		if stack, ok := rs.recordedTarget(ctx, r.target); ok {
-			return t, rs.resolveRecorded(ctx, t, r, stack)
+		if stack, ok := a.recordedTarget(ctx, r.target); ok {
+			return t, a.resolveRecorded(ctx, t, r, stack)
 		}
 		err = t.resolveFile(r, file)
 		listed = file.Stacks[t.name]
@@ -132,23 +127,23 @@ func (rs resolver) findTarget(ctx context.Context, r request, file project.File)
 		return t, err
 	}
 	if !r.inApp {
-		rs.app.notify(words.UsingListed.With(listed.Name, file.Path))
+		a.notify(words.UsingListed.With(listed.Name, file.Path))
 	}
 	t.resolveListed(listed)
 	return t, nil
 }
 
 // withTarget completes a request that names no template, where only one can be meant.
-func (rs resolver) withTarget(ctx context.Context, r request, file project.File) (_ request, err error) {
+func (a *App) withTarget(ctx context.Context, r request, file project.File) (_ request, err error) {
 	switch {
 	case r.target != "":
 	case r.Stack == "":
-		r.target, r.Stack, err = rs.soleTarget(ctx, file.Names())
+		r.target, r.Stack, err = a.soleTarget(ctx, file.Names())
 	case len(file.Stacks) == 0:
-		sole, stack, soleErr := rs.soleTarget(ctx, nil)
+		sole, stack, soleErr := a.soleTarget(ctx, nil)
 		if soleErr == nil && (stack == "" || stack == r.Stack) { // a typo must not make a second stack
 			r.target = sole
-		} else if _, ok := rs.recordedTarget(ctx, r.Stack); ok {
+		} else if _, ok := a.recordedTarget(ctx, r.Stack); ok {
 			r.target = r.Stack
 		}
 	}
@@ -186,14 +181,14 @@ func (t *target) resolveFile(r request, file project.File) error {
 }
 
 // soleTarget finds the stack for a request that names none: the only one in reclaim.yaml, the store or the current folder.
-func (rs resolver) soleTarget(ctx context.Context, listed []string) (file, stack string, err error) {
+func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack string, err error) {
 	if len(listed) > 1 {
 		return "", "", words.NameListed.With(project.FileName, ShortList(listed))
 	}
 	if len(listed) == 1 {
 		return "", listed[0], nil
 	}
-	stacks, err := rs.app.Stacks(ctx)
+	stacks, err := a.Stacks(ctx)
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return "", "", err
 	}
@@ -201,13 +196,13 @@ func (rs resolver) soleTarget(ctx context.Context, listed []string) (file, stack
 	stacks = slices.CompactFunc(stacks, func(x, y Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
 	if len(stacks) == 1 && isInside(absolute("."), stacks[0].Template) { // never a colleague's checkout
 		file = relative(stacks[0].Template)
-		rs.app.notify(words.UsingRecorded.With(file, stacks[0].ID.Name))
+		a.notify(words.UsingRecorded.With(file, stacks[0].ID.Name))
 		return file, stacks[0].ID.Name, nil
 	}
 	if len(stacks) > 1 {
 		return "", "", words.NameFileOrStack.With(ShortList(lists.Map(stacks, func(s Status) string { return s.ID.Name })))
 	}
-	templates, err := rs.app.Templates(ctx)
+	templates, err := a.Templates(ctx)
 	paths := lists.Map(templates, func(t project.Template) string { return t.Path })
 	switch {
 	case err != nil:
@@ -215,30 +210,30 @@ func (rs resolver) soleTarget(ctx context.Context, listed []string) (file, stack
 	case len(paths) == 0:
 		return "", "", words.NameFileNoneHere.With()
 	case len(paths) == 1 && len(stacks) > 0:
-		return "", "", words.NameFileLike.With(rs.app.Line("plan", paths[0]))
+		return "", "", words.NameFileLike.With(a.Line("plan", paths[0]))
 	case len(paths) > 1:
 		return "", "", words.NameFileAmong.With(ShortList(paths))
 	}
-	rs.app.notify(words.UsingOnlyTemplate.With(paths[0]))
+	a.notify(words.UsingOnlyTemplate.With(paths[0]))
 	return paths[0], "", nil
 }
 
 // recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
-func (rs resolver) recordedTarget(ctx context.Context, arg string) (stack Status, ok bool) {
+func (a *App) recordedTarget(ctx context.Context, arg string) (stack Status, ok bool) {
 	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
 		return stack, false
 	}
-	id, err := rs.app.FindStack(ctx, arg)
+	id, err := a.FindStack(ctx, arg)
 	if err == nil {
-		stack, err = rs.app.Status(ctx, id)
+		stack, err = a.Status(ctx, id)
 	}
 	return stack, err == nil && stack.PlanArgs != nil
 }
 
 // resolveRecorded points t at the template of a stack's last deploy.
 // It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
-func (rs resolver) resolveRecorded(ctx context.Context, t *target, r request, stack Status) error {
-	last, err := rs.app.lastDeploy(ctx, stack.ID)
+func (a *App) resolveRecorded(ctx context.Context, t *target, r request, stack Status) error {
+	last, err := a.lastDeploy(ctx, stack.ID)
 	switch name := stack.ID.Name; {
 	case err != nil:
 		return err
@@ -253,7 +248,7 @@ func (rs resolver) resolveRecorded(ctx context.Context, t *target, r request, st
 	t.typedStack = ""
 	t.recorded = stack.ID
 	t.region = stack.ID.Scope.Region
-	rs.app.notify(words.UsingRecorded.With(t.file, t.name))
+	a.notify(words.UsingRecorded.With(t.file, t.name))
 	return nil
 }
 

@@ -20,7 +20,7 @@ import (
 )
 
 // templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
-func (rs resolver) templateOfConfig(env string) (string, error) {
+func (a *App) templateOfConfig(env string) (string, error) {
 	path := samconfig.In(absolute("."))
 	if path == "" {
 		return "", nil
@@ -33,13 +33,13 @@ func (rs resolver) templateOfConfig(env string) (string, error) {
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // it would be taken for the name of a stack
 		return "", words.ConfigNoTemplate.With(relative(path), file)
 	}
-	rs.app.notify(words.UsingAsSAM.With(file))
+	a.notify(words.UsingAsSAM.With(file))
 	return file, nil
 }
 
 // joinSAMConfig lets a samconfig.toml fill in what a request leaves open. Without --config-env it does so only for a stack that is new
 // and has no other name, since the file must never send a command that worked before to another stack.
-func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r request, file project.File) error {
+func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file project.File) error {
 	env := r.ConfigEnv
 	named := r.Stack != "" || !t.recorded.IsZero() || file.Stacks[t.name].Name != ""
 	listsTemplate := slices.ContainsFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template == absolute(t.file) })
@@ -60,7 +60,7 @@ func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r request, file
 	}
 	c, err := samconfig.Read(path, cmp.Or(env, samconfig.DefaultEnv))
 	if env == "" {
-		if known := rs.stacksOfTemplate(ctx, t); len(known) > 0 {
+		if known := a.stacksOfTemplate(ctx, t); len(known) > 0 {
 			t.stayWith(known, c, path)
 			return nil
 		}
@@ -83,14 +83,14 @@ func (rs resolver) joinSAMConfig(ctx context.Context, t *target, r request, file
 			t.resolveListed(listed)
 		}
 	}
-	rs.app.notify(words.UsingConfigEnv.With(c.Env, relative(path)))
-	rs.useSAMConfig(t, c)
+	a.notify(words.UsingConfigEnv.With(c.Env, relative(path)))
+	a.useSAMConfig(t, c)
 	return nil
 }
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
-func (rs resolver) stacksOfTemplate(ctx context.Context, t *target) []Status {
-	stacks, _ := rs.app.Stacks(ctx) // the plan reports an unreadable store
+func (a *App) stacksOfTemplate(ctx context.Context, t *target) []Status {
+	stacks, _ := a.Stacks(ctx) // the plan reports an unreadable store
 	return lists.Filter(stacks, func(s Status) bool {
 		return len(s.Counts) > 0 && (s.Template == absolute(t.file) || s.ID.Name == t.name)
 	})
@@ -111,10 +111,10 @@ func (t *target) stayWith(known []Status, c *samconfig.Config, path string) {
 	}
 }
 
-func (rs resolver) useSAMConfig(t *target, c *samconfig.Config) {
+func (a *App) useSAMConfig(t *target, c *samconfig.Config) {
 	t.sam = c
 	if c.Profile != "" {
-		rs.app.samProfiles.Store(t.name, c.Profile)
+		a.samProfiles.Store(t.name, c.Profile)
 	}
 	if len(c.Ignored) > 0 {
 		t.notes = append(t.notes, words.ConfigIgnored.With(relative(c.Path), strings.Join(c.Ignored, " and ")))
@@ -122,14 +122,14 @@ func (rs resolver) useSAMConfig(t *target, c *samconfig.Config) {
 }
 
 // rejoinSAMConfig reads the file that an earlier plan used, which has its secrets and its region. The plan has the rest if the file is gone.
-func (rs resolver) rejoinSAMConfig(t *target, ref plan.TemplateRef) error {
+func (a *App) rejoinSAMConfig(t *target, ref plan.TemplateRef) error {
 	path := cmp.Or(samconfig.Beside(t.file), samconfig.In(absolute(".")))
 	if ref.ConfigEnv == "" || path == "" {
 		return nil
 	}
 	c, err := samconfig.Read(path, ref.ConfigEnv)
 	if err == nil {
-		rs.useSAMConfig(t, c)
+		a.useSAMConfig(t, c)
 	}
 	return err
 }

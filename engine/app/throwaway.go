@@ -16,17 +16,17 @@ import (
 	"reclaim/engine/words"
 )
 
-// declares reports whether the user declares a stack throwaway.
-func (pl stackPlanner) declares(stack record.StackID) bool {
-	pattern, _, _ := strings.Cut(pl.app.Asked.Throwaway, "@") // as destroy takes it
-	return pl.app.Asked.Throwaway != "" && names.Glob(pattern)(stack.Name)
+// declaresThrowaway reports whether the user declares a stack throwaway.
+func (a *App) declaresThrowaway(stack record.StackID) bool {
+	pattern, _, _ := strings.Cut(a.Asked.Throwaway, "@") // as destroy takes it
+	return a.Asked.Throwaway != "" && names.Glob(pattern)(stack.Name)
 }
 
-func (pl stackPlanner) addThrowawayOptions(o *planner.Options, stack record.StackID) {
-	if pl.declares(stack) {
+func (a *App) addThrowawayOptions(o *planner.Options, stack record.StackID) {
+	if a.declaresThrowaway(stack) {
 		o.Throwaway = true
-	} else if pl.app.Asked.Throwaway != "" {
-		o.Notes = append(o.Notes, words.ThrowawayMisses.With(pl.app.Asked.Throwaway, stack.Name).String())
+	} else if a.Asked.Throwaway != "" {
+		o.Notes = append(o.Notes, words.ThrowawayMisses.With(a.Asked.Throwaway, stack.Name).String())
 	}
 }
 
@@ -65,7 +65,7 @@ func (a *App) selectThrowaway(ctx context.Context, s *Selection) error {
 	if len(ordered) == 0 || err != nil {
 		return err
 	}
-	return a.selector().distribute(ctx, s)
+	return a.distributeFlags(ctx, s)
 }
 
 // inScopes reports whether a stack is in one of a list of scopes. The empty list has all.

@@ -10,13 +10,13 @@ import (
 
 // showToTracer lets the tracer see whether a stack has secrets, before any of its resources is read. The other stacks of the scope count too,
 // because they can write into its objects.
-func (cn connector) showToTracer(ctx context.Context, w *workspace) {
-	if !cn.app.Tracer.Writing() {
+func (a *App) showToTracer(ctx context.Context, w *workspace) {
+	if !a.Tracer.Writing() {
 		return
 	}
-	recorded, err := state.Read(ctx, w.store, w.stack, cn.app.Now())
+	recorded, err := state.Read(ctx, w.store, w.stack, a.Now())
 	if err != nil || len(recorded.Bad) > 0 {
-		cn.app.Tracer.AssumeSecrets()
+		a.Tracer.AssumeSecrets()
 		return
 	}
 	var all []value.Map
@@ -33,7 +33,7 @@ func (cn connector) showToTracer(ctx context.Context, w *workspace) {
 			all = append(all, params)
 		}
 	}
-	cn.app.Tracer.NoticeStack(all...)
+	a.Tracer.NoticeStack(all...)
 }
 
 func valuesOf(r record.Record) []value.Map {
