@@ -127,12 +127,9 @@ func (s *session) checkScopes(r *app.Rollout) error {
 // reportRefusal makes the reply for plans that did not run, and has the store remember what was asked for.
 // p is nil if the flags do not fit the plans. It returns the error unless the reply of the only stack has it.
 func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Rollout, p *app.Proposal, why error) error {
-	if p == nil {
-		return why
-	}
 	// The next command of a throwaway stack has the scope in the stack's name.
 	lacksScope := s.app.DestroysThrowaway() && s.app.Scope == ""
-	isAdvised := s.isRefusal(why) || lacksScope
+	isAdvised := p != nil && (s.isRefusal(why) || lacksScope)
 	if isAdvised {
 		sel.result.Advice = s.app.AdviseOnRefusal(ctx, p.Parts[0].Change, p.Parts[0].Plan)
 	}
@@ -141,22 +138,22 @@ func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Roll
 	if isAlone {
 		s.rep.text += s.page().Advice(advice)
 	}
-	for _, part := range p.Parts {
+	for _, step := range r.Planned() {
 		s.forStack(sel, func() error {
-			s.rep.stack = part.Plan.Stack.String()
-			s.rep.result = part.Change.Plan // a script reads from it what is to approve
+			s.rep.stack = step.Change.Plan.Stack.String()
+			s.rep.result = step.Change.Plan // a script reads from it what is to approve
 			if !isAlone {
 				return nil
 			}
 			if isAdvised {
-				s.rep.result = planJSON{Plan: part.Change.Plan, Next: orEmpty(advice.Next), Loses: advice.Loses}
+				s.rep.result = planJSON{Plan: step.Change.Plan, Next: orEmpty(advice.Next), Loses: advice.Loses}
 			}
 			return why
 		})
 		if !isAdvised {
 			continue
 		}
-		if err := s.app.Refuse(ctx, part.Change, why); err != nil {
+		if err := s.app.Refuse(ctx, step.Change, why); err != nil {
 			s.note("the refusal is not in the history: %v", err)
 		}
 	}

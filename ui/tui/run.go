@@ -218,8 +218,10 @@ func (r *runScreen) stop() {
 func (r *runScreen) askStop() {
 	runs := func() []*runScreen { return r.series.with(r) }
 	stopAll := func() {
-		for _, run := range runs() {
-			run.stop()
+		for _, run := range r.runs {
+			if run.control == r.control {
+				run.stop()
+			}
 		}
 	}
 	abortAll := func() {
