@@ -109,7 +109,9 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	}
 	p.inv.Only = stillNamed(at.only, left)
 	p.inv.Moves = a.openMoves(ctx, c)
-	if c.rollout != nil {
+	// A pattern passes over a stack that has nothing left that it created (S25), so that stack must be named.
+	leavesPattern := a.DestroysThrowaway() && !left.Any(func(it *plan.Item) bool { return it.Disposable })
+	if c.rollout != nil && !leavesPattern {
 		p = a.prospectOfRollout(c.rollout)
 	}
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
@@ -135,6 +137,9 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		rest.Add(a.Command(p.inv))
 	}
 	advice.Join(rest)
+	if c.rollout != nil && leavesPattern { // for the stacks that have not started
+		advice.Add(a.Command(a.invocationOfRollout(c.rollout)))
+	}
 }
 
 // openMoves returns the values of --move that a change was asked for, unless its moves are carried out.

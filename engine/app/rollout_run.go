@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -85,7 +86,7 @@ func (a *App) runStack(ctx context.Context, r *StackRun, ctl Control) {
 		r.Result, r.Err = a.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
 	case r.Part.Spent:
 		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
-	case r.LeftOut() && r.Step.request.Yes:
+	case r.LeftOut() && r.Step.request.Yes && r.Step.request.Verb != command.Watch: // There, --yes only answers the first question.
 		r.Err = blockedBy(words.StackNotApproved.With(r.Step.Path))
 	case !r.LeftOut():
 		result, err := a.apply(ctx, r.Part, ctl)

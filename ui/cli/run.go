@@ -115,6 +115,9 @@ func (s *session) reportStack(run *app.StackRun, needsHeading bool) error {
 		s.rep.text += s.page().NotBegun(run.Part.Plan)
 	case run.LeftOut():
 		s.rep.result = run.Part.Change.Plan
+		if s.watching != nil { // Nobody has chosen that, so the app is not up to date.
+			s.rep.codes = append(s.rep.codes, deploy.ExitBlocked)
+		}
 		if run.Err == nil {
 			s.note("%s is left out: none of its changes is approved", run.Step.Path)
 		}

@@ -128,3 +128,22 @@ func TestWatchSendsNothingWithoutConsent(t *testing.T) { // S70
 		t.Errorf("exit %d after %d changes\n%s", code, w.changes(), asked)
 	}
 }
+
+func TestWatchGoesOnPastAStackWhoseDeleteWaits(t *testing.T) { // S70
+	t.Parallel()
+	w := newWorld(t)
+	const topic = "Resources:\n  Topic: {Type: AWS::SNS::Topic}\n"
+	const export = "Outputs: {Topic: {Value: !Ref Topic, Export: {Name: topic}}}"
+	user := func(days string) string {
+		return "Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {RetentionInDays: " + days + ", Tags: [{Key: of, Value: !ImportValue topic}]}}}"
+	}
+	w.file("reclaim.yaml", "stacks: {data: {template: data.yaml}, web: {template: web.yaml}}")
+	w.file("data.yaml", topic+"  Old: {Type: AWS::SNS::Topic}\n"+export)
+	w.file("web.yaml", user("1"))
+	p := w.watch("reclaim.yaml", "--yes")
+	p.deploys(": up to date")
+	w.save("data.yaml", topic+export)
+	p.deploys("must wait for an ordinary deploy", "NOT up to date")
+	w.save("web.yaml", user("3"))
+	p.deploys(" update ", "NOT up to date")
+}
