@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -238,6 +239,16 @@ func (s *Subject) whereIsOldOne(gone words.Fact) words.Fact {
 	return words.BackNoRecord.With()
 }
 
+// wouldReplace reports whether the template has changed a create-only property of a noted object. Its generated name would be kept.
+func (s *Subject) wouldReplace(note *record.Tombstone) bool {
+	schema := s.Provider.Schema()
+	return len(note.Params) > 0 && slices.ContainsFunc(diff.Edited(schema, s.Desired, note.Params, s.Sealer), func(name string) bool {
+		f := schema.Param(name)
+		isName := schema.Name != nil && schema.Name.Param == name
+		return f != nil && f.Mode == resource.Immutable && !isName && !s.Desired[name].HasUnknown()
+	})
+}
+
 // mentionRetained names the object that the resource had before, which a new generated name or assigned ID would hide.
 func (s *Subject) mentionRetained(it *plan.Item) {
 	schema := s.Provider.Schema()
@@ -248,5 +259,6 @@ func (s *Subject) mentionRetained(it *plan.Item) {
 		return
 	}
 	it.Retained = schema.Physical(note.Key)
+	it.RetainedDiffers = s.wouldReplace(note)
 	it.Explain(words.TwinRetained.With(it.Retained), takeOver(s.ID, it.Retained))
 }

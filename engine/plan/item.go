@@ -125,6 +125,8 @@ type Item struct {
 	LeavesData bool `json:"leavesData,omitempty"`
 	// Retained is the object that a created resource had before, and that is still there. Only the planner reads it.
 	Retained string `json:"-"`
+	// RetainedDiffers is set if the template would replace that object, so that taking it over would keep nothing.
+	RetainedDiffers bool `json:"-"`
 	// BesideRetained is set on a create whose resource had the object Old before, which a take-over would use again.
 	BesideRetained bool `json:"besideRetained,omitempty"`
 	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.

@@ -165,7 +165,7 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
 	it.Old = retained
 	others := m.retainedBeside(it, retained)
-	it.BesideRetained = len(others) == 0
+	it.BesideRetained = len(others) == 0 && !it.RetainedDiffers
 	if len(others) > 0 {
 		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
 	}
