@@ -140,7 +140,7 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	if p.CountBlocked() == 0 {
 		return false
 	}
-	whole, _ := a.MustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
+	whole, _ := a.mustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
 	approved := func(*plan.Item) bool { return true }
 	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
 	return whole || (goesBack && len(p.Approve(approved, plan.NoneChosen).Ready) == 0)
@@ -232,7 +232,7 @@ func (a *App) ReplanCommand(r *Rollout) string {
 	return a.Command(a.invocationOfRollout(r).As(command.Plan))
 }
 
-// ApplyCommand returns the command that does the same as Apply with these approvals. It does no I/O.
+// ApplyCommand returns the command that does the same as a run with these approvals. It does no I/O.
 func (a *App) ApplyCommand(c *Change, approvals []plan.Approval) string {
 	p := c.Plan
 	find := p.Finder()

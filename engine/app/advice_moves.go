@@ -99,8 +99,8 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 	return values
 }
 
-// WithLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.
-func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
+// withLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.
+func withLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 	if len(p.Suggestions()) == 0 {
 		return p
 	}

@@ -58,8 +58,8 @@ func (t Types) CheckPattern(entry string, grant plan.Grant) error {
 	return nil
 }
 
-// MustRunWhole reports whether no part of a plan may run alone. The flag overrides reclaim.yaml, which is only about deploys and destroys.
-func (a *App) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
+// mustRunWhole reports whether no part of a plan may run alone. The flag overrides reclaim.yaml, which is only about deploys and destroys.
+func (a *App) mustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	switch {
 	case flags.AllOrNothing != nil:
 		return *flags.AllOrNothing, nil

@@ -27,7 +27,7 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []pla
 		var err error
 		w, err = a.openOffline(ctx, c.Plan.Stack)
 		if err != nil {
-			return "" // Apply reports it
+			return "" // the run reports it
 		}
 	}
 	at, known := w.cloud.Expires(ctx)

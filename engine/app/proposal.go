@@ -70,7 +70,7 @@ func (a *App) Propose(ctx context.Context, r *Rollout) (*Proposal, error) {
 	}
 	var err error
 	if p.Plan.HasChanges() {
-		p.whole, err = a.MustRunWhole(r.selection.asked.Run, p.Plan)
+		p.whole, err = a.mustRunWhole(r.selection.asked.Run, p.Plan)
 	}
 	if err == nil && r.selection.OfApp {
 		err = a.CheckAssets(ctx, r.Planned())

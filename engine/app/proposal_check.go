@@ -92,7 +92,7 @@ func (p *Proposal) LeftOut() string {
 	if missing == "" {
 		return ""
 	}
-	return words.SomeLeftOut.With(cmp.Or(howToAllow(WithLastingSuggestions(p.Plan, p.Given), p.Given), missing)).String()
+	return words.SomeLeftOut.With(cmp.Or(howToAllow(withLastingSuggestions(p.Plan, p.Given), p.Given), missing)).String()
 }
 
 // HowToAllow says which flags would let the rest run, or is "".
@@ -113,7 +113,7 @@ func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
 		if !step.Deferred && step.Saved == nil {
 			continue
 		}
-		whole, err := a.MustRunWhole(r.selection.asked.Run, &plan.Plan{Verb: plan.VerbDeploy})
+		whole, err := a.mustRunWhole(r.selection.asked.Run, &plan.Plan{Verb: plan.VerbDeploy})
 		if !whole || err != nil {
 			return err
 		}

@@ -80,13 +80,14 @@ func isClosed(c <-chan struct{}) bool {
 // runStack fills in how a stack's run has ended. If a person's answers leave nothing of it, the others go on without it.
 func (a *App) runStack(ctx context.Context, r *StackRun, ctl Control) {
 	r.Outdated, r.Err = a.needsNewPlan(ctx, r.Step)
+	isUnattended := r.Step.request.Yes && r.Step.request.Verb != command.Watch // For watch, --yes only answers the first question.
 	switch {
 	case r.Outdated || r.Err != nil:
 	case r.Step.OnlyPlanned:
 		r.Result, r.Err = a.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
 	case r.Part.Spent:
 		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
-	case r.LeftOut() && r.Step.request.Yes && r.Step.request.Verb != command.Watch: // There, --yes only answers the first question.
+	case r.LeftOut() && isUnattended:
 		r.Err = blockedBy(words.StackNotApproved.With(r.Step.Path))
 	case !r.LeftOut():
 		result, err := a.apply(ctx, r.Part, ctl)

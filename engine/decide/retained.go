@@ -245,7 +245,9 @@ func (s *Subject) wouldReplace(note *record.Tombstone) bool {
 	return len(note.Params) > 0 && slices.ContainsFunc(diff.Edited(schema, s.Desired, note.Params, s.Sealer), func(name string) bool {
 		f := schema.Param(name)
 		isName := schema.Name != nil && schema.Name.Param == name
-		return f != nil && f.Mode == resource.Immutable && !isName && !s.Desired[name].HasUnknown()
+		isCreateOnly := f != nil && f.Mode == resource.Immutable
+		isKnown := !s.Desired[name].HasUnknown()
+		return isCreateOnly && isKnown && !isName
 	})
 }
 

@@ -166,5 +166,7 @@ func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Roll
 
 // isRefusal reports whether an unattended run was refused for what it would do. A person who says no needs no advice.
 func (s *session) isRefusal(err error) bool {
-	return s.opt.Yes && s.watching == nil && (app.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, app.ErrNotApproved))
+	isUnattended := s.opt.Yes && s.watching == nil
+	isRefused := app.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, app.ErrNotApproved)
+	return isUnattended && isRefused
 }

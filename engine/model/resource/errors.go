@@ -112,7 +112,10 @@ func (r Recorded) Error() string { return string(r) }
 // Is reports whether target is the error that was recorded.
 func (r Recorded) Is(target error) bool {
 	e, ok := target.(*Error)
-	return ok && e.Err != nil && (string(r) == e.Error() || string(r) == e.Err.Error())
+	if !ok || e.Err == nil {
+		return false
+	}
+	return string(r) == e.Error() || string(r) == e.Err.Error()
 }
 
 // KindOf returns the Kind of err, or "" for nil. Unclassified errors, cancellations and timeouts are Uncertain.
