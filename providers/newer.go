@@ -14,6 +14,16 @@ var _ resource.Learner = (*Cloud)(nil)
 
 // Learn implements resource.Learner.
 func (c *Cloud) Learn(ctx context.Context, typ string) (bool, error) {
+	learned, err := c.learn(ctx, typ)
+	if learned {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.providers, typ) // One that was handed out before has the old schema.
+	}
+	return learned, err
+}
+
+func (c *Cloud) learn(ctx context.Context, typ string) (bool, error) {
 	if _, own := nativeSchema(typ); own || c.aws == nil {
 		return false, nil
 	}
@@ -39,7 +49,7 @@ func (c *Cloud) newer(typ string) (*resource.Schema, bool) {
 	c.asked[typ] = true
 	ctx, cancel := context.WithTimeout(context.Background(), describing)
 	defer cancel()
-	if learned, err := c.Learn(ctx, typ); err != nil || !learned {
+	if learned, err := c.learn(ctx, typ); err != nil || !learned {
 		return nil, false
 	}
 	return cloudcontrol.Schema(typ)

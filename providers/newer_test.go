@@ -52,3 +52,19 @@ func TestATypeThatIsNewerThanTheProgramIsAskedForOnce(t *testing.T) {
 		t.Errorf("of a type that AWS does not have was learned: %t, %v", learned, err)
 	}
 }
+
+// It comes second, because the process keeps what it has learned.
+func TestALearnedSchemaReplacesOneThatIsInUse(t *testing.T) {
+	providertest.OpenAt(t, newRegistry(t, new(0)))
+	c, err := providers.Open(t.Context(), providers.Config{Machine: "m1"}, []string{"AWS::Test::Gadget"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	before, _ := c.Provider("AWS::Test::Gadget")
+	if learned, err := c.Learn(t.Context(), "AWS::Test::Gadget"); !learned || err != nil {
+		t.Fatalf("learned: %t, %v", learned, err)
+	}
+	if after, _ := c.Provider("AWS::Test::Gadget"); after.Schema() == before.Schema() {
+		t.Error("the provider still has the schema from before")
+	}
+}
