@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -169,7 +170,7 @@ func (m *model) compose() widget.Frame {
 // addStatus shows what the screen waits for. Otherwise a run of ours that is out of sight replaces a status that needs no attention.
 func (m *model) addStatus(f *widget.Frame, v *view) {
 	if v.busy != "" {
-		status := m.spinner.View() + " " + v.busy
+		status := m.spinner.View() + " " + cmp.Or(v.progress.Doing(), v.busy)
 		if done, total := v.progress.Count(); total > 1 {
 			status += fmt.Sprintf(": %d of %d", done, total)
 		}

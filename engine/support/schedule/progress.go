@@ -6,7 +6,10 @@ import (
 )
 
 // Progress counts the work of the latest Run or Each under a context. It is safe for concurrent use.
-type Progress struct{ latest atomic.Pointer[counter] }
+type Progress struct {
+	latest atomic.Pointer[counter]
+	doing  atomic.Value // a string
+}
 
 type counter struct {
 	done  atomic.Int64
@@ -26,6 +29,25 @@ func (p *Progress) Count() (done, total int) {
 		return int(c.done.Load()), c.total
 	}
 	return 0, 0
+}
+
+// Doing returns what Describe has called the work, or "".
+func (p *Progress) Doing() string {
+	doing, _ := p.doing.Load().(string)
+	return doing
+}
+
+// Describe names the work under a context for whoever watches it. Its count ends with the name.
+func Describe(ctx context.Context, doing string) (end func()) {
+	p, watched := ctx.Value(progressKey{}).(*Progress)
+	if !watched {
+		return func() {}
+	}
+	p.doing.Store(doing)
+	return func() {
+		p.doing.Store("")
+		p.latest.Store(nil)
+	}
 }
 
 func begin(ctx context.Context, total int) *counter {
