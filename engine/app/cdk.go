@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -119,17 +119,17 @@ func (a *App) synthesize(ctx context.Context, dir string, in command.Inputs, use
 		Region:  cmp.Or(a.Region, a.Getenv("AWS_REGION")),
 		Output:  output,
 	}
-	if !use.Offline {
-		cloud, caller, err := a.locate(ctx, "", "", a.Types.anyCloudType())
-		if err != nil {
-			return nil, err
-		}
-		cdk.Account = caller.Scope.Account
-		cdk.Region = caller.Scope.Region
-		cdk.Lookup = cloud.ContextValue
+	if use.Offline {
+		return a.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
 	}
-	a.notify(words.AppRunning.With(filepath.Join(dir, "cdk.json")))
-	return cdk.Synthesize(ctx)
+	cloud, caller, err := a.locate(ctx, "", "", a.Types.anyCloudType()) // This check cannot wait, since the app is told its account.
+	if err != nil {
+		return nil, err
+	}
+	cdk.Account = caller.Scope.Account
+	cdk.Region = caller.Scope.Region
+	cdk.Lookup = cloud.ContextValue
+	return a.runApp(ctx, dir, &cdk, caller.Scope, use.early)
 }
 
 // noteWriter passes on what a CDK app prints, line by line.
@@ -212,7 +212,7 @@ func appOf(p *plan.Plan) *plan.AppRef {
 }
 
 // rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
-func (a *App) rerunApp(ctx context.Context, t *target, c *Change) error {
+func (a *App) rerunApp(ctx context.Context, t *target, c *Change, early *earlyReading) error {
 	ref := appOf(c.Plan)
 	if ref == nil || !assembly.IsApp(ref.Dir) {
 		return nil
@@ -221,7 +221,7 @@ func (a *App) rerunApp(ctx context.Context, t *target, c *Change) error {
 	if c.target != nil && c.target.cdk.Assembly.AppDir != "" { // it has the secrets
 		in.Context = c.target.cdk.Assembly.Context
 	}
-	all, err := a.synthesize(ctx, relative(ref.Dir), in, Use{})
+	all, err := a.synthesize(ctx, relative(ref.Dir), in, Use{early: early})
 	if err != nil {
 		return err
 	}

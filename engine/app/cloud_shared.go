@@ -25,8 +25,10 @@ type sharedCloud struct {
 type sharedCloudsKey struct{}
 
 // sharing returns a context in which all that connects to AWS uses the selection's connections.
-func (s *Selection) sharing(ctx context.Context) context.Context {
-	return context.WithValue(ctx, sharedCloudsKey{}, s.clouds)
+func (s *Selection) sharing(ctx context.Context) context.Context { return s.clouds.attach(ctx) }
+
+func (c *sharedClouds) attach(ctx context.Context) context.Context {
+	return context.WithValue(ctx, sharedCloudsKey{}, c)
 }
 
 // sharedCloudsOf returns nil outside a selection.
@@ -42,6 +44,9 @@ func (c *sharedClouds) get(ctx context.Context, key cloudKey, open func() (Cloud
 	if isNew {
 		shared.connect(ctx, open)
 		c.alias(key, shared)
+		if shared.err != nil && ctx.Err() != nil { // That says nothing about the endpoint, so whoever comes later tries again.
+			c.forget(key)
+		}
 		close(shared.ready)
 	}
 	<-shared.ready
@@ -56,6 +61,12 @@ func (c *sharedClouds) entry(key cloudKey) (shared *sharedCloud, isNew bool) {
 	}
 	c.open[key] = &sharedCloud{ready: make(chan struct{})}
 	return c.open[key], true
+}
+
+func (c *sharedClouds) forget(key cloudKey) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.open, key)
 }
 
 // alias offers a connection to the profile's own region also to the stacks that name that region.

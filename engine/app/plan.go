@@ -24,6 +24,7 @@ type request struct {
 	target  string          // a template file or a stack in reclaim.yaml; "" means the only one there is
 	cdk     *assembly.Stack // in place of target and Stack
 	earlier plan.Earlier    // plans of the stacks that will be deployed first
+	early   *earlyReading   // of the run of that app; may be nil
 	inApp   bool            // it is one of several stacks, which were named together
 }
 
@@ -68,6 +69,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	early := r.early.take(t.name)
 	w, err := a.openTemplate(ctx, t)
 	if err == nil && deploys(r.Invocation) {
 		err = a.CheckUnlocked(ctx, w.stack)
@@ -87,6 +89,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		Adopt:    takeOver,
 		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, absolute), Kept: t.params.Kept, Reset: r.Reset},
 		Selected: r.Only,
+		Early:    early,
 	})
 	if c != nil {
 		c.asked = a.invocationOfRequest(c, r.Moves)
@@ -177,6 +180,7 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	var err error
 	c.Plan, err = c.withMoves(ctx, moves)
 	o.Uploads = nil // Further plans only serve the advice, and may be made while other stacks run.
+	o.Early = nil
 	if err == nil {
 		_, err = c.Plan.Select(nil)
 	}
@@ -213,9 +217,13 @@ func (a *App) replan(ctx context.Context, c *Change, more command.Once) (*Change
 func (a *App) replanDeploy(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	p := c.Plan
 	set := p.SetParameters()
+	early := a.newEarlyReading([]string{p.Stack.Name}, true, p.Selected)
+	if appOf(p) != nil && sharedCloudsOf(ctx) == nil { // The app, the early reads and the plan need only one connection.
+		ctx = newSharedClouds().attach(ctx)
+	}
 	t, err := a.targetOfPlan(ctx, p, set)
 	if err == nil {
-		err = a.rerunApp(ctx, t, c)
+		err = a.rerunApp(ctx, t, c, early)
 	}
 	if err != nil {
 		return nil, err
@@ -245,6 +253,7 @@ func (a *App) replanDeploy(ctx context.Context, c *Change, more command.Once) (*
 		Template:  plan.TemplateRef{Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept, Reset: ref.Reset},
 		Selected:  p.Selected,
 		Throwaway: p.Basis.Throwaway,
+		Early:     early.take(p.Stack.Name),
 	})
 }
 

@@ -21,12 +21,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// Use says how much of an app a command needs.
+// Use says how much of an app a command needs. The zero value is for a command that goes on to plan its deploy.
 type Use struct {
 	Offline     bool // run a CDK app without an account
 	Alone       bool // like --exclusively, for a command that has no such flag
 	NamesOnly   bool // accept an assembly that must not be deployed
 	OneTemplate bool // the arguments mean one stack, even if they name an app
+
+	early *earlyReading // takes what is read while a CDK app runs; may be nil
 }
 
 // A Selection is the stacks that an invocation names, each after those that it is known to need.
@@ -194,9 +196,12 @@ func (a *App) selectApp(ctx context.Context, s *Selection, use Use) (err error) 
 
 func (a *App) cdkMembers(ctx context.Context, file project.File, inv command.Invocation, use Use) ([]*Member, error) {
 	dir, patterns, _ := file.FindCDK(stackWords(inv))
+	if plansNext := use == (Use{}); plansNext {
+		use.early = a.newEarlyReading(patterns, inv.Exclusively, inv.Only)
+	}
 	stacks, err := a.cdkStacks(ctx, dir, patterns, inv.Inputs, use)
 	return lists.Map(stacks, func(s *assembly.Stack) *Member {
-		m := newMember(s.Path, s.Name, s.Template, request{cdk: s})
+		m := newMember(s.Path, s.Name, s.Template, request{cdk: s, early: use.early})
 		indirectToo := s.Assembly.WithDependencies(s.Needs) // a stack in between may not be selected
 		m.needs = assembly.Paths(indirectToo)
 		return m

@@ -48,15 +48,22 @@ func (a *App) StoreCopy() *record.Copy {
 
 // refreshCopy brings the copy of a team store up to date before it is compared with AWS, unless opening it just did.
 func (a *App) refreshCopy(ctx context.Context) error {
-	c := a.StoreCopy()
-	if c == nil {
-		return nil
-	}
-	if justRefreshed := c.Problem == "" && !a.StaysOpen; justRefreshed {
+	if a.teamStore() == nil || a.reliesOnOpening() {
 		return nil
 	}
 	return a.teamStore().Refresh(ctx)
 }
+
+// catchUpCopy follows a long wait, after which a copy is no longer as fresh as refreshCopy takes it to be.
+func (a *App) catchUpCopy(ctx context.Context) error {
+	if a.teamStore() == nil || !a.reliesOnOpening() {
+		return nil
+	}
+	return a.teamStore().Refresh(ctx)
+}
+
+// reliesOnOpening reports whether this is a command that has refreshed the copy of its team store by opening it.
+func (a *App) reliesOnOpening() bool { return !a.StaysOpen && a.StoreCopy().Problem == "" }
 
 // alive reports whether a run's process still exists. CI runners share host names, so in a team another boot proves nothing.
 func (a *App) alive(o record.Owner) resource.Tri {

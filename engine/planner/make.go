@@ -41,6 +41,8 @@ type Options struct {
 	Selected []string
 	// NoRefresh takes the resources that the template has not edited to be as their records say.
 	NoRefresh bool
+	// Early has reads that were made before the template was known. It may be nil.
+	Early *EarlyReads
 	// Uploads is given the plan's items and selection. It returns TemplateRef.Assets, and notes about them. It may be nil.
 	Uploads func(*plan.Plan) (hashes map[string]string, notes []string)
 	// CDK, AppStacks and Tags are copied into the plan's Basis.

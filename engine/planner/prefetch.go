@@ -9,17 +9,19 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
 )
 
 // prefetch reads the objects with a known key in parallel. Decisions follow the dependency order, but reads need not.
+// What was read early is not read again.
 func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
+	reads := m.opts.Early.usable(m.env, m.state)
 	if !slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool { return len(r.DependsOn) > 0 }) {
-		return nil
+		return reads
 	}
-	resources := m.likelyReads(ctx)
-	reads := map[string]*decide.Prefetched{}
+	resources := lists.Filter(m.likelyReads(ctx), func(r *template.Resource) bool { return reads[r.ID] == nil })
 	schedule.Each(ctx, len(resources), m.parallel(), func(i int) {
 		r := resources[i]
 		p, supported := m.env.Cloud.Provider(r.Type)

@@ -64,9 +64,11 @@ var (
 
 // Remarks while a request is served.
 var (
-	AppRunning         = define("app.running", "running the app of %1")
-	ConsentSaved       = define("macro.consent-saved", "saving your consent in %1")
-	PolicyWithoutStore = define("policy.without-store",
+	AppRunning           = define("app.running", "running the app of %1")
+	AppRunningAndReading = define("app.running-and-reading", "running the app of %1, and meanwhile reading %2 in AWS")
+	AppAndReading        = define("app.and-reading", "running the app, and reading AWS")
+	ConsentSaved         = define("macro.consent-saved", "saving your consent in %1")
+	PolicyWithoutStore   = define("policy.without-store",
 		"warning: the policy may not cover resources that have left the template, because the store cannot be read: %1")
 	RunUnwatchable = define("run.unwatchable", "other processes cannot watch this run: %1")
 	NotRecovered   = define("run.not-recovered", "nothing is recovered automatically: %1")

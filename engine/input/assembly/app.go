@@ -96,6 +96,15 @@ func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
 	}
 }
 
+// OutputDir returns the folder into which the app will write its assembly.
+func (a *App) OutputDir() string {
+	var s settings
+	_ = readJSON(filepath.Join(a.Dir, projectFile), &s) // Synthesize reports it.
+	return a.outputDir(&s)
+}
+
+func (a *App) outputDir(s *settings) string { return a.path(cmp.Or(s.Output, "cdk.out")) }
+
 func (a *App) path(name string) string {
 	if filepath.IsAbs(name) {
 		return name
@@ -122,7 +131,7 @@ func (a *App) run(ctx context.Context, command string, s *settings, answers map[
 	if err != nil {
 		return nil, err
 	}
-	out := a.path(cmp.Or(s.Output, "cdk.out"))
+	out := a.outputDir(s)
 	if a.Account == "" { // without an account the templates may differ, so they must not replace the real ones
 		out = filepath.Join(out, "offline")
 	}

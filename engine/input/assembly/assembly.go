@@ -198,13 +198,16 @@ func (e *RefusedError) Unwrap() []error { return e.Reasons }
 // stages. No patterns select every stack.
 func (a *Assembly) Select(patterns []string) ([]*Stack, error) {
 	for _, pattern := range patterns {
-		if !slices.ContainsFunc(a.Stacks, func(s *Stack) bool { return s.matches(pattern) }) {
+		if !slices.ContainsFunc(a.Stacks, func(s *Stack) bool { return matches(pattern, s.Name, s.Path) }) {
 			return nil, words.NoStackMatches.With(pattern, strings.Join(Paths(a.Stacks), ", "))
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(a.Stacks), func(s *Stack) bool {
-		return len(patterns) > 0 && !slices.ContainsFunc(patterns, s.matches)
-	}), nil
+	return slices.DeleteFunc(slices.Clone(a.Stacks), func(s *Stack) bool { return !Selects(patterns, s.Name, s.Path) }), nil
+}
+
+// Selects reports whether patterns select the stack with a name and a path. Without any, all are selected.
+func Selects(patterns []string, name, path string) bool {
+	return len(patterns) == 0 || slices.ContainsFunc(patterns, func(pattern string) bool { return matches(pattern, name, path) })
 }
 
 // WithDependencies adds the stacks that the given ones depend on.
@@ -226,8 +229,8 @@ func Paths(stacks []*Stack) []string {
 	return paths
 }
 
-func (s *Stack) matches(pattern string) bool {
-	return pattern == s.Name || match(strings.Split(pattern, "/"), strings.Split(s.Path, "/"))
+func matches(pattern, name, path string) bool {
+	return pattern == name || match(strings.Split(pattern, "/"), strings.Split(path, "/"))
 }
 
 func match(pattern, parts []string) bool {

@@ -149,6 +149,25 @@ func functionStack(name string, code ...string) cdkStack {
 	return cdkStack{name: name, template: template, code: code, needs: []string{"Data"}}
 }
 
+// seventyResources is an app of three stacks, in which one function has this code.
+func seventyResources(code string) []cdkStack {
+	data := cdkStack{name: "Data", template: smallStack}
+	for i := range 4 {
+		data.template += fmt.Sprintf("  Queue%d: {Type: AWS::SQS::Queue}\n", i)
+	}
+	data.template += "Outputs: {Table: {Value: !GetAtt Table.Arn, Export: {Name: table}}}"
+	return []cdkStack{data, functionStack("Api", "a", "b", code, "d", "e"), functionStack("Jobs", "f", "g", "h", "i", "j")}
+}
+
+// bootstrap gives the account a bucket and a role for assets.
+func (w *world) bootstrap() {
+	trust := `{"Statement": [{"Effect": "Allow", "Principal": {"AWS": "arn:aws:iam::123456789012:root"}, "Action": "sts:AssumeRole"}]}`
+	w.must(w.cloud.Do(awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": assetRole, "AssumeRolePolicyDocument": trust}}))
+	bucket := map[string]any{"TypeName": "AWS::S3::Bucket", "DesiredState": `{"BucketName": "` + assetBucket + `"}`}
+	w.must(w.cloud.Do(awssim.Action{Op: "CreateResource", Params: bucket}))
+	time.Sleep(time.Hour)
+}
+
 // codeUpdate is the least time for new code in one function.
 func codeUpdate() time.Duration {
 	const (
@@ -163,21 +182,11 @@ func codeUpdate() time.Duration {
 
 func TestOneFunctionsCodeWithoutRefresh(t *testing.T) {
 	inWorld(t, func(w *world) {
-		trust := `{"Statement": [{"Effect": "Allow", "Principal": {"AWS": "arn:aws:iam::123456789012:root"}, "Action": "sts:AssumeRole"}]}`
-		w.must(w.cloud.Do(awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": assetRole, "AssumeRolePolicyDocument": trust}}))
-		bucket := map[string]any{"TypeName": "AWS::S3::Bucket", "DesiredState": `{"BucketName": "` + assetBucket + `"}`}
-		w.must(w.cloud.Do(awssim.Action{Op: "CreateResource", Params: bucket}))
-		time.Sleep(time.Hour)
-		data := cdkStack{name: "Data", template: smallStack}
-		for i := range 4 {
-			data.template += fmt.Sprintf("  Queue%d: {Type: AWS::SQS::Queue}\n", i)
-		}
-		data.template += "Outputs: {Table: {Value: !GetAtt Table.Arn, Export: {Name: table}}}"
-		jobs := functionStack("Jobs", "f", "g", "h", "i", "j")
-		w.synthesize(data, functionStack("Api", "a", "b", "c", "d", "e"), jobs)
+		w.bootstrap()
+		w.synthesize(seventyResources("c")...)
 		w.deployApp(false)
 
-		w.synthesize(data, functionStack("Api", "a", "b", "edited", "d", "e"), jobs)
+		w.synthesize(seventyResources("edited")...)
 		before := len(w.cloud.Log())
 		took, resources, changes := w.deployApp(true)
 		if resources != 70 || changes != 1 {

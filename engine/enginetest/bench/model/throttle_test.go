@@ -7,24 +7,28 @@ import (
 	"time"
 )
 
+func logGroups(n int) string {
+	var template strings.Builder
+	template.WriteString("Resources:\n")
+	for i := range n {
+		fmt.Fprintf(&template, "  Logs%d: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: logs-%d}}\n", i, i)
+	}
+	return template.String()
+}
+
 // A stack that is far larger than a service's limit should take little longer than that limit demands.
 func TestAStackBeyondARateLimit(t *testing.T) {
 	const (
 		groups    = 200
 		perSecond = 10 // of DescribeLogGroups, and as many may go at once
 	)
-	var template strings.Builder
-	template.WriteString("Resources:\n")
-	for i := range groups {
-		fmt.Fprintf(&template, "  Logs%d: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: logs-%d}}\n", i, i)
-	}
 	least := func(readsOfEach int) time.Duration {
 		return time.Duration(groups*readsOfEach-perSecond) * time.Second / perSecond
 	}
 	inWorld(t, func(w *world) {
-		_, took := w.deploy(template.String(), false)
+		_, took := w.deploy(logGroups(groups), false)
 		w.report("first deploy ÷ its reads at the limit", took, least(3), 1.3) // for the plan, before the create (S5), for the echo (S29)
-		_, took = w.deploy(template.String(), false)
+		_, took = w.deploy(logGroups(groups), false)
 		w.report("no change ÷ its reads at the limit", took, least(1), 1.3)
 	})
 }

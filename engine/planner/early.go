@@ -1,0 +1,119 @@
+package planner
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/support/trace"
+)
+
+// earlyLife is how long an early read can stand for a plan's own (S45).
+const earlyLife = time.Minute
+
+// EarlyReads are reads of one stack's recorded objects that are made before its template is known, such as while a CDK app runs.
+// They only spare a plan calls: it reads by itself whatever they lack, and whatever may have changed since.
+type EarlyReads struct {
+	env    decide.Env
+	stack  record.StackID
+	writes []lastWrite // of all records in the scope, before the first read
+	reads  []*earlyRead
+}
+
+type earlyRead struct {
+	of       *EarlyReads
+	record   *record.Record
+	provider resource.Provider
+	result   *decide.Prefetched // nil unless the read has shown an object that is ready
+}
+
+// A lastWrite changes whenever its record does.
+type lastWrite struct {
+	stack    record.StackID
+	ref      record.Ref
+	rev, seq uint64
+}
+
+// lastWrites has the other stacks' records too, since these can write into our objects, as a policy does into a role.
+func lastWrites(records *state.Stack) (writes []lastWrite) {
+	for r := range records.All {
+		writes = append(writes, lastWrite{stack: r.Stack, ref: r.Ref(), rev: r.Rev, seq: r.Seq})
+	}
+	return writes
+}
+
+// PrepareEarlyReads chooses the objects of a stack that ReadEarly will read. It leaves out the types that are not known offline,
+// because asking for their schemas cannot be interrupted.
+func PrepareEarlyReads(ctx context.Context, env decide.Env, stack record.StackID, known func(typ string) bool) (*EarlyReads, error) {
+	records, err := state.Read(ctx, env.Store, stack, env.Now())
+	if err != nil {
+		return nil, err
+	}
+	e := &EarlyReads{env: env, stack: stack, writes: lastWrites(records)}
+	for _, r := range records.Records() {
+		if !known(r.Type) || resource.IsCustom(r.Type) || !records.IsCurrent(r.Ref()) {
+			continue
+		}
+		p, supported := env.Cloud.Provider(r.Type)
+		if supported && !p.Schema().Local && atRest(&r, p.Schema(), env.Now()) {
+			e.reads = append(e.reads, &earlyRead{of: e, record: &r, provider: p})
+		}
+	}
+	return e, nil
+}
+
+// atRest reports whether a read surely shows a record's last write. Of any other object, a later read tells more (S12).
+func atRest(r *record.Record, schema *resource.Schema, now time.Time) bool {
+	finished := r.Status == record.Created && r.Pending == nil && r.InFlight == nil && r.Running == ""
+	return finished && !now.Before(r.TouchedAt.Add(schema.Window))
+}
+
+// ReadEarly makes the reads of some stacks until all are done or ctx ends. It returns when no call is under way any more.
+func ReadEarly(ctx context.Context, stacks []*EarlyReads, parallel int) {
+	var all []*earlyRead
+	for _, e := range stacks {
+		all = append(all, e.reads...)
+	}
+	schedule.Each(ctx, len(all), parallel, func(i int) {
+		if ctx.Err() == nil {
+			all[i].make(ctx)
+		}
+	})
+}
+
+// make keeps only what is plain to see. An error, a missing object or one that is changing is for the plan to find out.
+func (r *earlyRead) make(ctx context.Context) {
+	env := r.of.env
+	read := &decide.Prefetched{Key: r.record.Key, Began: env.Now()}
+	read.Look = decide.At(trace.WithResource(ctx, r.record.ID), env.Cloud, r.provider, r.of.stack.Scope, read.Key)
+	cutShort := ctx.Err() != nil // A provider may have put a gap in place of a part that it could not read.
+	if obs := read.Look.Obs; obs != nil && obs.Ready && !cutShort {
+		r.result = read
+	}
+}
+
+// usable returns, by ID, the reads that can stand for a plan's own. e may be nil.
+func (e *EarlyReads) usable(env decide.Env, records *state.Stack) map[string]*decide.Prefetched {
+	usable := map[string]*decide.Prefetched{}
+	if e == nil || e.stack != records.ID || !slices.Equal(e.writes, lastWrites(records)) {
+		return usable
+	}
+	now := env.Now().Round(0) // The monotonic clock stands still while a laptop sleeps.
+	for _, r := range e.reads {
+		if r.result == nil {
+			continue
+		}
+		age := now.Sub(r.result.Began)
+		p, supported := env.Cloud.Provider(r.record.Type)
+		sameSchema := supported && p.Schema() == r.provider.Schema() // The template may have needed a newer one.
+		if age >= 0 && age < earlyLife && sameSchema {
+			usable[r.record.ID] = r.result
+		}
+	}
+	return usable
+}

@@ -1,0 +1,34 @@
+package tui
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"reclaim/engine/support/command"
+)
+
+func TestTheScreenShowsTheAppAndTheReadingBehindIt(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("src/api.yaml", logs("A", 7), logs("B", 7), logs("C", 7))
+		manifest := `{"artifacts": {"Api": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "api.yaml"}}}}`
+		w.must(os.WriteFile("src/manifest.json", []byte(manifest), 0o600))
+		w.must(os.WriteFile("cdk.json", []byte(`{"app": "echo busy && cp src/* $CDK_OUTDIR"}`), 0o600))
+		ops := w.as("ops")
+		r, err := ops.Open(w.Context(), command.PlanOf(".", ""))
+		w.must(err)
+		w.apply(w.Context(), ops, r.Steps[0].Change)()
+		time.Sleep(time.Hour)
+
+		u := w.open(".")
+		u.m.app.Notify = func(line string) {
+			if line == "busy" { // The app has not ended until its output is read.
+				time.Sleep(10 * time.Second)
+			}
+		}
+		w.slow(time.Minute, "DescribeLogGroups")
+		u.send(keyPress("r"))
+		u.wait(5 * time.Second).sees("running the app, and reading AWS: 2 of 3")
+		u.settle().seesNo("running the app")
+	})
+}
