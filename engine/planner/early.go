@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/state"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
 )
@@ -70,7 +71,7 @@ func PrepareEarlyReads(ctx context.Context, env decide.Env, stack record.StackID
 // atRest reports whether a read surely shows a record's last write. Of any other object, a later read tells more (S12).
 func atRest(r *record.Record, schema *resource.Schema, now time.Time) bool {
 	finished := r.Status == record.Created && r.Pending == nil && r.InFlight == nil && r.Running == ""
-	return finished && !now.Before(r.TouchedAt.Add(schema.Window))
+	return finished && !now.Before(r.TouchedAt.Add(crash.Scale(schema.Window)))
 }
 
 // ReadEarly makes the reads of some stacks until all are done or ctx ends. It returns when no call is under way any more.
