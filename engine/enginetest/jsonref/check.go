@@ -120,6 +120,11 @@ func (p *Page) checkObject(path string, object *section, v map[string]any) error
 
 // members returns the types of an object's members. Its own hide those of embedded objects, as in encoding/json.
 func (p *Page) members(object *section) map[string]string {
+	object.resolving.Do(func() { object.types = p.resolveMembers(object) })
+	return object.types
+}
+
+func (p *Page) resolveMembers(object *section) map[string]string {
 	inherited := map[string]string{}
 	own := map[string]string{}
 	for _, r := range object.rows {

@@ -7,9 +7,9 @@ package jsonref
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 const (
@@ -32,6 +32,9 @@ type section struct {
 	name  string
 	intro string
 	rows  []row
+
+	resolving sync.Once
+	types     map[string]string // see Page.members
 }
 
 type row struct {
@@ -139,14 +142,13 @@ func find(sections []*section, name string) *section {
 	return nil
 }
 
-var linkText = regexp.MustCompile(`\[([^\]]+)\]\(#`)
-
 // linked returns the name of the section that a type refers to, or "".
 func linked(typ string) string {
-	if match := linkText.FindStringSubmatch(typ); match != nil {
-		return match[1]
+	before, _, isLink := strings.Cut(typ, "](#")
+	if !isLink {
+		return ""
 	}
-	return ""
+	return before[strings.LastIndex(before, "[")+1:]
 }
 
 func link(name string) string {
