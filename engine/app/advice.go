@@ -82,6 +82,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		a.addMoving(ctx, &advice, p)
 		return advice
 	}
+	if a.addImporters(&advice, p) {
+		return advice
+	}
 	merged := p.parts.Merged()
 	if merged.Any(func(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }) {
 		return advice // Only a person may approve that, and its row says why.

@@ -64,6 +64,9 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		FullWait:  r.FullWait,
 		NoWait:    skipped,
 		Waits:     a.Types.Wait,
+
+		Others:      approved.others,
+		AwaitOthers: approved.awaitOthers,
 	}
 	if r.RollsBack() {
 		request.OnFailure = &deploy.OnFailure{

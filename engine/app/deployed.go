@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 )
 
 // Deployed is what a stack has in AWS, according to the store.
@@ -111,18 +112,14 @@ func outputsByResource(v record.View, id record.StackID, outputs []record.Output
 	if run == nil {
 		return nil, nil
 	}
-	var importers map[string][]record.StackID
-	if slices.ContainsFunc(outputs, func(o record.Output) bool { return o.Export != "" }) {
-		var err error
-		importers, err = record.Importers(v, id.Scope)
-		if err != nil {
-			return nil, err
-		}
+	uses, err := state.UsesOf(v, id)
+	if err != nil {
+		return nil, err
 	}
 	byResource := map[record.Ref][]StackOutput{}
 	for _, o := range outputs {
 		use := StackOutput{Name: o.Name}
-		for _, stack := range importers[o.Export] {
+		for _, stack := range uses.Importers(id, o) {
 			use.ImportedBy = append(use.ImportedBy, stack.Name)
 		}
 		for _, source := range run.OutputSources[o.Name] {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -67,6 +68,14 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 	}
 	o.Next = a.nextAfterCheck(o, q)
 	deletion := a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
+	used, err := a.whyUsed(ctx, &o.Orphan)
+	if err != nil {
+		return fmt.Errorf("read who uses %s of %s: %w", o.ID, o.Stack, err)
+	}
+	if used != nil && slices.Contains(o.Next, deletion) {
+		o.Next = slices.DeleteFunc(o.Next, func(line string) bool { return line == deletion })
+		o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + used.String()
+	}
 	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
 	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && a.halfImported(ctx, o.Stack) { // it would be refused
 		o.Next[at] = decide.ImportCommand(a.flags(), o.Stack)
@@ -155,6 +164,9 @@ func (a *App) planRemovals(ctx context.Context, id record.StackID, orphans []*pl
 		o.Removal = &plan.Item{ID: o.ID, Physical: o.Name(), Needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}}
 		if a.Types.Data(o.Type) != "" {
 			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
+		}
+		if used, _ := a.whyUsed(ctx, &o.Orphan); used != nil { // the delete itself reports an unreadable store
+			o.Removal.Block(verdict.StillUsed, *used)
 		}
 	}
 	if len(records) == 0 {

@@ -92,6 +92,15 @@ func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind
 	if to == action.Delete && a.halfImported(ctx, note.Stack) { // a note does not say whose its object was
 		return Result{}, blockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, decide.ImportCommand(a.flags(), note.Stack)))
 	}
+	if to == action.Delete {
+		used, err := a.whyUsed(ctx, note)
+		if used != nil {
+			err = blockedBy(*used)
+		}
+		if err != nil {
+			return Result{}, err
+		}
+	}
 	request := deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: a.Who(), ToDelete: to == action.Delete}
 	return execute(ctx, a, w, ctl, deploy.Restore, request)
 }

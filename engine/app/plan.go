@@ -25,6 +25,7 @@ type request struct {
 	cdk     *assembly.Stack // in place of target and Stack
 	earlier plan.Earlier    // plans of the stacks that will be deployed first
 	early   *earlyReading   // of the run of that app; may be nil
+	others  []string        // the stacks that are deployed together with it
 	inApp   bool            // it is one of several stacks, which were named together
 }
 
@@ -50,12 +51,14 @@ type Change struct {
 	target    *target           // nil without a template
 	params    map[string]string // includes secrets, which the plan lacks
 	takeOver  map[string]string
+	impacts   []planner.Impact // on other stacks
 
 	// These serve the advice.
-	asked       command.Invocation // it has no verb if only the plan is known
-	rollout     *Rollout           // nil unless it is one of several stacks
-	orphanArgs  []string           // repeat the removal of one orphan
-	lacksBucket bool               // for its assets
+	asked         command.Invocation // it has no verb if only the plan is known
+	rollout       *Rollout           // nil unless it is one of several stacks
+	orphanArgs    []string           // repeat the removal of one orphan
+	importerStays bool               // it is refused, because an importer would not follow
+	lacksBucket   bool               // for its assets
 	// withMoves plans the same with other values of --move, and saves nothing. It is nil for a saved plan.
 	withMoves func(context.Context, []string) (*plan.Plan, error)
 }
@@ -90,6 +93,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, absolute), Kept: t.params.Kept, Reset: r.Reset},
 		Selected: r.Only,
 		Early:    early,
+		Others:   r.others,
 	})
 	if c != nil {
 		c.asked = a.invocationOfRequest(c, r.Moves)
@@ -145,7 +149,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	o.NoRefresh = a.Asked.NoRefresh
 	o.Template.Expansions = t.expansions
 	o.CDK = t.cdkBasis()
-	o.AppStacks = t.appStacks()
+	o.AppStacks = a.appStacks(t)
 	o.Template.App = t.appRef(w.graph)
 	o.Source = a.sourceOf(ctx, w, w.graph.Path)
 	o.Source.Accepted = a.acceptsSource(w.stack, o.Template.App)
@@ -183,6 +187,9 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	o.Early = nil
 	if err == nil {
 		_, err = c.Plan.Select(nil)
+	}
+	if err == nil {
+		c.impacts, err = planner.Impacts(ctx, w.store, c.Plan)
 	}
 	if err != nil {
 		return nil, err

@@ -80,7 +80,7 @@ func (a *App) planBack(ctx context.Context, w *workspace, way planner.WayBack, k
 	for _, name := range slices.Sorted(maps.Keys(known.typed)) {
 		s.params.Given = append(s.params.Given, command.Secret(name))
 	}
-	basis, err := planner.WithPresentOutputs(ctx, a.planEnv(w), w.stack.Scope, way.Target.Basis)
+	basis, err := planner.WithPresentOutputs(ctx, a.planEnv(w), w.stack, way.Target.Basis)
 	if err == nil {
 		err = a.bindStored(ctx, w, s, basis)
 	}

@@ -99,7 +99,11 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 	for _, fact := range changed {
 		a.notify(fact)
 	}
-	return &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver}, err
+	c := &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver}
+	if err == nil {
+		c.impacts, err = planner.Impacts(ctx, w.store, p)
+	}
+	return c, err
 }
 
 // withImportsSettled returns the change with the imports filled in that its plan waits for.

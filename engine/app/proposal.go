@@ -31,9 +31,11 @@ type Part struct {
 	Spent         bool       // all that --only names is removed already
 	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
 
-	only      []string
-	approvals []plan.Approval // set by ticks, or else when it runs
-	picked    bool            // see deploy.Request
+	only        []string
+	approvals   []plan.Approval // set by ticks, or else when it runs
+	picked      bool            // see deploy.Request, also for the next two
+	others      []string
+	awaitOthers func(users []string)
 }
 
 // Flags say how the part is carried out.

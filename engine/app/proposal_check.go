@@ -15,8 +15,15 @@ import (
 // ErrNotApproved means that nothing which is worth a run is approved.
 var ErrNotApproved = sentinel(words.NotApproved)
 
-// Check fails if nothing would run, or only a part where all must. Run calls it too.
+// Check fails if nothing would run, only a part where all must, or an exporter without its importers. Run calls it too.
 func (p *Proposal) Check() error {
+	if err := p.checkEnoughApproved(); err != nil {
+		return err
+	}
+	return p.checkImportersFollow()
+}
+
+func (p *Proposal) checkEnoughApproved() error {
 	if p.picked || !p.Plan.HasChanges() {
 		return nil
 	}
@@ -39,7 +46,11 @@ func (p *Proposal) Check() error {
 func isWorthARun(g plan.Grants, p *plan.Plan) bool { return g.CoversAny(p) && !g.OnlyLetsGo(p) }
 
 // CheckNoneBlocked is the part of all or nothing that no answer can change, so a UI can spare its questions.
+// Neither can one help a plan whose importers stay as they are.
 func (p *Proposal) CheckNoneBlocked() error {
+	if i := slices.IndexFunc(p.Parts, (*Part).lacksImporter); i >= 0 {
+		return p.Parts[i].Err
+	}
 	blocked := lists.Where(p.Plan.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })
 	if !p.whole || len(blocked) == 0 {
 		return nil

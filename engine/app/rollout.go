@@ -29,6 +29,7 @@ type Rollout struct {
 
 // Plan plans the selected stacks as their verb says, and saves the plans. Saved plans are only checked.
 // With an *UnplannedError it returns the rollout too, since the other stacks may have their plans.
+// It adds to s the undeployed stacks of a reclaim.yaml whose exports the others need.
 func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
 	ctx = s.sharing(ctx)
 	switch {
@@ -44,6 +45,15 @@ func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
 		return a.reopenAll(ctx, s)
 	}
 	r := a.planDeploys(ctx, s)
+	wider, err := a.withExporters(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if wider != nil {
+		*s = *wider
+		return a.Plan(ctx, s)
+	}
+	a.noteUnlisted(ctx, r)
 	return r, r.Err()
 }
 
@@ -128,8 +138,7 @@ type Step struct {
 	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty, and its run only removes its plans.
 	OnlyPlanned bool
 
-	postponedAt int   // how many steps were planned when it last let others go first; -1 if it never has
-	overtook    *Step // a stack that it needs, but must go before
+	postponedAt int // how many steps were planned when it last let others go first; -1 if it never has
 }
 
 // UnplannedError lists the steps that could not be planned.
@@ -144,9 +153,11 @@ func (e *UnplannedError) Unwrap() []error {
 	return lists.Map(e.Steps, func(s *Step) error { return s.Err })
 }
 
-// Err is an *UnplannedError if a step has failed that is not deferred.
+// Err is an *UnplannedError if a step has failed that is not deferred. A plan that is refused for the sake of an importer is still
+// worth reading, so that is left to Proposal.Check.
 func (r *Rollout) Err() error {
-	if failed := lists.Filter(r.Steps, func(s *Step) bool { return s.Err != nil && !s.Deferred }); failed != nil {
+	failed := lists.Filter(r.Steps, func(s *Step) bool { return s.Err != nil && !s.Deferred && !s.lacksImporter() })
+	if failed != nil {
 		return &UnplannedError{failed}
 	}
 	return nil
@@ -209,6 +220,7 @@ func (a *App) reopenAll(ctx context.Context, s *Selection) (*Rollout, error) {
 		return nil, err
 	}
 	r.adopt()
+	r.checkImporters()
 	return r, nil
 }
 

@@ -19,6 +19,16 @@ type dispatcher struct {
 	after  map[*Step][]*Step // however indirectly, and only those among steps
 	states map[*Step]stepState
 	width  int
+
+	pauses chan pause
+	paused map[*Step]pause
+}
+
+// A pause is that of a step which has made its changes, and lets other stacks go before its clean-up.
+type pause struct {
+	step   *Step
+	users  []string // the stacks that it waits for
+	resume chan struct{}
 }
 
 type stepState int
@@ -26,6 +36,7 @@ type stepState int
 const (
 	stepWaits stepState = iota
 	stepRuns
+	stepPaused // The steps that come after it may start.
 	stepSucceeded
 	stepFailed  // No further step starts, while those under way go on.
 	stepPutBack // It needs a new plan. Only the steps that come after it are held up.
@@ -33,7 +44,8 @@ const (
 
 // newDispatcher takes some steps of a rollout, in its order. A step that is left out keeps none waiting.
 func (a *App) newDispatcher(steps []*Step) *dispatcher {
-	d := &dispatcher{steps: steps, after: map[*Step][]*Step{}, states: map[*Step]stepState{}, width: a.stacksAtOnce()}
+	d := &dispatcher{steps: steps, after: map[*Step][]*Step{}, states: map[*Step]stepState{}, width: a.stacksAtOnce(),
+		pauses: make(chan pause), paused: map[*Step]pause{}}
 	for _, s := range steps {
 		d.after[s] = lists.Filter(s.predecessors(), func(earlier *Step) bool { return slices.Contains(steps, earlier) })
 	}
@@ -56,12 +68,42 @@ func (d *dispatcher) run(begin func(*Step) func(), end func(*Step) stepState) {
 				ended <- s
 			}()
 		}
-		if len(d.in(stepRuns)) == 0 {
+		if len(d.in(stepRuns)) == 0 && !d.resumeOne() {
 			return
 		}
-		s := <-ended
-		d.states[s] = end(s)
+		select {
+		case s := <-ended:
+			d.states[s] = end(s)
+		case p := <-d.pauses:
+			d.states[p.step] = stepPaused
+			d.paused[p.step] = p
+		}
 	}
+}
+
+// pause is called by a step's work. It returns when no other step can get any further without this one.
+func (d *dispatcher) pause(s *Step, users []string) {
+	p := pause{s, users, make(chan struct{})}
+	d.pauses <- p
+	<-p.resume
+}
+
+// resumeOne lets a paused step clean up, and reports whether there was one. Users go first, since what they delete may use the rest.
+func (d *dispatcher) resumeOne() bool {
+	paused := d.in(stepPaused)
+	if len(paused) == 0 {
+		return false
+	}
+	free := lists.Filter(paused, func(s *Step) bool {
+		return !slices.ContainsFunc(paused, func(other *Step) bool { return slices.Contains(d.paused[s].users, other.Name) })
+	})
+	next := paused[len(paused)-1] // of stacks that use each other
+	if len(free) > 0 {
+		next = free[len(free)-1]
+	}
+	d.states[next] = stepRuns
+	close(d.paused[next].resume)
+	return true
 }
 
 // next returns a step that may begin now, or nil.
@@ -69,7 +111,7 @@ func (d *dispatcher) next() *Step {
 	if len(d.in(stepFailed)) > 0 || len(d.in(stepRuns)) == d.width {
 		return nil
 	}
-	unfinished := func(s *Step) bool { return d.states[s] != stepSucceeded }
+	unfinished := func(s *Step) bool { return d.states[s] != stepSucceeded && d.states[s] != stepPaused }
 	for _, s := range d.in(stepWaits) {
 		if !slices.ContainsFunc(d.after[s], unfinished) {
 			return s
@@ -81,6 +123,9 @@ func (d *dispatcher) next() *Step {
 // Overlap reports whether two of some steps change something and can be under way together.
 func (a *App) Overlap(steps []*Step) bool {
 	d := a.newDispatcher(steps)
+	if slices.ContainsFunc(steps, func(s *Step) bool { return s.awaitsOthers(steps) }) {
+		return true
+	}
 	changing := lists.Filter(d.steps, (*Step).changes)
 	for i := 1; i < len(changing) && d.width > 1; i++ {
 		if !slices.Contains(d.after[changing[i]], changing[i-1]) {

@@ -3,13 +3,11 @@ package app
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"sync"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -24,7 +22,7 @@ func (a *App) planDeploys(ctx context.Context, s *Selection) *Rollout {
 		earlier := plansOf(o.done)
 		var planning sync.WaitGroup
 		for _, step := range wave {
-			planning.Go(func() { a.planStep(ctx, step, earlier) })
+			planning.Go(func() { a.planStep(ctx, step, earlier, r.othersOf(step)) })
 		}
 		planning.Wait()
 		o.place(wave)
@@ -32,12 +30,14 @@ func (a *App) planDeploys(ctx context.Context, s *Selection) *Rollout {
 	r.Steps = o.done
 	a.tieToImporters(ctx, r.Planned(), (*Step).plannedStack)
 	r.adopt()
+	r.checkImporters()
 	return r
 }
 
 // planStep defers a step that lacks a value which an earlier stack may yet provide.
-func (a *App) planStep(ctx context.Context, s *Step, earlier plan.Earlier) {
+func (a *App) planStep(ctx context.Context, s *Step, earlier plan.Earlier, others []string) {
 	request := s.request
+	request.others = others
 	request.earlier = earlier
 	s.Change, s.Err = a.planDeploy(ctx, request)
 	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Deferred })
@@ -84,23 +84,34 @@ func (o *ordering) accept(s *Step) {
 
 // makesWay reports whether a step has to be planned again, and changes the order so that this can succeed.
 func (o *ordering) makesWay(s *Step, wave []*Step) bool {
-	others := plansOf(without(wave, s))
+	planned := without(wave, s)
 	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
-	othersMayHelp := len(others) > 0 || (progress && len(o.todo) > 1)
+	othersMayHelp := len(plansOf(planned)) > 0 || (progress && len(o.todo) > 1)
 	awaitsValue := lacksValue(s.Err) && othersMayHelp
-	mayPlanAgain := s.Change != nil && progress
-	inUse, endsUsedExport := errors.AsType[planner.ExportInUseError](s.Err)
-	switch {
-	case s.Err != nil && s.overtook != nil:
-		o.exporterFirst(s)
-		return true
-	case mayPlanAgain && others.Contradicts(s.Change.Plan), awaitsValue:
-		o.postpone(s)
-		return true
-	case endsUsedExport:
-		return o.importerFirst(s, inUse.Importer, wave)
+	cameTooEarly := progress && s.readsFromAny(slices.Concat(planned, o.todo))
+	if awaitsValue {
+		o.dropPastTies(s)
 	}
-	return false
+	if awaitsValue || cameTooEarly {
+		o.postpone(s)
+	}
+	return awaitsValue || cameTooEarly
+}
+
+// dropPastTies lets the stacks of a reclaim.yaml go before one that they imported from so far, since the reference may have turned round.
+// Their plans show whether they still need it.
+func (o *ordering) dropPastTies(s *Step) {
+	for _, other := range lists.Filter(o.todo, func(other *Step) bool { return other.request.cdk == nil }) {
+		other.After = without(other.After, s)
+	}
+}
+
+// readsFromAny reports whether the step's plan has a value from a stack that could go before it, without knowing that stack's plan.
+func (s *Step) readsFromAny(steps []*Step) bool {
+	return s.Change != nil && slices.ContainsFunc(steps, func(other *Step) bool {
+		canGoFirst := other != s && !slices.Contains(other.predecessors(), s)
+		return canGoFirst && importsFrom(s.Change.Plan.Basis.Answers, other.Name)
+	})
 }
 
 // postpone moves a step to the end, together with those that depend on it.
@@ -116,37 +127,6 @@ func (o *ordering) postpone(s *Step) {
 	}
 	o.todo = append(rest, late...)
 	s.postponedAt = len(o.done)
-}
-
-// importerFirst resolves a deadlock: a stack drops an export that a later one stops using in the same change.
-// It reports whether that stack can go first. Whether it then still finds all its imports, its plan will show.
-func (o *ordering) importerFirst(exporter *Step, name string, wave []*Step) bool {
-	candidates := slices.Concat(wave, o.todo)
-	i := slices.IndexFunc(candidates, func(s *Step) bool { return s.Name == name && s.region() == exporter.region() })
-	if i < 0 {
-		return false
-	}
-	importer := candidates[i]
-	waiting := without(o.todo, exporter)
-	if slices.Contains(exporter.After, importer) || importer.dependsOnAny(waiting) || importer.Err != nil {
-		return false
-	}
-	importer.After = without(importer.After, exporter)
-	importer.overtook = exporter
-	exporter.After = append(exporter.After, importer)
-	if slices.Contains(waiting, importer) {
-		o.todo = append([]*Step{importer}, without(o.todo, importer)...)
-	}
-	return true
-}
-
-// exporterFirst undoes importerFirst, since the importer cannot be planned either. The exporter's error then says what to do.
-func (o *ordering) exporterFirst(importer *Step) {
-	exporter := importer.overtook
-	exporter.After = without(exporter.After, importer)
-	importer.After = append(importer.After, exporter)
-	importer.overtook = nil
-	o.accept(exporter)
 }
 
 func without(steps []*Step, s *Step) []*Step {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -44,6 +45,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		part.reviewed = cmp.Or(part.reviewed, part.Plan)
 		runs[part.Step].Part = part
 	}
+	stacks := a.newDispatcher(p.steps)
 	begin := func(step *Step) func() {
 		if isClosed(h.Stop) || ctx.Err() != nil {
 			return nil
@@ -51,6 +53,10 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		ctl := Control{Stop: h.Stop}
 		if h.Began != nil {
 			ctl.Sink = h.Began(step)
+		}
+		if part := runs[step].Part; part != nil {
+			part.others = p.Rollout.othersOf(step)
+			part.awaitOthers = func(users []string) { stacks.pause(step, users) }
 		}
 		return func() { a.runStack(ctx, runs[step], ctl) }
 	}
@@ -60,12 +66,20 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		}
 		return runs[step].state()
 	}
-	stacks := a.newDispatcher(p.steps)
 	stacks.run(begin, end)
-	if left := stacks.in(stepWaits, stepPutBack); len(left) > 0 {
-		return p.Rollout.rest(left), nil
+	left := stacks.in(stepWaits, stepPutBack)
+	if len(left) == 0 {
+		return nil, nil
 	}
-	return nil, nil
+	isPlannedAgain := len(stacks.in(stepFailed)) == 0 && len(stacks.in(stepPutBack)) > 0
+	return p.Rollout.rest(lists.Filter(p.steps, func(s *Step) bool {
+		return slices.Contains(left, s) || (isPlannedAgain && runs[s].awaitedInVain())
+	})), nil
+}
+
+// awaitedInVain reports whether the stack has left its clean-up for others that have not moved on.
+func (r *StackRun) awaitedInVain() bool {
+	return r.Result != nil && r.Result.Exit == deploy.ExitDone && len(r.Result.LeftToDelete) > 0
 }
 
 func isClosed(c <-chan struct{}) bool {
@@ -104,12 +118,14 @@ func (r *StackRun) LeftOut() bool {
 	return !p.picked && p.Plan.HasChanges() && !isWorthARun(plan.GrantsOf(p.approvals), p.Plan)
 }
 
-// Succeeded reports whether the stacks after it may go on. What a person has not ticked does not hold them up.
+// Succeeded reports whether the stacks after it may go on. Neither a failed clean-up holds them up, nor what a person has not ticked.
 func (r *StackRun) Succeeded() bool {
 	switch {
 	case r.Err != nil:
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
+		return true
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0:
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)

@@ -39,7 +39,7 @@ type Status struct {
 
 	HalfImported bool // CloudFormation has not let go yet
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
-	Removed      bool // its CDK app no longer has it
+	Removed      bool // its app no longer has it
 
 	Template   string
 	PlanArgs   []string // plan it again; nil if no template is known
@@ -171,6 +171,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.retryArgs = a.retryArgs(v, planned)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
+	a.markUnlisted(v, s)
 	return nil
 }
 

@@ -30,7 +30,7 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 	}
 	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny()}
 	e.Uncertain = len(s.records.Find((*record.Record).Uncertain)) > 0
-	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy)
+	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy) && !s.live
 	e.CanRollBack = isUndoable && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack()
 	if s.lock.Taken != nil {
 		e.Interrupted = new(s.lock.Taken.Begun())

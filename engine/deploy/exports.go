@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 
 	"reclaim/engine/model/action"
@@ -13,6 +12,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -41,11 +41,31 @@ func (d *deployment) guardExports(ctx context.Context) error {
 	if len(doomed) == 0 && d.req.Graph == nil {
 		return nil
 	}
+	if err := d.checkNoImportBreaks(ctx); err != nil {
+		return err
+	}
+	if len(doomed) > 0 {
+		if err := d.findLooseUses(ctx); err != nil {
+			return err
+		}
+	}
 	interrupted, err := d.interruptedExports(ctx, doomed)
 	if err != nil {
-		return fmt.Errorf("read who imports from %s: %w", d.stack, err)
+		return err
 	}
 	return d.withdraw(ctx, func(o plan.Output) bool { return d.mayEnd(o, doomed) || slices.Contains(interrupted, o.Export) })
+}
+
+// checkNoImportBreaks refuses to delete first what an importer still has, whether or not that is in the deploy.
+func (d *deployment) checkNoImportBreaks(ctx context.Context) error {
+	if !d.part.Any(func(it *plan.Item) bool { return it.Order == plan.DeleteFirst }) {
+		return nil
+	}
+	impacts, err := planner.Impacts(record.LatestOfAll(ctx), d.env.Store, d.part)
+	if i := slices.IndexFunc(impacts, planner.Impact.Breaks); i >= 0 {
+		return impacts[i].Refusal(d.req.Plan)
+	}
+	return err
 }
 
 // interruptedExports names the exports that nobody imports and whose resource is deleted first. Even if the successor brings the same
@@ -55,21 +75,15 @@ func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.R
 		deletesFirst := func(it plan.Item) bool { return it.ID == ref.ID && it.Order == plan.DeleteFirst }
 		return doomed[ref] && slices.ContainsFunc(d.part.Items, deletesFirst)
 	}
-	var exports []string
-	for _, o := range d.stored.list {
-		if o.Export != "" && slices.ContainsFunc(d.stored.sources[o.Name], goesFirst) {
-			exports = append(exports, o.Export)
-		}
-	}
-	if len(exports) == 0 {
+	interrupted := lists.Filter(d.stored.list, func(o plan.Output) bool {
+		return o.Export != "" && slices.ContainsFunc(d.stored.sources[o.Name], goesFirst)
+	})
+	if len(interrupted) == 0 {
 		return nil, nil
 	}
-	err := d.env.Store.Read(ctx, func(v record.View) error {
-		importers, err := record.Importers(v, d.stack.Scope)
-		exports = slices.DeleteFunc(exports, func(export string) bool { return len(importers[export]) > 0 })
-		return err
-	})
-	return exports, err
+	uses, err := d.readUses(ctx)
+	unused := lists.Filter(interrupted, func(o plan.Output) bool { return len(uses.Importers(d.stack, o)) == 0 })
+	return lists.Map(unused, func(o plan.Output) string { return o.Export }), err
 }
 
 // readHistory reads what earlier runs have left: their outputs, and a deploy to return to.
@@ -94,25 +108,14 @@ func (d *deployment) readHistory(ctx context.Context) error {
 func guessSources(outputs []plan.Output, records *state.Stack) map[string][]record.Ref {
 	sources := map[string][]record.Ref{}
 	for _, r := range records.Records() {
-		given := state.NamedIn(value.OfMap(r.Params)) // What a resource was given is not its own: a subnet's attributes repeat its VPC's ID.
-		names := slices.DeleteFunc(state.NamesOf(&r), func(name string) bool { return name != r.Physical && given(name) })
 		for _, o := range outputs {
 			text, _ := o.Value.Str()
-			if slices.ContainsFunc(names, func(name string) bool { return mentions(text, name) }) {
+			if state.Mentions(text, &r) {
 				sources[o.Name] = append(sources[o.Name], r.Ref())
 			}
 		}
 	}
 	return sources
-}
-
-// mentions reports whether a text has a name as a whole, so that the ARN of jobs-2 does not pass for that of jobs.
-func mentions(text, name string) bool {
-	before, after, found := strings.Cut(text, name)
-	const separators = " ,/:|"
-	begins := before == "" || strings.ContainsAny(before[len(before)-1:], separators)
-	ends := after == "" || strings.ContainsAny(after[:1], separators)
-	return found && begins && ends
 }
 
 // doomed returns the versions that the run is going to delete or let go.
@@ -157,7 +160,7 @@ func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 	return losesSource || (o.Export != "" && comparable)
 }
 
-// withdraw ends outputs until the run says what became of them. It fails if another stack imports one.
+// withdraw ends outputs until the run says what became of them. It fails if a stack outside the deploy imports one.
 func (d *deployment) withdraw(ctx context.Context, ends func(plan.Output) bool) error {
 	ending := slices.DeleteFunc(slices.Clone(d.stored.list), func(o plan.Output) bool { return !ends(o) })
 	//seed:withdraw
@@ -181,22 +184,20 @@ func (d *deployment) withdraw(ctx context.Context, ends func(plan.Output) bool) 
 	return d.checkNotImported(record.LatestOfAll(ctx), ending)
 }
 
-// checkNotImported fails if another stack imports one of the outputs.
+// checkNotImported fails if a stack outside the deploy imports one of the outputs.
 func (d *deployment) checkNotImported(ctx context.Context, outputs []plan.Output) error {
 	if !slices.ContainsFunc(outputs, func(o plan.Output) bool { return o.Export != "" }) {
 		return nil
 	}
-	return d.env.Store.Read(ctx, func(v record.View) error {
-		importers, err := record.Importers(v, d.stack.Scope)
-		for _, o := range outputs {
-			for _, importer := range importers[o.Export] {
-				if importer != d.stack {
-					return words.StackImported.With(o.Export, importer.Name).AsRefusal()
-				}
+	uses, err := d.readUses(ctx)
+	for _, o := range outputs {
+		for _, importer := range uses.Importers(d.stack, o) {
+			if !d.isInDeploy(importer) {
+				return words.StackImported.With(o.Export, importer.Name).AsRefusal()
 			}
 		}
-		return err
-	})
+	}
+	return err
 }
 
 // withdrawOutputsOf ends the outputs of a version whose replacement the plan could not foresee.

@@ -158,3 +158,18 @@ func TestOutputsFollowTheChangesThatRan(t *testing.T) {
 		t.Errorf("after all: %v", got)
 	}
 }
+
+// S62
+func TestADeployThatSentNothingHasImportedNothing(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(jobsQueue)+jobsExport))
+	importer := w.importRequest()
+	exporter := w.stack
+	w.stack = importer.Plan.Stack
+	wantDone(t, w.deploy(stack(logs)))
+	w.stack = exporter
+	unapproved := w.importRequest()
+	unapproved.Approvals = nil
+	w.exits(deploy.ExitBlocked, w.run(unapproved))
+	wantDone(t, w.destroy())
+}

@@ -81,6 +81,11 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
+	onlyFailed := !slices.ContainsFunc(o.Exits, func(exit int) bool { return exit != ExitError })
+	if left := s.leftToDelete(items); onlyFailed && len(left) > 0 {
+		o.LeftToDelete = left
+		o.Summary = words.RunIsLive.With(o.Summary, words.Some(left, 5)).String()
+	}
 	if ids := s.unfinishedDeletes(); s.lock.Verb == RecoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
 		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
 	}
@@ -125,7 +130,8 @@ func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record
 	add(counts[event.Failed] > 0, ExitError)
 	add(s.halt.draining() == whyExpired, ExitError)
 	add(s.halt.draining() == whyInterrupted, ExitInterrupted)
-	add(len(codes) == 0 && counts[event.Skipped] > 0, ExitBlocked)
+	leftForOthers := s.live && s.awaitedOthers // The stack that has not moved on gives the deploy its exit code.
+	add(len(codes) == 0 && counts[event.Skipped] > 0 && !leftForOthers, ExitBlocked)
 	return codes
 }
 
@@ -163,6 +169,7 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.Ended = s.now().UTC()
 	e.Result = o.Summary
 	e.Exit = o.Exit
+	e.CleanUpLeft = len(o.LeftToDelete) > 0
 	e.Outputs = s.keptOutputs(o.Outputs)
 	if e.Outputs == nil {
 		e.StaleOutputs = s.staleOutputs

@@ -193,6 +193,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *record.Record) {
 	t, err := d.oldVersionTask(it, old)
 	next := d.records.Current(it.ID)
+	kept := d.keptForOther(t.planned)
 	switch waits := cmp.Or(d.journal.user(old.ID, old.Gen), d.failedDependency(t.planned)); {
 	case err != nil:
 		d.addResult(t.planned, t.end(failed(err)))
@@ -203,6 +204,8 @@ func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *rec
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
 	case d.unfinished != "":
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.unfinished))))
+	case kept.ended():
+		d.addResult(t.planned, t.end(kept))
 	default:
 		d.addResult(t.planned, t.reconcile(ctx))
 		d.rereadFilled(ctx, t)

@@ -60,10 +60,20 @@ func TestAnImportedExportCannotMoveToAReusedLogicalID(t *testing.T) {
 	w.exits(0, w.deploy(stack(jobsQueue)+export))
 	wantDone(t, w.run(w.importRequest()))
 	moved := stack(jobsQueue, "  Other: {Type: AWS::SQS::Queue}\n") + strings.Replace(export, "Jobs.", "Other.", 1)
-	_, err := planner.Make(t.Context(), w.planEnv(), w.graph(moved), w.stack, planner.Options{})
-	if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
-		t.Errorf("got %v", err)
+	wantCode(t, w.importersRefusal(moved), words.ExportMoves)
+}
+
+// importersRefusal returns why a template cannot be deployed without the stack that imports from it, or nil.
+func (w *world) importersRefusal(text string) error {
+	p, err := planner.Make(w.t.Context(), w.planEnv(), w.graph(text), w.stack, planner.Options{})
+	if err != nil {
+		return err
 	}
+	impacts, err := planner.Impacts(w.t.Context(), w.store, p)
+	if i := slices.IndexFunc(impacts, planner.Impact.NeedsFollower); i >= 0 {
+		return impacts[i].Refusal(p)
+	}
+	return err
 }
 
 func TestARollbackWithdrawsTheExportsOfWhatItDeleted(t *testing.T) {
@@ -90,7 +100,7 @@ func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 
 	refuses := func(from, to string) {
 		t.Helper()
-		_, err := planner.Make(t.Context(), w.planEnv(), w.graph(strings.Replace(text, from, to, 1)), w.stack, planner.Options{})
+		err := w.importersRefusal(strings.Replace(text, from, to, 1))
 		if err == nil || !testtool.Says(err.Error(), words.ExportMoves.With("jobs", "importer")) {
 			t.Errorf("%s: %v", to, err)
 		}
@@ -103,8 +113,7 @@ func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 
 	w.deleteJobsQueue()
 	refuses("Jobs.Arn", "Jobs.QueueUrl")
-	_, err := planner.Overtaken(t.Context(), w.planEnv(), w.plan(w.graph(text)))
-	must(t, err)
+	must(t, w.importersRefusal(text))
 	w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
 	w.exits(deploy.ExitError, w.deploy(text))
 	wantDone(t, w.deploy(text))

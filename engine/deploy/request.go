@@ -76,6 +76,11 @@ type Request struct {
 	Waits    func(typ string) resource.Wait
 	FullWait bool
 
+	// Others names the stacks that are deployed together with this one. AwaitOthers must be set with it. It lets them run, and returns
+	// once the given ones have ended or cannot begin.
+	Others      []string
+	AwaitOthers func(users []string)
+
 	// Only an automatic rollback has these.
 	skips skips
 	inUse []record.Ref // see movesBack
@@ -147,6 +152,8 @@ type Outcome struct {
 	Exits     []int           `json:"exits"` // all that apply
 	Summary   string          `json:"summary"`
 	Cause     *record.Problem `json:"cause,omitempty"` // the first failure
+	// LeftToDelete is set if the release is live, and names what its clean-up could not remove.
+	LeftToDelete []string `json:"leftToDelete,omitempty"`
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure

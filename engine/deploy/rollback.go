@@ -42,7 +42,7 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	failed := slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed })
 	undoable := d.journal.createdAny() || (d.req.OnFailure.UndoUpdates && d.canRollBack())
-	if !failed || !undoable {
+	if !failed || !undoable || d.live {
 		return false
 	}
 	if ctx.Err() != nil || d.halt.stopped() != nil || d.halt.draining() != whyFailed {

@@ -127,6 +127,7 @@ type deployment struct {
 	early     map[record.Ref]*earlyDelete
 	foundGone []record.Ref // see goneInPlan
 	stored    storedOutputs
+	others    otherStacks
 
 	unfinished string // during the clean-up: the resource that deletes wait for, or ""
 
@@ -168,6 +169,8 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.emitBegan()
 	d.runNodes(ctx, d.changeNodes())
 	d.unfinished = d.deletesWaitFor()
+	d.live = d.isLive()
+	d.awaitUsers(ctx)
 	d.runNodes(ctx, d.cleanupNodes())
 	at := map[string]int{}
 	for i := range d.req.Plan.Items {
@@ -270,7 +273,7 @@ func (d *deployment) ownObstacle(t *task) ending {
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
 		return ends(event.Skipped, it.WhyHeld(d.held[it]))
 	}
-	return proceed
+	return d.keptForOther(it)
 }
 
 // leaveOut ends an item that lacks approvals, and counts it.
@@ -342,7 +345,7 @@ func (d *deployment) failedDependency(it *plan.Item) string {
 	return ""
 }
 
-// addResult keeps an item's result. After a failure, nothing new starts.
+// addResult keeps an item's result. After a failure, nothing new starts, except in the clean-up of a live release.
 func (d *deployment) addResult(it *plan.Item, r ItemResult) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -350,7 +353,7 @@ func (d *deployment) addResult(it *plan.Item, r ItemResult) {
 	if !it.Removal {
 		d.results[it.ID] = r.Result
 	}
-	if r.Result == event.Failed {
+	if r.Result == event.Failed && !d.live {
 		d.halt.drain(whyFailed)
 	}
 }

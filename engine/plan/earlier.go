@@ -38,21 +38,17 @@ func (p *Plan) answer(o Output) resource.Answer {
 	return resource.Answer{Value: value.Wait(waits...), From: p.Stack.Name, Version: p.Fingerprint}
 }
 
-// Releases reports whether a stack will have stopped importing an export.
-func (e Earlier) Releases(stack record.StackID, export string) bool {
-	imports := func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.Name == export }
-	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == stack && !slices.ContainsFunc(p.Basis.Answers, imports) })
+// Releases reports whether a stack will have stopped asking for an export or output.
+func (e Earlier) Releases(stack record.StackID, q resource.Lookup) bool {
+	asks := func(a resource.Answered) bool { return a.Lookup == q }
+	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == stack && !slices.ContainsFunc(p.Basis.Answers, asks) })
 }
 
-// Contradicts reports whether the plans change a value that p imports, and p was made without knowing that.
-func (e Earlier) Contradicts(p *Plan) bool {
-	return slices.ContainsFunc(p.Basis.Answers, func(used resource.Answered) bool {
-		coming, ok := e.Answer(p.Stack.Scope, used.Lookup)
-		if coming.Value.HasUnknown() {
-			return coming.Version != used.Version
-		}
-		return ok && !value.Equal(coming.Value, used.Value)
-	})
+// Ends reports whether the plan of a stack no longer has an export or output.
+func (e Earlier) Ends(sc resource.Scope, stack string, q resource.Lookup) bool {
+	_, stays := e.Answer(sc, q)
+	sc.Region = cmp.Or(q.Region, sc.Region)
+	return !stays && slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == record.StackID{Name: stack, Scope: sc} })
 }
 
 // Awaits returns a stack that must be deployed before this plan's values are known, or "".

@@ -42,13 +42,14 @@ func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
 	return !maps.EqualFunc(last, p.SetParameters(), same), err
 }
 
-// OnlyOutputsChange reports whether a deploy would change no resource, but an output or export.
+// OnlyOutputsChange reports whether a deploy would change no resource, but an output or export, or would let go of an import.
 func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
 	var stored []record.Output
 	if last := LastWithOutputs(runs); last != nil && !record.DestroyedLast(runs) {
 		stored = last.Outputs
 	}
-	return p.outputsAreFinal() && !slices.EqualFunc(stored, p.Outputs, sameOutput)
+	used, _ := record.UsedApart(runs)
+	return p.outputsAreFinal() && (!slices.EqualFunc(stored, p.Outputs, sameOutput) || importsMore(used, p.Basis.Answers))
 }
 
 // outputsAreFinal reports whether the outputs are those that a deploy would store, because nothing is left to change.
@@ -75,15 +76,15 @@ func sameOutput(x, y record.Output) bool {
 	return bytes.Equal(xJSON, yJSON) && value.Equal(x.Value, y.Value)
 }
 
-// basisDiffers reports a change that other commands go by: termination protection, or which exports the stack imports.
-func basisDiffers(x, y record.Basis) bool {
-	imports := func(b record.Basis) (names []string) {
-		for _, a := range b.Answers {
-			if a.Kind == resource.LookupExport {
-				names = append(names, a.Name)
-			}
-		}
-		return names
-	}
-	return x.CDK.Protected != y.CDK.Protected || !slices.Equal(imports(x), imports(y))
+// basisDiffers reports a change that other commands go by: termination protection, or what the stack has from other stacks.
+func basisDiffers(was, is record.Basis) bool {
+	return was.CDK.Protected != is.CDK.Protected || importsMore(is.Answers, was.Answers) || importsMore(was.Answers, is.Answers)
+}
+
+// importsMore reports whether x has a value from another stack that y lacks.
+func importsMore(x, y []resource.Answered) bool {
+	return slices.ContainsFunc(x, func(a resource.Answered) bool {
+		same := func(b resource.Answered) bool { return a.Lookup == b.Lookup && value.Equal(a.Value, b.Value) }
+		return a.IsFromStack() && a.Found() && !slices.ContainsFunc(y, same)
+	})
 }

@@ -49,7 +49,7 @@ func Bind(ctx context.Context, env decide.Env, t *template.Template, in template
 		if len(g.Lookups) == 0 {
 			return g, checkHidden(env, g, basis)
 		}
-		found, err := answer(ctx, env, stack.Scope, g.Lookups)
+		found, err := answer(ctx, env, stack, g.Lookups)
 		if err != nil {
 			return nil, err
 		}
@@ -72,13 +72,13 @@ func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error 
 
 // WithPresentOutputs returns an earlier deploy's basis with what other stacks put out now. A rollback does not take those stacks back,
 // so an old value may name an object that is gone or unused. An output that has ended keeps its old value.
-func WithPresentOutputs(ctx context.Context, env decide.Env, sc resource.Scope, basis record.Basis) (record.Basis, error) {
+func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	outputs := lists.Where(basis.Answers, func(a *resource.Answered) bool { return a.Kind == resource.LookupOutput })
 	if len(outputs) == 0 {
 		return basis, nil
 	}
-	now, err := answer(ctx, env, sc, lists.Map(outputs, func(a *resource.Answered) resource.Lookup { return a.Lookup }))
+	now, err := answer(ctx, env, stack, lists.Map(outputs, func(a *resource.Answered) resource.Lookup { return a.Lookup }))
 	for _, a := range outputs {
 		if present := now[a.Lookup]; present.Found() {
 			a.Answer = present
@@ -164,16 +164,19 @@ func NewUUID() string {
 }
 
 // answer asks our own stacks for their exports and outputs, and the cloud for the rest.
-func answer(ctx context.Context, env decide.Env, sc resource.Scope, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
-	own, err := ownAnswers(ctx, env, sc, questions)
+func answer(ctx context.Context, env decide.Env, stack record.StackID, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
+	own, err := ownAnswers(ctx, env, stack.Scope, questions)
 	if err != nil {
 		return nil, err
 	}
 	var rest []resource.Lookup
 	for _, q := range questions {
-		if a, ok := env.Earlier.Answer(sc, q); ok {
-			own[q] = a
-		} else if _, ok := own[q]; !ok {
+		stored, isStored := own[q]
+		coming, isComing := env.Earlier.Answer(stack.Scope, q)
+		switch {
+		case isComing:
+			own[q] = coming
+		case !isStored, env.Earlier.Ends(stack.Scope, stored.From, q):
 			rest = append(rest, q)
 		}
 	}
@@ -194,7 +197,25 @@ func answer(ctx context.Context, env decide.Env, sc resource.Scope, questions []
 		}
 		own[q] = found[q]
 	}
-	return own, nil
+	return own, answerFromKept(ctx, env, stack, own)
+}
+
+// answerFromKept gives a stack the values that it had of exports and outputs which have gone. No other stack gets them (S62).
+func answerFromKept(ctx context.Context, env decide.Env, stack record.StackID, answers map[resource.Lookup]resource.Answer) error {
+	isMissing := func(q resource.Lookup) bool {
+		a, asked := answers[q]
+		return asked && !a.Found() && resource.Answered{Lookup: q}.IsFromStack()
+	}
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(answers)), isMissing) {
+		return nil
+	}
+	kept, err := keptImports(ctx, env, stack)
+	for _, u := range kept {
+		if isMissing(u.Lookup) {
+			answers[u.Lookup] = resource.Answer{Value: u.Value, From: u.Of.Name}
+		}
+	}
+	return err
 }
 
 // ownAnswers answers the lookups that the store knows.

@@ -3,17 +3,15 @@ package planner
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -28,39 +26,22 @@ func basis(env decide.Env, g *template.Graph) record.Basis {
 	return out
 }
 
-// checkExports refuses a plan that would take an export from the stacks that import it, or make one that another stack has.
+// checkExports refuses a plan that would make an export which another stack has.
 func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
-	if m.stack.Scope.IsLocal() {
+	exports := lists.Filter(p.Outputs, func(o plan.Output) bool { return o.Export != "" })
+	if m.stack.Scope.IsLocal() || len(exports) == 0 {
 		return nil
 	}
 	var current map[string]record.Exported
-	var users map[string][]record.StackID
-	willExport := slices.ContainsFunc(p.Outputs, func(o plan.Output) bool { return o.Export != "" })
-	err := m.env.Store.Read(ctx, func(v record.View) error {
-		exportsNow, err := record.HasExports(v, m.stack)
-		if err != nil {
-			return err
-		}
-		if !exportsNow && !willExport {
-			return nil
-		}
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
 		current, err = record.Exports(v, m.stack.Scope)
-		if err != nil || !exportsNow {
-			return err
-		}
-		users, err = record.Importers(v, m.stack.Scope)
 		return err
 	})
 	if err != nil {
 		return fmt.Errorf("read the exports of other stacks: %w", err)
 	}
-	planned := map[string]value.Value{}
 	var added []resource.Lookup
-	for _, o := range p.Outputs {
-		if o.Export == "" {
-			continue
-		}
-		planned[o.Export] = o.Value
+	for _, o := range exports {
 		had, ok := current[o.Export]
 		if ok && had.Stack != m.stack {
 			return words.ExportTaken.With(o.Export, had.Stack.Name).AsRefusal()
@@ -69,45 +50,7 @@ func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 			added = append(added, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
 		}
 	}
-	if err := m.checkImporters(p, current, planned, users); err != nil {
-		return err
-	}
 	return m.checkCloudFormationExports(ctx, added)
-}
-
-// checkImporters refuses to remove or change an export that another stack imports.
-func (m *maker) checkImporters(p *plan.Plan, current map[string]record.Exported, planned value.Map, users map[string][]record.StackID) error {
-	for _, name := range slices.Sorted(maps.Keys(current)) {
-		export := current[name]
-		if export.Stack != m.stack {
-			continue
-		}
-		for _, user := range users[name] {
-			now, stays := planned[name]
-			switch {
-			case user == m.stack || m.env.Earlier.Releases(user, name):
-				continue
-			case p.Verb == plan.VerbDestroy:
-				return words.StackImported.With(name, user.Name).AsRefusal()
-			case !stays:
-				return ExportInUseError{words.ExportInUse.With(name, user.Name).AsRefusal(), user.Name}
-			case !value.Equal(now, export.LastKnown) && !m.repairsExport(p, export, now):
-				return explainNewExport(p, name, user.Name, now).AsRefusal()
-			}
-		}
-	}
-	return nil
-}
-
-// explainNewExport says what to do about an imported export that would get another value. If a rename is the cause, a move avoids it.
-func explainNewExport(p *plan.Plan, name, importer string, planned value.Value) words.Fact {
-	for _, s := range p.Suggestions() {
-		isCause := s.To.Stack == p.Stack.Name && slices.Contains(plan.Awaited(planned), s.To.ID)
-		if isCause && s.Certain {
-			return words.ExportMovesByRename.With(name, importer, s.Typed.From.In(p.Stack.Name), command.Shell("--move", s.Typed.String()))
-		}
-	}
-	return words.ExportMoves.With(name, importer)
 }
 
 // checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
@@ -118,10 +61,10 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 			return err
 		}
 		now, changed := outputsSince(runs, execution)
-		users, err := record.Importers(v, m.stack.Scope)
-		for _, o := range now {
-			if changed(o) && len(users[o.Export]) > 0 {
-				return words.StackImported.With(o.Export, users[o.Export][0].Name).AsRefusal()
+		uses, err := state.UsesOf(v, m.stack)
+		for _, o := range lists.Filter(now, changed) {
+			if importers := uses.Importers(m.stack, o); len(importers) > 0 {
+				return words.StackImported.With(o.Export, importers[0].Name).AsRefusal()
 			}
 		}
 		return err
@@ -172,16 +115,21 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 	if len(imports) == 0 {
 		return nil
 	}
-	now, err := answer(ctx, env, p.Stack.Scope, lists.Map(imports, func(a resource.Answered) resource.Lookup { return a.Lookup }))
+	now, err := answer(ctx, env, p.Stack, lists.Map(imports, func(a resource.Answered) resource.Lookup { return a.Lookup }))
 	if err != nil {
 		return err
 	}
+	var kept state.Uses
+	if p.Basis.AsOf != "" { // A stack that has not moved on may go back to the values that it still has.
+		kept, err = keptImports(ctx, env, p.Stack)
+	}
 	for _, a := range imports {
-		if !value.Equal(a.Value, now[a.Lookup].Value) {
+		isKept := slices.ContainsFunc(kept, func(u state.Use) bool { return u.IsAmong([]resource.Answered{a}) })
+		if err == nil && !isKept && !value.Equal(a.Value, now[a.Lookup].Value) {
 			return StaleImportError{words.ImportStale.With(a.Lookup).AsRefusal()}
 		}
 	}
-	return nil
+	return err
 }
 
 // checkCloudFormationExports refuses names that a CloudFormation stack exports.
@@ -202,27 +150,31 @@ func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource
 	return nil
 }
 
-// repairsExport reports whether an export is unknown only because a deleted resource is created again, and notes that in the plan.
-// A refusal would protect nobody: what the importers use is gone.
-func (m *maker) repairsExport(p *plan.Plan, export record.Exported, planned value.Value) bool {
-	ids := plan.Awaited(planned)
-	recreated := func(id string) bool {
-		return p.Any(func(it *plan.Item) bool {
-			// Without a record (Rev), nothing says that the earlier object is gone.
-			hadObject := it.Gen > 1 && it.Rev > 0
-			creates := it.Action == action.Create || it.Finding != nil
-			return it.ID == id && hadObject && creates
-		})
+// checkRepairedExports notes the imported exports whose resources were deleted and are created again. No importer need follow those,
+// so it refuses one that the template has edited too, unless the importer is in the deploy.
+func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
+	repaired := lists.Filter(p.Outputs, func(o plan.Output) bool { return o.Export != "" && isRecreated(p, o.Value) })
+	if len(repaired) == 0 {
+		return nil
 	}
-	if len(ids) == 0 || slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) }) {
-		return false
+	uses, err := m.readUses(ctx)
+	for _, u := range uses {
+		o, isRepaired := u.In(repaired)
+		if !isRepaired || u.Of != m.stack || u.IsWeak() || u.Standing == state.Ended || slices.Contains(m.opts.Others, u.By.Name) {
+			continue
+		}
+		if m.isEdited(o, u.Value) {
+			return words.ExportMoves.With(o.Export, u.By.Name).AsRefusal()
+		}
+		noteOnce(p, words.ExportRecreated.With(o.Export))
 	}
-	if m.graph == nil { // This is a saved plan, which passed the rest of the check when it was made.
-		return true
-	}
-	// With the old objects' values, the export must be what it was. Otherwise the template has edited it too.
+	return err
+}
+
+// isEdited reports whether an export would have another value than before even with the objects that are gone.
+func (m *maker) isEdited(export plan.Output, was value.Value) bool {
 	before := plan.NewKnown()
-	for _, id := range ids {
+	for _, id := range plan.Awaited(export.Value) {
 		if r := m.state.Current(id); r != nil {
 			before.Set(id, m.graph.Resource(id).Schema, plan.Readable(r.Params), plan.Readable(r.Output))
 		}
@@ -234,22 +186,17 @@ func (m *maker) repairsExport(p *plan.Plan, export record.Exported, planned valu
 		return m.known.Facts(id, attr)
 	})
 	edited := func(o template.ResolvedOutput) bool {
-		return o.Export == export.Export && !o.Value.HasUnknown() && !value.Equal(o.Value, export.LastKnown)
+		return o.Export == export.Export && !o.Value.HasUnknown() && !value.Equal(o.Value, was)
 	}
-	if err != nil || slices.ContainsFunc(outputs, edited) {
-		return false
-	}
-	if note := words.ExportRecreated.With(export.Export); !slices.Contains(p.Notes, note.String()) {
-		p.Note(note)
-	}
-	return true
+	return err != nil || slices.ContainsFunc(outputs, edited)
 }
 
-// ExportInUseError means that a plan would remove an export which another stack imports.
-type ExportInUseError struct {
-	words.Fact
-	Importer string // that stack's name
+// reviewExports compares a deploy's plan with what other stacks export and use.
+func (m *maker) reviewExports(ctx context.Context, p *plan.Plan) error {
+	for _, review := range []func(context.Context, *plan.Plan) error{m.checkExports, m.checkRepairedExports, m.reviewUsers, m.noteKeptImports} {
+		if err := review(ctx, p); err != nil {
+			return err
+		}
+	}
+	return nil
 }
-
-// Unwrap returns the sentence.
-func (e ExportInUseError) Unwrap() error { return e.Fact }

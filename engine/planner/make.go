@@ -53,6 +53,8 @@ type Options struct {
 	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
+	// Others names the stacks that are deployed together with this one.
+	Others []string
 	// Move is what the user says about moves.
 	Move move.Request
 	// Neighbours loads the other stacks of the app, and those among also that have left it. It is nil for a stack that has none.
@@ -176,6 +178,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err
 	}
+	if err := m.keepForOthers(ctx, items); err != nil {
+		return nil, err
+	}
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
 	m.questionMoves(items)
@@ -233,7 +238,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}
-	if err := m.checkExports(ctx, p); err != nil {
+	if err := m.reviewExports(ctx, p); err != nil {
 		return nil, err
 	}
 	return finish(p)

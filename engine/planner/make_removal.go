@@ -42,13 +42,16 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if m.err != nil {
 		return nil, m.err
 	}
+	if err := m.keepForOthers(ctx, items); err != nil {
+		return nil, err
+	}
 	blockDependents(items)
 	p := m.newPlan(plan.VerbDestroy, items)
 	p.Removes = only
 	m.noteInCloudFormation(p)
 	if len(only) == 0 {
 		m.noteLost(p)
-		if err := m.checkExports(ctx, p); err != nil {
+		if err := m.reviewUsers(ctx, p); err != nil {
 			return nil, err
 		}
 	}

@@ -8,13 +8,11 @@ var (
 	ExportTaken = define("export.taken",
 		"the export %1 exists already, in stack %2: a name is exported once per account and region. Choose another one")
 	ExportInUse = define("export.in-use",
-		"the export %1 would go, and stack %2 imports it: take the import out of that template and deploy it first. "+
-			"If it switches to a new export, keep both exports for one deploy (in the CDK, with exportValue)")
+		"the export %1 would go, and stack %2 imports it: take the import out of that template, and deploy both stacks together")
 	ExportMovesByRename = define("export.moves-by-rename",
 		"the export %1 would have another value, and stack %2 imports it. If %3 is only renamed, keep it with %4")
 	ExportMoves = define("export.moves",
-		"the export %1 would have another value, and stack %2 imports it: export the new value under another name, deploy the importing "+
-			"stack with that, then take the old one out")
+		"the export %1 would have another value, and stack %2 imports it: deploy both stacks together, or export the new value under another name")
 	AnswerMoved = define("lookup.moved",
 		"the %1 has changed since the plan was made: the deploy goes by the plan. Make a new plan to take the new value")
 	StackImported = define("export.stack-in-use",

@@ -21,7 +21,7 @@ import (
 // approve asks for the grants that the flags do not give. It fails if the proposal may not run.
 func (s *session) approve(ctx context.Context, p *app.Proposal) error {
 	if !p.Plan.HasChanges() {
-		return s.checkScopeOfOnly(p)
+		return cmp.Or(s.checkScopeOfOnly(p), p.Check())
 	}
 	if err := s.askConsent(ctx, p); err != nil {
 		return err

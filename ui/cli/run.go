@@ -32,7 +32,8 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal) (*ap
 
 	err = errors.Join(err, output.close())
 	exit := deploy.FirstExit(append(report.exits, s.interrupt.Code()))
-	if exit == deploy.ExitDone {
+	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
+	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
 		return rest, err
 	}
 	report.adviseOnApp(ctx, p.Rollout)
@@ -52,6 +53,7 @@ type runReport struct {
 	ended      map[*app.Step]*app.StackRun
 	running    int
 	exits      []int
+	heldUp     bool           // a stack has kept the later ones from starting
 	advice     command.Advice // of the latest run that has any
 }
 
@@ -67,6 +69,7 @@ func (r *runReport) begin(step *app.Step) (label string) {
 func (r *runReport) end(run *app.StackRun) {
 	r.running--
 	r.ended[run.Step] = run
+	r.heldUp = r.heldUp || !run.Succeeded()
 	if run.Result != nil && len(run.Result.Next) > 0 {
 		r.advice = run.Result.Advice
 	}

@@ -165,29 +165,3 @@ func TestALossThatTheDeployNeedsDoesNotReachItsRollback(t *testing.T) { // S25
 		})
 	})
 }
-
-func TestAnAutomaticRollbackTakesBackWhatItsRunRetained(t *testing.T) { // S24
-	const (
-		old  = "\n  Old: {Type: AWS::SQS::Queue, DeletionPolicy: Retain, DependsOn: Events}"
-		next = "\n  New: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 5}}"
-		user = "\n  Url: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: %s}}"
-	)
-	for name, c := range map[string]struct {
-		after string
-		exit  int
-		want  []string
-	}{
-		"if no new one is in use": {fmt.Sprintf(user, "none"), deploy.ExitError, []string{"Events", "Old", "Url"}},
-		"but not from a new one":  {next + fmt.Sprintf(user, "!Ref New"), deploy.ExitBlocked, []string{"Events", "New", "Url"}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
-				// Old is retained first, and then the topic's delete fails.
-				w.deploy("Resources:" + old + fmt.Sprintf(user, "!Ref Old") + events)
-				w.Cloud.AddFault(awssim.Fault{Operation: "DeleteTopic", Kind: awssim.Denied, Times: -1})
-				result := w.failAndRollBack(w.planMoving("Resources:"+c.after, plan.MoveNone), c.exit, "New")
-				w.wantRecords(result.Execution, c.want...)
-			})
-		})
-	}
-}

@@ -114,17 +114,30 @@ func StackIDOf(runs []Execution) string {
 	return ""
 }
 
-// Used returns the lookup answers that a stack may still depend on: those of its last complete deploy and all later runs.
+// Used returns the lookup answers that a stack may still depend on, the newest first.
 func Used(runs []Execution) []resource.Answered {
-	var out []resource.Answered
+	needed, inLeftovers := UsedApart(runs)
+	return slices.Concat(needed, inLeftovers)
+}
+
+// UsedApart returns the answers of a stack's last complete deploy and of all later runs that were not refused. If that deploy has left
+// something to delete, inLeftovers are the earlier answers which that may have been made with.
+func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
+	into := &needed
 	for _, e := range slices.Backward(runs) {
 		if e.completed(VerbDestroy) {
 			break
 		}
-		out = append(out, e.Basis.Answers...)
-		if e.completed(VerbDeploy) || e.wentBack() {
+		if !e.Refused {
+			*into = append(*into, e.Basis.Answers...)
+		}
+		if !e.completed(VerbDeploy) && !e.wentBack() {
+			continue
+		}
+		if !e.CleanUpLeft {
 			break
 		}
+		into = &inLeftovers
 	}
-	return out
+	return needed, inLeftovers
 }

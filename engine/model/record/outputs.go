@@ -73,20 +73,6 @@ func OutputOf(v View, id StackID, name string) (Output, bool, error) {
 type Exported struct {
 	Output
 	Stack StackID
-	// LastKnown is the value that importers have. A failed deploy can leave Value unknown.
-	LastKnown value.Value
-}
-
-// lastKnown returns the newest value of an export that has no unknown part.
-func lastKnown(runs []Execution, export Output) value.Value {
-	for _, e := range slices.Backward(runs) {
-		for _, o := range e.Outputs {
-			if o.Export == export.Export && !o.Value.HasUnknown() {
-				return o.Value
-			}
-		}
-	}
-	return export.Value
 }
 
 // Exports returns what the stacks of a scope export, by name.
@@ -100,36 +86,7 @@ func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 		ok, err := Stands(v, id, runs)
 		for _, o := range outputs {
 			if ok {
-				out[o.Export] = Exported{o, id, lastKnown(runs, o)}
-			}
-		}
-		return err
-	})
-	return out, err
-}
-
-// Importers returns which stacks of a scope import each export.
-func Importers(v View, sc resource.Scope) (map[string][]StackID, error) {
-	out := map[string][]StackID{}
-	err := eachStack(v, sc, func(id StackID, runs []Execution) error {
-		var names []string
-		for _, a := range Used(runs) {
-			if a.Kind == resource.LookupExport {
-				names = append(names, a.Name)
-			}
-		}
-		if len(names) == 0 {
-			return nil
-		}
-		_, held, err := v.Lock(id)
-		if err != nil {
-			return err
-		}
-		ok, err := Stands(v, id, runs)
-		for _, name := range names {
-			// A stack's first deploy may be using an import before it has any record.
-			if (ok || held) && !slices.Contains(out[name], id) {
-				out[name] = append(out[name], id)
+				out[o.Export] = Exported{o, id}
 			}
 		}
 		return err

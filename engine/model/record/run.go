@@ -69,6 +69,8 @@ type Execution struct {
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
 	Refused bool `json:"refused,omitempty"`
+	// CleanUpLeft is set if a deploy has made all its creates and updates, and could not delete all that is obsolete. It counts as complete.
+	CleanUpLeft bool `json:"cleanUpLeft,omitempty"`
 	// Counts says how many items had each result, by the result's word.
 	Counts map[string]int `json:"counts,omitempty"`
 	// LeftOut is how many of the blocked items could have run, but were not approved.
@@ -96,7 +98,7 @@ type Problem struct {
 
 // completed reports whether a run succeeded and covered the whole stack.
 func (e *Execution) completed(verb string) bool {
-	succeeded := e.Exit == 0 && !e.Ended.IsZero()
+	succeeded := (e.Exit == 0 || e.CleanUpLeft) && !e.Ended.IsZero()
 	return e.Verb == verb && succeeded && len(e.Only) == 0
 }
 

@@ -82,6 +82,9 @@ type Answered struct {
 	Answer
 }
 
+// IsFromStack reports whether the answer is another stack's export or output.
+func (a Answered) IsFromStack() bool { return a.Kind == LookupExport || a.Kind == LookupOutput }
+
 // Answerer is a Cloud that can answer lookups. A missing value is Absent; an error means that a service could not be asked.
 type Answerer interface {
 	Answer(ctx context.Context, questions []Lookup) (map[Lookup]Answer, error)

@@ -1,0 +1,165 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A reclaim.yaml is an app as a CDK app is. But it states neither what its stacks need nor which ones it once had, so the templates and
+// the store must tell.
+
+// withExporters selects the stacks of a rollout again, with the undeployed ones of their reclaim.yaml that have the values which they
+// lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
+func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error) {
+	file, _ := a.Project() // the plans have reported its problems
+	inv := r.selection.asked
+	if !namesListedStacks(inv, file) {
+		return nil, nil
+	}
+	var brought []string
+	for _, s := range lists.Filter(r.Steps, func(s *Step) bool { return lacksValue(s.Err) }) {
+		importer := cmp.Or(s.Name, s.request.target)
+		for _, exporter := range a.undeployedExporters(ctx, file, importer) {
+			if !slices.Contains(inv.Targets, exporter) && !slices.Contains(brought, exporter) {
+				a.notify(words.StacksBrought.With(exporter, importer))
+				brought = append(brought, exporter)
+			}
+		}
+	}
+	if len(brought) == 0 {
+		return nil, nil
+	}
+	inv.Targets = slices.Concat(brought, inv.Targets)
+	return a.Select(ctx, inv, Use{})
+}
+
+// namesListedStacks reports whether an invocation names stacks of a reclaim.yaml, with no flag that is meant for those alone.
+func namesListedStacks(inv command.Invocation, file project.File) bool {
+	isUnlisted := func(name string) bool { return file.Stacks[name].Name == "" }
+	isLimited := inv.Stack+inv.AsOf+inv.ConfigEnv+inv.Throwaway != "" || len(inv.Only) > 0 || inv.Verb == command.Watch
+	return len(inv.Targets) > 0 && !slices.ContainsFunc(inv.Targets, isUnlisted) && !isLimited
+}
+
+// undeployedExporters returns the listed stacks that would answer the lookups of another. It passes over a lookup that several would
+// answer, since those are environments, and a guess could deploy the wrong one.
+func (a *App) undeployedExporters(ctx context.Context, file project.File, importer string) (exporters []string) {
+	_, own, err := a.locate(ctx, importer, "", a.Types.anyCloudType())
+	if err != nil { // the plan reports it
+		return nil
+	}
+	var lookups []resource.Lookup
+	offers := map[resource.Lookup][]string{}
+	for _, t := range listedTargets(file) {
+		g := a.bindLoosely(t, own.Scope)
+		switch {
+		case g == nil, file.Stacks[t.name].CheckScope(own.Scope) != nil:
+		case t.name == importer:
+			lookups = g.Lookups
+		default:
+			for _, q := range lookupsAnsweredBy(t.name, g) {
+				offers[q] = append(offers[q], t.name)
+			}
+		}
+	}
+	for _, q := range lists.Filter(lookups, func(q resource.Lookup) bool { return len(offers[q]) == 1 }) {
+		runs, err := a.runs(ctx, record.StackID{Name: offers[q][0], Scope: own.Scope})
+		if err == nil && record.CompleteBefore(runs, len(runs)) < 0 {
+			exporters = append(exporters, offers[q][0])
+		}
+	}
+	return exporters
+}
+
+// bindLoosely binds a template without its lookups, and with the parameters that the file gives. It returns nil for a broken one.
+func (a *App) bindLoosely(t *target, scope resource.Scope) *template.Graph {
+	if a.loadTemplate(t) != nil {
+		return nil
+	}
+	in := a.binding(t, scope)
+	in.MayLackParameters = true
+	g, err := t.template.Bind(in)
+	if err != nil {
+		return nil
+	}
+	return g
+}
+
+func lookupsAnsweredBy(stack string, g *template.Graph) (lookups []resource.Lookup) {
+	outputs, _ := g.ResolveOutputs(nil) // that stack's own plan reports its problems
+	for _, o := range outputs {
+		lookups = append(lookups, resource.Lookup{Kind: resource.LookupOutput, Name: stack, Output: o.Name})
+		if o.Export != "" {
+			lookups = append(lookups, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
+		}
+	}
+	return lookups
+}
+
+// appStacks returns record.Basis.AppStacks.
+func (a *App) appStacks(t *target) []string {
+	file, _ := a.Project() // the plan reports its problems
+	if _, inApp := stackOfApp(t, file); inApp && t.cdk == nil {
+		return file.Names()
+	}
+	return t.appStacks()
+}
+
+// hasLeftList reports whether a stack was deployed as one of the reclaim.yaml, is no longer listed, and still has resources.
+// isNeeded is set if a listed stack seems to be the same one under a new name, or wants a resource of it back.
+func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isNeeded bool) {
+	file, _ := a.Project() // a plan reports its problems
+	runs, _ := v.Executions(id)
+	last := record.LastDeploy(runs)
+	wasListed := last != nil && last.Basis.CDK.Stack == "" && slices.Contains(last.Basis.AppStacks, id.Name)
+	if !wasListed || file.Stacks[id.Name].Name != "" {
+		return false, false
+	}
+	records, _, _ := v.Records(id)
+	for _, t := range listedTargets(file) {
+		s, _ := stackOfApp(t, file)
+		// Another reclaim.yaml may lie in a folder below this one, and have no stack in common with it.
+		isSameApp := slices.Contains(last.Basis.AppStacks, s.name) && s.hasLeft(ctx, last)
+		hasLeft = hasLeft || (isSameApp && len(records) > 0)
+		isNeeded = isNeeded || s.succeeds(ctx, v, id) || s.wantsBack(v, id)
+	}
+	return hasLeft, isNeeded
+}
+
+// noteUnlisted names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
+func (a *App) noteUnlisted(ctx context.Context, r *Rollout) {
+	file, _ := a.Project() // the plans have reported its problems
+	isPlanned := func(name string) bool {
+		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Name == name })
+	}
+	if len(file.Stacks) == 0 || len(lists.Filter(file.Names(), isPlanned)) < len(file.Stacks) {
+		return
+	}
+	ids, _ := a.StackIDs(ctx) // the plans have reported an unreadable store
+	for _, id := range ids {
+		isRemoved, _ := read(ctx, a, func(v record.View) (bool, error) {
+			hasLeft, isNeeded := a.hasLeftList(ctx, v, id)
+			return hasLeft && !isNeeded, nil
+		})
+		if isRemoved {
+			a.notify(words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
+		}
+	}
+}
+
+// markUnlisted is markRemoved for a stack that has left a reclaim.yaml.
+func (a *App) markUnlisted(v record.View, s *Status) {
+	hasLeft, isNeeded := a.hasLeftList(context.Background(), v, s.ID)
+	s.Removed = s.Removed || hasLeft
+	if hasLeft && !isNeeded {
+		s.destroyArgs = []string{"destroy", shortName(v, s.ID)}
+	}
+}

@@ -1,0 +1,144 @@
+package app
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An export may change or go in a deploy that also moves each of its importers on (S62).
+
+// othersOf names the stacks that are deployed together with a step.
+func (r *Rollout) othersOf(s *Step) []string {
+	return lists.Map(without(r.Steps, s), func(other *Step) string { return other.Name })
+}
+
+// stepOf returns the step of a stack that uses another, or nil.
+func (r *Rollout) stepOf(i planner.Impact) *Step {
+	for _, s := range r.Steps {
+		isPlanned := s.Change != nil && s.plannedStack() == i.By
+		if isPlanned || (s.Change == nil && s.Name == i.By.Name) {
+			return s
+		}
+	}
+	return nil
+}
+
+// checkImporters gives an error to each step whose importers could not follow it, even with all approvals. The step keeps its plan.
+func (r *Rollout) checkImporters() {
+	for _, s := range lists.Filter(r.Planned(), func(s *Step) bool { return s.Err == nil }) {
+		s.Err = r.checkImportersOf(s, func(*Step, *plan.Item) bool { return true })
+		s.Change.importerStays = s.Err != nil
+	}
+}
+
+func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importerStays }
+
+func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) bool) error {
+	for _, i := range exporter.Change.impacts {
+		importer := r.stepOf(i)
+		goesBefore := slices.Contains(exporter.predecessors(), importer)
+		switch {
+		case !i.NeedsFollower() && !i.Breaks():
+			continue
+		case importer == nil, i.Breaks() && !goesBefore:
+			return i.Refusal(exporter.Change.Plan)
+		}
+		if why, stays := importer.whyNotFollow(i, runs); stays {
+			return words.ImporterStays.With(i.Lookup.Name, importer.Path, why).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// whyNotFollow says why an importer would still have the old value after its run. runs tells which of its changes are approved.
+func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool) (why words.Fact, stays bool) {
+	if s.Change == nil {
+		return words.ImporterUnplanned.With(), s.Deferred // Any other error stops the deploy by itself.
+	}
+	p := s.Change.Plan
+	if i.IsAmong(p.Basis.Answers) {
+		return words.ImporterKeepsIt.With(), true
+	}
+	if len(firstGiven(s.request.Only, p.Selected)) > 0 {
+		return words.ImporterUnselected.With(), true
+	}
+	for _, it := range lists.Where(p.Items, isChange) {
+		if !runs(s, it) {
+			return words.ImporterUnapproved.With(p.Names().Typed(it.ID)), true
+		}
+	}
+	return words.Fact{}, false
+}
+
+func isChange(it *plan.Item) bool { return it.Action != action.Noop }
+
+// checkImportersFollow refuses a proposal that would run an exporter without all the changes of its importers.
+func (p *Proposal) checkImportersFollow() error {
+	granted := map[*Step]plan.Grants{}
+	for _, part := range p.Parts {
+		granted[part.Step] = plan.GrantsOf(p.Approvals(part))
+	}
+	runs := func(s *Step, it *plan.Item) bool { return it.CanRun() && granted[s].Covers(it) }
+	for _, part := range p.Parts {
+		if err := p.Rollout.checkImportersOf(part.Step, runs); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// awaitsOthers reports whether a step's clean-up may have to wait for one of some steps.
+func (s *Step) awaitsOthers(steps []*Step) bool {
+	return s.Change != nil && slices.ContainsFunc(s.Change.impacts, func(i planner.Impact) bool {
+		return i.Removes && slices.ContainsFunc(steps, func(other *Step) bool { return other.Name == i.By.Name })
+	})
+}
+
+// addImporters reports whether a prospect is refused for the sake of an importer. If it only lacks some stacks of its own app, it
+// suggests the plan that has them. Otherwise a template must change.
+func (a *App) addImporters(advice *command.Advice, p prospect) bool {
+	refused := lists.Filter(p.changes, func(c *Change) bool { return c.importerStays })
+	var missing []string
+	for _, c := range refused {
+		for _, i := range lists.Filter(c.impacts, planner.Impact.NeedsFollower) {
+			isInDeploy := c.rollout != nil && c.rollout.stepOf(i) != nil
+			if !isInDeploy && !i.Breaks() {
+				missing = append(missing, a.pathInApp(c, i.By.Name))
+			}
+		}
+	}
+	inv := p.inv
+	isOfOneStack := inv.AsOf != "" || inv.Stack != "" || len(inv.Only) > 0
+	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
+		slices.Sort(missing)
+		inv.Targets = slices.Concat(inv.Targets, slices.Compact(missing))
+		advice.Add(a.planFirst(inv))
+	}
+	return len(refused) > 0
+}
+
+// pathInApp returns what a command calls another stack of a change's app, or "" if the app has no such stack.
+func (a *App) pathInApp(c *Change, stack string) string {
+	if c.target == nil {
+		return ""
+	}
+	if c.target.cdk != nil {
+		for _, s := range c.target.cdk.Assembly.Stacks {
+			if s.Name == stack {
+				return s.Path
+			}
+		}
+		return ""
+	}
+	file, _ := a.Project() // the plan has read it
+	if own, inApp := stackOfApp(c.target, file); inApp && own.isListed(stack) {
+		return stack
+	}
+	return ""
+}

@@ -1,0 +1,34 @@
+package deploy
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
+)
+
+// A deploy whose creates and updates are all done has made its release, whatever becomes of its clean-up (S60). Nothing rolls it back.
+
+// isLive reports whether the run is a deploy whose changes have all succeeded. A delete that makes way is a part of its create.
+func (d *deployment) isLive() bool {
+	unfinished := func(it *plan.Item) bool { return !it.Removal && !succeeded(d.results[it.ID]) }
+	return d.req.Plan.Verb == plan.VerbDeploy && d.halt.draining() == "" && !d.part.Any(unfinished)
+}
+
+// leftToDelete names what the clean-up of a live release could not remove. It is nil if a person has still to approve or mend a
+// part of the plan, or has stopped the run.
+func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
+	if !s.live || s.halt.draining() != "" {
+		return nil
+	}
+	for _, it := range items {
+		switch {
+		case it.Result == event.Failed, it.Result == event.Skipped:
+			names = append(names, cmp.Or(it.Name, it.ID))
+		case !succeeded(it.Result):
+			return nil
+		}
+	}
+	return slices.Compact(names)
+}

@@ -1,0 +1,136 @@
+package deploy
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Deletes come last in the app, not in each stack (S60). A run that is about to remove what another stack uses stores its new outputs,
+// and lets the other stacks of its deploy go first. It keeps its lock meanwhile. Then it removes only what nobody names any more.
+
+// otherStacks is what a run knows of the stacks that use its objects.
+type otherStacks struct {
+	// loose are the weak references that do not keep their objects, because the plan has named them and their stacks stay as they are.
+	loose state.Uses
+	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
+}
+
+func (d *deployment) readUses(ctx context.Context) (uses state.Uses, _ error) {
+	err := d.env.Store.Read(ctx, func(v record.View) (err error) {
+		uses, err = state.UsesOf(v, d.stack)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read who uses the outputs of %s: %w", d.stack, err)
+	}
+	return uses, nil
+}
+
+func (d *deployment) isInDeploy(stack record.StackID) bool {
+	return slices.Contains(d.req.Others, stack.Name)
+}
+
+// findLooseUses must come before any output is withdrawn.
+func (d *deployment) findLooseUses(ctx context.Context) error {
+	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
+		return nil
+	}
+	uses, err := d.readUses(ctx)
+	d.others.loose = lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Offered && !d.isInDeploy(u.By) })
+	return err
+}
+
+// awaitUsers comes between the changes and the clean-up, and finds what that must leave.
+func (d *deployment) awaitUsers(ctx context.Context) {
+	if d.unfinished != "" || d.halt.draining() != "" { // Nothing is removed anyway.
+		return
+	}
+	err := d.findKept(ctx)
+	if err == nil && len(d.others.kept) > 0 && d.req.Graph != nil && d.firstUnfinished() == "" {
+		err = d.handOver(ctx)
+	}
+	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
+		d.halt.onWrite(err)
+		d.halt.drain(whyStoreFailed)
+	}
+}
+
+func (d *deployment) handOver(ctx context.Context) error {
+	if err := d.publishOutputs(ctx); err != nil {
+		return err
+	}
+	if err := d.findKept(ctx); err != nil { // A value that has stayed is now made of the successor.
+		return err
+	}
+	var awaited []string
+	for ref, u := range d.others.kept {
+		if d.isInDeploy(u.By) {
+			awaited = append(awaited, u.By.Name)
+			d.out.emit(event.Phase{ID: ref.ID, Gen: ref.Gen, Phase: "wait", Detail: words.RunAwaitsStacks.With(u.By.Name).String()})
+		}
+	}
+	if len(awaited) == 0 {
+		return nil
+	}
+	d.req.AwaitOthers(awaited)
+	d.awaitedOthers = true
+	return d.findKept(ctx)
+}
+
+// publishOutputs stores the outputs before the run has ended.
+func (d *deployment) publishOutputs(ctx context.Context) error {
+	run := d.lock.Begun()
+	run.Outputs = d.keptOutputs(d.outputs())
+	if run.Outputs == nil {
+		return nil
+	}
+	run.OutputSources = d.outputSources
+	return d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) })
+}
+
+func (d *deployment) findKept(ctx context.Context) error {
+	leaving := d.leaving()
+	if len(leaving) == 0 {
+		return nil
+	}
+	uses, err := d.readUses(ctx)
+	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return slices.ContainsFunc(d.others.loose, u.Same) })
+	d.others.kept = uses.Keep(leaving)
+	return err
+}
+
+// leaving returns the versions that the clean-up is to remove.
+func (d *deployment) leaving() (records []*record.Record) {
+	for i := range d.part.Items {
+		it := &d.part.Items[i]
+		r := d.replacedBy(it)
+		if it.Removal && it.CanRun() && d.approved(it) && it.MovesTo.ID == "" {
+			r = d.records.Generation(it.Ref())
+		}
+		if r != nil && !d.wentFirst(r.Ref()) {
+			records = append(records, r)
+		}
+	}
+	return records
+}
+
+// keptForOther ends the removal of a version that another stack still uses, or lets it proceed.
+func (d *deployment) keptForOther(it *plan.Item) ending {
+	u, isKept := d.others.kept[it.Ref()]
+	if !isKept || !it.Removal {
+		return proceed
+	}
+	why := words.UsedByOtherStack.With(u.Lookup, u.By.Name)
+	if d.isInDeploy(u.By) { // That stack's own result says why it has not moved on.
+		return ends(event.Skipped, why)
+	}
+	return ends(event.Blocked, why)
+}

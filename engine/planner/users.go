@@ -1,0 +1,278 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An Impact is what a plan does to a value that another stack has. It is not saved, since that stack may be deployed at any time.
+type Impact struct {
+	state.Use
+	Changes   bool   // the output goes, or gets another value
+	Removes   bool   // an object that the value is made of leaves the stack
+	GoesFirst string // the name of such an object, if it is deleted before its successor is made
+	Returns   bool   // an output will have the same value afterwards
+}
+
+// NeedsFollower reports whether the plan may run only in a deploy that also moves the importer on.
+func (i Impact) NeedsFollower() bool { return i.Changes && !i.IsWeak() }
+
+// Breaks reports whether an importer would have a value that names nothing, however soon it followed.
+func (i Impact) Breaks() bool { return i.GoesFirst != "" && !i.Returns && !i.IsWeak() }
+
+// Refusal says why the plan cannot run while the importer stays as it is.
+func (i Impact) Refusal(p *plan.Plan) words.Fact {
+	name, importer := i.Lookup.Name, i.By.Name
+	planned, stays := i.In(p.Outputs)
+	switch {
+	case p.Verb == plan.VerbDestroy:
+		return words.StackImported.With(name, importer).AsRefusal()
+	case i.Breaks():
+		return words.ImportDeletedFirst.With(i.Lookup, importer, i.GoesFirst).AsRefusal()
+	case !stays:
+		return words.ExportInUse.With(name, importer).AsRefusal()
+	}
+	for _, s := range p.Suggestions() { // If a rename is the cause, a move avoids it.
+		isCause := s.To.Stack == p.Stack.Name && slices.Contains(plan.Awaited(planned.Value), s.To.ID)
+		if isCause && s.Certain {
+			flag := command.Shell("--move", s.Typed.String())
+			return words.ExportMovesByRename.With(name, importer, s.Typed.From.In(p.Stack.Name), flag).AsRefusal()
+		}
+	}
+	return words.ExportMoves.With(name, importer).AsRefusal()
+}
+
+// Impacts returns what a plan does to the other stacks, as the store has them now.
+func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []Impact, _ error) {
+	err := store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(p.Stack)
+		if err != nil || (p.Unchanged() && p.HasTemplate() && !p.OnlyOutputsChange(runs)) {
+			return err
+		}
+		uses, err := state.UsesOf(v, p.Stack)
+		if len(uses) == 0 || err != nil {
+			return err
+		}
+		records, _, err := v.Records(p.Stack)
+		impacts = impactsOn(uses, p, records)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read who uses the outputs of %s: %w", p.Stack, err)
+	}
+	return impacts, nil
+}
+
+func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts []Impact) {
+	leaving := leavingVersions(p, records)
+	for _, u := range uses {
+		i := Impact{Use: u, Changes: changesOutput(p, &u), Returns: returns(p, u.Value)}
+		for _, l := range lists.Filter(leaving, func(l leavingVersion) bool { return u.Names(l.record) }) {
+			i.Removes = true
+			if l.item.Order == plan.DeleteFirst {
+				i.GoesFirst = p.Names().Typed(l.item.ID)
+			}
+		}
+		if i.Changes || i.Removes {
+			impacts = append(impacts, i)
+		}
+	}
+	return impacts
+}
+
+// A leavingVersion is a record that an item removes or replaces.
+type leavingVersion struct {
+	item   *plan.Item
+	record *record.Record
+}
+
+func leavingVersions(p *plan.Plan, records []record.Record) (all []leavingVersion) {
+	byID := map[string][]*record.Record{}
+	for i := range records {
+		byID[records[i].ID] = append(byID[records[i].ID], &records[i])
+	}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && it.MovesTo.ID == "" }) {
+		for _, r := range slices.Concat(byID[it.ID], byID[it.MovedFrom.ID]) {
+			isRemoved := it.Removal && r.Gen == it.Gen
+			isReplaced := it.Action == action.Replace && r.Physical == it.Old
+			if isRemoved || isReplaced {
+				all = append(all, leavingVersion{it, r})
+			}
+		}
+	}
+	return all
+}
+
+func changesOutput(p *plan.Plan, u *state.Use) bool {
+	setsOutputs := p.HasTemplate() || (p.Verb == plan.VerbDestroy && len(p.Removes) == 0)
+	if !setsOutputs || u.Of != p.Stack || u.Standing == state.Ended {
+		return false
+	}
+	planned, stays := u.In(p.Outputs)
+	return !stays || !(value.Equal(planned.Value, u.Value) || isRecreated(p, planned.Value))
+}
+
+// returns reports whether a plan will put out a value again. One that is not known yet does if it ends with the name of a resource
+// that is replaced under the same name, as its ARN or URL does.
+func returns(p *plan.Plan, was value.Value) bool {
+	text, _ := was.Str()
+	keepsName := func(id string) bool {
+		it := p.Item(id, 0)
+		if it == nil || it.Physical == "" {
+			return false
+		}
+		name := it.Physical[strings.LastIndexAny(it.Physical, "|/:")+1:]
+		return name != "" && strings.HasSuffix(text, name)
+	}
+	return slices.ContainsFunc(p.Outputs, func(o plan.Output) bool {
+		return value.Equal(o.Value, was) || slices.ContainsFunc(plan.Awaited(o.Value), keepsName)
+	})
+}
+
+// isRecreated reports whether a value is unknown only because deleted resources are created again.
+// A refusal would then protect nobody: what the importers use is gone.
+func isRecreated(p *plan.Plan, planned value.Value) bool {
+	ids := plan.Awaited(planned)
+	recreated := func(id string) bool {
+		return p.Any(func(it *plan.Item) bool {
+			// Without a record (Rev), nothing says that the earlier object is gone.
+			hadObject := it.Gen > 1 && it.Rev > 0
+			creates := it.Action == action.Create || it.Finding != nil
+			return it.ID == id && hadObject && creates
+		})
+	}
+	return len(ids) > 0 && !slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) })
+}
+
+// readUses returns what other stacks have from ours.
+func (m *maker) readUses(ctx context.Context) (uses state.Uses, _ error) {
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+		uses, err = state.UsesOf(v, m.stack)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read who uses the outputs of %s: %w", m.stack, err)
+	}
+	return uses, nil
+}
+
+// keepForOthers blocks the deletes of what an earlier deploy has left for a stack that has not moved on, and is not in this deploy.
+func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
+	deletes := lists.Where(items, func(it *plan.Item) bool {
+		return it.Removal && it.Action == action.Delete && it.Order != plan.DeleteFirst
+	})
+	if len(deletes) == 0 {
+		return nil
+	}
+	uses, err := m.readUses(ctx)
+	removesOrphans := len(m.state.Removes) > 0 // Then no output changes, so whatever one names is in use.
+	uses = lists.Filter(uses, func(u state.Use) bool {
+		movesOn := slices.Contains(m.opts.Others, u.By.Name) || m.env.Earlier.Releases(u.By, u.Lookup)
+		return (u.Standing == state.Ended || removesOrphans) && !movesOn
+	})
+	if len(uses) == 0 {
+		return err
+	}
+	kept := uses.Keep(lists.Map(deletes, func(it *plan.Item) *record.Record { return m.state.Generation(it.Ref()) }))
+	for _, it := range deletes {
+		if u, isKept := kept[it.Ref()]; isKept {
+			it.Block(verdict.StillUsed, words.UsedByOtherStack.With(u.Lookup, u.By.Name))
+		}
+	}
+	return err
+}
+
+// reviewUsers names the other stacks that a plan touches. It refuses a destroy or rollback that would change an import, because no
+// importer can follow those. For a deploy, the app decides that.
+func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
+	impacts, err := Impacts(ctx, m.env.Store, p)
+	canBeFollowed := p.Verb == plan.VerbDeploy && m.back == nil
+	for _, i := range lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) }) {
+		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
+		switch {
+		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
+			return i.Refusal(p)
+		case i.GoesFirst != "":
+			noteOnce(p, words.UserInterrupted.With(i.Lookup, i.By.Name, i.GoesFirst))
+		case i.NeedsFollower() && isOutside:
+			noteOnce(p, words.ExportCause.With(i.Lookup, m.causeOf(p, i), i.By.Name))
+		case i.Changes && isOutside:
+			noteOnce(p, words.WeakUserOutside.With(i.Lookup, i.By.Name))
+		}
+	}
+	return err
+}
+
+// causeOf names the edit that changes an output.
+func (m *maker) causeOf(p *plan.Plan, i Impact) string {
+	planned, _ := i.In(p.Outputs)
+	ids := plan.Awaited(planned.Value)
+	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
+		if r := m.state.Current(it.ID); r != nil && i.Names(r) {
+			ids = append(ids, it.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return words.EditOfOutputs.With().String()
+	}
+	return words.Some(slices.Compact(slices.Sorted(slices.Values(lists.Map(ids, p.Names().Typed)))), 3)
+}
+
+// keptImports returns what a stack has from others that they no longer offer, or will not after their plans.
+// A weak reference counts while its object has a record.
+func keptImports(ctx context.Context, env decide.Env, stack record.StackID) (kept state.Uses, _ error) {
+	isPast := func(u state.Use) bool {
+		return u.Standing != state.Offered || env.Earlier.Ends(stack.Scope, u.Of.Name, u.Lookup)
+	}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		uses, err := state.UsesBy(v, stack)
+		for _, u := range lists.Filter(uses, isPast) {
+			records, _, err := v.Records(u.Of)
+			if err != nil {
+				return err
+			}
+			if !u.IsWeak() || len(lists.Where(records, u.Names)) > 0 {
+				kept = append(kept, u)
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the imports of %s: %w", stack, err)
+	}
+	return kept, nil
+}
+
+// noteKeptImports says which of a plan's values the stack has only because it had them before.
+func (m *maker) noteKeptImports(ctx context.Context, p *plan.Plan) error {
+	if !slices.ContainsFunc(p.Basis.Answers, resource.Answered.IsFromStack) {
+		return nil
+	}
+	kept, err := keptImports(ctx, m.env, m.stack)
+	for _, u := range kept {
+		if _, isComing := m.env.Earlier.Answer(m.stack.Scope, u.Lookup); !isComing && u.IsAmong(p.Basis.Answers) {
+			noteOnce(p, words.ImportKept.With(u.Lookup, u.Of.Name))
+		}
+	}
+	return err
+}
+
+func noteOnce(p *plan.Plan, note words.Fact) {
+	if !slices.Contains(p.Notes, note.String()) {
+		p.Note(note)
+	}
+}

@@ -1,0 +1,300 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// An export is a name for new importers. What a stack has imported is in that stack's own runs, and stays there until a deploy of it
+// has moved on. So an export can change at once, and only the delete of its old object has to wait (S62).
+
+// A Use is a value that one stack has from an output of another, by an import or by Fn::GetStackOutput.
+type Use struct {
+	By, Of   record.StackID
+	Lookup   resource.Lookup
+	Value    value.Value
+	Standing Standing
+
+	origins []origin // several if Of has only passed the value on
+}
+
+// Standing says whether a stack still puts out a value.
+type Standing int
+
+const (
+	Offered   Standing = iota
+	Withdrawn          // by a run that has not stored what became of it
+	Ended              // the output is gone, or has another value
+)
+
+// An origin is the last run that put out a value.
+type origin struct {
+	stack   string
+	text    string
+	sources []record.Ref
+	guessed bool     // the run stored no sources
+	later   []string // the stack's runs since
+}
+
+// IsWeak reports whether the value is read without an import, which leaves the output free to change.
+func (u *Use) IsWeak() bool { return u.Lookup.Kind == resource.LookupOutput }
+
+// In returns the output among those of u.Of that the use refers to.
+func (u *Use) In(outputs []record.Output) (record.Output, bool) {
+	for _, o := range outputs {
+		if (u.IsWeak() && o.Name == u.Lookup.Output) || (!u.IsWeak() && o.Export == u.Lookup.Name) {
+			return o, true
+		}
+	}
+	return record.Output{}, false
+}
+
+// IsAmong reports whether some answers have this very value for the lookup.
+func (u *Use) IsAmong(answers []resource.Answered) bool {
+	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return a.Lookup == u.Lookup && value.Equal(a.Value, u.Value) })
+}
+
+// Same reports whether two readings of the store mean one use.
+func (u *Use) Same(other Use) bool {
+	return u.By == other.By && u.Lookup == other.Lookup && value.Equal(u.Value, other.Value)
+}
+
+// Names reports whether the value is made of a record's object, wherever the record has moved since.
+func (u *Use) Names(r *record.Record) bool {
+	inScope := r.Stack.Scope == u.Of.Scope
+	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r) })
+}
+
+func (o origin) names(r *record.Record) bool {
+	if slices.Contains(o.later, r.CreatedBy) { // It only has the address of the object that was meant.
+		return false
+	}
+	at := r.Address()
+	for _, d := range slices.Backward(r.MovedFrom) {
+		if slices.Contains(o.later, d.Execution) && r.Gen <= d.Gen {
+			at = d.From
+		}
+	}
+	if at.Stack != o.stack {
+		return false
+	}
+	if o.guessed {
+		return Mentions(o.text, r)
+	}
+	return slices.Contains(o.sources, record.Ref{ID: at.ID, Gen: r.Gen})
+}
+
+// Mentions reports whether a text names a record's object.
+func Mentions(text string, r *record.Record) bool {
+	given := NamedIn(value.OfMap(r.Params)) // What a resource was given is not its own: a subnet's attributes repeat its VPC's ID.
+	return slices.ContainsFunc(NamesOf(r), func(name string) bool {
+		isOwn := name == r.Physical || !given(name)
+		return isOwn && hasWhole(text, name)
+	})
+}
+
+// hasWhole reports whether a text has a name as a whole, so that the ARN of jobs-2 does not pass for that of jobs.
+func hasWhole(text, name string) bool {
+	before, after, found := strings.Cut(text, name)
+	const separators = " ,/:|"
+	begins := before == "" || strings.ContainsAny(before[len(before)-1:], separators)
+	ends := after == "" || strings.ContainsAny(after[:1], separators)
+	return found && begins && ends
+}
+
+// Uses are what stacks have from each other.
+type Uses []Use
+
+// Importers returns the stacks that import the present value of an export.
+func (all Uses) Importers(of record.StackID, o record.Output) (stacks []record.StackID) {
+	for _, u := range all {
+		imports := u.Of == of && !u.IsWeak() && u.Lookup.Name == o.Export && u.Standing != Ended
+		if imports && !slices.Contains(stacks, u.By) {
+			stacks = append(stacks, u.By)
+		}
+	}
+	return stacks
+}
+
+// Keep returns which of some versions must stay, each with the use that it stays for. With a used object stay those among them that
+// depend on it, since a queue is of no use without its policy.
+func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
+	kept := map[record.Ref]Use{}
+	var open []record.Ref
+	for _, r := range leaving {
+		if i := slices.IndexFunc(all, func(u Use) bool { return u.Names(r) }); i >= 0 {
+			kept[r.Ref()] = all[i]
+			open = append(open, r.Ref())
+		}
+	}
+	for i := 0; i < len(open); i++ {
+		for _, r := range leaving {
+			if _, isKept := kept[r.Ref()]; !isKept && slices.Contains(r.DependsOn, open[i]) {
+				kept[r.Ref()] = kept[open[i]]
+				open = append(open, r.Ref())
+			}
+		}
+	}
+	return kept
+}
+
+// OfNote returns a use of the object that a note stands for. A value that is still offered is made of objects with records.
+func (all Uses) OfNote(t *record.Tombstone, physical string) (Use, bool) {
+	r := &record.Record{Stack: t.Stack, ID: t.ID, Gen: t.Gen, Physical: physical}
+	r.Inherit(t)
+	for _, u := range all {
+		if u.Standing != Offered && u.Names(r) {
+			return u, true
+		}
+	}
+	return Use{}, false
+}
+
+// UsesOf returns what the other stacks of an account have from any of its stacks. It reads none of them for a stack that can have no
+// users.
+func UsesOf(v record.View, stack record.StackID) (Uses, error) {
+	l := &ledger{view: v, runs: map[record.StackID][]record.Execution{}}
+	if !l.mayHaveUsers(stack) {
+		return nil, l.err
+	}
+	ids, err := v.Stacks()
+	var all Uses
+	for _, id := range ids {
+		if id != stack && id.Scope.Account == stack.Scope.Account {
+			all = append(all, l.usesBy(id, l.runsOf(id))...)
+		}
+	}
+	return all, cmp.Or(err, l.err)
+}
+
+// UsesBy returns what a stack has from others, the newest first. A run counts once it has ended with results: until then, nothing
+// says that its imports were still to be had.
+func UsesBy(v record.View, stack record.StackID) (Uses, error) {
+	l := &ledger{view: v, runs: map[record.StackID][]record.Execution{}}
+	checked := lists.Filter(l.runsOf(stack), func(e record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) })
+	all := l.usesBy(stack, checked)
+	return all, l.err
+}
+
+// A ledger reads each stack's runs once, and keeps the first error.
+type ledger struct {
+	view record.View
+	runs map[record.StackID][]record.Execution
+	err  error
+}
+
+func (l *ledger) runsOf(stack record.StackID) []record.Execution {
+	runs, known := l.runs[stack]
+	if !known {
+		var err error
+		runs, err = l.view.Executions(stack)
+		l.err = cmp.Or(l.err, err)
+		l.runs[stack] = runs
+	}
+	return runs
+}
+
+func (l *ledger) recordsOf(stack record.StackID) []record.Record {
+	records, _, err := l.view.Records(stack)
+	l.err = cmp.Or(l.err, err)
+	return records
+}
+
+func (l *ledger) mayHaveUsers(stack record.StackID) bool {
+	if stack.Scope.IsLocal() {
+		return false
+	}
+	hadOutputs := slices.ContainsFunc(l.runsOf(stack), func(e record.Execution) bool { return len(e.Outputs) > 0 })
+	return hadOutputs || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
+}
+
+func (l *ledger) usesBy(stack record.StackID, runs []record.Execution) (all Uses) {
+	needed, inLeftovers := record.UsedApart(runs)
+	if len(needed)+len(inLeftovers) == 0 || !l.isInForce(stack) {
+		return nil
+	}
+	for _, a := range slices.Concat(needed, l.stillInRecords(stack, inLeftovers)) {
+		u, ok := l.trace(stack, a, 0)
+		if ok && !slices.ContainsFunc(all, u.Same) {
+			all = append(all, u)
+		}
+	}
+	return all
+}
+
+// isInForce counts a lock too, because a stack's first deploy may be using an import before it has any record.
+func (l *ledger) isInForce(stack record.StackID) bool {
+	_, locked, lockErr := l.view.Lock(stack)
+	stands, err := record.Stands(l.view, stack, l.runsOf(stack))
+	l.err = cmp.Or(l.err, lockErr, err)
+	return locked || stands
+}
+
+// stillInRecords keeps the answers that a record of the stack was deployed with.
+func (l *ledger) stillInRecords(stack record.StackID, answers []resource.Answered) []resource.Answered {
+	if len(answers) == 0 {
+		return nil
+	}
+	var texts []string
+	for _, r := range l.recordsOf(stack) {
+		texts = append(texts, Scalars(value.OfMap(r.Params))...)
+	}
+	return lists.Filter(answers, func(a resource.Answered) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return isMadeOf(text, a.Value) })
+	})
+}
+
+func isMadeOf(text string, part value.Value) bool {
+	name, _ := part.Str()
+	return name != "" && hasWhole(text, name)
+}
+
+// longestChain ends the search through stacks that pass a value on in a circle.
+const longestChain = 8
+
+// trace finds the run that put out an answer. It returns false for one that is not from a stack of this store.
+func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, bool) {
+	if !a.IsFromStack() || depth == longestChain {
+		return Use{}, false
+	}
+	u := Use{By: by, Of: record.StackID{Name: a.From, Scope: by.Scope}, Lookup: a.Lookup, Value: a.Value}
+	u.Of.Scope.Region = cmp.Or(a.Region, by.Scope.Region)
+	runs := l.runsOf(u.Of)
+	var stale, later []string
+	for i := range slices.Backward(runs) {
+		e := &runs[i]
+		o, has := u.In(e.Outputs)
+		switch {
+		case record.DestroyedLast(runs[:i+1]):
+			u.Standing = Ended
+		case e.Outputs == nil:
+			stale = append(stale, e.StaleOutputs...)
+		case has && value.Equal(o.Value, u.Value):
+			if u.Standing == Offered && slices.Contains(stale, o.Name) {
+				u.Standing = Withdrawn
+			}
+			u.origins = l.originsOf(u.Of, e, o, later, depth)
+			return u, true
+		case !has || !o.Value.HasUnknown(): // A failed deploy can leave a value unknown without having changed it.
+			u.Standing = Ended
+		}
+		later = append(later, e.ID)
+	}
+	return Use{}, false
+}
+
+func (l *ledger) originsOf(stack record.StackID, run *record.Execution, o record.Output, later []string, depth int) []origin {
+	text, _ := o.Value.Str()
+	origins := []origin{{stack: stack.Name, text: text, sources: run.OutputSources[o.Name], guessed: run.OutputSources == nil, later: later}}
+	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(text, a.Value) }) {
+		passedOn, _ := l.trace(stack, a, depth+1)
+		origins = append(origins, passedOn.origins...)
+	}
+	return origins
+}

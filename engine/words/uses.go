@@ -1,0 +1,24 @@
+package words
+
+// What one stack has from another.
+var (
+	ImporterStays = define("export.importer-stays",
+		"the export %1 would change or go, and stack %2 would not follow: %3")
+	ImporterKeepsIt    = define("export.importer-keeps-it", "its template still imports it")
+	ImporterUnplanned  = define("export.importer-unplanned", "it has no plan yet")
+	ImporterUnselected = define("export.importer-unselected", "--only leaves out some of its changes")
+	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
+	ImportDeletedFirst = define("export.deleted-first",
+		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
+			"Give the new one another name, or take the import out of %2 and deploy that first")
+	ExportCause      = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
+	EditOfOutputs    = define("export.edit-of-outputs", "the edit of the outputs")
+	WeakUserOutside  = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
+	UserInterrupted  = define("export.user-interrupted", "%3 is deleted first, and stack %2 uses it by the %1. For a moment there is none")
+	ImportKept       = define("export.import-kept", "stack %2 no longer offers the %1. This stack keeps the value that it has")
+	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
+		"It stays while stack %2 has the old value of the %1. Deploy %2 first.")
+	RunAwaitsStacks = define("run.awaits-stacks", "until %1 has moved on")
+	RunIsLive       = define("run.is-live", "%1. The release is live. Left to delete: %2")
+	StacksBrought   = define("project.stacks-brought", "%1 is not deployed yet, and has what %2 imports, so it is included")
+)
