@@ -109,7 +109,7 @@ func (x index) check(moves []record.Move, shown func(record.Move) record.Move) e
 				return words.MoveTwice.With(shown(other), shown(m))
 			}
 		}
-		if slices.ContainsFunc(x[m.From], unfinished) {
+		if slices.ContainsFunc(x[m.From], Unfinished) {
 			return words.MoveUnfinished.With(shown(m), shown(m).From.ID).AsRefusal()
 		}
 		// Moves between stacks come first and one pair of stacks at a time, so they cannot wait for another move.
@@ -121,9 +121,9 @@ func (x index) check(moves []record.Move, shown func(record.Move) record.Move) e
 	return nil
 }
 
-// unfinished reports whether nobody knows yet if a record has an object. It cannot move, because a recovery searches for that object
+// Unfinished reports whether nobody knows yet if a record has an object. It cannot move, because a recovery searches for that object
 // by the tags of the old address.
-func unfinished(r *record.Record) bool { return (r.Uncertain() && !r.Refused()) || r.DeleteBegun() }
+func Unfinished(r *record.Record) bool { return (r.Uncertain() && !r.Refused()) || r.DeleteBegun() }
 
 // Pending returns those of a plan's moves that no run has carried out yet. It refuses them if their records have changed since.
 func Pending(v record.View, scope resource.Scope, moves []record.Move) ([]record.Move, error) {

@@ -41,7 +41,7 @@ func (m *maker) movesBack() []record.Move {
 // whyNotBack says why one of the moves back is impossible, if it is.
 func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Fact, stuck bool) {
 	vacated := slices.ContainsFunc(all, func(other record.Move) bool { return other.From == mv.To })
-	unfinished := func(r record.Record) bool { return r.Uncertain() || r.DeleteBegun() }
+	unfinished := func(r record.Record) bool { return move.Unfinished(&r) }
 	switch {
 	case m.state.Current(mv.To.ID) != nil && !vacated:
 		return words.BackIDTaken.With(mv.From.ID), true
