@@ -125,13 +125,32 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	return finish(p)
 }
 
+// A lastingChange is something that a run did to a resource, and that removing its creates does not undo.
+type lastingChange int
+
+const (
+	lastingUpdate lastingChange = iota + 1
+	lastingDelete
+	lastingOfOtherRun
+	lastingRetain
+	lastingTakeOver
+)
+
+var stayingSentences = map[lastingChange]words.Code{
+	lastingUpdate:     words.StaysChanged,
+	lastingDelete:     words.StaysDeleted,
+	lastingOfOtherRun: words.StaysOfOtherRun,
+	lastingRetain:     words.StaysRetained,
+	lastingTakeOver:   words.StaysTakenOver,
+}
+
 // noteWhatStays names the run's changes that a rollback without a source does not undo.
 func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step) {
 	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
-	p.LeavesUpdates = way.HasSource() && len(staying[words.StaysChanged])+len(staying[words.StaysRetained]) > 0
-	if way.HasSource() && len(staying[words.StaysChanged]) > 0 {
-		staying[words.StaysWithoutFlag] = staying[words.StaysChanged]
-		delete(staying, words.StaysChanged)
+	p.LeavesUpdates = way.HasSource() && len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0
+	sentences := maps.Clone(stayingSentences)
+	if way.HasSource() && len(staying[lastingUpdate]) > 0 {
+		sentences[lastingUpdate] = words.StaysWithoutFlag
 		// --undo-updates is the better way back, so the advice to forget a record is taken out of the explanations.
 		for i := range p.Items {
 			if it := &p.Items[i]; it.Why.Has(words.BackByForgetting) {
@@ -141,7 +160,7 @@ func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step) {
 	}
 	recorded := record.Names(m.state.Records()) // The plan has no item for what stays, so it cannot name that later.
 	for _, why := range slices.Sorted(maps.Keys(staying)) {
-		p.Note(why.With(strings.Join(recorded.OfEach(staying[why]), ", "), way.Run))
+		p.Note(sentences[why].With(strings.Join(recorded.OfEach(staying[why]), ", "), way.Run))
 	}
 }
 
@@ -187,14 +206,14 @@ func keepUsed(items []plan.Item) {
 }
 
 // notUndone returns the IDs whose changes by the run stay, by the reason.
-func (b *rollback) notUndone(records *state.Stack, history *state.History, steps []record.Step, items []plan.Item) map[words.Code][]string {
+func (b *rollback) notUndone(records *state.Stack, history *state.History, steps []record.Step, items []plan.Item) map[lastingChange][]string {
 	ordersOnly := map[string]bool{}
 	for i := range items {
 		for _, user := range items[i].OnlyOrders {
 			ordersOnly[user.ID] = true
 		}
 	}
-	what := map[string]words.Code{}
+	what := map[string]lastingChange{}
 	recorded := map[record.Ref]bool{}
 	ids := map[string]bool{}
 	for i := range records.Records() {
@@ -202,25 +221,25 @@ func (b *rollback) notUndone(records *state.Stack, history *state.History, steps
 		recorded[r.Ref()] = true
 		ids[r.ID] = true
 		if in := r.Made(); r.CreatedBy == b.execution && in == nil {
-			what[r.ID] = words.StaysTakenOver
+			what[r.ID] = lastingTakeOver
 		} else if r.CreatedBy == b.execution && !b.made[r.Ref()] {
-			what[r.ID] = words.StaysOfOtherRun
+			what[r.ID] = lastingOfOtherRun
 		}
 	}
 	for _, s := range steps {
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
-		case what[s.ID] != "" || b.made[ref] || ordersOnly[s.ID]:
+		case what[s.ID] != 0 || b.made[ref] || ordersOnly[s.ID]:
 			continue
 		case s.Name == record.StepDropped(s.ID) && !ids[s.ID]:
-			what[s.ID] = words.StaysDeleted
+			what[s.ID] = lastingDelete
 			if history.Fate(s.ID, state.AnyType).Kind == state.Retained {
-				what[s.ID] = words.StaysRetained
+				what[s.ID] = lastingRetain
 			}
 		case recorded[ref] && (s.Name == record.StepPersist(s.ID) || strings.HasPrefix(s.Name, "call:")):
-			what[s.ID] = words.StaysChanged
+			what[s.ID] = lastingUpdate
 		}
 	}
-	by := map[words.Code][]string{}
+	by := map[lastingChange][]string{}
 	for _, id := range slices.Sorted(maps.Keys(what)) {
 		by[what[id]] = append(by[what[id]], id)
 	}
