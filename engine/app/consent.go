@@ -203,7 +203,7 @@ func (a *App) watchGrants(p *plan.Plan) plan.Grants {
 		schema, known := a.Types.Lookup(it.Type)
 		isRevision := known && schema.Revision
 		leavesStack := find(it.ID, 0).Removal && it.MovesTo.ID == ""
-		if leavesStack && !isRevision {
+		if leavesStack && !isRevision && !it.DropsOnlyRecord() {
 			delete(grants, it.ID)
 		}
 	}

@@ -146,6 +146,9 @@ type Item struct {
 // ExistingID names the existing object, which approvals of a loss refer to.
 func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 
+// DropsOnlyRecord reports whether the item removes a record whose object is gone, or was never made.
+func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(i.Calls) == 0 }
+
 // InDoubt reports whether the item removes what may only have moved. Only an approval by name covers that (S25).
 func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || len(i.LooksMoved) > 0) }
 

@@ -50,7 +50,7 @@ func existsAlready(it *plan.Item) bool {
 }
 
 // isGone reports whether an item, which may be nil, only drops the record of an object that no longer exists.
-func isGone(it *plan.Item) bool { return it != nil && it.Action == action.Delete && len(it.Calls) == 0 }
+func isGone(it *plan.Item) bool { return it != nil && it.DropsOnlyRecord() }
 
 // guardData tells where users leave data behind. If the old resource leaves the template, the switch waits for consent.
 func (m *maker) guardData(own ends) {

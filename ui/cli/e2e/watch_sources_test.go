@@ -129,6 +129,19 @@ func TestWatchSendsNothingWithoutConsent(t *testing.T) { // S70
 	}
 }
 
+func TestWatchDropsACreateThatWasRefused(t *testing.T) { // S70
+	t.Parallel()
+	w := newWorld(t)
+	const topic = "Resources:\n  Topic: {Type: AWS::SNS::Topic}\n"
+	w.file("app.yaml", topic)
+	p := w.watch("app.yaml", "--yes")
+	p.deploys(": up to date")
+	w.save("app.yaml", topic+"  Bad: {Type: AWS::Logs::LogGroup, Properties: {KmsKeyId: nonsense}}\n")
+	p.deploys("NOT up to date")
+	w.save("app.yaml", topic)
+	p.deploys(": up to date")
+}
+
 func TestWatchGoesOnPastAStackWhoseDeleteWaits(t *testing.T) { // S70
 	t.Parallel()
 	w := newWorld(t)
