@@ -88,7 +88,6 @@ func (s *Subject) warnOfTwin(it *plan.Item) {
 	if schema := s.Provider.Schema(); schema.IdentifiedOnlyByParams() || schema.Tags == resource.NonceOnly {
 		twin = words.TwinBySettings
 	}
-	it.Retained = "" // The explanation is about the twin now.
 	it.Explain(twin.With(words.Some(s.Twins, 1)), takeOver(s.ID, s.Twins[0]))
 }
 

@@ -140,6 +140,9 @@ func (m *maker) holdBothEnds(own ends, match move.Match) {
 	if withinStack {
 		joinGroup(ours)
 	}
+	if withinStack && match.Certain() && m.deletesData(match.Old[0]) { // A group alone could be split by --only.
+		waitFor(own[match.Old[0]], lists.Filter(own.among(match.New...), func(it *plan.Item) bool { return it.Action == action.Create }))
+	}
 	for _, it := range ours {
 		emptyOne := it.Action == action.Create && match.Evidence != move.SameKey
 		wantedElsewhere := it.Removal && (declared || (it.Action == action.Delete && match.Evidence == move.SameKey))

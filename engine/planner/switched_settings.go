@@ -40,10 +40,23 @@ func (m *maker) guardSettings(own ends) {
 		if returns := it.TakesBack || it.Restores > 0; returns && !it.LeavesData && m.holdsAppData(it.Type) {
 			m.markReturn(own, it)
 		}
+		if it.Action == action.Create && !it.LeavesData && m.referenced[it.ID] && m.holdsAppData(it.Type) {
+			m.markStandInForOtherStack(own, it)
+		}
 	}
 	for _, note := range m.history.Retained() {
 		if m.holdsAppData(note.Type) {
 			m.markLeavers(own, note)
+		}
+	}
+}
+
+// markStandInForOtherStack marks a new resource that a setting names in place of another stack's. It goes by the records alone, so that it
+// also works if that stack's template cannot be read.
+func (m *maker) markStandInForOtherStack(own ends, it *plan.Item) {
+	for other := range m.state.All {
+		if other.Stack != m.stack && other.Type == it.Type && !it.LeavesData {
+			m.guardSuccessorsOfOtherStack(own, move.Switch{Old: other.Address(), New: []record.Address{m.address(it.ID)}})
 		}
 	}
 }
