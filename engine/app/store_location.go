@@ -50,6 +50,10 @@ func (a *App) nearestStore() (dir string, found bool, err error) {
 	if dir, ok := a.Discover(wd); ok {
 		return dir, true, nil
 	}
+	file, _ := project.Find(wd) // whoever needs its content reports a broken one
+	if file.Path != "" {        // A store in a subfolder would not be found from the project's other folders.
+		wd = filepath.Dir(file.Path)
+	}
 	return filepath.Join(wd, storeFolder), false, nil
 }
 
