@@ -23,6 +23,7 @@ type prospect struct {
 	inv     command.Invocation
 	changes []*Change
 	parts   plan.Bundle
+	begun   bool // a part of it has run since it was planned
 }
 
 func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
@@ -34,7 +35,9 @@ func (a *App) prospectOfRollout(r *Rollout) prospect {
 	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected()}
 	for i, s := range r.Planned() {
 		p.changes = append(p.changes, s.Change)
-		p.parts[i].Plan = r.leftOf(p.parts[i].Plan)
+		left := r.leftOf(p.parts[i].Plan)
+		p.begun = p.begun || left != p.parts[i].Plan
+		p.parts[i].Plan = left
 	}
 	return p
 }
@@ -77,7 +80,14 @@ func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) comm
 
 // adviseOn orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
 func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Advice {
+	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused, and a recovery says how to go on.
+		return command.Advice{Next: unlocking}
+	}
 	advice := command.Advice{Next: a.preparations(ctx, p)}
+	if p.begun && p.looksMoved() && p.planAgain(ctx) != nil { // The run may have overtaken a suggestion.
+		advice.Add(a.Command(p.inv.As(command.Plan)))
+		return advice
+	}
 	if p.looksMoved() { // The missing approvals would delete it (S67).
 		a.addMoving(ctx, &advice, p)
 		return advice
@@ -91,8 +101,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	}
 	a.addTakingBack(&advice, p)
 	hasWork := merged.HasChanges() || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
+	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	switch {
-	case merged.LeavesUpdates:
+	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
 	case hasWork && !a.getsNowhere(run, merged):
 		a.addAllowing(&advice, run, merged)
@@ -116,12 +127,18 @@ func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Advice, inv
 	a.addAllowing(advice, inv, part)
 }
 
-// planFirst is the command for a deploy whose approvals are not known. It only plans, unless that would drop a flag of the run.
-func (a *App) planFirst(inv command.Invocation) string {
-	if inv.Fits(command.Plan) {
-		inv = inv.As(command.Plan)
+// unlockCommands deal with the locks that the plans have met.
+func (a *App) unlockCommands(ctx context.Context, p prospect) (lines []string) {
+	for _, part := range p.plans() {
+		if !part.Locked { // A read after the plan was saved would copy the whole store again.
+			continue
+		}
+		lock, _ := a.Lock(ctx, part.Stack)          // the next command reports an unreadable one
+		if lock != nil && lock.Owner != a.Owner() { // Our own runs of other stacks will have ended by then.
+			lines = append(lines, a.Locked(ctx, lock).Next...)
+		}
 	}
-	return a.Command(inv)
+	return lines
 }
 
 // preparations are the commands without which a plan cannot run whole.

@@ -41,7 +41,7 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		}
 	}
 	if len(p.inv.Moves) > asked {
-		advice.Add(a.planFirst(p.inv))
+		advice.Add(a.Command(p.inv.As(command.Plan)))
 	}
 }
 

@@ -48,32 +48,19 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
 	}
 	gaveAway := e.Plan != nil && slices.ContainsFunc(e.Plan.Items, func(it plan.Item) bool { return it.MovesTo != record.Address{} })
-	if e.CanRollBack && !gaveAway { // A rollback would be blocked by what has left the stack.
+	deletesOld := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Action == action.Delete && it.Result == event.Failed })
+	if e.CanRollBack && !gaveAway && !deletesOld { // A rollback would be blocked by what has left the stack, or is leaving it.
 		back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
-		back.UndoUpdates = !e.Created || a.Asked.UndoUpdates
+		back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
 		advice.Add(a.Command(back))
 	}
 	advice.Add(a.forgetCommands(e.Run.Stack, e.Items)...)
 	return advice
 }
 
-// addResumption continues after a run without a plan: with that run, with the one that it interrupted, or as the stack's status says.
-func (a *App) addResumption(ctx context.Context, advice *command.Advice, e deploy.Ending) {
-	stack := e.Run.Stack.String()
-	before := len(advice.Next)
-	if e.Run.Verb == record.VerbImport && e.Exit != deploy.ExitDone {
-		advice.Add(a.Line(e.Run.ResumeArgs(stack)...))
-	}
-	if e.Interrupted != nil {
-		if args := e.Interrupted.ResumeArgs(stack); args != nil {
-			advice.Add(a.Line(args...))
-		}
-	}
-	waitsForOther := before > 0 && e.Renew == ""
-	if e.Run.Verb == deploy.RecoverVerb && len(advice.Next) == before && !waitsForOther {
-		status, _ := a.Status(ctx, e.Run.Stack) // the recovery counts even if this read fails
-		advice.Add(status.Next...)
-	}
+// mayHaveUpdated reports whether an item may have begun to use what its run has created. Then that cannot go before the update is undone.
+func mayHaveUpdated(it deploy.ItemResult) bool {
+	return it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
 }
 
 // addGoingOn continues after a run of a plan. waits is set if another command must come first, which then says how to go on.
@@ -92,22 +79,25 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	case len(at.part.Removes) > 0:
 		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
 	default:
-		a.addRetry(ctx, advice, at, left, isAutomaticRollback)
+		a.addRetry(ctx, advice, at, left, &e.Outcome)
 	}
 	if e.Plan.Verb == plan.VerbRollback && (stoppedShort || e.Plan.LeavesUpdates) {
 		a.addRestOfRollback(ctx, advice, e, at.change)
 	}
 }
 
-// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy that lacked no approval is planned first, unless
-// the plan would lose one of its flags.
-func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, wasRolledBack bool) {
+// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy that lacked no approval is planned first, since only
+// a new plan knows what the run has left, and so what the rest needs and loses.
+func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, o *deploy.Outcome) {
 	c := at.change
 	p := prospectOf(a.invocationOf(left), c, left)
 	if p.looksMoved() && c.asked.Verb != "" { // It is the command that the plan has suggested, too.
 		p.inv = c.asked
 	}
 	p.inv.Only = stillNamed(at.only, left)
+	if left.Verb == plan.VerbDeploy && onlyAwaitsUsers(o) { // They are among what --only leaves out.
+		p.inv.Only = nil
+	}
 	p.inv.Moves = a.openMoves(ctx, c)
 	// A pattern passes over a stack that has nothing left that it created (S25), so that stack must be named.
 	leavesPattern := a.DestroysThrowaway() && !left.Any(func(it *plan.Item) bool { return it.Disposable })
@@ -115,26 +105,22 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		p = a.prospectOfRollout(c.rollout)
 	}
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
-	if p.looksMoved() {
-		if err := p.planAgain(ctx); err != nil { // The run may have overtaken a suggestion.
-			advice.Add(a.planFirst(p.inv))
-			return
-		}
-	}
-	if wasRolledBack { // That may have retained what the run created, and then the retry starts empty beside it.
-		_ = p.planAgain(ctx) // The run's own plan serves if there is no new one, since a plan command would drop --on-failure.
-	}
+	p.begun = true
+	planning := a.Command(p.inv.As(command.Plan))
+	isDeploy := left.Verb == plan.VerbDeploy
 	wasApproved := at.grants.MissingFlags(left) == ""
-	needsNoFlag := wasApproved && !p.looksMoved()
-	canBePlanned := left.Verb == plan.VerbDeploy && p.inv.Fits(command.Plan)
-	if needsNoFlag && canBePlanned {
-		advice.Add(a.Command(p.inv.As(command.Plan)))
+	if isDeploy && wasApproved && !p.looksMoved() {
+		advice.Add(planning)
 		return
 	}
 	rest := a.adviseOn(ctx, p, p.inv)
-	onlyBlockedIsLeft := len(rest.Next) == 0 && !p.looksMoved() && !left.Any((*plan.Item).InDoubt)
-	if onlyBlockedIsLeft { // This is the command to run once a person has changed that.
+	needsChoice := p.looksMoved() || left.Any((*plan.Item).InDoubt)
+	switch {
+	case len(rest.Next) > 0:
+	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
 		rest.Add(a.Command(p.inv))
+	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
+		rest.Add(planning)
 	}
 	advice.Join(rest)
 	if c.rollout != nil && leavesPattern { // for the stacks that have not started
@@ -169,8 +155,7 @@ func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e d
 
 // orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.
 func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) string {
-	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
-	if onlySkipped := slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused); onlySkipped {
+	if onlyAwaitsUsers(o) {
 		status, err := a.Status(ctx, c.Plan.Stack)
 		if err == nil && status.PlanArgs != nil {
 			return a.Line(status.PlanArgs...)
@@ -180,6 +165,12 @@ func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) 
 		return a.Line(c.orphanArgs...)
 	}
 	return a.Line("orphans", "--check", "--stack", c.Plan.Stack.String())
+}
+
+// onlyAwaitsUsers reports whether a run has left nothing but removals of what is still in use.
+func onlyAwaitsUsers(o *deploy.Outcome) bool {
+	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
+	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
 }
 
 // stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.

@@ -3,7 +3,6 @@ package app
 import (
 	"strconv"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -74,28 +73,6 @@ func (a *App) replanArgs(v record.View, s *Status) []string {
 	return a.invocationOfDeploy(openTakeOvers(v, p)).As(command.Plan).Args()
 }
 
-// retryArgs repeat the request of a stack's last run, if that is a deploy which did not get through. last may be nil.
-func (a *App) retryArgs(v record.View, last *record.Execution) []string {
-	if last == nil || last.Request == nil {
-		return nil
-	}
-	gotThrough := !last.Ended.IsZero() && last.Exit == deploy.ExitDone
-	if gotThrough {
-		return nil
-	}
-	p, err := plan.Load(v, last.Plan)
-	if err != nil || p == nil {
-		return nil
-	}
-	inv := a.invocationOfRun(last, withItsApp(openTakeOvers(v, p)))
-	inv.NoRefresh = false
-	inv.Reset = nil
-	if inv.Fits(command.Plan) {
-		inv = inv.As(command.Plan)
-	}
-	return inv.Args()
-}
-
 // openTakeOvers returns the items of a plan whose take-over has not happened.
 func openTakeOvers(v record.View, p *plan.Plan) *plan.Plan {
 	return p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, p.Stack, it) })
@@ -110,23 +87,22 @@ func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
 	return r.Origin == record.ByAdopt && r.Rev != it.Rev
 }
 
-func (a *App) nextAfterStatus(name string, s *Status) []string {
+func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	switch {
 	case len(s.Unreadable) > 0: // every run would refuse to start
-		return []string{a.Line("state", "check")}
+		advice.Add(a.Line("state", "check"))
 	case s.Lock != nil:
-		return a.nextAfterLock(name, s.Lock)
+		advice.Add(a.nextAfterLock(name, s.Lock)...)
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
-		return []string{a.Line("recover", name)}
+		advice.Add(a.Line("recover", name))
 	case s.ResumeArgs != nil:
-		return []string{a.Line(s.ResumeArgs...)}
+		advice.AddLosing(a.Line(s.ResumeArgs...), s.resumeLoses)
 	case s.destroyArgs != nil:
-		return []string{a.Line(s.destroyArgs...)}
+		advice.Add(a.Line(s.destroyArgs...))
 	case s.retryArgs != nil && !s.Removed:
-		return []string{a.Line(s.retryArgs...)}
+		advice.Add(a.Line(s.retryArgs...))
 	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
-		return []string{a.Line(s.PlanArgs...)}
-	default:
-		return nil
+		advice.Add(a.Line(s.PlanArgs...))
 	}
+	return advice
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/project"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -273,29 +274,65 @@ func (a *App) invocation(c *Change) command.Invocation {
 	return a.invocationOf(c.Plan)
 }
 
-// storedRequest is what a run keeps of its invocation, for status. For one stack that lacks the source, which the plan has for any checkout.
+// storedRequest is what a run keeps of its invocation, for status. Where other stacks are concerned too, that names them all.
+// Otherwise it lacks the source, which the plan has for any checkout, and is nil unless the run is a deploy.
 func (a *App) storedRequest(c *Change) *command.Invocation {
-	if c.Plan.Verb != plan.VerbDeploy {
-		return nil
-	}
 	inv := a.invocation(c)
-	if c.rollout == nil {
+	concernsOthers := c.rollout != nil || slices.ContainsFunc(c.Plan.Moves, record.Move.BetweenStacks)
+	switch {
+	case concernsOthers:
+		inv.Targets = a.withAppFolder(inv)
+		return &inv
+	case c.Plan.Verb == plan.VerbDeploy:
 		return &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
 	}
-	return &inv
+	return nil
 }
 
-// invocationOfRun repeats a deploy that did not get through. p is its plan, in this checkout.
-func (a *App) invocationOfRun(run *record.Execution, p *plan.Plan) command.Invocation {
+// withAppFolder returns the targets of an invocation. Those of a CDK app begin with its folder, also where that was not typed.
+func (a *App) withAppFolder(inv command.Invocation) []string {
+	file, _ := a.Project() // selecting has read it
+	dir, stacks, isCDK := file.FindCDK(inv.Targets)
+	namesNoApp := inv.AsOf != "" || (inv.Verb == command.Destroy && inv.Throwaway != "")
+	if !isCDK || namesNoApp {
+		return inv.Targets
+	}
+	return slices.Concat([]string{dir}, stacks)
+}
+
+// invocationOfRun repeats the stored request of a run, in this checkout. It has no verb if that takes a plan which is gone.
+func (a *App) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
 	inv := *run.Request
-	if len(inv.Targets) == 0 {
-		inv = a.invocationOf(p)
+	p := deployPlanOf(v, run)
+	lacksSource := len(inv.Targets) == 0 && inv.AsOf == "" && inv.Verb == command.Deploy
+	switch {
+	case lacksSource && p == nil:
+		return command.Invocation{}
+	case lacksSource:
+		inv = a.invocationOfDeploy(openTakeOvers(v, p))
 		inv.Moves = run.Request.Moves
 		inv.Run = run.Request.Run
-	} else if ref := appOf(a.inThisCheckout(p)); ref != nil {
-		inv.Targets = slices.Concat([]string{ref.Dir}, inv.Targets[1:])
+	case len(inv.Targets) == 0:
+	case filepath.Base(inv.Targets[0]) == project.FileName:
+		file, _ := a.Project() // the command reports its problems
+		inv.Targets = slices.Concat([]string{relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
+	case p != nil && appOf(p) != nil:
+		inv.Targets = slices.Concat([]string{relative(appOf(a.inThisCheckout(p)).Dir)}, inv.Targets[1:])
 	}
 	return inv
+}
+
+// deployPlanOf returns the plan of a run or, if that is no deploy, of its stack's last one. It is nil if the store no longer has it.
+func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
+	if run.Verb != command.Deploy {
+		runs, _ := v.Executions(run.Stack) // the caller has read them
+		run = cmp.Or(record.LastDeploy(runs), run)
+	}
+	p, _ := plan.Load(v, run.Plan) // "state check" reports an unreadable one
+	if p == nil {
+		return nil
+	}
+	return withItsApp(p)
 }
 
 func takeOverValues(takeOver map[string]string) (values []string) {

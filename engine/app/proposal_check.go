@@ -103,16 +103,20 @@ func (p *Proposal) LeftOut() string {
 	if missing == "" {
 		return ""
 	}
-	return words.SomeLeftOut.With(cmp.Or(howToAllow(withLastingSuggestions(p.Plan, p.Given), p.Given), missing)).String()
+	return words.SomeLeftOut.With(cmp.Or(p.howToAllow(withLastingSuggestions(p.Plan, p.Given)), missing)).String()
 }
 
 // HowToAllow says which flags would let the rest run, or is "".
-func (p *Proposal) HowToAllow() string { return howToAllow(p.Plan, p.Given) }
+func (p *Proposal) HowToAllow() string { return p.howToAllow(p.Plan) }
 
 // howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
-func howToAllow(p *plan.Plan, g plan.Grants) string {
-	missing := MissingFlags(g, p)
-	if p.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !g.Covers(it) }) {
+func (p *Proposal) howToAllow(merged *plan.Plan) string {
+	missing := MissingFlags(p.Given, merged)
+	isMove := missing != p.Given.MissingFlags(merged)
+	if isMove && p.Rollout.selection.IsSaved() {
+		return words.MoveAndPlan.With(missing).String()
+	}
+	if merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) }) {
 		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
 	}
 	return missing

@@ -44,8 +44,9 @@ type Status struct {
 	Template   string
 	PlanArgs   []string // plan it again; nil if no template is known
 	ResumeArgs []string // resume an unfinished destroy, rollback or import, or nil
-	Next       []string // commands
+	command.Advice
 
+	resumeLoses string   // the data that ResumeArgs would leave behind
 	fingerprint string   // of the last plan of Template, or ""
 	retryArgs   []string // set if its last deploy did not get through
 	destroyArgs []string // set if it is Removed and has records
@@ -111,7 +112,7 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s, apps)); err != nil {
 		return s, err
 	}
-	s.Next = a.nextAfterStatus(shortName(v, id), &s)
+	s.Advice = a.adviseOnStatus(shortName(v, id), &s)
 	return s, nil
 }
 
@@ -141,7 +142,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 			s.fingerprint = fingerprint
 		}
 	}
-	var planned *record.Execution
+	var planned, asked *record.Execution
 	for i, r := range runs {
 		s.Last = &runs[i]
 		if !r.Refused || s.Template == "" {
@@ -156,9 +157,12 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		if r.Plan != "" {
 			planned = &runs[i]
 		}
+		if r.Plan != "" || r.Request != nil { // A move between stacks has the request of its deploy, but no plan.
+			asked = &runs[i]
+		}
 	}
 	if planned != nil {
-		s.addRest(planned, shortName(v, s.ID))
+		a.addRest(v, s, planned)
 	}
 	if s.Lock != nil {
 		use(s.Lock.Template, s.Lock.Plan)
@@ -168,7 +172,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, command.Optional("--region", a.regionToName(s.ID.Scope))...)
 	}
 	s.PlanArgs = a.replanArgs(v, s)
-	s.retryArgs = a.retryArgs(v, planned)
+	s.retryArgs = a.retryArgs(v, asked)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
@@ -187,7 +191,7 @@ func (a *App) plannedSince(v record.View, id record.StackID, at time.Time) bool 
 }
 
 // addRest notes what the last run of a plan has left to resume.
-func (s *Status) addRest(r *record.Execution, name string) {
+func (a *App) addRest(v record.View, s *Status, r *record.Execution) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	stoppedShort := r.Ended.IsZero() || r.Exit != deploy.ExitDone
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
@@ -196,7 +200,7 @@ func (s *Status) addRest(r *record.Execution, name string) {
 		s.Unfinished = r
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {
-		s.ResumeArgs = r.ResumeArgs(name)
+		s.ResumeArgs, s.resumeLoses = a.resumption(v, r, shortName(v, s.ID))
 	}
 }
 

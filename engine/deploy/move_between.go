@@ -29,12 +29,12 @@ import (
 const moveVerb = "move"
 
 // moveBetweenStacks carries out a plan's moves to and from other stacks. It runs before the plan's own stack is locked.
-func moveBetweenStacks(ctx context.Context, env Env, scope resource.Scope, moves []record.Move) error {
+func moveBetweenStacks(ctx context.Context, env Env, r *Request, moves []record.Move) error {
 	route := func(m record.Move) [2]string { return [2]string{m.From.Stack, m.To.Stack} }
 	for _, together := range lists.GroupBy(lists.Filter(moves, record.Move.BetweenStacks), route) {
-		pending, err := pendingMoves(record.LatestOfAll(ctx), env, scope, together)
+		pending, err := pendingMoves(record.LatestOfAll(ctx), env, r.Plan.Stack.Scope, together)
 		if err == nil && len(pending) > 0 {
-			err = moveUnderLocks(ctx, env, scope, pending)
+			err = moveUnderLocks(ctx, env, r, pending)
 		}
 		if err != nil {
 			return err
@@ -52,10 +52,12 @@ func pendingMoves(ctx context.Context, env Env, scope resource.Scope, moves []re
 }
 
 // moveUnderLocks locks the stacks in the order of their names, so that of two moves at once one gets both.
-func moveUnderLocks(ctx context.Context, env Env, scope resource.Scope, moves []record.Move) (err error) {
+func moveUnderLocks(ctx context.Context, env Env, r *Request, moves []record.Move) (err error) {
 	locks := map[string]record.Lock{}
-	for _, stack := range move.Stacks(scope, moves) {
-		lock, lockErr := env.Store.Acquire(ctx, env.newLock(stack, moveVerb))
+	for _, stack := range move.Stacks(r.Plan.Stack.Scope, moves) {
+		wanted := env.newLock(stack, moveVerb)
+		wanted.Request = r.Asked // After a kill, nothing else says which deploy is to go on.
+		lock, lockErr := env.Store.Acquire(ctx, wanted)
 		if lockErr != nil {
 			return lockErr
 		}
@@ -79,10 +81,17 @@ func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Fac
 	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
 }
 
-// reportDeparture ends the item of a resource that went to another stack before the run began.
+// reportDeparture ends the item of a resource that goes to another stack. It has gone before the run began, unless it was held back.
 func (d *deployment) reportDeparture(it *plan.Item) {
 	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen}
-	d.addResult(it, t.end(ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))))
+	end := ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))
+	if here := d.records.Generation(it.Ref()); here != nil && here.Physical == it.Physical {
+		end = d.whyNotStart(t)
+	}
+	if !end.ended() {
+		end = ends(event.Skipped, words.RunWaitsFor.With(it.MovesTo))
+	}
+	d.addResult(it, t.end(end))
 }
 
 // transfer moves records from one locked stack to another.

@@ -26,7 +26,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	if err := moveBetweenStacks(ctx, env, r.Plan.Stack.Scope, moves); err != nil {
+	if err := moveBetweenStacks(ctx, env, &r, moves); err != nil {
 		return Outcome{}, err
 	}
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))

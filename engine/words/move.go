@@ -9,6 +9,7 @@ var (
 	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")
 	MoveIfRenamed    = define("move.if-renamed", "If %1 is its new logical ID, keep it with %2")
 	KeepByMoving     = define("move.keep", "To keep it, deploy with %1")
+	MoveAndPlan      = define("move.and-plan", "%1 to a new plan")
 	NotAMove         = define("move.not-a-move", "It may have moved between stacks. If not, say so with --move none.")
 	MovedAway        = defineRow("move.moved-away", "moved to %1",
 		"Run %2 moved it, and it is %1 now, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+

@@ -36,8 +36,7 @@ A stack that was last deployed from another source needs --stack, once.` + appHe
   reclaim deploy --allow-revisions --allow-delete 'Api/*' --all-or-nothing
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
   reclaim deploy orders.yaml --resume`,
-	flags: planFlags + deleteFlags + "allow-replace allow-revisions allow-probably-yours all-or-nothing decide plan strict " +
-		"on-failure undo-updates resume take-lock no-wait full-wait timeout",
+	flags:    planFlags + mannerFlags + deleteFlags + "allow-replace allow-revisions allow-probably-yours decide plan resume take-lock",
 	flagHelp: flagHelp{"decide": "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]"},
 	anyArgs:  true,
 	writes:   true,
@@ -45,7 +44,14 @@ A stack that was last deployed from another source needs --stack, once.` + appHe
 }
 
 func (s *session) deploy(ctx context.Context) error {
-	o := &s.opt
+	if err := checkManner(s.opt.Run); err != nil {
+		return err
+	}
+	return s.change(ctx, command.Deploy)
+}
+
+// checkManner refuses the flags of a run that contradict each other.
+func checkManner(o command.Run) error {
 	if err := oneOf("--on-failure", cmp.Or(o.OnFailure, "stop"), "stop", "rollback"); err != nil {
 		return err
 	}
@@ -55,7 +61,7 @@ func (s *session) deploy(ctx context.Context) error {
 	if o.UndoUpdates && !o.RollsBack() {
 		return errors.New("--undo-updates needs --on-failure rollback")
 	}
-	return s.change(ctx, command.Deploy)
+	return nil
 }
 
 // checkSource stops the deploy of a stack that belongs to another source, unless the user names the stack: by flag, or when asked.

@@ -56,6 +56,7 @@ type options struct {
 const (
 	templateFlags = "stack parameters template-file tags config-env "
 	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only no-refresh ignore-cloudformation throwaway as-of "
+	mannerFlags   = "all-or-nothing on-failure undo-updates strict no-wait full-wait timeout "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
 )

@@ -28,13 +28,14 @@ var planCommand = spec{
 saved in the store, which is created if needed.
 
 STACK is a stack in reclaim.yaml. Without one, all its stacks are planned.
+Flags of a run, such as --on-failure, go into the deploy that it suggests.
 
 Exits 3 if resources are uncertain, and 4 if a change is blocked.` + appHelp,
 	example: `  reclaim plan orders.yaml
   reclaim plan orders-prod --parameters file://prod.json
   reclaim plan cdk.out 'Prod/*'
   reclaim plan orders.yaml --out ci.plan --markdown --detailed-exitcode`,
-	flags:    planFlags + "parallel all out detailed-exitcode markdown",
+	flags:    planFlags + mannerFlags + "parallel all out detailed-exitcode markdown",
 	flagHelp: flagHelp{"out": "also write the plan to `FILE`"},
 	anyArgs:  true,
 	writes:   true,
@@ -54,7 +55,7 @@ func (s *session) plan(ctx context.Context) error {
 	if s.opt.markdown && s.json {
 		return errors.New("use --markdown or --json, not both")
 	}
-	if err := checkOverwrite("--out", s.opt.out, asset.IsPlanFile); err != nil { // before the work of planning
+	if err := cmp.Or(checkManner(s.opt.Run), checkOverwrite("--out", s.opt.out, asset.IsPlanFile)); err != nil { // before the work of planning
 		return err
 	}
 	sel, err := s.selectStacks(ctx, command.Plan, app.Use{})
@@ -142,15 +143,6 @@ func (s *session) keepPlan(ctx context.Context, step *app.Step, file string) (ne
 	}
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.Encode(c.Plan) }); err != nil {
 		return next, err
-	}
-	if c.Plan.Locked { // otherwise not worth it: a read after the plan was saved copies the whole store again
-		lock, err := s.app.Lock(ctx, c.Plan.Stack)
-		if err != nil {
-			return next, err
-		}
-		if lock != nil {
-			return command.Advice{Next: s.app.Locked(ctx, lock).Next}, nil
-		}
 	}
 	return s.app.AdviseOnPlan(ctx, c, file), nil
 }

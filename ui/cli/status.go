@@ -39,6 +39,7 @@ type stackJSON struct {
 	Destroyed    bool                  `json:"destroyed,omitempty"`
 	Progress     *follow.Progress      `json:"progress"` // of the run that has the lock
 	Next         []string              `json:"next"`
+	Loses        map[string]string     `json:"loses,omitempty"`   // see command.Advice
 	Records      []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
@@ -59,6 +60,7 @@ func stackToJSON(s *app.Status, records []record.Record) stackJSON {
 		Destroyed:    s.Destroyed,
 		Progress:     s.Progress,
 		Next:         orEmpty(s.Next),
+		Loses:        s.Loses,
 		Records:      records,
 	}
 }

@@ -89,6 +89,11 @@ func (pg Page) stack(s app.Status) string {
 	for _, b := range s.Unreadable {
 		f.toned(bad, "unusable", b.Key+": "+b.Reason)
 	}
+	for _, line := range s.Next {
+		if lost := s.Loses[line]; lost != "" {
+			f.toned(bad, "loses", lost)
+		}
+	}
 	f.commands("next", s.Next...)
 	return w.String()
 }

@@ -134,6 +134,10 @@ func (op *operator) checkNothingIsLeft(w wish) {
 		return
 	}
 	planning := w.run.preview()
+	if w.run.has("--only") { // It has left the moves of other resources undone.
+		w.hasty = false
+		planning = planning.with(moveFlags(op.movesToGive(w))...)
+	}
 	if w.flag == noRefresh { // The operator has chosen not to see what was deleted by hand.
 		planning = planning.with(noRefresh)
 	}
@@ -157,8 +161,9 @@ func (op *operator) checkPersonIsNeeded(c *course, end ending) {
 func (op *operator) needsPerson(c *course) bool {
 	mustEdit := c.blind || c.source.find(strangersNumber) != nil || c.source.hasOutdatedEntry() || op.wantsTakenName(c)
 	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
+	hasNoWayBack := c.isRollback() && op.deletedByHand
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
-	return mustEdit || seemsMoved || needsOthers || c.run.has("--only")
+	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")
 }
 
 // hasOutdatedEntry reports whether an entry under moved: leads to a resource that a later edit has removed.

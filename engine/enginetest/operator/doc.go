@@ -24,7 +24,7 @@
 // # The operator
 //
 // It gives its own command with the moves that it means, a careful operator as a plan and a hasty one with --yes alone. After each stop it
-// runs the first suggested command, and adds only --yes and --scope. The flags that a plan does not take go to the first deploy after it.
+// runs the first suggested command, and adds only --yes and --scope.
 // After a kill it asks status. It declines a command that announces a loss, or names a move, that its edits did not mean. Once in a step
 // it may then say what has moved, and that nothing else has.
 //

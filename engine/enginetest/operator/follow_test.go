@@ -55,12 +55,12 @@ func (op *operator) pursue(w wish) (succeeded bool) {
 
 // A course is the commands that follow from one of the operator's own.
 type course struct {
-	wish            // its mishap is taken out once that has had its chance
-	moves    []move // those that the operator has typed
-	opening  line   // the first command, which may only plan
-	own      line   // the operator's command to carry the wish out, without approvals
-	runFlags line   // those of own that a plan does not take
+	wish           // its mishap is taken out once that has had its chance
+	moves   []move // those that the operator has typed
+	opening line   // the first command, which may only plan
+	own     line   // the operator's command to carry the wish out, without approvals
 
+	planned  []move   // the moves of the last plan, which a deploy of its file does not name again
 	hasTried bool     // some command was to change something
 	futile   []string // the commands that have changed nothing, since the last one that did
 	last     reply
@@ -73,20 +73,18 @@ func (op *operator) newCourse(w wish, more []string) *course {
 		return c
 	}
 	c.moves = op.movesToGive(w)
-	c.runFlags = strings.Fields(w.flag)
-	if w.flag == noRefresh {
-		more = append(more, noRefresh)
-		c.runFlags = nil
-	}
-	c.own = w.run.with(moveFlags(c.moves)...).with(more...)
+	flags := strings.Fields(w.flag)
+	c.own = w.run.with(moveFlags(c.moves)...).with(more...).with(flags...)
 	c.opening = c.own.preview()
 	if w.saved {
 		file := op.path(shop, "saved.plan")
 		check(os.RemoveAll(file)) // A plan that fails would leave that of an earlier step.
 		c.opening = c.opening.with("--out", file)
 		c.own = line{"deploy", file}
+		if w.flag != noRefresh { // The plan has that one.
+			c.own = c.own.with(flags...)
+		}
 	}
-	c.own = c.own.with(c.runFlags...)
 	if w.hasty && !w.saved {
 		c.opening = c.own
 	}
@@ -117,6 +115,7 @@ func (op *operator) follow(c *course) ending {
 func (op *operator) carryOut(c *course, s suggestion) ending {
 	if s.verb() == "plan" {
 		c.last = op.read(s.line)
+		c.planned = s.moves(c.stack)
 		c.futile = append(c.futile, s.String())
 		op.checkReply(c, s)
 		return ""
@@ -158,8 +157,8 @@ func (c *course) choose() (suggestion, ending) {
 		return own, stuck
 	}
 	next := offered[0]
-	if !c.hasTried && next.verb() == "deploy" {
-		next.line = next.with(c.runFlags...)
+	if c.run.has("--only") && next.verb() == "plan" && !next.has("--only") { // The rest is more than the operator wants.
+		return next, declined
 	}
 	if slices.Contains(c.futile, next.String()) { // It is the command to run once a person has changed something.
 		return next, stuck

@@ -72,14 +72,19 @@ func moveFlags(moves []move) (flags []string) {
 // canAnswer reports whether a course has stopped at a question about moves, which only the operator can answer: it has not typed
 // a move that it means, or something seems moved that is not.
 func (op *operator) canAnswer(c *course) bool {
+	if c.isRollback() {
+		return false
+	}
 	careful := c.wish
 	careful.hasty = false
 	hasForgotten := slices.ContainsFunc(op.movesToGive(careful), func(m move) bool { return !slices.Contains(c.moves, m) })
-	seemsMoved := slices.ContainsFunc(slices.Concat(planIn(c.last).items, planIn(op.latest).items), func(it item) bool {
+	lastRead := planIn(op.latest)
+	again := planIn(op.read(c.run.preview().with(moveFlags(c.moves)...))) // The result of a run has no suggestions.
+	seemsMoved := slices.ContainsFunc(slices.Concat(planIn(c.last).items, lastRead.items, again.items), func(it item) bool {
 		return len(it.LooksMoved) > 0 && !it.says(words.BackMoveUnfinished)
 	})
 	namesMove := slices.ContainsFunc(c.last.advice().suggestions(), func(s suggestion) bool { return len(s.moves(c.stack)) > len(c.moves) })
-	return !c.isRollback() && (hasForgotten || seemsMoved || namesMove)
+	return hasForgotten || seemsMoved || namesMove
 }
 
 // isMeant reports whether the operator means what an item loses. An update or a replacement follows from an edit, and so does the removal

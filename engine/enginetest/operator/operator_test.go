@@ -18,16 +18,18 @@ type operator struct {
 	repo    *repository
 	witness *witness
 
-	releases []release
-	settled  bool   // the head is deployed whole, and nothing has happened since
-	saved    *order // the deploy of the last plan that was put aside
-	replies  int    // how many it has checked
+	releases      []release
+	settled       bool   // the head is deployed whole, and nothing has happened since
+	saved         *order // the deploy of the last plan that was put aside
+	deletedByHand bool   // so an earlier state may be gone for good
+	replies       int    // how many it has checked
 }
 
 // A release is one changing command of the operator's.
 type release struct {
 	began   time.Time
 	source  commit
+	moves   []move // that it has named, or the plan that it has deployed
 	after   picture
 	objects map[address]string // the physical IDs that it has left, as far as its plan and result tell
 }
@@ -36,6 +38,7 @@ type release struct {
 type order struct {
 	args   line // without the flags of an unattended run
 	source commit
+	moves  []move
 	licence
 }
 
@@ -46,7 +49,7 @@ var unattended = []string{"--yes", "--scope", scope}
 func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool) {
 	records := op.records()
 	p := planIn(op.read(s.preview()))
-	o = order{args: s.line, source: c.source, licence: licence{app: shop, shown: p}}
+	o = order{args: s.line, source: c.source, moves: slices.Concat(s.moves(c.stack), c.planned), licence: licence{app: shop, shown: p}}
 	if c.goesBack() {
 		earlier := op.releaseOf(c.stack, p.asOf)
 		o.source = earlier.source
@@ -109,7 +112,7 @@ func (op *operator) give(o order, m mishap) reply {
 	}
 	op.witness.observe(o.licence)
 	if o.app == shop {
-		op.releases = append(op.releases, release{began, o.source, op.witness.now, objectsAfter(o.shown, r)})
+		op.releases = append(op.releases, release{began, o.source, o.moves, op.witness.now, objectsAfter(o.shown, r)})
 	}
 	return r
 }

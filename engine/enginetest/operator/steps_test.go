@@ -229,7 +229,8 @@ func (op *operator) moveTooLate() {
 			old = id
 		}
 	}
-	if old == "" || r == nil || r.address() != m.to {
+	wasMoved := slices.ContainsFunc(op.releases, func(earlier release) bool { return slices.Contains(earlier.moves, m) })
+	if old == "" || r == nil || r.address() != m.to || wasMoved { // The move that it was given has replaced the table, and said so.
 		return
 	}
 	c := op.newCourse(op.deploying("", manner{hasty: true, quits: true}, "--move", m.String()), nil)
@@ -251,6 +252,7 @@ func (op *operator) deleteByHand(n int) {
 		id := choose(candidates, n)
 		op.note("  somebody deletes %s", id)
 		op.witness.deleteByHand(id)
+		op.deletedByHand = true
 		time.Sleep(rest)
 	}
 }

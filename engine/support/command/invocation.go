@@ -87,11 +87,10 @@ type flag struct {
 
 const (
 	planning = "plan deploy"
-	changing = "deploy destroy"
 	allVerbs = "plan deploy destroy rollback"
 )
 
-// flags returns the table, in the order in which a command has its flags.
+// flags returns the table, in the order in which a command has its flags. A plan takes those of Run only to pass them on to its deploy.
 func (i *Invocation) flags() []flag {
 	return []flag{
 		{"stack", planning, i.Stack},
@@ -99,8 +98,8 @@ func (i *Invocation) flags() []flag {
 		{"context", "plan deploy destroy", i.Context},
 		{"as-of", planning, i.AsOf},
 		{"plan", "deploy", i.SavedPlan},
-		{"on-failure", "deploy", i.OnFailure},
-		{"undo-updates", "deploy rollback", i.UndoUpdates},
+		{"on-failure", planning, i.OnFailure},
+		{"undo-updates", "plan deploy rollback", i.UndoUpdates},
 		{"parameters", "plan deploy rollback", i.Parameters},
 		{"tags", planning, i.Tags},
 		{"config-env", planning, i.ConfigEnv},
@@ -115,11 +114,11 @@ func (i *Invocation) flags() []flag {
 		{"ignore-protection", "destroy", i.IgnoreProtection},
 		{"no-refresh", planning, i.NoRefresh},
 		{"parallel", allVerbs, i.Parallel},
-		{"all-or-nothing", changing, i.AllOrNothing},
-		{"strict", "deploy", i.Strict},
-		{"no-wait", "deploy", i.NoWait},
-		{"full-wait", changing, i.FullWait},
-		{"timeout", changing, i.Timeouts},
+		{"all-or-nothing", "plan deploy destroy", i.AllOrNothing},
+		{"strict", planning, i.Strict},
+		{"no-wait", planning, i.NoWait},
+		{"full-wait", "plan deploy destroy", i.FullWait},
+		{"timeout", "plan deploy destroy", i.Timeouts},
 		{"out", "plan", i.Out},
 	}
 }
@@ -177,11 +176,6 @@ func (i Invocation) Args() []string {
 		}
 	}
 	return args
-}
-
-// Fits reports whether another verb takes all the flags of the command.
-func (i Invocation) Fits(verb string) bool {
-	return !slices.ContainsFunc(i.flags(), func(f flag) bool { return f.isFor(i.Verb) && !f.isFor(verb) && f.args() != nil })
 }
 
 // FlagsOf names the flags that an Invocation keeps for a verb.
