@@ -118,7 +118,7 @@ func (a *App) addImporters(advice *command.Advice, p prospect) bool {
 	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
 		slices.Sort(missing)
 		inv.Targets = slices.Concat(inv.Targets, slices.Compact(missing))
-		advice.Add(a.planFirst(inv))
+		advice.Add(a.Command(inv.As(command.Plan)))
 	}
 	return len(refused) > 0
 }
