@@ -48,8 +48,7 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
 	}
 	gaveAway := e.Plan != nil && slices.ContainsFunc(e.Plan.Items, func(it plan.Item) bool { return it.MovesTo != record.Address{} })
-	deletesOld := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Action == action.Delete && it.Result == event.Failed })
-	if e.CanRollBack && !gaveAway && !deletesOld { // A rollback would be blocked by what has left the stack, or is leaving it.
+	if e.CanRollBack && !gaveAway { // A rollback would be blocked by what has left the stack.
 		back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
 		back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
 		advice.Add(a.Command(back))
