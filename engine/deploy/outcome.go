@@ -80,7 +80,7 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	}
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain)
-	o.Summary = summary(counts, s.halt.draining())
+	o.Summary = summary(asPlanned(items), s.halt.draining())
 	onlyFailed := !slices.ContainsFunc(o.Exits, func(exit int) bool { return exit != ExitError })
 	if left := s.leftToDelete(items); onlyFailed && len(left) > 0 {
 		o.LeftToDelete = left

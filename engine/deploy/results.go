@@ -60,7 +60,8 @@ func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
 			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC()})
 	}
-	s.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason, Answer: r.Answer})
+	s.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason, Answer: r.Answer,
+		Moved: r.Moved})
 	return r
 }
 

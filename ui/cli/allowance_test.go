@@ -3,7 +3,6 @@ package cli
 import (
 	"testing"
 
-	"reclaim/engine/app"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
@@ -18,7 +17,7 @@ func TestYesOnATerminalCoversSupersededRevisionsAndNoOtherDelete(t *testing.T) {
 	for typed, approved := range map[string]int{"yes": 2, "no": 0} {
 		s, _ := testSession(typed, 200)
 		g := plan.Grants{}
-		if err := s.askGrants(t.Context(), &app.Proposal{Plan: p, Given: g}); err != nil {
+		if err := s.askGrants(t.Context(), proposalOf(p, g)); err != nil {
 			t.Fatal(err)
 		}
 		for i := range p.Items {

@@ -19,9 +19,9 @@ import (
 )
 
 // approve asks for the grants that the flags do not give. It fails if the proposal may not run.
-func (s *session) approve(ctx context.Context, p *app.Proposal) error {
+func (s *session) approve(ctx context.Context, p proposal) error {
 	if !p.Plan.HasChanges() {
-		return cmp.Or(s.checkScopeOfOnly(p), p.Check())
+		return cmp.Or(s.checkScopeOfOnly(p.Proposal), p.Check())
 	}
 	if err := s.askConsent(ctx, p); err != nil {
 		return err
@@ -49,7 +49,7 @@ func (s *session) checkScopeOfOnly(p *app.Proposal) error {
 	return s.checkScope(p.Plan.Stack.Scope)
 }
 
-func (s *session) askConsent(ctx context.Context, p *app.Proposal) error {
+func (s *session) askConsent(ctx context.Context, p proposal) error {
 	if s.watching != nil {
 		return s.consentToWatch(ctx, p.Plan.Stack.Scope)
 	}
@@ -57,15 +57,16 @@ func (s *session) askConsent(ctx context.Context, p *app.Proposal) error {
 	if err != nil || s.opt.Yes {
 		return err
 	}
+	s.rep.text += s.page().WorstChange(p.review)
 	return s.askGrants(ctx, p)
 }
 
 // askGrants asks once for routine changes, once for other deletions, and then for each other risk by itself.
-func (s *session) askGrants(ctx context.Context, proposal *app.Proposal) error {
-	p := proposal.Plan
-	g := proposal.Given
+func (s *session) askGrants(ctx context.Context, shown proposal) error {
+	p := shown.Plan
+	g := shown.Given
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
-	if err := s.askForRoutine(ctx, p, g, proposal.CoveredByYes()); err != nil {
+	if err := s.askForRoutine(ctx, shown); err != nil {
 		return err
 	}
 	if err := s.askForDeletes(ctx, p, g); err != nil {
@@ -97,14 +98,17 @@ func (s *session) askGrants(ctx context.Context, proposal *app.Proposal) error {
 }
 
 // askForRoutine asks one question for all that a plain yes covers.
-func (s *session) askForRoutine(ctx context.Context, p *plan.Plan, g, covered plan.Grants) error {
+func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
+	p := shown.Plan
+	g := shown.Given
+	covered := shown.CoveredByYes()
 	items := lists.Where(p.Items, func(it *plan.Item) bool {
 		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered[it.ID][need] })
 	})
 	if len(items) == 0 {
 		return nil
 	}
-	changes := words.Count(len(items), "change")
+	changes := shown.count(items)
 	listed := app.ShortList(s.typedNames(items))
 	risky := func(it *plan.Item) bool {
 		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g[it.ID][need] && !covered[it.ID][need] })

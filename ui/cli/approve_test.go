@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/ui/text/describe"
 )
 
 // S25: the question about data comes only after the delete is approved.
@@ -24,7 +25,7 @@ func TestARefusedResourceIsNotAskedAboutAgain(t *testing.T) {
 	always := []string{"Integ", "Old", "Table", "Queue"}
 	for typed, more := range map[string][]string{"": nil, "yes\n\nTable": {"Table"}, "\nOld": {"Old"}} {
 		s, out := testSession(typed, 200)
-		if err := s.askGrants(t.Context(), &app.Proposal{Plan: p, Given: plan.Grants{}}); err != nil {
+		if err := s.askGrants(t.Context(), proposalOf(p, plan.Grants{})); err != nil {
 			t.Fatal(err)
 		}
 		var asked []string
@@ -76,10 +77,14 @@ func TestOneQuestionShowsTheLossesOfAllVersions(t *testing.T) {
 		{ID: "Logs", Gen: 1, Action: action.Delete, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "log events", Physical: "/old"},
 	}}
 	s, out := testSession("Logs", 200)
-	if err := s.askGrants(t.Context(), &app.Proposal{Plan: p, Given: plan.Grants{}}); err != nil {
+	if err := s.askGrants(t.Context(), proposalOf(p, plan.Grants{})); err != nil {
 		t.Fatal(err)
 	}
 	if question, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(question, "/new") || !strings.Contains(question, "/old") {
 		t.Errorf("the first answer approves both, after: %s", question)
 	}
+}
+
+func proposalOf(p *plan.Plan, given plan.Grants) proposal {
+	return proposal{&app.Proposal{Plan: p, Given: given}, describe.NewReview(describe.Alone(p))}
 }

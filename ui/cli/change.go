@@ -56,14 +56,15 @@ func (s *session) reportUnplanned(sel *selection, err error) error {
 // It returns the stacks that need a new plan first, or nil.
 func (s *session) apply(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (*app.Selection, error) {
 	p, err := s.propose(ctx, r)
-	if err == nil {
-		s.preview(ctx, p, reviewed)
-		err = s.approve(ctx, p)
-	}
 	if err != nil {
 		return nil, s.reportRefusal(ctx, sel, r, p, err)
 	}
-	return s.run(ctx, sel, p)
+	shown := withReview(p)
+	s.preview(ctx, shown, reviewed)
+	if err := s.approve(ctx, shown); err != nil {
+		return nil, s.reportRefusal(ctx, sel, r, p, err)
+	}
+	return s.run(ctx, sel, shown)
 }
 
 // applyAlone is apply for plans that no command line has selected.

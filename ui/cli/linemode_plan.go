@@ -57,10 +57,8 @@ type planMenu struct {
 func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 	r := m.rollout
 	parts := r.Selected()
-	if m.shown != r && r.Selection().OfApp {
-		m.rep.text = m.page().Rollout(describe.RolloutOf(r, parts), command.Advice{})
-	} else if m.shown != r {
-		m.rep.text = m.page().Plan(parts[0].Plan, command.Advice{})
+	if m.shown != r {
+		m.rep.text = m.page().Plan(describe.NewReview(describe.RolloutOf(r, parts)), command.Advice{})
 	}
 	m.shown = r
 	entries := []entry{
@@ -143,6 +141,6 @@ func (s *session) showItem(ctx context.Context, p *plan.Plan) error {
 	}
 	pg := s.page()
 	pg.All = true
-	s.rep.text = pg.Plan(part, command.Advice{})
+	s.rep.text = pg.Plan(describe.NewReview(describe.Alone(part)), command.Advice{})
 	return nil
 }

@@ -118,11 +118,19 @@ func stackFile(file, path string) string {
 // reportRollout prints the plans of several stacks. file is where they are written, or "".
 func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Rollout, file string) {
 	sel.result.Advice = s.app.AdviseOnRollout(ctx, r, file)
-	shown := describe.RolloutOf(r, r.Selected())
+	all := s.app.ReplanCommand(r) + " --all"
+	if r.Selection().IsSaved() {
+		all = s.app.Line("show", file, "--all")
+	}
+	s.reportReview(describe.RolloutOf(r, r.Selected()), sel.result.Advice, all)
+}
+
+// reportReview prints plans as text or as Markdown. all is the command that lists what a comment has no room for.
+func (s *session) reportReview(plans describe.Rollout, next command.Advice, all string) {
 	if s.opt.markdown {
-		s.rep.text += s.page().RolloutMarkdown(shown, sel.result.Advice, s.showAllCommand)
+		s.rep.text += s.page().Markdown(describe.NewReview(plans), next, all)
 	} else if !s.json {
-		s.rep.text += s.page().Rollout(shown, sel.result.Advice)
+		s.rep.text += s.page().Plan(describe.NewReview(plans), next)
 	}
 }
 
@@ -152,18 +160,12 @@ func (s *session) reportPlan(c *app.Change, next command.Advice) error {
 	if err != nil {
 		return err
 	}
-	pg := s.page()
-	pg.OnlyOutputs = c.OnlyOutputs
-	if s.opt.markdown {
-		s.rep.text += pg.Markdown(p, next, s.showAllCommand(p))
-	} else if !s.json {
-		s.rep.text += pg.Plan(p, next)
+	shown := describe.Alone(p)
+	if c.OnlyOutputs {
+		shown.OnlyOutputs = map[string]bool{p.Stack.Name: true}
 	}
+	s.reportReview(shown, next, s.app.Line("show", words.Short(p.Fingerprint), "--all"))
 	return nil
-}
-
-func (s *session) showAllCommand(p *plan.Plan) string {
-	return s.app.Line("show", words.Short(p.Fingerprint), "--all")
 }
 
 // replyWithPlan sets all of the reply except its text. It returns the part of the plan that was asked for.

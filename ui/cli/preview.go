@@ -5,16 +5,34 @@ import (
 	"slices"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 )
 
+// A proposal is what a command would run, with the review that its preview, its question and its result all count from.
+type proposal struct {
+	*app.Proposal
+	review *describe.Review
+}
+
+// withReview leaves out the outputs, since each run ends with them.
+func withReview(p *app.Proposal) proposal {
+	parts := p.Bundle()
+	for i, e := range parts {
+		parts[i].Plan = new(*e.Plan)
+		parts[i].Plan.Outputs = nil
+	}
+	return proposal{p, describe.NewReview(describe.RolloutOf(p.Rollout, parts))}
+}
+
 // preview shows what a proposal would do.
-func (s *session) preview(ctx context.Context, p *app.Proposal, reviewed bool) {
+func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 	if !p.Plan.HasChanges() {
 		return
 	}
-	s.rep.text += s.planText(p, reviewed)
+	s.rep.text += s.planText(p.review, reviewed)
 	var warnings []string
 	for _, part := range p.Parts {
 		if !part.Plan.HasChanges() {
@@ -31,28 +49,33 @@ func (s *session) preview(ctx context.Context, p *app.Proposal, reviewed bool) {
 			warnings = append(warnings, warning)
 		}
 	}
-	s.rep.text += "\n"
+	if !s.watching.hasDeployed() {
+		s.rep.text += "\n"
+	}
 	for _, warning := range slices.Compact(warnings) {
 		s.note("%s", warning)
 	}
 }
 
-// planText leaves out the outputs, since each run ends with them.
-func (s *session) planText(p *app.Proposal, onlyHeading bool) string {
-	parts := p.Bundle()
-	for i, e := range parts {
-		parts[i].Plan = new(*e.Plan)
-		parts[i].Plan.Outputs = nil
-	}
+func (s *session) planText(r *describe.Review, onlyHeading bool) string {
 	pg := s.page()
-	pg.Brief = !onlyHeading
-	switch isAlone := len(p.Rollout.Steps) == 1; {
-	case isAlone && onlyHeading:
-		return pg.PlanHead(parts[0].Plan)
-	case isAlone:
-		return pg.Plan(parts[0].Plan, command.Advice{})
+	switch {
+	case s.watching.hasDeployed():
+		return pg.PlanRows(r)
 	case onlyHeading:
-		return pg.RolloutHead(describe.RolloutOf(p.Rollout, parts))
+		return pg.PlanHead(r)
 	}
-	return pg.Rollout(describe.RolloutOf(p.Rollout, parts), command.Advice{})
+	pg.Brief = true
+	return pg.Plan(r, command.Advice{})
+}
+
+// count says how much of the review some items of the proposal's merged plan are.
+func (p proposal) count(items []*plan.Item) string {
+	among := map[record.Ref]bool{}
+	for _, it := range items {
+		among[record.Ref{ID: it.ID, Gen: it.Gen}] = true
+	}
+	return p.review.Part(func(e *describe.Entry) bool {
+		return among[record.Ref{ID: p.review.Qualified(e.Stack, e.Item().ID), Gen: e.Item().Gen}]
+	})
 }

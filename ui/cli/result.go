@@ -46,6 +46,7 @@ func (s *session) reportResult(r *app.Result) {
 	}
 	pg := s.page()
 	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
+	pg.KnownOutputs = s.watching != nil && s.watching.knows(s.rep.stack, r.Outputs)
 	s.rep.text += pg.Outcome(&r.Outcome)
 	s.rep.result = r
 	s.rep.codes = append(slices.Clone(r.Exits), r.Exit)

@@ -7,14 +7,16 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 // run carries out an approved proposal. It returns the stacks that need a new plan first, or nil.
 // It prints on stdout only while no stack is under way.
-func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal) (*app.Selection, error) {
+func (s *session) run(ctx context.Context, sel *selection, p proposal) (*app.Selection, error) {
 	output, err := s.openRunOutput()
 	if err != nil {
 		return nil, err
@@ -22,7 +24,7 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal) (*ap
 	steps := p.Rollout.Steps
 	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*app.Step]*app.StackRun{},
 		several: len(steps) > 1, overlaps: s.app.Overlap(steps)}
-	rest, err := s.app.Run(ctx, p, app.Hooks{
+	rest, err := s.app.Run(ctx, p.Proposal, app.Hooks{
 		Began: func(step *app.Step) event.Sink { return output.sink(report.begin(step)) },
 		Ended: report.end,
 		Stop:  s.interrupt.graceful(),
@@ -32,6 +34,9 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal) (*ap
 
 	err = errors.Join(err, output.close())
 	exit := deploy.FirstExit(append(report.exits, s.interrupt.Code()))
+	if exit == deploy.ExitDone {
+		report.printResult(p)
+	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
 		return rest, err
@@ -89,7 +94,9 @@ func (r *runReport) printDue() {
 			continue
 		}
 		isIdle := run.Succeeded() && run.Result != nil && run.Result.Execution == ""
-		if r.watching != nil && r.several && isIdle { // most stacks are, after most saves
+		if isIdle && r.several { // The review has named it, and only JSON has more to say.
+			r.exits = append(r.exits, r.forStack(r.sel, func() error { return r.reportIdle(run) }))
+			followsOther = true
 			continue
 		}
 		needsHeading := r.overlaps || followsOther // the lines right above are not only its own progress
@@ -103,6 +110,43 @@ func (r *runReport) printDue() {
 func (r *runReport) printRest() {
 	r.unreported = lists.Filter(r.unreported, func(step *app.Step) bool { return r.ended[step] != nil })
 	r.printDue()
+}
+
+// printResult counts what the runs have done in the words of the review.
+func (r *runReport) printResult(p proposal) {
+	done := map[doneItem]bool{}
+	ranAny := false
+	for step, run := range r.ended {
+		if run.Result == nil || run.Result.Execution == "" {
+			continue
+		}
+		ranAny = true
+		for _, it := range run.Result.Items {
+			done[doneItem{step.Path, record.Ref{ID: it.ID, Gen: it.Gen}}] = it.Result.Succeeded()
+		}
+	}
+	switch {
+	case r.watching != nil: // It has a last line of its own.
+	case !ranAny && r.several && !p.Plan.HasChanges():
+		r.rep.text += r.page().Idle(p.review)
+	case ranAny && p.Plan.HasChanges():
+		r.rep.text += r.page().Result(p.review, func(e *describe.Entry) bool {
+			return done[doneItem{e.Stack.Path, record.Ref{ID: e.Item().ID, Gen: e.Item().Gen}}]
+		})
+	}
+}
+
+type doneItem struct {
+	stack string
+	record.Ref
+}
+
+// reportIdle makes the reply of a stack that had nothing to do, without its text.
+func (s *session) reportIdle(run *app.StackRun) error {
+	before := s.rep.text
+	err := s.reportStack(run, false)
+	s.rep.text = before
+	return err
 }
 
 // reportStack makes the reply of one stack from how its run has ended.

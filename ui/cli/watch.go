@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/support/lists"
@@ -53,6 +54,19 @@ type watching struct {
 	unasked []record.StackID // planned stacks that still need the user's consent
 	allowed []record.StackID
 	refusal error // ends the watching
+
+	rounds  int                        // of planning and deploying that have ended
+	outputs map[string][]record.Output // by stack: those that were printed last
+}
+
+// hasDeployed reports whether the first plan has been shown. Later ones say only what a save has changed. w may be nil.
+func (w *watching) hasDeployed() bool { return w != nil && w.rounds > 0 }
+
+// knows reports whether the outputs of a stack are as after its last deploy, and remembers them.
+func (w *watching) knows(stack string, outputs []record.Output) bool {
+	same := slices.EqualFunc(w.outputs[stack], outputs, func(a, b record.Output) bool { return a.Name == b.Name && value.Equal(a.Value, b.Value) })
+	w.outputs[stack] = outputs
+	return same
 }
 
 func (s *session) watch(ctx context.Context) error {
@@ -65,7 +79,7 @@ func (s *session) watch(ctx context.Context) error {
 		return err
 	}
 	defer files.Close()
-	s.watching = &watching{files: files}
+	s.watching = &watching{files: files, outputs: map[string][]record.Output{}}
 	s.app.Reading = files.Add
 	s.app.Asked.NoRefresh = true
 	for {
@@ -107,6 +121,7 @@ func (s *session) endDeploy(err error) {
 	_ = s.print() // the output keeps its first error for the end
 	s.rep = reply{}
 	s.names = nil
+	s.watching.rounds++
 	s.note("%s at %s. Watching for changes; Ctrl-C ends it", ending, s.Clock.Now().Format(time.TimeOnly))
 }
 

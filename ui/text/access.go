@@ -6,8 +6,6 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/engine/model/exposure"
-	"reclaim/engine/model/names"
-	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -16,8 +14,8 @@ import (
 const widestAccessCell = 36
 
 // access writes the sheet of what a plan changes about access.
-func (w *page) access(p *plan.Plan, table *names.Table) {
-	sheet := describe.Access(p, table.Of)
+func (w *page) access(r *describe.Review) {
+	sheet := r.Access()
 	if len(sheet.Sections) == 0 {
 		return
 	}
@@ -63,15 +61,15 @@ func accessTone(l *describe.AccessLine) tone {
 }
 
 // AccessMarkdown is the sheet alone, for a pull request. all is the command that lists what does not fit.
-func AccessMarkdown(p *plan.Plan, all string) string {
+func AccessMarkdown(r *describe.Review, all string) string {
 	m := &markdown{all: all}
-	m.access(p, p.Names())
+	m.access(r)
 	return m.b.String()
 }
 
 // access writes the sheet as tables. It is folded unless something opens access.
-func (m *markdown) access(p *plan.Plan, table *names.Table) {
-	sheet := describe.Access(p, table.Of)
+func (m *markdown) access(r *describe.Review) {
+	sheet := r.Access()
 	if len(sheet.Sections) == 0 {
 		return
 	}
@@ -96,7 +94,7 @@ func (m *markdown) accessTable(section describe.AccessSection) {
 	m.linef("\n**%s**\n\n| | resource | what | reach |\n|---|---|---|---|", section.Title)
 	for i, l := range section.Lines {
 		row := accessTableRow(l)
-		if i == accessRows || m.b.Len()+len(row) > markdownBytes-markdownTail {
+		if i == accessRows || m.b.Len()+len(row) > markdownLists {
 			m.linef("\nand %d more: %s lists them", len(section.Lines)-i, code(m.all))
 			return
 		}

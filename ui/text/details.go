@@ -40,11 +40,11 @@ const (
 // below is all that stands below a row: its loss, its diff, and only then sentences and calls. Unless it is detailed, it has only
 // the loss and the sentences.
 func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
-	it := e.Items[0]
-	members := lists.Map(e.Entries, func(member *describe.Entry) string { return member.Name })
+	it := e.Item()
+	members := lists.Map(e.Entries, func(member *describe.Entry) string { return r.Qualified(member.Stack, member.Name) })
 	out := []detail{{text: words.Some(members, detailedRows)}, {tone: bad, text: describe.Loss(it).Full}}
 	if !detailed {
-		return append(out, r.reasons(it)...)
+		return append(out, r.reasons(e)...)
 	}
 	if it.Action == action.Create {
 		out = append(out, pg.newSettings(e)...)
@@ -54,7 +54,11 @@ func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	if len(e.Items) == 1 {
 		out = append(out, detail{label: "at", text: it.Source.String()})
 	}
-	return slices.Concat(out, r.reasons(it), r.effects(e))
+	ofSeveralTypes := slices.ContainsFunc(e.Items, func(other *plan.Item) bool { return other.Type != it.Type })
+	if ofSeveralTypes {
+		return out // The calls and reasons of one are not those of the others.
+	}
+	return slices.Concat(out, r.reasons(e), r.effects(e))
 }
 
 // newSettings lists the settings that all creates of a row have.
@@ -73,13 +77,14 @@ func (pg Page) newSettings(e *describe.Entry) (out []detail) {
 }
 
 // reasons say why a row is in the plan, and what it risks.
-func (r review) reasons(it *plan.Item) (out []detail) {
+func (r review) reasons(e *describe.Entry) (out []detail) {
+	it := e.Item()
 	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
-		out = append(out, detail{text: r.Names.In(reason)})
+		out = append(out, detail{text: e.Stack.Names.In(reason)})
 	}
 	if flags := it.ReplacementFlags(); flags != nil {
-		text := "A replacement would need " + r.Names.In(command.Shell(flags...))
-		if r.coveredByYes(&plan.Item{ID: it.ID, Action: action.Replace, Needs: it.ReplacementGrants()}) {
+		text := "A replacement would need " + e.Stack.Names.In(command.Shell(flags...))
+		if r.coveredByYes(e.Stack, &plan.Item{ID: it.ID, Action: action.Replace, Needs: it.ReplacementGrants()}) {
 			text = "A replacement is allowed by reclaim.yaml."
 		}
 		out = append(out, detail{tone: warn, text: text})
@@ -89,7 +94,7 @@ func (r review) reasons(it *plan.Item) (out []detail) {
 
 // effects say which object a row changes, by which calls, and with which approvals.
 func (r review) effects(e *describe.Entry) (out []detail) {
-	it := e.Items[0]
+	it := e.Item()
 	name := cmp.Or(it.Physical, it.Name)
 	remains := it.CanRun() && it.Action != action.Delete
 	if len(e.Items) == 1 && remains && !strings.HasSuffix(e.Change, name) {
@@ -98,7 +103,7 @@ func (r review) effects(e *describe.Entry) (out []detail) {
 	if calls := describe.Calls(it); calls != "create" && calls != "delete" { // those of local types say nothing new
 		out = append(out, detail{label: "calls", text: calls})
 	}
-	return append(out, detail{label: "needs", text: r.Names.In(command.Shell(it.Approvals(r.standing[it.ID])...)), flags: true})
+	return append(out, detail{label: "needs", text: e.Stack.Names.In(command.Shell(it.Approvals(r.standing[e.Stack][it.ID])...)), flags: true})
 }
 
 // fields lists blocked settings, then changes, then unverified settings. Unless all is shown, it only counts the rest.

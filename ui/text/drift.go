@@ -67,12 +67,16 @@ func OutsideCount(n int) string {
 	return words.Count(n, "value") + " set outside the template"
 }
 
-func outsideOf(p *plan.Plan, table *names.Table) (list []outsider) {
-	for i := range p.Items {
-		list = addOutsider(list, table.Of(p.Items[i].ID), p.Items[i].Type, p.Items[i].Fields)
+func outsideOf(r *describe.Review) (list []outsider) {
+	for _, s := range r.Stacks {
+		for _, it := range lists.Where(s.Plan.Items, hasFields) {
+			list = addOutsider(list, r.Qualified(s, s.Names.Of(it.ID)), it.Type, it.Fields)
+		}
 	}
 	return list
 }
+
+func hasFields(it *plan.Item) bool { return len(it.Fields) > 0 }
 
 func addOutsider(list []outsider, id, typ string, fields []diff.Field) []outsider {
 	if settings := lists.Map(plan.Outside(fields), setting); len(settings) > 0 {

@@ -49,14 +49,14 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	l.Close()
 	pg := Page{All: true, Now: noon}
 	for page, got := range map[string]string{
-		"plan": pg.Plan(p, command.Advice{Next: []string{evil}}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
+		"plan": pg.Plan(alone(p), command.Advice{Next: []string{evil}}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
 		"status":  pg.Status([]app.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
 		"outcome": pg.Outcome(&deploy.Outcome{Summary: evil, Emergency: evil,
 			Items: []deploy.ItemResult{{ID: evil, Reason: evil, Result: event.Failed}}}),
 		"types":    pg.Types([]*resource.Schema{{Type: evil}}, 0) + pg.Type(&resource.Schema{Type: evil}),
-		"question": pg.Question(&f, 1, 1, false), "fingerprint": pg.PlanHead(&plan.Plan{Fingerprint: evil}),
+		"question": pg.Question(&f, 1, 1, false), "fingerprint": pg.PlanHead(alone(&plan.Plan{Fingerprint: evil})),
 		"live": live.String(),
 		"flaws": pg.Flaws([]record.Flaw{{Kind: record.FlawKey, Stack: evil, ID: evil, Where: evil, Text: evil, Remedy: evil,
 			Next: []string{evil}}}, ""),

@@ -42,9 +42,9 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 	pg := Page{Now: noon}
 	lock := sampleLock()
 	for name, got := range map[string]string{
-		"plan.golden":       pg.Plan(samplePlan(), command.Advice{Next: []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}}),
-		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(samplePlan(), command.Advice{}),
-		"plan-color.golden": Page{Now: noon, Color: true}.Plan(samplePlan(), command.Advice{}),
+		"plan.golden":       pg.Plan(alone(samplePlan()), command.Advice{Next: []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}}),
+		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(alone(samplePlan()), command.Advice{}),
+		"plan-color.golden": Page{Now: noon, Color: true}.Plan(alone(samplePlan()), command.Advice{}),
 		"findings.golden": pg.Findings(stack, &lock, []recovery.Finding{sampleFinding()},
 			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"lock.golden": pg.Lock(lock, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),

@@ -27,7 +27,7 @@ func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 	if all := GraphOf(p, false); len(all.Nodes) != 3 {
 		t.Errorf("the whole graph is %v", all)
 	}
-	if page := new(Page).Markdown(p, command.Advice{}, ""); !strings.Contains(page, want.Mermaid()) {
+	if page := new(Page).Markdown(alone(p), command.Advice{}, ""); !strings.Contains(page, want.Mermaid()) {
 		t.Errorf("the picture is missing from\n%s", page)
 	}
 }

@@ -160,7 +160,7 @@ func (r *liveRun) Emit(e event.Envelope) {
 	case event.Settled:
 		if result := ev.Result; r.lists(result) {
 			what := words.Join(": ", words.Join("  ", name(ev.ID), ev.Physical), l.page.reason(result, ev.Reason))
-			r.entry(resultTone(result), describe.Result(result).Row, tried(ev.Action, result)+what)
+			r.entry(resultTone(result), describe.Result(result).Row, tried(ev.Action, ev.Moved, result)+what)
 		}
 	case event.Warning:
 		r.entry(warn, "warning", words.Join(": ", name(ev.ID), ev.Text))

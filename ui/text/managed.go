@@ -2,8 +2,7 @@ package text
 
 import (
 	"reclaim/engine/diff"
-	"reclaim/engine/model/names"
-	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -21,9 +20,11 @@ func addManaged(list []managedValue, id string, fields []*diff.Field) []managedV
 	return list
 }
 
-func managedOf(p *plan.Plan, table *names.Table) (list []managedValue) {
-	for i := range p.Items {
-		list = addManaged(list, table.Of(p.Items[i].ID), describe.LeftAlone(&p.Items[i]))
+func managedOf(r *describe.Review) (list []managedValue) {
+	for _, s := range r.Stacks {
+		for _, it := range lists.Where(s.Plan.Items, hasFields) {
+			list = addManaged(list, r.Qualified(s, s.Names.Of(it.ID)), describe.LeftAlone(it))
+		}
 	}
 	return list
 }

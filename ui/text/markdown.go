@@ -18,30 +18,36 @@ import (
 
 // Size limits. GitHub cuts comments at 65,536 characters.
 const (
-	markdownBytes = 60_000 // of the whole
-	markdownTail  = 2_000  // reserved for the footer
-	commandRunes  = 1500   // of a command, which is useless when cut
-	inertRunes    = 300    // of one text from outside
+	markdownBytes = 60_000                       // of the whole
+	markdownTail  = 2_000                        // reserved for the footer
+	markdownLists = markdownBytes - markdownTail // the size up to which lists may grow
+	commandRunes  = 1500                         // of a command, which is useless when cut
+	inertRunes    = 300                          // of one text from outside
 )
 
 // listedRows is how many harmless rows of a section stand at the top of a pull request. The details have all.
 const listedRows = 25
 
-// Markdown is a plan for a pull request: one line for each edit, dangers first, and then the details, folded. Text from outside is inert
+// Markdown is a review for a pull request: one line for each edit, dangers first, and then the details, folded. Text from outside is inert
 // in Markdown and HTML. next are the commands to suggest, and all is the one that lists the whole plan.
-func (pg Page) Markdown(p *plan.Plan, next command.Advice, all string) string {
+func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) string {
 	m := &markdown{all: all}
-	r := pg.review(p)
-	m.linef("### reclaim %s: %s\n\n%s", inert(string(p.Verb)), code(p.Stack.String()), markdownCounts(r))
-	if pg.OnlyOutputs {
-		m.linef("\n**%s**", onlyOutputs)
+	r := pg.review(of)
+	subject := code(r.Stacks[0].Plan.Stack.String())
+	made := ", made " + inert(words.Stamp(r.Stacks[0].Plan.MadeAt))
+	if isApp(of) {
+		subject = code(r.App) + ", " + r.CountStacks()
 	}
-	if parameters := describe.Parameters(p); parameters != "" {
-		m.linef("\nparameters: %s", code(parameters))
+	m.linef("### reclaim %s: %s\n\n%s", inert(string(r.Verb())), subject, markdownCounts(r))
+	switch {
+	case len(r.OnlyOutputs) > 0 && r.Size.Resources == 0:
+		m.linef("\n**%s**", onlyOutputs)
+	case len(r.OnlyOutputs) > 0:
+		m.linef("\n%s", inert(r.outputsOnlyIn()))
 	}
 	m.body(r)
 	m.next(next)
-	m.linef("\nplan %s, made %s", code(words.Short(p.Fingerprint)), inert(words.Stamp(p.MadeAt)))
+	m.linef("\nplan %s%s", code(r.fingerprint()), made)
 	return m.b.String()
 }
 
@@ -54,41 +60,66 @@ func (m *markdown) next(advice command.Advice) {
 	}
 }
 
-// body is all of a plan between its counts and its commands.
+// body is all of a review between its counts and its commands. What comes first cannot be crowded out by the rest.
 func (m *markdown) body(r review) {
-	p := r.Plan
 	for _, s := range r.Sections {
 		m.overview(r, s)
 	}
-	m.access(p, r.Names)
-	for _, note := range p.Notes {
-		m.linef("\n> note: %s", code(r.Names.In(note)))
+	m.access(r.Review)
+	list(m, "", r.NotesOf(describe.News, describe.Explains), func(n describe.Note) { m.linef("\n> note: %s", code(r.Sentence(n))) })
+	list(m, "", r.Parameters(), func(line string) { m.linef("\nparameters: %s", code(line)) })
+	if r.Several() {
+		list(m, "#### STACKS", r.Changing(), func(s *describe.Stack) { m.linef("- %s: %s", code(s.Path), code(s.Plan.Stack.String())) })
 	}
-	outside := outsideOf(p, r.Names)
+	outside := outsideOf(r.Review)
 	list(m, heading("SET OUTSIDE THE TEMPLATE", len(outside)), outside, func(o outsider) {
 		for _, setting := range o.settings {
 			m.linef("- %s %s", code(o.id), code(setting))
 		}
 	})
-	managed := managedOf(p, r.Names)
+	managed := managedOf(r.Review)
 	list(m, heading("LEFT ALONE", len(managed)), managed, func(v managedValue) {
 		m.linef("- %s %s: %s", code(v.id), code(string(v.field.Path)), code(describe.ManagedBy(v.field)))
 	})
-	foldedList(m, "The changes in detail", r.Unfolded(), func(e *describe.Entry) { m.details(r, e) })
-	unverified := unverifiedItems(p)
-	foldedList(m, "Unverified settings of "+words.Count(len(unverified), "resource"), unverified, func(it *plan.Item) {
-		for _, c := range describe.Unverified(it.Fields) {
-			m.linef("- %s %s: %s", code(r.Names.Of(it.ID)), code(string(c.Field.Path)), code(c.Why))
+	m.rest(r)
+	foldedList(m, "The changes in detail", inDetail(r), func(e *describe.Entry) { m.details(r, e) })
+	unverified := r.Resources(hasUnverified)
+	foldedList(m, "Unverified settings of "+words.Count(len(unverified), "resource"), unverified, func(e *describe.Entry) {
+		for _, c := range describe.Unverified(e.Item().Fields) {
+			m.linef("- %s %s: %s", code(r.Qualified(e.Stack, e.Name)), code(string(c.Field.Path)), code(c.Why))
 		}
 	})
-	m.graph(p)
+	for _, s := range r.Changing() {
+		m.graph(s.Plan)
+	}
+}
+
+// rest writes one line for all that is no news. It opens to show the notes.
+func (m *markdown) rest(r review) {
+	notes := r.NotesOf(describe.Repeats)
+	rest := inert(r.Rest(notes))
+	if len(notes) == 0 && rest != "" {
+		m.linef("\nAlso: %s.", rest)
+	}
+	foldedList(m, "Also: "+rest, notes, func(n describe.Note) { m.linef("- %s", code(n.Text)) })
+}
+
+// inDetail returns an entry for each resource that changes, or for several with the same change. An edit comes before its followers.
+func inDetail(r review) (out []*describe.Entry) {
+	for _, e := range r.Edits() {
+		if e.Kind == describe.OneConstruct {
+			out = append(out, e.Resources()...)
+		} else {
+			out = append(out, e)
+		}
+		out = append(out, e.Followers...)
+	}
+	return out
 }
 
 func heading(title string, n int) string { return fmt.Sprintf("#### %s (%d)", title, n) }
 
-func unverifiedItems(p *plan.Plan) []*plan.Item {
-	return lists.Where(p.Items, func(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 })
-}
+func hasUnverified(it *plan.Item) bool { return len(describe.Unverified(it.Fields)) > 0 }
 
 // overview writes a section as the UI lists it.
 func (m *markdown) overview(r review, s describe.Section) {
@@ -98,59 +129,59 @@ func (m *markdown) overview(r review, s describe.Section) {
 	}
 	list(m, heading(s.Class.Title(), s.Count), listed, func(e *describe.Entry) {
 		m.entryLine(r, e)
-		if f := e.Followers; f != nil {
-			m.linef("  - %s: %s", f.Name, code(f.Change))
+		if len(e.Followers) > 0 {
+			m.linef("  - %s", code(e.WhatFollows()))
 		}
 	})
 	if rest := s.Entries[len(listed):]; len(rest) > 0 {
-		m.linef("- and %d more", countItems(rest))
+		m.linef("- and %d more", r.Size.Of(rest))
 	}
 }
 
 func (m *markdown) entryLine(r review, e *describe.Entry) {
-	m.linef("- %s %s, %s: %s%s", inert(e.Action()), code(e.Name), inert(e.Noun), code(e.Change), bracketed(inert(r.remark(e))))
+	var where string
+	if r.Several() {
+		where = "in " + code(r.Where(e))
+	}
+	subject := words.Join(", ", words.Join(" ", code(e.Name), where), inert(e.Noun))
+	m.linef("- %s %s: %s%s", inert(e.Action()), subject, code(e.Change), bracketed(inert(r.remark(e))))
 }
 
 // markdown is a comment for a pull request that is being written.
 type markdown struct {
-	b        bytes.Buffer
-	all      string // the command that lists the whole plan
-	reserved int    // bytes that are kept for the stacks that follow
+	b   bytes.Buffer
+	all string // the command that lists the whole plan
 }
-
-// limit is the size up to which lists may grow.
-func (m *markdown) limit() int { return markdownBytes - markdownTail - m.reserved }
 
 func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n", a...) }
 
 // markdownCounts summarizes the plan, dangers first.
 func markdownCounts(r review) string {
-	p := r.Plan
 	var counts []string
-	if losses := len(lists.Where(p.Items, losesData)); losses > 0 {
-		counts = append(counts, strong(words.Plural(losses, "loses", "lose")+" data"))
-	}
 	for _, s := range r.Sections {
-		if s.Class == describe.OpensAccess && s.Count > 0 {
+		switch s.Class {
+		case describe.LosesData:
+			counts = append(counts, strong(words.Plural(s.Count, "loses", "lose")+" data"))
+		case describe.OpensAccess:
 			counts = append(counts, strong(words.Plural(s.Count, "opens", "open")+" access"))
 		}
 	}
-	actions := countActions(p, func(a action.Kind, count string) string {
+	actions := countActions(r.Review, func(a action.Kind, count string) string {
 		if a == action.Noop {
 			return count
 		}
 		return strong(count)
 	})
 	counts = append(counts, cmp.Or(strings.Join(actions, " · "), "No resources."))
-	if outside := p.CountOutside(); outside > 0 {
+	if outside := r.sum((*plan.Plan).CountOutside); outside > 0 {
 		counts = append(counts, strong(OutsideCount(outside)))
 	}
-	if unverified := len(unverifiedItems(p)); unverified > 0 {
+	if unverified := len(r.Resources(hasUnverified)); unverified > 0 {
 		counts = append(counts, fmt.Sprint(unverified, " unverified"))
 	}
 
 	line := strings.Join(counts, " · ")
-	if r.Size.Changes == 0 {
+	if r.Size.Resources == 0 {
 		return line
 	}
 	return words.Join("; ", strong(r.Size.String()), r.sends()) + "\n\n" + line
@@ -158,15 +189,15 @@ func markdownCounts(r review) string {
 
 func strong(text string) string { return "**" + text + "**" }
 
-// list writes items under a heading, as far as there is room.
+// list writes items under a heading, as far as there is room. The heading may be "".
 func list[T any](m *markdown, heading string, items []T, write func(T)) {
-	if len(items) > 0 {
+	if len(items) > 0 && heading != "" {
 		m.linef("\n%s\n", heading)
 	}
 	for i, item := range items {
 		before := m.b.Len()
 		write(item)
-		if m.b.Len() > m.limit() {
+		if m.b.Len() > markdownLists {
 			m.b.Truncate(before)
 			m.linef("- and %d more that do not fit here: %s lists them", len(items)-i, code(m.all))
 			return
@@ -213,7 +244,7 @@ func (m *markdown) graph(p *plan.Plan) {
 	if len(g.Edges) == 0 || len(g.Nodes) > maxGraphNodes || len(g.Edges) > maxGraphEdges {
 		return
 	}
-	if picture := g.Mermaid(); m.b.Len()+len(picture) < m.limit() {
+	if picture := g.Mermaid(); m.b.Len()+len(picture) < markdownLists {
 		m.linef("\n```mermaid\n%s```", picture)
 	}
 }

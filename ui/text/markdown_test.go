@@ -29,7 +29,7 @@ func TestMarkdownListsLossesFirst(t *testing.T) {
 		{ID: "Edit", Type: "T::A", Action: action.Update,
 			Fields: []diff.Field{{Path: "Size", Verdict: diff.Differs, Desired: value.Of(2), Observed: value.Of(1)}}},
 	}}
-	got := new(Page).Markdown(p, command.Advice{Next: []string{"reclaim deploy --plan ci.plan"}}, "")
+	got := new(Page).Markdown(alone(p), command.Advice{Next: []string{"reclaim deploy --plan ci.plan"}}, "")
 	at := 0
 	for _, want := range []string{"**1 loses data**", "**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "1 unverified",
 		"#### LOSES DATA (1)", "log events lost", "#### " + describe.ClassOf(&p.Items[3]).Title() + " (1)", "name</code>",
@@ -50,7 +50,7 @@ func TestMarkdownAndTextShowTheSameWarnings(t *testing.T) {
 	p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{
 		{ID: "Role", Action: action.Update, MaybeReplace: []value.Path{"Name"}, Calls: []string{"CreateRole", "later Policies"}},
 	}}
-	for _, page := range []string{new(Page).Markdown(p, command.Advice{}, ""), Page{}.Plan(p, command.Advice{})} {
+	for _, page := range []string{new(Page).Markdown(alone(p), command.Advice{}, ""), Page{}.Plan(alone(p), command.Advice{})} {
 		if !strings.Contains(page, "--allow-replace Role") || !strings.Contains(page, describe.Calls(&p.Items[0])) {
 			t.Errorf("the flag or the calls are missing from\n%s", page)
 		}
@@ -69,7 +69,7 @@ func TestMarkdownEscapesOutsideText(t *testing.T) {
 				{Path: value.Path(evil), Verdict: diff.Unverified, Reason: evil},
 				{Path: value.Path(evil), Verdict: diff.Differs, Desired: value.Of(evil + "</pre>"), Observed: value.Of(evil)}}})
 	}
-	got := new(Page).Markdown(p, command.Advice{Next: []string{evil}}, "")
+	got := new(Page).Markdown(alone(p), command.Advice{Next: []string{evil}}, "")
 	ours := strings.NewReplacer("<pre>", "", "</pre>", "", "<details>", "", "</details>", "", "<summary>", "", "</summary>", "", "<code>", "",
 		"</code>", "").Replace(got)
 	for i, line := range strings.Split(ours, "\n") {
@@ -98,7 +98,7 @@ func TestAPageAsMarkdownHasASizeLimit(t *testing.T) {
 			p.Items = append(p.Items, plan.Item{ID: fmt.Sprint("R", i), Type: "T::A", Action: a, Detail: long})
 		}
 	}
-	got := new(Page).Markdown(p, command.Advice{}, "reclaim show ab12 --all --store '/a b'")
+	got := new(Page).Markdown(alone(p), command.Advice{}, "reclaim show ab12 --all --store '/a b'")
 	if len(got) > 65_536 || len(got) < markdownBytes/2 {
 		t.Errorf("%d bytes", len(got))
 	}

@@ -29,6 +29,13 @@ func (pg Page) Outcome(o *deploy.Outcome) string {
 	return w.String()
 }
 
+// StackHeading comes before the outcome of one stack among several that ran together.
+func (pg Page) StackHeading(path string) string {
+	w := pg.open()
+	w.line(bold, w.sign("== ", "stack ")+path)
+	return w.String()
+}
+
 // Advice shows only the commands to suggest.
 func (pg Page) Advice(advice command.Advice) string {
 	w := pg.open()
@@ -65,7 +72,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 	w.para(0, t, o.Summary)
 	w.facts(0, 9).toned(bad, "cause:", describe.Cause(o.Cause))
 	w.para(0, plain, labelled("run ", o.Execution))
-	if o.Cause == nil {
+	if o.Cause == nil && !w.KnownOutputs {
 		w.outputs(o.Outputs)
 	}
 }
@@ -79,11 +86,7 @@ const screenful = 20
 func (w *page) results(r event.Result, items []deploy.ItemResult) {
 	head := "  " + fit(describe.Result(r).Row, 10)
 	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
-		what := it.Action
-		if it.Moved {
-			what = "move"
-		}
-		w.line(resultTone(r), head, tried(what, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
+		w.line(resultTone(r), head, tried(it.Action, it.Moved, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
 		w.para(12, plain, w.reason(r, it.Reason))
 	})
 }
@@ -110,7 +113,7 @@ var resultTones = map[event.Result]tone{event.Done: good, event.Kept: good, even
 func resultTone(r event.Result) tone { return cmp.Or(resultTones[r], bad) }
 
 // tried is the column of the action beside its result; empty for what the plan had blocked already.
-func tried(what action.Kind, r event.Result) string {
+func tried(what action.Kind, moved bool, r event.Result) string {
 	const width = 8
 	if what == action.Blocked || r == event.Unchanged {
 		return fit("", width)
@@ -118,5 +121,16 @@ func tried(what action.Kind, r event.Result) string {
 	if what == record.VerbLetGo { // the last step of an import, whose item is that stack
 		return "delete CloudFormation's stack "
 	}
+	if moved {
+		return fit(describe.Moves, width)
+	}
 	return fit(describe.Action(what), width)
+}
+
+// Result is the last line of a command whose runs have all succeeded. done says which resources of the review they have changed.
+func (pg Page) Result(r *describe.Review, done func(*describe.Entry) bool) string {
+	w := pg.open()
+	ending := describe.Ending(string(r.Verb()), deploy.ExitDone)
+	w.para(0, good, words.Join(" ", r.App, ending)+": "+r.Part(done))
+	return w.String()
 }

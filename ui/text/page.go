@@ -30,7 +30,7 @@ type Page struct {
 	Brief         bool         // it is the preview of a run, which leaves the settings of many new resources to "show"
 	Redraws       bool         // it is on a terminal, where progress may be drawn over
 	AfterProgress bool         // progress on the same terminal has listed what was done
-	OnlyOutputs   bool         // see app.Change
+	KnownOutputs  bool         // the outputs of a run are those that were shown last
 	Names         *names.Table // for the reasons that a run gives; may be nil
 	Now           time.Time    // for ages; zero leaves ages out
 	// Standing returns what reclaim.yaml approves of a plan. It may be nil.

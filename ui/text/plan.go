@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"reclaim/engine/model/action"
@@ -27,50 +26,104 @@ var actionTones = map[action.Kind]tone{
 	action.Create: good, action.Reclaim: good, action.Noop: faint,
 }
 
-// Plan shows a plan: dangers first, each edit with what follows from it, unchanged resources as a count. next are the commands to suggest.
-func (pg Page) Plan(p *plan.Plan, next command.Advice) string {
+// Plan shows a review: dangers first, each edit with what follows from it, and what does not change in one line. next are the commands
+// to suggest.
+func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	w := pg.open()
-	r := pg.review(p)
-	w.planBody(r)
-	w.section(plain, pg.total(r))
-	if len(next.Next) > 0 && p.ProposesNames() { // a deploy shows its own plan without next
-		w.para(0, faint, words.NamesProposed.With(words.Short(p.Fingerprint)).String())
+	r := pg.review(of)
+	w.notes(r.sentences(w.notesInFull(r)))
+	sections := r.Sections
+	if w.All {
+		sections = r.Flat(func(*plan.Item) bool { return true })
+	}
+	for _, s := range sections {
+		w.planSection(r, s)
+	}
+	w.access(of)
+	w.outside(outsideOf(of))
+	w.managed(managedOf(of))
+	w.plannedOutputs(of)
+	w.section(plain, r.total())
+	w.rest(r)
+	proposesNames := !r.Several() && r.Stacks[0].Plan.ProposesNames()
+	if len(next.Next) > 0 && proposesNames { // a deploy shows its own plan without next
+		w.para(0, faint, words.NamesProposed.With(r.fingerprint()).String())
 	}
 	w.advice(next)
-	return pg.PlanHead(p) + w.String()
+	return pg.PlanHead(of) + w.String()
 }
 
-// review is a plan's list, with what --yes alone would send of it.
+// PlanRows shows a review in a line for each edit. Only what needs attention has its details.
+func (pg Page) PlanRows(of *describe.Review) string {
+	w := pg.open()
+	r := pg.review(of)
+	w.notes(r.sentences(r.NotesOf(describe.News)))
+	for _, s := range r.Sections {
+		if s.Class != describe.Ordinary {
+			w.planSection(r, s)
+			continue
+		}
+		if len(r.Sections) > 1 {
+			w.sectionHeading(s)
+		}
+		folded(w, s.Entries, screenful, "and %d more", func(e **describe.Entry) { w.entryLine(r, *e, 0) })
+	}
+	return w.String()
+}
+
+// review is a list of edits, with what --yes alone would send of it.
 type review struct {
 	*describe.Review
-	standing plan.Grants // what reclaim.yaml adds to --yes
-	withYes  plan.Selection
+	standing map[*describe.Stack]plan.Grants // what reclaim.yaml adds to --yes
+	withYes  map[*describe.Stack]plan.Selection
+	column   int // the width of the column of stacks
 }
 
-func (pg Page) review(p *plan.Plan) review {
-	r := review{Review: describe.NewReview(p)}
-	if pg.Standing != nil {
-		r.standing = pg.Standing(p)
+func (pg Page) review(of *describe.Review) review {
+	r := review{Review: of, standing: map[*describe.Stack]plan.Grants{}, withYes: map[*describe.Stack]plan.Selection{}}
+	for _, s := range of.Stacks {
+		if pg.Standing != nil {
+			r.standing[s] = pg.Standing(s.Plan)
+		}
+		r.withYes[s] = s.Plan.Approve(func(it *plan.Item) bool { return r.coveredByYes(s, it) }, plan.NoneChosen)
 	}
-	r.withYes = p.Approve(r.coveredByYes, plan.NoneChosen)
+	for _, e := range of.Edits() {
+		r.column = max(r.column, len(r.Where(e)))
+	}
 	return r
 }
 
+// isApp reports whether the heading is that of several stacks, of which some may have no plan.
+func isApp(r *describe.Review) bool { return r.Several() || len(r.Failed)+len(r.Deferred) > 0 }
+
+func (r review) fingerprint() string {
+	if isApp(r.Review) {
+		return words.Short(r.Plans.Fingerprint())
+	}
+	return words.Short(r.Stacks[0].Plan.Fingerprint)
+}
+
 // coveredByYes reports whether --yes and reclaim.yaml together approve an item.
-func (r review) coveredByYes(it *plan.Item) bool {
-	lacking := func(need plan.Grant) bool { return need != plan.GrantChange && !r.standing[it.ID][need] }
+func (r review) coveredByYes(s *describe.Stack, it *plan.Item) bool {
+	lacking := func(need plan.Grant) bool { return need != plan.GrantChange && !r.standing[s][it.ID][need] }
 	return it.CanRun() && !slices.ContainsFunc(it.Needs, lacking)
 }
 
 // remark is what stands beside an entry's change.
 func (r review) remark(e *describe.Entry) string {
-	return words.Join(", ", r.allowed(e), r.Remark(e, r.withYes).Full)
+	var parts string
+	if e.Kind == describe.OneConstruct {
+		parts = words.Count(len(e.Items), "resource")
+	}
+	waitsFor := func(part *describe.Entry) string { return r.withYes[part.Stack].Waits[part.Item()].LeftOut }
+	return words.Join(", ", parts, r.allowed(e), e.Remark(waitsFor).Full)
 }
 
 // allowed marks an entry that would need a flag of its own without reclaim.yaml.
 func (r review) allowed(e *describe.Entry) string {
 	const mark = "allowed by reclaim.yaml"
-	switch n := countBeyondYes(lists.Filter(e.Items, r.coveredByYes)); n {
+	covered := lists.Filter(e.Resources(), func(part *describe.Entry) bool { return r.coveredByYes(part.Stack, part.Item()) })
+	switch n := countBeyondYes(lists.Map(covered, (*describe.Entry).Item)); n {
 	case 0:
 		return ""
 	case len(e.Items):
@@ -86,38 +139,91 @@ func countBeyondYes(items []*plan.Item) int {
 
 // sends says how much --yes alone would send. It says nothing if that is all that can run, and none of it is owed to reclaim.yaml.
 func (r review) sends() string {
-	ready := len(r.withYes.Ready)
-	allowed := countBeyondYes(r.withYes.Ready)
+	var ready, allowed int
+	for _, selection := range r.withYes {
+		ready += len(selection.Ready)
+		allowed += countBeyondYes(selection.Ready)
+	}
 	switch {
 	case allowed > 0:
-		return fmt.Sprintf("--yes alone would send %d, including %d that reclaim.yaml allows", ready, allowed)
+		return fmt.Sprintf("--yes alone would send %d of them, including %d that reclaim.yaml allows", ready, allowed)
 	case ready >= r.Size.Runnable():
 		return ""
 	case ready == 0:
 		return "--yes alone would send nothing"
 	}
-	return "--yes alone would send " + strconv.Itoa(ready)
+	return fmt.Sprintf("--yes alone would send %d of them", ready)
 }
 
-// planBody is all of a plan between its heading and its total.
-func (w *page) planBody(r review) {
-	w.notes(lists.Map(r.Plan.Notes, r.Names.In))
-	sections := r.Sections
+func (r review) sentences(notes []describe.Note) []string { return lists.Map(notes, r.Sentence) }
+
+// notesInFull are the notes that stand above the rows. The last line counts the others.
+func (pg Page) notesInFull(r review) []describe.Note {
+	if pg.All {
+		return r.Notes
+	}
+	return r.NotesOf(describe.News, describe.Explains)
+}
+
+// rest writes one line for all that is no news.
+func (w *page) rest(r review) {
 	if w.All {
-		sections = slices.Concat(r.Flat(), r.Unchanged())
+		return
 	}
-	for _, s := range sections {
-		w.planSection(r, s)
+	if rest := r.Rest(r.NotesOf(describe.Repeats)); rest != "" {
+		w.para(0, faint, "Also: "+rest+" (--all shows more).")
 	}
-	w.access(r.Plan, r.Names)
-	w.outside(outsideOf(r.Plan, r.Names))
-	w.managed(managedOf(r.Plan, r.Names))
-	w.outputs(r.Plan.Outputs)
 }
 
-// PlanHead shows a plan's heading and counts.
-func (pg Page) PlanHead(p *plan.Plan) string {
+// plannedOutputs leaves out the stacks of an app that do not change.
+func (w *page) plannedOutputs(r *describe.Review) {
+	var outputs []plan.Output
+	for _, s := range r.Stacks {
+		if r.Several() && !s.Changes && !w.All {
+			continue
+		}
+		for _, o := range s.Plan.Outputs {
+			o.Name = r.Qualified(s, o.Name)
+			outputs = append(outputs, o)
+		}
+	}
+	w.outputs(outputs)
+}
+
+// PlanHead shows the heading, the parameters and the counts of a review.
+func (pg Page) PlanHead(r *describe.Review) string {
 	w := pg.open()
+	var hint string
+	if isApp(r) {
+		w.appHeading(r)
+	} else {
+		w.stackHeading(r.Stacks[0].Plan)
+	}
+	if !isApp(r) && !w.All {
+		hint = " (show --all lists them)"
+	}
+	label := "parameters"
+	for _, line := range r.Parameters() {
+		w.facts(0, 11).add(label, line)
+		label = ""
+	}
+	w.actionCounts(r, hint)
+	return w.String()
+}
+
+// appHeading names the stacks that change, each with its place and its own plan.
+func (w *page) appHeading(r *describe.Review) {
+	w.line(bold, words.Join("  ", "plan "+words.Short(r.Plans.Fingerprint()), r.App, r.CountStacks(), string(r.Verb())))
+	listed := r.Changing()
+	if w.All {
+		listed = r.Stacks
+	}
+	w.table(2, lists.Map(listed, func(s *describe.Stack) []string {
+		return []string{s.Path, s.Plan.Stack.String(), "plan " + words.Short(s.Plan.Fingerprint)}
+	}))
+}
+
+func (w *page) stackHeading(p *plan.Plan) {
 	w.line(bold, fmt.Sprintf("plan %s  %s  %s", words.Short(p.Fingerprint), p.Stack, words.Join(" of ", string(p.Verb), p.RolledBackRun)))
 	made := words.Stamp(p.MadeAt)
 	if !w.Now.IsZero() {
@@ -127,18 +233,11 @@ func (pg Page) PlanHead(p *plan.Plan) string {
 	if p.Template.Path != "" {
 		w.linef("template %s  sha256 %s", p.Template.Path, words.Short(p.Template.SHA256))
 	}
-	w.facts(0, 11).add("parameters", describe.Parameters(p))
-	var hint string
-	if !w.All {
-		hint = " (show --all lists them)"
-	}
-	w.actionCounts(p, hint)
-	return w.String()
 }
 
 // actionCounts writes a line such as "+ 3 create  = 12 unchanged". hint follows the count of the unchanged.
-func (w *page) actionCounts(p *plan.Plan, hint string) {
-	counts := countActions(p, func(a action.Kind, count string) string {
+func (w *page) actionCounts(r *describe.Review, hint string) {
+	counts := countActions(r, func(a action.Kind, count string) string {
 		if a == action.Noop {
 			count += hint
 		}
@@ -150,8 +249,13 @@ func (w *page) actionCounts(p *plan.Plan, hint string) {
 }
 
 // countActions passes counts such as "3 blocked" through format.
-func countActions(p *plan.Plan, format func(a action.Kind, count string) string) (out []string) {
-	n := p.Counts()
+func countActions(r *describe.Review, format func(a action.Kind, count string) string) (out []string) {
+	n := map[action.Kind]int{}
+	for _, s := range r.Stacks {
+		for a, count := range s.Plan.Counts() {
+			n[a] += count
+		}
+	}
 	for _, a := range plan.Actions() {
 		if n[a] > 0 {
 			out = append(out, format(a, fmt.Sprint(n[a], " ", describe.Action(a))))
@@ -164,8 +268,21 @@ func countActions(p *plan.Plan, format func(a action.Kind, count string) string)
 func (pg Page) NotBegun(p *plan.Plan) string {
 	w := pg.open()
 	w.line(bold, words.Join(" of ", string(p.Verb), p.RolledBackRun)+"  "+p.Stack.String())
-	w.notes(p.Notes)
-	w.outside(outsideOf(p, p.Names()))
+	r := pg.review(describe.NewReview(describe.Alone(p)))
+	w.notes(r.sentences(w.notesInFull(r)))
+	w.outside(outsideOf(r.Review))
+	w.rest(r)
+	return w.String()
+}
+
+// Idle is all that a deploy says of an app in which nothing changes.
+func (pg Page) Idle(of *describe.Review) string {
+	w := pg.open()
+	r := pg.review(of)
+	w.notes(r.sentences(w.notesInFull(r)))
+	w.outside(outsideOf(of))
+	w.para(0, good, "No changes in "+words.Count(len(r.Stacks), "stack")+".")
+	w.rest(r)
 	return w.String()
 }
 
@@ -179,13 +296,6 @@ func changes(it *plan.Item) bool { return it.Action != action.Noop }
 
 func losesData(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantDataLoss) }
 
-func countItems(entries []*describe.Entry) (n int) {
-	for _, e := range entries {
-		n += len(e.Items)
-	}
-	return n
-}
-
 // mayBeCut reports whether a long section may end in a count. Whatever deletes or opens something is listed whole.
 func mayBeCut(s describe.Section) bool {
 	return s.Class == describe.Ordinary || s.Class == describe.Blocked
@@ -193,12 +303,16 @@ func mayBeCut(s describe.Section) bool {
 
 var classTones = map[describe.Class]tone{describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint}
 
-func (w *page) planSection(r review, s describe.Section) {
+func (w *page) sectionHeading(s describe.Section) {
 	w.section(cmp.Or(classTones[s.Class], warn), fmt.Sprint(s.Class.Title(), " ", s.Count))
+}
+
+func (w *page) planSection(r review, s describe.Section) {
+	w.sectionHeading(s)
 	detailed := len(s.Entries) <= detailedRows || w.All || s.Class == describe.LosesData
 	for i, e := range s.Entries {
 		if i == foldAbove && !w.All && mayBeCut(s) {
-			w.linef("and %d more; show --all lists them", countItems(s.Entries[i:]))
+			w.linef("and %d more; show --all lists them", r.Size.Of(s.Entries[i:]))
 			return
 		}
 		if w.sumsUp(r, e) {
@@ -213,6 +327,9 @@ func (w *page) planSection(r review, s describe.Section) {
 		} else {
 			w.entry(r, e, detailed)
 		}
+		if !w.All {
+			w.followers(r, e)
+		}
 	}
 }
 
@@ -220,7 +337,7 @@ func (w *page) planSection(r review, s describe.Section) {
 func (w *page) construct(r review, e *describe.Entry) {
 	w.entryLine(r, e, 0)
 	for _, part := range e.Resources() {
-		if r.Size.Changes > detailedRows {
+		if r.Size.Resources > detailedRows {
 			w.entryLine(r, part, 3)
 		} else {
 			w.blank()
@@ -235,63 +352,114 @@ func (w *page) sumsUp(r review, e *describe.Entry) bool {
 		plainCreate := it.Action == action.Create && it.Finding == nil && len(it.DeletesFirst) == 0
 		return !plainCreate || len(describe.Reasons(it)) > 0
 	}
-	abridged := w.Brief && !w.All && r.Size.Changes > screenful
-	return abridged && e.Followers == nil && !slices.ContainsFunc(e.Items, needsMore)
+	abridged := w.Brief && !w.All && r.Size.Resources > screenful
+	return abridged && len(e.Followers) == 0 && !slices.ContainsFunc(e.Items, needsMore)
 }
 
-// entry writes a row with its details, and then one line for each change that follows from it.
+// entry writes a row with its details.
 func (w *page) entry(r review, e *describe.Entry, detailed bool) {
 	w.entryLine(r, e, 0)
-	if it := e.Items[0]; it.Action == action.Noop {
+	if it := e.Item(); it.Action == action.Noop {
 		w.details(w.fields(it.Fields, nil)...)
 		return
 	}
 	w.details(w.below(r, e, detailed)...)
-	if f := e.Followers; f != nil {
-		w.para(3, faint, w.sign("└ ", "")+f.Name+": "+f.Change)
-		folded(w, f.Entries, foldAbove, "     and %d more; show --all lists them", func(e **describe.Entry) { w.entryLine(r, *e, 5) })
+}
+
+// followers writes one line for each change that follows from a row.
+func (w *page) followers(r review, e *describe.Entry) {
+	if len(e.Followers) == 0 {
+		return
 	}
+	w.para(3, faint, w.sign("└ ", "")+e.WhatFollows())
+	folded(w, e.Followers, foldAbove, "     and %d more; show --all lists them", func(e **describe.Entry) { w.entryLine(r, *e, 5) })
 }
 
 func (w *page) entryLine(r review, e *describe.Entry, indent int) {
 	head := strings.Repeat(" ", indent) + w.sign(fit(e.Sign, 3), "") + fit(e.Action(), 9)
-	name := e.Name
-	if e.Kind == describe.OneConstruct {
-		name += "/"
+	var where string
+	if r.Several() {
+		where = fit(r.Where(e)+" ", r.column+2)
 	}
 	remark := r.remark(e)
 	if remark != "" {
 		remark = "(" + remark + ")"
 	}
-	w.line(actionTones[e.Items[0].Action], head, words.Join("  ", name, e.Noun, w.spoken(e.Change), remark))
+	w.line(rowTone(e), head, where, words.Join("  ", e.Name, e.Noun, w.spoken(e.Change), remark))
+}
+
+// rowTone keeps red for what needs a look: the delete of a superseded revision is routine.
+func rowTone(e *describe.Entry) tone {
+	if e.Class == describe.Ordinary && e.Item().Superseded {
+		return plain
+	}
+	return actionTones[e.Item().Action]
 }
 
 const onlyOutputs = "Only outputs change. A deploy saves them."
 
 // total is the last sentence of a plan.
-func (pg Page) total(r review) string {
+func (r review) total() string {
 	size := r.Size
-	count := words.Count(size.Changes, "change")
+	var total string
 	switch {
-	case size.Changes == 0:
-		return pg.noChanges(r.Plan)
+	case size.Resources == 0:
+		total = r.noChanges()
 	case size.Runnable() == 0:
-		return "Nothing can run: " + words.Plural(r.Plan.CountBlocked(), "resource is", "resources are") + " blocked."
+		total = "Nothing can run: " + words.Plural(r.sum((*plan.Plan).CountBlocked), "resource is", "resources are") + " blocked."
 	case size.Blocked > 0:
-		count = fmt.Sprintf("%s can run, %d blocked", words.Count(size.Runnable(), "change"), size.Blocked)
-	case size.FewerEdits():
-		count += " from " + words.Count(size.Edits, "edit")
+		total = words.Join("; ", fmt.Sprintf("%s: %d can run, %d blocked", size, size.Runnable(), size.Blocked), r.sends()) + "."
+	default:
+		total = words.Join("; ", size.String(), r.sends()) + "."
 	}
-	return words.Join("; ", count, r.sends()) + "."
+	if n := len(r.Failed) + len(r.Deferred); n > 0 {
+		total += " " + words.Plural(n, "more stack has", "more stacks have") + " no plan."
+	}
+	if size.Resources > 0 {
+		return words.Join(" ", total, r.outputsOnlyIn())
+	}
+	return total
 }
 
-func (pg Page) noChanges(p *plan.Plan) string {
+// outputsOnlyIn names the stacks that have no row although they change.
+func (r review) outputsOnlyIn() string {
+	if len(r.OnlyOutputs) == 0 {
+		return ""
+	}
+	return "In " + strings.Join(lists.SortedKeys(r.OnlyOutputs), ", ") + " only outputs change."
+}
+
+func (r review) noChanges() string {
 	text := "No changes."
-	if pg.OnlyOutputs {
+	if len(r.OnlyOutputs) > 0 {
 		text = onlyOutputs
 	}
-	if outside := p.CountOutside(); outside > 0 {
+	if outside := r.sum((*plan.Plan).CountOutside); outside > 0 {
 		text += " " + OutsideCount(outside) + "."
 	}
 	return text
+}
+
+// sum adds up a count of all plans.
+func (r review) sum(count func(*plan.Plan) int) (n int) {
+	for _, s := range r.Stacks {
+		n += count(s.Plan)
+	}
+	return n
+}
+
+// WorstChange repeats the most dangerous row above a question, since a long plan has scrolled it away. It is "" if all are ordinary.
+func (pg Page) WorstChange(r *describe.Review) string {
+	if len(r.Sections) == 0 || r.Sections[0].Class == describe.Ordinary {
+		return ""
+	}
+	w := pg.open()
+	s := r.Sections[0]
+	e := s.Entries[0]
+	row := words.Join("  ", r.Where(e), e.Label, e.Noun, w.spoken(e.Says()))
+	if len(s.Entries) > 1 {
+		row += fmt.Sprintf("; and %d more", r.Size.Of(s.Entries[1:]))
+	}
+	w.para(0, cmp.Or(classTones[s.Class], warn), s.Class.Title()+": "+row)
+	return w.String()
 }

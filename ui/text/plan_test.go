@@ -19,7 +19,7 @@ func TestDeletesAreNeverFolded(t *testing.T) {
 		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: action.Create, Desired: value.Map{"Content": value.Of(i)}},
 			plan.Item{ID: "D", Type: "Std::FS::File", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}})
 	}
-	got := Page{}.Plan(p, command.Advice{})
+	got := Page{}.Plan(alone(p), command.Advice{})
 	if n := strings.Count(got, "-  delete   D"); n != foldAbove+30 {
 		t.Errorf("%d of %d deletions are listed", n, foldAbove+30)
 	}
@@ -33,7 +33,7 @@ func TestDeletesAreNeverFolded(t *testing.T) {
 }
 
 func TestASensitiveValueIsNeverShown(t *testing.T) { // S32
-	got := Page{All: true}.Plan(samplePlan(), command.Advice{})
+	got := Page{All: true}.Plan(alone(samplePlan()), command.Advice{})
 	if strings.Contains(got, "hunter2") || !strings.Contains(got, "(sensitive)") {
 		t.Errorf("want (sensitive) in the place of the password:\n%s", got)
 	}
@@ -43,7 +43,7 @@ func TestASensitiveValueIsNeverShown(t *testing.T) { // S32
 func TestFlagsCanBePasted(t *testing.T) {
 	for g, want := range map[plan.Grant]string{plan.GrantAdopt: "--take-over 'Web=a1|b2'", plan.GrantReclaim: "--decide 'Web=reclaim:a1|b2'"} {
 		p := &plan.Plan{Items: []plan.Item{{ID: "Web", Action: action.Adopt, Physical: "a1|b2", Needs: []plan.Grant{g}}}}
-		if got := (Page{}).Plan(p, command.Advice{}); !strings.Contains(got, want+"\n") {
+		if got := (Page{}).Plan(alone(p), command.Advice{}); !strings.Contains(got, want+"\n") {
 			t.Errorf("%s: %q, want %q", g, got, want)
 		}
 	}

@@ -32,11 +32,11 @@ func TestAnAppFitsOneCommentAndNoStackCrowdsOutALoss(t *testing.T) {
 			r.Plans = append(r.Plans, wordy(fmt.Sprint("Stack", i)))
 		}
 		r.Plans = append(r.Plans, loss)
-		got := new(Page).RolloutMarkdown(r, command.Advice{Next: []string{"reclaim deploy"}}, func(*plan.Plan) string { return "reclaim show" })
+		got := new(Page).Markdown(describe.NewReview(r), command.Advice{Next: []string{"reclaim deploy"}}, "reclaim show")
 		if len(got) > markdownBytes || !strings.Contains(got, "1 loses data") || !strings.Contains(got, "next: ") {
 			t.Errorf("%d stacks: %d bytes, or the loss is not counted, or the command is missing", stacks, len(got))
 		}
-		if stacks <= 10 && !strings.Contains(got, "<code>Orders</code>") {
+		if !strings.Contains(got, "<code>Orders</code>") {
 			t.Errorf("%d stacks: the loss is not listed", stacks)
 		}
 	}
@@ -48,7 +48,7 @@ func TestThePlanSaysWhereEachParameterCameFrom(t *testing.T) {
 		Origins:    map[string]plan.Origin{"Stage": plan.FromProject, "Size": plan.FromDefault, "Token": plan.FromEnvironment},
 	}}
 	const want = "parameters Token=… (from the environment); Stage=prod (from reclaim.yaml); Size=1 (default)\n"
-	if got := (Page{Width: 120}).Plan(p, command.Advice{}); !strings.Contains(got, want) {
+	if got := (Page{Width: 120}).Plan(alone(p), command.Advice{}); !strings.Contains(got, want) {
 		t.Errorf("want %sin:\n%s", want, got)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 var (
@@ -94,3 +95,5 @@ func sampleSchema() *resource.Schema {
 		},
 		Outputs: []resource.Output{{Name: "Arn", Doc: "Its ARN."}}, Unsupported: map[string]string{"FieldIndexPolicies": "not supported yet"}}
 }
+
+func alone(p *plan.Plan) *describe.Review { return describe.NewReview(describe.Alone(p)) }

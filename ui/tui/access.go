@@ -2,11 +2,11 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/model/exposure"
-	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -17,22 +17,23 @@ import (
 // accessScreen is the sheet of what a plan changes about access.
 type accessScreen struct {
 	overlay
-	plan   *plan.Plan
-	nameOf func(id string) string
+	plans  *planScreen
 	counts string
-	goTo   func(*plan.Item) // shows the item in the list below
 }
 
-// accessKey opens the sheet of the plan under review.
-func (s *stackPlan) accessKey() widget.Key {
-	open := func() { s.openAccess(s.plan, s.goTo) }
-	return widget.Key{Names: "a", Word: "access", Help: "all that changes access", Do: open}.InFooterIf(s.changesAccess)
+// accessKey opens the sheet of all stacks under review.
+func (s *planScreen) accessKey() widget.Key {
+	changesAccess := slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return st.changesAccess })
+	return widget.Key{Names: "a", Word: "access", Help: "all that changes access", Do: func() { s.openAccess(s) }}.InFooterIf(changesAccess)
 }
 
-func (m *model) openAccess(p *plan.Plan, goTo func(*plan.Item)) {
-	s := &accessScreen{overlay: m.newOverlay(nil), plan: p, nameOf: p.Names().Of, goTo: goTo}
-	s.command = m.app.Line("show", words.Short(p.Fingerprint), "--all")
-	sheet := describe.Access(p, s.nameOf)
+func (m *model) openAccess(plans *planScreen) {
+	s := &accessScreen{overlay: m.newOverlay(nil), plans: plans}
+	s.command = m.app.Line("show", words.Short(plans.stacks[0].plan.Fingerprint), "--all")
+	if plans.whole.Several() {
+		s.command = m.app.ReplanCommand(plans.rollout) + " --all"
+	}
+	sheet := plans.whole.Access()
 	s.counts = sheet.Counts
 	var rows []widget.Row
 	for _, section := range sheet.Sections {
@@ -76,7 +77,7 @@ func (s *accessScreen) frame() widget.Frame {
 	for _, detail := range l.Details {
 		d.Facts.Fact(detail.Label, detail.Text)
 	}
-	d.Facts.Fact("set by", s.nameOf(l.Item.ID)+", "+describe.Noun(l.Item.Type))
+	d.Facts.Fact("set by", l.Stack.Names.Of(l.Item.ID)+", "+describe.Noun(l.Item.Type))
 	d.Facts.Gap()
 	d.Facts.Say(theme.Dim, describe.AccessCaveat)
 	return f
@@ -91,7 +92,7 @@ func (s *accessScreen) keys() widget.Keys {
 	return widget.Keys{
 		{Names: "enter", Word: "go to the resource", Help: "go to the resource", Off: empty, Do: func() {
 			s.back()
-			s.goTo(l.Item)
+			s.plans.stackOf[l.Stack].goTo(l.Item)
 		}},
 		{Names: "y", Word: "copy as Markdown", Help: "copy the sheet as Markdown", Off: empty, Do: s.copyMarkdown},
 		{Names: "esc a", Word: "back", Help: "back to the plan", Do: s.back},
@@ -99,6 +100,6 @@ func (s *accessScreen) keys() widget.Keys {
 }
 
 func (s *accessScreen) copyMarkdown() {
-	s.do(tea.SetClipboard(text.AccessMarkdown(s.plan, s.command)))
+	s.do(tea.SetClipboard(text.AccessMarkdown(s.plans.whole, s.command)))
 	s.tell("Copied the sheet as Markdown.")
 }

@@ -38,19 +38,21 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.open("").on("reclaim.yaml").press("enter").settle()
-		u.sees("== data", "== api", "3 of 3 ticked", "api: Days=7 (from reclaim.yaml)")
-		u.press("D").settle().sees("Deploy 2 stacks?", "3 of 3 changes").sent()
-		u.press("Y").finish().sees("stack 2 of 2", "data: done").sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
+		u.sees("shop 2 stacks", "3 new resources", "data Events topic", "api Logs log group", "3 of 3 ticked")
+		u.press("end").sees("api: Days=7 (from reclaim.yaml)")
+		u.press("D").settle().sees("Deploy shop? 3 new resources").sent()
+		u.press("Y").finish().sees("shop deployed: 3 new resources", "stack 2 of 2", "data: done")
+		u.sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
 			"CreateLogGroup", "PutRetentionPolicy")
 		w.openApp().sees("Nothing to change: 3 resources")
 	})
 }
 
-func TestTheQuestionForAnAppOfOneStackHasNoHeadingsAndNoOrder(t *testing.T) {
+func TestTheQuestionForAnAppOfOneStackHasNoColumnOfStacksAndNoOrder(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {data: {template: data.yaml}}"), 0o600))
-		w.openApp().press("D").settle().sees("Deploy data?", "2 of 2 changes").seesNo("== data", "stops after")
+		w.openApp().press("D").settle().sees("Deploy data?", "2 new resources").seesNo("data Events", "stops after")
 	})
 }
 
@@ -77,7 +79,7 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
 		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("stack 1 of 2", "not started", "api")
-		u.press("D").settle().sees("== data", "== api").press("D").settle().press("Y").finish().sees("stack 2 of 2", "All done")
+		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("stack 2 of 2", "All done")
 	})
 }
 

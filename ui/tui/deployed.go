@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
@@ -115,7 +116,7 @@ func (s *deployedScreen) appendTree(rows []widget.Row, nodes []resourceNode, dep
 		if node.Parts == nil {
 			row = s.resourceRow(node)
 		} else {
-			row = foldRow(node)
+			row = foldRow(node, s.deployed.Names)
 		}
 		row.Depth = depth
 		rows = s.appendTree(append(rows, row), node.Parts, depth+1)
@@ -134,11 +135,12 @@ func (s *deployedScreen) resourceRow(node resourceNode) widget.Row {
 }
 
 // foldRow stands for a construct. It has the type of the construct's own resource, if there is one.
-func foldRow(node resourceNode) widget.Row {
+func foldRow(node resourceNode, table *names.Table) widget.Row {
 	row := widget.Row{Key: "fold " + node.Path, Mark: describe.DeployedSign(node.Things[0]), Name: node.Label, Closed: true,
-		Text: words.Count(len(node.Things), "resource"), Aside: uncheckedAside(node.Things...), Data: node}
+		Within: len(node.Things), Aside: uncheckedAside(node.Things...), Data: node}
 	if own := ownResource(node); own != nil {
 		row.Type = describe.Noun(own.Type)
+		row.Text = describe.DeployedRow(own, table)
 	}
 	return row
 }

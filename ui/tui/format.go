@@ -151,6 +151,43 @@ func entry(to *widget.Text, role theme.Role, sign, name, what string) {
 	to.Pair(widget.T(role, fmt.Sprintf(" %-2s %s", sign, name)), 20, widget.T(role, what))
 }
 
+// listedEntry is one line of a list of resources in a question or a detail.
+type listedEntry struct {
+	role                    theme.Role
+	sign, place, name, what string
+}
+
+// entryText lays out such a list in columns. A name is never cut, so a very long one moves its text to the next line.
+func entryText(entries []listedEntry) widget.Text {
+	place, name := entryColumns(entries)
+	return alignedText(entries, place, name)
+}
+
+func entryColumns(entries []listedEntry) (place, name int) {
+	const longestName = 26
+	for _, e := range entries {
+		if e.place != "" {
+			place = max(place, widget.Width(e.place)+2)
+		}
+		if width := widget.Width(e.name); width <= longestName {
+			name = max(name, width)
+		}
+	}
+	return place, max(name, 12)
+}
+
+func alignedText(entries []listedEntry, place, name int) (out widget.Text) {
+	for _, e := range entries {
+		head := fmt.Sprintf(" %-2s %-*s%s", e.sign, place, e.place, e.name)
+		if widget.Width(e.name) > name {
+			out.Say(e.role, head)
+			head = ""
+		}
+		out.Pair(widget.T(e.role, head), 4+place+name+2, widget.T(e.role, e.what))
+	}
+	return out
+}
+
 func outputText(outputs []record.Output) widget.Text {
 	var out widget.Text
 	for _, c := range outputClips(outputs) {

@@ -15,7 +15,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -36,9 +35,12 @@ type planScreen struct {
 	listing listing
 
 	rollout  *app.Rollout // nil until the first plans are there
-	overview describe.Rollout
+	whole    *describe.Review
 	stacks   []*stackPlan
-	stackOf  map[string]*stackPlan // by the key of a row
+	stackOf  map[*describe.Stack]*stackPlan
+	rowOf    map[*describe.Entry]*planRow // made on first use
+	revision int                          // of the ticks
+	tally    *tally                       // of that revision; made on first use
 }
 
 // stackPlan is one stack of a planScreen. It has all that concerns a row.
@@ -52,12 +54,17 @@ type stackPlan struct {
 
 func (s *planScreen) ofApp() bool { return s.rollout.Selection().OfApp }
 
+func (s *stackPlan) path() string { return s.step.Path }
+
 // focused returns the stack under the cursor, or the first one if the row is of none. It is nil without plans.
 func (s *planScreen) focused() *stackPlan {
 	if len(s.stacks) == 0 {
 		return nil
 	}
-	return cmp.Or(s.stackOf[s.list.Current().Key], s.stacks[0])
+	if row := current[*planRow](&s.view); row != nil {
+		return s.stackOf[row.first().Stack]
+	}
+	return s.stacks[0]
 }
 
 func (s *planScreen) subject() record.StackID {
@@ -101,13 +108,6 @@ func (s *stackPlan) pollSince() {
 		})
 }
 
-func (s *planScreen) size() (size describe.Size) {
-	for _, st := range s.stacks {
-		size = size.Plus(st.outline.Size)
-	}
-	return size
-}
-
 func (s *planScreen) arrange() {
 	if s.rollout == nil {
 		return
@@ -115,34 +115,17 @@ func (s *planScreen) arrange() {
 	for _, st := range s.stacks {
 		st.ticksChanged()
 	}
-	size := s.size()
-	s.listing.unchanged = s.showsAll() || (size.Changes == 0 && !s.ofApp())
-	var rows []widget.Row
-	if s.ofApp() {
-		rows = s.appRows()
-	} else {
-		rows = append(s.stacks[0].rows(s.listing), noteRows("note", s.stacks[0].notes())...)
-	}
-	if size.Unchanged > 0 && !s.listing.unchanged {
-		rows = append(rows, unchangedRow(size.Unchanged))
-	}
+	s.listing.unchanged = s.showsAll() || (s.whole.Size.Resources == 0 && !s.whole.Several())
 	s.list.Refresh = refreshPlanRow
-	s.list.Set(rows)
-}
-
-func noteRows(name string, notes []string) []widget.Row {
-	return lists.Map(notes, func(note string) widget.Row {
-		return widget.Row{Key: note, Mark: "    i ", Name: name, Text: note, Data: note}
-	})
-}
-
-func unchangedRow(n int) widget.Row {
-	return widget.Heading(theme.Dim, "    =  "+words.Plural(n, "does not change", "do not change"), "x shows them")
+	s.list.Wraps = true
+	s.list.Set(s.rows())
 }
 
 // ticksChanged updates all that follows from the ticks, except for the rows.
 func (s *stackPlan) ticksChanged() {
 	s.sortOut()
+	s.revision++
+	s.tally = nil
 	if s.ofApp() { // no one command has the ticks of several stacks
 		return
 	}
@@ -154,11 +137,9 @@ func (s *stackPlan) ticksChanged() {
 	}
 }
 
-func (s *stackPlan) notes() []string { return lists.Map(s.plan.Notes, s.noteText) }
-
 // noteText names files relative to the working folder.
-func (s *stackPlan) noteText(note string) string {
-	return s.names.In(strings.ReplaceAll(note, " "+s.folder+"/", " "))
+func (s *planScreen) noteText(note describe.Note) string {
+	return strings.ReplaceAll(s.whole.Sentence(note), " "+s.folder+"/", " ")
 }
 
 func (s *planScreen) frame() widget.Frame {
@@ -172,30 +153,33 @@ func (s *planScreen) frame() widget.Frame {
 	f.Title = s.title()
 	f.Place = place(st.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(st.plan.Template.Path), s.canvas.Width/3)))
 	if s.ofApp() {
-		f.Place = place(st.path(), s.scope(), plain(s.overview.Count()+" of "+s.appName()))
+		f.Place = place(s.whole.App, plain(s.stacksShown()), s.scope())
 	} else if st.outside > 0 {
 		f.Count = text.OutsideCount(st.outside)
 	}
-	f.Status = st.status()
+	f.Status = s.worstStatus()
 	f.Detail = st.detail()
-	if runnable := s.size().Runnable(); runnable > 0 {
-		var ready, waiting int
-		for _, st := range s.stacks {
-			ready += len(st.selection.Ready)
-			waiting += len(st.selection.Waits)
-		}
-		f.Count = tickCount(ready, waiting, runnable)
+	if s.whole.Size.Runnable() > 0 {
+		f.Count = s.counted().String()
 		f.Side = s.wouldSend
 	}
 	return f
 }
 
+// stacksShown names the only stack of an app, or counts them.
+func (s *planScreen) stacksShown() string {
+	if len(s.rollout.Steps) == 1 {
+		return s.stacks[0].path()
+	}
+	return s.whole.CountStacks()
+}
+
 func (s *planScreen) title() string {
-	size := s.size()
+	size := s.whole.Size
 	switch first := s.stacks[0]; {
-	case size.Changes == 0 && len(s.sending()) > 0:
+	case size.Resources == 0 && len(s.sending()) > 0:
 		return onlyOutputsTitle
-	case size.Changes == 0:
+	case size.Resources == 0:
 		return "Nothing to change: " + words.Count(size.Unchanged, "resource")
 	case first.plan.Verb == plan.VerbDeploy:
 		return "Plan: " + size.String()
@@ -204,13 +188,19 @@ func (s *planScreen) title() string {
 	}
 }
 
-// tickCount counts the ticks, and what would really be sent if that is less.
-func tickCount(ready, waiting, runnable int) string {
-	count := fmt.Sprintf("%d of %d ticked", ready+waiting, runnable)
-	if waiting > 0 {
-		count += fmt.Sprintf(", D would send %d", ready)
+// worstStatus is that of the first stack to which something has happened since the plan.
+func (s *planScreen) worstStatus() widget.Span {
+	for _, st := range s.stacks {
+		status := st.status()
+		if status.Role == theme.Dim {
+			continue
+		}
+		if s.whole.Several() {
+			status.Text = st.path() + ": " + status.Text
+		}
+		return status
 	}
-	return count
+	return s.stacks[0].status()
 }
 
 func (s *stackPlan) status() widget.Span {
@@ -228,6 +218,9 @@ func (s *stackPlan) status() widget.Span {
 
 func (s *stackPlan) detail() (d widget.Detail) {
 	r := current[*planRow](&s.view)
+	if current[*restRow](&s.view) != nil {
+		return s.restDetail()
+	}
 	if r == nil {
 		note := current[string](&s.view)
 		if note == "" && len(s.plan.Items) == 0 {
@@ -239,6 +232,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	it := r.Items[0]
 	if r.detail == nil && r.Kind == describe.OneResource {
 		r.detail = new(s.itemDetail(it))
+		r.detail.Facts.Section("", followerText(r.Entry))
 	} else if r.detail == nil {
 		r.detail = new(s.foldDetail(r.Entry))
 	}
@@ -286,13 +280,13 @@ func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
 	return why
 }
 
-// item is the first resource of the row under the cursor, one that can run if there is any. It is empty if the row has none.
+// item is the first resource of the row under the cursor. It is empty if the row has none.
 func (s *stackPlan) item() *plan.Item {
 	r := current[*planRow](&s.view)
 	if r == nil {
 		return &plan.Item{Action: action.Noop}
 	}
-	return r.Items[max(slices.IndexFunc(r.Items, (*plan.Item).CanRun), 0)]
+	return r.first().Item()
 }
 
 func (s *planScreen) copies() []clip {

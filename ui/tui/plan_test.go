@@ -165,7 +165,7 @@ func TestACDKAppWithSeveralStacksIsOneList(t *testing.T) {
 		const stack = `{"type": "aws:cloudformation:stack", "environment": "aws://unknown-account/unknown-region", "properties": {"templateFile": `
 		manifest := `{"version": "36.0.0", "artifacts": {"Base": ` + stack + `"Base.yaml"}}, "Front": ` + stack + `"Front.yaml"}}}}`
 		w.must(os.WriteFile("app/out/manifest.json", []byte(manifest), 0o600))
-		w.start(Options{Plan: new(command.PlanOf("app/out", ""))}).sees("== Base", "== Front", "FrontRole", "2 of 2 ticked")
+		w.start(Options{Plan: new(command.PlanOf("app/out", ""))}).sees("Base BaseRole", "Front FrontRole", "2 of 2 ticked")
 	})
 }
 

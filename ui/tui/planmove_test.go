@@ -89,6 +89,6 @@ func TestASuccessorIsNotSentWhileItsUserWaitsForAnotherAnswer(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", queues("Mail", "Jobs")...)
 		w.write("shop.yaml", queues("Post", "Tasks")...)
-		w.open("shop.yaml").size(120, 35).on("Mail").press("2").enters("Mail").sees("4 of 5 ticked, D would send 0")
+		w.open("shop.yaml").size(120, 35).on("Mail").press("2").enters("Mail").sees("2 of 3 ticked, 2 wait")
 	})
 }

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
-	"reclaim/ui/tui/widget"
 )
 
 // planner makes or reads the plans of some stacks.
@@ -71,6 +70,7 @@ func (s *planScreen) replanWith(chosen command.Once) {
 // reviewed is a rollout with the review of each stack that has a plan.
 type reviewed struct {
 	rollout *app.Rollout
+	whole   *describe.Review
 	reviews []*review
 }
 
@@ -86,9 +86,9 @@ func (s *planScreen) replan(makePlans planner) {
 			return reviewed{}, err
 		}
 		<-saved
-		plans := reviewed{rollout: r}
-		for _, step := range r.Planned() {
-			own, err := readReview(ctx, s.app, step.Change)
+		plans := reviewed{rollout: r, whole: describe.NewReview(describe.RolloutOf(r, r.Selected()))}
+		for i, step := range r.Planned() {
+			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
 			if err != nil {
 				return reviewed{}, err
 			}
@@ -105,29 +105,25 @@ func (s *planScreen) show(plans reviewed) {
 	r := plans.rollout
 	s.rollout = r
 	s.planner = func(ctx context.Context) (*app.Rollout, error) { return s.app.Replan(ctx, r, command.Once{}) }
+	s.whole = plans.whole
+	s.rowOf = map[*describe.Entry]*planRow{}
+	s.stackOf = map[*describe.Stack]*stackPlan{}
 	s.stacks = nil
 	for i, step := range r.Planned() {
-		s.stacks = append(s.stacks, &stackPlan{planScreen: s, review: plans.reviews[i], step: step, stack: step.Change.Plan.Stack})
+		st := &stackPlan{planScreen: s, review: plans.reviews[i], step: step, stack: step.Change.Plan.Stack}
+		s.stacks = append(s.stacks, st)
+		s.stackOf[st.outline] = st
 	}
 	if s.ofApp() {
-		s.overview = describe.RolloutOf(r, r.Selected())
 		s.command = s.app.ReplanCommand(r)
 	}
 	s.arrange()
-	if first := s.list.Current(); old == nil && s.ofApp() && !isPlanRow(&first) {
-		s.list.Seek(1, isPlanRow)
-	}
 	for _, st := range s.stacks {
 		if i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); i >= 0 {
 			st.carryTicks(old[i].review)
 		}
 	}
 	s.home.refresh()
-}
-
-func isPlanRow(r *widget.Row) bool {
-	_, is := r.Data.(*planRow)
-	return is
 }
 
 func (s *planScreen) askParameter(missing app.ParameterError) {

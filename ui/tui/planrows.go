@@ -14,21 +14,30 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// smallPlan is how many changes fit on the smallest usual screen, so that their constructs need not start closed.
-const smallPlan = 12
-
 // planRow is an entry of a review in the list.
 type planRow struct {
 	*describe.Entry
-	review *review
+	screen *planScreen
 
-	revision int // of the selection that box and aside are from
+	revision int // of the ticks that box and aside are from
 	box      string
 	aside    widget.Aside
 
 	values string         // made on first use
 	detail *widget.Detail // made on first use
 }
+
+// first returns the resource of the row, or the first one of its fold.
+func (p *planRow) first() *describe.Entry {
+	e := p.Entry
+	for e.Kind != describe.OneResource {
+		e = e.Entries[0]
+	}
+	return e
+}
+
+// restRow is the last row, which sums up all that is no news.
+type restRow struct{}
 
 // listing says how a plan's rows are arranged.
 type listing struct {
@@ -53,110 +62,134 @@ var classStyles = [describe.Unchanged + 1]struct {
 
 func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
 
-// rows returns the list of the review's resources. refreshPlanRow keeps them up to date with the ticks.
-func (r *review) rows(how listing) []widget.Row {
-	if how.runOrder {
-		listed := r.itemsWhere(func(it *plan.Item) bool { return how.unchanged || it.Action != action.Noop })
-		return append([]widget.Row{widget.Heading(theme.Strong, "IN THE ORDER OF THE RUN", "v: danger first")}, r.flatRows(listed)...)
+// rows returns the list of the whole app. refreshPlanRow keeps them up to date with the ticks.
+func (s *planScreen) rows() []widget.Row {
+	notes := lists.Map(s.whole.NotesOf(describe.News), func(note describe.Note) widget.Row {
+		text := s.noteText(note)
+		return widget.Row{Key: text, Mark: "    i", Name: "note", Text: text, Data: text}
+	})
+	return slices.Concat(s.resourceRows(), notes, s.restRows())
+}
+
+func (s *planScreen) resourceRows() []widget.Row {
+	listed := func(it *plan.Item) bool { return s.listing.unchanged || it.Action != action.Noop }
+	if s.listing.runOrder {
+		heading := widget.Heading(theme.Strong, "IN THE ORDER OF THE RUN", "v: danger first")
+		return append([]widget.Row{heading}, lists.Map(s.whole.Resources(listed), s.flatRow)...)
 	}
-	stale := r.itemsWhere(func(it *plan.Item) bool { return r.stale[it.ID] != nil })
-	rows := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", r.flatRows(stale))
-	sections := r.outline.Sections
-	flat := how.flat || len(stale) > 0 // a fold cannot do without the rows that stand on top
-	if flat {
-		sections = r.outline.Flat()
+	var stale []*describe.Entry
+	for _, st := range s.stacks {
+		stale = append(stale, lists.Map(st.itemsWhere(st.isStale), st.outline.Entry)...)
 	}
-	if how.unchanged {
-		sections = slices.Concat(sections, r.unchanged)
-	}
-	for _, s := range sections {
-		var listed []widget.Row
-		for _, e := range s.Entries {
-			switch {
-			case !flat:
-				listed = r.appendTree(listed, e, 0)
-			case r.stale[e.Items[0].ID] == nil:
-				listed = append(listed, r.row(e))
-			}
+	rows := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", lists.Map(stale, s.flatRow))
+	if s.listing.flat || len(stale) > 0 { // a fold cannot do without the rows that stand on top
+		for _, section := range s.whole.Flat(listed) {
+			fresh := lists.Filter(section.Entries, func(e *describe.Entry) bool { return !s.stackOf[e.Stack].isStale(e.Item()) })
+			rows = append(rows, s.section(section.Class, len(fresh), lists.Map(fresh, s.flatRow))...)
 		}
-		count := s.Count
-		if flat {
-			count = len(listed)
+		return rows
+	}
+	sections := s.whole.Sections
+	if s.listing.unchanged {
+		sections = slices.Concat(sections, s.whole.Flat(func(it *plan.Item) bool { return it.Action == action.Noop }))
+	}
+	for _, section := range sections {
+		var tree []widget.Row
+		for _, e := range section.Entries {
+			tree = s.appendTree(tree, e, 0)
 		}
-		rows = append(rows, group(roleOf(s.Class), s.Class.Title(), count, r.hint(s.Class), listed)...)
+		rows = append(rows, s.section(section.Class, section.Count, tree)...)
 	}
 	return rows
 }
 
-func (r *review) hint(c describe.Class) string {
-	if c == describe.Blocked && r.outline.Size.Runnable() == 0 {
-		return "nothing can be deployed yet"
+func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
+	hint := classStyles[c].hint
+	if c == describe.Blocked && s.whole.Size.Runnable() == 0 {
+		hint = "nothing can be deployed yet"
 	}
-	return classStyles[c].hint
+	return group(roleOf(c), c.Title(), count, hint, rows)
 }
 
-func (r *review) flatRows(items []*plan.Item) []widget.Row {
-	return lists.Map(items, func(it *plan.Item) widget.Row { return r.row(r.outline.Entry(it)) })
-}
-
-// appendTree appends an entry's row, the rows within it, and those that follow from it.
-func (r *review) appendTree(rows []widget.Row, e *describe.Entry, depth int) []widget.Row {
-	row := r.row(e)
+// appendTree appends an entry's row, closed, with the rows within it and those that follow from it.
+func (s *planScreen) appendTree(rows []widget.Row, e *describe.Entry, depth int) []widget.Row {
+	row := s.flatRow(e)
 	row.Name = e.Label
 	row.Depth = depth
-	row.Closed = e.Kind != describe.OneConstruct || r.outline.Size.Changes > smallPlan
-	row.Attached = e.Kind == describe.Consequences
+	row.Closed = true
+	if len(e.Entries)+len(e.Followers) > 0 {
+		row.Within = len(e.Items) + len(e.Followers)
+	}
 	rows = append(rows, row)
 	for _, part := range e.Entries {
-		rows = r.appendTree(rows, part, depth+1)
+		rows = s.appendTree(rows, part, depth+1)
 	}
-	if e.Followers != nil {
-		rows = r.appendTree(rows, e.Followers, depth)
+	for _, follower := range e.Followers {
+		rows = s.appendTree(rows, follower, depth+1)
+		rows[len(rows)-1].Role = theme.Plain // Whatever it opens only moves to a successor.
 	}
 	return rows
 }
 
-func (r *review) row(e *describe.Entry) widget.Row {
-	data := r.rowOf[e]
+func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
+	data := s.rowOf[e]
 	if data == nil {
-		data = &planRow{Entry: e, review: r}
-		r.rowOf[e] = data
+		data = &planRow{Entry: e, screen: s}
+		s.rowOf[e] = data
 	}
-	row := widget.Row{Key: r.plan.Stack.Name + " " + e.Key, Role: roleOf(e.Class), Name: e.Name, Type: e.Noun, Text: e.Change, Data: data}
-	switch e.Kind {
-	case describe.OneResource:
+	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name, Type: e.Noun,
+		Text: e.Says(), Data: data}
+	if e.Kind == describe.OneResource {
 		row.Values = data.searchText
-		row.Text = spelledOut(e)
-	case describe.OneConstruct:
-		row.Wide = true
-		row.Type = ""
-		row.Text = fmt.Sprintf("%2d  %s", len(e.Items), e.Change)
-	case describe.Consequences:
-		row.Wide = true
-		row.Role = theme.Dim
 	}
-	row.Mark = "    " + data.sign()
+	if e.Class == describe.LosesData && len(e.Item().LooksMoved) == 1 { // See moveChoices.
+		row.Text += " (key 1 keeps it)"
+	}
 	return row
 }
 
-// spelledOut says in words that a resource comes or goes, where its row would only have a sign and a name.
-func spelledOut(e *describe.Entry) string {
-	switch meant := e.Items[0].Intended(); {
-	case meant == action.Create && e.Change == "new":
-		return "new " + e.Noun
-	case meant == action.Create:
-		return "new: " + e.Change
-	case meant == action.Delete && e.Class != describe.LosesData && e.Change != "deleted":
-		return "deleted: " + e.Change
+// restRows has one row for the quiet notes and for what does not change, if there is any of that.
+func (s *planScreen) restRows() []widget.Row {
+	var unchanged string
+	if n := s.whole.Size.Unchanged; n > 0 && !s.listing.unchanged {
+		unchanged = words.Plural(n, "resource does not change", "resources do not change")
 	}
-	return e.Change
+	text := words.Join("; ", unchanged, s.whole.Rest(s.quietNotes()))
+	if text == "" {
+		return nil
+	}
+	draw := func(width int, selected bool) widget.Line {
+		if selected {
+			return line(widget.Cell(theme.Selected, ">    =  "+text, width))
+		}
+		return line(dim("     =  " + text))
+	}
+	return []widget.Row{{Key: "rest", Data: &restRow{}, Draw: draw}}
+}
+
+func (s *planScreen) quietNotes() []describe.Note {
+	return s.whole.NotesOf(describe.Explains, describe.Repeats)
+}
+
+func (s *planScreen) restDetail() widget.Detail {
+	d := widget.Detail{Title: "The rest"}
+	if s.whole.Size.Unchanged > 0 && !s.listing.unchanged {
+		d.Lead.Say(theme.Plain, "x lists the resources that do not change.")
+	}
+	for _, line := range s.whole.Parameters() {
+		d.Facts.Fact("parameters", line)
+	}
+	for _, note := range s.quietNotes() {
+		d.Facts.Fact("note", s.noteText(note))
+	}
+	return d
 }
 
 func (p *planRow) sign() string { return (p.Sign + "  ")[:2] }
 
 func (p *planRow) searchText() string {
 	if p.values == "" {
-		p.values = strings.ToLower(p.Name) + "\n" + searchText(p.Items[0])
+		p.values = strings.ToLower(p.Name) + "\n" + searchText(p.Item())
 	}
 	return p.values
 }
@@ -167,39 +200,46 @@ func refreshPlanRow(row *widget.Row) {
 	if !ok {
 		return
 	}
-	if r := p.review; p.revision != r.revision {
-		p.revision = r.revision
-		p.box = r.box(p.Entry)
-		p.aside = r.aside(p.Entry)
+	if s := p.screen; p.revision != s.revision {
+		p.revision = s.revision
+		p.box = s.box(p.Entry)
+		p.aside = s.aside(p.Entry)
 	}
 	row.Mark = p.box + " " + p.sign()
 	row.Aside = p.aside
-	row.Urgent = p.box != tickedBox && p.Class != describe.Unchanged && p.Kind == describe.OneResource
+	row.Urgent = p.box != tickedBox && p.Class != describe.Unchanged && (p.Kind == describe.OneResource || p.box == emptyBox)
 }
 
-const tickedBox = "[x]"
+const (
+	tickedBox = "[x]"
+	emptyBox  = "[ ]"
+)
 
 // box is the tick box of a row: ticked, ticked in part, empty, out of date, or none if nothing in the row can run.
-func (r *review) box(e *describe.Entry) string {
-	runnable := lists.Filter(e.Items, (*plan.Item).CanRun)
-	switch {
-	case r.stale[e.Items[0].ID] != nil:
+// A closed row hides its followers, so it is not empty while one of them would be sent, and not ticked while one is left out.
+func (s *planScreen) box(e *describe.Entry) string {
+	isLeftOut := func(part *describe.Entry) bool { return part.Item().CanRun() && !s.isTicked(part) }
+	switch it := e.Item(); {
+	case s.stackOf[e.Stack].isStale(it):
 		return "[?]"
-	case len(runnable) == 0 && e.Class == describe.Blocked && e.Sign != "!":
+	case e.Class == describe.Blocked && e.Sign != "!":
 		return " ! "
-	case len(runnable) == 0:
+	case !it.CanRun():
 		return "   "
-	case r.allTicked(runnable):
+	case !slices.ContainsFunc(e.All(), isLeftOut):
 		return tickedBox
-	case slices.ContainsFunc(runnable, r.wanted):
+	case slices.ContainsFunc(e.Resources(), s.isTicked), slices.ContainsFunc(e.Followers, s.isSent):
 		return "[.]"
 	}
-	return "[ ]"
+	return emptyBox
 }
 
-func (r *review) aside(e *describe.Entry) widget.Aside {
-	remark := r.outline.Remark(e, r.selection)
-	if was := r.was[e.Items[0]]; was != "" && e.Kind == describe.OneResource {
+func (s *planScreen) isTicked(e *describe.Entry) bool { return s.stackOf[e.Stack].ticked[e.Item()] }
+func (s *planScreen) isSent(e *describe.Entry) bool   { return s.stackOf[e.Stack].sends(e.Item()) }
+
+func (s *planScreen) aside(e *describe.Entry) widget.Aside {
+	remark := e.Remark(func(part *describe.Entry) string { return s.stackOf[part.Stack].selection.Waits[part.Item()].LeftOut })
+	if was := s.stackOf[e.Stack].was[e.Item()]; was != "" && e.Kind == describe.OneResource {
 		remark.Full = words.Join(", ", "last plan: "+was, remark.Full)
 		remark.Row = words.Join(" ", "changed", remark.Row)
 	}
@@ -211,27 +251,39 @@ func (r *review) aside(e *describe.Entry) widget.Aside {
 }
 
 // foldDetail describes a row that stands for several resources.
-func (r *review) foldDetail(e *describe.Entry) widget.Detail {
-	d := widget.Detail{Title: e.Name}
-	switch e.Kind {
-	case describe.SameChange:
-		d.Lead.Say(theme.Plain, fmt.Sprintf("All %d: %s", len(e.Items), e.Change))
-	case describe.OneConstruct:
-		d.Title += "   " + e.Noun
-		d.Lead.Say(theme.Plain, "To "+e.Action()+": "+e.Change+".")
-	case describe.Consequences:
-		d.Lead.Say(theme.Plain, "Not edited: they change only because they refer to the row above.")
-	}
+func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
+	d := widget.Detail{Title: words.Join("   ", e.Name, e.Noun)}
 	resources := e.Resources()
-	for _, part := range resources[:min(len(resources), listedInDetail)] {
-		change := part.Change
-		if e.Kind == describe.SameChange { // the lead has said it
-			change = ""
+	if e.Kind == describe.SameChange {
+		d.Lead.Say(theme.Plain, fmt.Sprintf("All %d: %s", len(e.Items), e.Change))
+		for _, ofStack := range lists.GroupBy(resources, func(part *describe.Entry) *describe.Stack { return part.Stack }) {
+			names := lists.Map(ofStack, func(part *describe.Entry) string { return part.Label })
+			d.Facts.Fact(ofStack[0].Stack.Path, words.Some(names, listedInDetail))
 		}
-		entry(&d.Facts, theme.Plain, part.Sign, strings.TrimPrefix(part.Name, e.Name+"/"), change)
+	} else {
+		d.Lead.Say(roleOf(e.Class), words.Join(": ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change)+".")
+		d.Facts = resourceText(resources)
 	}
-	d.Facts.Say(theme.Dim, counted("and %d more", len(resources)-listedInDetail))
+	d.Facts.Section("", followerText(e))
 	return d
+}
+
+// followerText lists what changes only because of a row.
+func followerText(e *describe.Entry) (out widget.Text) {
+	if len(e.Followers) > 0 {
+		out.Say(theme.Dim, "Not edited, but changed by this (→ opens them):")
+	}
+	return append(out, resourceText(e.Followers)...)
+}
+
+// resourceText has a line for each of the first resources, in columns.
+func resourceText(resources []*describe.Entry) (out widget.Text) {
+	listed := resources[:min(len(resources), listedInDetail)]
+	out = entryText(lists.Map(listed, func(e *describe.Entry) listedEntry {
+		return listedEntry{theme.Plain, e.Sign, "", e.Label, words.Join(", ", e.Noun, e.Says())}
+	}))
+	out.Say(theme.Dim, counted("and %d more", len(resources)-listedInDetail))
+	return out
 }
 
 // listedInDetail is how many resources of a fold its detail names.

@@ -45,23 +45,29 @@ func (s *stackPlan) whyNoTick(it *plan.Item) string {
 	return ""
 }
 
-// toggle ticks or unticks the row under the cursor, or all within it, and moves on.
+// toggle ticks or unticks the row under the cursor, and moves on. Unticked, its followers wait for it. Ticked, it brings them back.
 func (s *stackPlan) toggle() {
 	row := current[*planRow](&s.view)
-	items := lists.Filter(row.Items, (*plan.Item).CanRun)
-	on := !s.allTicked(items)
+	resources := row.Resources()
+	on := row.box != tickedBox
+	if on {
+		resources = lists.Filter(row.All(), func(e *describe.Entry) bool { return e.Item().CanRun() })
+	}
+	it := row.Item()
 	flip := func() {
-		s.setTicks(items, on)
+		for _, ofStack := range lists.GroupBy(resources, func(e *describe.Entry) *describe.Stack { return e.Stack }) {
+			s.stackOf[ofStack[0].Stack].setTicks(lists.Map(ofStack, (*describe.Entry).Item), on)
+		}
 		if row.Kind == describe.OneResource {
-			s.splitIfHeld(items[0])
+			s.splitIfHeld(it)
 		}
 		s.list.MoveOn()
 	}
-	switch it := items[0]; {
+	switch {
 	case on && needsName(it):
 		s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), flip)
-	case on && len(items) > 1 && plainDelete(it):
-		s.askDeletes(items, flip)
+	case on && len(row.Items) > 1 && plainDelete(it):
+		s.askDeletes(row.Items, flip)
 	default:
 		flip()
 	}
@@ -110,7 +116,7 @@ func (s *stackPlan) tickAll() {
 	inView := func(match func(*plan.Item) bool) (items []*plan.Item) {
 		for _, row := range s.list.Rows() {
 			r, ok := row.Data.(*planRow)
-			if !ok || r.review != s.review || r.Kind != describe.OneResource {
+			if !ok || r.Stack != s.outline || r.Kind != describe.OneResource {
 				continue
 			}
 			if it := r.Items[0]; match(it) && !s.ticked[it] {
@@ -227,7 +233,7 @@ func (s *stackPlan) waysOut(it *plan.Item) []choice {
 		return nil
 	}
 	ifLeft := "it stays blocked"
-	if s.outline.Size.Runnable() > 0 {
+	if s.whole.Size.Runnable() > 0 {
 		ifLeft = "the rest can be deployed"
 	}
 	return []choice{

@@ -19,23 +19,20 @@ import (
 
 // review is a plan with all that belongs to it. A new plan gets a new review, so that no tick outlives what it was given for.
 type review struct {
-	change    *app.Change
-	plan      *plan.Plan
-	outline   *describe.Review
-	unchanged []describe.Section
-	names     *names.Table
-	rowOf     map[*describe.Entry]*planRow // made on first use
-	users     map[string][]string
-	records   map[string]*record.Record // the current ones, for what the plan does not repeat
-	due       []time.Time               // when waits end
-	outside   int                       // settings made by others
+	change  *app.Change
+	plan    *plan.Plan
+	outline *describe.Stack
+	names   *names.Table
+	users   map[string][]string
+	records map[string]*record.Record // the current ones, for what the plan does not repeat
+	due     []time.Time               // when waits end
+	outside int                       // settings made by others
 
 	ticked     map[*plan.Item]bool
 	chosen     map[*plan.Item]bool   // ticked by hand while it was held back, which splits it from the rest of its change
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
 	selection  plan.Selection        // what D would send, and what waits
-	revision   int                   // of the selection
 	since      app.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
@@ -52,32 +49,29 @@ func (r *review) nameOf(it *plan.Item) string { return r.names.Of(it.ID) }
 func (r *review) someOf(items []*plan.Item) string { return some(lists.Map(items, r.nameOf)) }
 
 // readReview adds what the store knows to a change.
-func readReview(ctx context.Context, a *app.App, c *app.Change) (*review, error) {
-	selected, err := c.Plan.Select(nil)
+func readReview(ctx context.Context, a *app.App, c *app.Change, outline *describe.Stack) (*review, error) {
 	unticked, ticksErr := a.Ticks(c.Plan)
 	since, sinceErr := a.ChangedSince(ctx, c.Plan)
 	state, stateErr := a.State(ctx, c.Plan.Stack)
-	if err := cmp.Or(err, ticksErr, sinceErr, stateErr); err != nil {
+	if err := cmp.Or(ticksErr, sinceErr, stateErr); err != nil {
 		return nil, err
 	}
-	r := newReview(c, selected, unticked, state.Records)
+	r := newReview(c, outline, unticked, state.Records)
 	r.setSince(since)
+	var err error
 	r.onlyOutputs, err = a.OutputsDiffer(ctx, c.Plan)
 	return r, err
 }
 
-// newReview does the costly wording, off the UI's goroutine.
-func newReview(c *app.Change, p *plan.Plan, unticked []string, records []record.Record) *review {
-	outline := describe.NewReview(p)
+func newReview(c *app.Change, outline *describe.Stack, unticked []string, records []record.Record) *review {
+	p := outline.Plan
 	r := &review{
 		change:        c,
 		plan:          p,
 		outline:       outline,
-		unchanged:     outline.Unchanged(),
 		names:         outline.Names,
 		outside:       p.CountOutside(),
 		changesAccess: p.Any(func(it *plan.Item) bool { return len(it.Access) > 0 }),
-		rowOf:         map[*describe.Entry]*planRow{},
 		users:         map[string][]string{},
 		records:       map[string]*record.Record{},
 		ticked:        map[*plan.Item]bool{},
@@ -115,10 +109,6 @@ func (r *review) setSince(since app.Since) {
 	}
 }
 
-func (r *review) allTicked(items []*plan.Item) bool {
-	return !slices.ContainsFunc(items, func(it *plan.Item) bool { return !r.ticked[it] })
-}
-
 func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 	return lists.Where(r.plan.Items, match)
 }
@@ -127,14 +117,14 @@ func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 // The list, the question, the command and the run all take what is sent from here.
 func (r *review) sortOut() {
 	r.selection = r.plan.Approve(r.wanted, func(it *plan.Item) bool { return r.chosen[it] })
-	r.revision++
 	r.preview = nil
 }
 
-func (r *review) wanted(it *plan.Item) bool { return r.ticked[it] && r.stale[it.ID] == nil }
-func (r *review) waits(it *plan.Item) bool  { return r.selection.Waits[it].For != "" }
-func (r *review) sends(it *plan.Item) bool  { return r.wanted(it) && !r.waits(it) }
-func (r *review) omits(it *plan.Item) bool  { return it.Action != action.Noop && !r.sends(it) }
+func (r *review) isStale(it *plan.Item) bool { return r.stale[it.ID] != nil }
+func (r *review) wanted(it *plan.Item) bool  { return r.ticked[it] && !r.isStale(it) }
+func (r *review) waits(it *plan.Item) bool   { return r.selection.Waits[it].For != "" }
+func (r *review) sends(it *plan.Item) bool   { return r.wanted(it) && !r.waits(it) }
+func (r *review) omits(it *plan.Item) bool   { return it.Action != action.Noop && !r.sends(it) }
 
 // split returns the items that are sent only because a tick by hand has split them from their change, each with what it would wait for.
 func (r *review) split() map[*plan.Item]plan.Wait {

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 )
 
 func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
@@ -18,8 +19,8 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.deployLibrary()
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
-			"Catalog all rows lost", "false → true", "Waitlist all items lost", "CatalogFirewall + in tcp 5432 from EVERYONE", "+ dynamodb:*",
-			"Search/Task replaced: image 2.7.0 → 2.8.0", "Overdue Grace.Seconds 259200 → 604800")
+			"Catalog database all rows lost", "false → true", "Waitlist table deleted: all items lost", "+ in tcp 5432 from", "EVERYONE",
+			"+ dynamodb:*", "Search/Task task definition replaced: image", "2.8.0", "Overdue state machine Grace.Seconds 259200 → 604800")
 	})
 }
 
@@ -29,7 +30,7 @@ func TestThePullRequestCommentStartsWithAllEdits(t *testing.T) {
 		w.release(library.Mixed)
 		change, err := rig.Plan(w.Context(), w.as("dev"), rig.Request{Target: library.Assembly, Stack: library.Stack})
 		w.must(err)
-		comment := html.UnescapeString(text.Page{}.Markdown(change.Plan, command.Advice{}, ""))
+		comment := html.UnescapeString(text.Page{}.Markdown(describe.NewReview(describe.Alone(change.Plan)), command.Advice{}, ""))
 		top := strings.Join(strings.SplitN(comment, "\n", 30)[:29], "\n")
 		for _, want := range []string{"6 edits", "Catalog<", "Waitlist<", "tcp 5432 from EVERYONE", "dynamodb:*", "2.8.0", "604800"} {
 			if !strings.Contains(top, want) {
@@ -43,10 +44,10 @@ func TestAFirstPlanFoldsByConstruct(t *testing.T) {
 	inWorld(t, func(w *world) {
 		library.Bootstrap(w, w.cloud)
 		w.release(library.First)
-		u := w.openLibrary().sees("71 to create", "▸ Catalog").seesNo("(itself)")
-		u.on("Catalog").press("right").sees("(itself)").picture("plan-fold")
-		u.press("space").sees("[ ] + ▾ Catalog", "[ ] + (itself)", "D would send")
-		u.on("(itself)").press("space").sees("[.] + ▾ Catalog")
+		u := w.openLibrary().sees("71 new resources", "Catalog database", "▸ 4").seesNo("SubnetGroup")
+		u.on("Catalog").press("right").sees("▾ 4", "SubnetGroup").picture("plan-fold")
+		u.press("space").sees("[ ] + Catalog", "[ ] + SubnetGroup", "67 of 71 ticked")
+		u.on("SubnetGroup").press("space").sees("[.] + Catalog")
 		u.press("T").seesNo("▸").press("/").enters("Catalog/Secret").sees("Catalog/Secret")
 	})
 }
@@ -56,8 +57,8 @@ func TestAFoldOfDeletesIsTickedByItsCount(t *testing.T) {
 		part := func(id string) string { return with(`Metadata: {"aws:cdk:path": shop/Team/`+id+`}`, role(id, "")) }
 		w.deploy("shop.yaml", part("Pay"), part("Cart"), role("Kept", ""))
 		w.write("shop.yaml", role("Kept", ""))
-		u := w.open("shop.yaml").on("Team").press("space").sees("0 of 2 ticked")
-		u.enters("2").sees("2 of 2 ticked").press("D Y").sent("DeleteRole", "DeleteRole")
+		u := w.open("shop.yaml").on("Team").press("space").sees("0 of 1 ticked")
+		u.enters("2").sees("1 of 1 ticked").press("D Y").sent("DeleteRole", "DeleteRole")
 	})
 }
 
@@ -88,7 +89,7 @@ func TestARoleIsLeftOutWithItsFunction(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
 		w.write("shop.yaml", role("Pay", costTag), function("Pay", 256, "pass"))
-		u := w.open("shop.yaml").on("PayFn").press("space").sees("1 of 2 ticked, D would send 0", "waits for PayFn")
+		u := w.open("shop.yaml").on("PayFn").press("space").sees("1 of 2 ticked, 1 waits", "waits for PayFn")
 		u.press("U").on("PayFn").press("B").on("PayFn").press("space D").sees("Nothing can be sent yet")
 		u.on("PayRole").press("space").on("PayRole").press("space D").sees("SPLIT BY YOUR TICK 1 ~ PayRole goes without PayFn")
 		u.press("Y").sent("TagRole")

@@ -28,7 +28,7 @@ type runScreen struct {
 	view
 	timeline *follow.Timeline
 	verb     string
-	plan     *describe.Review     // nil if the run has none, or it is not read yet
+	plan     *describe.Stack      // nil if the run has none, or it is not read yet
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool
 	then     func()  // opens the screen that follows a success; may be nil

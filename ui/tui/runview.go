@@ -71,6 +71,10 @@ func (r *runScreen) frame() widget.Frame {
 	if !r.live {
 		f.Status.Text = "took " + f.Status.Text
 		f.Place = place(r.name(), r.ending(), r.scope())
+		if r.series.doneTogether() {
+			f.Place = place(r.series.app, good(describe.Ending(r.verb, deploy.ExitDone)+": "+r.series.size), r.scope())
+			f.Title = capital(r.verb) + " of " + r.name() + ": timeline"
+		}
 		return f
 	}
 	f.Side = func() widget.Detail {
@@ -81,7 +85,8 @@ func (r *runScreen) frame() widget.Frame {
 	if r.silent() { // the warning needs the room
 		barWidth = 0
 	}
-	bar := widget.Bar(r.in(describe.StageDone), r.story.UpTo(describe.StageDone), barWidth)
+	done, all := r.story.Progress()
+	bar := widget.Bar(done, all, barWidth)
 	f.Place = place(r.name(), r.activity(), bar, plain(r.count()), r.scope())
 	switch {
 	case r.film != nil:
@@ -251,6 +256,9 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 	default:
 		d.Title = "Result"
 		lead := "All done."
+		if r.series != nil && r.series.complete() && r.plan.Plan.HasChanges() {
+			lead = "All done: " + r.series.size + "."
+		}
 		if len(r.leftOut) > 0 {
 			lead += " The next plan lists what you left out."
 		}

@@ -84,7 +84,7 @@ func TestScreensOfALargePlan(t *testing.T) {
 		}
 		w.deploy("big.yaml", services(1, "")...)
 		w.write("big.yaml", append(services(30, costTag), many(60, func(n string) string { return logs("Job"+n, 7) })...)...)
-		u := w.open("big.yaml").on("20 roles").picture("plan-groups").press("enter").on("Svc03Role").press("space").sees("98 of 100 ticked")
+		u := w.open("big.yaml").on("20 roles").picture("plan-groups").press("enter").on("Svc03Role").press("space").sees("2 of 4 ticked", "[.] ~ 20 roles")
 		u.press("/").enters("/shop/job41").sees(">[x] + Job41")
 	})
 }

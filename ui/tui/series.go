@@ -18,6 +18,8 @@ import (
 // Its methods take nil for a run that has no plan, or is not ours.
 type series struct {
 	runs     []*seriesRun // in the order of the rollout
+	app      string       // "" for a stack that is no part of one
+	size     string       // of all that was approved, as the question has said it
 	overlaps bool
 	live     bool     // a run is under way, or may yet start
 	deferred []string // stacks that had no plan yet
@@ -42,7 +44,7 @@ func (r *seriesRun) failed() bool { return r.started && !r.live && !r.succeeded(
 func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
 	again := s.planner
 	stack := s.subject()
-	all := &series{deferred: s.overview.Deferred, overlaps: s.app.Overlap(stepsOf(sending)), live: true}
+	all := &series{deferred: s.whole.Deferred, app: s.whole.App, size: s.whole.Part(s.isSent), overlaps: s.app.Overlap(stepsOf(sending)), live: true}
 	all.again = func() { s.openPlan(stack, again) }
 	ctx, shared := s.newControl()
 	for _, st := range sending {
@@ -157,6 +159,9 @@ func (s *series) left() []string {
 func (s *series) complete() bool {
 	return s == nil || (len(s.deferred) == 0 && len(s.paths((*seriesRun).done)) == len(s.runs))
 }
+
+// doneTogether reports whether the stacks of an app have all succeeded, so that the result is the app's.
+func (s *series) doneTogether() bool { return s != nil && s.app != "" && s.complete() }
 
 // with returns the runs that are stopped together with one: all of its app that are under way.
 func (s *series) with(one *runScreen) []*runScreen {

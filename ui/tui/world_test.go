@@ -46,6 +46,10 @@ func inWorld(t *testing.T, story func(*world)) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	dir = filepath.Join(dir, "shop") // An app is named after its folder.
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(dir)
 	for name, v := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_ACCESS_KEY_ID": "simulated", "AWS_PROFILE": "",
 		"AWS_SECRET_ACCESS_KEY": "simulated", "AWS_REGION": "eu-west-1", "AWS_EC2_METADATA_DISABLED": "true", "HOME": dir} {

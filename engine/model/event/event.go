@@ -100,6 +100,7 @@ type Settled struct {
 	Physical string      `json:"physical,omitempty"`
 	Reason   string      `json:"reason,omitempty"` // for a person: what happened and what to do next
 	Answer   string      `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
+	Moved    bool        `json:"moved,omitempty"`  // the resource went to another stack; Action is then retain
 }
 
 // Judged is a verdict reached during a run.

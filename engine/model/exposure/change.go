@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
 
@@ -82,7 +83,21 @@ type Change struct {
 // is broad does.
 func (c Change) Opens() bool {
 	mayWiden := c.Effect == Wider || c.Effect == Unclear
-	return mayWiden && (c.Broad || !c.Initial)
+	routine := c.Initial || c.isWiring()
+	return mayWiden && (c.Broad || !routine)
+}
+
+// ownSource matches a condition that only the template's own resource fulfils: the source's ARN is that resource's, or lies below it.
+var ownSource = lazy.Regexp(`^((ArnEquals|ArnLike|StringEquals|StringLike) (?i:aws):)?SourceArn = (arn:([^: ]*:){4})?` +
+	mention.String() + `([/:]\S*)?$`)
+
+// isWiring reports whether the change only lets a service call on behalf of the template's own resource, as an API calls its function.
+// Who may reach that resource is judged where that is set.
+func (c Change) isWiring() bool {
+	isNoService := func(principal string) bool { return !strings.HasSuffix(principal, ".amazonaws.com") }
+	forServices := len(c.Principals) > 0 && !slices.ContainsFunc(c.Principals, isNoService)
+	grants := c.Kind == Statement && !c.Deny && !c.Removed
+	return grants && forServices && slices.ContainsFunc(strings.Split(c.Condition, " and "), ownSource().MatchString)
 }
 
 // key is equal for two changes about the same access, wherever the template declares it, and whether it comes or goes.

@@ -171,7 +171,37 @@ func TestARuleThatMovesToAnotherResourceChangesNothing(t *testing.T) {
 }
 
 func TestNamedLeavesPolicyVariablesAlone(t *testing.T) {
-	if got := Named("${B}/home/${aws:username}/${*}", strings.ToLower); got != "b/home/${aws:username}/${*}" {
+	if got := Named("${B}/home/${aws:username}/${*}", strings.ToLower); got != "‹b›/home/${aws:username}/${*}" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestNamedMarksOnlyANameInsideAWord(t *testing.T) {
+	got := Named("on ${A}, ${B} if arn:x:${A}/${B}/GET", strings.ToLower)
+	if want := "on a, b if arn:x:‹a›/‹b›/GET"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAServiceThatCallsOnlyForOurOwnResourceOpensNothing(t *testing.T) {
+	const api = "SourceArn = arn:aws:execute-api:eu-west-1:123456789012:"
+	for _, c := range []struct {
+		principal, condition string
+		opens                bool
+	}{
+		{"apigateway.amazonaws.com", api + "${Api}/${Stage}/GET/refunds", false},
+		{"events.amazonaws.com", "SourceAccount = 123456789012 and SourceArn = ${Rule}", false},
+		{"sns.amazonaws.com", "ArnEquals aws:SourceArn = ${Topic}", false},
+		{"apigateway.amazonaws.com", "", true},
+		{"apigateway.amazonaws.com", api + "theirs/${Stage}/GET/refunds", true},
+		{"apigateway.amazonaws.com", api + "${Api}*", true},
+		{"sns.amazonaws.com", "ArnNotEquals aws:SourceArn = ${Topic}", true},
+		{"sns.amazonaws.com", "ArnEquals aws:SourceArn = ${Topic} or arn:aws:sns:eu-west-1:999999999999:theirs", true},
+		{"999999999999", "SourceArn = ${Rule}", true},
+	} {
+		change := Change{Kind: Statement, Effect: Wider, Subject: "${Fn}", Principals: []string{c.principal}, Condition: c.condition}
+		if change.Opens() != c.opens {
+			t.Errorf("for %s if %q: opens is %t", c.principal, c.condition, change.Opens())
+		}
 	}
 }

@@ -24,12 +24,24 @@ func Mentioned(text string) (id string, ok bool) {
 	return text[len("${") : len(text)-len("}")], true
 }
 
-// Named returns text with the name of each resource that it mentions.
+// Named returns text with the name of each resource that it mentions. A name that is only a part of a word, such as a step of an ARN,
+// is marked as ‹Stage›, so that nobody takes it for the text itself.
 func Named(text string, nameOf func(id string) string) string {
-	return mention.ReplaceAllStringFunc(text, func(m string) string {
-		id, _ := Mentioned(m)
-		return nameOf(id)
-	})
+	var out strings.Builder
+	written := 0
+	for _, at := range mention.FindAllStringIndex(text, -1) {
+		start, end := at[0], at[1]
+		id, _ := Mentioned(text[start:end])
+		name := nameOf(id)
+		beginsWord := start == 0 || text[start-1] == ' '
+		endsWord := end == len(text) || text[end] == ' ' || text[end] == ','
+		if !beginsWord || !endsWord {
+			name = "‹" + name + "›"
+		}
+		out.WriteString(text[written:start] + name)
+		written = end
+	}
+	return out.String() + text[written:]
 }
 
 // Aliases maps the names, IDs and ARNs of objects to their logical IDs. With them, a rule about a resource stays the same rule

@@ -55,10 +55,10 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 		w.deployed("shop.yaml", fmt.Sprintf(stock, "id"))
 		w.file("shop.yaml", "Resources:\n"+fmt.Sprintf(stock, "sku")+numbered(10, roleWith("new")))
 		s.command("reclaim shop.yaml")
-		s.shows("10 of 11 ticked")
+		s.shows("1 of 2 ticked")
 		for _, back := range []string{"Enter", "Escape"} { // D by mistake
 			s.key("D", "Go back")
-			s.key(back, "10 of 11 ticked")
+			s.key(back, "1 of 2 ticked")
 			s.hides("Go back") // a key right after Escape would count as Alt and that key
 		}
 		s.types("JKYQ") // caps lock

@@ -221,7 +221,7 @@ func TestSomeOfSeveralChangesAreApprovedByTheirIDs(t *testing.T) {
 		says  string
 	}{
 		"all":                  {"yes", []string{"a", "b", "c"}, "type yes"},
-		"two of three":         {"A, C", []string{"a", "c"}, "3 changes"},
+		"two of three":         {"A, C", []string{"a", "c"}, "3 new resources"},
 		"a mistake gives none": {"A D", nil, " D "},
 		"nothing":              {"", nil, "approved"},
 	} {

@@ -128,7 +128,7 @@ func TestAnOutcomeThatFollowsAnotherStacksNamesItsOwn(t *testing.T) {
 	w.fourStacks()
 	w.exits(0, "deploy", "out", "A", "--yes", "--scope", scope)
 	w.file("out/B.json", `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup"}}}`)
-	wants(t, "the outcomes", w.exits(0, "deploy", "out", "A", "B", "--yes", "--scope", scope).stdout, "No changes.\n\n== B\n")
+	wants(t, "the outcomes", w.exits(0, "deploy", "out", "A", "B", "--yes", "--scope", scope).stdout, "no changes in A (--all shows more).\n\n== B\n")
 }
 
 func TestASavedAppKeepsTheOrderOfItsStacks(t *testing.T) {

@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -33,11 +34,17 @@ func AccessRow(it *plan.Item, nameOf func(id string) string) string {
 	if len(opened) > 1 {
 		row += fmt.Sprintf(" and %d more", len(opened)-1)
 	}
-	return exposure.Named(row, nameOf)
+	return arnHead.ReplaceAllString(exposure.Named(row, nameOf), " …$1")
 }
+
+// arnHead is the start of an ARN that has a type and a name, up to the type. The sheet has the whole ARN.
+var arnHead = regexp.MustCompile(` arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]+:\d{12}:([a-zA-Z]+[/:])`)
 
 func accessSummary(c exposure.Change) string {
 	what, reach := accessCells(c)
+	if c.Kind == exposure.Setting && c.Old == "" && c.New == "none" {
+		return "without " + c.Setting
+	}
 	if c.Kind == exposure.Setting || c.Deny {
 		return words.Join(" ", what, reach)
 	}

@@ -15,7 +15,7 @@ import (
 // AccessCaveat goes with every sheet, also an empty one.
 const AccessCaveat = "These are the changes that Reclaim's rules know. Conditions are not evaluated, and access can get wider in other ways."
 
-// AccessSheet is all that a plan changes about access, for every form in which a plan is shown.
+// AccessSheet is all that a review changes about access, for every form in which a plan is shown.
 type AccessSheet struct {
 	Sections []AccessSection // none is empty
 	Counts   string          // "5 wider, 1 narrower"
@@ -30,6 +30,7 @@ type AccessSection struct {
 
 // AccessLine is one change, with the names that a person wrote.
 type AccessLine struct {
+	Stack        *Stack
 	Item         *plan.Item
 	Effect       exposure.Effect
 	Opens, Broad bool
@@ -55,14 +56,17 @@ var accessAreas = []struct {
 
 var accessSigns = map[exposure.Effect]string{exposure.Wider: "+", exposure.Narrower: "-", exposure.Unclear: "?", exposure.Same: "="}
 
-// Access returns a plan's sheet. nameOf gives the name of a logical ID.
-func Access(p *plan.Plan, nameOf func(id string) string) AccessSheet {
+// Access returns the sheet of all stacks.
+func (r *Review) Access() AccessSheet {
 	var sheet AccessSheet
 	byArea := map[exposure.Area][]AccessLine{}
 	counts := map[exposure.Effect]int{}
-	for i := range p.Items {
-		for _, c := range p.Items[i].Access {
-			byArea[c.Area] = append(byArea[c.Area], accessLine(&p.Items[i], c, nameOf))
+	for _, e := range r.Resources(func(it *plan.Item) bool { return len(it.Access) > 0 }) {
+		for _, c := range e.Item().Access {
+			line := accessLine(e.Item(), c, e.Stack.Names.Of)
+			line.Stack = e.Stack
+			line.Subject = r.Qualified(e.Stack, line.Subject)
+			byArea[c.Area] = append(byArea[c.Area], line)
 			counts[c.Effect]++
 			sheet.Opens = sheet.Opens || c.Opens()
 		}

@@ -14,7 +14,7 @@ func TestLinesOfAccessThatLookAlikeAreOne(t *testing.T) {
 			Subject: "Handler", Actions: []string{"lambda:InvokeFunction"}, Principals: []string{principal}, Condition: condition}}}
 	}
 	p := &plan.Plan{Items: []plan.Item{permission("api", "GET"), permission("events", "daily"), permission("api", "POST")}}
-	sheet := Access(p, func(id string) string { return id })
+	sheet := NewReview(Alone(p)).Access()
 	lines := sheet.Sections[0].Lines
 	if len(lines) != 2 || sheet.Counts != "3 wider" {
 		t.Fatalf("%s: %+v", sheet.Counts, lines)

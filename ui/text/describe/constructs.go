@@ -7,9 +7,6 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// itself labels a construct's own resource among its parts.
-const itself = "(itself)"
-
 // Construct is a node in a tree of paths: one thing, or a fold of several whose paths begin alike.
 type Construct[T any] struct {
 	Path   string // from the root
@@ -35,7 +32,7 @@ func constructsUnder[T any](fold string, things []T, pathOf func(T) string) (out
 		path := pathOf(alike[0])
 		switch {
 		case step == "":
-			out = slices.Insert(out, 0, leaves(fold, itself, alike)...)
+			out = slices.Insert(out, 0, leaves(fold, lastStep(fold), alike)...) // the construct's own resource
 		case !slices.ContainsFunc(alike, func(thing T) bool { return pathOf(thing) != path }):
 			out = append(out, leaves(path, within(path), alike)...)
 		default:

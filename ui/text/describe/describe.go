@@ -1,6 +1,6 @@
 // Package describe puts plans, findings and runs into the words that the terminal UI, the commands and Markdown share.
 //
-// For a plan, start at [NewReview], which arranges its rows. [Sentences] gives the detail of one item and [Changes] its settings, of which
+// For plans, start at [NewReview], which arranges their rows. [Sentences] gives the detail of one item and [Changes] its settings, of which
 // [Lines] makes a diff. For a recovery, [Finding] says whose a resource is and [Answers] what can be done. For a run, [Tell] makes a [Story].
 //
 // The package only words what the engine has decided: it never decides what is sent, and never lays out a screen.

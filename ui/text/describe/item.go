@@ -105,6 +105,9 @@ func createRow(it *plan.Item, opens string, names *names.Table) string {
 		why = names.In(it.Why.Without(words.AssignedIDOf).Row())
 	}
 	facts := slices.Compact([]string{opens, gist(it, mainParams, partParams), chosenName(it)})
+	if opens != "" && it.Physical != "" { // What opens access is mostly named after what it is attached to, and the row has said that.
+		facts = slices.DeleteFunc(facts, func(fact string) bool { return fact == it.Physical })
+	}
 	return cmp.Or(words.Join(": ", why, words.Join(", ", facts...)), "new")
 }
 
@@ -120,10 +123,10 @@ func chosenName(it *plan.Item) string {
 // whyBlocked says in a few words why an item is blocked.
 func whyBlocked(it *plan.Item) string { return cmp.Or(it.Why.Row(), it.Detail) }
 
-// changesRow names an item's first changes: what forces a replacement, what it opens, what undoes drift, its other edits, and last what
-// follows from others.
+// changesRow names an item's first changes: what forces a replacement, what it opens, what undoes drift, its other edits, what follows
+// from others, and last its tags.
 func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
-	var forcing, urgent, edited, following []string
+	var forcing, urgent, edited, following, tagged []string
 	if row := AccessRow(it, names.Of); row != "" {
 		urgent = append(urgent, row)
 	}
@@ -138,11 +141,13 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 			following = append(following, row)
 		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
 			forcing = append(forcing, row)
+		case c.isTagEdit():
+			tagged = append(tagged, row)
 		default:
 			edited = append(edited, row)
 		}
 	}
-	return someWithin(slices.Concat(forcing, urgent, edited, following), rowLength)
+	return someWithin(slices.Concat(forcing, urgent, edited, following, tagged), rowLength)
 }
 
 // rowLength is the length up to which a row names further changes.

@@ -99,19 +99,20 @@ func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
 	code := func(last string) plan.Item { return update("Code", value.Of("a\nb"), value.Of("a\n"+last)) }
 	loss := code("c")
 	loss.Needs = []plan.Grant{plan.GrantDataLoss}
-	items := []plan.Item{code("c"), code("d"), loss, code("c"), loss}
+	items := []plan.Item{code("c"), code("d"), loss, code("c"), loss, code("c"), code("d")}
 	for i, size := range []int{1, 1, 1, 1, 2} {
 		name := fmt.Sprint("n", i)
 		items = append(items, plan.Item{ID: name, Type: "AWS::IAM::Policy", Action: action.Create, Physical: name,
 			Desired: value.Map{"Name": value.Of(name), "Size": value.Of(size)}})
 	}
 	var got []string
-	for _, s := range NewReview(&plan.Plan{Items: items}).Sections {
+	for _, s := range NewReview(Alone(&plan.Plan{Items: items})).Sections {
 		for _, e := range s.Entries {
-			got = append(got, s.Class.Title()+" "+e.Noun+" "+fmt.Sprint(len(e.Items)))
+			got = append(got, s.Class.Title()+" "+Noun(e.Item().Type)+" "+fmt.Sprint(len(e.Items)))
 		}
 	}
-	want := []string{"LOSES DATA role 1", "LOSES DATA role 1", "ORDINARY role 2", "ORDINARY role 1", "ORDINARY policy 4", "ORDINARY policy 1"}
+	want := []string{"LOSES DATA role 1", "LOSES DATA role 1", "ORDINARY role 3", "ORDINARY role 1", "ORDINARY role 1",
+		"ORDINARY policy 4", "ORDINARY policy 1"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -139,7 +140,7 @@ func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if g := NewReview(p).Sections[0].Entries[0]; g.Class != LosesData || !strings.HasSuffix(g.Change, "lost: retention 30 → 14 days") {
+	if g := NewReview(Alone(p)).Sections[0].Entries[0]; g.Class != LosesData || !strings.HasSuffix(g.Change, "lost: retention 30 → 14 days") {
 		t.Errorf("%q under %s", g.Change, g.Class.Title())
 	}
 }

@@ -6,65 +6,113 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
+// following finds out under which row each resource of a stack is shown.
+type following struct {
+	*Stack
+	tags  map[string]bool // see widespreadTags
+	under map[*Entry]*Entry
+}
+
 // foldFollowers puts each harmless consequence under its cause, and returns the other entries.
-func (r *Review) foldFollowers(entries []*Entry) (rest []*Entry) {
-	under := map[*Entry]*Entry{}
-	followers := map[*Entry][]*Entry{}
+func (s *Stack) foldFollowers(entries []*Entry, tags map[string]bool) (rest []*Entry) {
+	f := following{s, tags, map[*Entry]*Entry{}}
 	for _, e := range entries {
-		if cause := r.shownUnder(e, under); cause != e {
-			followers[cause] = append(followers[cause], e)
-		} else {
+		cause := f.shownUnder(e)
+		if cause == e {
 			rest = append(rest, e)
+			continue
 		}
+		cause.Followers = append(cause.Followers, e)
+		e.Causes = nil
 	}
-	for cause, list := range followers {
-		cause.Followers = newFold(Consequences, "follow "+cause.Key, list)
-		cause.Followers.Name = words.Plural(len(list), "follows", "follow")
-		cause.Followers.Label = cause.Followers.Name
-		cause.Followers.Change = r.whatFollows(list, func(id string) bool { return under[r.Entry(r.cause(id))] == cause })
-		cause.Followers.Sign = ""
-		r.nameSuccessor(cause, list)
-		for _, e := range list {
-			e.Causes = nil
-		}
+	for _, e := range rest {
+		e.nameSuccessor()
 	}
 	return rest
 }
 
 // shownUnder returns the top-level entry that an entry is folded under, or else the entry itself. Of several causes, the most dangerous
-// counts. under has the answers so far.
-func (r *Review) shownUnder(e *Entry, under map[*Entry]*Entry) *Entry {
-	if known := under[e]; known != nil {
+// counts, and a tag last of all.
+func (f following) shownUnder(e *Entry) *Entry {
+	if known := f.under[e]; known != nil {
 		return known
 	}
-	under[e] = e
+	f.under[e] = e
 	var causes []*Entry
-	for _, id := range e.Items[0].Follows {
-		if cause := r.cause(id); cause != nil {
-			causes = append(causes, r.shownUnder(r.Entry(cause), under))
+	for _, id := range f.causesOf(e) {
+		if cause := f.cause(id); cause != nil && changes(cause) {
+			causes = append(causes, f.shownUnder(f.Entry(cause)))
 		}
 	}
+	causes = slices.DeleteFunc(causes, func(cause *Entry) bool { return cause == e })
 	if len(causes) > 0 && mayBeFolded(e) {
-		under[e] = slices.MinFunc(causes, func(a, b *Entry) int { return cmp.Compare(a.Class, b.Class) })
+		f.under[e] = slices.MinFunc(causes, func(a, b *Entry) int { return cmp.Compare(f.rank(a), f.rank(b)) })
 	}
-	return under[e]
+	return f.under[e]
+}
+
+func (f following) rank(e *Entry) Class {
+	if e.onlyRetags(f.tags) {
+		return Unchanged
+	}
+	return e.Class
+}
+
+// causesOf returns the IDs of the resources for whose sake alone a resource changes. A tag that the whole app gets is no edit of its own.
+func (f following) causesOf(e *Entry) (ids []string) {
+	it := e.Item()
+	switch {
+	case len(it.Follows) > 0:
+		return it.Follows
+	case it.Removal && it.Superseded:
+		return f.revised(it)
+	case !e.isPlainChange() || !f.tags[e.tagEdit()]:
+		return nil
+	}
+	for _, c := range e.changes {
+		if len(c.Field.Follows) == 0 && !c.isTagEdit() {
+			return nil
+		}
+		ids = append(ids, c.Field.Follows...)
+	}
+	return ids
+}
+
+// revised returns the IDs of what a revision is made of, such as the methods of an API's deployment: what its successor depends on, and
+// what goes after it. They must be of the revision's own construct, or a new layer could hide under the bucket that has its code.
+func (s *Stack) revised(old *plan.Item) (ids []string) {
+	for i := range s.Plan.Items {
+		switch it := &s.Plan.Items[i]; {
+		case takesPlace(it, old):
+			ids = append(ids, it.DependsOn...)
+		case it.Removal && slices.Contains(it.DependsOn, old.ID):
+			ids = append(ids, it.ID)
+		}
+	}
+	return lists.Filter(ids, func(id string) bool {
+		construct, _, _ := strings.Cut(s.Names.Path(id), "/")
+		return strings.HasPrefix(s.Names.Path(old.ID), construct)
+	})
+}
+
+func takesPlace(it, of *plan.Item) bool {
+	return of.Removal && it.Intended() == action.Create && slices.Contains(it.Follows, of.ID)
 }
 
 // cause returns the item that the followers of a resource follow. In a rollback, that is the old version and not the newest.
-func (r *Review) cause(id string) *plan.Item {
-	newest := r.find(id, 0)
+func (s *Stack) cause(id string) *plan.Item {
+	newest := s.find(id, 0)
 	if newest == nil || !newest.Removal {
 		return newest
 	}
 	for gen := newest.Gen - 1; gen > 0; gen-- {
-		if old := r.find(id, gen); old != nil && old.Restores > 0 {
+		if old := s.find(id, gen); old != nil && old.Restores > 0 {
 			return old
 		}
 	}
@@ -73,11 +121,10 @@ func (r *Review) cause(id string) *plan.Item {
 
 // mayBeFolded reports whether a consequence needs no attention of its own. A permission that moves to a successor is no news unless it is broad.
 func mayBeFolded(e *Entry) bool {
-	it := e.Items[0]
-	broad := slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Broad })
+	it := e.Item()
 	mayDestroy := it.Loss != "" || it.MayBeReplaced()
 	switch {
-	case broad || mayDestroy || e.Unreadable > 0:
+	case e.broad || mayDestroy || e.Unreadable > 0:
 		return false
 	case e.Class == Blocked:
 		return it.Reason == verdict.DependencyBlocked && it.Intended() != action.Replace
@@ -85,53 +132,66 @@ func mayBeFolded(e *Entry) bool {
 	return e.Class == Ordinary || e.Class == OpensAccess
 }
 
-// whatFollows counts followers by type, with the settings that the cause reaches: "4 functions (env DB_HOST), 1 new table".
-func (r *Review) whatFollows(followers []*Entry, isCause func(id string) bool) string {
+// WhatFollows counts a row's followers by type, with the settings that it reaches: "3 follow: 2 functions (env DB_HOST), 1 new table".
+// It is "" without followers.
+func (e *Entry) WhatFollows() string {
+	if len(e.Followers) == 0 {
+		return ""
+	}
 	type effect struct {
 		typ, settings string
-		isNew         bool
+		meant         action.Kind
 	}
-	inPlan := func(id string) bool { return r.find(id, 0) != nil && isCause(id) }
-	effectOf := func(e *Entry) effect {
-		it := e.Items[0]
-		reached := lists.Filter(e.changes, func(c Change) bool { return slices.ContainsFunc(c.Field.Follows, inPlan) })
+	effectOf := func(follower *Entry) effect {
+		reached := lists.Filter(follower.changes, func(c Change) bool { return len(c.Field.Follows) > 0 })
 		labels := slices.Compact(lists.Map(reached, func(c Change) string { return c.Label }))
 		settings := strings.Join(labels, "")
 		if len(labels) > 1 {
 			settings = words.Count(len(labels), "setting")
 		}
-		return effect{it.Type, settings, it.Intended() == action.Create}
+		return effect{follower.Item().Type, settings, follower.Item().Intended()}
 	}
-	groups := lists.GroupBy(followers, effectOf)
+	groups := lists.GroupBy(e.Followers, effectOf)
 	slices.SortStableFunc(groups, func(a, b []*Entry) int { return cmp.Compare(len(b), len(a)) })
-	return strings.Join(lists.Map(groups, func(same []*Entry) string {
+	counts := lists.Map(groups, func(same []*Entry) string {
 		effect := effectOf(same[0])
 		count := Nouns(len(same), effect.typ)
 		switch {
-		case effect.isNew:
+		case effect.meant == action.Create:
 			return strings.Replace(count, " ", " new ", 1)
+		case effect.meant == action.Delete:
+			return strings.Replace(count, " ", " old ", 1)
 		case effect.settings == "":
 			return count
 		}
 		return count + " (" + effect.settings + ")"
-	}), ", ")
+	})
+	return words.Plural(len(e.Followers), "follows", "follow") + ": " + strings.Join(counts, ", ")
+}
+
+// successor returns the follower that takes the place of a removed resource, or nil.
+func (e *Entry) successor() *Entry {
+	for _, follower := range e.Followers {
+		if takesPlace(follower.Item(), e.Item()) {
+			return follower
+		}
+	}
+	return nil
 }
 
 // nameSuccessor adds to the row of a removal which new resource its users get instead.
-func (r *Review) nameSuccessor(removal *Entry, followers []*Entry) {
-	it := removal.Items[0]
-	takesPlace := func(o *plan.Item) bool { return o.Intended() == action.Create && slices.Contains(o.Follows, it.ID) }
-	i := slices.IndexFunc(followers, func(e *Entry) bool { return takesPlace(e.Items[0]) })
-	if !it.Removal || i < 0 || strings.Contains(removal.Change, followers[i].Name) {
+func (e *Entry) nameSuccessor() {
+	successor := e.successor()
+	if successor == nil || strings.Contains(e.Change, successor.Name) {
 		return
 	}
-	fate := Loss(it).Row
-	if it.Action == action.Retain { // or the row would read as a delete
-		fate = removal.Change
+	fate := Loss(e.Item()).Row
+	if e.Item().Action == action.Retain { // or the row would read as a delete
+		fate = e.Change
 	}
-	if successor := followers[i]; r.Names.Path(successor.Items[0].ID) == r.Names.Path(it.ID) {
-		removal.Change = words.Join("; ", fate, "a new one takes its place")
+	if successor.path() == e.path() {
+		e.Change = words.Join("; ", fate, "a new one takes its place")
 	} else {
-		removal.Change = words.Join("; ", fate, successor.Name+" takes its place")
+		e.Change = words.Join("; ", fate, successor.Name+" takes its place")
 	}
 }

@@ -23,14 +23,11 @@ func edited(id string, follows ...string) plan.Item {
 // outline has one word for each heading and row of a review, and the followers in brackets.
 func outline(items ...plan.Item) string {
 	var out []string
-	for _, s := range NewReview(&plan.Plan{Verb: plan.VerbDeploy, Items: items}).Sections {
+	for _, s := range NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: items})).Sections {
 		out = append(out, s.Class.Title()+":")
 		for _, e := range s.Entries {
 			out = append(out, e.Name)
-			if e.Followers == nil {
-				continue
-			}
-			for _, follower := range e.Followers.Entries {
+			for _, follower := range e.Followers {
 				out = append(out, "("+follower.Name+")")
 			}
 		}
@@ -71,7 +68,7 @@ func TestTheRowOfARetainedResourceSaysThatItStays(t *testing.T) {
 	} {
 		old := plan.Item{ID: "Old", Removal: true, Action: action.Retain, Why: why}
 		successor := plan.Item{ID: "New", Action: action.Create, Follows: []string{"Old"}}
-		review := NewReview(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{successor, old}})
+		review := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{successor, old}}))
 		if got := review.Sections[0].Entries[0].Change; got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
@@ -98,7 +95,7 @@ func TestConstructsMakeNoFoldOfASinglePart(t *testing.T) {
 	}
 	paths := []string{"Fn/Role", "Fn", "Fn/Role/Policy", "Api/v1/GET", "Api/v1/PUT", "Logs/Group", "Twice", "Twice"}
 	walk(Constructs(paths, func(path string) string { return path }), "")
-	want := []string{"Fn", "  (itself)", "  Role", "    (itself)", "    Policy", "Api/v1", "  GET", "  PUT", "Logs/Group", "Twice", "Twice"}
+	want := []string{"Fn", "  Fn", "  Role", "    Role", "    Policy", "Api/v1", "  GET", "  PUT", "Logs/Group", "Twice", "Twice"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -1,17 +1,16 @@
 package describe
 
 import (
-	"slices"
 	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// A Rollout is the plans of an app's stacks, in the order of their runs.
+// A Rollout is the plans of an app's stacks, in the order of their runs. It has at least one.
 type Rollout struct {
+	App         string // what people call it; "" for a template that is no part of an app
 	Plans       plan.Bundle
 	OnlyOutputs map[string]bool // by path: no resource changes, but an output does
 	Deferred    []string        // stacks that can be planned only once the others are deployed
@@ -20,7 +19,7 @@ type Rollout struct {
 
 // RolloutOf describes a rollout with the given parts of its plans.
 func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
-	d := Rollout{Plans: shown, OnlyOutputs: map[string]bool{}}
+	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}}
 	for _, step := range r.Steps {
 		switch {
 		case step.Deferred:
@@ -34,42 +33,26 @@ func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
 	return d
 }
 
-// Count says how many stacks it has.
-func (r Rollout) Count() string {
+// Alone is the rollout of one plan.
+func Alone(p *plan.Plan) Rollout {
+	return Rollout{Plans: plan.Bundle{{Path: p.Stack.Name, Plan: p}}}
+}
+
+// CountStacks says how many stacks it has, with a plan or without.
+func (r Rollout) CountStacks() string {
 	return words.Count(len(r.Plans)+len(r.Deferred)+len(r.Failed), "stack")
 }
 
-// Notes returns what holds for the app as a whole: the stacks without a plan, and the notes that several plans have.
-func (r Rollout) Notes() (notes []string) {
-	if len(r.Failed) > 0 {
-		notes = append(notes, words.StacksUnplanned.With(strings.Join(r.Failed, ", ")).String())
-	}
-	if len(r.Deferred) > 0 {
-		notes = append(notes, words.StacksDeferred.With(strings.Join(r.Deferred, ", ")).String())
-	}
-	seen := map[string]int{}
-	for _, e := range r.Plans {
-		for _, note := range e.Plan.Notes {
-			seen[note]++
-			if seen[note] == 2 {
-				notes = append(notes, note)
-			}
-		}
-	}
-	return notes
-}
-
-// OwnNotes returns the notes of one plan that Notes does not have.
-func (r Rollout) OwnNotes(p *plan.Plan) []string {
-	shared := r.Notes()
-	return lists.Filter(p.Notes, func(note string) bool { return !slices.Contains(shared, note) })
-}
-
-// Parameters has one line for each stack that has some.
-func (r Rollout) Parameters() (lines []string) {
-	for _, e := range r.Plans {
-		if text := Parameters(e.Plan); text != "" {
-			lines = append(lines, e.Path+": "+text)
+// Parameters has one line for each stack that changes and has some.
+func (r *Review) Parameters() (lines []string) {
+	for _, s := range r.Stacks {
+		text := parameters(s.Plan)
+		switch {
+		case text == "":
+		case !r.Several():
+			lines = append(lines, text)
+		case s.Changes:
+			lines = append(lines, s.Path+": "+text)
 		}
 	}
 	return lines
@@ -91,8 +74,8 @@ var parameterOrigins = []struct {
 // maxDefaults is how many parameters with their default values are named.
 const maxDefaults = 5
 
-// Parameters names a plan's parameters and where each value came from: "Stage=prod (given); Size=1 (default)".
-func Parameters(p *plan.Plan) string {
+// parameters names a plan's parameters and where each value came from: "Stage=prod (given); Size=1 (default)".
+func parameters(p *plan.Plan) string {
 	var groups []string
 	for _, o := range parameterOrigins {
 		var assignments []string

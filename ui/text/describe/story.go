@@ -45,16 +45,16 @@ type Run struct {
 	*follow.Timeline
 	Live    bool
 	Now     time.Time               // while it is live
-	Review  *Review                 // of its plan; nil if it had none, or that is gone
+	Review  *Stack                  // of its plan; nil if it had none, or that is gone
 	LeftOut func(*follow.Task) bool // the user's own choice, which is no problem; may be nil
 }
 
-// ReviewOfRun is NewReview for a plan that may be nil.
-func ReviewOfRun(p *plan.Plan) *Review {
+// ReviewOfRun returns what the review said of the stack of a run. Its plan may be nil.
+func ReviewOfRun(p *plan.Plan) *Stack {
 	if p == nil {
 		return nil
 	}
-	return NewReview(p)
+	return NewReview(Alone(p)).Stacks[0]
 }
 
 // Story is a run as the UI and the commands show it: its cause, its tasks by stage, and its longest path.
@@ -124,9 +124,46 @@ func (s *Story) UpTo(last Stage) (n int) {
 	return n
 }
 
+// Progress counts the resources that the run set out to change, and those of them that are done. It counts as a review does: the delete
+// of a replaced version is a task of its own, but belongs to its replacement.
+func (s *Story) Progress() (done, all int) {
+	replaced := map[string]bool{}
+	for _, t := range s.Tasks {
+		if t.Action == action.Replace {
+			replaced[t.ID] = true
+		}
+	}
+	planned := map[record.Ref]bool{}
+	for _, it := range s.Began.Items {
+		planned[record.Ref{ID: it.ID, Gen: it.Gen}] = true
+	}
+	isCleanUp := func(t *follow.Task) bool {
+		return t.Action == action.Delete && replaced[t.ID] && !planned[record.Ref{ID: t.ID, Gen: t.Gen}]
+	}
+	unfinished := map[string]bool{}
+	for _, t := range slices.Concat(s.stages[:StageDone]...) {
+		if isCleanUp(t) {
+			unfinished[t.ID] = true
+		} else {
+			all++
+		}
+	}
+	for _, t := range s.In(StageDone) {
+		if isCleanUp(t) {
+			continue
+		}
+		all++
+		if !unfinished[t.ID] {
+			done++
+		}
+	}
+	return done, all
+}
+
 // HowFar says "34 of 62".
 func (s *Story) HowFar() string {
-	return fmt.Sprintf("%d of %d", len(s.In(StageDone)), s.UpTo(StageDone))
+	done, all := s.Progress()
+	return fmt.Sprintf("%d of %d", done, all)
 }
 
 // TookOf is how long a task has run.

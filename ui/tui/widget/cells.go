@@ -2,6 +2,7 @@ package widget
 
 import (
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
@@ -59,6 +60,33 @@ func CutMiddle(text string, width int) string {
 	}
 	_, tail, _ := split(clean.Clean(text), Width(text)-width/2+1)
 	return Cut(text, width-Width(tail)) + tail
+}
+
+// CutPath shortens a path such as Orders/Role/Policy. Its first step says whose it is, so that stays, with as much of the end as fits.
+func CutPath(path string, width int) string {
+	first, rest, found := strings.Cut(path, "/")
+	room := width - Width(first+"/…")
+	if Width(path) <= width || !found || room < 0 {
+		return CutMiddle(path, width)
+	}
+	for steps := rest; ; {
+		_, steps, found = strings.Cut(steps, "/")
+		if !found {
+			break
+		}
+		if Width(steps) < room {
+			return first + "/…/" + steps
+		}
+	}
+	last := clean.Clean(rest[strings.LastIndex(rest, "/")+1:])
+	if last == rest {
+		return first + "/" + Cut(last, room+1)
+	}
+	_, tail, _ := split(last, Width(last)-room)
+	if word := strings.IndexFunc(tail, unicode.IsUpper); word > 0 {
+		tail = tail[word:]
+	}
+	return first + "/…" + tail
 }
 
 // Cell makes a span of exactly width cells.

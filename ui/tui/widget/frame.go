@@ -21,7 +21,7 @@ const (
 	longestLine      = 76
 	longestLineBelow = 110 // of a detail below the list, where lines are scarce
 	narrowestPane    = 50  // of a detail beside a list that comes first
-	leadLines        = 5   // of a detail below such a list, with its title
+	leadLines        = 4   // of a detail below such a list, with its title
 	linesAboveList   = 2
 )
 
@@ -159,10 +159,10 @@ func (c Canvas) besideWide(f Frame) (list int, panes []Detail) {
 func (c Canvas) stacked(f Frame, height int) string {
 	width := c.lineWidth(c.Width)
 	most := min(height*3/5, height-2-f.Detail.needs(width))
-	if f.ListFirst && !f.Asking && len(f.Detail.Choices) == 0 {
-		most = max(height*3/5, height-1-max(leadLines, height/4))
+	if f.ListFirst && !f.Asking {
+		most = max(most, height-1-max(leadLines+len(f.Detail.Choices.Wrap(width)), height/5))
 	}
-	rows := min(max(len(f.List.visible), 1), max(most, 3)) + 1
+	rows := min(max(f.List.lines(c.Width), 1), max(most, 3)) + 1
 	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f.Detail, c.Width, height-rows)
 }
 
@@ -171,7 +171,7 @@ func (c Canvas) list(f Frame, width, height int) string {
 	if f.List.filter != "" {
 		f.Title = "Filter: " + f.List.filter
 	}
-	return strings.Join(append([]string{c.title(f.Title, width, f.Count, position)}, c.lines(rows, "", width)...), "\n")
+	return strings.Join(append([]string{c.titleOfPart(f, width, position)}, c.lines(rows, "", width)...), "\n")
 }
 
 func (c Canvas) detail(d Detail, width, height int) string {
@@ -190,10 +190,7 @@ func (c Canvas) lineWidth(pane int) int {
 func (c Canvas) page(f Frame, height int) string {
 	pinned := c.lines(f.Pinned.Wrap(c.Width-2), " ", c.Width)
 	text, position := f.Pager.view(c, f.Text, height-1-len(pinned))
-	if position != "" { // that there is more matters more than the end of the title
-		f.Title = Cut(f.Title, c.Width-7-len(position))
-	}
-	return strings.Join(append([]string{c.title(f.Title, c.Width, f.Count, position), text}, pinned...), "\n")
+	return strings.Join(append([]string{c.titleOfPart(f, c.Width, position), text}, pinned...), "\n")
 }
 
 func (c Canvas) lines(t Text, margin string, width int) []string {
@@ -202,6 +199,17 @@ func (c Canvas) lines(t Text, margin string, width int) []string {
 		out[i] = margin + l.highlight(c.Sought).Render(c.Theme, width-len(margin))
 	}
 	return out
+}
+
+// titleOfPart is the title of a list or a pager. That there is more to see matters more than the count, or the end of the title.
+func (c Canvas) titleOfPart(f Frame, width int, position string) string {
+	if position == "" {
+		return c.title(f.Title, width, f.Count)
+	}
+	if Width(f.Title+f.Count+", "+position)+7 <= width {
+		return c.title(f.Title, width, f.Count, position)
+	}
+	return c.title(Cut(f.Title, width-7-Width(position)), width, position)
 }
 
 // title draws a rule with a title, and as many notes as fit.

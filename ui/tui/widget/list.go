@@ -3,6 +3,7 @@ package widget
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/ui/tui/theme"
 )
@@ -12,6 +13,8 @@ import (
 type List struct {
 	// Refresh brings a row up to date before it is drawn or sought, so that a change to many rows needs no Set. It may be nil.
 	Refresh func(*Row)
+	// Wraps lets a text take further lines, as far as all rows still fit.
+	Wraps bool
 
 	all     []Row
 	rows    []Row           // those that pass the filter
@@ -19,9 +22,9 @@ type List struct {
 	opened  map[string]bool // by key: the folds that the user has opened or closed
 	filter  string
 
-	at, top  int  // indexes into visible
-	moved    bool // until then the cursor stays on the first row
-	headings int
+	at, top  int   // indexes into visible
+	moved    bool  // until then the cursor stays on the first row
+	headings []int // indexes into visible
 	folds    int
 	columns  columns // of the visible rows
 	wanted   int     // the width that all rows would like
@@ -35,7 +38,10 @@ const noRow = -1
 
 // Set replaces the rows. The cursor stays on the same thing.
 func (l *List) Set(rows []Row) {
-	was := l.Current().Key
+	var was string
+	if l.at < len(l.visible) { // The old rows are not refreshed, since what they stand for may be gone.
+		was = l.rows[l.visible[l.at]].Key
+	}
 	l.all = rows
 	l.rows = rows
 	if l.filter != "" {
@@ -43,8 +49,8 @@ func (l *List) Set(rows []Row) {
 	}
 	var widest columns
 	for i := range rows {
-		if !rows[i].isHeading() {
-			widest.include(&rows[i], indent(&rows[i], false))
+		if !rows[i].isHeading() && rows[i].Depth == 0 {
+			widest.include(&rows[i])
 		}
 	}
 	l.wanted = widest.wanted()
@@ -66,7 +72,7 @@ func filtered(rows []Row, query string) (out []Row) {
 		switch {
 		case r.isHeading():
 			heading = rows[i : i+1]
-		case isFold(rows, i):
+		case isFold(rows, i) && (r.Values == nil || !r.Matches(query)): // a fold with values is a thing of its own
 			folds = append(folds, *r)
 		case r.Matches(query):
 			out = append(out, heading...)
@@ -179,34 +185,74 @@ func (l *List) Click(x, y int) (again bool) {
 	return again
 }
 
-// view returns the rows in view, and which they are if there are more. An airy list has gaps above its headings if there is room.
+// view returns the rows in view, and how many more there are. An airy list has gaps above its headings if there is room.
 func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	l.width = width
 	l.height = height
 	l.scroll()
-	airy = airy && len(l.visible)+l.headings <= height
 	end := min(l.top+height, len(l.visible))
+	spare := height - len(l.visible)
+	airy = airy && l.lines(width)+len(l.headings) <= height
 	l.drawn = l.drawn[:0]
 	for at := l.top; at < end; at++ {
-		if !l.isHeading(at) {
-			out = append(out, l.line(at, width))
-			l.drawn = append(l.drawn, at)
-			continue
+		lines := l.draw(at, width, 1+min(max(spare, 0), mostLines-1))
+		spare -= len(lines) - 1
+		drawn := at
+		if l.isHeading(at) {
+			drawn = noRow
+			lines = l.placeHeading(lines[0], at, end, airy)
 		}
-		if airy && at > 0 {
-			out.Gap()
-			l.drawn = append(l.drawn, noRow)
-		}
-		out = append(out, l.line(at, width))
-		l.drawn = append(l.drawn, noRow)
+		out = append(out, lines...)
+		l.drawn = append(l.drawn, slices.Repeat([]int{drawn}, len(lines))...)
 	}
 	if len(l.rows) == 0 && l.filter != "" {
 		out.Say(theme.Dim, " No row matches. esc shows all.")
 	}
-	if len(l.visible) > height {
-		position = fmt.Sprintf("rows %d-%d of %d", l.top+1, end, len(l.visible))
+	return out, l.position(end)
+}
+
+// placeHeading keeps a heading from standing alone at the lower edge, where it would seem to belong to the rows above.
+func (l *List) placeHeading(heading Line, at, end int, airy bool) Text {
+	switch {
+	case at == end-1 && end < len(l.visible):
+		return Text{L(T(theme.Dim, " ↓ "+l.rows[l.visible[at]].Name))}
+	case airy && at > 0:
+		return Text{{}, heading}
 	}
-	return out, position
+	return Text{heading}
+}
+
+// position says how many rows are out of view, or is "".
+func (l *List) position(end int) string {
+	rowsBefore := func(at int) int {
+		headings, _ := slices.BinarySearch(l.headings, at)
+		return at - headings
+	}
+	var parts []string
+	if above := rowsBefore(l.top); above > 0 {
+		parts = append(parts, fmt.Sprintf("↑ %d more", above))
+	}
+	if below := rowsBefore(len(l.visible)) - rowsBefore(end); below > 0 {
+		parts = append(parts, fmt.Sprintf("↓ %d more", below))
+	}
+	return strings.Join(parts, " ")
+}
+
+const (
+	mostLines   = 3  // that one row takes
+	wrappedRows = 50 // a longer list fills any screen, and so wraps nothing
+)
+
+// lines is the height at which the list shows all that it can.
+func (l *List) lines(width int) int {
+	if !l.Wraps || len(l.visible) > wrappedRows {
+		return len(l.visible)
+	}
+	n := 0
+	for at := range l.visible {
+		n += len(l.draw(at, width, mostLines))
+	}
+	return n
 }
 
 // scroll brings the cursor into view, with the row above it.
@@ -218,17 +264,27 @@ func (l *List) scroll() {
 	}
 }
 
-func (l *List) line(at, width int) Line {
+// draw lays out one row in up to most lines.
+func (l *List) draw(at, width, most int) Text {
 	i := l.visible[at]
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
-		return r.Draw(width, at == l.at)
+		return Text{r.Draw(width, at == l.at)}
 	case r.isHeading():
-		return Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)
+		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}
 	}
-	out := l.columns.draw(l.fresh(i), l.branch(i), width)
-	if at == l.at {
-		return L(Cell(theme.Selected, ">"+out.String()[1:], width))
+	wraps := l.Wraps && len(l.visible) <= wrappedRows
+	if !wraps {
+		most = 1
 	}
-	return out
+	lines := l.columns.share(width, wraps).draw(l.fresh(i), l.foldSign(i), width, most)
+	if at != l.at {
+		return lines
+	}
+	cursor := ">"
+	for n, line := range lines {
+		lines[n] = L(Cell(theme.Selected, cursor+line.String()[1:], width))
+		cursor = " "
+	}
+	return lines
 }

@@ -1,40 +1,23 @@
 package widget
 
-import "slices"
-
-// levelIndent is the width of one level of a tree, and that of a fold's sign.
-const levelIndent = 2
+import (
+	"slices"
+	"strconv"
+)
 
 func isFold(rows []Row, i int) bool {
 	return i+1 < len(rows) && rows[i+1].Depth > rows[i].Depth && !rows[i].isHeading()
 }
 
-// indent is the width of what stands before a row's name.
-func indent(r *Row, fold bool) int {
-	width := levelIndent * r.Depth
-	if fold || r.Depth > 0 {
-		width += levelIndent
+// foldSign stands at the right edge of a row that contains others, and is "" for any other.
+func (l *List) foldSign(i int) string {
+	switch {
+	case !isFold(l.rows, i):
+		return ""
+	case l.isOpen(i):
+		return "▾ " + strconv.Itoa(l.rows[i].Within)
 	}
-	if r.Attached {
-		width += levelIndent
-	}
-	return width
-}
-
-// branch is what stands before the name of a row.
-func (l *List) branch(i int) string {
-	r := &l.rows[i]
-	if !isFold(l.rows, i) {
-		return spaces(indent(r, false))
-	}
-	out := spaces(levelIndent * r.Depth)
-	if r.Attached {
-		out += "└ "
-	}
-	if l.isOpen(i) {
-		return out + "▾ "
-	}
-	return out + "▸ "
+	return "▸ " + strconv.Itoa(l.rows[i].Within)
 }
 
 // isOpen reports whether a fold shows its rows. Under a filter all do.
@@ -49,18 +32,17 @@ func (l *List) isOpen(i int) bool {
 func (l *List) layOut() {
 	l.visible = l.visible[:0]
 	l.drawn = nil
-	l.headings = 0
+	l.headings = l.headings[:0]
 	l.folds = 0
 	l.columns = columns{}
 	for i := 0; i < len(l.rows); i++ {
 		l.visible = append(l.visible, i)
 		if l.rows[i].isHeading() {
-			l.headings++
+			l.headings = append(l.headings, len(l.visible)-1)
 			continue
 		}
-		fold := isFold(l.rows, i)
-		l.columns.include(l.fresh(i), indent(&l.rows[i], fold))
-		if !fold {
+		l.columns.include(l.fresh(i))
+		if !isFold(l.rows, i) {
 			continue
 		}
 		l.folds++
@@ -113,18 +95,12 @@ func (l *List) reveal(i int) {
 	l.at, _ = slices.BinarySearch(l.visible, i)
 }
 
-// fold returns the row under the cursor if that is a fold, or else the fold that is attached to it, or else noRow.
+// fold returns the row under the cursor if that is a fold, or else noRow.
 func (l *List) fold() int {
-	if len(l.visible) == 0 {
+	if len(l.visible) == 0 || !isFold(l.rows, l.visible[l.at]) {
 		return noRow
 	}
-	switch i := l.visible[l.at]; {
-	case isFold(l.rows, i):
-		return i
-	case i+1 < len(l.rows) && l.rows[i+1].Attached:
-		return i + 1
-	}
-	return noRow
+	return l.visible[l.at]
 }
 
 // Open opens the fold under the cursor. If it is open already, the cursor steps into it.

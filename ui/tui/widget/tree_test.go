@@ -9,12 +9,11 @@ func sampleTree() *List {
 	l := new(List)
 	l.Set([]Row{
 		Heading(0, "HEADING", ""),
-		{Key: "net", Name: "net", Closed: true},
-		{Key: "public", Name: "public", Depth: 1, Closed: true},
+		{Key: "net", Name: "net", Closed: true, Within: 2},
+		{Key: "public", Name: "public", Depth: 1, Closed: true, Within: 1},
 		{Key: "subnet", Name: "subnet", Depth: 2},
 		{Key: "gateway", Name: "gateway", Depth: 1},
-		{Key: "table", Name: "table"},
-		{Key: "follow", Name: "follow", Closed: true, Attached: true},
+		{Key: "table", Name: "table", Closed: true, Within: 1},
 		{Key: "reader", Name: "reader", Depth: 1},
 	})
 	return l
@@ -36,14 +35,14 @@ func TestFoldsOpenAndClose(t *testing.T) {
 		do   func()
 		want string
 	}{
-		{func() {}, "> ▸ net table └ ▸ follow"},
-		{l.Open, "> ▾ net ▸ public gateway table └ ▸ follow"},
-		{l.Open, "▾ net > ▸ public gateway table └ ▸ follow"},
-		{l.Close, "> ▾ net ▸ public gateway table └ ▸ follow"},
-		{l.MoveOn, "▾ net ▸ public gateway > table └ ▸ follow"},
-		{l.Open, "▾ net ▸ public gateway > table └ ▾ follow reader"},
-		{func() { l.Set(l.all) }, "▾ net ▸ public gateway > table └ ▾ follow reader"},
-		{l.Close, "▾ net ▸ public gateway > table └ ▸ follow"},
+		{func() {}, "> net ▸ 2 table ▸ 1"},
+		{l.Open, "> net ▾ 2 public ▸ 1 gateway table ▸ 1"},
+		{l.Open, "net ▾ 2 > public ▸ 1 gateway table ▸ 1"},
+		{l.Close, "> net ▾ 2 public ▸ 1 gateway table ▸ 1"},
+		{l.MoveOn, "net ▾ 2 public ▸ 1 gateway > table ▸ 1"},
+		{l.Open, "net ▾ 2 public ▸ 1 gateway > table ▾ 1 reader"},
+		{func() { l.Set(l.all) }, "net ▾ 2 public ▸ 1 gateway > table ▾ 1 reader"},
+		{l.Close, "net ▾ 2 public ▸ 1 gateway > table ▸ 1"},
 	} {
 		step.do()
 		if got := shown(l); got != step.want {
@@ -55,11 +54,11 @@ func TestFoldsOpenAndClose(t *testing.T) {
 func TestFindAndFilterLookIntoClosedFolds(t *testing.T) {
 	found, filtered := sampleTree(), sampleTree()
 	found.Find("subnet", 1)
-	if got, want := shown(found), "▾ net ▾ public > subnet gateway table └ ▸ follow"; got != want {
+	if got, want := shown(found), "net ▾ 2 public ▾ 1 > subnet gateway table ▸ 1"; got != want {
 		t.Errorf("found: %q, want %q", got, want)
 	}
 	filtered.SetFilter("subnet")
-	if got, want := shown(filtered), "> ▾ net ▾ public subnet"; got != want {
+	if got, want := shown(filtered), "> net ▾ 2 public ▾ 1 subnet"; got != want {
 		t.Errorf("filtered: %q, want %q", got, want)
 	}
 }
@@ -73,5 +72,53 @@ func TestAClickSelectsARowBeforeItCounts(t *testing.T) {
 	}
 	if l.Click(5, table) || l.Current().Key != "table" || !l.Click(5, table) {
 		t.Errorf("after two clicks on table, the cursor is on %s", l.Current().Key)
+	}
+}
+
+func TestAListThatScrollsSaysSoAndLeavesNoHeadingAlone(t *testing.T) {
+	l := new(List)
+	l.Set([]Row{Heading(0, "FIRST 2", ""), {Key: "a", Name: "a"}, {Key: "b", Name: "b"}, Heading(0, "SECOND 1", ""), {Key: "c", Name: "c"}})
+	text, position := l.view(40, 4, false)
+	if last := text[3].String(); position != "↓ 1 more" || last != " ↓ SECOND 1" {
+		t.Errorf("position %q, last line %q", position, last)
+	}
+	l.Move(3)
+	if _, position := l.view(40, 3, false); position != "↑ 1 more" {
+		t.Errorf("position %q at the end", position)
+	}
+}
+
+func TestColumnsLineUpWhateverTheLongestName(t *testing.T) {
+	l := new(List)
+	l.Set([]Row{
+		{Key: "a", Mark: "~", Place: "Api", Name: "Carts", Type: "table", Text: "@ is short"},
+		{Key: "b", Mark: "+-", Place: "Workers", Name: "Mailer/" + strings.Repeat("Long", 20), Type: "event source", Text: "@ is not"},
+	})
+	for _, width := range []int{50, 80, 120, 200} {
+		text, _ := l.view(width, 5, false)
+		first, _, _ := strings.Cut(text[0].String(), "@")
+		second, _, found := strings.Cut(text[1].String(), "@")
+		if !found || Width(first) != Width(second) {
+			t.Errorf("at %d columns:\n%s\n%s", width, text[0], text[1])
+		}
+	}
+}
+
+func TestATextTakesFurtherLinesOnlyWhileAllRowsFit(t *testing.T) {
+	l := &List{Wraps: true}
+	l.Set([]Row{{Key: "a", Name: "a", Text: strings.Repeat("word ", 8) + "end"}, {Key: "b", Name: "b"}})
+	if text, _ := l.view(40, 3, false); len(text) != 3 || !strings.Contains(text[1].String(), "end") || l.Click(5, linesAboveList+2) || l.Current().Key != "b" {
+		t.Errorf("with room: %v", text)
+	}
+	if text, _ := l.view(40, 2, false); len(text) != 2 || !strings.Contains(text[0].String(), "…") {
+		t.Errorf("without room: %v", text)
+	}
+}
+
+func TestAPathKeepsItsFirstStep(t *testing.T) {
+	for width, want := range map[int]string{40: "Account/ServiceRole/DefaultPolicy", 24: "Account/…/DefaultPolicy", 20: "Account/…Policy"} {
+		if got := CutPath("Account/ServiceRole/DefaultPolicy", width); got != want {
+			t.Errorf("in %d cells: %q, want %q", width, got, want)
+		}
 	}
 }

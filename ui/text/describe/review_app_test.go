@@ -1,0 +1,142 @@
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// construct is an item of a CDK app. Its ID is its path without the slashes.
+func construct(path, typ string, a action.Kind, dependsOn ...string) plan.Item {
+	it := plan.Item{ID: strings.ReplaceAll(path, "/", "") + "0A1B2C3D", Construct: "Stack/" + path + "/Resource", Type: "AWS::" + typ, Action: a}
+	for _, other := range dependsOn {
+		it.DependsOn = append(it.DependsOn, strings.ReplaceAll(other, "/", "")+"0A1B2C3D")
+	}
+	switch a {
+	case action.Create, action.Update:
+		it.Needs = []plan.Grant{plan.GrantChange}
+	case action.Delete:
+		it.Needs = []plan.Grant{plan.GrantDelete}
+		it.Removal = true
+	}
+	return it
+}
+
+func tagged(path, typ string, more ...diff.Field) plan.Item {
+	it := construct(path, typ, action.Update)
+	tag := value.OfMap(value.Map{"Key": value.Of("team"), "Value": value.Of("shop")})
+	it.Fields = append(more, diff.Field{Path: "Tags[Key=team]", Verdict: diff.Differs, Desired: tag})
+	return it
+}
+
+// route returns what the CDK adds for a route without authorisation.
+func route(step string) []plan.Item {
+	method := construct("Rest/Default/"+step+"/GET", "ApiGateway::Method", action.Create)
+	method.Access = []exposure.Change{{Area: exposure.Public, Kind: exposure.Setting, Effect: exposure.Wider, Broad: true,
+		Setting: "authorisation", New: "none"}}
+	return []plan.Item{
+		construct("Rest/Default/"+step, "ApiGateway::Resource", action.Create), method,
+		construct("Rest/Default/"+step+"/GET/Permission", "Lambda::Permission", action.Create),
+	}
+}
+
+// redeployed returns an API with the new deployment that a new method brings, and the old one that goes.
+func redeployed(method string) []plan.Item {
+	old := construct("Rest/Deployment", "ApiGateway::Deployment", action.Delete)
+	old.ID = "RestDeployment11111111"
+	old.Superseded = true
+	successor := construct("Rest/Deployment", "ApiGateway::Deployment", action.Create, method)
+	successor.Follows = []string{old.ID}
+	stage := tagged("Rest/Stage", "ApiGateway::Stage",
+		diff.Field{Path: "DeploymentId", Verdict: diff.Differs, Desired: value.Of("new"), Observed: value.Of("old"), Follows: []string{successor.ID}})
+	return []plan.Item{construct("Rest", "ApiGateway::RestApi", action.Noop), successor, stage, old}
+}
+
+func appOf(stacks ...[]plan.Item) *Review {
+	var r Rollout
+	for i, items := range stacks {
+		r.Plans = append(r.Plans, plan.Entry{Path: []string{"Data", "Api", "Jobs"}[i], Plan: &plan.Plan{Verb: plan.VerbDeploy, Items: items}})
+	}
+	return NewReview(r)
+}
+
+func rowsOf(r *Review) (rows []string) {
+	for _, e := range r.Edits() {
+		rows = append(rows, fmt.Sprint(e.Class.Title(), ", ", r.Where(e), ", ", e.Label, ", ", e.Says(), ", ", len(e.All())))
+	}
+	return rows
+}
+
+func TestRiskOrdersTheWholeAppAndOneEditIsOneRow(t *testing.T) {
+	loss := construct("Carts", "DynamoDB::Table", action.Delete)
+	loss.Needs = append(loss.Needs, plan.GrantDataLoss)
+	loss.Loss = "items"
+	memory := diff.Field{Path: "MemorySize", Verdict: diff.Differs, Desired: value.Of(512), Observed: value.Of(128)}
+	r := appOf(
+		[]plan.Item{tagged("Orders", "DynamoDB::Table"), tagged("Invoices", "S3::Bucket")},
+		slices.Concat(route("refunds"), redeployed("Rest/Default/refunds/GET")),
+		[]plan.Item{tagged("Mails", "SQS::Queue"), tagged("Mailer", "Lambda::Function", memory), loss},
+	)
+	want := []string{
+		"LOSES DATA, Jobs, Carts, deleted: items lost, 1",
+		"OPENS ACCESS, Api, GET /refunds, new: without authorisation, 6",
+		"ORDINARY, 2 stacks, 3 resources, + tag team=shop, 3",
+		"ORDINARY, Jobs, Mailer, memory 128 → 512, + tag team=shop, 1",
+	}
+	if got := rowsOf(r); !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+	if got, want := r.Size.String(), "4 edits, 11 resources"; got != want {
+		t.Errorf("the size is %q, want %q", got, want)
+	}
+	if got, want := r.Part(func(e *Entry) bool { return e.Class != LosesData }), "3 of 4 edits, 10 of 11 resources"; got != want {
+		t.Errorf("without the loss it is %q, want %q", got, want)
+	}
+}
+
+func TestSeparateEditsKeepTheirOwnRows(t *testing.T) {
+	rest := construct("Rest", "ApiGateway::RestApi", action.Noop)
+	queue := func(path string) plan.Item { return construct(path, "SQS::Queue", action.Create) }
+	for name, c := range map[string]struct {
+		items []plan.Item
+		rows  int
+	}{
+		"two routes of one API":          {slices.Concat([]plan.Item{rest}, route("refunds"), route("returns")), 2},
+		"equal queues with own names":    {[]plan.Item{rest, queue("Mails"), queue("Jobs"), queue("Alerts"), queue("Retries")}, 4},
+		"equal queues that a loop makes": {[]plan.Item{rest, queue("Shard1"), queue("Shard2"), queue("Shard3")}, 1},
+		"one tag on only two resources":  {[]plan.Item{tagged("Orders", "DynamoDB::Table"), tagged("Carts", "DynamoDB::Table")}, 2},
+	} {
+		if got := rowsOf(appOf(c.items)); len(got) != c.rows {
+			t.Errorf("%s: %q, want %d rows", name, got, c.rows)
+		}
+	}
+}
+
+func TestARevisionIsNotHiddenUnderAnotherConstruct(t *testing.T) {
+	items := append(redeployed("Code"), construct("Code", "S3::Bucket", action.Create))
+	if got := rowsOf(appOf(items)); !slices.ContainsFunc(got, func(row string) bool { return strings.Contains(row, "Rest/Deployment") }) {
+		t.Errorf("the deployment has no row: %q", got)
+	}
+}
+
+func TestWhatIsNoNewsTakesOneLine(t *testing.T) {
+	notes := []string{words.NoRefresh.With().String(), words.AssemblyWarning.With("Api/Fn", "old runtime").String(), "a second one exists"}
+	stack := func(path string, a action.Kind) plan.Entry {
+		return plan.Entry{Path: path, Plan: &plan.Plan{Verb: plan.VerbDeploy, Notes: notes, Items: []plan.Item{construct("Fn", "Lambda::Function", a)}}}
+	}
+	r := NewReview(Rollout{Plans: plan.Bundle{stack("Data", action.Noop), stack("Api", action.Update), stack("Jobs", action.Noop)}})
+	if got, want := r.Rest(r.NotesOf(Repeats)), "no changes in Data, Jobs; did not check for drift; 1 CDK warning"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+	if news := r.NotesOf(News); len(news) != 1 || r.Sentence(news[0]) != notes[2] {
+		t.Errorf("the news are %+v", news)
+	}
+}

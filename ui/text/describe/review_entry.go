@@ -1,0 +1,165 @@
+package describe
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// EntryKind says what an entry stands for.
+type EntryKind int
+
+const (
+	OneResource  EntryKind = iota
+	SameChange             // resources with equal changes, in any stack
+	OneConstruct           // the parts of a construct, which all come or all go
+)
+
+// Entry is one row of a review: a resource, or a fold of entries.
+type Entry struct {
+	Kind  EntryKind
+	Key   string // unique in the review, and the same in the next one
+	Class Class
+	Stack *Stack       // of its first item
+	Items []*plan.Item // of the resource, or of all in the fold; without those of Followers
+
+	Sign   string
+	Name   string // "Orders/Secret", "4 roles"
+	Label  string // what a list calls it: the name within its fold, or "GET /orders" for a route
+	Noun   string
+	Change string // what changes, a loss first
+
+	Blocked    string   // why the resource is blocked
+	Causes     []string // the names of what it follows from, unless it is folded under that
+	Unverified int      // settings that no read can confirm
+	Unreadable int      // settings that may not be read
+
+	Entries   []*Entry // of a fold
+	Followers []*Entry // the resources that change only because of this row; only a row at the top has any
+
+	changes []Change
+	broad   bool // it opens something to everyone, or allows all actions of a service
+}
+
+// Entry returns the entry of one of the stack's items.
+func (s *Stack) Entry(it *plan.Item) *Entry {
+	if e := s.entries[it]; e != nil {
+		return e
+	}
+	changes := rowChanges(it)
+	e := &Entry{
+		Key:        s.Path + " " + it.ID + "/" + strconv.Itoa(it.Gen) + "/" + strconv.FormatBool(it.Removal),
+		Class:      classOf(it, changes),
+		Stack:      s,
+		Items:      []*plan.Item{it},
+		Sign:       intendedSign(it, changes),
+		Name:       s.Names.Of(it.ID),
+		Noun:       Noun(it.Type),
+		Change:     row(it, changes, s.Names),
+		Causes:     lists.Map(it.Follows, s.Names.Of),
+		Unverified: len(Unverified(it.Fields)),
+		Unreadable: len(BlockedFields(it.Fields)),
+		changes:    changes,
+		broad:      slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Broad }),
+	}
+	e.Label = e.Name
+	if route := e.route(); route != "" {
+		e.Label = route
+		e.Noun = routeNoun
+	}
+	if s.find(it.ID, 0) != it {
+		e.Name += " (old)"
+		e.Label += " (old)"
+	}
+	if it.Action == action.Blocked {
+		e.Blocked = s.Names.In(whyBlocked(it))
+	}
+	s.entries[it] = e
+	return e
+}
+
+// Item is the item of a resource, or the first one of a fold.
+func (e *Entry) Item() *plan.Item { return e.Items[0] }
+
+// path is the resource's place in the tree of constructs.
+func (e *Entry) path() string { return e.Stack.Names.Path(e.Item().ID) }
+
+// Resources returns the entry itself, or all the resources in a fold.
+func (e *Entry) Resources() (out []*Entry) {
+	if e.Kind == OneResource {
+		return []*Entry{e}
+	}
+	for _, part := range e.Entries {
+		out = append(out, part.Resources()...)
+	}
+	return out
+}
+
+// All returns every resource that the row stands for: its own, and then its followers.
+func (e *Entry) All() []*Entry { return append(e.Resources(), e.Followers...) }
+
+// Stacks returns the stacks in which the row has resources.
+func (e *Entry) Stacks() []*Stack {
+	byStack := lists.GroupBy(e.Resources(), func(part *Entry) *Stack { return part.Stack })
+	return lists.Map(byStack, func(same []*Entry) *Stack { return same[0].Stack })
+}
+
+// Action is the word for what an entry does.
+func (e *Entry) Action() string {
+	if e.Item().Action == action.Retain && e.Item().MovesTo.ID != "" {
+		return Moves
+	}
+	return Action(e.Item().Action)
+}
+
+// Moves is the word for a resource that goes to another stack. Its action is to retain it, since that is all that its own stack does.
+const Moves = "move"
+
+// Says is Change for a list that has no column of actions. It says in words that something comes or goes.
+func (e *Entry) Says() string {
+	switch meant := e.Item().Intended(); {
+	case e.Kind == SameChange:
+		return e.Change
+	case meant == action.Create && e.Change != "new":
+		return words.Join(": ", "new", e.Change)
+	case meant == action.Delete && e.Change == e.Item().Physical && !isReadable(e.Change):
+		return "deleted"
+	case meant == action.Delete && e.Change != "deleted":
+		return words.Join(": ", "deleted", e.Change)
+	}
+	return e.Change
+}
+
+// isReadable is false for an ID in AWS that tells a person nothing: a long one, or one that is made of several.
+func isReadable(id string) bool { return isShort(id) && !strings.Contains(id, "|") }
+
+// Remark says what stands beside an entry's change: what keeps it from running, what it follows from, and how many of its settings
+// cannot be compared. Its Row is for where room is short. waitsFor returns the ID that holds a resource back, or "".
+func (e *Entry) Remark(waitsFor func(*Entry) string) Text {
+	status := e.status(waitsFor)
+	unchecked := uncheckedCounts(e.Unreadable, e.Unverified)
+	return Text{Row: words.Join(" ", status.Row, unchecked.Row), Full: words.Join(", ", status.Full, unchecked.Full)}
+}
+
+func (e *Entry) status(waitsFor func(*Entry) string) Text {
+	waiting := lists.Filter(e.Resources(), func(part *Entry) bool { return waitsFor(part) != "" })
+	switch {
+	case e.Blocked != "" && e.Blocked != e.Change:
+		return Text{Row: "blocked", Full: e.Blocked}
+	case len(waiting) > 0:
+		row := "waits"
+		if len(waiting) < len(e.Items) {
+			row = words.Plural(len(waiting), "waits", "wait")
+		}
+		return Text{Row: row, Full: row + " for " + waiting[0].Stack.Names.Of(waitsFor(waiting[0]))}
+	case len(e.Causes) > 0:
+		return Text{Row: "follows", Full: "follows " + words.Some(e.Causes, 1)}
+	}
+	return Text{}
+}

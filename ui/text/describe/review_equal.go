@@ -1,0 +1,138 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// minEqual is how many equal changes are taken for one edit. Fewer are easier to read by name, and may well be edits of their own.
+const minEqual = 3
+
+// foldEqual folds the resources that have the same change, in whichever stack. One that needs its own approval always has its own row.
+func foldEqual(entries []*Entry, tags map[string]bool) []*Entry {
+	candidates := lists.Filter(entries, func(e *Entry) bool {
+		it := e.Item()
+		createsOrUpdates := it.Action == action.Create || it.Action == action.Update
+		return !e.standsAlone() && ((it.NeedsOnlyYes() && createsOrUpdates) || e.onlyRetags(tags))
+	})
+	var folds []*Entry
+	for _, same := range lists.GroupBy(candidates, func(e *Entry) sameChange { return e.changeKey(tags) }) {
+		if len(same) >= minEqual {
+			folds = append(folds, equalEntry(same))
+		}
+	}
+	return replaceByFolds(entries, folds)
+}
+
+func equalEntry(same []*Entry) *Entry {
+	// A new revision for a new tag is the exception among updates, so it does not speak for them.
+	first := same[max(slices.IndexFunc(same, func(e *Entry) bool { return e.Item().Action == action.Update }), 0)]
+	it := first.Item()
+	fold := newFold(SameChange, "like "+same[0].Key, same)
+	fold.Sign = first.Sign
+	fold.Name = Nouns(len(same), it.Type)
+	if slices.ContainsFunc(same, func(e *Entry) bool { return e.Item().Type != it.Type }) {
+		fold.Name = words.Count(len(same), "resource")
+	}
+	fold.Label = fold.Name
+	fold.Change = first.Change
+	if it.Action == action.Create {
+		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, first.Stack.Names.Of)), "new, equal but for the name")
+	}
+	return fold
+}
+
+// sameChange is what the resources of one fold have in common.
+type sameChange struct {
+	typ    string
+	action action.Kind
+	class  Class
+	why    string
+	stem   string // of the names of new resources, which one loop has made only if they differ in a number
+	values string // a hash of whole values, since two rows can read the same and hide different changes
+}
+
+func (e *Entry) changeKey(tags map[string]bool) sameChange {
+	if e.onlyRetags(tags) {
+		return sameChange{values: e.tagEdit()}
+	}
+	it := e.Item()
+	key := sameChange{typ: it.Type, action: it.Action, class: e.Class, why: it.Why.String()}
+	if it.Action == action.Create {
+		digest := value.DigestMap(withoutOwnName(it))
+		key.values = string(digest[:])
+		key.stem = strings.Join(strings.FieldsFunc(e.Name, unicode.IsDigit), "")
+		return key
+	}
+	var values []byte
+	for _, c := range slices.Concat(e.changes, BlockedFields(it.Fields)) {
+		old, new := sides(c.Field)
+		values = fmt.Appendf(values, "%q %t %x %x", c.Field.Path, c.Drift, value.Digest(old), value.Digest(new))
+	}
+	key.values = string(values)
+	return key
+}
+
+// withoutOwnName returns the settings of a create, other than those that name it.
+func withoutOwnName(it *plan.Item) value.Map {
+	settings := value.Map{}
+	for name, v := range it.Desired {
+		text, _ := v.Str()
+		if isName := text != "" && (text == it.Physical || text == it.Name); !isName {
+			settings[name] = v
+		}
+	}
+	return settings
+}
+
+func (c Change) isTagEdit() bool {
+	return strings.HasSuffix(c.Field.Path.Top(), "Tags") && !c.Drift && len(c.Field.Follows) == 0
+}
+
+// tagEdit is equal for resources whose tags change alike, however their types spell tags. It is "" if no tag changes.
+func (e *Entry) tagEdit() string {
+	var edits []string
+	for _, c := range lists.Filter(e.changes, Change.isTagEdit) {
+		old, new := sides(c.Field)
+		if !IsSet(old) {
+			old = value.Value{}
+		}
+		edits = append(edits, fmt.Sprintf("%q %x %x", c.Row, value.Digest(old), value.Digest(new)))
+	}
+	slices.Sort(edits)
+	return strings.Join(edits, " ")
+}
+
+// widespreadTags returns the edits of tags that so many resources have that they are one edit of the app.
+func widespreadTags(resources []*Entry) map[string]bool {
+	widespread := map[string]bool{}
+	for _, same := range lists.GroupBy(resources, (*Entry).tagEdit) {
+		if edit := same[0].tagEdit(); edit != "" && len(same) >= minEqual {
+			widespread[edit] = true
+		}
+	}
+	return widespread
+}
+
+// onlyRetags reports whether a widespread edit of tags is all that happens to a resource.
+func (e *Entry) onlyRetags(tags map[string]bool) bool {
+	onlyTags := !slices.ContainsFunc(e.changes, func(c Change) bool { return !c.isTagEdit() })
+	return onlyTags && e.isPlainChange() && tags[e.tagEdit()]
+}
+
+// isPlainChange reports whether a resource's changed settings say all that happens to it.
+func (e *Entry) isPlainChange() bool {
+	it := e.Item()
+	inPlace := it.Action == action.Update && len(it.Why.Without(words.ChangesSettings, words.KnownLater)) == 0
+	newRevision := it.Action == action.Replace && it.Superseded
+	return e.Kind == OneResource && e.Class == Ordinary && e.Unreadable == 0 && (inPlace || newRevision)
+}

@@ -1,0 +1,120 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// NoteKind says how much room a note deserves.
+type NoteKind int
+
+const (
+	News     NoteKind = iota // the reader must see it
+	Explains                 // it gives the reason for what the rows show
+	Repeats                  // every plan of the app would have it
+)
+
+// Note is a sentence that belongs to no row.
+type Note struct {
+	Kind  NoteKind
+	Stack *Stack // nil if it holds for several
+	Text  string
+
+	short string // of one that repeats; "" if it is only counted
+}
+
+// quietNotes are the notes that are no news. Plans store their notes as sentences, so they are known by those.
+var quietNotes = []struct {
+	code  words.Code
+	kind  NoteKind
+	short string
+}{
+	{words.ChangeTogether, Explains, ""},
+	{words.PlanAwaits, Explains, ""},
+	{words.ParametersKept, Explains, ""},
+	{words.NoRefresh, Repeats, "did not check for drift"},
+	{words.IsThrowaway, Repeats, "a throwaway stack"},
+	{words.AssemblyWarning, Repeats, ""},
+	{words.AssemblyTopics, Repeats, ""},
+	{words.AssemblyNewer, Repeats, ""},
+}
+
+func (r *Review) newNote(s *Stack, text string) Note {
+	note := Note{Stack: s, Text: s.Names.In(text)}
+	for _, quiet := range quietNotes {
+		if quiet.code.IsSentence(text) {
+			note.Kind = quiet.kind
+			note.short = quiet.short
+		}
+	}
+	// A first plan repeats nothing yet, and before a destroy it matters again that a stack is throwaway.
+	isRelease := r.Size.Edits > 0 || r.Size.Resources == 0
+	if note.Kind == Repeats && !isRelease {
+		note.Kind = Explains
+	}
+	return note
+}
+
+// notes begin with the stacks that have no plan. A note that several plans have comes once.
+func (r *Review) notes() (notes []Note) {
+	if len(r.Failed) > 0 {
+		notes = append(notes, Note{Text: words.StacksUnplanned.With(strings.Join(r.Failed, ", ")).String()})
+	}
+	if len(r.Deferred) > 0 {
+		notes = append(notes, Note{Text: words.StacksDeferred.With(strings.Join(r.Deferred, ", ")).String()})
+	}
+	at := map[string]int{}
+	for _, s := range r.Stacks {
+		for _, text := range s.Plan.Notes {
+			if i, seen := at[text]; seen {
+				notes[i].Stack = nil
+				continue
+			}
+			at[text] = len(notes)
+			notes = append(notes, r.newNote(s, text))
+		}
+	}
+	return notes
+}
+
+// NotesOf returns the notes of some kinds.
+func (r *Review) NotesOf(kinds ...NoteKind) []Note {
+	return lists.Filter(r.Notes, func(n Note) bool { return slices.Contains(kinds, n.Kind) })
+}
+
+// Sentence is a note with its stack, where that needs saying. An app's warning has the path of its construct.
+func (r *Review) Sentence(n Note) string {
+	if n.Stack == nil || !r.Several() || words.AssemblyWarning.IsSentence(n.Text) {
+		return n.Text
+	}
+	return n.Stack.Path + ": " + n.Text
+}
+
+// Rest sums up in one line what is no news: the given notes, and the stacks that do not change. It is "" if there is nothing of either.
+func (r *Review) Rest(notes []Note) string {
+	var parts []string
+	if idle := lists.Filter(r.Stacks, func(s *Stack) bool { return !s.Changes }); len(idle) > 0 && len(idle) < len(r.Stacks) {
+		parts = append(parts, "no changes in "+words.Some(lists.Map(idle, func(s *Stack) string { return s.Path }), 4))
+	}
+	var warnings, others int
+	for _, n := range notes {
+		switch {
+		case words.AssemblyWarning.IsSentence(n.Text):
+			warnings++
+		case n.short == "":
+			others++
+		case !slices.Contains(parts, n.short):
+			parts = append(parts, n.short)
+		}
+	}
+	if warnings > 0 {
+		parts = append(parts, words.Count(warnings, "CDK warning"))
+	}
+	if others > 0 {
+		parts = append(parts, words.Count(others, "note"))
+	}
+	return strings.Join(parts, "; ")
+}

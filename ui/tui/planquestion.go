@@ -1,0 +1,239 @@
+package tui
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// askAbout opens one question for all stacks that send something. It has the rows of the list in their order, so it begins with the most
+// dangerous one.
+func (s *planScreen) askAbout(sending []*stackPlan) *question {
+	first := sending[0]
+	q := &question{verb: first.verb(), title: s.questionTitle(sending), facts: s.circumstances(sending, "")}
+	var toType []string
+	for _, st := range sending {
+		owner := st.plan.Template.Displaces
+		if owner != "" {
+			q.dangers.Say(theme.Warn, words.SourceQuestion.With(st.stack.Name, owner).String())
+		}
+		onlySavesOutputs := s.ofApp() && len(st.plan.Items) == 0
+		if (st.emptiesStack() || owner != "") && !onlySavesOutputs {
+			toType = append(toType, st.stack.Name)
+		}
+	}
+	q.typed = strings.Join(toType, " ")
+	s.listSent(q, sending)
+	if s.ofApp() {
+		s.confirm(q)
+		q.command = "" // no one command has the ticks of several stacks
+		return q
+	}
+	first.spellCommand()
+	s.confirm(q)
+	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, first.stack), nil },
+		func(arn string, _ error) { q.facts = s.circumstances(sending, arn[strings.LastIndex(arn, ":")+1:]) })
+	return q
+}
+
+func (s *planScreen) questionTitle(sending []*stackPlan) string {
+	subject := s.whole.App
+	if len(s.stacks) == 1 {
+		subject = sending[0].stack.Name
+	}
+	if s.whole.Size.Resources == 0 {
+		return "Save the outputs and parameters of " + subject + "?"
+	}
+	return fmt.Sprintf("%s %s?   %s", capital(sending[0].verb()), subject, s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+}
+
+// listSent fills a question with what would be sent, the dangers apart from the rest.
+func (s *planScreen) listSent(q *question, sending []*stackPlan) {
+	var byClass [describe.Unchanged]sentPart
+	for _, e := range s.whole.Edits() {
+		s.addSent(&byClass, e)
+	}
+	var all []listedEntry
+	for _, part := range byClass {
+		all = append(all, part.lines...)
+	}
+	place, name := entryColumns(all)
+	for c := range describe.Unchanged {
+		part := byClass[c]
+		to := &q.rest
+		if c < describe.UndoesDrift {
+			to = &q.dangers
+		}
+		if brief := append(byType(part.items), line(dim("    x lists them"))); c == describe.Ordinary && len(brief) < len(part.lines) {
+			q.brief = slices.Clone(q.rest)
+			titled(&q.brief, roleOf(c), c.Title(), part.count, brief)
+		}
+		titled(to, roleOf(c), c.Title(), part.count, alignedText(part.lines, place, name))
+	}
+	for _, st := range sending {
+		q.dangers = append(q.dangers, st.splitWarning()...)
+		if st.onlyOutputs {
+			q.dangers.Section(s.whole.Qualified(st.outline, "OUTPUTS"), outputText(st.plan.Outputs))
+		}
+	}
+	if !slices.ContainsFunc(sending, func(st *stackPlan) bool { return !st.harmless() }) {
+		q.dangers.Say(theme.Plain, "Deletes and replaces no resource.")
+	}
+}
+
+// sentPart is what a question lists under one heading.
+type sentPart struct {
+	count int // in the unit of the title
+	lines []listedEntry
+	items []*plan.Item
+}
+
+// addSent adds what would be sent of one row. That is one line, unless only a part goes, or the parts needed ticks of their own.
+func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
+	sent := lists.Filter(e.All(), s.isSent)
+	if len(sent) == 0 {
+		return
+	}
+	own := lists.Filter(e.Resources(), s.isSent)
+	class := e.Class
+	if len(own) == 0 { // Its followers alone are no danger.
+		class = describe.Ordinary
+	}
+	part := &byClass[class]
+	part.items = append(part.items, lists.Map(sent, (*describe.Entry).Item)...)
+	if s.whole.Size.Edits > 0 {
+		part.count++
+	} else {
+		part.count += len(sent)
+	}
+	wholeRow := len(own) == len(e.Items) && (e.Kind == describe.OneResource || e.Item().Routine())
+	switch {
+	case wholeRow:
+		listed := s.sentLine(e, class)
+		listed.what += counted("; %d more change with it", len(sent)-len(own))
+		part.lines = append(part.lines, listed)
+	case e.Kind == describe.SameChange && len(own) > 1:
+		listed := s.sentLine(e, class)
+		listed.name = fmt.Sprint(len(own), " of ", e.Name)
+		part.lines = append(part.lines, listed)
+	default:
+		for _, resource := range sent {
+			listed := s.sentLine(resource, class)
+			listed.name = resource.Name
+			part.lines = append(part.lines, listed)
+		}
+	}
+	s.addReplacement(byClass, e)
+}
+
+// sentLine also has the name in AWS of what needed a tick of its own.
+func (s *planScreen) sentLine(e *describe.Entry, class describe.Class) listedEntry {
+	what := e.Says()
+	if it := e.Item(); !it.Routine() {
+		what = e.Noun + " " + words.Join(": ", it.ExistingID(), unlessSame(e.Change, it.ExistingID()))
+	}
+	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, what}
+}
+
+// addReplacement adds the replacement that the user has allowed an update to turn into. Such a resource is never within another row.
+func (s *planScreen) addReplacement(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
+	st := s.stackOf[e.Stack]
+	it := e.Item()
+	if !st.mayReplace[it] || !st.sends(it) {
+		return
+	}
+	class := describe.Deletes
+	if mayLoseData(it) {
+		class = describe.LosesData
+	}
+	part := &byClass[class]
+	part.count++
+	part.lines = append(part.lines, listedEntry{roleOf(class), "-+", s.whole.Where(e), e.Label, st.replacementCost(it)})
+}
+
+// byType counts items by action and type, for a list that does not fit.
+func byType(items []*plan.Item) (out widget.Text) {
+	for _, same := range lists.GroupBy(items, func(it *plan.Item) action.Kind { return it.Action }) {
+		nouns := lists.Map(lists.GroupBy(same, func(it *plan.Item) string { return it.Type }),
+			func(of []*plan.Item) string { return describe.Nouns(len(of), of[0].Type) })
+		entry(&out, theme.Plain, describe.Sign(same[0]), describe.Action(same[0].Action), strings.Join(nouns, ", "))
+	}
+	return out
+}
+
+// splitWarning names what a tick by hand sends without the rest of its change.
+func (s *stackPlan) splitWarning() (out widget.Text) {
+	split := s.split()
+	var lines widget.Text
+	for _, it := range s.itemsWhere(func(it *plan.Item) bool { return split[it].For != "" }) {
+		entry(&lines, theme.Warn, s.outline.Entry(it).Sign, s.qualified(it), "goes without "+s.names.Of(split[it].For))
+	}
+	titled(&out, theme.Warn, "SPLIT BY YOUR TICK", len(split), lines)
+	return out
+}
+
+func (s *stackPlan) qualified(it *plan.Item) string {
+	return s.whole.Qualified(s.outline, s.nameOf(it))
+}
+
+// circumstances are the facts below the list of a question. user is "" until AWS has said who the credentials belong to.
+func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Text {
+	out := leftOut(s.stacks...)
+	if len(sending) > 1 {
+		order := strings.Join(lists.Map(sending, (*stackPlan).path), ", ")
+		if s.app.Overlap(stepsOf(sending)) {
+			order += ", independent ones together"
+		}
+		out.Fact("order", order+"; it stops after a stack that fails")
+	}
+	for _, same := range lists.GroupBy(sending, func(st *stackPlan) string { return whereExactly(st.stack) }) {
+		where := whereExactly(same[0].stack) + labelled(", as ", user)
+		if len(same) < len(sending) {
+			where += ": " + some(lists.Map(same, (*stackPlan).path))
+		}
+		out.Fact("where", where)
+	}
+	if !s.ofApp() {
+		out.Fact("template", s.shortPath(sending[0].plan.Template.Path))
+	}
+	for _, st := range sending {
+		if set := st.plan.SetParameters(); len(set) > 0 {
+			out.Fact("parameters", s.whole.Qualified(st.outline, plan.Assignments(set, set.Keys())))
+		}
+	}
+	for _, note := range s.whole.NotesOf(describe.News, describe.Explains) {
+		out.Fact("note", s.noteText(note))
+	}
+	out.Fact("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
+	out.Fact("if killed", "everything sent is written down; the next start shows it")
+	return out
+}
+
+// leftOut names what is not ticked, and what is held back together with it.
+func leftOut(stacks ...*stackPlan) (out widget.Text) {
+	var left []string
+	var together widget.Text
+	waiting := 0
+	for _, st := range stacks {
+		left = append(left, lists.Map(st.itemsWhere(func(it *plan.Item) bool { return st.omits(it) && !st.waits(it) }), st.qualified)...)
+		for _, same := range lists.GroupBy(st.itemsWhere(st.waits), func(it *plan.Item) string { return st.selection.Waits[it].LeftOut }) {
+			cause := st.whole.Qualified(st.outline, st.names.Of(st.selection.Waits[same[0]].LeftOut))
+			together.Pair(plain(" with "+cause), 12, plain(st.someOf(same)))
+			waiting += len(same)
+		}
+	}
+	if len(left) > 0 {
+		out.Fact(fmt.Sprint("LEFT OUT ", len(left)), some(left)+": listed again next time")
+	}
+	titled(&out, theme.Warn, "LEFT OUT TOGETHER", waiting, together)
+	return out
+}

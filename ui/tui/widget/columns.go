@@ -1,0 +1,159 @@
+package widget
+
+import (
+	"strconv"
+	"strings"
+
+	"reclaim/ui/tui/theme"
+)
+
+// Widths in cells, by which the columns of a list share a line.
+const (
+	columnGap    = 2
+	levelIndent  = 2
+	readableText = 40 // names and then types give way to this much text
+	wrappedText  = 20 // or to this much, where it may take further lines
+	shortName    = 20 // a name gives way no further
+	usefulText   = 64 // more text is not worth a narrower detail
+	notedText    = 32 // of a text that has a note after it
+	asideRoom    = 24
+	typesFrom    = 64 // a narrower list has no column of types
+)
+
+// columns has a width for each column: that of its widest cell, or after share what it gets.
+type columns struct {
+	mark, place, name, kind, text, note, fold int
+}
+
+func (c *columns) include(r *Row) {
+	c.mark = max(c.mark, quickWidth(r.Mark))
+	c.place = max(c.place, quickWidth(r.Place))
+	c.name = max(c.name, levelIndent*r.Depth+quickWidth(r.Name))
+	c.kind = max(c.kind, quickWidth(r.Type))
+	c.text = max(c.text, quickWidth(r.Text))
+	c.note = max(c.note, quickWidth(r.Note))
+	if r.Within > 0 {
+		c.fold = max(c.fold, 2+len(strconv.Itoa(r.Within)))
+	}
+}
+
+// quickWidth is Width for what is measured in every row of a long list. Most texts are ASCII.
+func quickWidth(s string) int {
+	if strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return Width(s)
+	}
+	return len(s)
+}
+
+// beforeText is the width of all that stands left of the text.
+func (c columns) beforeText() int {
+	return 2 + c.mark + padded(c.place) + c.name + columnGap + padded(c.kind)
+}
+
+// wanted is the width at which the rows say all that matters.
+func (c columns) wanted() int { return c.beforeText() + min(c.text, usefulText) + asideRoom + 1 }
+
+// share divides a line among the columns. All rows get the same, so that the columns line up whatever the longest name.
+func (c columns) share(width int, wraps bool) columns {
+	longestName := width * 2 / 5
+	if c.mark == 0 { // a list of plain names
+		longestName = width * 3 / 5
+	}
+	c.place = min(c.place, width/5)
+	c.name = max(min(c.name, longestName), 1)
+	c.kind = min(c.kind, width/5)
+	if width < typesFrom {
+		c.kind = 0
+	}
+	needed := min(c.text, readableText)
+	if c.note > 0 {
+		needed = min(c.text, notedText) + c.note + 1
+	}
+	lacking := func() int { return needed - (width - 1 - c.beforeText() - padded(c.fold)) }
+	if c.mark > 0 && lacking() > 0 {
+		c.name = max(c.name-lacking(), min(c.name, shortName))
+	}
+	if wraps || c.note > 0 {
+		needed = min(c.text, wrappedText)
+	}
+	if lacking() > columnGap {
+		c.name = min(c.name+max(padded(c.kind)-lacking(), 0), max(c.name, shortName))
+		c.kind = 0
+	}
+	return c
+}
+
+// draw lays out a row that is no heading, in up to most lines. fold is its sign if it contains others.
+func (c columns) draw(r *Row, fold string, width, most int) Text {
+	out := L(T(r.Role, " "+r.Mark+spaces(c.mark-Width(r.Mark)+1)))
+	if c.place > 0 {
+		out = out.With(Cell(theme.Dim, CutPath(r.Place, c.place), c.place+columnGap))
+	}
+	indent := min(levelIndent*r.Depth, c.name-1)
+	out = out.With(Cell(theme.Plain, spaces(indent)+CutPath(r.Name, c.name-indent), c.name+columnGap))
+	if c.kind > 0 {
+		out = out.With(Cell(theme.Dim, Cut(r.Type, c.kind), c.kind+columnGap))
+	}
+	room := width - 1 - out.Width()
+	if r.Note != "" {
+		note := min(c.note, room/2)
+		return Text{out.With(Cell(r.Role, r.Text, min(room-note-1, notedText)), T(theme.Plain, " "+Cut(r.Note, note)))}
+	}
+	lines := beside(r, fold, room, most)
+	lines[0] = out.With(lines[0].Spans...)
+	for i := 1; i < len(lines); i++ {
+		lines[i] = L(T(theme.Plain, spaces(out.Width()))).With(lines[i].Spans...)
+	}
+	return lines
+}
+
+// beside lays out a row's text, with its aside and the sign of its fold at the right edge.
+func beside(r *Row, fold string, room, most int) Text {
+	left := func(aside string) int { return room - padded(Width(aside)) - padded(Width(fold)) }
+	aside := r.Aside.Full
+	cutAnyway := left(r.Aside.Short) < Width(r.Text) && left(aside) >= usefulText
+	if left(aside) < Width(r.Text) && !cutAnyway {
+		aside = r.Aside.Short
+	}
+	width := left(aside)
+	first, rest := breakAt(r.Text, width, most > 1)
+	line := L(T(r.Role, first))
+	if aside+fold != "" {
+		line = L(Cell(r.Role, first, width))
+	}
+	if aside != "" {
+		line = line.With(T(r.Aside.Role, spaces(columnGap)+aside))
+	}
+	if fold != "" {
+		line = line.With(T(theme.Dim, spaces(columnGap)+fold))
+	}
+	lines := Text{line}
+	for rest != "" {
+		first, rest = breakAt(rest, room, len(lines)+1 < most)
+		lines = append(lines, L(T(r.Role, first)))
+	}
+	return lines
+}
+
+// breakAt returns the words of a text that fit in a width, and the others. Unless it may break, it cuts the text instead.
+func breakAt(text string, width int, mayBreak bool) (first, rest string) {
+	cut := Cut(text, width)
+	if !mayBreak || width < 1 || Width(text) <= width {
+		return cut, ""
+	}
+	text = L(T(theme.Plain, text)).String()
+	head, tail, _ := split(text, width)
+	if space := strings.LastIndex(head, " "); space > 0 && !strings.HasPrefix(tail, " ") {
+		head = head[:space]
+	}
+	head = strings.TrimSuffix(head, " +") // The sign belongs to the word after it.
+	return head, strings.TrimLeft(text[len(head):], " ")
+}
+
+// padded is the room that a column takes with its gap.
+func padded(width int) int {
+	if width == 0 {
+		return 0
+	}
+	return width + columnGap
+}
