@@ -3,6 +3,7 @@ package operator
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
 	"slices"
@@ -190,7 +191,7 @@ func (repo *repository) changesTiesOf(stack string) bool {
 		for _, user := range c.resources {
 			used := c.find(user.uses)
 			if used != nil && (user.stack == stack) != (used.stack == stack) {
-				all = append(all, exportFor(user, *used))
+				all = append(all, fmt.Sprint(exportFor(user, *used), used.number, used.key))
 			}
 		}
 		return all

@@ -33,6 +33,7 @@ type purpose struct {
 
 type user struct {
 	number int
+	weak   bool
 	wants  purpose
 	has    string // a physical ID
 }
@@ -66,7 +67,7 @@ func userOf(r *awssim.Resource) *user {
 	text, _ := r.Model["DisplayName"].(string)
 	var u user
 	var setting int
-	_, err := fmt.Sscanf(text, userFormat, &u.number, &setting, &u.wants.number, &u.wants.key, &u.has)
+	_, err := fmt.Sscanf(text, userFormat, &u.number, &setting, &u.weak, &u.wants.number, &u.wants.key, &u.has)
 	if err != nil {
 		return nil
 	}

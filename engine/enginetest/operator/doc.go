@@ -15,11 +15,12 @@
 // # Stories
 //
 // A story is a first deploy and two to four steps. Most steps commit edits: a resource is changed, replaced, renamed, moved to another
-// stack, added, removed or given up for an empty one, or an earlier commit comes back. No export ever changes its value.
+// stack, added, removed or given up for an empty one, or an earlier commit comes back. So exports are dropped, and get other
+// names and values.
 //
 // Then the operator deploys the app, one stack or one resource, or only plans a branch, or saves a plan for later. Other steps roll back,
 // deploy --as-of, give a --move too late, delete by hand, or deploy a preview or the second app. A command may be killed, or have a call
-// refused. story_test.go has the odds.
+// or its deletes refused. story_test.go has the odds.
 //
 // # The operator
 //
@@ -33,6 +34,7 @@
 // After each command, witness_test.go checks the cloud:
 //
 //   - Every user has the table with its marked row, unless the operator gave that table up by name.
+//   - Nothing is deleted while a user has it, unless that is a weak one in a stack that the plan does not have.
 //   - Going back to an earlier deploy makes no empty table while the one of that deploy exists.
 //   - Nothing was deleted or changed that the plan had not shown, and no data went without an approval of that very loss.
 //   - The objects of strangers and of the other app are as they were.

@@ -57,7 +57,9 @@ func newRepository(traits int) *repository {
 }
 
 func newTable(number int, stack string, traits int) resource {
-	return resource{kind: table, number: number, stack: stack, retained: bit(traits, 0), backups: bit(traits, 1), named: traits>>2&3 == 0}
+	r := resource{kind: table, number: number, stack: stack, retained: bit(traits, 0), backups: bit(traits, 1), named: traits>>2&3 == 0}
+	r.export = choose([]naming{byPurpose, byUser, byID}, traits>>12)
+	return r
 }
 
 func bit(bits, n int) bool { return bits>>n&1 == 1 }
@@ -95,14 +97,11 @@ func choose[T any](choices []T, n int) T { return choices[n%len(choices)] }
 // candidates returns the resources that a kind of edit can be about. Tables matter most, so they are there twice.
 func (c commit) candidates(k editKind) []resource {
 	tables := lists.Filter(c.resources, func(r resource) bool { return r.kind == table })
-	unexported := func(r resource) bool { return !c.exports(r) }
 	switch k {
-	case toggleBackups:
+	case toggleBackups, replace, startOver:
 		return tables
-	case replace, startOver:
-		return lists.Filter(tables, unexported)
 	case moveAway:
-		return lists.Filter(slices.Concat(tables, c.resources), func(r resource) bool { return unexported(r) && r.kind != layer && r.uses == 0 })
+		return lists.Filter(slices.Concat(tables, c.resources), func(r resource) bool { return r.kind != layer && r.uses == 0 })
 	default:
 		return slices.Concat(tables, c.resources)
 	}

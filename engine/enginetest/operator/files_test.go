@@ -101,8 +101,13 @@ func (c commit) template(stack string) tree {
 
 func outputFor(user resource) string { return fmt.Sprint("For", user.number) }
 
-// exportFor gives each value an export of its own, so that not even a revert changes one.
 func exportFor(user, used resource) string {
+	switch used.export {
+	case byUser:
+		return fmt.Sprintf("%s-for-%d", used.stack, user.number)
+	case byID:
+		return fmt.Sprintf("%s-%s-for-%d", used.stack, used.id(), user.number)
+	}
 	return fmt.Sprintf("%s-%d-%d-for-%d", used.stack, used.number, used.key, user.number)
 }
 
@@ -162,10 +167,10 @@ func (c commit) displayName(user resource) any {
 	default:
 		reference = tree{"Fn::ImportValue": exportFor(user, *used)}
 	}
-	text := fmt.Sprintf(userFormat, user.number, user.setting, used.number, keyName(used.key), "")
+	text := fmt.Sprintf(userFormat, user.number, user.setting, user.weak, used.number, keyName(used.key), "")
 	return tree{"Fn::Join": []any{"", []any{text, reference}}}
 }
 
-const userFormat = "%d %d wants %d %s at %s"
+const userFormat = "%d %d %t wants %d %s at %s"
 
 func encode(v any) string { return string(must(json.Marshal(v))) }

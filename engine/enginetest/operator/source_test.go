@@ -35,11 +35,21 @@ type resource struct {
 	key     int  // changes with each replacement
 	backups bool // turning them off loses data
 	named   bool // the template gives it a name
+	export  naming
 
 	// Of a topic.
 	uses int  // the number of a resource, or 0
 	weak bool // across stacks it reads an output, and not an export
 }
+
+// A naming says what the name of a table's export is made of, and so which edits rename it and which change its value.
+type naming int
+
+const (
+	byPurpose naming = iota // a replacement gives it another name and another value
+	byUser                  // only its value ever changes
+	byID                    // as in the CDK: a rename gives it another name, and a replacement another value
+)
 
 func (r resource) id() string { return fmt.Sprintf("%s%dn%d", r.kind, r.number, r.name) }
 
@@ -91,11 +101,6 @@ func (c commit) usersOf(number int) []resource {
 	return lists.Filter(c.resources, func(r resource) bool { return r.uses == number })
 }
 
-// exports reports whether another stack imports a resource.
-func (c commit) exports(r resource) bool {
-	return slices.ContainsFunc(c.usersOf(r.number), func(user resource) bool { return user.stack != r.stack && !user.weak })
-}
-
 // lists reports whether the entries under moved: ask for a move, alone or as a chain.
 func (c commit) lists(m move) bool {
 	at := m.from
@@ -126,6 +131,8 @@ func (r resource) String() string {
 		{r.retained, "retained"},
 		{r.named, "with a fixed name"},
 		{r.backups, "with backups"},
+		{r.export == byUser, "exported under a fixed name"},
+		{r.export == byID, "exported under its ID"},
 		{r.uses != 0, fmt.Sprint("uses no. ", r.uses)},
 		{r.uses != 0 && r.weak, "weakly"},
 	} {

@@ -58,8 +58,9 @@ type mishap struct {
 type mishapKind string
 
 const (
-	killed  mishapKind = "the process is killed" // see rig.Life for its occasions
-	refused mishapKind = "AWS refuses a call"    // each changing call is an occasion
+	killed      mishapKind = "the process is killed"                   // see rig.Life for its occasions
+	refused     mishapKind = "AWS refuses a call"                      // each changing call is an occasion
+	undeletable mishapKind = "AWS refuses to delete tables and topics" // for the whole command
 )
 
 const (
@@ -167,6 +168,9 @@ func (d dice) manner() manner {
 		m.mishap = mishap{refused, d.IntN(4)}
 	case d.oneIn(5):
 		m.mishap = mishap{killed, d.IntN(14)}
+	}
+	if m.mishap.kind != killed && d.oneIn(8) {
+		m.mishap = mishap{kind: undeletable}
 	}
 	return m
 }

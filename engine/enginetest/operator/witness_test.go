@@ -54,6 +54,7 @@ func (w *witness) observe(l licence) {
 		}
 		if u := w.now[id].user; u != nil {
 			w.checkUser(*u, before, l)
+			w.checkStillThere(id, *u, before, l)
 		}
 	}
 	w.giveUp(l.leaves)
@@ -124,6 +125,16 @@ func (w *witness) checkDeletedTables(l licence) {
 		if call.Operation == "DeleteTable" && call.Executed && !l.allowsLossOf(call.Target) {
 			fail("data was deleted without consent", "%s", call.Target)
 		}
+	}
+}
+
+// checkStillThere checks that nothing is deleted under a user. Only a weak one that the plan does not have goes without that.
+func (w *witness) checkStillThere(id string, u user, before picture, l licence) {
+	_, existed := before[u.has]
+	_, exists := w.now[u.has]
+	isInPlan := slices.ContainsFunc(l.shown.items, func(it item) bool { return it.Physical == id })
+	if existed && !exists && (!u.weak || isInPlan) {
+		fail("an object was deleted that is in use", "topic no. %d has %s", u.number, u.has)
 	}
 }
 

@@ -150,6 +150,11 @@ func (p *process) RoundTrip(r *http.Request) (*http.Response, error) {
 		p.cloud.AddFault(awssim.Fault{Operation: "*", Kind: awssim.Denied})
 		defer p.cloud.ClearFaults()
 	}
+	if p.mishap.kind == undeletable {
+		p.cloud.AddFault(awssim.Fault{Operation: "DeleteTable", Kind: awssim.Denied})
+		p.cloud.AddFault(awssim.Fault{Operation: "DeleteTopic", Kind: awssim.Denied})
+		defer p.cloud.ClearFaults()
+	}
 	return p.life.Change(r, p.cloud.RoundTrip)
 }
 
