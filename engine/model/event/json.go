@@ -70,6 +70,9 @@ func appendData(b []byte, e Event) ([]byte, error) {
 		optional(`,"physical":`, e.Physical)
 		optional(`,"reason":`, e.Reason)
 		optional(`,"answer":`, e.Answer)
+		if e.Moved {
+			b = append(b, `,"moved":true`...)
+		}
 	default:
 		data, err := json.Marshal(e)
 		return append(b, data...), err
