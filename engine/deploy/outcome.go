@@ -74,13 +74,10 @@ func Join(list ...Outcome) Outcome {
 // finish releases the lock and builds the outcome.
 func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []plan.Output) Outcome {
 	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs}
-	counts := map[event.Result]int{}
-	for _, it := range items {
-		counts[it.Result]++
-	}
+	counts := asPlanned(items)
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain)
-	o.Summary = summary(asPlanned(items), s.halt.draining())
+	o.Summary = summary(counts, s.halt.draining())
 	onlyFailed := !slices.ContainsFunc(o.Exits, func(exit int) bool { return exit != ExitError })
 	if left := s.leftToDelete(items); onlyFailed && len(left) > 0 {
 		o.LeftToDelete = left

@@ -41,7 +41,7 @@ func (w *page) accessLine(l *describe.AccessLine, subjects, whats int) {
 	} else {
 		w.line(accessTone(l), "  "+l.Sign+" "+fit(l.Subject+" ", subjects+2), fit(l.What+" ", whats+2), reach)
 	}
-	if l.Opens || w.All {
+	if l.Opens || l.Grants || w.All {
 		for _, d := range l.Details {
 			w.facts(6, 9).add(d.Label, d.Text)
 		}

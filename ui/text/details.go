@@ -42,9 +42,13 @@ const (
 func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	it := e.Item()
 	members := lists.Map(e.Entries, func(member *describe.Entry) string { return r.Qualified(member.Stack, member.Name) })
-	out := []detail{{text: words.Some(members, detailedRows)}, {tone: bad, text: describe.Loss(it).Full}}
+	out := []detail{{text: words.Some(members, detailedRows)}, {tone: bad, text: e.Stack.Names.In(describe.Loss(it).Full)}}
 	if !detailed {
 		return append(out, r.reasons(e)...)
+	}
+	ofSeveralTypes := slices.ContainsFunc(e.Items, func(other *plan.Item) bool { return other.Type != it.Type })
+	if ofSeveralTypes { // The settings, reasons and calls of one are not those of the others.
+		return append(out, detail{diff: describe.Lines(describe.Changes(it), pg.All)})
 	}
 	if it.Action == action.Create {
 		out = append(out, pg.newSettings(e)...)
@@ -53,10 +57,6 @@ func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	}
 	if len(e.Items) == 1 {
 		out = append(out, detail{label: "at", text: it.Source.String()})
-	}
-	ofSeveralTypes := slices.ContainsFunc(e.Items, func(other *plan.Item) bool { return other.Type != it.Type })
-	if ofSeveralTypes {
-		return out // The calls and reasons of one are not those of the others.
 	}
 	return slices.Concat(out, r.reasons(e), r.effects(e))
 }

@@ -175,6 +175,9 @@ func (w *page) rest(r review) {
 	}
 }
 
+// cdkExport begins the name of an output that the CDK makes for a reference between stacks. Nobody has written it.
+const cdkExport = "ExportsOutput"
+
 // plannedOutputs leaves out the stacks of an app that do not change.
 func (w *page) plannedOutputs(r *describe.Review) {
 	var outputs []plan.Output
@@ -183,6 +186,9 @@ func (w *page) plannedOutputs(r *describe.Review) {
 			continue
 		}
 		for _, o := range s.Plan.Outputs {
+			if strings.HasPrefix(o.Name, cdkExport) && !w.All {
+				continue
+			}
 			o.Name = r.Qualified(s, o.Name)
 			outputs = append(outputs, o)
 		}

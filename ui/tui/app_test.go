@@ -124,3 +124,20 @@ func TestScreensOfAnApp(t *testing.T) {
 		u.press("space").enters("/shop/").press("D").settle().picture("app-question")
 	})
 }
+
+func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) {
+	inWorld(t, func(w *world) {
+		release := func(tags string, days int) {
+			w.write("first.yaml", many(20, func(n string) string { return role("Svc"+n, tags) })...)
+			w.write("last.yaml", role("Last", tags), logs("Audit", days))
+		}
+		w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {first: {template: first.yaml}, last: {template: last.yaml}}"), 0o600))
+		release("", 30)
+		w.openApp().press("D").settle().press("Y").finish()
+		release(costTag, 7)
+		u := w.openApp().size(80, 24).sees("2 edits, 22 resources", "LOSES DATA 1 each asks for its name >[ ] ~ last Audit", "[x] ~ all 21 roles")
+		u.on("21 roles").press("space").sees("[ ] ~ all 21 roles").press("D").sees("Nothing is ticked")
+		u.on("21 roles").press("space").on("Audit").press("space").enters("/shop/audit")
+		u.press("D").sees("2 edits, 22 resources").press("Y").finish().sees("shop deployed: 2 edits, 22 resources")
+	})
+}

@@ -261,7 +261,7 @@ func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
 			d.Facts.Fact(ofStack[0].Stack.Path, words.Some(names, listedInDetail))
 		}
 	} else {
-		d.Lead.Say(roleOf(e.Class), words.Join(": ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change)+".")
+		d.Lead.Say(roleOf(e.Class), words.Join("; ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change))
 		d.Facts = resourceText(resources)
 	}
 	d.Facts.Section("", followerText(e))

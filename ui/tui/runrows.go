@@ -145,7 +145,7 @@ func (l *timelineLayout) draw(row *widget.Row, entry *describe.TimelineRow, widt
 	if entry.Task == nil {
 		text = theme.Dim
 	}
-	out := line(widget.T(row.Role, " "+row.Mark+" "), widget.Cell(theme.Plain, widget.CutMiddle(row.Name, c.Name), c.Name+2),
+	out := line(widget.T(row.Role, " "+row.Mark+" "), widget.Cell(theme.Plain, widget.CutPath(row.Name, c.Name), c.Name+2),
 		widget.Cell(text, row.Text, c.Text), plain(" "))
 	if selected {
 		out = line(widget.T(theme.Selected, ">"+out.String()[1:]))

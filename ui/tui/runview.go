@@ -142,6 +142,8 @@ func (r *runScreen) ending() widget.Span {
 		return bad("failed" + soFar)
 	case r.succeeded():
 		return good(describe.Ending(r.verb, deploy.ExitDone) + soFar)
+	case len(r.outcome.LeftToDelete) > 0:
+		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
 	case r.in(describe.StageFailed) > 0:
 		return bad(fmt.Sprintf("%d failed, %s done", r.in(describe.StageFailed), r.count()))
 	}
@@ -241,6 +243,8 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 		d.Lead.Say(theme.Warn, "The process died. What was under way may have happened or not.")
 	case r.failure != nil:
 		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
+	case len(r.outcome.LeftToDelete) > 0:
+		d.Lead.Say(theme.Plain, "The release is live. Only its clean-up has failed. Left to delete: "+some(r.outcome.LeftToDelete)+".")
 	case t != nil && t == r.story.Cause: // it stands on top
 		if t.Answer != "" {
 			d.Facts.Say(theme.Dim, t.Reason)

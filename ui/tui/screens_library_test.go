@@ -2,8 +2,11 @@ package tui
 
 import (
 	"testing"
+	"time"
 
 	"reclaim/engine/enginetest/library"
+	"reclaim/engine/support/command"
+	"reclaim/providers/awssim"
 )
 
 // These pictures come from the CDK app in testdata/library. Those in screens_test.go show states that take a stack of their own.
@@ -34,5 +37,34 @@ func TestScreensOfAKilledRelease(t *testing.T) {
 		w.crashLibrary()
 		u := w.open("").sees("Overdue/Role").press("enter").picture("recovery-app").sees("Search/Logs")
 		u.press("y").sees("logical ID")
+	})
+}
+
+func TestScreensOfAWholeApp(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		w.release(library.NewRoute)
+		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).picture("whole-plan", wide).sees("shop 2 stacks", "Library POST /renewals")
+		size := u.m.top().(*planScreen).whole.Size.String()
+		u.sees("Plan: "+size).press("D").picture("whole-question", wide).sees("Deploy shop? " + size)
+		w.slow(20*time.Second, "AddPermission")
+		u.press("Y").wait(10*time.Second).picture("whole-run", wide)
+		u.finish().picture("whole-done", wide).sees("shop deployed: " + size)
+	})
+}
+
+func TestScreensOfWhatAReleaseLeaves(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		w.deployRelease(library.NewImage)
+		w.release(library.NewKey)
+		u := w.openLibrary().on("Loans").press("space").enters("Loans")
+		u.press("D").sees("2 edits, 7 resources")
+		w.slow(20*time.Second, "CreateTable")
+		w.fault(awssim.Denied, "DeleteTable", 1)
+		u.press("Y").wait(5*time.Second).picture("release-run", wide).sees("2 of 7")
+		u.finish().picture("release-done", wide).sees("The release is live")
+		w.open("").press("h").picture("release-history", wide)
+		w.open("").press("o").picture("release-orphans", wide).sees("Loans")
 	})
 }

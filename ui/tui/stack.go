@@ -174,7 +174,7 @@ func (m *model) pendingWork(s *stack) string {
 	case s.HalfImported:
 		return "import unfinished"
 	case s.plannedLast():
-		parts := []string{words.Count(c.Changes+c.Blocked, "change")}
+		parts := []string{words.Count(c.Changes+c.Blocked, "resource") + " to change"}
 		if c.Losses > 0 {
 			parts = append(parts, words.Plural(c.Losses, "loses data", "lose data"))
 		}

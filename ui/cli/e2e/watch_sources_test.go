@@ -52,8 +52,12 @@ func TestWatchDeploysEachSaveAndOutlivesErrors(t *testing.T) { // S70
 
 	w.save("app.yaml", "Resources: [")
 	p.deploys("changed: app.yaml", "app.yaml:1", "NOT up to date")
+	before := p.stdout.String()
 	w.save("app.yaml", retention(3)+topic)
 	p.deploys(" update ", ": up to date")
+	if printed := strings.TrimPrefix(p.stdout.String(), before); strings.Count(printed, "\n") > 5 {
+		t.Errorf("an edit of one line prints:\n%s", printed)
+	}
 	wants(t, "the plan", p.stdout.String(), "did not check for drift")
 
 	w.save("app.yaml", retention(5))

@@ -34,6 +34,7 @@ type AccessLine struct {
 	Item         *plan.Item
 	Effect       exposure.Effect
 	Opens, Broad bool
+	Grants       bool // it may give something that exists wider access, which is worth its details even if it opens nothing
 	Sign         string
 	Subject      string
 	What, Reach  string
@@ -135,6 +136,7 @@ func accessLine(it *plan.Item, c exposure.Change, nameOf func(id string) string)
 	what, reach := accessCells(c)
 	l := AccessLine{Item: it, Effect: c.Effect, Opens: c.Opens(), Broad: c.Broad, Sign: accessSigns[c.Effect],
 		Subject: named(c.Subject), What: named(what), Reach: named(reach), Note: named(accessNote(c))}
+	l.Grants = !c.Initial && (c.Effect == exposure.Wider || c.Effect == exposure.Unclear)
 	detail := func(label, text string) {
 		if text != "" {
 			l.Details = append(l.Details, AccessDetail{label, named(text)})

@@ -33,6 +33,8 @@ func Ended(e *record.Execution) string {
 	switch {
 	case e.Ended.IsZero():
 		return "did not finish"
+	case e.CleanUpLeft && e.Exit == deploy.ExitError:
+		return "live, clean-up failed"
 	case Failed(e):
 		return Ending(e.Verb, deploy.ExitError)
 	case Partial(e) && e.Refused:

@@ -154,7 +154,7 @@ func (e *Entry) status(waitsFor func(*Entry) string) Text {
 		return Text{Row: "blocked", Full: e.Blocked}
 	case len(waiting) > 0:
 		row := "waits"
-		if len(waiting) < len(e.Items) {
+		if e.Kind == SameChange && len(waiting) < len(e.Items) {
 			row = words.Plural(len(waiting), "waits", "wait")
 		}
 		return Text{Row: row, Full: row + " for " + waiting[0].Stack.Names.Of(waitsFor(waiting[0]))}

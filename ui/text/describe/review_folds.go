@@ -151,5 +151,14 @@ func (e *Entry) describeConstruct(path string) {
 	counts := lists.Map(byType, func(same []*Entry) string {
 		return strings.TrimPrefix(Nouns(len(same), same[0].Item().Type), "1 ")
 	})
-	e.Change = words.Join("; ", opened, main, lead+strings.Join(counts, ", "))
+	e.Change = words.Join("; ", opened, main, lead+someTypes(counts))
+}
+
+// someTypes names the first types of a construct. The row opens to show all.
+func someTypes(counts []string) string {
+	const named = 3
+	if len(counts) > named {
+		return strings.Join(counts[:named], ", ") + ", …"
+	}
+	return strings.Join(counts, ", ")
 }

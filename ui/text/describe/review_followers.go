@@ -30,6 +30,9 @@ func (s *Stack) foldFollowers(entries []*Entry, tags map[string]bool) (rest []*E
 		}
 		cause.Followers = append(cause.Followers, e)
 		e.Causes = nil
+		if it := e.Item(); it.Removal && it.Superseded && e.Change == it.Physical {
+			e.Change = "superseded"
+		}
 	}
 	for _, e := range rest {
 		e.nameSuccessor()

@@ -99,7 +99,7 @@ func (s *Story) StageOf(t *follow.Task) Stage {
 		return StageLeftOut
 	case t.Result == event.Blocked || t.Result == event.Stale:
 		return StageRefused
-	case t.Action == action.Noop:
+	case t.Action == action.Noop, s.onlyReads(t):
 		return StageUnchanged
 	case t.Result == event.Unchanged:
 		return StageDone
@@ -111,6 +111,12 @@ func (s *Story) StageOf(t *follow.Task) Stage {
 		return StageStopped
 	}
 	return StageQueued
+}
+
+// onlyReads reports a task that a plan's run has not announced, and that is no old version either: it reads a secret output of an
+// unchanged resource, and never reports an end.
+func (s *Story) onlyReads(t *follow.Task) bool {
+	return s.Began.Plan != "" && t.Action == "" && t.Type == ""
 }
 
 // In returns the tasks of a stage, in plan order.
@@ -137,9 +143,7 @@ func (s *Story) Progress() (done, all int) {
 	for _, it := range s.Began.Items {
 		planned[record.Ref{ID: it.ID, Gen: it.Gen}] = true
 	}
-	isCleanUp := func(t *follow.Task) bool {
-		return t.Action == action.Delete && replaced[t.ID] && !planned[record.Ref{ID: t.ID, Gen: t.Gen}]
-	}
+	isCleanUp := func(t *follow.Task) bool { return replaced[t.ID] && !planned[t.Ref()] }
 	unfinished := map[string]bool{}
 	for _, t := range slices.Concat(s.stages[:StageDone]...) {
 		if isCleanUp(t) {
@@ -245,6 +249,8 @@ func (s *Story) Says(t *follow.Task) string {
 		return Phase(t.Phase, s.Now).Row + ": " + t.Phase.Detail
 	case stage == StageRunning:
 		return Phase(t.Phase, s.Now).Row
+	case s.onlyReads(t):
+		return Result(event.Unchanged).Row
 	case t.Busy():
 		return "was under way"
 	case stage == StageLeftOut:
@@ -254,7 +260,11 @@ func (s *Story) Says(t *follow.Task) string {
 	case t.Result == event.Unchanged, t.Result == event.Kept:
 		return Result(t.Result).Row
 	}
-	if e := s.entry(t); e != nil && t.Action != action.Create {
+	switch e := s.entry(t); {
+	case e == nil, t.Action == action.Create:
+	case t.Action == action.Delete && e.Change == e.Item().Physical && !isReadable(e.Change):
+		return e.Noun
+	default:
 		return e.Change
 	}
 	if t.Action == action.Delete && s.Review != nil {

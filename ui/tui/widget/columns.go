@@ -70,14 +70,15 @@ func (c columns) share(width int, wraps bool) columns {
 		needed = min(c.text, notedText) + c.note + 1
 	}
 	lacking := func() int { return needed - (width - 1 - c.beforeText() - padded(c.fold)) }
+	shortest := min(shortName, width/4)
 	if c.mark > 0 && lacking() > 0 {
-		c.name = max(c.name-lacking(), min(c.name, shortName))
+		c.name = max(c.name-lacking(), min(c.name, shortest))
 	}
 	if wraps || c.note > 0 {
 		needed = min(c.text, wrappedText)
 	}
 	if lacking() > columnGap {
-		c.name = min(c.name+max(padded(c.kind)-lacking(), 0), max(c.name, shortName))
+		c.name = min(c.name+max(padded(c.kind)-lacking(), 0), max(c.name, shortest))
 		c.kind = 0
 	}
 	return c

@@ -133,7 +133,7 @@ func (c Canvas) panes(f Frame) (list int, panes []Detail) {
 		if wanted > c.Width-narrowestPane && c.Width < ThreePanes && c.Height >= detailHeight {
 			return c.Width, nil
 		}
-		two = max(two, min(wanted, c.Width-narrowestPane))
+		two = max(two, min(wanted, c.Width-max(narrowestPane, c.Width/3)))
 		three = max(three, wanted)
 		hasThird = hasThird && c.Width-wanted >= 2*narrowestPane
 	}

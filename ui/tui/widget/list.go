@@ -192,10 +192,15 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	l.scroll()
 	end := min(l.top+height, len(l.visible))
 	spare := height - len(l.visible)
-	airy = airy && l.lines(width)+len(l.headings) <= height
+	wanted := l.lines(width)
+	airy = airy && wanted+len(l.headings) <= height
+	most := mostLines
+	if wanted > height { // A second line for many rows says more than a third for the first ones.
+		most = 2
+	}
 	l.drawn = l.drawn[:0]
 	for at := l.top; at < end; at++ {
-		lines := l.draw(at, width, 1+min(max(spare, 0), mostLines-1))
+		lines := l.draw(at, width, 1+min(max(spare, 0), most-1))
 		spare -= len(lines) - 1
 		drawn := at
 		if l.isHeading(at) {
