@@ -80,7 +80,9 @@ func childrenLost(inside words.Fact) int {
 func (p *Plan) AskedForOther(newer *Item, g Grant) bool {
 	asks := func(it *Item) bool { return it.ID == newer.ID && it.Asks(g) }
 	return p.Any(asks) && !p.Any(func(it *Item) bool {
-		foreseen := it.Action == newer.Action || (newer.Action == action.Replace && slices.Contains(it.MayNeed, g))
+		turnsIntoReplacement := newer.Action == action.Replace && slices.Contains(it.MayNeed, g)
+		finishesReplacement := it.Action == action.Replace && newer.Action == action.Delete && newer.Gen < it.Gen
+		foreseen := it.Action == newer.Action || turnsIntoReplacement || finishesReplacement
 		sameObject := it.ExistingID() == newer.ExistingID()
 		return asks(it) && foreseen && sameObject && !slices.Contains(it.Unshown(newer), g)
 	})
