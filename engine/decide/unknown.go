@@ -29,7 +29,10 @@ func (s *Subject) certainEdit(f diff.Field) bool {
 // An object that returns under its name mostly has the same attributes, so it does not count.
 func (s *Subject) getsNewObject(id string) bool {
 	planned := s.planned(id)
-	if planned == nil || (planned.Action != action.Create && planned.Action != action.Replace) {
+	if planned == nil {
+		return s.shared.env.Earlier.BringsNew(id)
+	}
+	if planned.Action != action.Create && planned.Action != action.Replace {
 		return false
 	}
 	old := s.deployedWith(id)

@@ -3,7 +3,9 @@ package plan
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -36,6 +38,21 @@ func (p *Plan) answer(o Output) resource.Answer {
 	// The importer may have a resource of the same logical ID, which the value does not wait for.
 	waits := allQualified(p.Stack.Name, o.Value.Waits())
 	return resource.Answer{Value: value.Wait(waits...), From: p.Stack.Name, Version: p.Fingerprint}
+}
+
+// BringsNew reports whether a resource that an answer waits for, as STACK:ID, will be an object under another name than any before it.
+func (e Earlier) BringsNew(awaited string) bool {
+	parts := strings.Split(awaited, ":") // Each stack that passes the value on has put its name in front.
+	if len(parts) < 2 {
+		return false
+	}
+	stack, id := parts[len(parts)-2], parts[len(parts)-1]
+	isNew := func(it *Item) bool {
+		isFirst := it.Action == action.Create && it.Rev == 0 && len(it.DeletesFirst) == 0
+		isSuccessor := it.Action == action.Replace && it.Order == CreateFirst
+		return it.ID == id && (isFirst || isSuccessor)
+	}
+	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack.Name == stack && p.Any(isNew) })
 }
 
 // Releases reports whether a stack will have stopped asking for an export or output.

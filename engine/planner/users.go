@@ -210,6 +210,8 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 			noteOnce(p, words.UserInterrupted.With(i.Lookup, i.By.Name, i.GoesFirst))
 		case i.NeedsFollower() && isOutside:
 			noteOnce(p, words.ExportCause.With(i.Lookup, m.causeOf(p, i), i.By.Name))
+		case i.Changes && i.Removes && isOutside:
+			noteOnce(p, words.WeakUserLoses.With(i.Lookup, i.By.Name))
 		case i.Changes && isOutside:
 			noteOnce(p, words.WeakUserOutside.With(i.Lookup, i.By.Name))
 		}

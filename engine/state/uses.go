@@ -40,6 +40,8 @@ type origin struct {
 	sources []record.Ref
 	guessed bool     // the run stored no sources
 	later   []string // the stack's runs since
+	// unseen are those among them whose moves the sources do not show. A move rewrites only the sources of the newest outputs.
+	unseen []string
 }
 
 // IsWeak reports whether the value is read without an import, which leaves the output free to change.
@@ -75,11 +77,17 @@ func (o origin) names(r *record.Record) bool {
 	if slices.Contains(o.later, r.CreatedBy) { // It only has the address of the object that was meant.
 		return false
 	}
-	at := r.Address()
+	at, next := r.Address(), r.Address()
 	for _, d := range slices.Backward(r.MovedFrom) {
-		if slices.Contains(o.later, d.Execution) && r.Gen <= d.Gen {
+		isPlanned := d.Execution == "" // A plan takes its moves as done.
+		hasMoved := r.Gen <= d.Gen && (isPlanned || slices.Contains(o.later, d.Execution))
+		if hasMoved && d.From.Stack == o.stack && next.Stack != o.stack { // It has left the stack, and so dropped out of the sources.
+			return Mentions(o.text, r)
+		}
+		if hasMoved && (isPlanned || slices.Contains(o.unseen, d.Execution)) {
 			at = d.From
 		}
+		next = d.From
 	}
 	if at.Stack != o.stack {
 		return false
@@ -266,7 +274,7 @@ func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, 
 	u := Use{By: by, Of: record.StackID{Name: a.From, Scope: by.Scope}, Lookup: a.Lookup, Value: a.Value}
 	u.Of.Scope.Region = cmp.Or(a.Region, by.Scope.Region)
 	runs := l.runsOf(u.Of)
-	var stale, later []string
+	var stale, later, unseen []string
 	for i := range slices.Backward(runs) {
 		e := &runs[i]
 		o, has := u.In(e.Outputs)
@@ -279,22 +287,26 @@ func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, 
 			if u.Standing == Offered && slices.Contains(stale, o.Name) {
 				u.Standing = Withdrawn
 			}
-			u.origins = l.originsOf(u.Of, e, o, later, depth)
+			text, _ := o.Value.Str()
+			own := origin{stack: u.Of.Name, text: text, sources: e.OutputSources[o.Name], guessed: e.OutputSources == nil, later: later, unseen: unseen}
+			u.origins = append(l.passedOn(u.Of, e, text, depth), own)
 			return u, true
 		case !has || !o.Value.HasUnknown(): // A failed deploy can leave a value unknown without having changed it.
 			u.Standing = Ended
+		}
+		if e.Outputs != nil {
+			unseen = later
 		}
 		later = append(later, e.ID)
 	}
 	return Use{}, false
 }
 
-func (l *ledger) originsOf(stack record.StackID, run *record.Execution, o record.Output, later []string, depth int) []origin {
-	text, _ := o.Value.Str()
-	origins := []origin{{stack: stack.Name, text: text, sources: run.OutputSources[o.Name], guessed: run.OutputSources == nil, later: later}}
-	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(text, a.Value) }) {
-		passedOn, _ := l.trace(stack, a, depth+1)
-		origins = append(origins, passedOn.origins...)
+// passedOn returns the origins of the values that a run has imported, and made a part of an output.
+func (l *ledger) passedOn(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
+	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(output, a.Value) }) {
+		u, _ := l.trace(stack, a, depth+1)
+		origins = append(origins, u.origins...)
 	}
 	return origins
 }

@@ -11,9 +11,11 @@ var (
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
 			"Give the new one another name, or take the import out of %2 and deploy that first")
-	ExportCause      = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
-	EditOfOutputs    = define("export.edit-of-outputs", "the edit of the outputs")
-	WeakUserOutside  = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
+	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
+	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
+	WeakUserOutside = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
+	WeakUserLoses   = define("export.weak-user-loses",
+		"stack %2 reads the %1, and is not in this deploy. The old object does not wait for it: add that stack to move it first")
 	UserInterrupted  = define("export.user-interrupted", "%3 is deleted first, and stack %2 uses it by the %1. For a moment there is none")
 	ImportKept       = define("export.import-kept", "stack %2 no longer offers the %1. This stack keeps the value that it has")
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
