@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -20,31 +19,66 @@ func (s *planScreen) counted() *tally {
 		return s.tally
 	}
 	s.tally = &tally{}
-	isWaiting := func(e *describe.Entry) bool { return s.stackOf[e.Stack].waits(e.Item()) }
-	isLeftOut := func(e *describe.Entry) bool { return !s.stackOf[e.Stack].wanted(e.Item()) }
-	for _, e := range s.whole.Edits() {
-		parts := [][]*describe.Entry{e.Resources()}
-		if s.whole.Size.Edits == 0 { // The title counts resources.
-			parts = slices.Collect(slices.Chunk(e.All(), 1))
-		}
-		for _, part := range parts {
-			s.tally.add(part[0], slices.ContainsFunc(part, isLeftOut), slices.ContainsFunc(part, isWaiting))
+	for _, section := range s.whole.Sections {
+		for _, e := range section.Entries {
+			s.countRow(e)
 		}
 	}
 	return s.tally
 }
 
-func (t *tally) add(first *describe.Entry, leftOut, waits bool) {
+// countRow counts a row once, or each of its resources if the title does. It runs for every row after every tick.
+func (s *planScreen) countRow(e *describe.Entry) {
+	if s.whole.Size.Edits > 0 || e.Kind == describe.OneResource {
+		s.tally.add(e, s.standingOf(e))
+	} else {
+		for _, part := range e.Entries {
+			s.countRow(part)
+		}
+	}
+	if s.whole.Size.Edits == 0 {
+		for _, follower := range e.Followers {
+			s.countRow(follower)
+		}
+	}
+}
+
+// standing says how far a row is from being sent.
+type standing int
+
+const (
+	rowSent standing = iota
+	rowWaits
+	rowLeftOut
+)
+
+// standingOf a fold is the worst of its resources.
+func (s *planScreen) standingOf(e *describe.Entry) (worst standing) {
+	if e.Kind != describe.OneResource {
+		for _, part := range e.Entries {
+			worst = max(worst, s.standingOf(part))
+		}
+		return worst
+	}
+	switch st := s.stackOf[e.Stack]; {
+	case !st.wanted(e.Item()):
+		return rowLeftOut
+	case st.waits(e.Item()):
+		return rowWaits
+	}
+	return rowSent
+}
+
+func (t *tally) add(e *describe.Entry, s standing) {
 	t.all++
 	switch {
-	case leftOut && !first.Item().Routine():
-		t.needYou++
-	case leftOut:
-	case waits:
+	case s == rowSent:
+		t.ticked++
+	case s == rowWaits:
 		t.ticked++
 		t.waiting++
-	default:
-		t.ticked++
+	case !e.Item().Routine():
+		t.needYou++
 	}
 }
 

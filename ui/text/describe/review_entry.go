@@ -44,7 +44,8 @@ type Entry struct {
 	Followers []*Entry // the resources that change only because of this row; only a row at the top has any
 
 	changes []Change
-	broad   bool // it opens something to everyone, or allows all actions of a service
+	tags    string // see tagEdit
+	broad   bool   // it opens something to everyone, or allows all actions of a service
 }
 
 // Entry returns the entry of one of the stack's items.
@@ -66,6 +67,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		Unverified: len(Unverified(it.Fields)),
 		Unreadable: len(BlockedFields(it.Fields)),
 		changes:    changes,
+		tags:       tagEdit(changes),
 		broad:      slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Broad }),
 	}
 	e.Label = e.Name

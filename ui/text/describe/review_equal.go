@@ -63,7 +63,7 @@ type sameChange struct {
 
 func (e *Entry) changeKey(tags map[string]bool) sameChange {
 	if e.onlyRetags(tags) {
-		return sameChange{values: e.tagEdit()}
+		return sameChange{values: e.tags}
 	}
 	it := e.Item()
 	key := sameChange{typ: it.Type, action: it.Action, class: e.Class, why: it.Why.String()}
@@ -87,7 +87,8 @@ func withoutOwnName(it *plan.Item) value.Map {
 	settings := value.Map{}
 	for name, v := range it.Desired {
 		text, _ := v.Str()
-		if isName := text != "" && (text == it.Physical || text == it.Name); !isName {
+		isName := text != "" && (text == it.Physical || text == it.Name)
+		if !isName {
 			settings[name] = v
 		}
 	}
@@ -99,9 +100,9 @@ func (c Change) isTagEdit() bool {
 }
 
 // tagEdit is equal for resources whose tags change alike, however their types spell tags. It is "" if no tag changes.
-func (e *Entry) tagEdit() string {
+func tagEdit(changes []Change) string {
 	var edits []string
-	for _, c := range lists.Filter(e.changes, Change.isTagEdit) {
+	for _, c := range lists.Filter(changes, Change.isTagEdit) {
 		old, new := sides(c.Field)
 		if !IsSet(old) {
 			old = value.Value{}
@@ -115,9 +116,11 @@ func (e *Entry) tagEdit() string {
 // widespreadTags returns the edits of tags that so many resources have that they are one edit of the app.
 func widespreadTags(resources []*Entry) map[string]bool {
 	widespread := map[string]bool{}
-	for _, same := range lists.GroupBy(resources, (*Entry).tagEdit) {
-		if edit := same[0].tagEdit(); edit != "" && len(same) >= minEqual {
-			widespread[edit] = true
+	counts := map[string]int{}
+	for _, e := range resources {
+		counts[e.tags]++
+		if e.tags != "" && counts[e.tags] >= minEqual {
+			widespread[e.tags] = true
 		}
 	}
 	return widespread
@@ -126,7 +129,7 @@ func widespreadTags(resources []*Entry) map[string]bool {
 // onlyRetags reports whether a widespread edit of tags is all that happens to a resource.
 func (e *Entry) onlyRetags(tags map[string]bool) bool {
 	onlyTags := !slices.ContainsFunc(e.changes, func(c Change) bool { return !c.isTagEdit() })
-	return onlyTags && e.isPlainChange() && tags[e.tagEdit()]
+	return onlyTags && e.isPlainChange() && tags[e.tags]
 }
 
 // isPlainChange reports whether a resource's changed settings say all that happens to it.

@@ -75,7 +75,7 @@ func (f following) causesOf(e *Entry) (ids []string) {
 		return it.Follows
 	case it.Removal && it.Superseded:
 		return f.revised(it)
-	case !e.isPlainChange() || !f.tags[e.tagEdit()]:
+	case !e.isPlainChange() || !f.tags[e.tags]:
 		return nil
 	}
 	for _, c := range e.changes {

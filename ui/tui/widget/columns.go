@@ -30,7 +30,7 @@ func (c *columns) include(r *Row) {
 	c.place = max(c.place, quickWidth(r.Place))
 	c.name = max(c.name, levelIndent*r.Depth+quickWidth(r.Name))
 	c.kind = max(c.kind, quickWidth(r.Type))
-	c.text = max(c.text, quickWidth(r.Text))
+	c.text = max(c.text, len(r.Text)) // Bytes are near enough, since nothing is aligned after it.
 	c.note = max(c.note, quickWidth(r.Note))
 	if r.Within > 0 {
 		c.fold = max(c.fold, 2+len(strconv.Itoa(r.Within)))
@@ -39,8 +39,10 @@ func (c *columns) include(r *Row) {
 
 // quickWidth is Width for what is measured in every row of a long list. Most texts are ASCII.
 func quickWidth(s string) int {
-	if strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' }) {
-		return Width(s)
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' {
+			return Width(s)
+		}
 	}
 	return len(s)
 }

@@ -192,7 +192,7 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	l.scroll()
 	end := min(l.top+height, len(l.visible))
 	spare := height - len(l.visible)
-	wanted := l.lines(width)
+	wanted := l.lines(width, height)
 	airy = airy && wanted+len(l.headings) <= height
 	most := mostLines
 	if wanted > height { // A second line for many rows says more than a third for the first ones.
@@ -248,9 +248,9 @@ const (
 	wrappedRows = 50 // a longer list fills any screen, and so wraps nothing
 )
 
-// lines is the height at which the list shows all that it can.
-func (l *List) lines(width int) int {
-	if !l.Wraps || len(l.visible) > wrappedRows {
+// lines is the height at which the list shows all that it can. It does not count further lines once the rows alone fill the room.
+func (l *List) lines(width, room int) int {
+	if !l.Wraps || len(l.visible) > min(wrappedRows, room) {
 		return len(l.visible)
 	}
 	n := 0

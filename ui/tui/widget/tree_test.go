@@ -107,8 +107,12 @@ func TestColumnsLineUpWhateverTheLongestName(t *testing.T) {
 func TestATextTakesFurtherLinesOnlyWhileAllRowsFit(t *testing.T) {
 	l := &List{Wraps: true}
 	l.Set([]Row{{Key: "a", Name: "a", Text: strings.Repeat("word ", 8) + "end"}, {Key: "b", Name: "b"}})
-	if text, _ := l.view(40, 3, false); len(text) != 3 || !strings.Contains(text[1].String(), "end") || l.Click(5, linesAboveList+2) || l.Current().Key != "b" {
+	if text, _ := l.view(40, 3, false); len(text) != 3 || !strings.Contains(text[1].String(), "end") {
 		t.Errorf("with room: %v", text)
+	}
+	l.Click(5, linesAboveList+2)
+	if l.Current().Key != "b" {
+		t.Error("a click below the long row has missed the next one")
 	}
 	if text, _ := l.view(40, 2, false); len(text) != 2 || !strings.Contains(text[0].String(), "…") {
 		t.Errorf("without room: %v", text)
