@@ -94,7 +94,9 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		p.inv = c.asked
 	}
 	p.inv.Only = stillNamed(at.only, left)
-	if left.Verb == plan.VerbDeploy && onlyAwaitsUsers(o) { // They are among what --only leaves out.
+	isDeploy := left.Verb == plan.VerbDeploy
+	wasApproved := at.grants.MissingFlags(left) == ""
+	if isDeploy && wasApproved && onlyAwaitsUsers(o) { // They are among what --only leaves out.
 		p.inv.Only = nil
 	}
 	p.inv.Moves = a.openMoves(ctx, c)
@@ -106,8 +108,6 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
 	p.begun = true
 	planning := a.Command(p.inv.As(command.Plan))
-	isDeploy := left.Verb == plan.VerbDeploy
-	wasApproved := at.grants.MissingFlags(left) == ""
 	if isDeploy && wasApproved && !p.looksMoved() {
 		advice.Add(planning)
 		return

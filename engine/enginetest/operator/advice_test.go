@@ -167,9 +167,13 @@ func (op *operator) needsPerson(c *course) bool {
 	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")
 }
 
-// hasOutdatedEntry reports whether an entry under moved: leads to a resource that a later edit has removed.
+// hasOutdatedEntry reports whether the entries under moved: end at an address that a later edit has given up.
 func (c commit) hasOutdatedEntry() bool {
-	return slices.ContainsFunc(c.moved, func(m move) bool { return c.find(numberIn(m.to.id)) == nil })
+	return slices.ContainsFunc(c.moved, func(m move) bool {
+		r := c.find(numberIn(m.to.id))
+		leadsOn := slices.ContainsFunc(c.moved, func(next move) bool { return next.from == m.to })
+		return r == nil || (r.address() != m.to && !leadsOn)
+	})
 }
 
 // wantsTakenName reports whether a table is blocked whose fixed name belongs to one that a run has kept. A plain deploy takes nothing back.

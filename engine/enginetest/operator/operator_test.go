@@ -62,7 +62,9 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 
 	o.losses = lists.Filter(p.items, func(it item) bool { return it.needs("data-loss") && s.names("--allow-data-loss", it) })
 	o.leaves = lists.Filter(p.items, func(it item) bool {
-		warnsOnly := it.says(words.CameFromStack) && it.LeavesData && !it.needs("data-loss")
+		takesItsPlace := func(other item) bool { return other.Action == "reclaim" && numberIn(other.ID) == numberIn(it.ID) }
+		returns := c.goesBack() && slices.ContainsFunc(p.items, takesItsPlace)
+		warnsOnly := (it.says(words.CameFromStack) || returns) && it.LeavesData && !it.needs("data-loss")
 		return it.Action == "retain" && (it.isMeant(o.source) || warnsOnly)
 	})
 	o.replaces = lists.Filter(p.items, func(it item) bool {
@@ -93,6 +95,9 @@ func (w *world) notePlan(p plan) {
 	for _, it := range p.items {
 		if it.Action != "noop" {
 			needs := lists.Filter(it.Needs, func(need string) bool { return need != "change" })
+			if it.LeavesData {
+				needs = append(needs, "(leaves data)")
+			}
 			w.note("      %s %s %s %v", it.Action, it.address(), it.Physical, needs)
 		}
 	}
