@@ -55,8 +55,13 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 			return err
 		}
 		f.records = state.New(records, nil)
+		runs, err := v.Executions(back.Stack)
+		if err != nil {
+			return err
+		}
 		steps, err := v.Steps(back.Stack, 0, 0)
-		f.changedEarlier = changedBy(lists.Filter(steps, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) }))
+		steps = lists.Filter(steps, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) })
+		f.changedEarlier = changedBy(withoutTakenBack(steps, runs))
 		return err
 	})
 	if err != nil {
@@ -64,6 +69,24 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 	}
 	f.addEarlierMoves()
 	return f, nil
+}
+
+// withoutTakenBack drops the steps on each resource that a run has created or replaced, and a finished rollback has removed again.
+func withoutTakenBack(steps []record.Step, runs []record.Execution) []record.Step {
+	for _, rollback := range runs {
+		if rollback.Of == "" || rollback.Ended.IsZero() || rollback.Exit != ExitDone {
+			continue
+		}
+		takenBack := map[string]bool{}
+		for _, s := range steps {
+			takenBack[s.ID] = takenBack[s.ID] || s.Execution == rollback.ID
+		}
+		steps = lists.Filter(steps, func(s record.Step) bool {
+			isOfPair := s.Execution == rollback.ID || s.Execution == rollback.Of
+			return !isOfPair || !takenBack[s.ID]
+		})
+	}
+	return steps
 }
 
 // changedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
