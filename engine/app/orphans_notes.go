@@ -63,21 +63,30 @@ func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c
 	case c.Found == nil || to == action.Forget:
 		err = refuseAnswer(&notes[0], to)
 	case to == action.Reclaim && notes[0].superseded:
-		err = blockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(&notes[0])))
+		err = blockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(a.wayBackTo(&notes[0]))))
 	}
 	return c, err
 }
 
 func refuseAnswer(note *Orphan, to action.Kind) error {
-	return blockedBy(words.NoteAnswerRefused.With(to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), nextOf(note)))
+	return blockedBy(words.NoteAnswerRefused.With(to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), nextOf(note.Next)))
+}
+
+// wayBackTo returns the command that makes a retained object current again, if one is known. Whoever wants it back is offered no delete.
+func (a *App) wayBackTo(note *Orphan) []string {
+	run := note.Tombstone.DroppedBy()
+	if run == "" {
+		return nil
+	}
+	return []string{a.Line("rollback", run, "--undo-updates")}
 }
 
 // nextOf ends a refusal with the commands that will work.
-func nextOf(note *Orphan) string {
-	if len(note.Next) == 0 {
+func nextOf(commands []string) string {
+	if len(commands) == 0 {
 		return ""
 	}
-	return ". Next: " + strings.Join(note.Next, ", or: ")
+	return ". Next: " + strings.Join(commands, ", or: ")
 }
 
 // Restore turns a note back into a record, in order to reclaim or delete its resource.

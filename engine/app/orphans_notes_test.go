@@ -175,12 +175,12 @@ func TestANoteBesideANewerResourceSuggestsOnlyWhatWorks(t *testing.T) {
 		}
 		w.apply(0, w.plan(content), plan.GrantDelete, plan.GrantDataLoss)
 		o := w.onlyOrphan()
-		said := []string{strings.Join(o.Next, " ")}
-		for _, to := range []action.Kind{action.Reclaim, action.Forget} {
-			_, err := w.CheckNotes(w.ctx, []Orphan{o}, to)
-			said = append(said, fmt.Sprint(err))
+		_, err := w.CheckNotes(w.ctx, []Orphan{o}, action.Reclaim)
+		if text := fmt.Sprint(err); strings.Contains(text, "Keep delete") || !strings.Contains(text, "reclaim rollback e-") {
+			t.Errorf("whoever wants it back is told: %s", text)
 		}
-		for _, text := range said {
+		_, err = w.CheckNotes(w.ctx, []Orphan{o}, action.Forget)
+		for _, text := range []string{strings.Join(o.Next, " "), fmt.Sprint(err)} {
 			if strings.Contains(text, "Keep reclaim") || !strings.Contains(text, "Keep delete") || !strings.Contains(text, "Keep --note --gen 1") {
 				t.Error(text)
 			}
