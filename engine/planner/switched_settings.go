@@ -46,7 +46,35 @@ func (m *maker) guardSettings(own ends) {
 	}
 	for _, note := range m.history.Retained() {
 		if m.holdsAppData(note.Type) {
-			m.markLeavers(own, note)
+			schema := m.schemaOf(note.Type)
+			retained := &record.Record{Physical: schema.Physical(note.Key)}
+			markLeavers(own, retained, words.LeavesRetained.With(retained.Physical, schema.Data))
+		}
+	}
+	for r := range m.state.All {
+		if r.Status == record.Retired && m.holdsAppData(r.Type) {
+			m.markSwitchOfVersion(own, r)
+		}
+	}
+}
+
+// markSwitchOfVersion marks the users that switch between a replaced version and its successor later than the deploy which replaced it.
+func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
+	data := m.schemaOf(old.Type).Data
+	isOwn := old.Stack == m.stack
+	isDeletedHere := isOwn && !state.Keeps(old.UpdateReplacePolicy) // That row is a loss already.
+	if !isDeletedHere {
+		markLeavers(own, old, words.LeavesReplaced.With(old.Physical, data))
+	}
+	if isOwn || slices.Contains(m.opts.Others, old.Stack.Name) { // The row of the version that comes back says it.
+		return
+	}
+	returns := func(f diff.Field) bool {
+		return f.Changes() && !present(f).IsNil() && move.Mentions(f.Desired, old) && !move.Mentions(present(f), old)
+	}
+	for _, it := range own {
+		if it.CanRun() && slices.ContainsFunc(it.Fields, returns) {
+			leaveData(it, words.ReturnsToReplaced.With(old.Physical, data))
 		}
 	}
 }
@@ -61,22 +89,20 @@ func (m *maker) markStandInForOtherStack(own ends, it *plan.Item) {
 	}
 }
 
-// markLeavers marks the users that switch away from a retained object. It has no row of its own, unless a create stands beside it.
-func (m *maker) markLeavers(own ends, note *record.Tombstone) {
-	schema := m.schemaOf(note.Type)
-	retained := &record.Record{Physical: schema.Physical(note.Key)}
+// markLeavers marks the users that switch away from an object which no row calls lost, unless a create stands beside it.
+func markLeavers(own ends, left *record.Record, how words.Fact) {
 	var leavers []*plan.Item
 	for _, it := range own {
-		if it.Old == retained.Physical {
+		if it.Old == left.Physical && !it.Removal {
 			return
 		}
-		switches := slices.ContainsFunc(settingsLeaving(it, retained), func(f diff.Field) bool { return !f.Desired.IsNil() })
+		switches := slices.ContainsFunc(settingsLeaving(it, left), func(f diff.Field) bool { return !f.Desired.IsNil() })
 		if switches && it.CanRun() {
 			leavers = append(leavers, it)
 		}
 	}
 	for _, it := range leavers {
-		leaveData(it, words.LeavesRetained.With(retained.Physical, schema.Data))
+		leaveData(it, how)
 	}
 }
 

@@ -40,6 +40,10 @@ var (
 	MayStartEmptyAs = defineRow("data.may-start-empty-as", "may start empty as %1",
 		"Its users stop using it, and %1 is new and empty. What is in this one (%2) stays behind. If the two are one, deploy with %3")
 	MoreRetained   = define("data.more-retained", "Earlier runs also retained %1, which may be the one with the data.")
+	LeavesReplaced = defineRow("data.leaves-replaced", "leaves the replaced one",
+		"It stops using %1, which was replaced. What is in that one (%2) stays behind.")
+	ReturnsToReplaced = defineRow("data.returns-to-replaced", "goes back to the replaced one",
+		"It goes back to %1, which was replaced. What is in the newer one (%2) stays behind.")
 	LeavesRetained = defineRow("data.leaves-retained", "leaves a retained one",
 		"It stops using %1, which was retained and is no longer managed. What is in that one (%2) stays behind.")
 	EarlierOneStays = define("data.earlier-one-stays", "%1 had the object %2 then, which run %3 retained. This plan keeps the newer one")
