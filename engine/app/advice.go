@@ -108,7 +108,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	case hasWork && !a.getsNowhere(run, merged):
 		a.addAllowing(&advice, run, merged)
 	}
-	advice.Add(a.recreateCommands(merged)...)
+	for _, part := range p.plans() {
+		advice.Add(a.recreateCommands(part)...)
+	}
 	return advice
 }
 

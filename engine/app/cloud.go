@@ -58,6 +58,7 @@ type workspace struct {
 	stack     record.StackID
 	graph     *template.Graph // nil without a template
 	earlier   plan.Earlier
+	others    []string // the stacks that are rolled back together with it
 	ignores   project.Ignores
 	publisher asset.Publisher // nil until first used; see uploader.publisher
 	backup    string          // path of the first copy that backUp made

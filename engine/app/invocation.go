@@ -180,6 +180,7 @@ func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
 		inv.Verb = string(plans[0].Verb)
 	}
 	inv.Run = typed.Run
+	inv.UndoUpdates = inv.UndoUpdates || inv.Verb == command.Rollback // No other rollback is of several stacks.
 	inv.IgnoreCloudFormation = typed.IgnoreCloudFormation
 	inv.IgnoreProtection = typed.IgnoreProtection
 	inv.NoRefresh = typed.NoRefresh

@@ -213,7 +213,10 @@ func (a *App) replan(ctx context.Context, c *Change, more command.Once) (*Change
 	case p.Verb == plan.VerbDestroy:
 		return a.planDestroy(ctx, p.Stack, nil)
 	case p.Verb == plan.VerbRollback:
-		return a.planRollbackOf(ctx, p.Stack, command.Invocation{Targets: []string{p.RolledBackRun}, Run: command.Run{UndoUpdates: p.HasTemplate()}})
+		var r request
+		r.Targets = []string{p.RolledBackRun}
+		r.UndoUpdates = p.HasTemplate()
+		return a.planRollbackOf(ctx, p.Stack, r)
 	case p.Basis.AsOf != "":
 		return a.replanAsOf(ctx, c, more)
 	}

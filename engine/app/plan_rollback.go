@@ -16,9 +16,26 @@ import (
 	"reclaim/engine/words"
 )
 
-// planRollbackOf plans to roll back the run that an invocation names. It saves the plan unless it is empty.
-func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, inv command.Invocation) (*Change, error) {
-	given, err := params.Parse(inv.Parameters)
+// planRollbacks plans each selected stack's way back, with the exports that those before it will have again.
+func (a *App) planRollbacks(ctx context.Context, s *Selection) (_ *Rollout, err error) {
+	r := s.rollout()
+	for i, step := range r.Steps {
+		request := step.request
+		request.earlier = plansOf(r.Steps[:i])
+		request.others = r.othersOf(step)
+		step.Change, err = a.planRollbackOf(ctx, step.ID, request)
+		if err != nil {
+			return nil, err
+		}
+	}
+	r.adopt()
+	r.checkImporters()
+	return r, nil
+}
+
+// planRollbackOf plans to roll back the run that a request names. It saves the plan unless it is empty.
+func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, r request) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +47,9 @@ func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, inv comm
 		return nil, err
 	}
 	a.cleanUpMacros(ctx, w)
-	c, err := a.planRollback(ctx, w, inv.Targets[0], inv.UndoUpdates, secrets{typed: given})
+	w.earlier = r.earlier
+	w.others = r.others
+	c, err := a.planRollback(ctx, w, r.Targets[0], r.UndoUpdates, secrets{typed: given})
 	if err == nil && !c.Plan.HasTemplate() {
 		a.warnIfHalfImported(ctx, stack)
 	}
@@ -87,11 +106,15 @@ func (a *App) planBack(ctx context.Context, w *workspace, way planner.WayBack, k
 	if err != nil {
 		return nil, err
 	}
-	p, err := planner.MakeBack(ctx, a.planEnv(w), w.graph, w.stack, way, s.options(w))
+	o := s.options(w)
+	o.Others = w.others
+	p, err := planner.MakeBack(ctx, a.planEnv(w), w.graph, w.stack, way, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.stack, err)
 	}
-	return &Change{Plan: p, workspace: w, params: s.params.Values}, nil
+	c := &Change{Plan: p, workspace: w, params: s.params.Values}
+	c.impacts, err = planner.Impacts(ctx, w.store, p)
+	return c, err
 }
 
 // rollbackAfter returns what plans the rollback of a change's run, if that fails. The run's own secrets serve where they are the old ones.
@@ -99,6 +122,7 @@ func (a *App) rollbackAfter(c *Change, undoUpdates bool) func(context.Context, s
 	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
 		w := *c.workspace
 		w.graph = nil
+		w.earlier = nil // Those plans have run, and what they left counts.
 		back, err := a.planRollback(ctx, &w, run, undoUpdates, secrets{inMemory: c.params})
 		if err != nil {
 			return nil, nil, err

@@ -36,11 +36,7 @@ func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
 	case s.asked.Verb == command.Destroy:
 		return a.planDestroys(ctx, s)
 	case s.asked.Verb == command.Rollback:
-		c, err := a.planRollbackOf(ctx, s.Members[0].ID, s.asked)
-		if err != nil {
-			return nil, err
-		}
-		return Alone(c, s.asked), nil
+		return a.planRollbacks(ctx, s)
 	case s.IsSaved():
 		return a.reopenAll(ctx, s)
 	}

@@ -3,11 +3,13 @@ package app
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/record"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -68,10 +70,31 @@ func checkFlagsOfSavedPlan(inv command.Invocation) error {
 	return nil
 }
 
-// selectRun selects the stack of the run to roll back.
+// selectRun selects the stack of the run to roll back, and those that must go back with it.
 func (a *App) selectRun(ctx context.Context, s *Selection) error {
-	id, err := a.FindRun(ctx, s.asked.Targets[0])
+	run := s.asked.Targets[0]
+	id, err := a.FindRun(ctx, run)
 	s.selectRecorded(id)
+	isWhole := s.asked.UndoUpdates && len(s.asked.Only) == 0
+	if err != nil || !isWhole {
+		return err
+	}
+	runs, err := read(ctx, a, func(v record.View) (map[record.StackID]string, error) { return planner.RunsToRollBack(v, id, run) })
+	if err != nil || len(runs) == 1 {
+		return err
+	}
+	byName := func(x, y record.StackID) int { return strings.Compare(x.Name, y.Name) }
+	ordered, err := a.exportersFirst(ctx, slices.SortedFunc(maps.Keys(runs), byName))
+	if err != nil {
+		return err
+	}
+	s.OfApp = true
+	s.Members = recordedMembers(ordered)
+	err = a.distributeFlags(ctx, s)
+	for i, m := range s.Members {
+		m.request.Targets = []string{runs[m.ID]}
+		m.needs = Paths(s.Members[:i])
+	}
 	return err
 }
 

@@ -64,7 +64,7 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 		uses, err := state.UsesOf(v, m.stack)
 		for _, o := range lists.Filter(now, changed) {
 			if importers := uses.Importers(m.stack, o); len(importers) > 0 {
-				return words.StackImported.With(o.Export, importers[0].Name).AsRefusal()
+				return words.ExportGoesBack.With(o.Export, importers[0].Name).AsRefusal()
 			}
 		}
 		return err

@@ -43,6 +43,8 @@ func (i Impact) Refusal(p *plan.Plan) words.Fact {
 		return words.StackImported.With(name, importer).AsRefusal()
 	case i.Breaks():
 		return words.ImportDeletedFirst.With(i.Lookup, importer, i.GoesFirst).AsRefusal()
+	case p.Basis.AsOf != "":
+		return words.ExportGoesBack.With(name, importer).AsRefusal()
 	case !stays:
 		return words.ExportInUse.With(name, importer).AsRefusal()
 	}
@@ -196,13 +198,13 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	return err
 }
 
-// reviewUsers names the other stacks that a plan touches. It refuses a destroy or rollback that would change an import, because no
-// importer can follow those. For a deploy, the app decides that.
+// reviewUsers names the other stacks that a plan touches. It refuses a destroy or rollback that would change the import of a
+// stack which does not follow. For a deploy, the app decides that.
 func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 	impacts, err := Impacts(ctx, m.env.Store, p)
-	canBeFollowed := p.Verb == plan.VerbDeploy && m.back == nil
 	for _, i := range lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) }) {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
+		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
 		switch {
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
 			return i.Refusal(p)

@@ -48,7 +48,7 @@ var (
 	OutputSecret   = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
 	ImportStale = define("export.import-stale", "the plan is stale: the %1 has changed or is gone. Make a new plan. "+
-		"A rollback needs the old value: take the stack that exported it back first, or deploy the earlier templates of both")
+		"A rollback needs the old value: roll back the stack that exported it, with --undo-updates, or deploy the earlier templates of both")
 )
 
 // Nested stacks, macros and local code.

@@ -11,13 +11,16 @@ var (
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
 			"Give the new one another name, or take the import out of %2 and deploy that first")
+	ExportGoesBack = define("export.goes-back",
+		"stack %2 imports the export %1, which would change or go. If that import is new, roll %2 back first. "+
+			"If it has replaced another, a rollback with --undo-updates takes both stacks back")
 	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
 	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
 	WeakUserOutside = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
 	WeakUserLoses   = define("export.weak-user-loses",
 		"stack %2 reads the %1, and is not in this deploy. The old object does not wait for it: add that stack to move it first")
 	UserInterrupted  = define("export.user-interrupted", "%3 is deleted first, and stack %2 uses it by the %1. For a moment there is none")
-	ImportKept       = define("export.import-kept", "stack %2 no longer offers the %1. This stack keeps the value that it has")
+	ImportKept       = define("export.import-kept", "stack %2 no longer offers this value of the %1. Only stacks that have had it still get it")
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
 		"It stays while stack %2 has the old value of the %1. Deploy %2 first.")
 	RunAwaitsStacks = define("run.awaits-stacks", "until %1 has moved on")

@@ -62,13 +62,13 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 
 	o.losses = lists.Filter(p.items, func(it item) bool { return it.needs("data-loss") && s.names("--allow-data-loss", it) })
 	o.leaves = lists.Filter(p.items, func(it item) bool {
-		takesItsPlace := func(other item) bool { return other.Action == "reclaim" && numberIn(other.ID) == numberIn(it.ID) }
-		returns := c.goesBack() && slices.ContainsFunc(p.items, takesItsPlace)
-		warnsOnly := (it.says(words.CameFromStack) || returns) && it.LeavesData && !it.needs("data-loss")
+		warnsOnly := it.says(words.CameFromStack) && it.LeavesData && !it.needs("data-loss")
 		return it.Action == "retain" && (it.isMeant(o.source) || warnsOnly)
 	})
 	o.replaces = lists.Filter(p.items, func(it item) bool {
-		warnsOnly := it.Action == "create" && !it.needs("data-loss")
+		takesItsPlace := func(other item) bool { return other.Action == "reclaim" && numberIn(other.ID) == numberIn(it.ID) }
+		makesWay := c.goesBack() && it.LeavesData && it.Action == "retain" && slices.ContainsFunc(p.items, takesItsPlace)
+		warnsOnly := (it.Action == "create" || makesWay) && !it.needs("data-loss")
 		return warnsOnly || (it.Action == "replace" && (s.names("--allow-replace", it) || !it.needs("replace")))
 	})
 	if s.isOwn {

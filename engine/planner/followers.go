@@ -1,0 +1,98 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// An export and its importers change in one deploy, so they go back in one rollback too. Neither could go first alone (S62).
+
+// RunsToRollBack returns, by stack, a run and those that must be rolled back with it, because they have followed its exports.
+func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
+	found := map[record.StackID]string{stack: run}
+	for todo := []record.StackID{stack}; len(todo) > 0; todo = todo[1:] {
+		followers, err := followersOf(v, todo[0], found[todo[0]])
+		if err != nil {
+			return nil, err
+		}
+		for follower, itsRun := range followers {
+			if found[follower] == "" {
+				found[follower] = itsRun
+				todo = append(todo, follower)
+			}
+		}
+	}
+	return found, nil
+}
+
+// followersOf returns the runs with which other stacks have exchanged an import for one that the rollback of a run takes away.
+func followersOf(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
+	runs, err := v.Executions(stack)
+	target := record.CompleteBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run }))
+	if err != nil || target < 0 {
+		return nil, err
+	}
+	back := exportsOf{stack.Name, record.LastOutputs(runs[:target+1])}
+	uses, err := state.UsesOf(v, stack)
+	if err != nil {
+		return nil, err
+	}
+	followers := map[record.StackID]string{}
+	for _, u := range uses {
+		if u.Of != stack || u.IsWeak() || back.has(u.Lookup, u.Value) {
+			continue
+		}
+		theirs, err := v.Executions(u.By)
+		if err != nil {
+			return nil, err
+		}
+		if left := back.runThatLeft(theirs); left != "" {
+			followers[u.By] = left
+		}
+	}
+	return followers, nil
+}
+
+// exportsOf is what a stack once exported.
+type exportsOf struct {
+	stack   string
+	outputs []record.Output
+}
+
+func (x exportsOf) has(q resource.Lookup, v value.Value) bool {
+	return slices.ContainsFunc(x.outputs, func(o record.Output) bool { return o.Export == q.Name && value.Equal(o.Value, v) })
+}
+
+func (x exportsOf) importsIn(e *record.Execution) []resource.Answered {
+	return lists.Filter(e.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.From == x.stack })
+}
+
+// runThatLeft returns the deploy after the last complete one that needed no other exports. It is "" if the importer has only added
+// imports since: then it can go back alone, and nobody has asked for that.
+func (x exportsOf) runThatLeft(runs []record.Execution) string {
+	isNewer := func(a resource.Answered) bool { return !x.has(a.Lookup, a.Value) }
+	for i, e := range slices.Backward(runs) {
+		before := record.CompleteBefore(runs, i)
+		if e.Verb != record.VerbDeploy || e.Refused || before < 0 {
+			continue
+		}
+		had := x.importsIn(&runs[before])
+		has := x.importsIn(&e)
+		if slices.ContainsFunc(had, isNewer) || !slices.ContainsFunc(has, isNewer) {
+			continue
+		}
+		isGivenUp := func(old resource.Answered) bool {
+			return !slices.ContainsFunc(has, func(a resource.Answered) bool { return a.Lookup == old.Lookup && value.Equal(a.Value, old.Value) })
+		}
+		if slices.ContainsFunc(had, isGivenUp) {
+			return e.ID
+		}
+		break
+	}
+	return ""
+}
