@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"strings"
 
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
@@ -81,7 +82,11 @@ var palettes = map[string]palette{
 type Theme struct {
 	palette palette
 	styles  *[roles]lipgloss.Style
+	codes   *[roles]codes
 }
+
+// codes switch a style on and off. A frame has hundreds of spans, and asking lipgloss for each would take half of its time.
+type codes struct{ on, off string }
 
 // Load returns the theme of a name, or the one in a file.
 func Load(name string) (Theme, error) {
@@ -130,7 +135,7 @@ func (p palette) at(depth int) Theme {
 	if !lacks(selectedBack) {
 		selected = fg(selectedText).Background(lipgloss.Color(p[selectedBack][depth])).Bold(true)
 	}
-	return Theme{p, &[roles]lipgloss.Style{
+	t := Theme{palette: p, codes: new([roles]codes), styles: &[roles]lipgloss.Style{
 		Plain:    fg("text"),
 		Dim:      fg("dim"),
 		Strong:   fg("text").Bold(true),
@@ -143,15 +148,20 @@ func (p palette) at(depth int) Theme {
 		Key:      fg("info").Bold(true).Underline(lacks("info")),
 		Selected: selected,
 	}}
+	for role, style := range t.styles {
+		on, off, _ := strings.Cut(style.Render("x"), "x")
+		t.codes[role] = codes{on, off}
+	}
+	return t
 }
 
 // Of returns the style of a role.
 func (t Theme) Of(r Role) lipgloss.Style { return t.styles[r] }
 
-// Style returns text in the style of a role.
+// Style returns one line of text in the style of a role.
 func (t Theme) Style(r Role, text string) string {
 	if text == "" {
 		return ""
 	}
-	return t.Of(r).Render(text)
+	return t.codes[r].on + text + t.codes[r].off
 }
