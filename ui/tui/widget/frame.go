@@ -162,7 +162,7 @@ func (c Canvas) stacked(f Frame, height int) string {
 	if f.ListFirst && !f.Asking {
 		most = max(most, height-1-max(leadLines+len(f.Detail.Choices.Wrap(width)), height/5))
 	}
-	rows := min(max(f.List.lines(c.Width, most), 1), max(most, 3)) + 1
+	rows := min(max(f.List.lines(c.Width, most, mostLines), 1), max(most, 3)) + 1
 	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f.Detail, c.Width, height-rows)
 }
 

@@ -192,15 +192,22 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	l.scroll()
 	end := min(l.top+height, len(l.visible))
 	spare := height - len(l.visible)
-	wanted := l.lines(width, height)
-	airy = airy && wanted+len(l.headings) <= height
-	most := mostLines
-	if wanted > height { // A second line for many rows says more than a third for the first ones.
-		most = 2
-	}
+	airy = airy && l.lines(width, height, mostLines)+len(l.headings) <= height
+	shared, thirds := l.fit(width, height)
 	l.drawn = l.drawn[:0]
 	for at := l.top; at < end; at++ {
-		lines := l.draw(at, width, 1+min(max(spare, 0), most-1))
+		most := 1
+		switch {
+		case !l.mayWrap(height) || spare <= 0:
+		case thirds > 0:
+			most = mostLines
+		default:
+			most = 2
+		}
+		lines := l.draw(at, shared, width, most)
+		if len(lines) == mostLines {
+			thirds--
+		}
 		spare -= len(lines) - 1
 		drawn := at
 		if l.isHeading(at) {
@@ -215,6 +222,16 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	}
 	return out, l.position(end)
 }
+
+// fit chooses the columns, and says how many rows may take a third line: a second line for all says more than a third for the first ones.
+// If the rows fit and their second lines do not, the texts get the room of other columns.
+func (l *List) fit(width, height int) (shared columns, thirds int) {
+	thirds = height - l.lines(width, height, 2)
+	crowded := l.mayWrap(height) && thirds < 0
+	return l.columns.share(width, l.Wraps && !crowded), thirds
+}
+
+func (l *List) mayWrap(room int) bool { return l.Wraps && len(l.visible) <= min(wrappedRows, room) }
 
 // placeHeading keeps a heading from standing alone at the lower edge, where it would seem to belong to the rows above.
 func (l *List) placeHeading(heading Line, at, end int, airy bool) Text {
@@ -248,14 +265,15 @@ const (
 	wrappedRows = 50 // a longer list fills any screen, and so wraps nothing
 )
 
-// lines is the height at which the list shows all that it can. It does not count further lines once the rows alone fill the room.
-func (l *List) lines(width, room int) int {
-	if !l.Wraps || len(l.visible) > min(wrappedRows, room) {
+// lines is the height of the list if each row may take most lines. None may once the rows alone fill the room.
+func (l *List) lines(width, room, most int) int {
+	if !l.mayWrap(room) {
 		return len(l.visible)
 	}
+	shared := l.columns.share(width, true)
 	n := 0
 	for at := range l.visible {
-		n += len(l.draw(at, width, mostLines))
+		n += len(l.draw(at, shared, width, most))
 	}
 	return n
 }
@@ -270,7 +288,7 @@ func (l *List) scroll() {
 }
 
 // draw lays out one row in up to most lines.
-func (l *List) draw(at, width, most int) Text {
+func (l *List) draw(at int, shared columns, width, most int) Text {
 	i := l.visible[at]
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
@@ -278,11 +296,7 @@ func (l *List) draw(at, width, most int) Text {
 	case r.isHeading():
 		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}
 	}
-	wraps := l.Wraps && len(l.visible) <= wrappedRows
-	if !wraps {
-		most = 1
-	}
-	lines := l.columns.share(width, wraps).draw(l.fresh(i), l.foldSign(i), width, most)
+	lines := shared.draw(l.fresh(i), l.foldSign(i), width, most)
 	if at != l.at {
 		return lines
 	}
