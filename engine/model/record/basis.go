@@ -120,8 +120,8 @@ func Used(runs []Execution) []resource.Answered {
 	return slices.Concat(needed, inLeftovers)
 }
 
-// UsedApart returns the answers of a stack's last complete deploy and of all later runs that were not refused. If that deploy has left
-// something to delete, inLeftovers are the earlier answers which that may have been made with.
+// UsedApart returns the answers of a stack's last complete deploy and of all later runs that were not refused. inLeftovers are the
+// earlier answers that a resource may still have: that deploy has left something to delete, or is a rollback, which changes only a part.
 func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
 	into := &needed
 	for _, e := range slices.Backward(runs) {
@@ -134,7 +134,7 @@ func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
 		if !e.completed(VerbDeploy) && !e.wentBack() {
 			continue
 		}
-		if !e.CleanUpLeft {
+		if !e.CleanUpLeft && !e.wentBack() {
 			break
 		}
 		into = &inLeftovers
