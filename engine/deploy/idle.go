@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -97,21 +96,12 @@ func NoChanges(p *plan.Plan) Outcome {
 	}
 	if blocked := p.CountBlocked(); blocked > 0 {
 		o.Summary = fmt.Sprintf("Nothing was changed: %s blocked.", words.Plural(blocked, "resource is", "resources are"))
-		o.Outputs = withoutProposedNames(p)
+		o.Outputs = nil // Those of the plan may name what a blocked item would have made.
 	}
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)
 	o.Exit = FirstExit(o.Exits)
 	return o
-}
-
-// withoutProposedNames leaves out the outputs that name an object whose create is blocked.
-func withoutProposedNames(p *plan.Plan) []plan.Output {
-	return lists.Filter(p.Outputs, func(o plan.Output) bool {
-		return !p.Any(func(it *plan.Item) bool {
-			return it.Status == "" && it.Name != "" && strings.Contains(o.Value.String(), it.Name)
-		})
-	})
 }
 
 // BlockedExit returns the exit code for a blocked item.
