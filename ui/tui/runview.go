@@ -37,8 +37,13 @@ func (r *runScreen) in(stage describe.Stage) int { return len(r.story.In(stage))
 func (r *runScreen) succeeded() bool {
 	exit := r.outcome.Exit
 	onlyLeftOut := exit == deploy.ExitBlocked && len(r.leftOut) > 0
-	endedWell := !r.live && r.failure == nil && r.story.UpTo(describe.StageQueued) == 0
+	endedWell := !r.live && r.failure == nil && (r.story.UpTo(describe.StageQueued) == 0 || r.keptForOthers())
 	return endedWell && (exit == deploy.ExitDone || onlyLeftOut)
+}
+
+// keptForOthers reports whether the run has only left objects that other stacks still use.
+func (r *runScreen) keptForOthers() bool {
+	return r.outcome.Exit == deploy.ExitDone && len(r.outcome.LeftToDelete) > 0
 }
 
 // silent reports whether AWS has left all calls unanswered for a while.
@@ -243,6 +248,8 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 		d.Lead.Say(theme.Warn, "The process died. What was under way may have happened or not.")
 	case r.failure != nil:
 		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
+	case r.keptForOthers():
+		d.Lead.Say(theme.Plain, "Its changes are done. Kept until the other stacks have moved on: "+some(r.outcome.LeftToDelete)+".")
 	case len(r.outcome.LeftToDelete) > 0:
 		d.Lead.Say(theme.Plain, "The release is live. Only its clean-up has failed. Left to delete: "+some(r.outcome.LeftToDelete)+".")
 	case t != nil && t == r.story.Cause: // it stands on top
@@ -330,7 +337,8 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	add("D", again, "shows what is left, and asks before it sends anything", r.planAgain)
 	created := func(t *follow.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
-	if r.outcome.Execution != "" && slices.ContainsFunc(tried, created) {
+	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers() // What it has replaced is being deleted.
+	if r.outcome.Execution != "" && slices.ContainsFunc(tried, created) && !isLive {
 		add("Z", "roll back", "plans the way back to the last complete deploy", func() { r.openRollback(r.stack, r.outcome.Execution) })
 	}
 	return keys, offers
