@@ -251,7 +251,11 @@ func (a *App) recreateCommands(p *plan.Plan) []string {
 
 // ReplanCommand returns the command that plans a rollout again. It does no I/O.
 func (a *App) ReplanCommand(r *Rollout) string {
-	return a.Command(a.invocationOfRollout(r).As(command.Plan))
+	inv := a.invocationOfRollout(r)
+	if inv.Verb == command.Deploy { // The other verbs show their plans before they ask.
+		inv.Verb = command.Plan
+	}
+	return a.Command(inv)
 }
 
 // ApplyCommand returns the command that does the same as a run with these approvals. It does no I/O.

@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -51,44 +50,6 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 	advice.Add(a.rollbackCommands(ctx, e, at)...)
 	advice.Add(a.forgetCommands(e.Run.Stack, e.Items)...)
 	return advice
-}
-
-// rollbackCommands offer the way back after a failure.
-func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt) []string {
-	gaveAway := e.Plan != nil && e.Plan.Any(func(it *plan.Item) bool { return it.MovesTo != record.Address{} })
-	if !e.CanRollBack || gaveAway { // A rollback would be blocked by what has left the stack.
-		return nil
-	}
-	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
-	back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
-	if exporter := at.followedExporter(); exporter != nil { // Alone, this stack would part from the other importers.
-		runs, _ := a.runs(ctx, exporter.plannedStack()) // the run's own rollback serves if the store cannot tell
-		if last := record.LastDeploy(runs); last != nil {
-			back.Targets = []string{last.ID}
-			back.UndoUpdates = true
-		}
-	}
-	return []string{a.Command(back)}
-}
-
-// followedExporter returns the first stack of the deploy whose changed exports the attempt's stack has followed, or nil.
-func (at *attempt) followedExporter() (exporter *Step) {
-	if at == nil || at.change.rollout == nil {
-		return nil
-	}
-	importer := at.change.Plan.Stack
-	for _, s := range slices.Backward(at.change.rollout.Planned()) {
-		if slices.ContainsFunc(s.Change.impacts, func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }) {
-			exporter = s
-			importer = s.plannedStack()
-		}
-	}
-	return exporter
-}
-
-// mayHaveUpdated reports whether an item may have begun to use what its run has created. Then that cannot go before the update is undone.
-func mayHaveUpdated(it deploy.ItemResult) bool {
-	return it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
 }
 
 // addGoingOn continues after a run of a plan. waits is set if another command must come first, which then says how to go on.

@@ -279,9 +279,9 @@ func (a *App) invocation(c *Change) command.Invocation {
 // Otherwise it lacks the source, which the plan has for any checkout, and is nil unless the run is a deploy.
 func (a *App) storedRequest(c *Change) *command.Invocation {
 	inv := a.invocation(c)
-	concernsOthers := c.rollout != nil || slices.ContainsFunc(c.Plan.Moves, record.Move.BetweenStacks)
 	switch {
-	case concernsOthers:
+	case c.Plan.Verb == plan.VerbRollback: // Its run says all that is needed to resume it.
+	case c.rollout != nil, movesBetweenStacks(c.Plan):
 		inv.Targets = a.withAppFolder(inv)
 		return &inv
 	case c.Plan.Verb == plan.VerbDeploy:

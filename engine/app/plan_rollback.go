@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,10 +10,12 @@ import (
 
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -25,12 +28,26 @@ func (a *App) planRollbacks(ctx context.Context, s *Selection) (_ *Rollout, err 
 		request.others = r.othersOf(step)
 		step.Change, err = a.planRollbackOf(ctx, step.ID, request)
 		if err != nil {
-			return nil, err
+			return nil, cmp.Or(whyNoExportReturns(r.Steps[:i], err), err)
 		}
 	}
 	r.adopt()
 	r.checkImporters()
 	return r, nil
+}
+
+// whyNoExportReturns names the blocked resource that an importer's refusal comes from, or is nil.
+func whyNoExportReturns(exporters []*Step, refusal error) error {
+	if _, lacksImport := errors.AsType[planner.StaleImportError](refusal); !lacksImport {
+		return nil
+	}
+	for _, s := range exporters {
+		p := s.Change.Plan
+		if blocked := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }); len(blocked) > 0 {
+			return words.ExportStaysGone.With(plan.Qualified(s.Path, p.Names().Typed(blocked[0].ID)), blocked[0].Why[0]).AsRefusal()
+		}
+	}
+	return nil
 }
 
 // planRollbackOf plans to roll back the run that a request names. It saves the plan unless it is empty.

@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -125,12 +127,22 @@ func (r *StackRun) Succeeded() bool {
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
-	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0:
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.awaitsImporters():
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)
 	isUndone := func(it deploy.ItemResult) bool { return ticked[it.ID] != nil && !it.Result.Succeeded() }
 	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
+}
+
+// awaitsImporters reports whether the stack has changed its exports and left only removals. If its importers did not follow, the app
+// would stay half changed.
+func (r *StackRun) awaitsImporters() bool {
+	isOpenChange := func(it deploy.ItemResult) bool {
+		return it.Action != action.Delete && it.Action != action.Retain && it.Result != event.Unchanged && !it.Result.Succeeded()
+	}
+	hasFollowers := slices.ContainsFunc(r.Step.Change.impacts, planner.Impact.NeedsFollower)
+	return hasFollowers && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
 }
 
 func (r *StackRun) state() stepState {

@@ -12,8 +12,10 @@ var (
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
 			"Give the new one another name, or take the import out of %2 and deploy that first")
 	ExportGoesBack = define("export.goes-back",
-		"stack %2 imports the export %1, which would change or go. If that import is new, roll %2 back first. "+
-			"If it has replaced another, a rollback with --undo-updates takes both stacks back")
+		"stack %2 imports the export %1, which would change or go. Roll %2 back first, or let a rollback with --undo-updates take both back. "+
+			"If neither can, deploy the earlier templates of both")
+	ExportStaysGone = define("export.stays-gone",
+		"%1 cannot go back, so neither can the stacks that import it. %2 Deploy the earlier templates of the whole app")
 	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
 	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
 	WeakUserOutside = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")

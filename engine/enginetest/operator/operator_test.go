@@ -51,7 +51,7 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 	p := planIn(op.read(s.preview()))
 	o = order{args: s.line, source: c.source, moves: slices.Concat(s.moves(c.stack), c.planned), licence: licence{app: shop, shown: p}}
 	if c.goesBack() {
-		earlier := op.releaseOf(c.stack, p.asOf)
+		earlier := op.releaseOf(c.stack, p.asOf[c.stack])
 		o.source = earlier.source
 		o.back = earlier.after
 		op.checkWayBack(p, earlier, records)

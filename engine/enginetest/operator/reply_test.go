@@ -119,17 +119,18 @@ func stackName(stack string) string {
 // A plan is what a command would do, in all its stacks.
 type plan struct {
 	items []item
-	asOf  string // the run to which it goes back
+	asOf  map[string]string // by stack: the run to which it goes back
 }
 
 func planIn(r reply) (p plan) {
+	p.asOf = map[string]string{}
 	for _, one := range r.byStack() {
 		result := resultOf[struct {
 			Items   []item
 			Allowed map[string][]string
 			Basis   struct{ AsOf string }
 		}](one)
-		p.asOf = result.Basis.AsOf
+		p.asOf[stackName(one.Stack)] = result.Basis.AsOf
 		for _, it := range result.Items {
 			it.stack = stackName(one.Stack)
 			it.Needs = slices.DeleteFunc(it.Needs, func(need string) bool { return slices.Contains(result.Allowed[it.ID], need) })

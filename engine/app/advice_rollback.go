@@ -1,0 +1,91 @@
+package app
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// rollbackCommands offer the way back after a failure, unless it leads nowhere.
+func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt) []string {
+	if !e.CanRollBack {
+		return nil
+	}
+	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
+	back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
+	if at == nil {
+		return []string{a.Command(back)}
+	}
+	exporter := at.change.followedExporter()
+	if exporter != nil && movesBetweenStacks(exporter.Change.Plan) { // No rollback reverses that.
+		return nil
+	}
+	if run := a.runThatTakesAlong(ctx, exporter, e.Run.Stack); run != "" { // Alone, this stack would part from the other importers.
+		back.Targets = []string{run}
+		back.UndoUpdates = true
+	} else if a.leadsNowhere(ctx, at.change, back) {
+		return nil
+	}
+	return []string{a.Command(back)}
+}
+
+// mayHaveUpdated reports whether an item may have begun to use what its run has created. Then that cannot go before the update is undone.
+func mayHaveUpdated(it deploy.ItemResult) bool {
+	return it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
+}
+
+func movesBetweenStacks(p *plan.Plan) bool {
+	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
+}
+
+// leadsNowhere reports whether a rollback would be refused, or is wholly blocked. After another error, the command itself says what it lacks.
+func (a *App) leadsNowhere(ctx context.Context, c *Change, back command.Invocation) bool {
+	p, _, err := a.rollbackAfter(c, back.UndoUpdates)(ctx, back.Targets[0])
+	if err != nil {
+		return words.IsRefusal(err)
+	}
+	return a.getsNowhere(back, p)
+}
+
+// followedExporter returns the first stack of the deploy whose changed exports this one has followed, or nil.
+func (c *Change) followedExporter() (exporter *Step) {
+	if c.rollout == nil {
+		return nil
+	}
+	importer := c.Plan.Stack
+	for _, s := range slices.Backward(c.rollout.Planned()) {
+		if slices.ContainsFunc(s.Change.impacts, func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }) {
+			exporter = s
+			importer = s.plannedStack()
+		}
+	}
+	return exporter
+}
+
+// runThatTakesAlong returns the last deploy of an exporter, which may be nil, if its rollback would take an importer back too.
+func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer record.StackID) string {
+	if exporter == nil {
+		return ""
+	}
+	stack := exporter.plannedStack()
+	together, _ := read(ctx, a, func(v record.View) (map[record.StackID]string, error) { // the importer's own rollback serves otherwise
+		runs, err := v.Executions(stack)
+		last := record.LastDeploy(runs)
+		if last == nil {
+			return nil, err
+		}
+		return planner.RunsToRollBack(v, stack, last.ID)
+	})
+	if together[importer] == "" {
+		return ""
+	}
+	return together[stack]
+}
