@@ -50,9 +50,9 @@ var classStyles = [describe.Unchanged + 1]struct {
 	role theme.Role
 	hint string
 }{
-	describe.LosesData:       {theme.Bad, "each asks for its name"},
-	describe.OpensAccess:     {theme.Warn, "ticked from the start; a shows all"},
-	describe.DropsProtection: {theme.Warn, "ticked from the start; a shows all"},
+	describe.LosesData:       {theme.Bad, "you confirm each by its name"},
+	describe.OpensAccess:     {theme.Warn, "ticked already; press a for all"},
+	describe.DropsProtection: {theme.Warn, "ticked already; press a for all"},
 	describe.Deletes:         {theme.Bad, "tick them yourself"},
 	describe.Blocked:         {theme.Warn, "the rest can go ahead"},
 	describe.TakesOver:       {theme.Warn, "tick them yourself"},
@@ -143,7 +143,7 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 		row.Values = data.searchText
 	}
 	if e.Class == describe.LosesData && len(e.Item().LooksMoved) == 1 { // See moveChoices.
-		row.Text += " (key 1 keeps it)"
+		row.Text += " (press 1 to keep it)"
 	}
 	return row
 }
