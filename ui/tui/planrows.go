@@ -51,8 +51,8 @@ var classStyles = [describe.Unchanged + 1]struct {
 	hint string
 }{
 	describe.LosesData:       {theme.Bad, "you confirm each by its name"},
-	describe.OpensAccess:     {theme.Warn, "ticked already; press a for all"},
-	describe.DropsProtection: {theme.Warn, "ticked already; press a for all"},
+	describe.OpensAccess:     {theme.Warn, "ticked already; press a to see more"},
+	describe.DropsProtection: {theme.Warn, "ticked already; press a to see more"},
 	describe.Deletes:         {theme.Bad, "tick them yourself"},
 	describe.Blocked:         {theme.Warn, "the rest can go ahead"},
 	describe.TakesOver:       {theme.Warn, "tick them yourself"},
