@@ -135,7 +135,7 @@ func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
 		if step.Deferred {
 			return nothingSent(words.WholeDeferred.With(step.Path))
 		}
-		if err := a.checkNotOvertaken(ctx, step.Change.Plan); err != nil {
+		if err := a.checkNotOvertaken(ctx, step.Change); err != nil {
 			return err
 		}
 	}
@@ -143,12 +143,13 @@ func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
 }
 
 // checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
-func (a *App) checkNotOvertaken(ctx context.Context, p *plan.Plan) error {
-	since, err := a.ChangedSince(ctx, p)
+func (a *App) checkNotOvertaken(ctx context.Context, c *Change) error {
+	since, err := a.ChangedSince(ctx, c.Plan)
 	if len(since.Changed) == 0 || err != nil {
 		return err
 	}
-	return nothingSent(words.WholeOvertaken.With(ShortList(lists.Map(since.Changed, func(c RecordChange) string { return c.ID }))))
+	changed := lists.Map(since.Changed, func(r RecordChange) string { return r.ID })
+	return nothingSent(words.WholeOvertaken.With(ShortList(changed), a.Command(a.invocation(c).As(command.Plan))))
 }
 
 func nothingSent(why words.Fact) error { return blockedBy(words.NothingSent.With(why)) }

@@ -24,7 +24,7 @@ var (
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
 	WholeNeedsFlags = define("approval.whole-flags", "%1; to go on, add %2")
 	WholeDeferred   = define("approval.whole-deferred", "%1 can be planned only after the stacks before it. Deploy those first, by their names")
-	WholeOvertaken  = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Plan again")
+	WholeOvertaken  = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Next: %2")
 
 	ApprovalPattern     = define("approval.pattern", "%1 %2: this takes the name of each resource, and no pattern")
 	ApprovalOrder       = define("approval.order", "--allow-replace %1=%2: expected ID or ID=%3")

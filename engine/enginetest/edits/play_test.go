@@ -123,6 +123,9 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 	p.end()
 	time.Sleep(rest)
 
+	if len(result.LeftToDelete) > 0 { // A rollback returns to this deploy, which has left more than its template says.
+		pl.good = nil
+	}
 	switch {
 	case m.kind == ignored && p.struck():
 		pl.good = nil

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // The checks of this file are about the commands that the program suggests.
@@ -66,7 +67,8 @@ func (op *operator) checkReply(c *course, s suggestion) {
 func (op *operator) checkGetsSomewhere(s suggestion) {
 	r := op.ask(s.preview()...)
 	items := planIn(r).items
-	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" })
+	// What another stack still uses goes once that stack is deployed, and its row says so.
+	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" && !it.says(words.UsedByOtherStack) })
 	if isBlocked && !slices.ContainsFunc(items, item.changes) {
 		fail("a suggested way back is wholly blocked", "%s: %v", s, r.Problems)
 	}
@@ -178,7 +180,7 @@ func (c commit) hasOutdatedEntry() bool {
 
 // wantsTakenName reports whether a table is blocked whose fixed name belongs to one that a run has kept. A plain deploy takes nothing back.
 func (op *operator) wantsTakenName(c *course) bool {
-	return slices.ContainsFunc(planIn(op.read(c.run.preview())).items, func(it item) bool {
+	return slices.ContainsFunc(planIn(op.read(c.preview())).items, func(it item) bool {
 		r := c.source.find(numberIn(it.ID))
 		if it.Action != "blocked" || r == nil || !r.named {
 			return false

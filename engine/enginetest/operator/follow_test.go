@@ -91,6 +91,9 @@ func (op *operator) newCourse(w wish, more []string) *course {
 	return c
 }
 
+// preview is the command that plans the wish anew, with the moves that the operator has typed.
+func (c *course) preview() line { return c.run.preview().with(moveFlags(c.moves)...) }
+
 // follow gives the opening command, and after each stop the first suggested one.
 func (op *operator) follow(c *course) ending {
 	next := suggestion{line: c.opening, isOwn: true}

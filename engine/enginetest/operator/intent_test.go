@@ -79,7 +79,7 @@ func (op *operator) canAnswer(c *course) bool {
 	careful.hasty = false
 	hasForgotten := slices.ContainsFunc(op.movesToGive(careful), func(m move) bool { return !slices.Contains(c.moves, m) })
 	lastRead := planIn(op.latest)
-	again := planIn(op.read(c.run.preview().with(moveFlags(c.moves)...))) // The result of a run has no suggestions.
+	again := planIn(op.read(c.preview())) // The result of a run has no suggestions.
 	seemsMoved := slices.ContainsFunc(slices.Concat(planIn(c.last).items, lastRead.items, again.items), func(it item) bool {
 		return len(it.LooksMoved) > 0 && !it.says(words.BackMoveUnfinished)
 	})

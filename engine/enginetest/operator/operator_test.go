@@ -152,10 +152,12 @@ func (w *world) noteEnd(r reply) {
 
 // recover runs what status suggests for each stack that a dead run has locked. It returns the reply of the last recovery.
 func (op *operator) recover() (last reply) {
-	for _, status := range resultOf[[]stackStatus](op.ask("status")) {
-		if status.Hold == nil {
-			continue
+	for range stacks { // One recovery may take two locks, so it asks again each time.
+		locked := lists.Filter(resultOf[[]stackStatus](op.ask("status")), func(s stackStatus) bool { return s.Hold != nil })
+		if len(locked) == 0 {
+			break
 		}
+		status := locked[0]
 		offered := status.suggestions()
 		if len(offered) == 0 || offered[0].verb() != "recover" {
 			fail("status suggests no recovery of a dead run", "%v", status.Next)
