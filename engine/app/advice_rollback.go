@@ -75,17 +75,16 @@ func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer re
 	if exporter == nil {
 		return ""
 	}
-	stack := exporter.plannedStack()
-	together, _ := read(ctx, a, func(v record.View) (map[record.StackID]string, error) { // the importer's own rollback serves otherwise
-		runs, err := v.Executions(stack)
-		last := record.LastDeploy(runs)
-		if last == nil {
-			return nil, err
+	run, _ := read(ctx, a, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
+		runs, err := v.Executions(exporter.plannedStack())
+		if err != nil {
+			return "", err
 		}
-		return planner.RunsToRollBack(v, stack, last.ID)
+		run, err := planner.RunThatTakesAlong(v, exporter.plannedStack(), importer)
+		if last := record.LastDeploy(runs); last == nil || last.ID != run {
+			return "", err
+		}
+		return run, nil
 	})
-	if together[importer] == "" {
-		return ""
-	}
-	return together[stack]
+	return run
 }

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
@@ -27,8 +28,11 @@ func (a *App) planRollbacks(ctx context.Context, s *Selection) (_ *Rollout, err 
 		request.earlier = plansOf(r.Steps[:i])
 		request.others = r.othersOf(step)
 		step.Change, err = a.planRollbackOf(ctx, step.ID, request)
+		if _, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport {
+			err = cmp.Or(whyNoExportReturns(r.Steps[:i]), a.whichExporterGoesFirst(ctx, step.ID), err)
+		}
 		if err != nil {
-			return nil, cmp.Or(whyNoExportReturns(r.Steps[:i], err), err)
+			return nil, err
 		}
 	}
 	r.adopt()
@@ -36,11 +40,21 @@ func (a *App) planRollbacks(ctx context.Context, s *Selection) (_ *Rollout, err 
 	return r, nil
 }
 
-// whyNoExportReturns names the blocked resource that an importer's refusal comes from, or is nil.
-func whyNoExportReturns(exporters []*Step, refusal error) error {
-	if _, lacksImport := errors.AsType[planner.StaleImportError](refusal); !lacksImport {
-		return nil
+// whichExporterGoesFirst names the rollback that would give an importer its earlier value again, or is nil.
+func (a *App) whichExporterGoesFirst(ctx context.Context, importer record.StackID) error {
+	runs, _ := a.runs(ctx, importer) // the plan's own refusal stands if the store cannot say more
+	for _, answer := range lists.Filter(record.Used(runs), resource.Answered.IsFromStack) {
+		exporter := record.StackID{Name: answer.From, Scope: importer.Scope}
+		run, _ := read(ctx, a, func(v record.View) (string, error) { return planner.RunThatTakesAlong(v, exporter, importer) })
+		if run != "" {
+			return words.ImportGoesBack.With(exporter.Name, a.Line("rollback", run, "--undo-updates")).AsRefusal()
+		}
 	}
+	return nil
+}
+
+// whyNoExportReturns names the blocked resource that leaves an importer without its earlier value, or is nil.
+func whyNoExportReturns(exporters []*Step) error {
 	for _, s := range exporters {
 		p := s.Change.Plan
 		if blocked := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }); len(blocked) > 0 {

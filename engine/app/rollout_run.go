@@ -127,7 +127,7 @@ func (r *StackRun) Succeeded() bool {
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
-	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.awaitsImporters():
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyRemovals():
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)
@@ -135,13 +135,13 @@ func (r *StackRun) Succeeded() bool {
 	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
 }
 
-// awaitsImporters reports whether the stack has changed its exports and left only removals. If its importers did not follow, the app
-// would stay half changed.
-func (r *StackRun) awaitsImporters() bool {
+// leavesOnlyRemovals reports whether the stack is one of several that change an export, and has left only removals. If the others did
+// not follow, the app would stay half changed.
+func (r *StackRun) leavesOnlyRemovals() bool {
 	isOpenChange := func(it deploy.ItemResult) bool {
 		return it.Action != action.Delete && it.Action != action.Retain && it.Result != event.Unchanged && !it.Result.Succeeded()
 	}
-	hasFollowers := slices.ContainsFunc(r.Step.Change.impacts, planner.Impact.NeedsFollower)
+	hasFollowers := r.Part.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(r.Step.Change.impacts, planner.Impact.NeedsFollower)
 	return hasFollowers && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
 }
 

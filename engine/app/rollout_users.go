@@ -69,7 +69,8 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 		return words.ImporterUnselected.With(), true
 	}
 	for _, it := range lists.Where(p.Items, isChange) {
-		if !runs(s, it) {
+		mayStay := it.Removal && p.Verb == plan.VerbRollback // Going back must not cost what the importer has created since.
+		if !runs(s, it) && !mayStay {
 			return words.ImporterUnapproved.With(p.Names().Typed(it.ID)), true
 		}
 	}

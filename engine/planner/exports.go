@@ -55,20 +55,22 @@ func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 
 // checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
 func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
-	return m.env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(m.stack)
-		if err != nil {
-			return err
-		}
-		now, changed := outputsSince(runs, execution)
-		uses, err := state.UsesOf(v, m.stack)
-		for _, o := range lists.Filter(now, changed) {
-			if importers := uses.Importers(m.stack, o); len(importers) > 0 {
-				return words.ExportGoesBack.With(o.Export, importers[0].Name).AsRefusal()
-			}
-		}
+	var runs []record.Execution
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+		runs, err = v.Executions(m.stack)
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	now, changed := outputsSince(runs, execution)
+	uses, err := m.readUses(ctx)
+	for _, o := range lists.Filter(now, changed) {
+		if importers := uses.Importers(m.stack, o); len(importers) > 0 {
+			return m.refuseGoingBack(ctx, o.Export, importers[0])
+		}
+	}
+	return err
 }
 
 // outputsSince returns the stored outputs, and a test for those that a run or a later one added or changed.

@@ -1,6 +1,8 @@
 package planner
 
 import (
+	"cmp"
+	"context"
 	"slices"
 
 	"reclaim/engine/model/record"
@@ -8,6 +10,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // An export and its importers change in one deploy, so they go back in one rollback too. Neither could go first alone (S62).
@@ -28,6 +31,39 @@ func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record
 		}
 	}
 	return found, nil
+}
+
+// RunThatTakesAlong returns the newest deploy of an exporter whose rollback would take an importer back too, or "".
+func RunThatTakesAlong(v record.View, exporter, importer record.StackID) (string, error) {
+	runs, err := v.Executions(exporter)
+	for _, e := range slices.Backward(runs) {
+		if e.Verb != record.VerbDeploy || e.Refused {
+			continue
+		}
+		together, err := RunsToRollBack(v, exporter, e.ID)
+		if err != nil {
+			return "", err
+		}
+		if together[importer] != "" {
+			return e.ID, nil
+		}
+	}
+	return "", err
+}
+
+// refuseGoingBack names the rollback that takes an importer off an export: together with this stack, or else alone.
+func (m *maker) refuseGoingBack(ctx context.Context, export string, importer record.StackID) error {
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		run, err := RunThatTakesAlong(v, m.stack, importer)
+		theirs, theirErr := v.Executions(importer)
+		if err := cmp.Or(err, theirErr); err != nil {
+			return err
+		}
+		if last := record.LastDeploy(theirs); run == "" && last != nil {
+			run = cmp.Or(last.Of, last.ID)
+		}
+		return words.ExportGoesBack.With(export, importer.Name, m.rollbackLine(run)).AsRefusal()
+	})
 }
 
 // followersOf returns the runs with which other stacks have exchanged an import for one that the rollback of a run takes away.

@@ -66,7 +66,7 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 	if !isDeletedHere {
 		markLeavers(own, old, words.LeavesReplaced.With(old.Physical, data))
 	}
-	if isOwn || slices.Contains(m.opts.Others, old.Stack.Name) { // The row of the version that comes back says it.
+	if isOwn { // The row of the version that comes back says it.
 		return
 	}
 	returns := func(f diff.Field) bool {

@@ -43,8 +43,6 @@ func (i Impact) Refusal(p *plan.Plan) words.Fact {
 		return words.StackImported.With(name, importer).AsRefusal()
 	case i.Breaks():
 		return words.ImportDeletedFirst.With(i.Lookup, importer, i.GoesFirst).AsRefusal()
-	case p.Basis.AsOf != "":
-		return words.ExportGoesBack.With(name, importer).AsRefusal()
 	case !stays:
 		return words.ExportInUse.With(name, importer).AsRefusal()
 	}
@@ -206,6 +204,8 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
 		switch {
+		case m.opts.Stored != nil && isOutside && i.NeedsFollower():
+			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
 			return i.Refusal(p)
 		case i.GoesFirst != "":

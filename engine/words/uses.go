@@ -12,8 +12,9 @@ var (
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
 			"Give the new one another name, or take the import out of %2 and deploy that first")
 	ExportGoesBack = define("export.goes-back",
-		"stack %2 imports the export %1, which would change or go. Roll %2 back first, or let a rollback with --undo-updates take both back. "+
-			"If neither can, deploy the earlier templates of both")
+		"stack %2 imports the export %1, which would change or go. Deploy the earlier templates of both, or roll back: %3")
+	ImportGoesBack = define("export.import-goes-back",
+		"the earlier deploy needs a value that stack %1 no longer exports. This takes both stacks back: %2")
 	ExportStaysGone = define("export.stays-gone",
 		"%1 cannot go back, so neither can the stacks that import it. %2 Deploy the earlier templates of the whole app")
 	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
@@ -24,7 +25,7 @@ var (
 	UserInterrupted  = define("export.user-interrupted", "%3 is deleted first, and stack %2 uses it by the %1. For a moment there is none")
 	ImportKept       = define("export.import-kept", "stack %2 no longer offers this value of the %1. Only stacks that have had it still get it")
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
-		"It stays while stack %2 has the old value of the %1. Deploy %2 first.")
+		"It stays until a deploy of stack %2 is complete, which may still have the old value of the %1. Deploy %2 first.")
 	RunAwaitsStacks = define("run.awaits-stacks", "until %1 has moved on")
 	RunIsLive       = define("run.is-live", "%1. The release is live. Left to delete: %2")
 	StacksBrought   = define("project.stacks-brought", "%1 is not deployed yet, and has what %2 imports, so it is included")

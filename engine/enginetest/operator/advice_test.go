@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -68,7 +69,10 @@ func (op *operator) checkGetsSomewhere(s suggestion) {
 	r := op.ask(s.preview()...)
 	items := planIn(r).items
 	// What another stack still uses goes once that stack is deployed, and its row says so.
-	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" && !it.says(words.UsedByOtherStack) })
+	waitsForOther := func(it item) bool {
+		return it.says(words.UsedByOtherStack) || testtool.Says(it.Reason, words.UsedByOtherStack.With("*", "*"))
+	}
+	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" && !waitsForOther(it) })
 	if isBlocked && !slices.ContainsFunc(items, item.changes) {
 		fail("a suggested way back is wholly blocked", "%s: %v", s, r.Problems)
 	}

@@ -222,7 +222,7 @@ func TestAnExportThatAnotherStackHasImportedStays(t *testing.T) { // S62
 		user, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file})
 		w.must(err)
 		w.apply(user, deploy.ExitDone)
-		if _, err := w.tryRollback(run); err == nil || !testtool.Says(err.Error(), words.ExportGoesBack.With("url", "user")) {
+		if _, err := w.tryRollback(run); err == nil || !testtool.Says(err.Error(), words.ExportGoesBack.With("url", "user", "reclaim rollback e-*")) {
 			w.Errorf("got %v", err)
 		}
 	})
