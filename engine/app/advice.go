@@ -109,7 +109,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		a.addAllowing(&advice, run, merged)
 	}
 	for _, part := range p.plans() {
-		advice.Add(a.recreateCommands(part)...)
+		advice.Join(a.adviseOnRecreating(ctx, part))
 	}
 	return advice
 }
@@ -236,17 +236,24 @@ func lostData(p *plan.Plan) string {
 	})))
 }
 
-// recreateCommands is nil unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,
+// adviseOnRecreating is empty unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,
 // unless a resource has gone to another stack, which blocks that deploy too.
-func (a *App) recreateCommands(p *plan.Plan) []string {
+func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advice {
 	needsNewOne := func(it *plan.Item) bool {
 		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
 	isElsewhere := func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice }
 	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) || p.Any(isElsewhere) {
-		return nil
+		return command.Advice{}
 	}
-	return []string{a.Line("deploy", "--as-of", p.Basis.AsOf)}
+	var r request
+	r.AsOf = p.Basis.AsOf
+	c, err := a.makeAsOf(ctx, r)
+	if err != nil { // The command itself says what it lacks, such as a secret.
+		return command.Advice{Next: []string{a.Line("deploy", "--as-of", r.AsOf)}}
+	}
+	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // The flags of a rollback do not fit a deploy.
+	return a.adviseOn(ctx, prospectOf(inv, c, c.Plan), inv)
 }
 
 // ReplanCommand returns the command that plans a rollout again. It does no I/O.

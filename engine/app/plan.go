@@ -164,11 +164,14 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	if !a.Asked.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
-	return a.makePlan(ctx, c, t, moves, o)
+	if err := a.makePlan(ctx, c, t, moves, o); err != nil {
+		return nil, err
+	}
+	return c, c.save(ctx)
 }
 
-// makePlan gives a change its plan, and saves that. If only saving fails, it returns both the change and the error.
-func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) (*Change, error) {
+// makePlan gives a change its plan.
+func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) error {
 	w := c.workspace
 	c.withMoves = func(ctx context.Context, moves []string) (*plan.Plan, error) {
 		o := o
@@ -192,10 +195,10 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 		c.impacts, err = planner.Impacts(ctx, w.store, c.Plan)
 	}
 	if err != nil {
-		return nil, err
+		return err
 	}
 	c.OnlyOutputs = a.OnlyOutputs(ctx, c.Plan)
-	return c, c.save(ctx)
+	return nil
 }
 
 func (c *Change) save(ctx context.Context) error {

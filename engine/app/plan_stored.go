@@ -158,8 +158,17 @@ func (w *workspace) missingUpload(ctx context.Context, texts []string) (string, 
 	return "", nil
 }
 
-// planAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
+// planAsOf is makeAsOf, and saves the plan. If only saving fails, it returns both the change and the error.
 func (a *App) planAsOf(ctx context.Context, r request) (*Change, error) {
+	c, err := a.makeAsOf(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	return c, c.save(ctx)
+}
+
+// makeAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
+func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
 		return nil, err
@@ -204,14 +213,15 @@ func (a *App) planAsOf(ctx context.Context, r request) (*Change, error) {
 	o.Selected = r.Only
 	o.NoRefresh = a.Asked.NoRefresh
 	a.addThrowawayOptions(&o, w.stack)
-	c, err := a.makePlan(ctx, &Change{workspace: w, params: s.params.Values, takeOver: takeOver}, &s.target, r.Moves, o)
-	if c != nil {
-		c.asked = a.invocationOfTarget(&s.target, w, takeOver)
-		c.asked.AsOf = r.AsOf
-		c.asked.Only = r.Only
-		c.asked.Moves = r.Moves
+	c := &Change{workspace: w, params: s.params.Values, takeOver: takeOver}
+	if err := a.makePlan(ctx, c, &s.target, r.Moves, o); err != nil {
+		return nil, err
 	}
-	return c, err
+	c.asked = a.invocationOfTarget(&s.target, w, takeOver)
+	c.asked.AsOf = r.AsOf
+	c.asked.Only = r.Only
+	c.asked.Moves = r.Moves
+	return c, nil
 }
 
 // openAsOf opens the stack of a run, and loads that run's source.

@@ -166,7 +166,7 @@ func (op *operator) checkPersonIsNeeded(c *course, end ending) {
 
 // needsPerson reports whether a template must change, or the operator must ask for more than a part of the app.
 func (op *operator) needsPerson(c *course) bool {
-	mustEdit := c.blind || c.source.find(strangersNumber) != nil || c.source.hasOutdatedEntry() || op.wantsTakenName(c)
+	mustEdit := c.blind || c.source.find(strangersNumber) != nil || op.repo.head().hasOutdatedEntry() || op.wantsTakenName(c)
 	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
 	hasNoWayBack := c.isRollback() && op.deletedByHand
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
