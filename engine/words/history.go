@@ -42,7 +42,7 @@ var (
 	MoreRetained   = define("data.more-retained", "Earlier runs also retained %1, which may be the one with the data.")
 	LeavesReplaced = defineRow("data.leaves-replaced", "leaves the replaced one",
 		"It stops using %1, which was replaced. What is in that one (%2) stays behind.")
-	ReturnsToReplaced = defineRow("data.returns-to-replaced", "goes back to the replaced one",
+	ReturnsToReplaced = defineRow("data.returns-to-replaced", "back to the replaced one",
 		"It goes back to %1, which was replaced. What is in the newer one (%2) stays behind.")
 	LeavesRetained = defineRow("data.leaves-retained", "leaves a retained one",
 		"It stops using %1, which was retained and is no longer managed. What is in that one (%2) stays behind.")
