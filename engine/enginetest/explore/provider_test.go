@@ -168,7 +168,8 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 	if last := x.sent[about]; last.by != nil && last.by != p && (last.by.dead || last.by == x.asleep) && x.clock.now.Before(last.at.Add(callTime)) {
 		x.broken("S33: %s of %s is sent while a call of a former holder may still be carried out", op, b.schema.Type)
 	}
-	if p.fate == "it is denied" && p.plan != nil {
+	cleansUpOther := op == "delete" && x.sent[about].by != p // A failed clean-up stops no other delete (S60).
+	if p.fate == "it is denied" && p.plan != nil && !cleansUpOther {
 		x.broken("S40: %s is sent after a denial", op)
 	}
 	p.lastCall, p.sawFailed = op, 0
