@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// The advice after a plan. advice_run.go has that after a run, and advice_status.go that from the store alone.
+// The advice after a plan. advice_run.go has that after a run, and advice_status.go and advice_resume.go that from the store alone.
 
 // A prospect is what a suggested command would do: its changes, with the part of each plan that is still to run.
 type prospect struct {
@@ -84,9 +84,11 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		return command.Advice{Next: unlocking}
 	}
 	advice := command.Advice{Next: a.preparations(ctx, p)}
-	if p.begun && p.looksMoved() && p.planAgain(ctx) != nil { // The run may have overtaken a suggestion.
-		advice.Add(a.Command(p.inv.As(command.Plan)))
-		return advice
+	if p.begun && p.looksMoved() { // The run may have overtaken a suggestion.
+		if err := p.planAgain(ctx); err != nil {
+			advice.Add(a.Command(p.inv.As(command.Plan)))
+			return advice
+		}
 	}
 	if p.looksMoved() { // The missing approvals would delete it (S67).
 		a.addMoving(ctx, &advice, p)
@@ -135,8 +137,9 @@ func (a *App) unlockCommands(ctx context.Context, p prospect) (lines []string) {
 		if !part.Locked { // A read after the plan was saved would copy the whole store again.
 			continue
 		}
-		lock, _ := a.Lock(ctx, part.Stack)          // the next command reports an unreadable one
-		if lock != nil && lock.Owner != a.Owner() { // Our own runs of other stacks will have ended by then.
+		lock, _ := a.Lock(ctx, part.Stack) // the next command reports an unreadable one
+		// Our own runs of other stacks will have ended by then.
+		if lock != nil && lock.Owner != a.Owner() {
 			lines = append(lines, a.Locked(ctx, lock).Next...)
 		}
 	}

@@ -125,44 +125,51 @@ func (s *session) checkScopes(r *app.Rollout) error {
 	return nil
 }
 
-// reportRefusal makes the reply for plans that did not run, and has the store remember what was asked for.
-// p is nil if the flags do not fit the plans. It returns the error unless the reply of the only stack has it.
+// reportRefusal makes the reply for plans that did not run. p is nil if the flags do not fit the plans.
+// It returns the error unless the reply of the only stack has it.
 func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Rollout, p *app.Proposal, why error) error {
 	// The next command of a throwaway stack has the scope in the stack's name.
 	lacksScope := s.app.DestroysThrowaway() && s.app.Scope == ""
 	isAdvised := p != nil && (s.isRefusal(why) || lacksScope)
 	if isAdvised {
 		sel.result.Advice = s.app.AdviseOnRefusal(ctx, p.Parts[0].Change, p.Parts[0].Plan)
+		s.rememberRefusal(ctx, r, why)
 	}
 	advice := sel.result.Advice
-	isAlone := len(r.Steps) == 1
-	if isAlone {
-		s.rep.text += s.page().Advice(advice)
-	}
-	for _, step := range r.Planned() {
-		s.forStack(sel, func() error {
-			s.rep.stack = step.Change.Plan.Stack.String()
-			s.rep.result = step.Change.Plan // a script reads from it what is to approve
-			if !isAlone {
-				return nil
-			}
-			if isAdvised {
-				s.rep.result = planJSON{Plan: step.Change.Plan, Next: orEmpty(advice.Next), Loses: advice.Loses}
-			}
-			return why
-		})
-		if !isAdvised {
-			continue
+	if len(r.Steps) > 1 {
+		for _, step := range r.Planned() {
+			s.replyUnrun(sel, step, step.Change.Plan, nil)
 		}
+		s.rep.text += s.page().Advice(advice)
+		return why
+	}
+	s.rep.text += s.page().Advice(advice)
+	for _, step := range r.Planned() {
+		var result any = step.Change.Plan
+		if isAdvised {
+			result = planJSON{Plan: step.Change.Plan, Next: orEmpty(advice.Next), Loses: advice.Loses}
+		}
+		s.replyUnrun(sel, step, result, why)
+	}
+	return nil
+}
+
+// replyUnrun gives a stack its plan as the result, from which a script reads what is to approve.
+func (s *session) replyUnrun(sel *selection, step *app.Step, result any, why error) {
+	s.forStack(sel, func() error {
+		s.rep.stack = step.Change.Plan.Stack.String()
+		s.rep.result = result
+		return why
+	})
+}
+
+// rememberRefusal has the store keep what was asked for, so that status can repeat it.
+func (s *session) rememberRefusal(ctx context.Context, r *app.Rollout, why error) {
+	for _, step := range r.Planned() {
 		if err := s.app.Refuse(ctx, step.Change, why); err != nil {
 			s.note("the refusal is not in the history: %v", err)
 		}
 	}
-	if isAlone {
-		return nil
-	}
-	s.rep.text += s.page().Advice(advice)
-	return why
 }
 
 // isRefusal reports whether an unattended run was refused for what it would do. A person who says no needs no advice.
