@@ -22,5 +22,5 @@ func (a *App) whyUsed(ctx context.Context, o *recovery.Orphan) (*words.Fact, err
 	if !isUsed {
 		return nil, err
 	}
-	return new(words.UsedByOtherStack.With(use.Lookup, use.By.Name)), err
+	return new(use.WhyKept()), err
 }

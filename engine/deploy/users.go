@@ -128,7 +128,7 @@ func (d *deployment) keptForOther(it *plan.Item) ending {
 	if !isKept || !it.Removal {
 		return proceed
 	}
-	why := words.UsedByOtherStack.With(u.Lookup, u.By.Name)
+	why := u.WhyKept()
 	if d.isInDeploy(u.By) { // That stack's own result says why it has not moved on.
 		return ends(event.Skipped, why)
 	}

@@ -190,7 +190,7 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	kept := uses.Keep(lists.Map(deletes, func(it *plan.Item) *record.Record { return m.state.Generation(it.Ref()) }))
 	for _, it := range deletes {
 		if u, isKept := kept[it.Ref()]; isKept {
-			it.Block(verdict.StillUsed, words.UsedByOtherStack.With(u.Lookup, u.By.Name))
+			it.Block(verdict.StillUsed, u.WhyKept())
 		}
 	}
 	return err

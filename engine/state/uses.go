@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // An export is a name for new importers. What a stack has imported is in that stack's own runs, and stays there until a deploy of it
@@ -21,7 +22,8 @@ type Use struct {
 	Value    value.Value
 	Standing Standing
 
-	origins []origin // several if Of has only passed the value on
+	leftBehind bool     // By had the object itself before it moved, and has not been deployed since
+	origins    []origin // several if Of has only passed the value on
 }
 
 // Standing says whether a stack still puts out a value.
@@ -46,6 +48,14 @@ type origin struct {
 
 // IsWeak reports whether the value is read without an import, which leaves the output free to change.
 func (u *Use) IsWeak() bool { return u.Lookup.Kind == resource.LookupOutput }
+
+// WhyKept explains why an object that the value is made of cannot go yet.
+func (u *Use) WhyKept() words.Fact {
+	if u.leftBehind {
+		return words.UsedByFormerStack.With(u.By.Name)
+	}
+	return words.UsedByOtherStack.With(u.Lookup, u.By.Name)
+}
 
 // In returns the output among those of u.Of that the use refers to.
 func (u *Use) In(outputs []record.Output) (record.Output, bool) {
@@ -178,7 +188,29 @@ func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 			all = append(all, l.usesBy(id, l.runsOf(id))...)
 		}
 	}
+	for _, r := range lists.Where(l.recordsOf(stack), (*record.Record).MovedIn) {
+		all = append(all, l.leftBehindBy(r, all)...)
+	}
 	return all, cmp.Or(err, l.err)
+}
+
+// leftBehindBy returns the uses of a moved object by its former stacks, whose records name it without an import until their next deploy.
+func (l *ledger) leftBehindBy(r *record.Record, known Uses) (uses Uses) {
+	namesIt := func(text string) bool { return Mentions(text, r) }
+	usesIt := func(user record.Record) bool { return slices.ContainsFunc(Scalars(value.OfMap(user.Params)), namesIt) }
+	for _, d := range r.MovedFrom {
+		former := record.StackID{Name: d.From.Stack, Scope: r.Stack.Scope}
+		isKnown := slices.ContainsFunc(known, func(u Use) bool { return u.By == former && u.Names(r) })
+		if former == r.Stack || isKnown {
+			continue
+		}
+		if slices.ContainsFunc(l.recordsOf(former), usesIt) {
+			uses = append(uses, Use{By: former, Of: r.Stack, Value: value.Of(r.Physical), Standing: Ended, leftBehind: true,
+				Lookup:  resource.Lookup{Kind: resource.LookupOutput, Name: r.Stack.Name, Output: r.ID},
+				origins: []origin{{stack: r.Stack.Name, sources: []record.Ref{r.Ref()}}}})
+		}
+	}
+	return uses
 }
 
 // UsesBy returns what a stack has from others, the newest first. A run counts once it has ended with results: until then, nothing

@@ -70,7 +70,7 @@ func (op *operator) checkGetsSomewhere(s suggestion) {
 	items := planIn(r).items
 	// What another stack still uses goes once that stack is deployed, and its row says so.
 	waitsForOther := func(it item) bool {
-		return it.says(words.UsedByOtherStack) || testtool.Says(it.Reason, words.UsedByOtherStack.With("*", "*"))
+		return it.says(words.UsedByOtherStack, words.UsedByFormerStack) || testtool.Says(it.Reason, words.UsedByOtherStack.With("*", "*"))
 	}
 	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" && !waitsForOther(it) })
 	if isBlocked && !slices.ContainsFunc(items, item.changes) {

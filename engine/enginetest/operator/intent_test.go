@@ -89,7 +89,8 @@ func (op *operator) canAnswer(c *course) bool {
 
 // isMeant reports whether the operator means what an item loses. An update or a replacement follows from an edit, and so does the removal
 // of a replaced version. Any other removal is meant only if the source no longer has the resource, at any address.
+// A layer under a new ID is a new version, unless a move says otherwise.
 func (it item) isMeant(source commit) bool {
 	r := source.find(numberIn(it.ID))
-	return it.dropped() == "" || r == nil || r.address() == it.address()
+	return it.dropped() == "" || r == nil || r.address() == it.address() || (r.kind == layer && it.Action == "delete")
 }
