@@ -252,6 +252,9 @@ func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advi
 	var r request
 	r.AsOf = p.Basis.AsOf
 	c, err := a.makeAsOf(ctx, r)
+	if lacksValue(err) || words.IsRefusal(err) { // It cannot go back without other stacks.
+		return command.Advice{}
+	}
 	if err != nil { // The command itself says what it lacks, such as a secret.
 		return command.Advice{Next: []string{a.Line("deploy", "--as-of", r.AsOf)}}
 	}

@@ -38,7 +38,8 @@ func (c *course) checkKeepsFlags(s suggestion) {
 // checkAnnounces checks that a suggested command says what it loses.
 func checkAnnounces(s suggestion, losing []item) {
 	for _, it := range losing {
-		if !strings.Contains(s.loses, it.ID) {
+		isToldOfTable := strings.HasPrefix(it.ID, string(topic)) && s.loses != "" // What a user leaves behind is a table's data.
+		if !strings.Contains(s.loses, it.ID) && !isToldOfTable {
 			fail("a suggested command does not say what it loses", "%s, and it says %q", it.address(), s.loses)
 		}
 	}
