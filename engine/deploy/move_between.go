@@ -25,9 +25,6 @@ import (
 //
 // A recovery repeats the last two. That undoes a move which died before the second, and finishes any other.
 
-// moveVerb is the verb of the two runs that lock the stacks.
-const moveVerb = "move"
-
 // moveBetweenStacks carries out a plan's moves to and from other stacks. It runs before the plan's own stack is locked.
 func moveBetweenStacks(ctx context.Context, env Env, r *Request, moves []record.Move) error {
 	route := func(m record.Move) [2]string { return [2]string{m.From.Stack, m.To.Stack} }
@@ -55,7 +52,7 @@ func pendingMoves(ctx context.Context, env Env, scope resource.Scope, moves []re
 func moveUnderLocks(ctx context.Context, env Env, r *Request, moves []record.Move) (err error) {
 	locks := map[string]record.Lock{}
 	for _, stack := range move.Stacks(r.Plan.Stack.Scope, moves) {
-		wanted := env.newLock(stack, moveVerb)
+		wanted := env.newLock(stack, record.VerbMove)
 		wanted.Request = r.Asked // After a kill, nothing else says which deploy is to go on.
 		lock, lockErr := env.Store.Acquire(ctx, wanted)
 		if lockErr != nil {
@@ -181,7 +178,7 @@ func (t transfer) finish(ctx context.Context) ([]ItemResult, error) {
 	byMove := func(note record.Tombstone) record.Move { return note.Transit.Move }
 	for _, notes := range lists.GroupBy(slices.Concat(announced, departed), byMove) {
 		m := notes[0].Transit.Move
-		results = append(results, ItemResult{ID: m.To.ID, Gen: m.Gen, Type: notes[0].Type, Action: moveVerb, Result: event.Done,
+		results = append(results, ItemResult{ID: m.To.ID, Gen: m.Gen, Type: notes[0].Type, Action: record.VerbMove, Result: event.Done,
 			Physical: m.Physical, Reason: fate(m, departed).String()})
 	}
 	return results, nil
@@ -267,7 +264,7 @@ func recoverMoves(ctx context.Context, env Env, lock record.Lock) (results []Ite
 
 // movePartners returns the other stacks of a stack's interrupted moves. Before the first commit and after the last, only the locks tell.
 func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []record.StackID, err error) {
-	diedMoving := lock.Taken != nil && lock.Taken.Verb == moveVerb
+	diedMoving := lock.Taken != nil && lock.Taken.Verb == record.VerbMove
 	if diedMoving {
 		ctx = record.LatestOfAll(ctx)
 	}
@@ -280,7 +277,7 @@ func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []re
 		all, err := v.Stacks()
 		for _, stack := range all {
 			other, locked, _ := v.Lock(stack) // An unreadable lock is for its own stack to report.
-			ofSameMove := locked && other.Verb == moveVerb && other.Owner == lock.Taken.Owner
+			ofSameMove := locked && other.Verb == record.VerbMove && other.Owner == lock.Taken.Owner
 			if ofSameMove && !slices.Contains(partners, stack) {
 				partners = append(partners, stack)
 			}
@@ -292,7 +289,7 @@ func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []re
 
 // lockPartner locks the other stack of a move. It takes a move's lock from the process that the user has declared dead, and no other.
 func lockPartner(ctx context.Context, env Env, own record.Lock, stack record.StackID) (record.Lock, error) {
-	wanted := env.newLock(stack, moveVerb)
+	wanted := env.newLock(stack, record.VerbMove)
 	lock, err := env.Store.Acquire(ctx, wanted)
 	locked, ok := errors.AsType[*record.LockedError](err)
 	if ok && own.Taken != nil && locked.Lock.Owner == own.Taken.Owner {

@@ -22,8 +22,8 @@ type Use struct {
 	Value    value.Value
 	Standing Standing
 
-	leftBehind bool     // By had the object itself before it moved, and has not been deployed since
-	origins    []origin // several if Of has only passed the value on
+	parted  bool     // see partedByMove
+	origins []origin // several if Of has only passed the value on
 }
 
 // Standing says whether a stack still puts out a value.
@@ -51,7 +51,7 @@ func (u *Use) IsWeak() bool { return u.Lookup.Kind == resource.LookupOutput }
 
 // WhyKept explains why an object that the value is made of cannot go yet.
 func (u *Use) WhyKept() words.Fact {
-	if u.leftBehind {
+	if u.parted {
 		return words.UsedByFormerStack.With(u.By.Name)
 	}
 	return words.UsedByOtherStack.With(u.Lookup, u.By.Name)
@@ -181,36 +181,52 @@ func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 	if !l.mayHaveUsers(stack) {
 		return nil, l.err
 	}
+	exchanged := l.hasExchanged(stack)
 	ids, err := v.Stacks()
 	var all Uses
 	for _, id := range ids {
-		if id != stack && id.Scope.Account == stack.Scope.Account {
-			all = append(all, l.usesBy(id, l.runsOf(id))...)
+		if id == stack || id.Scope.Account != stack.Scope.Account {
+			continue
 		}
-	}
-	for _, r := range lists.Where(l.recordsOf(stack), (*record.Record).MovedIn) {
-		all = append(all, l.leftBehindBy(r, all)...)
+		uses := l.usesBy(id, l.runsOf(id))
+		all = append(all, uses...)
+		if exchanged && id.Scope == stack.Scope {
+			all = append(all, l.partedByMove(stack, id, uses)...)
+		}
 	}
 	return all, cmp.Or(err, l.err)
 }
 
-// leftBehindBy returns the uses of a moved object by its former stacks, whose records name it without an import until their next deploy.
-func (l *ledger) leftBehindBy(r *record.Record, known Uses) (uses Uses) {
-	namesIt := func(text string) bool { return Mentions(text, r) }
-	usesIt := func(user record.Record) bool { return slices.ContainsFunc(Scalars(value.OfMap(user.Params)), namesIt) }
-	for _, d := range r.MovedFrom {
-		former := record.StackID{Name: d.From.Stack, Scope: r.Stack.Scope}
-		isKnown := slices.ContainsFunc(known, func(u Use) bool { return u.By == former && u.Names(r) })
-		if former == r.Stack || isKnown {
-			continue
+// partedByMove returns the uses of a stack's objects by records that a move has put into another stack than theirs. Until their next
+// deploy, those name the objects without an import.
+func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
+	cameFrom := func(r *record.Record, former record.StackID) bool {
+		return slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return d.From.Stack == former.Name })
+	}
+	theirs := l.recordsOf(other)
+	departed := lists.Filter(theirs, func(r record.Record) bool { return cameFrom(&r, stack) })
+	for _, r := range l.recordsOf(stack) {
+		users := departed
+		if cameFrom(&r, other) {
+			users = theirs
 		}
-		if slices.ContainsFunc(l.recordsOf(former), usesIt) {
-			uses = append(uses, Use{By: former, Of: r.Stack, Value: value.Of(r.Physical), Standing: Ended, leftBehind: true,
-				Lookup:  resource.Lookup{Kind: resource.LookupOutput, Name: r.Stack.Name, Output: r.ID},
-				origins: []origin{{stack: r.Stack.Name, sources: []record.Ref{r.Ref()}}}})
+		usesIt := func(user record.Record) bool {
+			return slices.ContainsFunc(Scalars(value.OfMap(user.Params)), func(text string) bool { return Mentions(text, &r) })
+		}
+		isKnown := func(u Use) bool { return u.Names(&r) }
+		if slices.ContainsFunc(users, usesIt) && !slices.ContainsFunc(known, isKnown) {
+			uses = append(uses, Use{By: other, Of: stack, Value: value.Of(r.Physical), Standing: Ended, parted: true,
+				Lookup:  resource.Lookup{Kind: resource.LookupOutput, Name: stack.Name, Output: r.ID},
+				origins: []origin{{stack: stack.Name, sources: []record.Ref{r.Ref()}}}})
 		}
 	}
 	return uses
+}
+
+// hasExchanged reports whether a resource has ever moved between a stack and another one.
+func (l *ledger) hasExchanged(stack record.StackID) bool {
+	hasMoveRun := slices.ContainsFunc(l.runsOf(stack), func(e record.Execution) bool { return e.Verb == record.VerbMove })
+	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
 
 // UsesBy returns what a stack has from others, the newest first. A run counts once it has ended with results: until then, nothing
@@ -251,7 +267,7 @@ func (l *ledger) mayHaveUsers(stack record.StackID) bool {
 		return false
 	}
 	hadOutputs := slices.ContainsFunc(l.runsOf(stack), func(e record.Execution) bool { return len(e.Outputs) > 0 })
-	return hadOutputs || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
+	return hadOutputs || l.hasExchanged(stack)
 }
 
 func (l *ledger) usesBy(stack record.StackID, runs []record.Execution) (all Uses) {

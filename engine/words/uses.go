@@ -27,7 +27,7 @@ var (
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
 		"It stays until a deploy of stack %2 is complete, which may still have the old value of the %1. Deploy %2 first.")
 	UsedByFormerStack = defineRow("export.former-stack-uses", "%1 still uses it",
-		"It has moved here from stack %1, which still uses it. Deploy %1 first.")
+		"Stack %1 still uses it, as before the move between the two stacks. Deploy %1 first.")
 	RunAwaitsStacks = define("run.awaits-stacks", "until %1 has moved on")
 	RunIsLive       = define("run.is-live", "%1. The release is live. Left to delete: %2")
 	StacksBrought   = define("project.stacks-brought", "%1 is not deployed yet, and has what %2 imports, so it is included")

@@ -110,5 +110,6 @@ const (
 	VerbRebuild  = "rebuild" // records a lost stack from its tags (S59)
 	VerbImport   = "import"  // records the resources of a CloudFormation stack
 	VerbLetGo    = "let-go"  // then makes CloudFormation give them up
+	VerbMove     = "move"    // locks both stacks while records go from one to the other
 	VerbForget   = "forget"  // drops a record, and leaves its object
 )
