@@ -139,7 +139,9 @@ func (r *StackRun) Succeeded() bool {
 // not follow, the app would stay half changed.
 func (r *StackRun) leavesOnlyRemovals() bool {
 	isOpenChange := func(it deploy.ItemResult) bool {
-		return it.Action != action.Delete && it.Action != action.Retain && it.Result != event.Unchanged && !it.Result.Succeeded()
+		isRemoval := it.Action == action.Delete || it.Action == action.Retain
+		isSettled := it.Result == event.Unchanged || it.Result.Succeeded()
+		return !isRemoval && !isSettled
 	}
 	hasFollowers := r.Part.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(r.Step.Change.impacts, planner.Impact.NeedsFollower)
 	return hasFollowers && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)

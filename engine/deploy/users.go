@@ -54,7 +54,8 @@ func (d *deployment) awaitUsers(ctx context.Context) {
 		return
 	}
 	err := d.findKept(ctx)
-	if err == nil && len(d.others.kept) > 0 && d.req.Graph != nil && d.firstUnfinished() == "" {
+	isUsed := err == nil && len(d.others.kept) > 0
+	if isUsed && d.hasNewOutputs() {
 		err = d.handOver(ctx)
 	}
 	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
@@ -62,6 +63,9 @@ func (d *deployment) awaitUsers(ctx context.Context) {
 		d.halt.drain(whyStoreFailed)
 	}
 }
+
+// hasNewOutputs reports whether the run has a template, and has made all the changes that its outputs may need.
+func (d *deployment) hasNewOutputs() bool { return d.req.Graph != nil && d.firstUnfinished() == "" }
 
 func (d *deployment) handOver(ctx context.Context) error {
 	if err := d.publishOutputs(ctx); err != nil {
@@ -112,7 +116,8 @@ func (d *deployment) leaving() (records []*record.Record) {
 	for i := range d.part.Items {
 		it := &d.part.Items[i]
 		r := d.replacedBy(it)
-		if it.Removal && it.CanRun() && d.approved(it) && it.MovesTo.ID == "" {
+		removesObject := it.Removal && it.MovesTo.ID == ""
+		if removesObject && it.CanRun() && d.approved(it) {
 			r = d.records.Generation(it.Ref())
 		}
 		if r != nil && !d.wentFirst(r.Ref()) {

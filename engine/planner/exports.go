@@ -162,7 +162,9 @@ func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
 	uses, err := m.readUses(ctx)
 	for _, u := range uses {
 		o, isRepaired := u.In(repaired)
-		if !isRepaired || u.Of != m.stack || u.IsWeak() || u.Standing == state.Ended || slices.Contains(m.opts.Others, u.By.Name) {
+		importsOurs := u.Of == m.stack && !u.IsWeak() && u.Standing != state.Ended
+		isInDeploy := slices.Contains(m.opts.Others, u.By.Name)
+		if !isRepaired || !importsOurs || isInDeploy {
 			continue
 		}
 		if m.isEdited(o, u.Value) {

@@ -40,7 +40,8 @@ func (m *maker) guardSettings(own ends) {
 		if returns := it.TakesBack || it.Restores > 0; returns && !it.LeavesData && m.holdsAppData(it.Type) {
 			m.markReturn(own, it)
 		}
-		if it.Action == action.Create && !it.LeavesData && m.referenced[it.ID] && m.holdsAppData(it.Type) {
+		getsUsers := it.Action == action.Create && m.referenced[it.ID]
+		if getsUsers && !it.LeavesData && m.holdsAppData(it.Type) {
 			m.markStandInForOtherStack(own, it)
 		}
 	}
@@ -70,7 +71,8 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 		return
 	}
 	returns := func(f diff.Field) bool {
-		return f.Changes() && !present(f).IsNil() && move.Mentions(f.Desired, old) && !move.Mentions(present(f), old)
+		replacesValue := f.Changes() && !present(f).IsNil()
+		return replacesValue && move.Mentions(f.Desired, old) && !move.Mentions(present(f), old)
 	}
 	for _, it := range own {
 		if it.CanRun() && slices.ContainsFunc(it.Fields, returns) {

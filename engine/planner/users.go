@@ -60,8 +60,12 @@ func (i Impact) Refusal(p *plan.Plan) words.Fact {
 func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []Impact, _ error) {
 	err := store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(p.Stack)
-		if err != nil || (p.Unchanged() && p.HasTemplate() && !p.OnlyOutputsChange(runs)) {
+		if err != nil {
 			return err
+		}
+		changesNothing := p.Unchanged() && p.HasTemplate() && !p.OnlyOutputsChange(runs)
+		if changesNothing {
+			return nil
 		}
 		uses, err := state.UsesOf(v, p.Stack)
 		if len(uses) == 0 || err != nil {

@@ -60,11 +60,18 @@ func (u *Use) WhyKept() words.Fact {
 // In returns the output among those of u.Of that the use refers to.
 func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 	for _, o := range outputs {
-		if (u.IsWeak() && o.Name == u.Lookup.Output) || (!u.IsWeak() && o.Export == u.Lookup.Name) {
+		if u.refersTo(o) {
 			return o, true
 		}
 	}
 	return record.Output{}, false
+}
+
+func (u *Use) refersTo(o record.Output) bool {
+	if u.IsWeak() {
+		return o.Name == u.Lookup.Output
+	}
+	return o.Export == u.Lookup.Name
 }
 
 // IsAmong reports whether some answers have this very value for the lookup.
