@@ -61,7 +61,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	after := c.stacksAfterMoves()
 	var matches []Match
 	if slices.ContainsFunc(after, Stack.losesResource) {
-		matches = c.withMissedEntries(ctx, newDetector(env, after))
+		matches = withRivals(env, after, c.withMissedEntries(ctx, newDetector(env, after)))
 	}
 	if r.Detected {
 		matches = c.acceptDetected(matches, r.Pairs)

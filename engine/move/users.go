@@ -83,6 +83,30 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	return f.found
 }
 
+// withRivals adds to each likeness the new resources that all the old one's users go to instead. Then only the user can choose (S67).
+func withRivals(env Env, stacks []Stack, matches []Match) []Match {
+	isLikeness := func(m Match) bool { return m.Evidence == SameSettings && m.Certain() }
+	if !slices.ContainsFunc(matches, isLikeness) {
+		return matches
+	}
+	f := &switchFinder{env: env, stacks: lists.Map(stacks, newUsedStack)}
+	byUsers := slices.Concat(f.bySameUser(), f.byUserElsewhere())
+	matched := endsOf(matches)
+	for _, m := range lists.Where(matches, func(m *Match) bool { return isLikeness(*m) }) {
+		usersAgree := slices.Contains(byUsers, record.Move{From: m.Old[0], To: m.New[0]})
+		if usersAgree {
+			continue
+		}
+		for _, pair := range byUsers {
+			if pair.From == m.Old[0] && !matched[pair.To] {
+				m.New = append(m.New, pair.To)
+				matched[pair.To] = true
+			}
+		}
+	}
+	return matches
+}
+
 // addLeftOver adds the pairs of which neither end is in a switch already, or has to stay unpaired.
 func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Address]bool) {
 	taken := maps.Clone(unpaired)

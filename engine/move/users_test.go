@@ -329,3 +329,28 @@ func TestALookAlikeElsewhereDoesNotHideASwitch(t *testing.T) {
 		w.wantNothingUnderYes(w.plan("api", "none"))
 	})
 }
+
+// S67
+func TestALookAlikeIsNotChosenIfTheUsersGoElsewhere(t *testing.T) {
+	twin := retainedTable("Twin", "id", standard)
+	baskets := retainedTable("Baskets", "id", infrequent)
+	for name, c := range map[string]struct{ after, suggested []string }{
+		"all users": {
+			[]string{twin, baskets, parameter("Name", "!Ref Baskets"), parameter("Other", "!Ref Baskets")},
+			[]string{"Carts=Baskets?", "Carts=Twin?"},
+		},
+		"one of them": {
+			[]string{twin, baskets, parameter("Name", "!Ref Twin"), parameter("Other", "!Ref Baskets")},
+			[]string{"Carts=Twin"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"), parameter("Other", "!Ref Carts"))
+				w.deploy("api")
+				w.write("api", c.after...)
+				w.wantSuggested(w.plan("api"), c.suggested...)
+			})
+		})
+	}
+}
