@@ -85,9 +85,18 @@ const textSample = 5
 // checkText repeats a command that has changed nothing, without --json.
 func (op *operator) checkText(r reply) {
 	text := strings.Join(strings.Fields(op.print(shop, r.command, mishap{})), " ")
+	if !hasAdvice(text, r.advice()) { // The cloud has rested since the JSON, so AWS may have counted a table's items anew.
+		r = op.ask(r.command...)
+	}
+	if !hasAdvice(text, r.advice()) {
+		fail("the text has other advice than the JSON", "%v\n%s", r.advice(), text)
+	}
+}
+
+func hasAdvice(text string, a advice) bool {
 	var want []string
-	for i, s := range r.advice().Next {
-		lost := r.advice().Loses[s]
+	for i, s := range a.Next {
+		lost := a.Loses[s]
 		if lost != "" {
 			want = append(want, "loses:", lost)
 		}
@@ -97,9 +106,7 @@ func (op *operator) checkText(r reply) {
 		want = append(want, s)
 	}
 	hasMore := len(want) == 0 && strings.Contains(text, " next: ")
-	if hasMore || !strings.Contains(text, strings.Join(want, " ")) {
-		fail("the text has other advice than the JSON", "%s\n%s", want, text)
-	}
+	return !hasMore && strings.Contains(text, strings.Join(want, " "))
 }
 
 // checkEvents checks that the last event of each run has the advice of its result, and that an app has the advice of its last run.
