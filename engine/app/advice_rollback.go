@@ -70,7 +70,7 @@ func (c *Change) followedExporter() (exporter *Step) {
 	return exporter
 }
 
-// runThatTakesAlong returns the last deploy of an exporter, which may be nil, if its rollback would take an importer back too.
+// runThatTakesAlong returns the last deploy of an exporter, which may be nil, if its rollback can run and takes an importer back too.
 func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer record.StackID) string {
 	if exporter == nil {
 		return ""
@@ -82,6 +82,10 @@ func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer re
 		}
 		run, err := planner.RunThatTakesAlong(v, exporter.plannedStack(), importer)
 		if last := record.LastDeploy(runs); last == nil || last.ID != run {
+			return "", err
+		}
+		strands, err := planner.StrandsImporter(v, exporter.plannedStack(), run)
+		if strands || err != nil {
 			return "", err
 		}
 		return run, nil

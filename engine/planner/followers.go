@@ -24,13 +24,30 @@ func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record
 			return nil, err
 		}
 		for follower, itsRun := range followers {
-			if found[follower] == "" {
+			if found[follower] == "" && itsRun != "" {
 				found[follower] = itsRun
 				todo = append(todo, follower)
 			}
 		}
 	}
 	return found, nil
+}
+
+// StrandsImporter reports whether the rollback of a run would be refused for an importer that cannot be taken along, such as a new stack.
+func StrandsImporter(v record.View, stack record.StackID, run string) (bool, error) {
+	together, err := RunsToRollBack(v, stack, run)
+	for exporter, itsRun := range together {
+		followers, err := followersOf(v, exporter, itsRun)
+		if err != nil {
+			return false, err
+		}
+		for follower := range followers {
+			if together[follower] == "" {
+				return true, nil
+			}
+		}
+	}
+	return false, err
 }
 
 // RunThatTakesAlong returns the newest deploy of an exporter whose rollback would take an importer back too, or "".
@@ -67,6 +84,7 @@ func (m *maker) refuseGoingBack(ctx context.Context, export string, importer rec
 }
 
 // followersOf returns the runs with which other stacks have exchanged an import for one that the rollback of a run takes away.
+// The run is "" for a stack that has such an import, and has given up none for it.
 func followersOf(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
 	runs, err := v.Executions(stack)
 	target := record.CompleteBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run }))
@@ -87,7 +105,8 @@ func followersOf(v record.View, stack record.StackID, run string) (map[record.St
 		if err != nil {
 			return nil, err
 		}
-		if left := back.runThatLeft(theirs); left != "" {
+		left := back.runThatLeft(theirs)
+		if left != "" || u.Standing != state.Ended {
 			followers[u.By] = left
 		}
 	}
