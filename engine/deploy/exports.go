@@ -81,7 +81,7 @@ func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.R
 	if len(interrupted) == 0 {
 		return nil, nil
 	}
-	uses, err := d.readUses(ctx)
+	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	unused := lists.Filter(interrupted, func(o plan.Output) bool { return len(uses.Importers(d.stack, o)) == 0 })
 	return lists.Map(unused, func(o plan.Output) string { return o.Export }), err
 }
@@ -189,7 +189,7 @@ func (d *deployment) checkNotImported(ctx context.Context, outputs []plan.Output
 	if !slices.ContainsFunc(outputs, func(o plan.Output) bool { return o.Export != "" }) {
 		return nil
 	}
-	uses, err := d.readUses(ctx)
+	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	for _, o := range outputs {
 		for _, importer := range uses.Importers(d.stack, o) {
 			if !d.isInDeploy(importer) {

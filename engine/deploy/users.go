@@ -2,7 +2,6 @@ package deploy
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"reclaim/engine/model/event"
@@ -23,17 +22,6 @@ type otherStacks struct {
 	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
 }
 
-func (d *deployment) readUses(ctx context.Context) (uses state.Uses, _ error) {
-	err := d.env.Store.Read(ctx, func(v record.View) (err error) {
-		uses, err = state.UsesOf(v, d.stack)
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read who uses the outputs of %s: %w", d.stack, err)
-	}
-	return uses, nil
-}
-
 func (d *deployment) isInDeploy(stack record.StackID) bool {
 	return slices.Contains(d.req.Others, stack.Name)
 }
@@ -43,7 +31,7 @@ func (d *deployment) findLooseUses(ctx context.Context) error {
 	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
 		return nil
 	}
-	uses, err := d.readUses(ctx)
+	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	d.others.loose = lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Offered && !d.isInDeploy(u.By) })
 	return err
 }
@@ -105,7 +93,7 @@ func (d *deployment) findKept(ctx context.Context) error {
 	if len(leaving) == 0 {
 		return nil
 	}
-	uses, err := d.readUses(ctx)
+	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return slices.ContainsFunc(d.others.loose, u.Same) })
 	d.others.kept = uses.Keep(leaving)
 	return err

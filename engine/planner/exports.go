@@ -64,7 +64,7 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 		return err
 	}
 	now, changed := outputsSince(runs, execution)
-	uses, err := m.readUses(ctx)
+	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
 	for _, o := range lists.Filter(now, changed) {
 		if importers := uses.Importers(m.stack, o); len(importers) > 0 {
 			return m.refuseGoingBack(ctx, o.Export, importers[0])
@@ -159,7 +159,7 @@ func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
 	if len(repaired) == 0 {
 		return nil
 	}
-	uses, err := m.readUses(ctx)
+	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
 	for _, u := range uses {
 		o, isRepaired := u.In(repaired)
 		importsOurs := u.Of == m.stack && !u.IsWeak() && u.Standing != state.Ended

@@ -162,18 +162,6 @@ func isRecreated(p *plan.Plan, planned value.Value) bool {
 	return len(ids) > 0 && !slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) })
 }
 
-// readUses returns what other stacks have from ours.
-func (m *maker) readUses(ctx context.Context) (uses state.Uses, _ error) {
-	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
-		uses, err = state.UsesOf(v, m.stack)
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read who uses the outputs of %s: %w", m.stack, err)
-	}
-	return uses, nil
-}
-
 // keepForOthers blocks the deletes of what an earlier deploy has left for a stack that has not moved on, and is not in this deploy.
 func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	deletes := lists.Where(items, func(it *plan.Item) bool {
@@ -182,7 +170,7 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	if len(deletes) == 0 {
 		return nil
 	}
-	uses, err := m.readUses(ctx)
+	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
 	removesOrphans := len(m.state.Removes) > 0 // Then no output changes, so whatever one names is in use.
 	uses = lists.Filter(uses, func(u state.Use) bool {
 		movesOn := slices.Contains(m.opts.Others, u.By.Name) || m.env.Earlier.Releases(u.By, u.Lookup)
@@ -213,7 +201,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
 			return i.Refusal(p)
 		case i.GoesFirst != "":
-			noteOnce(p, words.UserInterrupted.With(i.Lookup, i.By.Name, i.GoesFirst))
+			noteOnce(p, i.Interruption(i.GoesFirst))
 		case i.NeedsFollower() && isOutside:
 			noteOnce(p, words.ExportCause.With(i.Lookup, m.causeOf(p, i), i.By.Name))
 		case i.Changes && i.Removes && isOutside:

@@ -2,6 +2,8 @@ package state
 
 import (
 	"cmp"
+	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,14 +17,13 @@ import (
 // An export is a name for new importers. What a stack has imported is in that stack's own runs, and stays there until a deploy of it
 // has moved on. So an export can change at once, and only the delete of its old object has to wait (S62).
 
-// A Use is a value that one stack has from an output of another, by an import or by Fn::GetStackOutput.
+// A Use is a value that one stack has from another: by an import, by Fn::GetStackOutput, or from before a move parted the two.
 type Use struct {
 	By, Of   record.StackID
-	Lookup   resource.Lookup
+	Lookup   resource.Lookup // empty if a move has parted them
 	Value    value.Value
 	Standing Standing
 
-	parted  bool     // see partedByMove
 	origins []origin // several if Of has only passed the value on
 }
 
@@ -46,12 +47,22 @@ type origin struct {
 	unseen []string
 }
 
-// IsWeak reports whether the value is read without an import, which leaves the output free to change.
-func (u *Use) IsWeak() bool { return u.Lookup.Kind == resource.LookupOutput }
+// IsWeak reports whether the value is had without an import, which leaves it free to change.
+func (u *Use) IsWeak() bool { return u.Lookup.Kind != resource.LookupExport }
+
+func (u *Use) isPartedByMove() bool { return u.Lookup == resource.Lookup{} }
+
+// Interruption says that the user is without an object for a moment, because that is deleted before its successor is made.
+func (u *Use) Interruption(object string) words.Fact {
+	if u.isPartedByMove() {
+		return words.FormerInterrupted.With(u.By.Name, object)
+	}
+	return words.UserInterrupted.With(u.Lookup, u.By.Name, object)
+}
 
 // WhyKept explains why an object that the value is made of cannot go yet.
 func (u *Use) WhyKept() words.Fact {
-	if u.parted {
+	if u.isPartedByMove() {
 		return words.UsedByFormerStack.With(u.By.Name)
 	}
 	return words.UsedByOtherStack.With(u.Lookup, u.By.Name)
@@ -181,6 +192,18 @@ func (all Uses) OfNote(t *record.Tombstone, physical string) (Use, bool) {
 	return Use{}, false
 }
 
+// ReadUses is UsesOf in a transaction of its own.
+func ReadUses(ctx context.Context, st record.Store, stack record.StackID) (uses Uses, _ error) {
+	err := st.Read(ctx, func(v record.View) (err error) {
+		uses, err = UsesOf(v, stack)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read who uses the outputs of %s: %w", stack, err)
+	}
+	return uses, nil
+}
+
 // UsesOf returns what the other stacks of an account have from any of its stacks. It reads none of them for a stack that can have no
 // users.
 func UsesOf(v record.View, stack record.StackID) (Uses, error) {
@@ -222,9 +245,8 @@ func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Use
 		}
 		isKnown := func(u Use) bool { return u.Names(&r) }
 		if slices.ContainsFunc(users, usesIt) && !slices.ContainsFunc(known, isKnown) {
-			uses = append(uses, Use{By: other, Of: stack, Value: value.Of(r.Physical), Standing: Ended, parted: true,
-				Lookup:  resource.Lookup{Kind: resource.LookupOutput, Name: stack.Name, Output: r.ID},
-				origins: []origin{{stack: stack.Name, sources: []record.Ref{r.Ref()}}}})
+			from := origin{stack: stack.Name, sources: []record.Ref{r.Ref()}}
+			uses = append(uses, Use{By: other, Of: stack, Value: value.Of(r.Physical), Standing: Ended, origins: []origin{from}})
 		}
 	}
 	return uses

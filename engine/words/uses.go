@@ -22,7 +22,9 @@ var (
 	WeakUserOutside = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
 	WeakUserLoses   = define("export.weak-user-loses",
 		"stack %2 reads the %1, and is not in this deploy. The old object does not wait for it: add that stack to move it first")
-	UserInterrupted  = define("export.user-interrupted", "%3 is deleted first, and stack %2 uses it by the %1. For a moment there is none")
+	UserInterrupted   = define("export.user-interrupted", "%3 is deleted first, and stack %2 uses it by the %1. For a moment there is none")
+	FormerInterrupted = define("export.former-stack-interrupted",
+		"%2 is deleted first, and stack %1 still uses it as before the move. For a moment there is none")
 	ImportKept       = define("export.import-kept", "stack %2 no longer offers this value of the %1. Only stacks that have had it still get it")
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
 		"It stays until a deploy of stack %2 is complete, which may still have the old value of the %1. Deploy %2 first.")
