@@ -11,6 +11,8 @@ type Selection struct {
 	Ready []*Item
 	// Waits has the approved items that would not.
 	Waits map[*Item]Wait
+	// LeftOut are the changes that are blocked or not approved, in the plan's order.
+	LeftOut []*Item
 }
 
 // Wait says why an approved item would not be sent.
@@ -30,14 +32,15 @@ func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 	if len(stalled) == 0 {
 		return s
 	}
-	s = p.Approve(func(it *Item) bool { return approved(it) && stalled[it].For == "" }, chosen)
-	maps.Copy(s.Waits, stalled)
-	return s
+	rest := p.Approve(func(it *Item) bool { return approved(it) && stalled[it].For == "" }, chosen)
+	maps.Copy(rest.Waits, stalled)
+	rest.LeftOut = s.LeftOut
+	return rest
 }
 
 func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
-	s := Selection{Waits: map[*Item]Wait{}}
 	leftOut := p.leftOut(approved)
+	s := Selection{Waits: map[*Item]Wait{}, LeftOut: leftOut}
 	held := p.heldBackBy(leftOut, approved, chosen)
 	missing := map[string]bool{}
 	next := map[string]string{} // by ID: what a resource waits for

@@ -39,8 +39,9 @@ type planScreen struct {
 	stacks   []*stackPlan
 	stackOf  map[*describe.Stack]*stackPlan
 	rowOf    map[*describe.Entry]*planRow // made on first use
-	revision int                          // of the ticks
-	tally    *tally                       // of that revision; made on first use
+	units    units
+	revision int    // of the ticks
+	tally    *tally // of that revision; made on first use
 }
 
 // stackPlan is one stack of a planScreen. It has all that concerns a row.

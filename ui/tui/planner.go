@@ -107,6 +107,7 @@ func (s *planScreen) show(plans reviewed) {
 	s.planner = func(ctx context.Context) (*app.Rollout, error) { return s.app.Replan(ctx, r, command.Once{}) }
 	s.whole = plans.whole
 	s.rowOf = map[*describe.Entry]*planRow{}
+	s.units = unitsOf(s.whole)
 	s.stackOf = map[*describe.Stack]*stackPlan{}
 	s.stacks = nil
 	for i, step := range r.Planned() {

@@ -2,7 +2,11 @@ package tui
 
 import (
 	"fmt"
+	"iter"
+	"maps"
+	"slices"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -14,71 +18,72 @@ type tally struct {
 	waiting     int // ticked, but held back
 }
 
+// counted looks only at what is not sent, which keeps a tick quick in a large plan.
 func (s *planScreen) counted() *tally {
 	if s.tally != nil {
 		return s.tally
 	}
-	s.tally = &tally{}
-	for _, section := range s.whole.Sections {
-		for _, e := range section.Entries {
-			s.countRow(e)
+	waiting := map[*describe.Entry]bool{}
+	leftOut := map[*describe.Entry]bool{}
+	for _, st := range s.stacks {
+		s.units.mark(waiting, maps.Keys(st.selection.Waits))
+		s.units.mark(leftOut, slices.Values(st.selection.LeftOut))
+	}
+	s.tally = &tally{all: s.units.count, ticked: s.units.count - len(leftOut)}
+	for e := range leftOut {
+		delete(waiting, e)
+		if !e.Item().Routine() {
+			s.tally.needYou++
 		}
 	}
+	s.tally.waiting = len(waiting)
 	return s.tally
 }
 
-// countRow counts a row once, or each of its resources if the title does. It runs for every row after every tick.
-func (s *planScreen) countRow(e *describe.Entry) {
-	if s.whole.Size.Edits > 0 || e.Kind == describe.OneResource {
-		s.tally.add(e, s.standingOf(e))
-	} else {
-		for _, part := range e.Entries {
-			s.countRow(part)
+// units are what the title of a review counts: its rows if it counts edits, or else their resources.
+type units struct {
+	count int
+	of    map[*plan.Item]*describe.Entry
+}
+
+func unitsOf(r *describe.Review) units {
+	u := units{of: map[*plan.Item]*describe.Entry{}}
+	for _, section := range r.Sections {
+		for _, e := range section.Entries {
+			if r.Size.Edits > 0 {
+				u.add(e)
+			} else {
+				u.addEachResource(e)
+			}
 		}
 	}
-	if s.whole.Size.Edits == 0 {
-		for _, follower := range e.Followers {
-			s.countRow(follower)
-		}
+	return u
+}
+
+func (u *units) add(e *describe.Entry) {
+	u.count++
+	for _, part := range e.Resources() {
+		u.of[part.Item()] = e
 	}
 }
 
-// standing says how far a row is from being sent.
-type standing int
-
-const (
-	rowSent standing = iota
-	rowWaits
-	rowLeftOut
-)
-
-// standingOf a fold is the worst of its resources.
-func (s *planScreen) standingOf(e *describe.Entry) (worst standing) {
-	if e.Kind != describe.OneResource {
-		for _, part := range e.Entries {
-			worst = max(worst, s.standingOf(part))
-		}
-		return worst
+func (u *units) addEachResource(e *describe.Entry) {
+	parts := e.Entries
+	if e.Kind == describe.OneResource {
+		u.add(e)
+		parts = nil
 	}
-	switch st := s.stackOf[e.Stack]; {
-	case !st.wanted(e.Item()):
-		return rowLeftOut
-	case st.waits(e.Item()):
-		return rowWaits
+	for _, part := range slices.Concat(parts, e.Followers) {
+		u.addEachResource(part)
 	}
-	return rowSent
 }
 
-func (t *tally) add(e *describe.Entry, s standing) {
-	t.all++
-	switch {
-	case s == rowSent:
-		t.ticked++
-	case s == rowWaits:
-		t.ticked++
-		t.waiting++
-	case !e.Item().Routine():
-		t.needYou++
+// mark adds the units of some items to a set.
+func (u *units) mark(set map[*describe.Entry]bool, items iter.Seq[*plan.Item]) {
+	for it := range items {
+		if e := u.of[it]; e != nil {
+			set[e] = true
+		}
 	}
 }
 

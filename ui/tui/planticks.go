@@ -156,7 +156,7 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
 func (s *stackPlan) saveTicks() {
 	p := s.plan
-	unticked := lists.Map(s.itemsWhere(func(it *plan.Item) bool { return !s.ticked[it] && it.Routine() }), itemID)
+	unticked := lists.Map(lists.Filter(s.selection.LeftOut, func(it *plan.Item) bool { return !s.ticked[it] && it.Routine() }), itemID)
 	before := s.saved
 	done := make(chan struct{})
 	s.saved = done
