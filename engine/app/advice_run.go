@@ -54,12 +54,12 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 
 // addGoingOn continues after a run of a plan. waits is set if another command must come first, which then says how to go on.
 func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.Ending, at *attempt, waits bool) {
-	left := remaining(at.part, &e.Outcome)
+	outcome := &e.Outcome
 	isAutomaticRollback := e.Plan.Verb != at.part.Verb
-	if isAutomaticRollback {
-		left = remaining(at.part, &deploy.Outcome{})
+	if isAutomaticRollback { // However that has ended, the deploy has failed, and all of it is still to do.
+		outcome = &deploy.Outcome{Exits: []int{deploy.ExitError}}
 	}
-	left = withoutAnswered(left, at.grants)
+	left := withoutAnswered(remaining(at.part, outcome), at.grants)
 	at.change.rollout.noteLeft(left)
 	stoppedShort := e.Exit != deploy.ExitDone
 	switch {
@@ -68,7 +68,7 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	case len(at.part.Removes) > 0:
 		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
 	default:
-		a.addRetry(ctx, advice, at, left, &e.Outcome)
+		a.addRetry(ctx, advice, at, left, outcome)
 	}
 	if e.Plan.Verb == plan.VerbRollback && (stoppedShort || e.Plan.LeavesUpdates) {
 		a.addRestOfRollback(ctx, advice, e, at.change)
