@@ -113,6 +113,8 @@ func (s *Subject) decideExisting(it *plan.Item) {
 		s.BlockUnread(it)
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())
+	case obs == nil && s.earlier != nil: // The replaced version still has the data, which a new one would lack.
+		s.planReplace(it, nil)
 	case obs == nil:
 		s.planCreate(it, words.DeletedOutside.With())
 		it.Gen = s.LastGen + 1

@@ -15,13 +15,14 @@ type earlier struct {
 	item plan.Item // what it needs once it is current
 }
 
-// findEarlier reads the replaced versions of an object that must be replaced, and keeps the newest one that can take its place.
+// findEarlier reads the replaced versions of an object that is gone or must be replaced, and keeps the newest one that can take its place.
 func (s *Subject) findEarlier(ctx context.Context) error {
-	replaceable := s.hasObject() && !s.IsCustom() && s.TakesBack == nil
-	if len(s.retired) == 0 || !replaceable {
+	if len(s.retired) == 0 || s.IsCustom() || s.TakesBack != nil {
 		return nil
 	}
-	if !s.mustReplace() && !s.dropsItsName() {
+	isOutdated := s.hasObject() && (s.mustReplace() || s.dropsItsName())
+	isGone := s.Wanted && s.Record != nil && s.Finding == nil && s.createsAgain()
+	if !isOutdated && !isGone {
 		return nil
 	}
 	for i := range s.retired {
@@ -84,7 +85,11 @@ func (s *Subject) planReturn(it *plan.Item) {
 	it.Physical = back.Record.Physical
 	it.Calls = back.item.Calls
 	it.Explain(words.ReturnsToOld.With(it.Physical))
-	s.planOldFate(it, "")
+	if s.hasObject() {
+		s.planOldFate(it, "")
+	} else {
+		it.Also(words.SuccessorGone.With(s.Record.Physical))
+	}
 	if it.CanRun() && back.item.Loss != "" { // The update of the earlier version loses something too.
 		it.Need(plan.GrantDataLoss)
 		it.Lose(append(it.Lost, back.item.Lost...)...)

@@ -322,6 +322,27 @@ func TestTheEarlierTemplateReturnsToTheReplacedTable(t *testing.T) {
 	}
 }
 
+// S23
+func TestGoingBackReturnsToTheReplacedTableIfItsSuccessorIsGone(t *testing.T) {
+	eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+		good := w.release("Carts", "id", standard)
+		first := w.tableInUse()
+		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"))
+		w.cloud.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied, Times: 1})
+		result, err := w.run(w.plan("api"))
+		w.must(err)
+		w.must(w.cloud.Do(awssim.Action{Op: "DeleteTable", Params: map[string]any{"TableName": result.Items[0].Physical}}))
+		time.Sleep(time.Hour)
+
+		change := back(good, result.Execution)
+		if it := change.Plan.Item("Carts", 0); it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss) {
+			w.Errorf("a table that is gone is said to have data: %s", it.Detail)
+		}
+		w.succeed(change)
+		w.wantInUse(first, 1)
+	})
+}
+
 // S24
 func TestARollbackKeepsThePresentOutputOfAnotherStack(t *testing.T) {
 	inWorld(t, func(w *world) {

@@ -234,6 +234,7 @@ func (m *maker) noteRetainedVersion(it *plan.Item) {
 	retained := state.Keeps(it.PolicyReplace) || state.Keeps(m.state.Peek(it.ID).UpdateReplacePolicy)
 	switch {
 	case !retained || !m.holdsAppData(it.Type):
+	case it.Old == "": // The version that it leaves is gone already.
 	case it.ReturnsTo > 0:
 		leaveData(it, words.UsersGoBack.With(it.Physical, schema.Data))
 	default:

@@ -21,6 +21,7 @@ var (
 		"%1 change together, since they leave the same resource. If one cannot run, none does; --only splits them")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and is not deleted yet. It fits the template, so it is used again.")
+	SuccessorGone = define("order.successor-gone", "Somebody has deleted its successor, %1.")
 
 	RunOnlyServes      = define("run.only-serves", "It exists only for %1, which is left out.")
 	RunHeldWith        = define("run.held-with", "It changes together with %1, which is left out.")
