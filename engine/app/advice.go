@@ -197,9 +197,9 @@ func (a *App) addNewWay(advice *command.Advice, inv command.Invocation, p *plan.
 	a.addAllowing(advice, inv, p)
 }
 
-// addAllowing adds a command with the approvals that a plan needs, and says which data those give up.
+// addAllowing adds a command with the approvals that a plan needs, and says what those give up.
 func (a *App) addAllowing(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
-	advice.AddLosing(words.Join(" ", a.Command(inv), a.approvalFlags(p)), lostData(p))
+	advice.AddLosing(words.Join(" ", a.Command(inv), a.approvalFlags(p)), words.Join(", ", lostData(p), lostGuards(p)))
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.

@@ -35,6 +35,7 @@ func (a *App) Standing(p *plan.Plan) (plan.Allowance, error) {
 	standing := plan.Allowance{Revisions: allow.Revisions}
 	standing.Deletes = checked(allow.Deletes, plan.GrantDelete)
 	standing.Replaces = checked(allow.Replaces, plan.GrantReplace)
+	standing.Unguarded = checked(allow.Unguarded, plan.GrantUnguarded)
 	if len(problems) > 0 {
 		return plan.Allowance{}, problems
 	}

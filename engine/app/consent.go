@@ -59,6 +59,7 @@ func approvingFlags(inv *command.Invocation) []approvingFlag {
 		{plan.GrantDataLoss, &inv.Losses},
 		{plan.GrantPresumed, &inv.ProbablyYours},
 		{plan.GrantOverwrite, &inv.Overwrites},
+		{plan.GrantUnguarded, &inv.Unguarded},
 		{plan.GrantAdopt, &inv.TakeOver},
 		{plan.GrantReclaim, &inv.Decide},
 	}
@@ -96,7 +97,7 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 			switch {
 			case id == "*" && grant == plan.GrantDelete:
 				g.GiveEveryDelete(p)
-			case isPattern(id) && grant == plan.GrantDelete: // see giveByKind
+			case isPattern(id) && (grant == plan.GrantDelete || grant == plan.GrantUnguarded): // see giveByKind
 			case isPattern(id):
 				return words.ApprovalPattern.With(grant.Flag(), id)
 			case p.Item(id, 0) == nil:
@@ -116,7 +117,8 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 		g.Give(id, grant)
 	}
 	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(plan.GrantOverwrite, inv.Overwrites),
-		give(plan.GrantDelete, inv.Deletes), giveReplacements(p, g, inv.Replaces), giveReclaims(p, g, inv.Decide))
+		give(plan.GrantUnguarded, inv.Unguarded), give(plan.GrantDelete, inv.Deletes),
+		giveReplacements(p, g, inv.Replaces), giveReclaims(p, g, inv.Decide))
 	g.FinishReplacements(p)
 	return g, err
 }
@@ -165,8 +167,11 @@ func (a *App) giveByKind(p *plan.Plan, allow command.Allow, c consent) error {
 		Revisions: allow.Revisions,
 		Deletes:   lists.Filter(allow.Deletes, isPattern),
 		Replaces:  lists.Filter(allow.Replaces, isPattern),
+		Unguarded: lists.Filter(allow.Unguarded, isPattern),
 	}
-	if err := cmp.Or(a.checkPatterns(plan.GrantDelete, flags.Deletes), a.checkPatterns(plan.GrantReplace, flags.Replaces)); err != nil {
+	err := cmp.Or(a.checkPatterns(plan.GrantDelete, flags.Deletes), a.checkPatterns(plan.GrantReplace, flags.Replaces),
+		a.checkPatterns(plan.GrantUnguarded, flags.Unguarded))
+	if err != nil {
 		return err
 	}
 	c.given.Allow(p, flags)

@@ -21,7 +21,7 @@ import (
 func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
 	present := sync.OnceValue(p.Names)
 	removed := sync.OnceValue(func() *names.Table { return a.RemovedNames(ctx, p.Stack) })
-	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours} {
+	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
 		*ids = lists.Filter(*ids, func(id string) bool {
 			absent := !isPattern(id) && present().Lookup(id) == nil
 			spent := absent && (a.DestroysThrowaway() || removed().Lookup(id) != nil)
@@ -52,6 +52,7 @@ func (a *App) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []st
 
 var grantEffects = map[plan.Grant]string{
 	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
+	plan.GrantUnguarded: "change it without a guard",
 }
 
 // needless names the approvals that have no effect.

@@ -30,6 +30,8 @@ type ImportRequest struct {
 	Parameters []string          // the NoEcho ones: NAME=VALUE or file://FILE
 	Attributes map[string]string // of custom resources, by ID.NAME
 	AllowDrift []string
+	// AllowUnguarded has the names and patterns of resources whose cfn-init may stop working.
+	AllowUnguarded []string
 }
 
 // An Import is a take-over that is ready for review.
@@ -39,7 +41,11 @@ type Import struct {
 	Plan    *plan.Plan `json:"plan,omitempty"`
 	Files   []string   `json:"files,omitempty"` // the templates, the top one first
 	Refusal error      `json:"-"`               // why Plan forbids the import
+	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. It is nil if the stack may go.
+	Stranded error `json:"-"`
 
+	initFlags []string // the consent that deleting that stack needs, if any
+	initLoses string   // what that consent gives up
 	workspace *workspace
 	service   cfn.Service
 	survey    *planner.Import
@@ -51,8 +57,12 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 	if err != nil {
 		return nil, err
 	}
-	if recorded, err := a.alreadyImported(ctx, im, r.Stack); recorded || err != nil {
+	recorded, err := a.alreadyImported(ctx, im, r.Stack)
+	if err != nil {
 		return im, err
+	}
+	if recorded {
+		return im, a.checkInitOfRecorded(ctx, im, r)
 	}
 	stacks, err := cfn.Read(ctx, im.service, r.Stack)
 	if err != nil {
@@ -86,7 +96,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 		im.survey.AllowDrift = append(im.survey.AllowDrift, id)
 	}
 	im.Refusal = im.survey.Check(im.Plan)
-	return im, nil
+	return im, a.checkInit(im, stacks, r.AllowUnguarded)
 }
 
 func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
@@ -165,8 +175,9 @@ func askForAttributes(err error) error {
 	return err
 }
 
-// Import records the resources, then deletes CloudFormation's stack without them, unless keepStack is set.
+// Import records the resources, then deletes CloudFormation's stack without them, unless keepStack or im.Stranded is set.
 func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Control) (Result, error) {
+	keepStack = keepStack || im.Stranded != nil
 	run := func(ctx context.Context, env deploy.Env, im *Import) (o deploy.Outcome, err error) {
 		if im.survey != nil {
 			o, err = deploy.Import(ctx, env, im.survey, a.Parallel)
@@ -183,7 +194,7 @@ func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Contro
 	o, err := execute(ctx, a, im.workspace, ctl, run, im)
 	switch {
 	case keepStack || o.Exit != deploy.ExitDone:
-		o.Next = []string{a.Line("import", "--from-cloudformation", im.Stack.Name)}
+		o.Advice = a.AdviseOnLettingGo(im)
 	case len(im.Files) > 0 && im.Plan != nil:
 		args := []string{"plan", im.Files[0]}
 		bound := im.Plan.Template.Parameters

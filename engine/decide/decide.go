@@ -26,6 +26,7 @@ func Decide(s *Subject) plan.Item {
 	s.blockIfParent(&it)
 	s.spareStrangersChild(&it)
 
+	s.requireGuardConsent(&it)
 	s.noteMayFollow(&it)
 	s.noteKept(&it)
 	s.noteListsHashedWhole(&it)

@@ -166,6 +166,8 @@ func (s *Subject) want(g *Goal) {
 		s.DependsOn = r.DependsOn
 		s.Policies = Policies{r.DeletionPolicy, r.UpdateReplacePolicy}
 		s.inPlace = r.KeptInPlace()
+		s.unmet = sh.graph.Unmet(r)
+		s.leftToOthers = r.HandedOver()
 		s.template = sh.graph.Path
 		s.construct = r.Construct()
 	} else if s.Record != nil {

@@ -98,5 +98,8 @@ func (s *Subject) RemakeGrants() []plan.Grant {
 	if s.Loss() != "" {
 		grants = append(grants, plan.GrantDataLoss)
 	}
+	if s.replacesUnguarded() {
+		grants = append(grants, plan.GrantUnguarded)
+	}
 	return grants
 }

@@ -52,6 +52,7 @@ func (s *Subject) handedOver() []resource.Managed {
 			add(h.Paths(own, other.params), words.ManagedThrough.With(h.To, other.id).String())
 		}
 	}
+	add(s.leftToOthers, words.ByUpdatePolicy.With().String())
 	return managed
 }
 

@@ -212,5 +212,6 @@ func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Fie
 // AsReplacement returns what an update would be if it turned into a replacement.
 func (s *Subject) AsReplacement(it plan.Item) plan.Item {
 	s.planReplace(&it, it.MaybeReplace)
+	s.requireGuardConsent(&it)
 	return it
 }

@@ -50,6 +50,9 @@ type Subject struct {
 	template   string   // the path of the template's file; "" in a recovery
 	absentDeps []string // dependencies without a record that do not exist (S38)
 
+	unmet        []template.Unmet // what the template asks for and cannot get
+	leftToOthers []value.Path     // the params that its UpdatePolicy hands over
+
 	withheld []template.Withheld // the secrets that a stored source lacks; see keepDeployedSecrets
 
 	current bool            // Record is the current generation of its ID; see Shared.staysCurrent

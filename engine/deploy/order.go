@@ -87,7 +87,8 @@ func (d *deployment) cleanupNodes() (nodes []node) {
 }
 
 // deletesWaitFor returns a resource whose change keeps the run from cleaning up, or "".
-// That is one that was tried and did not succeed, or a new one that is held back, unless the user has chosen the deletes knowingly.
+// That is one that was tried and did not succeed, or a new or unguarded one that is held back, unless the user has chosen the
+// deletes knowingly.
 func (d *deployment) deletesWaitFor() string {
 	//seed:deletes-wait
 	if d.halt.draining() != "" { // Nothing more starts anyway.
@@ -100,7 +101,7 @@ func (d *deployment) deletesWaitFor() string {
 			continue
 		}
 		tried := it.CanRun() && d.approved(it) && result != event.Skipped
-		if tried || (it.BringsNew() && !d.req.splits()) {
+		if tried || (it.DelaysDeletes() && !d.req.splits()) {
 			return it.ID
 		}
 	}

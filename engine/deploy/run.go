@@ -283,8 +283,10 @@ func (d *deployment) leaveOut(it *plan.Item, missing []plan.Grant) ending {
 }
 
 // mayStart reports whether an item has one of the grants that it needs. Its run may turn out to need no more than that.
+// The consent to go without a guard approves no change by itself, so it starts none.
 func mayStart(it *plan.Item, grants []plan.Grant) bool {
-	return len(it.Needs) == 0 || slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return slices.Contains(grants, g) })
+	starts := func(g plan.Grant) bool { return g != plan.GrantUnguarded && slices.Contains(grants, g) }
+	return len(it.Needs) == 0 || slices.ContainsFunc(it.Needs, starts)
 }
 
 func (d *deployment) hasSucceeded(id string) bool {

@@ -9,12 +9,12 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// An Allowance approves deletes and replacements by their kind, so that one fixed line fits every release.
+// An Allowance approves deletes, replacements and unguarded changes by their kind, so that one fixed line fits every release.
 // It never covers a loss of data, or the delete of what may only have moved (S25).
 type Allowance struct {
 	Revisions bool // covers the items that are Superseded
-	// Deletes and Replaces are patterns; see names.Table.Matcher. One of Replaces may end in =delete-first.
-	Deletes, Replaces []string
+	// These are patterns; see names.Table.Matcher. One of Replaces may end in =delete-first.
+	Deletes, Replaces, Unguarded []string
 }
 
 // RevisionsFlag sets Allowance.Revisions.
@@ -22,7 +22,7 @@ const RevisionsFlag = "--allow-revisions"
 
 // Grants returns the approvals that the allowance gives, by logical ID.
 func (a Allowance) Grants(p *Plan) map[string][]Grant {
-	if !a.Revisions && len(a.Deletes)+len(a.Replaces) == 0 {
+	if !a.Revisions && len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0 {
 		return nil
 	}
 	offer := a.offers(p)
@@ -30,7 +30,7 @@ func (a Allowance) Grants(p *Plan) map[string][]Grant {
 	withheld := map[string][]Grant{}
 	for i := range p.Items {
 		it := &p.Items[i]
-		for _, g := range []Grant{GrantDelete, GrantReplace, GrantDeleteFirst} {
+		for _, g := range []Grant{GrantDelete, GrantReplace, GrantDeleteFirst, GrantUnguarded} {
 			switch {
 			case !it.CanRun() || !it.MayUse(g):
 				// The approval would change nothing for this item.
@@ -62,8 +62,12 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	mayDelete := anyFits(table, a.Deletes)
 	mayReplace := anyFits(table, replaces)
 	mayDeleteFirst := anyFits(table, firsts)
+	mayGoUnguarded := anyFits(table, a.Unguarded)
 	find := p.Finder()
 	return func(it *Item, g Grant) bool {
+		if g == GrantUnguarded { // It removes nothing, and a loss still needs its own approvals.
+			return mayGoUnguarded(it)
+		}
 		losesData := it.Asks(GrantDataLoss) || it.LeavesData
 		if losesData || len(it.LooksMoved) > 0 || it.InDoubt() {
 			return false

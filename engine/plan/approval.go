@@ -21,6 +21,7 @@ const (
 	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim: keep an object where the evidence is too weak to do so unasked
 	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
 	GrantOverwrite   Grant = "overwrite"    // --allow-overwrite ID: a rollback writes over a value that somebody has set since (S24)
+	GrantUnguarded   Grant = "unguarded"    // --allow-unguarded ID: go without what the template asks for and Reclaim cannot do (S78)
 )
 
 // grantFlags is the one table of which flag gives which approval.
@@ -32,6 +33,7 @@ var grantFlags = map[Grant]string{
 	GrantDataLoss:    "--allow-data-loss",
 	GrantPresumed:    "--allow-probably-yours",
 	GrantOverwrite:   "--allow-overwrite",
+	GrantUnguarded:   "--allow-unguarded",
 	GrantAdopt:       "--take-over",
 	GrantReclaim:     "--decide",
 }
@@ -101,6 +103,8 @@ func (i *Item) MayUse(g Grant) bool {
 	switch {
 	case slices.Contains(i.Needs, g):
 		return true
+	case g == GrantUnguarded:
+		return i.Asks(g) || (i.Action == action.Wait && !i.Removal)
 	case i.Action == action.Update || i.MayBeReplaced():
 		return slices.Contains([]Grant{GrantReplace, GrantDeleteFirst, GrantDataLoss, GrantPresumed}, g)
 	case i.Action == action.Wait && i.Removal:

@@ -30,6 +30,10 @@ func (i *Item) Unshown(later *Item) []Grant {
 		case GrantPresumed:
 			onlyOverwrites := i.Action == action.Update && slices.Contains(i.Needs, g) && !slices.Contains(i.MayNeed, g)
 			return onlyOverwrites && later.destroys()
+		case GrantUnguarded:
+			// No plan can show how a wait ends, or that AWS will refuse an update in place.
+			unforeseeable := i.Action == action.Wait || (later.destroys() && !i.destroys())
+			return !i.Asks(g) && !unforeseeable
 		}
 		return false
 	})

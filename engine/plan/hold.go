@@ -33,6 +33,10 @@ func (i *Item) BringsNew() bool {
 	return i.Action != action.Update && i.Action != action.Noop
 }
 
+// DelaysDeletes reports whether all deletes wait while the item is left out. A new object may be the successor of anything that the
+// plan deletes (S60). And an unguarded change leaves the earlier release in service, which may need any of it (S78).
+func (i *Item) DelaysDeletes() bool { return i.BringsNew() || slices.Contains(i.Needs, GrantUnguarded) }
+
 // Remover returns a function that finds the item which removes a version: its own removal, or else its replacement.
 func (p *Plan) Remover() func(record.Ref) *Item {
 	removals := map[record.Ref]*Item{}
@@ -84,8 +88,7 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) ma
 		}
 		delete(ties.groups, cause.Group)
 	}
-	// A new object that is left out may be the successor of anything that the plan deletes (S60).
-	if i := slices.IndexFunc(stopped, (*Item).BringsNew); i >= 0 {
+	if i := slices.IndexFunc(stopped, (*Item).DelaysDeletes); i >= 0 {
 		starts := func(it *Item) bool { return runs(it) && held[it] == "" }
 		for _, it := range ties.lastDeletes(starts) {
 			if runs(it) && !chosen(it) {
@@ -144,9 +147,9 @@ func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
 
 // SplitBy reports whether running exactly the approved items takes a deliberate choice, because a deploy would hold some of them back.
 func (p *Plan) SplitBy(approved func(*Item) bool) bool {
-	newHeld := p.Any(func(it *Item) bool { return it.BringsNew() && !approved(it) })
+	deletesWait := p.Any(func(it *Item) bool { return it.DelaysDeletes() && !approved(it) })
 	replaces := p.Any(func(it *Item) bool { return it.Action == action.Replace && approved(it) })
-	return (newHeld && replaces) || len(p.HeldBack(approved, NoneChosen)) > 0
+	return (deletesWait && replaces) || len(p.HeldBack(approved, NoneChosen)) > 0
 }
 
 // NoneChosen is HeldBack's chosen where the user has picked nothing by hand.

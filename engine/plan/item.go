@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -73,6 +74,9 @@ type Item struct {
 	OldFate      string       `json:"oldFate,omitempty"`      // what becomes of the old object
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
 	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
+
+	// Unguarded is what the template asks for around this change, and Reclaim cannot carry out.
+	Unguarded words.Facts `json:"unguarded,omitempty"`
 
 	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
 	Follows []string `json:"follows,omitempty"`
@@ -181,6 +185,7 @@ func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	i.Needs = nil
 	i.Calls = nil
 	i.SideEffects = nil
+	i.Unguarded = nil
 	i.Explain(why...)
 }
 
@@ -195,6 +200,11 @@ func (i *Item) Need(g Grant) {
 func (i *Item) Lose(lost ...words.Fact) {
 	i.Lost = lost
 	i.Loss = LossText(lost)
+}
+
+// GivesUp names in a few words what the item goes without, or is "".
+func (i *Item) GivesUp() string {
+	return strings.Join(slices.Compact(lists.Map(i.Unguarded, words.Fact.Row)), ", ")
 }
 
 // CanRun reports whether the item does anything once it is approved.

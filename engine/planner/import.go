@@ -135,7 +135,7 @@ func (im *Import) match() error {
 	return nil
 }
 
-// addNotes names what the import could not check, and the stack's tags.
+// addNotes names what the import could not check, what later deploys cannot carry out, and the stack's tags.
 func (im *Import) addNotes() {
 	p := im.Plan
 	var unchecked []string
@@ -152,6 +152,9 @@ func (im *Import) addNotes() {
 	}
 	if len(unchecked) > 0 {
 		p.Note(words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")))
+	}
+	for _, notice := range im.Graph.UnmetNotices() {
+		p.Note(notice.Fact)
 	}
 	if tags := im.Stacks[0].Tags; len(tags) > 0 {
 		p.Note(words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")))

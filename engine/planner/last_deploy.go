@@ -17,10 +17,14 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	var last *record.Execution
 	var previous value.Map
 	var halfImported bool
+	var source []byte
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
 		halfImported = record.HalfImported(runs) && !m.opts.importing
 		last = record.LastWithParameters(runs)
+		if last != nil && last.Basis.Source != "" {
+			source, _ = v.Source(m.stack, last.Basis.Source) // Only a note depends on it, so a damaged one must stop no plan.
+		}
 		if err == nil && len(p.Template.Parameters) > 0 {
 			previous, err = plan.LastParameters(v, m.stack)
 		}
@@ -35,6 +39,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	p.Basis.AppStacks = m.opts.AppStacks
 	m.checkSource(p, last)
 	m.noteParameters(p, previous)
+	m.noteLostPolicies(p, source)
 	return m.checkMovesOutOfImports(ctx)
 }
 

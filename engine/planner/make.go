@@ -235,6 +235,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.search.addNotes(p)
 	m.noteLost(p)
 	noteGroups(p)
+	noteInit(p, g)
 	for _, n := range g.Notices {
 		p.Notes = append(p.Notes, n.String())
 	}

@@ -36,6 +36,11 @@ func (m *maker) foreseeNewValue(it *plan.Item, s *decide.Subject) {
 	for _, g := range replacement.Needs {
 		it.Need(g)
 	}
+	for _, why := range replacement.Unguarded {
+		if !it.Unguarded.Has(why.Code) {
+			it.Unguarded = append(it.Unguarded, why)
+		}
+	}
 	if len(replacement.Lost) > 0 {
 		it.Lose(slices.Concat(it.Lost, replacement.Lost)...)
 	}

@@ -171,7 +171,7 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	}
 	for r := range m.state.All {
 		if move.HasWord(value.OfMap(r.Params), retained) {
-			it.Needs = []plan.Grant{plan.GrantDataLoss} // Beside another need, --yes alone would start the item.
+			needLossInsteadOfYes(it)
 		}
 	}
 }
@@ -258,5 +258,14 @@ func leaveData(it *plan.Item, how words.Fact) {
 // needConsentToLeave is leaveData for an item that a plain yes must not start.
 func needConsentToLeave(it *plan.Item, how words.Fact) {
 	leaveData(it, how)
+	needLossInsteadOfYes(it)
+}
+
+// needLossInsteadOfYes leaves the consent to a loss as the only approval that can start an item. Beside another need, --yes alone would.
+func needLossInsteadOfYes(it *plan.Item) {
+	unguarded := slices.Contains(it.Needs, plan.GrantUnguarded)
 	it.Needs = []plan.Grant{plan.GrantDataLoss}
+	if unguarded {
+		it.Need(plan.GrantUnguarded)
+	}
 }

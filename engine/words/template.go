@@ -2,11 +2,6 @@ package words
 
 // What a template asks for and does not get.
 var (
-	SignalsNotAwaited = define("template.signals-not-awaited",
-		"%1 waits for no signals: its CreationPolicy is for CloudFormation, which does not know the stack")
-	InstancesNotReplaced = define("template.instances-not-replaced",
-		"A change to %1 would be made at once: its UpdatePolicy is not carried out, and running instances stay as they are")
-	AliasMovedAtOnce  = define("template.alias-moved-at-once", "%1 moves to the new version at once: its UpdatePolicy is not carried out")
 	PatternNotChecked = define("template.pattern-not-checked",
 		"the AllowedPattern of %1 is not checked: it is written for another kind of regular expression")
 	KeptInPlace = defineRow("template.kept-in-place", "needs an upgrade",

@@ -73,7 +73,7 @@ func (s *session) askGrants(ctx context.Context, shown proposal) error {
 		return err
 	}
 	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim,
-		plan.GrantPresumed, plan.GrantOverwrite, plan.GrantDataLoss} {
+		plan.GrantPresumed, plan.GrantOverwrite, plan.GrantUnguarded, plan.GrantDataLoss} {
 		open := lists.Filter(g.Lacking(p, grant), func(it *plan.Item) bool {
 			refused := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g[it.ID][need] })
 			return !refused
@@ -180,6 +180,8 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 		return fmt.Sprintf("Reclaim %s? %s", name, table.In(it.Detail))
 	case plan.GrantOverwrite:
 		return fmt.Sprintf("Somebody has changed %s since the deploy. Overwrite that?", name)
+	case plan.GrantUnguarded:
+		return fmt.Sprintf("%s: %s Go on without %s?", name, table.In(it.Unguarded.String()), it.GivesUp())
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:

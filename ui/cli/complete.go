@@ -32,7 +32,8 @@ var flagPlaceholders = map[string]string{
 	"stack": "STACK", "throwaway": "STACK", "take-lock": "LOCK", "decide": "ID", "plan": "DEPLOY|FILE", "type": "TYPE",
 	"only": "CHANGE", "take-over": "CHANGE",
 	"allow-delete": "CHANGE", "allow-replace": "CHANGE", "allow-data-loss": "CHANGE", "allow-probably-yours": "CHANGE",
-	"move": "detected|none", "on-failure": "stop|rollback", "format": "mermaid|dot", "theme": "auto|dark|light|none|FILE",
+	"allow-unguarded": "CHANGE",
+	"move":            "detected|none", "on-failure": "stop|rollback", "format": "mermaid|dot", "theme": "auto|dark|light|none|FILE",
 	"status": strings.Join(orphanStatuses(), "|"),
 }
 

@@ -36,7 +36,8 @@ A stack that was last deployed from another source needs --stack, once.` + appHe
   reclaim deploy --allow-revisions --allow-delete 'Api/*' --all-or-nothing
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
   reclaim deploy orders.yaml --resume`,
-	flags:    planFlags + mannerFlags + deleteFlags + "allow-replace allow-revisions allow-probably-yours decide plan resume take-lock",
+	flags: planFlags + mannerFlags + deleteFlags +
+		"allow-replace allow-revisions allow-unguarded allow-probably-yours decide plan resume take-lock",
 	flagHelp: flagHelp{"decide": "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]"},
 	anyArgs:  true,
 	writes:   true,

@@ -103,6 +103,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.Revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
 	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`")
 	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
+	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init")
 	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow rolling `ID` back over a value that somebody has set since")
 	f.BoolVar(&o.UndoUpdates, "undo-updates", false, "let the rollback undo updates too")
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")

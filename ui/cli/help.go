@@ -10,7 +10,8 @@ import (
 
 // flagGroups sort the flags of a long help text. A flag that none names is a daily one, and stands first.
 var flagGroups = []struct{ heading, flags string }{
-	{"Approvals", "allow-delete allow-replace allow-data-loss allow-revisions all-or-nothing allow-overwrite allow-probably-yours ignore-protection"},
+	{"Approvals", "allow-delete allow-replace allow-data-loss allow-revisions allow-unguarded all-or-nothing allow-overwrite " +
+		"allow-probably-yours ignore-protection"},
 	{"Renamed and existing resources", "move take-over decide ignore-cloudformation"},
 	{"Failures and the way back", "on-failure undo-updates as-of resume take-lock strict"},
 	{"More about what is planned", "plan exclusively tags config-env reset-parameter transform throwaway"},

@@ -6,6 +6,8 @@ import (
 	"errors"
 
 	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/words"
 )
 
 var importCommand = spec{
@@ -19,11 +21,12 @@ No resource is deleted. If an import is cut off, run it again.`,
 	example: `  reclaim import --from-cloudformation shop --dry-run
   reclaim import --from-cloudformation shop
   reclaim import --from-cloudformation shop --yes --scope 123456789012/eu-west-1`,
-	flags: runFlags + "from-cloudformation out parameters attribute allow-drift dry-run keep-stack",
+	flags: runFlags + "from-cloudformation out parameters attribute allow-drift allow-unguarded dry-run keep-stack",
 	flagHelp: flagHelp{
-		"out":        "save the template in `FOLDER` (default: this one)",
-		"parameters": "NoEcho parameters: `NAME=VALUE`, or file://FILE with JSON",
-		"yes":        "do not ask",
+		"out":             "save the template in `FOLDER` (default: this one)",
+		"parameters":      "NoEcho parameters: `NAME=VALUE`, or file://FILE with JSON",
+		"allow-unguarded": "delete the stack although cfn-init on `ID`, a type or a pattern reads from it",
+		"yes":             "do not ask",
 	},
 	anyArgs: true,
 	writes:  true,
@@ -40,24 +43,34 @@ func (s *session) importStack(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	im, err := s.app.PlanImport(ctx,
-		app.ImportRequest{Stack: o.cloudFormation, Folder: o.out, Parameters: o.Parameters, Attributes: attributes, AllowDrift: o.allowDrift})
+	im, err := s.app.PlanImport(ctx, app.ImportRequest{Stack: o.cloudFormation, Folder: o.out, Parameters: o.Parameters,
+		Attributes: attributes, AllowDrift: o.allowDrift, AllowUnguarded: o.Unguarded})
 	if err != nil {
 		return err
 	}
 	s.rep.stack = im.Stack.String()
 	s.rep.result = im
-	s.rep.text = s.page().Import(im.Stack, im.Plan, im.Files, !o.keepStack && im.Refusal == nil)
+	s.rep.text = s.page().Import(im.Stack, im.Plan, im.Files, !o.keepStack && im.Refusal == nil && im.Stranded == nil)
 	if err := cmp.Or(s.checkScope(im.Stack.Scope), im.Refusal); err != nil {
 		return err
 	}
 	nothingLeft := o.keepStack && im.Plan == nil // the resources are recorded already, and the stack is to stay
+	if im.Stranded != nil && (o.dryRun || o.keepStack) {
+		s.flushText()
+		s.note("%s", im.Stranded)
+	}
 	if o.dryRun || nothingLeft {
 		return nil
+	}
+	if im.Stranded != nil && im.Plan == nil {
+		return words.ImportStaysNext.With(im.Stranded, s.app.AdviseOnLettingGo(im).Next[0]).AsRefusal()
 	}
 	if err := s.requireYes(ctx, im.Stack.Scope, "Take "+im.Stack.Name+" over from CloudFormation?", im.Stack.Name); err != nil {
 		return err
 	}
-	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Import(ctx, im, o.keepStack, ctl) })
-	return err
+	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Import(ctx, im, o.keepStack, ctl) })
+	if err != nil || o.keepStack || r.Exit != deploy.ExitDone {
+		return err
+	}
+	return im.Stranded
 }

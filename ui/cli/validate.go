@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"path/filepath"
+	"slices"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/resource"
@@ -69,7 +70,7 @@ func (s *session) validateStack(ctx context.Context, m *app.Member) error {
 	for _, o := range g.Outputs {
 		v.Outputs = append(v.Outputs, o.Name)
 	}
-	for _, n := range g.Notices {
+	for _, n := range slices.Concat(g.Notices, g.UnmetNotices()) {
 		v.Notices = append(v.Notices, noticeJSON{n.Fact, n.String(), n.ID, n.Line, n.Col})
 		s.note("%s:%d:%d: %s", file, n.Line, n.Col, n)
 	}

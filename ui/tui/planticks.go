@@ -105,6 +105,9 @@ func cost(it *plan.Item) string {
 	if len(sentences) > 0 {
 		first = sentences[0]
 	}
+	if unguarded := it.Unguarded.String(); unguarded != first {
+		first = words.Join(" ", first, unguarded)
+	}
 	if slices.Contains(it.Needs, plan.GrantPresumed) {
 		return first + " It is only probably yours: there is no proof."
 	}
@@ -273,7 +276,11 @@ func (s *stackPlan) replacementCost(it *plan.Item) string {
 	if mayLoseData(it) {
 		data = " with its data (" + s.app.Types.Data(it.Type) + ")"
 	}
-	return fmt.Sprintf("If needed, deletes %s%s and creates a new one.", it.ExistingID(), data)
+	var unguarded string
+	if slices.Contains(it.ReplacementGrants(), plan.GrantUnguarded) {
+		unguarded = ", without the policies or the cfn-init of its template"
+	}
+	return fmt.Sprintf("If needed, deletes %s%s and creates a new one%s.", it.ExistingID(), data, unguarded)
 }
 
 // chosenRows returns what D would send of the stack.

@@ -86,6 +86,34 @@ func read(ctx context.Context, service Service, name, path string) ([]*Stack, er
 	return all, s.Check()
 }
 
+// ReadRemaining is Read for a stack that an import has checked already. It takes the stacks in any state, and leaves out those that
+// are gone or being deleted.
+func ReadRemaining(ctx context.Context, service Service, name string) ([]*Stack, error) {
+	return readRemaining(ctx, service, name, "")
+}
+
+func readRemaining(ctx context.Context, service Service, name, path string) ([]*Stack, error) {
+	s, err := service.Describe(ctx, name)
+	if err != nil || s == nil || s.Status == "DELETE_IN_PROGRESS" {
+		return nil, err
+	}
+	if err := service.Inspect(ctx, s); err != nil {
+		return nil, err
+	}
+	s.Path = path
+	all := []*Stack{s}
+	for _, id := range slices.Sorted(maps.Keys(s.Resources)) {
+		if r := s.Resources[id]; r.Type == NestedType && r.Physical != "" {
+			nested, err := readRemaining(ctx, service, r.Physical, path+id+"/")
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, nested...)
+		}
+	}
+	return all, nil
+}
+
 // NameOf returns the name in a stack's ID. A name stays as it is.
 func NameOf(stack string) string {
 	if parts := strings.Split(stack, "/"); len(parts) == 3 {

@@ -11,11 +11,13 @@ import (
 
 // Allow has the standing approvals under allow:.
 type Allow struct {
-	Revisions         bool
-	Deletes, Replaces []Pattern
+	Revisions                    bool
+	Deletes, Replaces, Unguarded []Pattern
 }
 
-func (a Allow) isZero() bool { return !a.Revisions && len(a.Deletes)+len(a.Replaces) == 0 }
+func (a Allow) isZero() bool {
+	return !a.Revisions && len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0
+}
 
 // Pattern is one entry of a list under allow:.
 type Pattern struct {
@@ -30,12 +32,13 @@ func (f File) Allowed(stack string) Allow {
 		Revisions: f.allow.Revisions || own.Revisions,
 		Deletes:   slices.Concat(f.allow.Deletes, own.Deletes),
 		Replaces:  slices.Concat(f.allow.Replaces, own.Replaces),
+		Unguarded: slices.Concat(f.allow.Unguarded, own.Unguarded),
 	}
 }
 
 func (r *reader) allow(n *yaml.Node, where string) Allow {
 	var allow Allow
-	r.members(n, where, []string{"revisions", "delete", "replace", "data-loss"}, func(name string, key, v *yaml.Node) {
+	r.members(n, where, []string{"revisions", "delete", "replace", "unguarded", "data-loss"}, func(name string, key, v *yaml.Node) {
 		switch in := where + "." + name; name {
 		case "revisions":
 			allow.Revisions = r.boolean(v, in)
@@ -43,6 +46,8 @@ func (r *reader) allow(n *yaml.Node, where string) Allow {
 			allow.Deletes = r.patterns(v, in)
 		case "replace":
 			allow.Replaces = r.patterns(v, in)
+		case "unguarded":
+			allow.Unguarded = r.patterns(v, in)
 		case "data-loss":
 			r.fail(key, where, "Give --allow-data-loss NAME to the one deploy that needs it", "a loss of data cannot be approved in advance")
 		}

@@ -261,7 +261,6 @@ func (b *binder) graph(g *Graph) {
 		if b.excluded[d.id] != "" || d.makesNothing() {
 			continue
 		}
-		g.notices(d)
 		r := &Resource{ID: d.id, Type: d.typ, Schema: b.schemas[d.typ], Line: int(d.line), Col: int(d.col),
 			DeletionPolicy: d.deletionPolicy, UpdateReplacePolicy: d.updateReplacePolicy, declared: d, bound: b.bound}
 		e := b.under(d.condition)
@@ -273,6 +272,8 @@ func (b *binder) graph(g *Graph) {
 			}
 			g.Notices = append(g.Notices, e.warnings...)
 		}
+		r.creationPolicy = e.guardPolicy(d.creationPolicy)
+		r.updatePolicy = e.guardPolicy(d.updatePolicy)
 		needs[d.id] = e.needs
 		ids = append(ids, d.id)
 		r.DependsOn = lists.SortedKeys(e.needs)

@@ -158,7 +158,7 @@ func TestIncludeInsertsAFilesMembers(t *testing.T) {
 	}
 }
 
-func TestIgnoredAttributesGetANotice(t *testing.T) {
+func TestAttributesOfCloudFormationAreAccepted(t *testing.T) {
 	g := bind(t, `Resources:
   Meta: {Type: AWS::CDK::Metadata, Properties: {Analytics: x}}
   Handle: {Type: AWS::CloudFormation::WaitConditionHandle}
@@ -175,13 +175,6 @@ Outputs:
 `)
 	if len(g.Resources) != 1 || !g.Resources[0].KeptInPlace() || len(g.Resources[0].DependsOn) != 0 {
 		t.Fatalf("resources: %+v", g.Resources)
-	}
-	var got []words.Code
-	for _, n := range g.Notices {
-		got = append(got, n.Code)
-	}
-	if d := cmp.Diff([]words.Code{words.SignalsNotAwaited, words.InstancesNotReplaced}, got); d != "" {
-		t.Error(d)
 	}
 	out, err := g.ResolveOutputs(nil)
 	if err != nil || out[0].Export != g.Stack+"-arn" {

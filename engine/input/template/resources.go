@@ -85,8 +85,8 @@ func (p *parser) resource(n *node) *declared {
 	d.dependsOn = p.dependsOn(n.get("DependsOn"))
 	d.deletionPolicy = p.policy(n.get("DeletionPolicy"), "Delete", "Retain", "RetainExceptOnCreate", "Snapshot")
 	d.updateReplacePolicy = p.policy(n.get("UpdateReplacePolicy"), "Delete", "Retain", "Snapshot")
-	d.creationPolicy = n.get("CreationPolicy")
-	d.updatePolicy = n.get("UpdatePolicy")
+	d.creationPolicy = p.guardPolicy(n.get("CreationPolicy"))
+	d.updatePolicy = p.guardPolicy(n.get("UpdatePolicy"))
 	return d
 }
 

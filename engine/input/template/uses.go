@@ -74,8 +74,10 @@ func (g *Graph) Precedes(earlier, later string) bool {
 }
 
 // Construct returns the resource's path in its CDK app, such as Prod/Api/Service. It is "" if the template does not say.
-func (r *Resource) Construct() string {
-	if path := r.declared.node.get("Metadata").get("aws:cdk:path"); path != nil && path.isText() {
+func (r *Resource) Construct() string { return r.declared.construct() }
+
+func (d *declared) construct() string {
+	if path := d.node.get("Metadata").get("aws:cdk:path"); path != nil && path.isText() {
 		return path.text
 	}
 	return ""

@@ -58,6 +58,8 @@ func (t *Template) walk(visit func(*node)) {
 	t.root.walk(visit)
 	for _, d := range t.resources {
 		d.props.walk(visit)
+		d.creationPolicy.walk(visit)
+		d.updatePolicy.walk(visit)
 	}
 }
 

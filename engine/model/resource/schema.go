@@ -141,6 +141,8 @@ type Schema struct {
 	Losses []Loss `json:"-"`
 	// Handovers are the ways in which a stack lets the service move params.
 	Handovers []Handover `json:"-"`
+	// Guards says what CreationPolicy and UpdatePolicy can ask of the type.
+	Guards Guards `json:"-"`
 	// Exposure says which params open access to the object, grant permissions, or protect its data.
 	Exposure []exposure.Rule `json:"-"`
 	// PermissionDelay is how long a change of the object takes to reach everything that acts under its permissions. It is mostly zero.

@@ -179,6 +179,9 @@ func (v Value) Str() (string, bool) {
 // IsTrue reports whether the value is true, as a boolean or as the string CloudFormation also takes.
 func (v Value) IsTrue() bool { return (v.kind == Bool || v.kind == String) && v.Reveal() == "true" }
 
+// IsFalse is IsTrue for false. A value that is absent or unknown is neither.
+func (v Value) IsFalse() bool { return (v.kind == Bool || v.kind == String) && v.Reveal() == "false" }
+
 // Int returns a Number or numeric String as an integer.
 func (v Value) Int() (int64, bool) {
 	if v.kind != Number && v.kind != String {

@@ -3,7 +3,7 @@ package command
 // Advice is what to do next. Text, JSON, events and screens all show the same one.
 type Advice struct {
 	Next []string `json:"next,omitempty"` // commands, the best first
-	// Loses says, by the command, which data it would lose. Most commands lose none.
+	// Loses says, by the command, which data or guards it would give up. Most commands lose none.
 	Loses map[string]string `json:"loses,omitempty"`
 }
 

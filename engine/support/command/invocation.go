@@ -72,7 +72,7 @@ type Allow struct {
 	Revisions bool
 
 	// These name resources.
-	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Decide []string
+	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide []string
 }
 
 // RollsBack reports whether a failed run is rolled back.

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
+	"reclaim/providers/aws/guards"
 	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/revision"
@@ -91,6 +92,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	}
 	tag(t, s)
 	s.Handovers = handover.Of(t.Name)
+	s.Guards = guards.Of(t.Name)
 	s.Exposure = exposed.Rules(s)
 	s.PermissionDelay = exposed.PermissionDelay(s.Type)
 	s.Exclusive = exclusivesOf(t, s)

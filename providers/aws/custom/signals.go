@@ -100,7 +100,7 @@ func (p *provider) runCondition(ctx context.Context, r resource.CustomRequest, a
 	bucket, err := p.signalBucket(ctx)
 	a.Data = value.Map{"Data": value.Of("{}")}
 	if err != nil || !r.Properties["Handle"].IsSet() {
-		return err // without a handle its signals go to CloudFormation, as the plan has said
+		return err // without a handle its signals go to CloudFormation, and the user has consented to go without them
 	}
 	handle, err := url.Parse(r.Properties["Handle"].Reveal())
 	ours := err == nil && path.Base(path.Dir(handle.Path)) == bucket

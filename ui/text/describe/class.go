@@ -18,6 +18,7 @@ const (
 	OpensAccess
 	DropsProtection // such as encryption or backups, and opens nothing
 	Deletes         // or replaces
+	Unguarded       // goes without what the template asks for
 	Blocked
 	TakesOver // needs any other approval of its own
 	UndoesDrift
@@ -32,6 +33,7 @@ func (c Class) Title() string {
 		OpensAccess:     "OPENS ACCESS",
 		DropsProtection: "DROPS A PROTECTION",
 		Deletes:         "DELETES OR REPLACES",
+		Unguarded:       "GOES UNGUARDED",
 		Blocked:         "BLOCKED",
 		TakesOver:       "TAKES OVER",
 		UndoesDrift:     "UNDOES WHAT SOMEBODY CHANGED",
@@ -56,6 +58,8 @@ func classOf(it *plan.Item, changes []Change) Class {
 		return routineClass(it, changes)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
+	case slices.Contains(it.Needs, plan.GrantUnguarded):
+		return Unguarded
 	case slices.Contains(it.Needs, plan.GrantOverwrite):
 		return UndoesDrift
 	case !it.NeedsOnlyYes():

@@ -57,7 +57,15 @@ func rowChanges(it *plan.Item) []Change {
 }
 
 func row(it *plan.Item, changes []Change, names *names.Table) string {
-	return words.Join("; ", ownRow(it, changes, names), sideEffects(it).Row())
+	return words.Join("; ", ownRow(it, changes, names), unguardedRow(it), sideEffects(it).Row())
+}
+
+// unguardedRow says what an item goes without, or is "".
+func unguardedRow(it *plan.Item) string {
+	if len(it.Unguarded) == 0 {
+		return ""
+	}
+	return "without " + it.GivesUp()
 }
 
 // ownRow is what a row says of the resource itself.
@@ -175,7 +183,7 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes
 		why = it.Detail
 	}
-	out := []string{why, sideEffects(it).String()}
+	out := []string{why, it.Unguarded.String(), sideEffects(it).String()}
 	if it.CanRun() {
 		out = append(out, snapshot(it), it.OldFate, it.WhyMayReplace().String())
 	}

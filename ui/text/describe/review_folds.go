@@ -39,7 +39,11 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 
 // standsAlone reports whether an entry has something to say that a fold's row would hide.
 func (e *Entry) standsAlone() bool {
-	return e.Kind != OneResource || len(e.Causes) > 0 || e.Item().MayBeReplaced() || len(sideEffects(e.Item())) > 0
+	if e.Kind != OneResource || len(e.Causes) > 0 {
+		return true
+	}
+	it := e.Item()
+	return it.MayBeReplaced() || len(it.Unguarded) > 0 || len(sideEffects(it)) > 0
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.

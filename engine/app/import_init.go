@@ -1,0 +1,82 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// cfn-init reads its configuration from CloudFormation's stack at each boot, so deleting that stack needs consent (S78).
+
+// checkInit sets im.Stranded unless the flags or reclaim.yaml consent for every resource with such metadata.
+func (a *App) checkInit(im *Import, stacks []*cfn.Stack, allowed []string) error {
+	p, err := initUsers(stacks)
+	if err != nil {
+		return err
+	}
+	p.Stack = im.Stack
+	needsNoConsent := len(allowed) == 0 && !p.Any((*plan.Item).CanRun)
+	if needsNoConsent { // A mistake in reclaim.yaml must not stop such an import.
+		return nil
+	}
+	c, err := a.consentTo(p, command.Invocation{Allow: command.Allow{Yes: true, Unguarded: allowed}})
+	if err != nil {
+		return err
+	}
+	table := p.Names()
+	typed := func(it *plan.Item) string { return table.Typed(it.ID) }
+	if users := lists.Where(p.Items, (*plan.Item).CanRun); len(users) > 0 {
+		im.initFlags = []string{plan.GrantUnguarded.Flag(), strings.Join(lists.Map(users, typed), ",")}
+		im.initLoses = lostGuards(p)
+	}
+	if lacking := c.given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
+		im.Stranded = words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), command.Shell(im.initFlags...)).AsRefusal()
+	}
+	return nil
+}
+
+// initUsers lists the resources of CloudFormation's stacks as a plan, so that names and patterns count as they do in a deploy.
+// It goes by the stacks' own templates, because an import that only has to let go binds none.
+func initUsers(stacks []*cfn.Stack) (*plan.Plan, error) {
+	p := &plan.Plan{Verb: plan.VerbDeploy}
+	for _, s := range stacks {
+		t, err := template.Parse(s.Name, s.Template)
+		if t == nil { // The import has judged the problems of a template that can be parsed.
+			return nil, fmt.Errorf("read the template of %s: %w", s.Name, err)
+		}
+		for _, id := range lists.SortedKeys(s.Resources) {
+			declared := t.Declaration(id)
+			it := plan.Item{ID: s.Path + id, Type: s.Resources[id].Type, Construct: declared.Construct, Action: action.Noop}
+			if declared.UsesInit {
+				it.Act(action.Update, plan.GrantUnguarded)
+				it.Unguarded = words.Facts{words.NoInit.With()}
+			}
+			p.Items = append(p.Items, it)
+		}
+	}
+	return p, nil
+}
+
+// checkInitOfRecorded is checkInit where an earlier import has recorded the resources. The stack may be changing, or gone.
+func (a *App) checkInitOfRecorded(ctx context.Context, im *Import, r ImportRequest) error {
+	stacks, err := cfn.ReadRemaining(ctx, im.service, r.Stack)
+	if err != nil || len(stacks) == 0 {
+		return err
+	}
+	return a.checkInit(im, stacks, r.AllowUnguarded)
+}
+
+// AdviseOnLettingGo returns the command that finishes an import whose resources are recorded.
+func (a *App) AdviseOnLettingGo(im *Import) (advice command.Advice) {
+	args := append([]string{"import", "--from-cloudformation", im.Stack.Name}, im.initFlags...)
+	advice.AddLosing(a.Line(args...), im.initLoses)
+	return advice
+}

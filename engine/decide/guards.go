@@ -1,0 +1,51 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+)
+
+// requireGuardConsent makes an item wait for consent if its change is one that the template guards in a way that Reclaim cannot carry
+// out. A rollback only says so, because waiting would prolong the outage that it is to end (S78).
+func (s *Subject) requireGuardConsent(it *plan.Item) {
+	it.Unguarded = nil
+	for _, u := range s.unmet {
+		if s.concerns(u, it) {
+			it.Unguarded = append(it.Unguarded, u.Why)
+		}
+	}
+	if len(it.Unguarded) > 0 && !s.shared.goesBack() {
+		it.Need(plan.GrantUnguarded)
+	}
+}
+
+// concerns reports whether an item makes a change that an unmet request is about.
+func (s *Subject) concerns(u template.Unmet, it *plan.Item) bool {
+	reusesObject := it.TakesBack || it.ReturnsTo > 0
+	switch {
+	case !it.CanRun() || it.Action == action.Wait:
+		return false
+	case it.Action == action.Create && !reusesObject:
+		return u.OfNew
+	case it.Action == action.Replace && !reusesObject:
+		return u.OfNew || u.OfReplacement
+	case s.Record != nil && s.Record.Status == record.Creating: // The calls that complete a create are no update.
+		return false
+	}
+	triggers := func(f diff.Field) bool {
+		return f.Changes() && (u.Params == nil || slices.Contains(u.Params, f.Path.Top()))
+	}
+	return u.OfEdits && slices.ContainsFunc(it.Fields, triggers)
+}
+
+// replacesUnguarded reports whether a replacement of the object would need that consent.
+func (s *Subject) replacesUnguarded() bool {
+	replacement := plan.Item{Action: action.Replace}
+	s.requireGuardConsent(&replacement)
+	return replacement.Asks(plan.GrantUnguarded)
+}

@@ -1,0 +1,47 @@
+package template
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/words"
+)
+
+// LostPolicies names each key of CreationPolicy and UpdatePolicy that an earlier source wrote on a resource of the graph, and that the
+// graph no longer writes. It compares what is written, in any branch, because the source's parameters are not at hand.
+func (g *Graph) LostPolicies(earlier *Source) (lost []words.Fact) {
+	templates := map[string]*Template{}
+	for prefix, f := range earlier.Templates {
+		if strings.Contains(f.Text, "UpdatePolicy") || strings.Contains(f.Text, "CreationPolicy") { // Most plans can spare the parse.
+			templates[prefix], _ = parseText(f.Path, []byte(f.Text), true) // It was deployed, and a note is all that depends on it.
+		}
+	}
+	for _, r := range g.Resources {
+		t := templates[r.bound.prefix]
+		if t == nil || t.byID[r.declared.id] == nil {
+			continue
+		}
+		compare := func(attribute string, before, now *node) {
+			for _, key := range writtenKeys(before) {
+				if !slices.Contains(writtenKeys(now), key) {
+					lost = append(lost, words.PolicyLost.With(r.ID, attribute, quote(key)))
+				}
+			}
+		}
+		before := t.byID[r.declared.id]
+		compare("CreationPolicy", before.creationPolicy, r.declared.creationPolicy)
+		compare("UpdatePolicy", before.updatePolicy, r.declared.updatePolicy)
+	}
+	return lost
+}
+
+// writtenKeys returns the keys of a policy in all its branches. n may be nil.
+func writtenKeys(n *node) (keys []string) {
+	if n != nil && n.op == opIf {
+		return union(writtenKeys(n.items[0]), writtenKeys(n.items[1]))
+	}
+	for _, m := range n.members() {
+		keys = append(keys, m.key)
+	}
+	return keys
+}
