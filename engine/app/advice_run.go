@@ -103,7 +103,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 		return
 	}
 	rest := a.adviseOn(ctx, p, p.inv)
-	needsChoice := p.looksMoved() || left.Any((*plan.Item).InDoubt)
+	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).InDoubt)
 	switch {
 	case len(rest.Next) > 0:
 	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
@@ -204,6 +204,9 @@ func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []
 func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan) command.Advice {
 	if part.CountBlocked() == 0 && !part.LeavesUpdates {
 		return command.Advice{}
+	}
+	if c.rollout != nil && len(c.rollout.Steps) > 1 { // The other stacks may run meanwhile, which outdates a saved plan.
+		return a.AdviseOnRollout(ctx, c.rollout, "")
 	}
 	idle := *c
 	idle.OnlyOutputs = false
