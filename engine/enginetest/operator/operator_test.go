@@ -79,7 +79,7 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 	c.checkKeepsFlags(s)
 	checkAnnounces(s, losing)
 	losesByMistake := slices.ContainsFunc(losing, func(it item) bool { return !it.isMeant(o.source) })
-	movesByMistake := slices.ContainsFunc(s.moves(c.stack), func(m move) bool { return numberIn(m.from.id) != numberIn(m.to.id) })
+	movesByMistake := slices.ContainsFunc(o.moves, func(m move) bool { return numberIn(m.from.id) != numberIn(m.to.id) })
 	return o, !losesByMistake && !movesByMistake
 }
 
