@@ -29,6 +29,8 @@ type App struct {
 	Tracer *trace.Tracer
 
 	samProfiles sync.Map // stack name → the profile in its samconfig.toml
+	cdkRoutes   sync.Map // stack name → the choice between its cdk.json and the shell
+	outputs     outputsFiles
 	supplied    sync.Map // parameterKey → value
 
 	movedChecked sync.Once // see checkMovedTargets

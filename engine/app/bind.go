@@ -20,6 +20,9 @@ func (a *App) loadTemplate(t *target) (err error) {
 	if err := t.joinAssembly(); err != nil {
 		return err
 	}
+	if err := a.joinCDKSettings(t); err != nil {
+		return err
+	}
 	a.readsTemplate(t)
 	t.template, err = template.ParseFile(absolute(t.file))
 	if t.template == nil {
@@ -82,6 +85,9 @@ func (a *App) openTemplate(ctx context.Context, t *target) (w *workspace, err er
 		}
 	})
 	if err := a.loadTemplate(t); err != nil {
+		return nil, err
+	}
+	if err := a.routeTarget(ctx, t); err != nil {
 		return nil, err
 	}
 	graph, err := a.checkTemplate(ctx, t)
@@ -236,7 +242,7 @@ func (a *App) fetchSchemas(ctx context.Context, t *target, types []string) (upda
 	if err != nil {
 		return false // locate reports it
 	}
-	cloud, err := a.openCloud(ctx, listed, t.region, types)
+	cloud, err := a.openCloudOf(ctx, t.name, listed, t.region, types)
 	for i := 0; err == nil && i < len(types); i++ {
 		var learned bool
 		learned, err = cloud.Learn(ctx, types[i])

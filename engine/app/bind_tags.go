@@ -3,10 +3,24 @@ package app
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"reclaim/engine/input/params"
 	"reclaim/engine/model/record"
 )
+
+// giveFiles takes the tags of the parameter files, and then those of --tags. It refuses a file that is for another template.
+func (t *target) giveFiles(tagArgs []string) error {
+	var args []string
+	for _, file := range t.parameterFiles {
+		if err := file.CheckTemplate(t.file); err != nil {
+			return err
+		}
+		args = append(args, file.Tags...)
+	}
+	args = slices.DeleteFunc(args, func(arg string) bool { return slices.Contains(tagArgs, arg) }) // A suggested command has both.
+	return t.giveTags(append(args, tagArgs...))
+}
 
 // giveTags takes the values of --tags.
 func (t *target) giveTags(args []string) (err error) {
@@ -58,6 +72,7 @@ func (t *target) tags() map[string]string {
 	if t.cdk != nil {
 		maps.Copy(tags, t.cdk.Tags)
 	}
+	maps.Copy(tags, t.appTags)
 	maps.Copy(tags, t.keptTags)
 	maps.Copy(tags, t.listedTags)
 	maps.Copy(tags, t.ownTags())

@@ -98,38 +98,52 @@ func deployedWithout(v record.View, stack, dir string) bool {
 // synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
 func (a *App) synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
 	if !assembly.IsApp(dir) {
-		if len(in.Context) > 0 {
-			return nil, words.ContextOfAssembly.With()
-		}
-		return assembly.Read(absolute(dir))
+		return a.readAssembly(ctx, absolute(dir), in, use)
 	}
 	if i := slices.IndexFunc(in.Context, command.IsSecret); i >= 0 {
 		return nil, words.AppContextHidden.With(nameOf(in.Context[i]))
 	}
-	if err := a.readsApp(dir, in.Parameters); err != nil {
+	settings, err := a.settingsOf(absolute(dir))
+	if err := cmp.Or(err, a.readsApp(dir, settings, in.Parameters)); err != nil {
 		return nil, err
 	}
 	output := &noteWriter{app: a}
 	defer fmt.Fprintln(output) // ends an unfinished line
-	cdk := assembly.App{
-		Dir:     absolute(dir),
-		Home:    a.Getenv("HOME"),
-		Context: in.Context,
-		Profile: a.Profile,
-		Region:  cmp.Or(a.Region, a.Getenv("AWS_REGION")),
-		Output:  output,
-	}
+	cdk := assembly.App{Dir: absolute(dir), Settings: settings, Context: in.Context, Profile: a.Profile, Output: output}
 	if use.Offline {
+		cdk.Region = a.offlineRegion(ctx, settings)
 		return a.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
 	}
-	cloud, caller, err := a.locate(ctx, "", "", a.Types.anyCloudType()) // This check cannot wait, since the app is told its account.
+	routes, err := a.newCrossroads(settings, use.only)
 	if err != nil {
 		return nil, err
 	}
-	cdk.Account = caller.Scope.Account
-	cdk.Region = caller.Scope.Region
-	cdk.Lookup = cloud.ContextValue
-	return a.runApp(ctx, dir, &cdk, caller.Scope, use.early)
+	return routes.travel(ctx, func(caller *destination) (*assembly.Assembly, error) { // The app is told its account.
+		cdk.Profile = cmp.Or(a.Profile, caller.profile)
+		cdk.Account = caller.scope.Account
+		cdk.Region = caller.scope.Region
+		cdk.Lookup = caller.cloud.ContextValue
+		return a.runApp(ctx, dir, &cdk, caller.scope, use.early)
+	})
+}
+
+// readAssembly reads a finished assembly. As for cdk --app, the settings of the app that it lies in apply.
+func (a *App) readAssembly(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
+	if len(in.Context) > 0 {
+		return nil, words.ContextOfAssembly.With()
+	}
+	all, err := assembly.Read(dir)
+	if err != nil || use.Offline {
+		return all, err
+	}
+	settings, err := a.settingsOf(dir)
+	if err == nil && settings != nil {
+		err = a.routeAssembly(ctx, settings, all, use.only)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return all, nil
 }
 
 // noteWriter passes on what a CDK app prints, line by line.
@@ -197,7 +211,7 @@ func (t *target) appRef(g *template.Graph) *plan.AppRef {
 	}
 	all := t.cdk.Assembly
 	return &plan.AppRef{Dir: cmp.Or(all.AppDir, all.Dir), Stack: t.cdk.Path, HasNeeds: len(t.cdk.Needs) > 0,
-		Context: printableContext(all.Context, g.Conceals)}
+		Context: printableContext(all.Context, g.Conceals), Tags: t.appTags}
 }
 
 // appOf returns the CDK app that a plan's template came from, or nil. A plan of an earlier release says only whether Reclaim ran it.
@@ -221,7 +235,7 @@ func (a *App) rerunApp(ctx context.Context, t *target, c *Change, early *earlyRe
 	if c.target != nil && c.target.cdk.Assembly.AppDir != "" { // it has the secrets
 		in.Context = c.target.cdk.Assembly.Context
 	}
-	all, err := a.synthesize(ctx, relative(ref.Dir), in, Use{early: early})
+	all, err := a.synthesize(ctx, relative(ref.Dir), in, Use{early: early, only: c.Plan.Stack})
 	if err != nil {
 		return err
 	}

@@ -144,27 +144,35 @@ func (a *App) lastStacksOf(ctx context.Context, cdk *assembly.App, caller resour
 	return lists.Map(lists.SortedKeys(byName), func(name string) deployedStack { return byName[name] })
 }
 
-// deployedFrom returns the stacks that were last deployed from an app's output and with its context, in any checkout.
-// It neither creates a store nor migrates one, because the app may still fail.
+// deployedFrom returns the stacks that were last deployed from an app's output and with its context.
 func (a *App) deployedFrom(ctx context.Context, cdk *assembly.App) (found []deployedStack) {
+	given := printableContext(cdk.Context, func(string) bool { return false })
+	for _, s := range a.deployedFromFolder(ctx, cdk.Settings.OutputDir()) {
+		p, _ := read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) })
+		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {
+			s.path = p.Template.App.Stack
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+// deployedFromFolder returns the stacks that were last deployed from an app's output, in any checkout, without their paths.
+// It neither creates a store nor migrates one, because the app may still fail.
+func (a *App) deployedFromFolder(ctx context.Context, outputDir string) (found []deployedStack) {
 	st, err := a.openStore(StoreOptions{AsItIs: true})
 	if err != nil {
 		return nil
 	}
-	source := a.sourceOf(ctx, &workspace{store: st}, cdk.OutputDir())
-	given := printableContext(cdk.Context, func(string) bool { return false })
+	source := a.sourceOf(ctx, &workspace{store: st}, outputDir)
 	ids, _ := a.StackIDs(ctx)
 	for _, id := range ids {
 		last, _ := a.lastDeploy(ctx, id)
 		sameFolder := filepath.ToSlash(assembly.Root(last.Basis.Template)) == source.BesideStore
 		repository := last.Basis.Repository.Name // The projects of a team store can have the same folders.
 		sameProject := repository == "" || len(source.Names) == 0 || slices.Contains(source.Names, repository)
-		if last.Basis.CDK.Stack == "" || !sameFolder || !sameProject {
-			continue
-		}
-		p, _ := read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Load(v, last.Plan) })
-		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {
-			found = append(found, deployedStack{id: id, path: p.Template.App.Stack, last: last})
+		if last.Basis.CDK.Stack != "" && sameFolder && sameProject {
+			found = append(found, deployedStack{id: id, last: last})
 		}
 	}
 	return found

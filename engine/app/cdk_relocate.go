@@ -30,7 +30,7 @@ func (a *App) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan, erro
 		}
 		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
 		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && isInside(project.Root(absolute(".")), ref.Dir) {
-			_, err := a.synthesize(ctx, relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{})
+			_, err := a.synthesize(ctx, relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{only: p.Stack})
 			return here, err
 		}
 	}

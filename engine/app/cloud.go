@@ -125,7 +125,7 @@ func verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 	return scope, nil
 }
 
-// openOffline opens a recorded stack in its own region, without any call.
+// openOffline opens a recorded stack in its own region. It calls AWS only to learn where the profile of a cdk.json leads.
 func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, error) {
 	w, err := a.newWorkspace(ctx, id)
 	if err != nil {
@@ -147,6 +147,9 @@ func (a *App) openOffline(ctx context.Context, id record.StackID) (*workspace, e
 		return nil, words.OtherRegion.With(id, id.Scope.Region, a.Region)
 	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
 		listed = project.Stack{}
+	}
+	if a.Profile+listed.Profile == "" {
+		listed.Profile = a.profileOfRecorded(ctx, id, listed)
 	}
 	a.showToTracer(ctx, w)
 	w.cloud, err = a.openCloud(ctx, listed, id.Scope.Region, a.Types.anyCloudType())
@@ -178,6 +181,13 @@ func (a *App) openCloud(ctx context.Context, listed project.Stack, region string
 	return shared.get(ctx, cloudKey{profile: config.Profile, role: config.Role, region: config.Region}, open)
 }
 
+// openCloudOf is openCloud for a stack that may be new. What was chosen from its cdk.json comes last.
+func (a *App) openCloudOf(ctx context.Context, stack string, listed project.Stack, region string, types []string) (Cloud, error) {
+	chosen := a.routeOf(stack, listed)
+	listed.Profile = cmp.Or(listed.Profile, chosen.profile)
+	return a.openCloud(ctx, listed, cmp.Or(region, chosen.region), types)
+}
+
 // sharedPace makes --parallel one limit for all stacks, accounts and roles.
 func (a *App) sharedPace() *pace.Control {
 	a.pacing.Do(func() { a.pace = pace.New(cmp.Or(a.Parallel, pace.DefaultParallel)) })
@@ -189,7 +199,7 @@ func (a *App) locate(ctx context.Context, name, region string, types []string) (
 	id = record.StackID{Name: name, Scope: a.localScope()}
 	listed, err := a.listed(name)
 	if err == nil {
-		cloud, err = a.openCloud(ctx, listed, region, types)
+		cloud, err = a.openCloudOf(ctx, name, listed, region, types)
 	}
 	if err == nil && !a.Types.allLocal(types) {
 		id.Scope, err = verify(ctx, cloud)

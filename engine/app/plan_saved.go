@@ -128,6 +128,11 @@ func (a *App) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Ma
 	}
 	t := &target{file: p.Template.Path, name: p.Stack.Name, region: p.Stack.Scope.Region, planned: p.SetParameters(),
 		params: params.Set{Values: map[string]string{}, Inherited: params.Readable(inherited)}}
+	t.plannedFor = p.Stack
+	if ref := appOf(p); ref != nil {
+		t.appDir = ref.Dir
+		t.appTags = ref.Tags
+	}
 	listed, err := a.listed(t.name)
 	if listed.Template == t.file {
 		t.params.Listed = listed.Parameters // may have the secrets

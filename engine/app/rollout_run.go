@@ -69,6 +69,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		return runs[step].state()
 	}
 	stacks.run(begin, end)
+	a.writeOutputs(context.WithoutCancel(ctx), lists.Map(p.steps, func(s *Step) *StackRun { return runs[s] }))
 	left := stacks.in(stepWaits, stepPutBack)
 	if len(left) == 0 {
 		return nil, nil

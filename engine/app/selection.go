@@ -28,7 +28,8 @@ type Use struct {
 	NamesOnly   bool // accept an assembly that must not be deployed
 	OneTemplate bool // the arguments mean one stack, even if they name an app
 
-	early *earlyReading // takes what is read while a CDK app runs; may be nil
+	early *earlyReading  // takes what is read while a CDK app runs; may be nil
+	only  record.StackID // the stack of an earlier plan, if the app runs for that
 }
 
 // A Selection is the stacks that an invocation names, each after those that it is known to need.

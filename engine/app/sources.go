@@ -41,6 +41,11 @@ func (a *App) readsTemplate(t *target) {
 	a.reads(t.file)
 	a.reads(samconfig.Beside(absolute(t.file)))
 	a.readsSettings(t.params.Given)
+	if t.sam != nil {
+		for _, path := range t.sam.Files {
+			a.reads(path)
+		}
+	}
 }
 
 // readsContents names the files whose content a resource takes, such as the folder that a local archive packs.
@@ -58,11 +63,11 @@ func (a *App) readsContents(g *template.Graph) {
 }
 
 // readsApp names the sources of a CDK app.
-func (a *App) readsApp(dir string, parameters []string) error {
+func (a *App) readsApp(dir string, settings *assembly.Settings, parameters []string) error {
 	if a.Reading == nil {
 		return nil
 	}
-	watched, err := assembly.WatchedIn(absolute(dir))
+	watched, err := settings.Watched(absolute(dir))
 	a.Reading(filewatch.Source{Path: absolute(dir), Skip: watched.Skips})
 	a.readsSettings(parameters)
 	return err

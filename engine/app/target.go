@@ -65,6 +65,10 @@ type target struct {
 	lastOrigins map[string]plan.Origin // of the parameters that it inherits from that plan
 	basis       *record.Basis          // set when a saved plan is applied
 
+	parameterFiles []params.File
+	plannedFor     record.StackID // set if it is the target of an earlier plan
+
+	appTags    map[string]string // of cdk.json
 	givenTags  map[string]string // of --tags; nil without that flag
 	tagArgs    []string          // the same, as typed
 	listedTags map[string]string // of reclaim.yaml
@@ -73,9 +77,11 @@ type target struct {
 	sam   *samconfig.Config // nil unless one is used
 	notes words.Facts       // for the plan
 
-	cdk        *assembly.Stack // nil for a plain template
-	earlier    plan.Earlier
-	expansions map[string][]byte
+	cdk         *assembly.Stack    // nil for a plain template
+	cdkSettings *assembly.Settings // nil without a cdk.json
+	appDir      string             // the folder that an earlier plan named for its app
+	earlier     plan.Earlier
+	expansions  map[string][]byte
 }
 
 // resolveTarget finds a request's template and stack, and the settings that come with them.
@@ -96,18 +102,19 @@ func (a *App) resolveTarget(ctx context.Context, r request) (*target, error) {
 		err = a.joinSAMConfig(ctx, t, r, file)
 	}
 	if err == nil {
-		err = t.giveTags(r.Tags)
+		err = t.giveFiles(r.Tags)
 	}
 	return t, err
 }
 
 // findTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
 func (a *App) findTarget(ctx context.Context, r request, file project.File) (*target, error) {
-	values, err := params.Parse(r.Parameters)
+	values, files, err := params.Read(r.Parameters)
 	if err != nil {
 		return nil, err
 	}
 	t := &target{params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.earlier}
+	t.parameterFiles = files
 	if err := a.resolveCDK(ctx, t, r, file); err != nil || t.cdk != nil {
 		return t, err
 	}

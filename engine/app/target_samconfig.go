@@ -85,8 +85,28 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 	}
 	a.notify(words.UsingConfigEnv.With(c.Env, relative(path)))
 	a.useSAMConfig(t, c)
+	if given := a.givenBySAM(t, file.Entry(t.name)); len(given) > 0 {
+		t.notes = append(t.notes, words.SettingsFollowed.With(relative(path), strings.Join(given, ", ")))
+	}
 	return nil
 }
+
+// givenBySAM names the settings that decide where a stack goes, since nothing overrides them.
+func (a *App) givenBySAM(t *target, listed project.Stack) (given []string) {
+	if t.sam.Stack == t.name {
+		given = append(given, "stack_name "+t.name)
+	}
+	if t.sam.Profile != "" && a.Profile+listed.Profile == "" {
+		given = append(given, "profile "+t.sam.Profile)
+	}
+	if t.sam.Region != "" && a.Region+listed.Region+t.region == "" {
+		given = append(given, "region "+t.sam.Region)
+	}
+	return given
+}
+
+// deploysOnlySaved reports whether samconfig.toml keeps a review apart from its deploy. A saved plan is the change set that sam would leave.
+func (t *target) deploysOnlySaved() bool { return t != nil && t.sam != nil && t.sam.OnlyPlans }
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
 func (a *App) stacksOfTemplate(ctx context.Context, t *target) []Status {
@@ -116,8 +136,8 @@ func (a *App) useSAMConfig(t *target, c *samconfig.Config) {
 	if c.Profile != "" {
 		a.samProfiles.Store(t.name, c.Profile)
 	}
-	if len(c.Ignored) > 0 {
-		t.notes = append(t.notes, words.ConfigIgnored.With(relative(c.Path), strings.Join(c.Ignored, " and ")))
+	if len(c.Unused) > 0 {
+		t.notes = append(t.notes, words.ConfigIgnored.With(relative(c.Path), strings.Join(c.Unused, ", ")))
 	}
 }
 

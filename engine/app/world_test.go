@@ -26,7 +26,8 @@ func newWorld(t *testing.T) *world {
 	t.Chdir(t.TempDir())
 	w := &world{t: t, ctx: t.Context(), cloud: must(awssim.New(awssim.Config{}))}
 	for name, v := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_REGION": "eu-west-1",
-		"AWS_ACCESS_KEY_ID": "simulated", "AWS_SECRET_ACCESS_KEY": "simulated", "AWS_PROFILE": "", "AWS_EC2_METADATA_DISABLED": "true"} {
+		"AWS_ACCESS_KEY_ID": "simulated", "AWS_SECRET_ACCESS_KEY": "simulated", "AWS_PROFILE": "",
+		"HOME": t.TempDir(), "AWS_EC2_METADATA_DISABLED": "true"} {
 		t.Setenv(name, v)
 	}
 	w.App = &App{Options: Options{StorePath: ".reclaim"}, Env: Env{

@@ -38,6 +38,8 @@ type AppRef struct {
 	Stack    string   `json:"stack"`              // its path in the app
 	HasNeeds bool     `json:"hasNeeds,omitempty"` // it depends on other stacks
 	Context  []string `json:"context,omitempty"`  // KEY=VALUE from the command line, or KEY=… for a secret
+	// Tags are those of cdk.json.
+	Tags map[string]string `json:"tags,omitempty"`
 }
 
 // Origin says where a parameter's value came from.

@@ -83,7 +83,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.Stack, "stack", "", "`NAME` of the stack (default: the file's name)")
 	f.StringVarP(&o.file, "template-file", "t", "", "")
 	f.Lookup("template-file").Hidden = true
-	f.StringArrayVar(&o.Parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON")
+	f.StringArrayVar(&o.Parameters, "parameters", nil, "one or more `NAME=VALUE`, or file://FILE with JSON or YAML")
 	f.StringArrayVar(&o.Tags, "tags", nil, "tag the stack's resources: one or more `KEY=VALUE`, kept until the next --tags")
 	f.StringVar(&o.ConfigEnv, "config-env", "", "take stack name, region, parameters and tags from `ENV` in samconfig.toml")
 	f.StringSliceVar(&o.Reset, "reset-parameter", nil, "set parameter `NAME` back to its default")

@@ -33,7 +33,7 @@ var flagHints = []hint{
 	{"lock", "Leave it out: a plan takes no lock, and a change always does"},
 	{"lock-timeout", "Retry on exit code 5; status STACK --follow waits for the running deploy"},
 	{"no-fail-on-empty-changeset", "Leave it out: a deploy without changes exits 0"},
-	{"O,outputs-file", "After the deploy, run output STACK --json"},
+	{"O,outputs-file", `Set "outputsFile" in cdk.json, or run output STACK --json after the deploy`},
 	{"query", "Use --json and jq"},
 	{"raw", "For one bare value, give its NAME after the STACK"},
 	{"refresh", "Every plan reads AWS. To read only what was edited, use --no-refresh"},

@@ -24,7 +24,7 @@ No resource is deleted. If an import is cut off, run it again.`,
 	flags: runFlags + "from-cloudformation out parameters attribute allow-drift allow-unguarded dry-run keep-stack",
 	flagHelp: flagHelp{
 		"out":             "save the template in `FOLDER` (default: this one)",
-		"parameters":      "NoEcho parameters: `NAME=VALUE`, or file://FILE with JSON",
+		"parameters":      "NoEcho parameters: `NAME=VALUE`, or file://FILE",
 		"allow-unguarded": "delete the stack although cfn-init on `ID`, a type or a pattern reads from it",
 		"yes":             "do not ask",
 	},

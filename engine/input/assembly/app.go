@@ -26,21 +26,14 @@ const (
 
 // App is a folder with a cdk.json.
 type App struct {
-	Dir             string   // absolute
-	Home            string   // where .cdk.json is
+	Dir             string // absolute
+	Settings        *Settings
 	Context         []string // KEY=VALUE, from the command line
 	Account, Region string   // the caller's; empty offline
 	Profile         string
 	Output          io.Writer // gets what the app prints
 	// Lookup answers what the app asks of an account. It may be nil.
 	Lookup func(context.Context, Lookup) (answer any, err error)
-}
-
-// settings are the parts of cdk.json that Reclaim reads.
-type settings struct {
-	App           any // a command line, or its words
-	Build, Output string
-	Context       map[string]json.RawMessage
 }
 
 // IsApp reports whether a folder has a cdk.json.
@@ -67,26 +60,21 @@ func (a *App) Synthesize(ctx context.Context) (*Assembly, error) {
 }
 
 func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
-	var s settings
-	file := filepath.Join(a.Dir, projectFile)
-	if err := readJSON(file, &s); err != nil {
-		return nil, err
-	}
-	command := a.command(s.App)
+	command := a.command()
 	if command == "" {
-		return nil, words.AppMissing.With(file)
+		return nil, words.AppMissing.With(a.path(projectFile))
 	}
 	if info, err := os.Stat(a.path(command)); err == nil && info.IsDir() {
 		return Read(a.path(command))
 	}
-	if s.Build != "" {
-		if err := a.shell(ctx, s.Build, nil); err != nil {
+	if a.Settings.build != "" {
+		if err := a.shell(ctx, a.Settings.build, nil); err != nil {
 			return nil, err
 		}
 	}
 	answers := map[string]json.RawMessage{}
 	for {
-		out, err := a.run(ctx, command, &s, answers)
+		out, err := a.run(ctx, command, answers)
 		if err != nil {
 			return nil, err
 		}
@@ -96,28 +84,11 @@ func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
 	}
 }
 
-// OutputDir returns the folder into which the app will write its assembly.
-func (a *App) OutputDir() string {
-	var s settings
-	_ = readJSON(filepath.Join(a.Dir, projectFile), &s) // Synthesize reports it.
-	return a.outputDir(&s)
-}
-
-func (a *App) outputDir(s *settings) string { return a.path(cmp.Or(s.Output, "cdk.out")) }
-
-func (a *App) path(name string) string {
-	if filepath.IsAbs(name) {
-		return name
-	}
-	return filepath.Join(a.Dir, name)
-}
+func (a *App) path(name string) string { return inFolder(a.Dir, name) }
 
 // command returns the command line of cdk.json's app. A .js file that is not executable gets node before it.
-func (a *App) command(app any) string {
-	command, _ := app.(string)
-	if list, ok := app.([]any); ok {
-		command = strings.TrimSpace(fmt.Sprintln(list...))
-	}
+func (a *App) command() string {
+	command := a.Settings.app
 	first, _, _ := strings.Cut(command, " ")
 	if info, err := os.Stat(a.path(first)); err == nil && filepath.Ext(first) == ".js" && info.Mode()&0o111 == 0 {
 		return "node " + command
@@ -126,12 +97,12 @@ func (a *App) command(app any) string {
 }
 
 // run runs the app once. It hides the old manifest first, so an app that writes nothing cannot pass off its last assembly.
-func (a *App) run(ctx context.Context, command string, s *settings, answers map[string]json.RawMessage) (*Assembly, error) {
-	values, err := a.context(s, answers)
+func (a *App) run(ctx context.Context, command string, answers map[string]json.RawMessage) (*Assembly, error) {
+	values, err := a.context(answers)
 	if err != nil {
 		return nil, err
 	}
-	out := a.outputDir(s)
+	out := a.Settings.output
 	if a.Account == "" { // without an account the templates may differ, so they must not replace the real ones
 		out = filepath.Join(out, "offline")
 	}
@@ -167,16 +138,13 @@ func (a *App) run(ctx context.Context, command string, s *settings, answers map[
 const maxVariable = 120 << 10
 
 // context merges the app's context, weakest source first.
-func (a *App) context(s *settings, answers map[string]json.RawMessage) ([]byte, error) {
-	var user settings
+func (a *App) context(answers map[string]json.RawMessage) ([]byte, error) {
 	var saved map[string]json.RawMessage
-	err := errors.Join(optional(readJSON(filepath.Join(a.Home, "."+projectFile), &user)), optional(readJSON(a.path(contextFile), &saved)))
-	if err != nil {
+	if err := optional(readJSON(a.path(contextFile), &saved)); err != nil {
 		return nil, err
 	}
-	all := map[string]json.RawMessage{"aws:cdk:enable-path-metadata": []byte("true"), "aws:cdk:enable-asset-metadata": []byte("true"),
-		"aws:cdk:bundling-stacks": []byte(`["**"]`)}
-	for _, source := range []map[string]json.RawMessage{user.Context, saved, answers, s.Context} {
+	all := a.Settings.switches()
+	for _, source := range []map[string]json.RawMessage{a.Settings.userContext, saved, answers, a.Settings.projectContext} {
 		maps.Copy(all, source)
 	}
 	for _, pair := range a.Context {

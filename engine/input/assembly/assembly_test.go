@@ -96,7 +96,7 @@ func TestAnAppRunsAgainWithItsLookups(t *testing.T) {
 			{'key': 'theirs', 'provider': 'ssm', 'props': {'account': '2'}}, {'key': 'vpc', 'props': {'account': '1'}}]}`,
 	})
 	var out strings.Builder
-	app := App{Dir: dir, Home: dir, Account: "1", Context: []string{"a=flag"}, Output: &out,
+	app := App{Dir: dir, Settings: settingsIn(t, dir), Account: "1", Context: []string{"a=flag"}, Output: &out,
 		Lookup: func(_ context.Context, l Lookup) (any, error) {
 			if l.Provider != "ssm" {
 				return nil, errors.ErrUnsupported
@@ -123,7 +123,7 @@ func TestAFailedAppLeavesNoHalfWrittenAssembly(t *testing.T) {
 	} {
 		dir := folder(t, map[string]string{projectFile: `{'app': '` + command + `'}`, "cdk.out/stage/t.json": "{}",
 			"cdk.out/" + manifestName: `{'artifacts': {'A': {STACK}}}`})
-		_, err := (&App{Dir: dir, Home: dir, Account: "1"}).Synthesize(t.Context())
+		_, err := (&App{Dir: dir, Settings: settingsIn(t, dir), Account: "1"}).Synthesize(t.Context())
 		wantCode(t, err, code)
 		_, err = Read(filepath.Join(dir, "cdk.out"))
 		wantCode(t, err, words.NoAssembly)
@@ -134,7 +134,7 @@ func TestAFailedAppLeavesNoHalfWrittenAssembly(t *testing.T) {
 func TestAnAppThatWritesNothingFailsAndKeepsTheLastAssembly(t *testing.T) {
 	for command, code := range map[string]words.Code{"true": words.AppWroteNothing, "false": words.AppFailed} {
 		dir := folder(t, map[string]string{projectFile: `{'app': '` + command + `'}`, "cdk.out/" + manifestName: `{'artifacts': {'A': {STACK}}}`})
-		_, err := (&App{Dir: dir, Home: dir, Account: "1"}).Synthesize(t.Context())
+		_, err := (&App{Dir: dir, Settings: settingsIn(t, dir), Account: "1"}).Synthesize(t.Context())
 		wantCode(t, err, code)
 		if _, err := Read(filepath.Join(dir, "cdk.out")); err != nil {
 			t.Errorf("after %s: %v", command, err)

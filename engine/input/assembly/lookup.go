@@ -33,7 +33,7 @@ const maxLookups = 200
 
 // answer looks up what it can and saves it in cdk.context.json. It reports whether another run of the app would know more.
 func (a *App) answer(ctx context.Context, missing []Lookup, answers map[string]json.RawMessage) (progress bool, err error) {
-	if a.Lookup == nil {
+	if a.Lookup == nil || !a.Settings.lookups {
 		return false, nil
 	}
 	for _, l := range missing {

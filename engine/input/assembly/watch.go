@@ -1,8 +1,6 @@
 package assembly
 
 import (
-	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path"
@@ -11,46 +9,44 @@ import (
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 )
 
 // Watched says which files of an app's folder are its sources. It follows "watch" in cdk.json as the CDK's own command does:
 // include defaults to everything, and the output, hidden files and node_modules are always left out.
 type Watched struct{ include, exclude globs }
 
-// globs is one pattern or a list of them.
 type globs []string
-
-// UnmarshalJSON implements json.Unmarshaler.
-func (g *globs) UnmarshalJSON(text []byte) error {
-	var one string
-	if json.Unmarshal(text, &one) == nil {
-		*g = globs{one}
-		return nil
-	}
-	return json.Unmarshal(text, (*[]string)(g))
-}
 
 // neverSources also has what running an app writes: the answers to its lookups, and Python's bytecode.
 var neverSources = globs{"**/.*", "**/node_modules", "**/__pycache__", contextFile}
 
-// WatchedIn reads the settings of the app in a folder. Beside an error it returns the defaults, so that the repair is noticed.
-func WatchedIn(dir string) (Watched, error) {
-	var s struct {
-		Output string
-		Watch  struct{ Include, Exclude globs }
+func (s *Settings) takeWatch(v value.Value) error {
+	include, includeOK := texts(v.Get("include"))
+	exclude, excludeOK := texts(v.Get("exclude"))
+	if v.Kind() != value.Object || !includeOK || !excludeOK {
+		return words.SettingWants.With("an object with patterns under include and exclude")
 	}
-	file := filepath.Join(dir, projectFile)
-	err := readJSON(file, &s)
-	for _, pattern := range slices.Concat(s.Watch.Include, s.Watch.Exclude) {
+	s.watch = Watched{include: include, exclude: exclude}
+	return nil
+}
+
+// Watched returns the sources of the app in a folder. They are usable beside an error too, so that the repair is noticed.
+func (s *Settings) Watched(dir string) (_ Watched, err error) {
+	for _, pattern := range slices.Concat(s.watch.include, s.watch.exclude) {
 		if !doublestar.ValidatePattern(pattern) {
-			err = errors.Join(err, fmt.Errorf("%s: %q under \"watch\" is no valid pattern", file, pattern))
+			err = errors.Join(err, fmt.Errorf("%s: %q under \"watch\" is no valid pattern", s.From("watch"), pattern))
 		}
 	}
-	output := cmp.Or(s.Output, "cdk.out")
-	if relative, relErr := filepath.Rel(dir, output); relErr == nil { // only for an absolute one
-		output = relative
+	exclude := slices.Concat(s.watch.exclude, neverSources)
+	for _, written := range []string{s.output, s.OutputsFile} {
+		if inner, relErr := filepath.Rel(dir, written); relErr == nil {
+			exclude = append(exclude, filepath.ToSlash(inner))
+		}
 	}
-	return Watched{include: s.Watch.Include, exclude: slices.Concat(s.Watch.Exclude, neverSources, globs{filepath.ToSlash(output)})}, err
+	return Watched{include: s.watch.include, exclude: exclude}, err
 }
 
 // Skips reports whether a path, relative to the app's folder, is no source and has none in it. cdk.json itself always is one,

@@ -13,12 +13,13 @@ func TestTheSourcesOfAnAppFollowItsWatchSettings(t *testing.T) {
 		{`{"watch": {"include": ["**"], "exclude": ["cdk*.json", "**/*.js", "test"]}}`, "cdk.json lib/a.ts lib/test.ts", "a.js lib/a.js test/a/b.ts"},
 		{`{"watch": {"include": "./src/"}, "output": "build/out"}`, "src/a/b.py cdk.json", "README.md build/out/A.json"},
 		{`{"watch": {"include": "**/*.{ts,json}"}, "output": "gen"}`, "a.ts lib/a.json", "a.js gen/A.json"},
+		{`{"outputsFile": "web/out.json"}`, "web/app.js", "web/out.json"},
 	} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, "cdk.json"), []byte(c.settings), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		watched, err := WatchedIn(dir)
+		watched, err := settingsIn(t, dir).Watched(dir)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,24 +1,18 @@
 package params
 
 import (
-	"bytes"
-	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"regexp"
 	"strings"
 
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 )
 
 var assignment = regexp.MustCompile(`^[A-Za-z0-9]+=`)
 
-// FilePrefix starts an argument that names a JSON file.
+// FilePrefix starts an argument that names a file.
 const FilePrefix = "file://"
 
 // IsArgument reports whether an argument has the form NAME=VALUE or file://FILE.
@@ -50,30 +44,38 @@ var isQuoted = regexp.MustCompile(`^("(\\.|[^"\\])*"|'(\\.|[^'\\])*')$`).MatchSt
 // parsed collects parameters. Its errors never quote a value, which may be a secret.
 type parsed map[string]string
 
-// Parse reads arguments and the files that they name.
+// Parse is Read for a command that takes only parameters from its files.
 func Parse(args []string) (map[string]string, error) {
+	values, _, err := Read(args)
+	return values, err
+}
+
+// Read reads arguments and the files that they name.
+func Read(args []string) (values map[string]string, files []File, _ error) {
 	set := parsed{}
 	for i, arg := range args {
 		if path, ok := strings.CutPrefix(arg, FilePrefix); ok {
-			if err := set.addFile(path); err != nil {
-				return nil, fmt.Errorf("read parameters from %s: %w", path, err)
+			file, err := set.addFile(path)
+			if err != nil {
+				return nil, nil, fmt.Errorf("read parameters from %s: %w", path, err)
 			}
+			files = append(files, file)
 			continue
 		}
 		name, v, _ := strings.Cut(plainAssignment(arg), "=")
 		switch {
 		case !assignment.MatchString(arg):
-			return nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
+			return nil, nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
 		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
-			return nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
+			return nil, nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
 		case v == command.Placeholder:
-			return nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if reclaim.yaml sets it", name, v)
+			return nil, nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if reclaim.yaml sets it", name, v)
 		}
 		if err := set.add(name, value.Of(v)); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
-	return set, nil
+	return set, files, nil
 }
 
 func (s parsed) add(name string, v value.Value) (err error) {
@@ -85,50 +87,6 @@ func (s parsed) add(name string, v value.Value) (err error) {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return nil
-}
-
-// addFile reads a JSON object of names and values, or one of the forms that the aws CLI takes.
-func (s parsed) addFile(path string) error {
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	b = template.AsUTF8(b)
-	v, err := value.ParseJSON(b)
-	if err != nil {
-		return notJSON(b)
-	}
-	switch v.Kind() {
-	case value.Object:
-		if inner := v.Get("Parameters"); inner.Kind() == value.Object && len(v.Fields()) == 1 {
-			v = inner
-		}
-		for _, name := range v.Fields().Keys() {
-			err = cmp.Or(err, s.add(name, v.Get(name)))
-		}
-	case value.List:
-		for i, item := range v.Items() {
-			err = cmp.Or(err, s.addItem(i+1, item))
-		}
-	default:
-		err = errors.New("expected an object or a list. " + fileForms)
-	}
-	return err
-}
-
-const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "ParameterValue": "value"}]`
-
-// notJSON gives the place of a syntax error. The parser's own message would quote a character of a value.
-func notJSON(b []byte) error {
-	at := len(b)
-	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(b, new(any))); ok {
-		at = int(max(syntax.Offset-1, 0))
-	}
-	place := fmt.Sprintf("line %d, column %d", 1+bytes.Count(b[:at], []byte("\n")), at-bytes.LastIndexByte(b[:at], '\n'))
-	if space, ok := template.OddSpace(b[at:]); ok {
-		return fmt.Errorf("%s: %w. %s", place, words.OddSpaceInJSON.With(space), words.HintPlainSpaces)
-	}
-	return fmt.Errorf("%s: this is not JSON, which has no comments or trailing commas. %s", place, fileForms)
 }
 
 func (s parsed) addItem(n int, item value.Value) error {

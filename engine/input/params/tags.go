@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"reclaim/engine/model/value"
 )
 
 // The limits of a stack's tags, from the Tag shape in CloudFormation's API model.
@@ -28,6 +30,15 @@ func ParseTags(args []string) (map[string]string, error) {
 		return nil, fmt.Errorf("--tags: %w", err)
 	}
 	return tags, nil
+}
+
+// TagsOf reads the tags in another tool's file.
+func TagsOf(v value.Value) (map[string]string, error) {
+	tags, err := Assignments(v)
+	if err != nil {
+		return nil, err
+	}
+	return tags, CheckTags(tags)
 }
 
 // CheckTags refuses tags that a stack cannot have.

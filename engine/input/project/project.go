@@ -174,6 +174,9 @@ func (s Stack) CheckScope(actual resource.Scope) error {
 	return template.Problems{p}
 }
 
+// Scope returns where the file says that the stack belongs, as it is written, or "".
+func (s Stack) Scope() string { return s.scope }
+
 // ScopeMatches reports whether typed names the scope, with or without its endpoint.
 func ScopeMatches(typed string, scope resource.Scope) bool {
 	if typed == scope.String() {

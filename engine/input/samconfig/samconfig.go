@@ -1,4 +1,4 @@
-// Package samconfig reads the settings that sam deploy would take from a samconfig.toml.
+// Package samconfig reads the settings that sam deploy would take from a samconfig.toml, .yaml or .yml.
 //
 // The file may have secrets among its parameters, so no error quotes a value (S32).
 // Start with Read.
@@ -11,19 +11,16 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"github.com/pelletier/go-toml/v2"
 
-	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 const (
-	// FileName is the name that sam looks for.
-	FileName = "samconfig.toml"
 	// DefaultEnv is the environment without --config-env.
 	DefaultEnv = "default"
 	// buildFolder is where sam build writes its template, below the file's folder.
@@ -36,7 +33,12 @@ type Config struct {
 	Stack, Region, Profile string
 	Template               string // absolute if Path is
 	Parameters, Tags       map[string]string
-	Ignored                []string // the settings that would matter, but that only CloudFormation can honour
+	Files                  []string // those that some of the parameters come from
+	Unused                 []string // the keys that a plan must name, since Reclaim does not carry them out
+
+	OnlyPlans bool     // sam deploy would stop after its change set
+	Signed    []string // the logical IDs whose code sam would sign
+	Encrypts  bool     // sam would encrypt its uploads with the user's key
 }
 
 // Beside returns the file that belongs to a template, or "".
@@ -48,8 +50,10 @@ func Beside(templateFile string) string {
 	return In(dir)
 }
 
-// In returns the file of a folder, or "".
-func In(dir string) string { return firstFile(dir, FileName) }
+// In returns the file of a folder that sam would use, or "".
+func In(dir string) string {
+	return firstFile(dir, "samconfig.toml", "samconfig.yaml", "samconfig.yml")
+}
 
 func firstFile(dir string, names ...string) string {
 	for _, name := range names {
@@ -67,25 +71,51 @@ func (c *Config) DefaultTemplate() string {
 
 // Read reads one environment. Its settings for deploy win over its global ones.
 func Read(path, env string) (*Config, error) {
-	text, err := os.ReadFile(path)
+	file, err := decode(path)
 	if err != nil {
 		return nil, err
 	}
-	var file map[string]any
-	if err := toml.Unmarshal(template.AsUTF8(text), &file); err != nil {
-		return nil, syntaxError(path, err)
-	}
-	if table(file, env) == nil {
+	if file.Get(env).Kind() != value.Object {
 		return nil, NoEnvError{words.ConfigEnvMissing.With(path, env, cmp.Or(words.Some(environments(file), 10), "none"))}
 	}
-	settings := map[string]any{}
-	maps.Copy(settings, table(file, env, "global", "parameters"))
-	maps.Copy(settings, table(file, env, "deploy", "parameters"))
+	merged := value.Map{}
+	for _, command := range []string{"global", "deploy"} {
+		section := file.Get(env).Get(command)
+		table := section.Get("parameters")
+		if !isTable(section) || !isTable(table) {
+			return nil, fmt.Errorf("%s, [%s]: %s.parameters: %w", path, env, command, words.SettingWants.With("keys with their values"))
+		}
+		maps.Copy(merged, table.Fields())
+	}
 	c := &Config{Path: path, Env: env}
-	if err := c.take(settings); err != nil {
+	c.Unused, err = keys.Read(merged, c)
+	if err != nil {
 		return nil, fmt.Errorf("%s, [%s]: %w", path, env, err)
 	}
 	return c, nil
+}
+
+func isTable(v value.Value) bool { return v.IsNil() || v.Kind() == value.Object }
+
+// decode reads TOML or YAML, by the file's name.
+func decode(path string) (value.Value, error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return value.Value{}, err
+	}
+	if filepath.Ext(path) != ".toml" {
+		data, err := template.ReadYAMLData(path, text)
+		return value.Of(data), err
+	}
+	var data map[string]any
+	if err := toml.Unmarshal(template.AsUTF8(text), &data); err != nil {
+		return value.Value{}, syntaxError(path, err)
+	}
+	file, err := valueOf(data)
+	if err != nil {
+		return file, fmt.Errorf("%s: %w", path, err)
+	}
+	return file, nil
 }
 
 // syntaxError gives only the place, since the library's message may quote a part of a value.
@@ -97,76 +127,8 @@ func syntaxError(path string, err error) error {
 	return template.Problems{problem}
 }
 
-// table returns nil if a key is missing or is no table.
-func table(from map[string]any, keys ...string) map[string]any {
-	for _, key := range keys {
-		from, _ = from[key].(map[string]any)
-	}
-	return from
-}
-
-func environments(file map[string]any) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(file)), func(key string) bool { return table(file, key) == nil })
-}
-
-// take fills c from the settings that it knows, and passes over all others.
-func (c *Config) take(settings map[string]any) error {
-	for _, key := range slices.Sorted(maps.Keys(settings)) {
-		var err error
-		switch v := settings[key]; key {
-		case "stack_name":
-			c.Stack, err = text(v)
-		case "region":
-			c.Region, err = text(v)
-		case "profile":
-			c.Profile, err = text(v)
-		case "template", "template_file":
-			c.Template, err = text(v)
-			c.Template = strings.ReplaceAll(c.Template, `\`, "/") // the file may have been written on Windows
-			if c.Template != "" && !filepath.IsAbs(c.Template) {
-				c.Template = filepath.Join(filepath.Dir(c.Path), c.Template)
-			}
-		case "parameter_overrides":
-			c.Parameters, err = pairs(v)
-		case "tags":
-			c.Tags, err = pairs(v)
-			if err == nil {
-				err = params.CheckTags(c.Tags)
-			}
-		case "role_arn", "notification_arns":
-			c.Ignored = append(c.Ignored, key)
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", key, err)
-		}
-	}
-	return nil
-}
-
-func text(v any) (string, error) {
-	s, ok := v.(string)
-	if !ok {
-		return "", errors.New("expected text in quotes")
-	}
-	return s, nil
-}
-
-// pairs reads a text of assignments, or a list of such texts.
-func pairs(v any) (map[string]string, error) {
-	items, isList := v.([]any)
-	if !isList {
-		items = []any{v}
-	}
-	all := map[string]string{}
-	for _, item := range items {
-		s, isText := item.(string)
-		found, ok := params.Pairs(s)
-		if !isText || !ok {
-			return nil, errors.New(`expected "NAME=VALUE NAME=VALUE", or a list of such texts`)
-		}
-		maps.Copy(all, found)
-	}
-	return all, nil
+func environments(file value.Value) []string {
+	return lists.Filter(file.Fields().Keys(), func(key string) bool { return file.Get(key).Kind() == value.Object })
 }
 
 // NoEnvError means that the file lacks the environment that was asked for.

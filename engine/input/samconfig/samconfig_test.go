@@ -1,0 +1,59 @@
+package samconfig
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func readFolder(t *testing.T, files map[string]string) (*Config, error) {
+	t.Helper()
+	dir := t.TempDir()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return Read(In(dir), DefaultEnv)
+}
+
+func TestEveryFormGivesTheSameSettings(t *testing.T) {
+	const inTOML = "[default.deploy.parameters]\nstack_name = 'shop'\nno_execute_changeset = false\nsigning_profiles = ''\n"
+	const inYAML = "\ufeffbase: &base {stack_name: shop}\r\ndefault:\r\n  deploy:\r\n    parameters:\r\n      <<: *base\r\n      "
+	for why, files := range map[string]map[string]string{
+		"TOML comes first": {"samconfig.toml": inTOML + `parameter_overrides = "A=1 B=x,y"`, "samconfig.yaml": "{"},
+		"a table":          {"samconfig.toml": inTOML + `parameter_overrides = {A = 1, B = ["x", "y"]}`},
+		"a file in TOML":   {"samconfig.toml": inTOML + `parameter_overrides = "file://p.toml"`, "p.toml": "A = 1\nB = 'x,y'"},
+		"a map":            {"samconfig.yaml": inYAML + "parameter_overrides: {A: 1, B: [x, y]}", "samconfig.yml": "{"},
+		"a later one wins": {"samconfig.yml": inYAML + "parameter_overrides: [A=0, {B: 'x,y'}, 'file://p.yaml']", "p.yaml": "A: 1"},
+	} {
+		c, err := readFolder(t, files)
+		if err != nil {
+			t.Fatalf("%s: %v", why, err)
+		}
+		if d := cmp.Diff(map[string]string{"A": "1", "B": "x,y"}, c.Parameters); d != "" || c.Stack != "shop" || len(c.Unused) > 0 {
+			t.Errorf("%s: %+v %s", why, c, d)
+		}
+	}
+}
+
+func TestMistakesNameTheirKeyAndNoValue(t *testing.T) { // S32
+	within := func(line string) string { return "default: {deploy: {parameters: {" + line + "}}}" }
+	for text, want := range map[string]string{
+		"":                                       "has no environment default",
+		"default: {deploy: [swordfish]}":         "deploy.parameters",
+		within("region: [swordfish]"):            "region: expected text",
+		within("no_execute_changeset: maybe"):    "true or false",
+		within("parameter_overrides: swordfish"): "parameter_overrides: expected",
+		within("parameter_overrides: 'file://gone.yaml'"): "gone.yaml",
+		within("parameter_overrides: {$include: a.yaml}"): "$include",
+	} {
+		_, err := readFolder(t, map[string]string{"samconfig.yaml": text})
+		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "swordfish") {
+			t.Errorf("%q: got %v, want %q", text, err, want)
+		}
+	}
+}
