@@ -18,7 +18,7 @@ var (
 	NotApproved      = define("approval.none", "nothing was approved, and nothing was changed")
 	StackNotApproved = define("approval.none-of-stack", "none of the changes of %1 is approved")
 	SomeLeftOut      = define("approval.some", "some changes are left out; to allow them, add %1")
-	WatchLeavesOut   = define("approval.watch", "watch deletes, replaces and takes over nothing, so %1 must wait for an ordinary deploy")
+	WatchLeavesOut   = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
 
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")

@@ -272,8 +272,8 @@ func (b *binder) graph(g *Graph) {
 			}
 			g.Notices = append(g.Notices, e.warnings...)
 		}
-		r.creationPolicy = e.guardPolicy(d.creationPolicy)
-		r.updatePolicy = e.guardPolicy(d.updatePolicy)
+		r.creationPolicy = b.guardPolicy(d, d.creationPolicy)
+		r.updatePolicy = b.guardPolicy(d, d.updatePolicy)
 		needs[d.id] = e.needs
 		ids = append(ids, d.id)
 		r.DependsOn = lists.SortedKeys(e.needs)

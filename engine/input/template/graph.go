@@ -85,7 +85,7 @@ type Resource struct {
 	ID, Type  string
 	Schema    *resource.Schema
 	Line, Col int // of its logical ID in the template
-	// DependsOn are the IDs it waits for, by DependsOn or by a reference in its properties or policies: sorted, only those that exist.
+	// DependsOn are the IDs it waits for, by DependsOn, Ref, GetAtt or Sub: sorted, only those that exist.
 	DependsOn []string
 	// DeletionPolicy and UpdateReplacePolicy are as written: "", Delete, Retain, Snapshot or (deletion) RetainExceptOnCreate.
 	DeletionPolicy, UpdateReplacePolicy string

@@ -41,10 +41,12 @@ func (p *parser) guardPolicy(n *node) *node {
 }
 
 // guardPolicy evaluates a CreationPolicy or an UpdatePolicy, without the values that resources give. n may be nil.
-func (e *evaluation) guardPolicy(n *node) value.Map {
+// Its references are no dependencies: no call needs their values, and a stack of an earlier release would plan to record them.
+func (b *binder) guardPolicy(d *declared, n *node) value.Map {
 	if n == nil {
 		return nil
 	}
+	e := b.under(d.condition)
 	return e.policyKeys(n, e.resolved(e.eval(n)))
 }
 

@@ -74,7 +74,7 @@ Conditions: {Never: !Equals [a, b]}
 Resources:
   R: {Type: Test::Group, UpdatePolicy: {Roll: {Name: !Ref A}, UseOnlineResharding: !If [Never, true, false]}}
   A: {Type: Test::Any}`, withGroup)
-	if r := g.Resource("R"); !slices.Equal(r.DependsOn, []string{"A"}) || r.KeptInPlace() {
+	if r := g.Resource("R"); len(r.DependsOn) > 0 || r.KeptInPlace() {
 		t.Errorf("depends on %v, kept in place: %v", r.DependsOn, r.KeptInPlace())
 	}
 	if got := problems(t, "Resources: {R: {Type: Test::Any, UpdatePolicy: Retain}}"); got[0].Code != words.PolicyNoMap {
