@@ -107,14 +107,11 @@ func (c *Change) takeOvers(grants plan.Grants) map[string]string {
 func (a *App) beforeFirstChange(ctx context.Context, c *Change, part *plan.Plan, grants plan.Grants, ctl Control) error {
 	c.workspace.backup = "" // of an earlier try
 	err := c.checkStoreCurrent(ctx)
-	if err == nil && grants.CoversAny(part) {
-		err = a.checkCodeUnprotected(ctx, c)
-	}
 	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && dropsRecord(it) }) {
 		err = a.backUp(ctx, c.workspace, string(part.Verb))
 	}
 	if err == nil && grants.CoversAny(part) {
-		err = a.publishAssets(ctx, c.workspace, c.Plan, ctl)
+		err = a.publishAssets(ctx, c.workspace, c.Plan, grants, ctl)
 	}
 	return err
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/asset"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -66,7 +67,7 @@ func (w *workspace) leftOutNotes() (notes []string) {
 }
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
-func (a *App) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, ctl Control) error {
+func (a *App) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, grants plan.Grants, ctl Control) error {
 	if !w.hasAssets() {
 		return nil
 	}
@@ -79,7 +80,11 @@ func (a *App) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, ctl
 		case <-ctx.Done():
 		}
 	}()
-	assets := w.assetsFor(p)
+	isApproved := func(id string) bool {
+		it := p.Item(id, 0)
+		return it != nil && it.Action != action.Noop && grants.Covers(it)
+	}
+	assets := lists.Filter(w.assetsFor(p), func(code asset.Asset) bool { return w.graph.MayUpload(code, isApproved) })
 	for i := range assets {
 		assets[i].Planned = p.Template.Assets[assets[i].Destination()]
 	}

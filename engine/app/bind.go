@@ -166,6 +166,9 @@ func (a *App) binding(t *target, scope resource.Scope) template.Binding {
 		Known:      a.Types.Names,
 		Refused:    a.Types.Refused,
 	}
+	if t.sam != nil {
+		in.CodeGuards = t.sam.Code
+	}
 	if t.cdk != nil {
 		in.Assets = t.cdk.Assets
 		in.MayBeEmpty = true

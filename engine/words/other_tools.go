@@ -38,7 +38,8 @@ var (
 
 	ConfigOnlyPlans = define("samconfig.only-plans",
 		"%1 sets no_execute_changeset, so only a saved plan can be deployed. Nothing was changed. Next: %2")
-	ConfigUnprotectedCode = define("samconfig.unprotected-code",
-		"%1 sets %2, but Reclaim can neither sign code nor encrypt it with your key, so it did not upload %3. "+
-			"Run sam package and deploy the template that it writes, or remove the key. Nothing was changed")
+	NoSigning = defineRow("guard.no-signing", "the code's signature",
+		"Reclaim cannot carry out signing_profiles, so it uploads the code unsigned. To have it signed, deploy what sam package writes.")
+	NoEncryption = defineRow("guard.no-encryption", "your key for the code",
+		"Reclaim cannot carry out kms_key_id, so it uploads the code without that key. To use the key, deploy what sam package writes.")
 )

@@ -14,12 +14,6 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// The keys that protect local code in a way that Reclaim cannot.
-const (
-	SigningKey    = "signing_profiles"
-	EncryptionKey = "kms_key_id"
-)
-
 // keys says what becomes of each setting of sam deploy.
 var keys = settings.Table[Config]{
 	"stack_name":          {Take: func(c *Config, v value.Value) error { return settings.Text(&c.Stack, v) }},
@@ -31,8 +25,8 @@ var keys = settings.Table[Config]{
 	"parameter_overrides": {Take: (*Config).takeParameters},
 
 	"no_execute_changeset": {Named: true, Take: func(c *Config, v value.Value) error { return settings.Switch(&c.OnlyPlans, v) }},
-	SigningKey:             {Named: true, Take: (*Config).takeSigned},
-	EncryptionKey:          {Named: true, Take: (*Config).takeEncryption},
+	"signing_profiles":     {Named: true, Take: (*Config).takeSigned},
+	"kms_key_id":           {Named: true, Take: (*Config).takeEncryption},
 
 	"on_failure":       {Rollback: true},
 	"disable_rollback": {Rollback: true},
@@ -66,13 +60,13 @@ func (c *Config) takeTags(v value.Value) (err error) {
 }
 
 func (c *Config) takeEncryption(v value.Value) error {
-	c.Encrypts = !settings.IsEmpty(v)
+	c.Code.Encrypts = !settings.IsEmpty(v)
 	return nil
 }
 
 func (c *Config) takeSigned(v value.Value) error {
 	profiles, err := params.Assignments(v)
-	c.Signed = slices.Sorted(maps.Keys(profiles))
+	c.Code.Signed = slices.Sorted(maps.Keys(profiles))
 	return err
 }
 

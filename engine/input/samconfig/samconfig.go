@@ -36,9 +36,8 @@ type Config struct {
 	Files                  []string // those that some of the parameters come from
 	Unused                 []string // the keys that a plan must name, since Reclaim does not carry them out
 
-	OnlyPlans bool     // sam deploy would stop after its change set
-	Signed    []string // the logical IDs whose code sam would sign
-	Encrypts  bool     // sam would encrypt its uploads with the user's key
+	OnlyPlans bool // sam deploy would stop after its change set
+	Code      template.CodeGuards
 }
 
 // Beside returns the file that belongs to a template, or "".

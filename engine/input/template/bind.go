@@ -106,6 +106,7 @@ func (b *binder) bind(t *Template) *Graph {
 	values, missing := b.parameters()
 	g := &Graph{Path: t.path, SHA256: t.sha, Base: b.base, Stack: in.Stack, StackID: in.StackID, Scope: in.Scope,
 		Parameters: values, Notices: slices.Clone(t.notices), bound: b.bound, byID: make(map[string]*Resource, len(t.resources))}
+	g.codeGuards = in.CodeGuards
 	b.missing(g, missing)
 	b.pseudo = pseudoValues(in)
 	b.types()

@@ -36,6 +36,8 @@ type Binding struct {
 	// Withheld has the hashes of the secret parameters that the source's deploy was given, and that are not given again.
 	Withheld value.Map
 
+	CodeGuards CodeGuards // of samconfig.toml
+
 	// A CDK assembly adds these.
 	Tags       map[string]string // for every taggable resource
 	Assets     []asset.Asset
@@ -78,6 +80,8 @@ type Graph struct {
 	byID   map[string]*Resource
 	read   *reading // of the top graph
 	stored *Source  // of the top graph, if it was bound from one
+
+	codeGuards CodeGuards
 }
 
 // Resource is one resource of the graph.

@@ -122,7 +122,7 @@ func (r *Resource) HandedOver() (paths []value.Path) {
 
 // Unmet lists what a resource of the graph asks for and cannot get.
 func (g *Graph) Unmet(r *Resource) []Unmet {
-	return slices.Concat(r.unmetOfCreation(), r.unmetOfUpdate(), g.unmetInit(r))
+	return slices.Concat(r.unmetOfCreation(), r.unmetOfUpdate(), g.unmetInit(r), g.unmetOfCode(r))
 }
 
 func (r *Resource) unmetOfCreation() (unmet []Unmet) {

@@ -1,0 +1,70 @@
+package template
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
+
+// CodeGuards are what sam's settings ask for when local code is uploaded. Reclaim can carry out neither.
+type CodeGuards struct {
+	Signed   []string // the logical IDs whose code is to be signed
+	Encrypts bool     // all code is to be encrypted with the user's key
+}
+
+// unmetOfCode concerns each change that gives a resource local code which a guard is meant for.
+func (g *Graph) unmetOfCode(r *Resource) (unmet []Unmet) {
+	// A part of a logical ID counts, because SAM adds a hash to that of a layer, and a nested stack adds its own name.
+	isSigned := slices.ContainsFunc(g.codeGuards.Signed, func(id string) bool { return strings.Contains(r.ID, id) })
+	if !isSigned && !g.codeGuards.Encrypts {
+		return nil
+	}
+	params := r.paramsWith(g.Assets...)
+	if len(params) == 0 {
+		return nil
+	}
+	add := func(why words.Code) {
+		unmet = append(unmet, Unmet{Why: why.With(), OfNew: true, OfEdits: true, Params: params, at: r.declared.node})
+	}
+	if isSigned {
+		add(words.NoSigning)
+	}
+	if g.codeGuards.Encrypts {
+		add(words.NoEncryption)
+	}
+	return unmet
+}
+
+// paramsWith returns the properties that name one of some assets.
+func (r *Resource) paramsWith(assets ...asset.Asset) (params []string) {
+	anything := func(string, string) (value.Value, bool) { return value.Of("-"), true } // an unknown part would hide the text around it
+	props := r.Sketch(anything)
+	for _, name := range props.Keys() {
+		text := props[name].String()
+		if slices.ContainsFunc(assets, func(a asset.Asset) bool { return strings.Contains(text, a.Key) }) {
+			params = append(params, name)
+		}
+	}
+	return params
+}
+
+// MayUpload reports whether an asset is unguarded, or is needed by a resource whose change is approved.
+func (g *Graph) MayUpload(a asset.Asset, isApproved func(id string) bool) bool {
+	if !g.codeGuards.Encrypts && len(g.codeGuards.Signed) == 0 {
+		return true
+	}
+	isGuarded := g.codeGuards.Encrypts
+	for _, r := range g.Resources {
+		if len(r.paramsWith(a)) == 0 {
+			continue
+		}
+		if isApproved(r.ID) {
+			return true
+		}
+		isGuarded = isGuarded || len(g.unmetOfCode(r)) > 0
+	}
+	return !isGuarded
+}
