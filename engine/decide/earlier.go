@@ -59,7 +59,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
 		return false
 	}
-	leaving := old.Status != record.Retired || old.ToDelete
+	leaving := !old.Restorable() || old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
 	return old.Type == s.Provider.Schema().Type && !leaving && !doubtful
 }

@@ -162,12 +162,13 @@ func isRecreated(p *plan.Plan, planned value.Value) bool {
 	return len(ids) > 0 && !slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) })
 }
 
-// keepForOthers blocks the deletes of what an earlier deploy has left for a stack that has not moved on, and is not in this deploy.
+// keepForOthers blocks the removals of what an earlier deploy has left for a stack that has not moved on, and is not in this deploy.
 func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
-	deletes := lists.Where(items, func(it *plan.Item) bool {
-		return it.Removal && it.Action == action.Delete && it.Order != plan.DeleteFirst
+	removals := lists.Where(items, func(it *plan.Item) bool {
+		letsGo := it.Action == action.Retain && it.MovesTo.ID == ""
+		return it.Removal && (it.Action == action.Delete || letsGo) && it.Order != plan.DeleteFirst
 	})
-	if len(deletes) == 0 {
+	if len(removals) == 0 {
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
@@ -179,8 +180,8 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	if len(uses) == 0 {
 		return err
 	}
-	kept := uses.Keep(lists.Map(deletes, func(it *plan.Item) *record.Record { return m.state.Generation(it.Ref()) }))
-	for _, it := range deletes {
+	kept := uses.Keep(lists.Map(removals, func(it *plan.Item) *record.Record { return m.state.Generation(it.Ref()) }))
+	for _, it := range removals {
 		if u, isKept := kept[it.Ref()]; isKept {
 			it.Block(verdict.StillUsed, u.WhyKept())
 		}
@@ -195,8 +196,11 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 	for _, i := range lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) }) {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
+		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
 		switch {
-		case m.opts.Stored != nil && isOutside && i.NeedsFollower():
+		case goesBackAlone && createsValueAnew(p, i): // A rollback creates nothing, so it would get no further.
+			return words.ExportNeedsTemplates.With(i.Lookup.Name, i.By.Name).AsRefusal()
+		case goesBackAlone:
 			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
 			return i.Refusal(p)
@@ -211,6 +215,15 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		}
 	}
 	return err
+}
+
+// createsValueAnew reports whether an output would be made of an object that the plan has yet to create.
+func createsValueAnew(p *plan.Plan, i Impact) bool {
+	planned, _ := i.In(p.Outputs)
+	return slices.ContainsFunc(plan.Awaited(planned.Value), func(id string) bool {
+		it := p.Item(id, 0)
+		return it != nil && it.MayCreate()
+	})
 }
 
 // causeOf names the edit that changes an output.

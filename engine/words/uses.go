@@ -13,6 +13,8 @@ var (
 			"Give the new one another name, or take the import out of %2 and deploy that first")
 	ExportGoesBack = define("export.goes-back",
 		"stack %2 imports the export %1, which would change or go. Deploy the earlier templates of both, or roll back: %3")
+	ExportNeedsTemplates = define("export.needs-earlier-templates",
+		"stack %2 imports the export %1, whose earlier object is gone. Deploy the earlier templates of both")
 	ImportGoesBack = define("export.import-goes-back",
 		"the earlier deploy needs a value that stack %1 no longer exports. This takes both stacks back: %2")
 	ExportStaysGone = define("export.stays-gone",
