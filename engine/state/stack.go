@@ -155,7 +155,10 @@ func (s *Stack) current(id string) *record.Record {
 		if s.passedOver[r.Ref()] {
 			continue
 		}
-		if r.Current() {
+		// A replaced version loses the status Retired when its delete begins, but the newer version still shows what it is.
+		hasSuccessor := newest != nil && !newest.RolledBack
+		isOldVersion := r.Status == record.Deleting && hasSuccessor
+		if r.Current() && !isOldVersion {
 			return r
 		}
 		newest = cmp.Or(newest, r)

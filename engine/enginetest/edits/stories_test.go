@@ -175,3 +175,19 @@ func TestAReclaimedObjectLosesWhatTheTemplateHasDroppedMeanwhile(t *testing.T) {
 		{template: template{queue, parameter(settings{})}},
 	})
 }
+
+// S23: when the refused third version is dropped, the second is current again, and not the first, whose delete was begun.
+func TestAHalfDeletedVersionDoesNotComeBackBeforeANewerOne(t *testing.T) {
+	t.Parallel()
+	network := func(cidr string) template {
+		return template{resourceOf("Vpc", "Vpc1", settings{"CidrBlock": cidr, "EnableDnsHostnames": "false"})}
+	}
+	for occasion := range 10 {
+		mustPlay(t, story{
+			{template: network("10.0.0.0/17")},
+			{template: network("10.0.0.0/16"), mishap: mishap{kind: killed, after: occasion}},
+			{template: network("10.0.0.0/17"), mishap: mishap{kind: denied}},
+			{template: network("10.0.0.0/16")},
+		})
+	}
+}
