@@ -54,7 +54,8 @@ func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.
 		fresh.Out = file
 	}
 	run := fresh
-	if isSaved := file != "" || c.asked.Verb == "" || c.target.deploysOnlySaved(); isSaved && part.Verb == plan.VerbDeploy {
+	isSaved := file != "" || c.asked.Verb == "" || c.target.deploysOnlySaved()
+	if isSaved && part.Verb == plan.VerbDeploy {
 		run = a.invocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
 	}
 	return a.adviseOn(ctx, prospectOf(fresh, c, part), run)

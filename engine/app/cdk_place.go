@@ -109,9 +109,10 @@ func (a *App) newCrossroads(s *assembly.Settings, only record.StackID) (*crossro
 	if err != nil {
 		return nil, err
 	}
-	accountIsNamed := a.Profile+a.Role+a.Scope+a.Getenv("AWS_PROFILE") != "" || !only.IsZero()
+	namedByCaller := cmp.Or(a.Profile, a.Role, a.Scope, a.Getenv("AWS_PROFILE")) != ""
+	accountIsNamed := namedByCaller || !only.IsZero()
 	for _, entry := range file.AppStacks {
-		accountIsNamed = accountIsNamed || entry.Profile+entry.Role+entry.Scope() != ""
+		accountIsNamed = accountIsNamed || cmp.Or(entry.Profile, entry.Role, entry.Scope()) != ""
 	}
 	if err := s.CheckConnection(a.Getenv, accountIsNamed); err != nil {
 		return nil, blockedBy(err)
@@ -152,7 +153,9 @@ func (c *crossroads) places(ctx context.Context, names []string) (known []place)
 		region, _, _ = strings.Cut(region, "+") // an endpoint follows
 		isSelected := a.Scope == "" || strings.Contains(a.Scope, account+"/"+region)
 		if inAWS && isSelected && listed.Profile == "" {
-			known = append(known, place{stack, account, region, listed.Role != "" && a.Role == "", listed.Region != "" && a.Region == ""})
+			hasOwnRole := listed.Role != "" && a.Role == ""
+			hasOwnRegion := listed.Region != "" && a.Region == ""
+			known = append(known, place{stack: stack, account: account, region: region, anyAccount: hasOwnRole, anyRegion: hasOwnRegion})
 		}
 	}
 	if !c.only.IsZero() {
