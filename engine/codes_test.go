@@ -27,7 +27,7 @@ var storedCodes = []struct {
 	{"model/verdict", "Outcome", []string{"going", "rejected", "exists", "uncertain", "acknowledged"}},
 	{"model/record", "Status", []string{"creating", "adopting", "acknowledged", "created", "updating", "deleting", "retired"}},
 	{"model/event", "Result", []string{"done", "unchanged", "failed", "uncertain", "blocked", "stale", "skipped", "kept"}},
-	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite"}},
+	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded"}},
 	{"diff", "Verdict", []string{"match", "differs", "unknown", "unverified", "changed", "removed", "blocked", "invalid"}},
 }
 

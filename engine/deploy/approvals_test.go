@@ -157,7 +157,8 @@ func TestNoDeployReturnsToAVersionThatIsBeingDeleted(t *testing.T) {
 	}
 	w := newWorld(t)
 	wantDone(t, w.deploy(text("blue")))
-	w.sim.AddFault(awssim.Fault{Operation: "DeleteLogGroup", Kind: awssim.Denied})
+	// Unlike a denial, an internal failure does not show that nothing was deleted.
+	w.sim.AddFault(awssim.Fault{Operation: "DeleteLogGroup", Kind: awssim.Refused, Times: -1})
 	w.exits(deploy.ExitError, w.deploy(text("green")))
 	if it := w.plan(w.graph(text("blue"))).Item("Logs", 0); it.Action != action.Blocked || it.Why.Has(words.NameTaken) {
 		t.Errorf("%s: %s", it.Action, it.Detail)

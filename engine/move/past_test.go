@@ -447,6 +447,7 @@ func TestAsOfSaysThatItLetsGoOfATableFromAnotherStack(t *testing.T) {
 		w.write("api", parameter("Name", "none"))
 		w.write("data", logs("Logs"), retainedTable("Carts", "id", standard))
 		w.deploy("data", "api:Carts=data:Carts")
+		w.deploy("api")
 		if it := w.planAsOf(before).Plan.Item("Carts", 0); !it.LeavesData {
 			w.Errorf("it is an ordinary change: %s", it.Detail)
 		}
