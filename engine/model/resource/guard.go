@@ -2,7 +2,7 @@ package resource
 
 import "reclaim/engine/model/value"
 
-// Rollout is how a key of UpdatePolicy wants an edit to be brought out.
+// Rollout is how a policy wants a change to be brought out. Records and plans keep its values.
 type Rollout string
 
 const (
@@ -10,6 +10,7 @@ const (
 	ShiftTraffic Rollout = "shift"   // traffic moves to the new version step by step
 	RollMachines Rollout = "roll"    // the machines are replaced in batches
 	SwapMachines Rollout = "replace" // a new object with new machines takes the old one's place
+	AwaitHealth  Rollout = "health"  // the machines of a new object must become healthy; a CreationPolicy asks for that
 )
 
 // UpdateGuard is what one key of UpdatePolicy asks for. Its zero value asks for nothing.

@@ -55,6 +55,8 @@ type Change struct {
 	Own Tags
 	// Spare is as in Create.
 	Spare bool
+	// Policy is only set for a Follower.
+	Policy Policy
 }
 
 // Call is one changing call, run by the engine after it was shown and journaled.

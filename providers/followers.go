@@ -1,0 +1,31 @@
+package providers
+
+import (
+	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/session"
+)
+
+// followers has the Cloud Control types whose writes may be followed by work. Each function gets the type's provider, for its reads.
+var followers = map[string]func(*session.Session, resource.Provider) resource.Follower{}
+
+// cloudControlProvider is all that the provider of a Cloud Control type can do.
+type cloudControlProvider interface {
+	resource.Provider
+	resource.Finder
+	resource.Requester
+	resource.Bodied
+}
+
+type following struct {
+	cloudControlProvider
+	resource.Follower
+}
+
+// withFollower makes the provider of a Cloud Control type a resource.Follower, if the type has one.
+func withFollower(s *session.Session, p resource.Provider) resource.Provider {
+	open := followers[p.Schema().Type]
+	if open == nil {
+		return p
+	}
+	return following{p.(cloudControlProvider), open(s, p)}
+}
