@@ -260,6 +260,10 @@ func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advi
 		return command.Advice{Next: []string{a.Line("deploy", "--as-of", r.AsOf)}}
 	}
 	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // The flags of a rollback do not fit a deploy.
+	isBackAlready := !c.Plan.HasChanges() && c.Plan.CountBlocked() == 0
+	if isBackAlready { // Another way has led there since, and this plan shows it.
+		return command.Advice{Next: []string{a.Command(inv.As(command.Plan))}}
+	}
 	return a.adviseOn(ctx, prospectOf(inv, c, c.Plan), inv)
 }
 
