@@ -167,9 +167,14 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 		return false
 	}
 	whole, _ := a.mustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
-	approved := func(*plan.Item) bool { return true }
 	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
-	return whole || (goesBack && len(p.Approve(approved, plan.NoneChosen).Ready) == 0)
+	return whole || (goesBack && allWaitsForBlocked(p))
+}
+
+// allWaitsForBlocked reports whether no approval would let a step start.
+func allWaitsForBlocked(p *plan.Plan) bool {
+	approved := func(*plan.Item) bool { return true }
+	return p.CountBlocked() > 0 && len(p.Approve(approved, plan.NoneChosen).Ready) == 0
 }
 
 // addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.

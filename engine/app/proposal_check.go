@@ -107,7 +107,12 @@ func (p *Proposal) LeftOut() string {
 }
 
 // HowToAllow says which flags would let the rest run, or is "".
-func (p *Proposal) HowToAllow() string { return p.howToAllow(p.Plan) }
+func (p *Proposal) HowToAllow() string {
+	if p.Plan.Verb == plan.VerbRollback && allWaitsForBlocked(p.Plan) {
+		return ""
+	}
+	return p.howToAllow(p.Plan)
+}
 
 // howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
 func (p *Proposal) howToAllow(merged *plan.Plan) string {

@@ -26,12 +26,11 @@ func (s *session) approve(ctx context.Context, p proposal) error {
 	if err := s.askConsent(ctx, p); err != nil {
 		return err
 	}
-	switch err := p.Check(); {
-	case errors.Is(err, app.ErrNotApproved) && s.opt.Yes && s.interactive():
-		return fmt.Errorf("%w; to allow it, add %s", err, p.HowToAllow())
-	case errors.Is(err, app.ErrNotApproved) && s.opt.Yes:
-		return app.Blocked("%w; to allow it, add %s", err, p.HowToAllow())
-	case err != nil:
+	err := p.Check()
+	if errors.Is(err, app.ErrNotApproved) && s.opt.Yes {
+		return s.explainNotApproved(err, p.HowToAllow())
+	}
+	if err != nil {
 		return err
 	}
 	if note := p.LeftOut(); note != "" {
@@ -39,6 +38,17 @@ func (s *session) approve(ctx context.Context, p proposal) error {
 		s.note("%s", note)
 	}
 	return nil
+}
+
+// explainNotApproved adds the flags that would help, if there are any.
+func (s *session) explainNotApproved(err error, flags string) error {
+	if flags != "" {
+		err = fmt.Errorf("%w; to allow it, add %s", err, flags)
+	}
+	if s.interactive() {
+		return err
+	}
+	return app.Blocked("%w", err)
 }
 
 // checkScopeOfOnly checks --scope for a single stack. Those of an app were checked before their plans were shown.
