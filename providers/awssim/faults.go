@@ -30,7 +30,7 @@ const (
 	// a change takes Delay; another one of the same API, function or role is refused meanwhile
 	OverlapRefused FaultKind = "overlap-refused"
 	OverlapLost    FaultKind = "overlap-lost" // the same, but the other one is answered with success, and lost
-	NeverReady     FaultKind = "never-ready"  // executes; the function that was created or changed ends in state Failed
+	NeverReady     FaultKind = "never-ready"  // executes; the function that was created or changed, or the rollout that was started, fails
 
 	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
@@ -157,6 +157,7 @@ func (s *Server) outcome(x *exchange) answer {
 	case OverlapRefused, OverlapLost:
 		return s.overlapping(x, fault)
 	case NeverReady:
+		x.call.neverReady = true
 		a := s.answer(x)
 		s.breakFunction(x)
 		return a

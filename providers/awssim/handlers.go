@@ -35,6 +35,8 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).assembleDefinition}
 	case dbInstanceType, dbClusterType:
 		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
+	case scalingGroupType:
+		return typeHandler{write: (*Server).advanceBeforeUpdate}
 	case repositoryType:
 		return typeHandler{keep: (*Server).refuseWithImages}
 	}

@@ -48,6 +48,7 @@ type call struct {
 	n                        int           // Request.N; 0 for a stranger
 	requestID                string        // empty for a stranger
 	fate                     *Fault        // how a request that is carried out later ends
+	neverReady               bool          // the fault of that name has hit it
 	changes                  bool          // the operation may change something, so it sees what reads do not see yet
 	stranger                 bool          // may do what callers may not: aws: tags, service-linked roles
 }

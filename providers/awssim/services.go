@@ -34,6 +34,16 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			wire:       restWire{"appsync", graphRoutes},
 			operations: table(graphOperations()),
 		},
+		"autoscaling": {
+			common:  queryErrors,
+			invalid: "ValidationError",
+			wire: queryWire{
+				service:   "autoscaling",
+				namespace: "http://autoscaling.amazonaws.com/doc/2011-01-01/",
+				version:   "2011-01-01",
+			},
+			operations: table(scalingOperations()),
+		},
 		"budgets": {
 			common:     jsonErrors,
 			invalid:    "InvalidParameterException",

@@ -62,6 +62,17 @@ const (
 
 // stories are habits of AWS that a deploy meets, a service each.
 var stories = map[string][]step{
+	"a group has one refresh at a time": {
+		{"autoscaling", "StartInstanceRefresh", "AutoScalingGroupName=web", 400, "not found"},
+		creating(scalingGroupType, `{"AutoScalingGroupName":"web","MinSize":"2","MaxSize":"4"}`),
+		{"autoscaling", "DescribeAutoScalingGroups", "AutoScalingGroupNames.member.1=web", 200, "<LifecycleState>InService<"},
+		{"autoscaling", "CancelInstanceRefresh", "AutoScalingGroupName=web", 400, "ActiveInstanceRefreshNotFound"},
+		{"autoscaling", "StartInstanceRefresh", "AutoScalingGroupName=web&Preferences.MaxHealthyPercentage=110", 400, "needs MinHealthy"},
+		{"autoscaling", "StartInstanceRefresh", "AutoScalingGroupName=web&Preferences.MinHealthyPercentage=101", 400, "ValidationError"},
+		{"autoscaling", "StartInstanceRefresh", "AutoScalingGroupName=web&Preferences.AutoRollback=true", 400, "desired configuration"},
+		{"autoscaling", "StartInstanceRefresh", "AutoScalingGroupName=web", 200, "<InstanceRefreshId>"},
+		{"autoscaling", "DescribeInstanceRefreshes", "AutoScalingGroupName=web", 200, "<MinHealthyPercentage>90<"},
+	},
 	"a queue's name rests after its delete": {
 		{"sqs", "CreateQueue", `{"QueueName":"orders","Attributes":{"DelaySeconds":"5"}}`, 200, `/123456789012/orders"`},
 		{"sqs", "CreateQueue", `{"QueueName":"orders"}`, 200, `/123456789012/orders"`},

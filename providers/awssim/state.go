@@ -134,6 +134,11 @@ func (s *Server) State() State {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.settle(s.cfg.Now())
+	for _, r := range s.state.Resources {
+		if r.Fleet != nil {
+			s.advanceFleet(r, s.cfg.Now())
+		}
+	}
 	out := clone(s.state)
 	out.Revisions = nil
 	out.EC2Tokens = nil
