@@ -166,8 +166,8 @@ func (a *App) binding(t *target, scope resource.Scope) template.Binding {
 		Known:      a.Types.Names,
 		Refused:    a.Types.Refused,
 	}
-	if t.sam != nil {
-		in.CodeGuards = t.sam.Code
+	if c := t.samGuards(); c != nil {
+		in.CodeGuards = c.Code
 	}
 	if t.cdk != nil {
 		in.Assets = t.cdk.Assets

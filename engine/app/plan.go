@@ -88,7 +88,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		inv := a.invocationOfTarget(t, w, takeOver).As(command.Plan)
 		inv.Only = r.Only
 		inv.Moves = r.Moves
-		return nil, blockedBy(words.ConfigOnlyPlans.With(relative(t.sam.Path), a.Command(inv)))
+		return nil, blockedBy(words.ConfigOnlyPlans.With(relative(t.samGuards().Path), a.Command(inv)))
 	}
 	if deploys(r.Invocation) {
 		r.Only = a.withoutRemoved(ctx, w, r.Only)

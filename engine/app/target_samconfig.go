@@ -105,8 +105,31 @@ func (a *App) givenBySAM(t *target, listed project.Stack) (given []string) {
 	return given
 }
 
+// samGuards returns the settings whose guards hold for a target, or nil. Those of [default] hold for the stack that it names even if
+// the file is not used, or they would lapse with the second deploy.
+func (t *target) samGuards() *samconfig.Config {
+	if t.sam != nil || t.cdk != nil || t.file == "" {
+		return t.sam
+	}
+	path := samconfig.Beside(absolute(t.file))
+	if path == "" {
+		return nil
+	}
+	c, err := samconfig.Read(path, samconfig.DefaultEnv)
+	if err != nil || c.Stack != t.name { // A file that is not used may be broken.
+		return nil
+	}
+	return c
+}
+
 // deploysOnlySaved reports whether samconfig.toml keeps a review apart from its deploy. A saved plan is the change set that sam would leave.
-func (t *target) deploysOnlySaved() bool { return t != nil && t.sam != nil && t.sam.OnlyPlans }
+func (t *target) deploysOnlySaved() bool {
+	if t == nil {
+		return false
+	}
+	c := t.samGuards()
+	return c != nil && c.OnlyPlans
+}
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
 func (a *App) stacksOfTemplate(ctx context.Context, t *target) []Status {
