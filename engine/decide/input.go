@@ -131,6 +131,7 @@ func (sh *Shared) NewInput(r Request) Input {
 	s.current = s.Record != nil && sh.staysCurrent(s.Record.Ref())
 	if s.Record != nil {
 		s.construct = s.Record.Construct
+		s.leftToOthers = s.Record.HandsOver
 	}
 	if r.Goal != nil {
 		s.want(r.Goal)

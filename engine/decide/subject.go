@@ -115,6 +115,7 @@ func (s *Subject) runState() *RunState { return cmp.Or(s.run, &RunState{}) }
 func (s *Subject) Annotate(r *record.Record) {
 	r.DependsOn = s.Refs
 	r.Construct = s.construct
+	r.HandsOver = s.leftToOthers
 	r.DeletionPolicy = s.Policies.Deletion
 	r.UpdateReplacePolicy = s.Policies.UpdateReplace
 	r.ToDelete = false // It is wanted again.

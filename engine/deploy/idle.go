@@ -28,7 +28,7 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if err != nil || slices.ContainsFunc(notes, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
 		return true, err
 	}
-	if needed, err := needsRelabel(v, p); needed || err != nil {
+	if needed, err := needsRelabel(v, cloud, p); needed || err != nil {
 		return true, err
 	}
 	if wantsDropped(v, p) || hasNewSource(v, p) {

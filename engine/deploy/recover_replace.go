@@ -58,6 +58,7 @@ func (t *task) mayCreateAgain(ctx context.Context, s *decide.Subject) ending {
 func takePlaceOf(next, old *record.Record) {
 	next.DependsOn = old.DependsOn
 	next.Construct = old.Construct
+	next.HandsOver = old.HandsOver
 	next.Throwaway = old.Throwaway
 	next.DeletionPolicy = old.DeletionPolicy
 	next.UpdateReplacePolicy = old.UpdateReplacePolicy

@@ -1,16 +1,18 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
-// relabel gives the records of unchanged resources their construct paths, in one commit. Whatever works without a template needs
-// them: names on the screens, and what reclaim.yaml ignores by path.
+// relabel gives the records of unchanged resources their construct paths and what their policies hand over, in one commit. Whatever
+// works without a template needs them: names on the screens, what reclaim.yaml ignores by path, and drift.
 func (d *deployment) relabel(ctx context.Context) {
 	if !d.journal.wrote.Load() && !d.req.Plan.Unchanged() {
 		return // A run that was refused leaves the records as they are.
@@ -18,22 +20,36 @@ func (d *deployment) relabel(ctx context.Context) {
 	var changes []change
 	for i := range d.part.Items {
 		it := &d.part.Items[i]
-		if it.Construct == "" {
+		if !mayHaveLabels(d.env.Cloud, it) {
 			continue
 		}
-		if r := d.records.Generation(it.Ref()); r != nil && it.Relabels(r) {
-			r.Construct = it.Construct
-			changes = append(changes, change{rec: r, step: record.StepPersist(r.ID), why: words.ItsConstruct.With().String()})
+		r := d.records.Generation(it.Ref())
+		if r == nil || !it.Relabels(r) {
+			continue
 		}
+		news := words.ItsConstruct
+		if !slices.Equal(r.HandsOver, it.HandsOver) {
+			news = words.ItsHandover
+		}
+		r.Construct = cmp.Or(it.Construct, r.Construct)
+		r.HandsOver = it.HandsOver
+		changes = append(changes, change{rec: r, step: record.StepPersist(r.ID), why: news.With().String()})
 	}
 	if len(changes) > 0 && d.halt.stopped() == nil {
 		_ = d.journal.commit(ctx, changes...) // A failure halts the run, which reports it.
 	}
 }
 
+// mayHaveLabels spares most stacks a look at their records.
+func mayHaveLabels(cloud resource.Cloud, it *plan.Item) bool {
+	p, supported := cloud.Provider(it.Type)
+	takesPolicy := supported && len(p.Schema().Guards.Update) > 0
+	return it.Construct != "" || takesPolicy
+}
+
 // needsRelabel reports whether relabel would write a record.
-func needsRelabel(v record.View, p *plan.Plan) (bool, error) {
-	if !p.Any(func(it *plan.Item) bool { return it.Construct != "" }) {
+func needsRelabel(v record.View, cloud resource.Cloud, p *plan.Plan) (bool, error) {
+	if !p.Any(func(it *plan.Item) bool { return mayHaveLabels(cloud, it) }) {
 		return false, nil
 	}
 	records, _, err := v.Records(p.Stack)

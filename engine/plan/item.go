@@ -89,6 +89,8 @@ type Item struct {
 	MayFollow []string `json:"mayFollow,omitempty"`
 	// Managed are the paths that something else moves. The run leaves them alone unless the template edits them.
 	Managed []resource.Managed `json:"managed,omitempty"`
+	// HandsOver are those of them that its UpdatePolicy names, by the template or else by its record.
+	HandsOver []value.Path `json:"handsOver,omitempty"`
 
 	// Access is what the type's rules find changed in who can reach the resource, who may do what, and what protects its data.
 	Access []exposure.Change `json:"access,omitempty"`

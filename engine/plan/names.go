@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"slices"
+
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
@@ -18,10 +20,12 @@ func (p *Plan) Names() *names.Table {
 	})
 }
 
-// Relabels reports whether the item's only news for its record is the construct path. That is no change, but a deploy stores it.
+// Relabels reports whether the item's only news for its record is the construct path, or what its policy hands over.
+// That is no change, but a deploy stores it.
 func (i *Item) Relabels(r *record.Record) bool {
 	newPath := i.Construct != "" && i.Construct != r.Construct
-	return i.Action == action.Noop && i.Rev == r.Rev && newPath
+	otherHandover := !slices.Equal(i.HandsOver, r.HandsOver)
+	return i.Action == action.Noop && i.Rev == r.Rev && (newPath || otherHandover)
 }
 
 // Names returns the names of the resources that were compared.

@@ -49,7 +49,7 @@ func (im *importer) records(ctx context.Context) (out []record.Record, first err
 // record takes the template's values for the recorded ones, because CloudFormation has applied them.
 func (im *importer) record(ctx context.Context, r *template.Resource) (record.Record, error) {
 	rec := record.Record{Stack: im.stack, ID: r.ID, Type: r.Type, Gen: 1, Status: record.Created, Origin: record.ByAdopt,
-		DeletionPolicy: r.DeletionPolicy, UpdateReplacePolicy: r.UpdateReplacePolicy, Construct: r.Construct()}
+		DeletionPolicy: r.DeletionPolicy, UpdateReplacePolicy: r.UpdateReplacePolicy, Construct: r.Construct(), HandsOver: r.HandedOver()}
 	for _, id := range r.DependsOn {
 		rec.DependsOn = append(rec.DependsOn, record.Ref{ID: id, Gen: 1})
 	}

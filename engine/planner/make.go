@@ -303,7 +303,7 @@ func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Re
 // newPlan returns a plan of the items, with the notes that every kind of plan has.
 func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 	for i := range items {
-		items[i].Construct = m.constructOf(&items[i])
+		m.label(&items[i])
 	}
 	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
 	if m.throwaway() {
@@ -319,15 +319,16 @@ func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 	return p
 }
 
-// constructOf returns an item's path in a CDK app, or "".
-func (m *maker) constructOf(it *plan.Item) string {
+// label gives an item what its record must know of the template, even if nothing changes.
+func (m *maker) label(it *plan.Item) {
 	if m.inTemplate(it.ID) {
-		return m.graph.Resource(it.ID).Construct()
+		r := m.graph.Resource(it.ID)
+		it.Construct = r.Construct()
+		it.HandsOver = r.HandedOver()
+	} else if r := m.state.Generation(it.Ref()); r != nil {
+		it.Construct = r.Construct
+		it.HandsOver = r.HandsOver
 	}
-	if r := m.state.Generation(it.Ref()); r != nil {
-		return r.Construct
-	}
-	return ""
 }
 
 func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }

@@ -33,6 +33,7 @@ var (
 var (
 	ManagedByOthers = define("managed.others", "others (ignore in reclaim.yaml)")
 	ManagedThrough  = define("managed.through", "%1 (%2)")
+	ItsHandover     = define("managed.its-handover", "what its UpdatePolicy leaves to others")
 	ItsConstruct    = define("managed.its-construct", "its construct path")
 	MayFollow       = defineRow("managed.may-follow", "may follow %1", "It is updated only if the deploy changes %1.")
 	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced", "It changes only if the deploy changes %1.")

@@ -145,6 +145,9 @@ func (s *scanner) record(r *Record) {
 	r.DeleteRefused = s.has("deleteRefused") && s.boolean()
 	r.Throwaway = s.has("throwaway") && s.boolean()
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running}, member{"construct", &r.Construct})
+	if s.has("handsOver") {
+		s.unmarshal(&r.HandsOver)
+	}
 	if s.has("movedFrom") {
 		s.unmarshal(&r.MovedFrom)
 	}

@@ -76,6 +76,10 @@ func (p *printer) record(r *Record) {
 	p.optional("note", r.Note)
 	p.optional("running", r.Running)
 	p.optional("construct", r.Construct)
+	if len(r.HandsOver) > 0 {
+		p.name("handsOver")
+		p.marshal(r.HandsOver)
+	}
 	if len(r.MovedFrom) > 0 {
 		p.name("movedFrom")
 		p.marshal(r.MovedFrom)

@@ -151,6 +151,8 @@ type Record struct {
 	Running string `json:"running,omitempty"`
 	// Construct is its path in a CDK app, from which its name comes. Records of earlier versions lack it.
 	Construct string `json:"construct,omitempty"`
+	// HandsOver are the params that its UpdatePolicy leaves to others, so they are no drift. It is never changed in place.
+	HandsOver []value.Path `json:"handsOver,omitempty"`
 	// MovedFrom has the resource's former addresses, oldest first. It is never changed in place.
 	MovedFrom []Departure `json:"movedFrom,omitempty"`
 	// DroppedFrom says where and when the object has lost its record before, and then got it back. It is never changed in place.
