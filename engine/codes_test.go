@@ -15,7 +15,7 @@ var storedCodes = []struct {
 }{
 	{"model/action", "Kind", []string{
 		"create", "update", "replace", "delete", "reclaim", "adopt", "wait", "retain", "noop", "blocked", "retry", "continue",
-		"abandon", "forget", "look", "enter-id", "later",
+		"abandon", "forget", "look", "enter-id", "later", "watch",
 	}},
 	{"model/verdict", "Kind", []string{
 		"unknown", "adopting", "changed", "ours", "ambiguous", "ours, other attempt", "half made", "presumed ours", "unproven",
@@ -23,9 +23,11 @@ var storedCodes = []struct {
 		"deletion pending", "access denied", "invalid read", "read failed",
 		"dependency blocked", "dependency absent", "claimed twice", "not rolled back", "still used", "unsupported", "as recorded",
 		"differs", "set outside", "gone", "another object", "unfinished", "found", "several", "claimed", "another", "absent",
+		"forbidden",
 	}},
 	{"model/verdict", "Outcome", []string{"going", "rejected", "exists", "uncertain", "acknowledged"}},
 	{"model/record", "Status", []string{"creating", "adopting", "acknowledged", "created", "updating", "deleting", "retired"}},
+	{"model/record", "GuardKey", []string{"protect", "never.update", "never.replace", "never.delete", "alarms", "alarm-time"}},
 	{"model/event", "Result", []string{"done", "unchanged", "failed", "uncertain", "blocked", "stale", "skipped", "kept"}},
 	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded"}},
 	{"diff", "Verdict", []string{"match", "differs", "unknown", "unverified", "changed", "removed", "blocked", "invalid"}},

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/alarms"
 )
 
 // everyStack are the reads that any stack in AWS may cause: a look for a CloudFormation stack of its name and for its tags, the schema of a
@@ -31,6 +32,9 @@ func Permissions(u access.Usage) []access.Statement {
 // forTypes has one statement for each service.
 func forTypes(u access.Usage) (statements []access.Statement) {
 	all := slices.Clone(everyStack)
+	if u.Alarms && !u.PlanOnly {
+		all = append(all, alarms.Action)
+	}
 	for _, typ := range u.Types {
 		for call, actions := range Actions(typ) {
 			if call == "read" || call == "list" || !u.PlanOnly {

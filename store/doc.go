@@ -46,6 +46,7 @@
 // # Formats
 //
 // The schema rises when an older version would misread what a newer one stores; see migrate.go. Schema 3 adds the table of sources.
+// Schema 4 adds members to runs and records, and no kind of row, so the entries of a team's log still say 3.
 //
 // # Team stores
 //

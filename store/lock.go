@@ -51,6 +51,11 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 	if h.Stack.IsZero() || h.Execution == "" {
 		return record.Lock{}, errors.New("a lock needs a stack and a run")
 	}
+	if s.team != nil && (h.NeedsUpgrade || len(h.Basis.Guards) > 0) {
+		if err := s.team.checkUpgraded(ctx); err != nil {
+			return record.Lock{}, fmt.Errorf("%s has guards, which older releases would pass over: %w", h.Stack.Name, err)
+		}
+	}
 	keys, _ := s.keyFile() // SealerOf reports a bad key file
 	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
 		h.Taken, err = allow(t)

@@ -12,7 +12,14 @@ import (
 type migration func(*bolt.Tx) error
 
 // migrations[i] leads from schema i+1 to i+2.
-var migrations = []migration{addSums, addSources}
+var migrations = []migration{addSums, addSources, addGuards}
+
+// schemaWithoutGuards is the last schema whose releases would pass over a stack's guards, and over work that follows a write.
+// The next one has the same rows, so a team store needs it only for the first run that has one of these.
+const schemaWithoutGuards = 3
+
+// addGuards is the migration from schemaWithoutGuards. The new number alone keeps those releases out.
+func addGuards(*bolt.Tx) error { return nil }
 
 // schemaOf is the schema that a table of migrations leads to.
 func schemaOf(table []migration) int { return len(table) + 1 }

@@ -110,7 +110,7 @@ func (s *Store) identify(table []migration) error {
 	case version > current:
 		return fmt.Errorf("open store: %w: %s has schema %d, this version knows %d; use a newer reclaim", record.ErrNewer,
 			s.path, version, current)
-	case version == schemaWithoutSources && current == version+1 && s.opts.ReadOnly:
+	case version >= schemaWithoutSources && current <= schemaWithoutGuards+1 && s.opts.ReadOnly:
 		return nil
 	case version < current && s.opts.AsItIs:
 		return fmt.Errorf("open store: %w: schema %d", record.ErrOlder, version)

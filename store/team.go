@@ -72,7 +72,7 @@ func newTeam(s *Store, config Team) *team {
 	config.Heartbeat = cmp.Or(config.Heartbeat, time.Minute)
 	t := &team{Team: config, store: s, bucket: config.retrying(), stacks: map[record.StackID]*teamStack{}}
 	owner := Owner()
-	t.log = &teamlog.Log{Bucket: t.bucket, Schema: schemaOf(migrations), By: owner.User + "@" + owner.Host}
+	t.log = &teamlog.Log{Bucket: t.bucket, Schema: schemaWithoutGuards, By: owner.User + "@" + owner.Host}
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 	return t
 }

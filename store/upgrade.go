@@ -13,7 +13,10 @@ import (
 func Upgrade(ctx context.Context, p Place, despiteLocks bool, log Logf) (upgraded bool, err error) {
 	s, err := Open(p.Dir, Options{Team: p.Team, Log: log, AsItIs: true})
 	if err == nil {
-		return false, s.Close()
+		if s.team != nil {
+			err = s.team.checkUpgraded(ctx)
+		}
+		err = errors.Join(err, s.Close())
 	}
 	if !errors.Is(err, record.ErrOlder) {
 		return false, err

@@ -103,13 +103,16 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		return advice // Only a person may approve that, and its row says why.
 	}
 	a.addTakingBack(&advice, p)
-	hasWork := merged.HasChanges() || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
+	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
+	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	switch {
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
 	case hasWork && !a.getsNowhere(run, merged):
 		a.addAllowing(&advice, run, merged)
+	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
+		a.addIgnoringProtection(&advice, run, merged)
 	}
 	for _, part := range p.plans() {
 		advice.Join(a.adviseOnRecreating(ctx, part))
@@ -168,7 +171,8 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	}
 	whole, _ := a.mustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
 	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
-	return whole || (goesBack && allWaitsForBlocked(p))
+	mayStall := goesBack || p.Any((*plan.Item).Forbidden)
+	return whole || (mayStall && allWaitsForBlocked(p))
 }
 
 // allWaitsForBlocked reports whether no approval would let a step start.

@@ -22,6 +22,8 @@ type attempt struct {
 	part   *plan.Plan
 	only   []string
 	grants plan.Grants
+
+	passedAlarms []string
 }
 
 // adviseOnRun returns the commands to suggest after a run, in the order in which to run them.
@@ -42,6 +44,9 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 		first = append(first, a.Line("status", stack))
 	}
 	advice.Add(first...)
+	if e.AlarmStop != nil && e.AlarmStop.Early && len(advice.Next) == 0 {
+		return a.adviseOnEarlyAlarm(ctx, e, at)
+	}
 	if at == nil {
 		a.addResumption(ctx, &advice, e)
 	} else {
@@ -98,6 +103,10 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
 	p.begun = true
 	planning := a.Command(p.inv.As(command.Plan))
+	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.getsNowhere(p.inv, p.parts.Merged())
+	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
+		return
+	}
 	if isDeploy && wasApproved && !p.looksMoved() {
 		advice.Add(planning)
 		return
@@ -105,7 +114,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	rest := a.adviseOn(ctx, p, p.inv)
 	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).InDoubt)
 	switch {
-	case len(rest.Next) > 0:
+	case len(rest.Next) > 0, onlyForbidden:
 	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
 		rest.Add(a.Command(p.inv))
 	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.

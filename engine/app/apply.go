@@ -65,6 +65,8 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		NoWait:    skipped,
 		Waits:     a.Types.Wait,
 
+		PassedAlarms: approved.alarms,
+
 		Others:      approved.others,
 		AwaitOthers: approved.awaitOthers,
 	}
@@ -78,7 +80,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 	}
 	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
 		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
-			return a.adviseOnRun(ctx, e, &attempt{change: c, part: part, only: only, grants: grants})
+			return a.adviseOnRun(ctx, e, &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms})
 		}
 		return deploy.Run(ctx, env, request)
 	}

@@ -291,7 +291,7 @@ func (t *target) cdkBasis() record.CDK {
 	if t.cdk == nil {
 		return record.CDK{}
 	}
-	return record.CDK{Stack: t.cdk.Name, Rerun: t.cdk.Assembly.Repeatable(), Protected: t.cdk.Protected}
+	return record.CDK{Stack: t.cdk.Name, Rerun: t.cdk.Assembly.Repeatable()}
 }
 
 // appStacks returns record.Basis.AppStacks.
@@ -300,15 +300,6 @@ func (t *target) appStacks() []string {
 		return nil
 	}
 	return lists.Map(t.cdk.Assembly.Stacks, func(s *assembly.Stack) string { return s.Name })
-}
-
-// CheckUnprotected refuses a stack with termination protection.
-func (a *App) CheckUnprotected(ctx context.Context, id record.StackID) error {
-	runs, err := a.runs(ctx, id)
-	if record.Protected(runs) && !a.Asked.IgnoreProtection {
-		return words.StackProtected.With(id.Name, a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection")).AsRefusal()
-	}
-	return err
 }
 
 // hasBootstrapAssets goes by the names that cdk bootstrap gives its bucket and repository: cdk-QUALIFIER-….

@@ -60,8 +60,9 @@ type workspace struct {
 	earlier   plan.Earlier
 	others    []string // the stacks that are rolled back together with it
 	ignores   project.Ignores
-	publisher asset.Publisher // nil until first used; see uploader.publisher
-	backup    string          // path of the first copy that backUp made
+	guards    record.GivenGuards // besides those of reclaim.yaml
+	publisher asset.Publisher    // nil until first used; see uploader.publisher
+	backup    string             // path of the first copy that backUp made
 }
 
 // newWorkspace leaves the sealer to openNamed if the stack has no scope yet.
@@ -82,7 +83,7 @@ func (a *App) newWorkspace(ctx context.Context, id record.StackID) (*workspace, 
 
 func (a *App) planEnv(w *workspace) decide.Env {
 	return decide.Env{Store: w.store, Cloud: w.cloud, Sealer: w.sealer, Now: a.Now, Parallel: a.Parallel, Flags: a.flags(),
-		Earlier: w.earlier, Ignored: w.ignores.For}
+		Earlier: w.earlier, Ignored: w.ignores.For, Guards: a.givenGuards(w)}
 }
 
 func (a *App) gatherer(w *workspace) *recovery.Gatherer {

@@ -18,6 +18,7 @@ type consent struct {
 	given    plan.Grants
 	standing plan.Grants // counts once a person says yes; with --yes it is a part of given
 	losses   []string    // the IDs that --allow-data-loss names
+	alarms   []string    // the entries under alarms that --allow-unguarded names
 }
 
 // consentTo checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
@@ -26,6 +27,8 @@ func (a *App) consentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
 		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
 	}
 	table := p.Names()
+	var alarms []string
+	alarms, inv.Unguarded = splitAlarms(p, inv.Unguarded)
 	if err := ResolveNames(&inv, table, mayUse); err != nil {
 		return consent{}, err
 	}
@@ -36,7 +39,7 @@ func (a *App) consentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
 	for _, note := range a.needless(p, given) {
 		a.passOn(table.In(note.String()))
 	}
-	c := consent{given: given, standing: plan.Grants{}, losses: inv.Losses}
+	c := consent{given: given, standing: plan.Grants{}, losses: inv.Losses, alarms: alarms}
 	return c, a.giveByKind(p, inv.Allow, c)
 }
 

@@ -21,10 +21,16 @@ import (
 func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
 	present := sync.OnceValue(p.Names)
 	removed := sync.OnceValue(func() *names.Table { return a.RemovedNames(ctx, p.Stack) })
+	inv.Unguarded = lists.Filter(inv.Unguarded, func(typed string) bool {
+		_, rest := splitAlarms(p, []string{typed})
+		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
+		return !isUnknown || !a.hasOrHadAlarm(ctx, p.Stack.Name, typed)
+	})
 	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
 		*ids = lists.Filter(*ids, func(id string) bool {
 			absent := !isPattern(id) && present().Lookup(id) == nil
-			spent := absent && (a.DestroysThrowaway() || removed().Lookup(id) != nil)
+			alarms, _ := splitAlarms(p, []string{id})
+			spent := absent && len(alarms) == 0 && (a.DestroysThrowaway() || removed().Lookup(id) != nil)
 			if spent {
 				a.passOn(p.NoSuchItem("skipping the approval of", id).Error())
 			}

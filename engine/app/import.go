@@ -30,7 +30,8 @@ type ImportRequest struct {
 	Parameters []string          // the NoEcho ones: NAME=VALUE or file://FILE
 	Attributes map[string]string // of custom resources, by ID.NAME
 	AllowDrift []string
-	// AllowUnguarded has the names and patterns of resources whose cfn-init may stop working.
+	// AllowUnguarded has the names and patterns of resources whose cfn-init may stop working. The stack's own name
+	// consents to the loss of a stack policy that cannot be read.
 	AllowUnguarded []string
 }
 
@@ -43,12 +44,17 @@ type Import struct {
 	Refusal error      `json:"-"`               // why Plan forbids the import
 	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. It is nil if the stack may go.
 	Stranded error `json:"-"`
+	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.
+	Guards     record.Guards `json:"guards,omitempty"`
+	GuardLines []string      `json:"guardLines,omitempty"`
+	GuardNotes []string      `json:"guardNotes,omitempty"`
 
-	initFlags []string // the consent that deleting that stack needs, if any
-	initLoses string   // what that consent gives up
-	workspace *workspace
-	service   cfn.Service
-	survey    *planner.Import
+	consentFlags []string // the consent that deleting that stack needs, if any
+	consentLoses string   // what that consent gives up
+	unprotect    string   // the command that turns that stack's termination protection off, if it has any
+	workspace    *workspace
+	service      cfn.Service
+	survey       *planner.Import
 }
 
 // PlanImport reads a CloudFormation stack and its resources, and saves its templates as files. It changes nothing in AWS.
@@ -62,7 +68,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 		return im, err
 	}
 	if recorded {
-		return im, a.checkInitOfRecorded(ctx, im, r)
+		return im, a.checkLastStepOfRecorded(ctx, im, r)
 	}
 	stacks, err := cfn.Read(ctx, im.service, r.Stack)
 	if err != nil {
@@ -72,6 +78,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 	if err != nil {
 		return nil, err
 	}
+	a.carryGuards(ctx, im, stacks)
 	im.survey = &planner.Import{Stacks: stacks}
 	if err := a.bindImport(ctx, im, r.Parameters); err != nil {
 		return nil, err
@@ -96,7 +103,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) 
 		im.survey.AllowDrift = append(im.survey.AllowDrift, id)
 	}
 	im.Refusal = im.survey.Check(im.Plan)
-	return im, a.checkInit(im, stacks, r.AllowUnguarded)
+	return im, a.checkLastStep(im, stacks, r.AllowUnguarded)
 }
 
 func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
@@ -188,7 +195,7 @@ func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Contro
 		if keepStack {
 			return deploy.Join(o), nil
 		}
-		second, err := deploy.LetGo(ctx, env, im.Stack, im.service)
+		second, err := deploy.LetGo(ctx, env, im.Stack, im.service, im.Guards)
 		return deploy.Join(o, second), err
 	}
 	o, err := execute(ctx, a, im.workspace, ctl, run, im)

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"context"
 	"fmt"
 	"strings"
 
@@ -34,11 +33,11 @@ func (a *App) checkInit(im *Import, stacks []*cfn.Stack, allowed []string) error
 	table := p.Names()
 	typed := func(it *plan.Item) string { return table.Typed(it.ID) }
 	if users := lists.Where(p.Items, (*plan.Item).CanRun); len(users) > 0 {
-		im.initFlags = []string{plan.GrantUnguarded.Flag(), strings.Join(lists.Map(users, typed), ",")}
-		im.initLoses = lostGuards(p)
+		im.consentFlags = []string{plan.GrantUnguarded.Flag(), strings.Join(lists.Map(users, typed), ",")}
+		im.consentLoses = lostGuards(p)
 	}
 	if lacking := c.given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
-		im.Stranded = words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), command.Shell(im.initFlags...)).AsRefusal()
+		im.Stranded = words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), command.Shell(im.consentFlags...)).AsRefusal()
 	}
 	return nil
 }
@@ -63,20 +62,4 @@ func initUsers(stacks []*cfn.Stack) (*plan.Plan, error) {
 		}
 	}
 	return p, nil
-}
-
-// checkInitOfRecorded is checkInit where an earlier import has recorded the resources. The stack may be changing, or gone.
-func (a *App) checkInitOfRecorded(ctx context.Context, im *Import, r ImportRequest) error {
-	stacks, err := cfn.ReadRemaining(ctx, im.service, r.Stack)
-	if err != nil || len(stacks) == 0 {
-		return err
-	}
-	return a.checkInit(im, stacks, r.AllowUnguarded)
-}
-
-// AdviseOnLettingGo returns the command that finishes an import whose resources are recorded.
-func (a *App) AdviseOnLettingGo(im *Import) (advice command.Advice) {
-	args := append([]string{"import", "--from-cloudformation", im.Stack.Name}, im.initFlags...)
-	advice.AddLosing(a.Line(args...), im.initLoses)
-	return advice
 }

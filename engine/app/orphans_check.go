@@ -68,13 +68,13 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 	}
 	o.Next = a.nextAfterCheck(o, q)
 	deletion := a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
-	used, err := a.whyUsed(ctx, &o.Orphan)
+	_, stays, err := a.whyStays(ctx, &o.Orphan)
 	if err != nil {
-		return fmt.Errorf("read who uses %s of %s: %w", o.ID, o.Stack, err)
+		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
 	}
-	if used != nil && slices.Contains(o.Next, deletion) {
+	if stays != nil && slices.Contains(o.Next, deletion) {
 		o.Next = slices.DeleteFunc(o.Next, func(line string) bool { return line == deletion })
-		o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + used.String()
+		o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
 	}
 	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
 	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && a.halfImported(ctx, o.Stack) { // it would be refused
@@ -165,8 +165,8 @@ func (a *App) planRemovals(ctx context.Context, id record.StackID, orphans []*pl
 		if a.Types.Data(o.Type) != "" {
 			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
 		}
-		if used, _ := a.whyUsed(ctx, &o.Orphan); used != nil { // the delete itself reports an unreadable store
-			o.Removal.Block(verdict.StillUsed, *used)
+		if kind, why, _ := a.whyStays(ctx, &o.Orphan); why != nil { // the delete itself reports an unreadable store
+			o.Removal.Block(kind, why...)
 		}
 	}
 	if len(records) == 0 {

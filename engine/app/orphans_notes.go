@@ -102,9 +102,9 @@ func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind
 		return Result{}, blockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, decide.ImportCommand(a.flags(), note.Stack)))
 	}
 	if to == action.Delete {
-		used, err := a.whyUsed(ctx, note)
-		if used != nil {
-			err = blockedBy(*used)
+		_, why, err := a.whyStays(ctx, note)
+		if why != nil {
+			err = WithExit(deploy.ExitBlocked, why)
 		}
 		if err != nil {
 			return Result{}, err

@@ -1,13 +1,49 @@
 package app
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
+
+// whyStays says why an orphan's object must not be deleted, and what kind of block that is. It is nil if nothing speaks against it.
+func (a *App) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kind, words.Facts, error) {
+	used, err := a.whyUsed(ctx, o)
+	switch {
+	case err != nil:
+		return "", nil, err
+	case used != nil:
+		return verdict.StillUsed, words.Facts{*used}, nil
+	}
+	guards, err := a.guardsOfOrphan(ctx, o)
+	if len(guards) == 0 {
+		return "", nil, err
+	}
+	return verdict.Forbidden, words.Facts{plan.WhyForbidden(guards[0]), words.LiftAndDeploy.With()}, err
+}
+
+// guardsOfOrphan returns those that the plan of its delete would meet. An unfinished create is no resource yet, so it has none.
+func (a *App) guardsOfOrphan(ctx context.Context, o *recovery.Orphan) (record.Guards, error) {
+	if o.Kind == recovery.OrphanUnfinished {
+		return nil, nil
+	}
+	given, listErr := a.listedGuards(o.Stack)
+	runs, runsErr := a.runs(ctx, o.Stack)
+	found, err := a.Records(ctx, o.Stack)
+	key := record.NeverDelete
+	if slices.ContainsFunc(found.Records, func(r record.Record) bool { return r.ID == o.ID && r.Gen != o.Gen }) {
+		key = record.NeverReplace
+	}
+	guards := record.StoredGuards(runs).And(given.Guards...).Under(key)
+	return guards.Fitting(record.Names(found.Records))(o.ID, o.Type), cmp.Or(listErr, runsErr, err)
+}
 
 // whyUsed says which other stack still has a value of an orphan's object. It is nil if none has.
 func (a *App) whyUsed(ctx context.Context, o *recovery.Orphan) (*words.Fact, error) {

@@ -155,6 +155,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	o.NoRefresh = a.Asked.NoRefresh
 	o.Template.Expansions = t.expansions
 	o.CDK = t.cdkBasis()
+	w.guards = t.cdkGuards()
 	o.AppStacks = a.appStacks(t)
 	o.Template.App = t.appRef(w.graph)
 	o.Source = a.sourceOf(ctx, w, w.graph.Path)
@@ -335,11 +336,12 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) 
 // planDestroy plans to delete a stack's resources, and saves the plan.
 // It assumes that the earlier plans have run, so that their stacks import nothing any more.
 func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
-	if err := a.CheckUnprotected(ctx, id); err != nil {
+	if err := a.checkUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
 	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
 		env.Earlier = earlier
+		env.IgnoreProtection = a.Asked.IgnoreProtection
 		return planner.MakeDestroy(ctx, env, id)
 	})
 	if err == nil {

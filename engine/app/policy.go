@@ -47,6 +47,7 @@ func (a *App) addUsage(ctx context.Context, u *access.Usage, r request) error {
 	}
 
 	u.Types = slices.Concat(u.Types, t.template.Types(), a.recordedTypes(ctx, t.name))
+	u.Alarms = u.Alarms || a.watchesAlarms(ctx, t.name)
 	u.InAWS = u.InAWS || t.cdk != nil
 	for _, declared := range g.Resources {
 		u.Types = append(u.Types, declared.Type)
@@ -70,6 +71,18 @@ func (a *App) addUsage(ctx context.Context, u *access.Usage, r request) error {
 		u.Uploads = append(u.Uploads, access.Upload{Store: file.Store, Image: file.Image != nil, Role: file.Role})
 	}
 	return nil
+}
+
+// watchesAlarms reports whether a stack has alarms in reclaim.yaml or in the store. Resolving its target has read the file, and
+// recordedTypes reports an unreadable store.
+func (a *App) watchesAlarms(ctx context.Context, name string) bool {
+	listed, _ := a.listed(name)
+	guards := listed.Guards.Guards
+	for _, id := range a.named(ctx, name) {
+		runs, _ := a.runs(ctx, id)
+		guards = guards.And(record.StoredGuards(runs)...)
+	}
+	return len(guards.Under(record.GuardAlarms)) > 0
 }
 
 // recordedTypes returns the types that a stack has now. A deploy deletes those that have left its template.

@@ -32,6 +32,7 @@ type Part struct {
 	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
 
 	only        []string
+	alarms      []string        // see deploy.Request.PassedAlarms
 	approvals   []plan.Approval // set by ticks, or else when it runs
 	picked      bool            // see deploy.Request, also for the next two
 	others      []string
@@ -103,6 +104,7 @@ func (a *App) proposePart(ctx context.Context, step *Step) (*Part, consent, erro
 	}
 	c, err := a.consentTo(part.Plan, a.withoutSpentApprovals(ctx, whole, inv))
 	part.AllowDataLoss = c.losses
+	part.alarms = c.alarms
 	if step.reviewed != nil && err == nil {
 		part.AllowDataLoss = step.reviewed.UnusedLosses(c.losses)
 		for _, flag := range c.given.WithdrawOutdated(step.reviewed, part.Plan) {

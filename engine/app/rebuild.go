@@ -43,6 +43,11 @@ func (a *App) PrepareRebuild(ctx context.Context, m *Member, from string) (*Rebu
 		return nil, words.RebuildNothing.With(w.stack)
 	}
 	survey.Basis.CDK = t.cdkBasis()
+	listed, err := a.listedGuards(w.stack)
+	if err != nil {
+		return nil, err
+	}
+	survey.Basis.Guards = listed.Guards.And(t.cdkGuards().Guards...)
 	for name := range t.params.Values {
 		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.graph.Parameters[name])
 	}

@@ -291,7 +291,7 @@ func (s *Step) followsChanges() bool {
 }
 
 func (s *Step) changes() bool {
-	return s.Change != nil && (s.Change.Plan.HasChanges() || s.Change.OnlyOutputs)
+	return s.Change != nil && (s.Change.Plan.HasChanges() || s.Change.OnlyOutputs || s.Change.Plan.ChangesGuards())
 }
 
 // lacksValue reports whether planning failed for want of an outside value.

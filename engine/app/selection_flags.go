@@ -58,7 +58,10 @@ func (a *App) byResource(ctx context.Context, s *Selection, flag string, values 
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
 		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), nameOf(v)) })
 	}
-	return s.byStack(flag, values, false, has, had)
+	watches := func(m *Member, v string) bool {
+		return flag == plan.GrantUnguarded.Flag() && a.hasOrHadAlarm(ctx, m.Name, v)
+	}
+	return s.byStack(flag, values, false, has, had, watches)
 }
 
 // byStack gives a value to the members that pass the first test which any of them passes. Unless it is shared, that must be one.

@@ -35,6 +35,10 @@ type Env struct {
 	Flags   command.Flags
 	Earlier plan.Earlier
 	Ignored Ignored // may be nil
+	// Guards returns what the user's files say about a stack's guards. It may be nil.
+	Guards func(record.StackID) (record.GivenGuards, error)
+	// IgnoreProtection lets a destroy go past never.delete.
+	IgnoreProtection bool
 }
 
 // Shared is what all decisions of one plan or one run have in common.

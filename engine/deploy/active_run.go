@@ -44,6 +44,9 @@ type activeRun struct {
 	// For the run's summary; see record.Execution.
 	outputSources map[string][]record.Ref
 	staleOutputs  []string
+	watchPassed   bool
+
+	alarmStop *AlarmStop // nil unless the alarms have failed the deploy
 
 	leftOut      atomic.Int64 // see record.Execution
 	problems     problems
@@ -102,6 +105,7 @@ func releaseUnstarted(ctx context.Context, env Env, lock record.Lock, why error,
 	e.Ended = env.Clock.Now().UTC()
 	e.Result = why.Error()
 	e.Exit = ExitError
+	e.Basis.NeedsWatch = false
 	if isRefusal {
 		e.Exit = ExitBlocked
 		e.Refused = true

@@ -17,8 +17,9 @@ type Ending struct {
 	Plan *plan.Plan // nil if the run had none
 	// Interrupted is the run whose lock this one took, or nil.
 	Interrupted *record.Execution
-	Renew       string // the command that renews expired credentials, or ""
-	Uncertain   bool   // a record is left that needs a recovery
+	Renew       string     // the command that renews expired credentials, or ""
+	Uncertain   bool       // a record is left that needs a recovery
+	AlarmStop   *AlarmStop // nil unless the alarms have failed the deploy
 	// CanRollBack is set if a resource has failed, and a rollback would have something to do. Created says whether that includes a delete.
 	CanRollBack, Created bool
 }
@@ -28,7 +29,7 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 	if s.env.Advise == nil {
 		return command.Advice{}
 	}
-	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny()}
+	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny(), AlarmStop: s.alarmStop}
 	e.Uncertain = len(s.records.Find((*record.Record).Uncertain)) > 0
 	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy) && !s.live
 	e.CanRollBack = isUndoable && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack()

@@ -15,11 +15,17 @@ import (
 	"reclaim/engine/words"
 )
 
-// NeedsRun reports whether a plan without changes must run all the same: to store outputs, construct paths or a new source, to say
-// that an orphan is wanted again, or to confirm earlier deletes (S21).
+// NeedsRun reports whether a plan without changes must run all the same: to store guards, outputs, construct paths or a new source,
+// to watch alarms again, to say that an orphan is wanted again, or to confirm earlier deletes (S21).
 func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
+	if p.Verb == plan.VerbDeploy && p.TightensGuards() {
+		return true, nil
+	}
 	if !p.Unchanged() {
 		return false, nil
+	}
+	if owed, err := owesWatch(v, p, ""); owed || err != nil || p.LoosensGuards() {
+		return true, err
 	}
 	if p.Verb == plan.VerbRollback {
 		return endsRollback(v, p)

@@ -24,29 +24,31 @@ const (
 )
 
 // LetGo deletes the CloudFormation stacks of the last import and keeps all their resources (S50). Each step follows from what
-// CloudFormation says now, so a killed run is simply run again.
-func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service) (Outcome, error) {
+// CloudFormation says now, so a killed run is simply run again. It stores the guards that those stacks have by now.
+func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service, guards record.Guards) (Outcome, error) {
 	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
-	return runStoreChange(ctx, env, stack, record.VerbLetGo, item, func(ctx context.Context, s *activeRun) (ending, event.Item) {
+	lock := env.newLock(stack, record.VerbLetGo)
+	lock.Basis.Guards = guards
+	return runStoreChanges(ctx, env, lock, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
 		h := &handover{task: &task{activeRun: s, planned: &plan.Item{ID: stack.Name}}, service: service}
 		lost, err := h.run(ctx)
 		switch {
 		case err == nil && len(lost) == 0:
-			return ends(event.Done, words.LetGoDone.With()), item
+			return ends(event.Done, words.LetGoDone.With())
 		case err == nil && h.repeats:
 			// The import must be able to end, because nothing of the stack can be deleted until it does.
-			return ends(event.Done, words.LetGoLost.With(strings.Join(lost, ", "))), item
+			return ends(event.Done, words.LetGoLost.With(strings.Join(lost, ", ")))
 		case err == nil:
-			return ends(event.Blocked, words.LetGoAgain.With(words.LetGoLost.With(strings.Join(lost, ", ")))), item
+			return ends(event.Blocked, words.LetGoAgain.With(words.LetGoLost.With(strings.Join(lost, ", "))))
 		}
 		if _, refused := errors.AsType[words.Fact](err); refused {
-			return ends(event.Blocked, err), item
+			return ends(event.Blocked, err)
 		}
 		if errors.Is(err, errLetGoStopped) {
-			return ends(event.Skipped, err), item
+			return ends(event.Skipped, err)
 		}
-		return failed(err), item
+		return failed(err)
 	})
 }
 
@@ -93,13 +95,17 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 		if err := h.setRetain(ctx, s); err != nil {
 			return err
 		}
-		s, err = h.awaitIdle(ctx, imported, (*cfn.Stack).Retained)
+		before := s.Status
+		s, err = h.awaitIdle(ctx, imported, func(now *cfn.Stack) bool { return now.Retained() || (now.RolledBack() && now.Status != before) })
 	}
 	if err != nil || s == nil {
 		return err
 	}
 	// After a failed update the template may say Retain although the resources do not.
 	settled := s.Stable() || s.Status == "DELETE_FAILED"
+	if !s.Retained() && s.Policy != nil {
+		return words.LetGoPolicy.With(words.LetGoNotRetained.With(s.Name, s.Status))
+	}
 	if !s.Retained() || !settled {
 		return words.LetGoNotRetained.With(s.Name, s.Status)
 	}

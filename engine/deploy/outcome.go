@@ -175,6 +175,8 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	}
 	onlyBlocked := slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0
 	e.Refused = e.Plan != "" && onlyBlocked && !s.journal.wrote.Load()
+	e.Basis.NeedsWatch = e.Basis.NeedsWatch && s.journal.wrote.Load()
+	e.WatchPassed = s.watchPassed
 	e.Counts = map[string]int{}
 	e.LeftOut = int(s.leftOut.Load())
 	e.Problems = s.problems.first()

@@ -181,7 +181,7 @@ func (d *deployment) replacedBy(it *plan.Item) *record.Record {
 // oldVersionTask prepares the removal of the version that an item replaces. The item's approvals cover it.
 func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, error) {
 	removal := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: action.Delete, Removal: true, Physical: old.Physical,
-		DependsOn: append(slices.Clone(d.users[it.ID]), it.ID)}
+		DependsOn: append(slices.Clone(d.users[it.ID]), it.ID), Never: it.Never.Under(record.NeverReplace), Lifted: it.Lifted.Under(record.NeverReplace)}
 	t, err := d.newTask(removal)
 	t.mode = removingReplaced
 	t.grants = d.grants(it)

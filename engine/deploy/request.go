@@ -81,6 +81,9 @@ type Request struct {
 	Others      []string
 	AwaitOthers func(users []string)
 
+	// PassedAlarms are the entries under alarms that --allow-unguarded names.
+	PassedAlarms []string
+
 	// Only an automatic rollback has these.
 	skips skips
 	inUse []record.Ref // see movesBack

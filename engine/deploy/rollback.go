@@ -45,7 +45,8 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	if !failed || !undoable || d.live {
 		return false
 	}
-	if ctx.Err() != nil || d.halt.stopped() != nil || d.halt.draining() != whyFailed {
+	endedByFailure := d.halt.draining() == whyFailed || d.halt.draining() == whyAlarm
+	if ctx.Err() != nil || d.halt.stopped() != nil || !endedByFailure {
 		o.Summary = words.RunNotRolledBack.With(o.Summary).String()
 		return false
 	}
@@ -101,10 +102,18 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 	losses := r.OnFailure.AllowDataLoss
 	//seed:consent-one-effect
 	losses = r.part().UnusedLosses(losses)
+	passed := map[string]bool{}
+	granted := plan.GrantsOf(r.Approvals)
+	for _, it := range lists.Where(r.Plan.Items, (*plan.Item).PassesLifted) {
+		passed[it.ID] = granted[it.ID][plan.GrantUnguarded]
+	}
 	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
 		allowed := []plan.Grant{plan.GrantChange, plan.GrantDelete}
 		if slices.Contains(losses, run.presentID(it)) {
 			allowed = append(allowed, plan.GrantDataLoss)
+		}
+		if passed[run.presentID(it)] { // The consent to go past a lifted guard also covers the way back.
+			allowed = append(allowed, plan.GrantUnguarded)
 		}
 		_, skipped := req.skips.why[it.Ref()]
 		switch {

@@ -26,15 +26,23 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
+	if err := checkGuardsBeforeLock(ctx, env, &r, moves); err != nil {
+		return Outcome{}, err
+	}
 	if err := moveBetweenStacks(ctx, env, &r, moves); err != nil {
 		return Outcome{}, err
 	}
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
 	ctx = trace.WithRun(ctx, lock.Execution)
 	env.describePlan(ctx, &lock, &r)
+	lock.Basis.NeedsWatch = r.needsWatch()
 	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
+	}
+	owed, err := checkGuardsUnderLock(ctx, env, r.Plan, lock)
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	moved, err := moveWithinStack(ctx, env, lock, moves)
 	if err != nil {
@@ -49,6 +57,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.atStart.Removes = r.Plan.Removes
 	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone)
 	d := newDeployment(sh, r)
+	d.owesWatch = owed
 	if err := d.guardExports(ctx); err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
@@ -128,6 +137,7 @@ type deployment struct {
 	foundGone []record.Ref // see goneInPlan
 	stored    storedOutputs
 	others    otherStacks
+	owesWatch bool // an earlier deploy has not passed the watch of its alarms
 
 	unfinished string // during the clean-up: the resource that deletes wait for, or ""
 
@@ -167,7 +177,7 @@ func (d *deployment) approved(it *plan.Item) bool { return covers(d.grants(it), 
 func (d *deployment) run(ctx context.Context) Outcome {
 	defer d.watchDrain(ctx)()
 	d.emitBegan()
-	d.runNodes(ctx, d.changeNodes())
+	d.watching(ctx, func() { d.runNodes(ctx, d.changeNodes()) })
 	d.unfinished = d.deletesWaitFor()
 	d.live = d.isLive()
 	d.awaitUsers(ctx)
@@ -176,6 +186,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	for i := range d.req.Plan.Items {
 		at[d.req.Plan.Items[i].ID] = i
 	}
+	at[event.WatchID] = len(d.req.Plan.Items)
 	sortResults(d.items, at)
 	if d.req.FullWait {
 		d.awaitVisible(ctx)
@@ -264,6 +275,8 @@ func (d *deployment) ownObstacle(t *task) ending {
 	case slices.Contains(d.req.inUse, it.Ref()):
 		d.leftOut.Add(1)
 		return ends(event.Blocked, words.BackInUse.With())
+	case it.PassesLifted() && !slices.Contains(t.grants, plan.GrantUnguarded):
+		return d.leaveOut(it, t.lacking(it.Needs))
 	case !mayStart(it, t.grants):
 		return d.leaveOut(it, it.Needs)
 	case slices.Contains(t.lacking(it.Needs), plan.GrantOverwrite): // Only a plan asks for this one, so no round would miss it.
@@ -286,6 +299,9 @@ func (d *deployment) leaveOut(it *plan.Item, missing []plan.Grant) ending {
 // The consent to go without a guard approves no change by itself, so it starts none.
 func mayStart(it *plan.Item, grants []plan.Grant) bool {
 	starts := func(g plan.Grant) bool { return g != plan.GrantUnguarded && slices.Contains(grants, g) }
+	if it.PassesLifted() && !slices.Contains(grants, plan.GrantUnguarded) { // Its move would be made before any other check.
+		return false
+	}
 	return len(it.Needs) == 0 || slices.ContainsFunc(it.Needs, starts)
 }
 

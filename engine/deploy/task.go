@@ -182,6 +182,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 		t.decidedOwner = s.Look.Obs.Owner[resource.TagStore]
 	}
 	t.reportWhatRemains(&it)
+	if end := t.permitByGuards(&it); end.ended() {
+		return end
+	}
 	if s.Custom != nil {
 		return t.custom(ctx, s, &it)
 	}

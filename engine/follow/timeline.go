@@ -133,6 +133,9 @@ func (l *Timeline) task(id string, gen int) *Task {
 	if successor := tasks[record.Ref{ID: id, Gen: gen + 1}]; successor != nil {
 		t.Type = successor.Type
 	}
+	if id == event.WatchID {
+		t.Action = action.Watch
+	}
 	tasks[t.Ref()] = t
 	l.Tasks = append(l.Tasks, t)
 	return t

@@ -1,6 +1,7 @@
 package inspect_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -237,7 +238,7 @@ func TestTheOutlookAgreesWithImport(t *testing.T) {
 				}
 				im, err := w.app.PlanImport(w.Context(), app.ImportRequest{Stack: "shop", Folder: w.TempDir()})
 				if err == nil {
-					err = im.Refusal
+					err = cmp.Or(im.Refusal, im.Stranded)
 				}
 				if refusal, _ := errors.AsType[words.Fact](err); foreseen != c.obstacle || refusal.Code != c.obstacle {
 					w.Errorf("inspect says %q and import %v, want %q", foreseen, err, c.obstacle)

@@ -66,7 +66,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	find := p.Finder()
 	return func(it *Item, g Grant) bool {
 		if g == GrantUnguarded { // It removes nothing, and a loss still needs its own approvals.
-			return mayGoUnguarded(it)
+			return len(it.Lifted) == 0 && mayGoUnguarded(it) // Only a name passes a lifted guard (S80).
 		}
 		losesData := it.Asks(GrantDataLoss) || it.LeavesData
 		if losesData || len(it.LooksMoved) > 0 || it.InDoubt() {

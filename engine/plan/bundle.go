@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -54,6 +55,8 @@ func (b Bundle) Merged() *Plan {
 		if all.Stack.Name == "" || all.Stack.Scope.IsLocal() {
 			all.Stack = e.Plan.Stack
 		}
+		all.Guards = append(all.Guards, e.Plan.Guards...)
+		all.Watch.Owed = cmp.Or(all.Watch.Owed, e.Plan.Watch.Owed)
 		table := e.Plan.Names()
 		qualify := func(id string) string { return Qualified(e.Path, id) }
 		for _, it := range e.Plan.Items {

@@ -77,6 +77,9 @@ type Item struct {
 
 	// Unguarded is what the template asks for around this change, and Reclaim cannot carry out.
 	Unguarded words.Facts `json:"unguarded,omitempty"`
+	// Never are the stack's guards that fit the resource, and Lifted those that reclaim.yaml has dropped. A run checks each step by them.
+	Never  record.Guards `json:"never,omitempty"`
+	Lifted record.Guards `json:"lifted,omitempty"`
 
 	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
 	Follows []string `json:"follows,omitempty"`

@@ -54,6 +54,9 @@ type Plan struct {
 	Moves []record.Move `json:"moves,omitempty"`
 	// NothingElseMoved is set if the user has said so. Then no item looks moved.
 	NothingElseMoved bool `json:"nothingElseMoved,omitempty"`
+	// Guards are the changes of the stack's guards. Basis has all that the run obeys.
+	Guards []GuardChange `json:"guards,omitempty"`
+	Watch  Watch         `json:"watch,omitzero"`
 	// Locked says that a run had the stack's lock while this process made the plan.
 	Locked bool `json:"-"`
 }

@@ -76,9 +76,9 @@ func sameOutput(x, y record.Output) bool {
 	return bytes.Equal(xJSON, yJSON) && value.Equal(x.Value, y.Value)
 }
 
-// basisDiffers reports a change that other commands go by: termination protection, or what the stack has from other stacks.
+// basisDiffers reports a change that other commands go by: what the stack has from other stacks.
 func basisDiffers(was, is record.Basis) bool {
-	return was.CDK.Protected != is.CDK.Protected || importsMore(is.Answers, was.Answers) || importsMore(was.Answers, is.Answers)
+	return importsMore(is.Answers, was.Answers) || importsMore(was.Answers, is.Answers)
 }
 
 // importsMore reports whether x has a value from another stack that y lacks.

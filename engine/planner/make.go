@@ -82,7 +82,10 @@ type maker struct {
 	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
 
 	moves      move.Choice
-	departures []plan.Item // of the resources that go to other stacks
+	departures []plan.Item  // of the resources that go to other stacks
+	unmoved    record.Store // env.Store shows the moves as done
+
+	guards *stackGuards
 
 	reading    *reading                      // nil if all is read
 	prefetched map[string]*decide.Prefetched // by ID
@@ -184,6 +187,10 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
 	m.questionMoves(items)
+	m.obeyNever(items)
+	if err := m.obeyNeverOfMoves(ctx, items); err != nil {
+		return nil, err
+	}
 	blockDependents(items)
 
 	// These only say how the items belong together.
@@ -232,6 +239,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	}
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteMoves(p)
+	m.noteGuards(p)
 	m.search.addNotes(p)
 	m.noteLost(p)
 	noteGroups(p)
@@ -264,9 +272,10 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	if len(records.Moving) > 0 {
 		return nil, words.MoveInterrupted.With(records.Moving[0], env.Flags.Line("recover", stack.String())).AsRefusal()
 	}
-	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}}
+	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
 	m.use(records)
-	return m, nil
+	m.guards, err = m.readGuards(ctx, stack, records.Records())
+	return m, err
 }
 
 // use makes the plan go by these records.

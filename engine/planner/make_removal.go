@@ -45,8 +45,12 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if err := m.keepForOthers(ctx, items); err != nil {
 		return nil, err
 	}
+	if !env.IgnoreProtection {
+		m.obeyNever(items)
+	}
 	blockDependents(items)
 	p := m.newPlan(plan.VerbDestroy, items)
+	m.noteGuards(p)
 	p.Removes = only
 	m.noteInCloudFormation(p)
 	if len(only) == 0 {

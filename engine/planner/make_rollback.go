@@ -117,8 +117,10 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 			return nil, err
 		}
 	}
+	m.obeyNever(items)
 	blockDependents(items)
 	p := m.newPlan(plan.VerbRollback, items)
+	m.noteGuards(p)
 	p.RolledBackRun = execution
 	p.Notes = append(p.Notes, notes...)
 	m.noteWhatStays(p, way, steps)

@@ -30,6 +30,7 @@ func (st *Stored) describe(p *plan.Plan) {
 	p.Basis.Template = was.Template
 	p.Basis.Repository = was.Repository
 	p.Basis.CDK = was.CDK
+	p.Basis.CDK.Protected = false // Going back changes no guard.
 	p.Basis.Git = was.Git
 	p.Basis.Tags = was.Tags
 }

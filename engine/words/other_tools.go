@@ -11,7 +11,7 @@ var (
 // The parameter files of CodePipeline and Git sync.
 var (
 	FileStackPolicy = define("parameter.stack-policy",
-		"it has a StackPolicy, which Reclaim cannot enforce. To deploy without that protection, use a copy of the file without it")
+		"it has a StackPolicy. Write what that denies under never: for the stack in reclaim.yaml, and take it out of the file")
 	FileUnknownKey    = define("parameter.file-key", "%1 is no key of a CodePipeline or Git sync file. Move it under the parameters, or remove it")
 	FileOtherTemplate = define("parameter.other-template", "%1 is for the template %2, not for %3. Name that template, or correct template-file-path")
 )

@@ -24,6 +24,8 @@ func stackOperations() []operation {
 		{"ListStackResources", stack, on((*Server).stack, (*Server).listStackResources)},
 		{"GetTemplate", stack, (*Server).getTemplate},
 		{"UpdateTerminationProtection", stack, on((*Server).stack, (*Server).protectStack)},
+		{"GetStackPolicy", stack, on((*Server).stack, (*Server).getStackPolicy)},
+		{"SetStackPolicy", stack, on((*Server).stack, (*Server).setStackPolicy)},
 		{"DeleteStack", stack, (*Server).deleteStack},
 		{"ListStacks", nil, (*Server).listStacks},
 		{"DescribeStackEvents", stack, on((*Server).stack, (*Server).describeStackEvents)},
@@ -54,6 +56,7 @@ func (s *Server) createStack(c *call) (any, *failure) {
 	if err != nil {
 		return nil, invalid(c.service, "%v", err)
 	}
+	guardStack(c, r)
 	return tree{"StackId": r.ID}, nil
 }
 
@@ -126,6 +129,7 @@ func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
 		"Outputs":                     outputs,
 		"ParentId":                    r.Parts["ParentId"],
 		"EnableTerminationProtection": orText(r.Parts["Protected"], "false"),
+		"RollbackConfiguration":       rollbackConfiguration(r),
 	}}}, nil
 }
 

@@ -123,7 +123,7 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 // takesUpdate reports whether a stack is at rest, in a state that allows an update.
 func takesUpdate(stack *Resource, now time.Time) bool {
 	status := stackStatus(stack, now)
-	return status == "CREATE_COMPLETE" || status == "UPDATE_COMPLETE"
+	return status == "CREATE_COMPLETE" || status == "UPDATE_COMPLETE" || status == "UPDATE_ROLLBACK_COMPLETE"
 }
 
 // transform runs a template's macros: the inner ones first, then those of its Transform section.

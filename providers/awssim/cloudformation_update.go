@@ -137,6 +137,10 @@ func (s *Server) executeChangeSet(c *call) (any, *failure) {
 		return nil, invalid(c.service, "The simulated cloud executes only change sets that leave the resources as they are.")
 	}
 	maps.DeleteFunc(r.Parts, func(part string, _ any) bool { return strings.HasPrefix(part, changeSetPrefix) })
+	if policyRefuses(r, asObject(set["Changes"])) {
+		r.Model["StackStatus"] = "UPDATE_ROLLBACK_COMPLETE"
+		return tree{}, nil
+	}
 	r.Model["TemplateBody"] = set["Processed"]
 	r.Model["StackStatus"] = "UPDATE_COMPLETE"
 	r.Parts["Original"] = set["Original"]

@@ -186,7 +186,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 				namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/",
 				version:   "2010-08-01",
 			},
-			operations: table(detectorOperations()),
+			operations: table(detectorOperations(), alarmOperations()),
 		},
 		"rds": {
 			common:     queryErrors,

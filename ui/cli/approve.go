@@ -21,7 +21,10 @@ import (
 // approve asks for the grants that the flags do not give. It fails if the proposal may not run.
 func (s *session) approve(ctx context.Context, p proposal) error {
 	if !p.Plan.HasChanges() {
-		return cmp.Or(s.checkScopeOfOnly(p.Proposal), p.Check())
+		if err := cmp.Or(s.checkScopeOfOnly(p.Proposal), p.Check()); err != nil {
+			return err
+		}
+		return s.askToLift(ctx, p.Plan)
 	}
 	if err := s.askConsent(ctx, p); err != nil {
 		return err
@@ -49,6 +52,17 @@ func (s *session) explainNotApproved(err error, flags string) error {
 		return err
 	}
 	return app.Blocked("%w", err)
+}
+
+// askToLift gets the consent to a deploy that changes no resource, but lifts a guard.
+func (s *session) askToLift(ctx context.Context, p *plan.Plan) error {
+	switch {
+	case !p.LoosensGuards() || !p.Unchanged():
+		return nil
+	case s.watching != nil:
+		return s.consentToWatch(ctx, p.Stack.Scope)
+	}
+	return s.requireYes(ctx, p.Stack.Scope, words.LiftQuestion.With().String(), "yes")
 }
 
 // checkScopeOfOnly checks --scope for a single stack. Those of an app were checked before their plans were shown.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
@@ -15,7 +16,8 @@ var importCommand = spec{
 	short: "Take over a CloudFormation stack",
 	long: `Saves the stack's template as a file and finds its resources. After your review
 it records and tags them, and checks that a deploy would change nothing. Then it
-sets every resource to Retain and deletes CloudFormation's stack.
+sets every resource to Retain and deletes CloudFormation's stack. That stack's
+termination protection, stack policy and rollback alarms become its guards here.
 
 No resource is deleted. If an import is cut off, run it again.`,
 	example: `  reclaim import --from-cloudformation shop --dry-run
@@ -25,7 +27,7 @@ No resource is deleted. If an import is cut off, run it again.`,
 	flagHelp: flagHelp{
 		"out":             "save the template in `FOLDER` (default: this one)",
 		"parameters":      "NoEcho parameters: `NAME=VALUE`, or file://FILE",
-		"allow-unguarded": "delete the stack although cfn-init on `ID`, a type or a pattern reads from it",
+		"allow-unguarded": "delete the stack although cfn-init on `ID`, a type or a pattern reads from it; or, given its name, although its policy cannot be read",
 		"yes":             "do not ask",
 	},
 	anyArgs: true,
@@ -50,7 +52,7 @@ func (s *session) importStack(ctx context.Context) error {
 	}
 	s.rep.stack = im.Stack.String()
 	s.rep.result = im
-	s.rep.text = s.page().Import(im.Stack, im.Plan, im.Files, !o.keepStack && im.Refusal == nil && im.Stranded == nil)
+	s.rep.text = s.page().Import(im, !o.keepStack && im.Refusal == nil && im.Stranded == nil)
 	if err := cmp.Or(s.checkScope(im.Stack.Scope), im.Refusal); err != nil {
 		return err
 	}
@@ -63,7 +65,7 @@ func (s *session) importStack(ctx context.Context) error {
 		return nil
 	}
 	if im.Stranded != nil && im.Plan == nil {
-		return words.ImportStaysNext.With(im.Stranded, s.app.AdviseOnLettingGo(im).Next[0]).AsRefusal()
+		return words.ImportStaysNext.With(im.Stranded, strings.Join(s.app.AdviseOnLettingGo(im).Next, " && ")).AsRefusal()
 	}
 	if err := s.requireYes(ctx, im.Stack.Scope, "Take "+im.Stack.Name+" over from CloudFormation?", im.Stack.Name); err != nil {
 		return err

@@ -181,7 +181,7 @@ func (s *session) replyWithPlan(c *app.Change, next command.Advice) (*plan.Plan,
 			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))
 		}
 	}
-	if s.opt.detailedExit && (p.HasChanges() || c.OnlyOutputs) {
+	if s.opt.detailedExit && (p.HasChanges() || c.OnlyOutputs || p.ChangesGuards()) {
 		s.rep.codes = append(s.rep.codes, deploy.ExitChanges)
 	}
 	return p, nil

@@ -29,7 +29,7 @@ func withReview(p *app.Proposal) proposal {
 
 // preview shows what a proposal would do.
 func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
-	if !p.Plan.HasChanges() {
+	if !p.Plan.HasChanges() && len(p.Plan.Guards) == 0 {
 		return
 	}
 	s.rep.text += s.planText(p.review, reviewed)

@@ -22,10 +22,11 @@ No secret is stored. If a change needs one, give its earlier value again.
 If a rollback is cut off, run it again. "reclaim history STACK" lists the runs.`,
 	example: `  reclaim rollback e-5c6b32bd
   reclaim rollback e-5c6b32bd --undo-updates --yes --scope $SCOPE`,
-	flags: deleteFlags + "undo-updates allow-overwrite allow-replace allow-revisions parameters only resume take-lock",
+	flags: deleteFlags + "undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded parameters only resume take-lock",
 	flagHelp: flagHelp{
-		"resume":     "take a dead run's lock, then roll back",
-		"parameters": "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
+		"allow-unguarded": "allow changing `ID` past a guard that reclaim.yaml has just lifted",
+		"resume":          "take a dead run's lock, then roll back",
+		"parameters":      "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
 	},
 	writes: true,
 	run:    (*session).rollback,

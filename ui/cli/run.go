@@ -158,7 +158,7 @@ func (s *session) reportStack(run *app.StackRun, needsHeading bool) error {
 	s.names = run.Part.Change.Plan.Names()
 	switch {
 	case run.Step.OnlyPlanned, run.Part.Spent:
-	case !run.Part.Plan.HasChanges():
+	case !run.Part.Plan.HasChanges() && !run.Part.Plan.ChangesGuards():
 		s.rep.text += s.page().NotBegun(run.Part.Plan)
 	case run.LeftOut():
 		s.rep.result = run.Part.Change.Plan

@@ -3,8 +3,8 @@ package text
 import (
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -12,21 +12,33 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Import is the review of a take-over. p is the plan of the first deploy after it, or nil if the resources are recorded already.
-func (pg Page) Import(stack record.StackID, p *plan.Plan, files []string, letsGo bool) string {
+// Import is the review of a take-over.
+func (pg Page) Import(im *app.Import, letsGo bool) string {
 	w := pg.open()
-	w.para(0, bold, "import "+stack.String()+" from CloudFormation")
-	if p == nil {
+	w.para(0, bold, "import "+im.Stack.String()+" from CloudFormation")
+	if im.Plan == nil {
 		w.linef("Its resources are already recorded.")
 	} else {
-		w.facts(0, 10).add("template", strings.Join(files, ", "))
-		w.imported(p)
+		w.facts(0, 10).add("template", strings.Join(im.Files, ", "))
+		w.imported(im.Plan)
 	}
+	w.carriedGuards(im)
 	if letsGo {
 		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay.")
 	}
 	w.blank()
 	return w.String()
+}
+
+// carriedGuards prints its lines unwrapped, so that they can be pasted.
+func (w *page) carriedGuards(im *app.Import) {
+	if len(im.GuardLines) > 0 {
+		w.section(plain, "The store keeps the stack's guards. To see and edit them, put them into reclaim.yaml:")
+		for _, line := range im.GuardLines {
+			w.line(plain, line)
+		}
+	}
+	w.notes(im.GuardNotes)
 }
 
 func (w *page) imported(p *plan.Plan) {

@@ -40,6 +40,8 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	}
 	m.linef("### reclaim %s: %s\n\n%s", inert(string(r.Verb())), subject, markdownCounts(r))
 	switch {
+	case r.OnlyGuards() != "" && r.Size.Resources == 0:
+		m.linef("\n**%s**", r.OnlyGuards())
 	case len(r.OnlyOutputs) > 0 && r.Size.Resources == 0:
 		m.linef("\n**%s**", onlyOutputs)
 	case len(r.OnlyOutputs) > 0:
@@ -62,6 +64,10 @@ func (m *markdown) next(advice command.Advice) {
 
 // body is all of a review between its counts and its commands. What comes first cannot be crowded out by the rest.
 func (m *markdown) body(r review) {
+	guards := r.Guards()
+	list(m, heading(describe.GuardsTitle, len(guards)), guards, func(row describe.GuardRow) {
+		m.linef("- <code>%s</code> (%s)", inertUpTo(r.GuardText(row), commandRunes), row.When())
+	})
 	for _, s := range r.Sections {
 		m.overview(r, s)
 	}

@@ -32,6 +32,7 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	w := pg.open()
 	r := pg.review(of)
 	w.notes(r.sentences(w.notesInFull(r)))
+	w.guards(of)
 	sections := r.Sections
 	if w.All {
 		sections = r.Flat(func(*plan.Item) bool { return true })
@@ -58,6 +59,7 @@ func (pg Page) PlanRows(of *describe.Review) string {
 	w := pg.open()
 	r := pg.review(of)
 	w.notes(r.sentences(r.NotesOf(describe.News)))
+	w.guards(of)
 	for _, s := range r.Sections {
 		if s.Class != describe.Ordinary {
 			w.planSection(r, s)
@@ -69,6 +71,21 @@ func (pg Page) PlanRows(of *describe.Review) string {
 		folded(w, s.Entries, screenful, "and %d more", func(e **describe.Entry) { w.entryLine(r, *e, 0) })
 	}
 	return w.String()
+}
+
+// guards writes a row for each change of a stack's guards.
+func (w *page) guards(r *describe.Review) {
+	rows := r.Guards()
+	if len(rows) > 0 {
+		w.section(warn, fmt.Sprint(describe.GuardsTitle, " ", len(rows)))
+	}
+	for _, row := range rows {
+		t := plain
+		if row.Loosens {
+			t = warn
+		}
+		w.para(3, t, r.GuardText(row)+bracketed(row.When()))
+	}
 }
 
 // review is a list of edits, with what --yes alone would send of it.
@@ -440,6 +457,7 @@ func (r review) noChanges() string {
 	if len(r.OnlyOutputs) > 0 {
 		text = onlyOutputs
 	}
+	text = cmp.Or(r.OnlyGuards(), text)
 	if outside := r.sum((*plan.Plan).CountOutside); outside > 0 {
 		text += " " + OutsideCount(outside) + "."
 	}
@@ -454,12 +472,18 @@ func (r review) sum(count func(*plan.Plan) int) (n int) {
 	return n
 }
 
-// WorstChange repeats the most dangerous row above a question, since a long plan has scrolled it away. It is "" if all are ordinary.
+// WorstChange repeats the most dangerous row above a question, since a long plan has scrolled it away. It also repeats the guards
+// that are lifted. It is "" if all is ordinary.
 func (pg Page) WorstChange(r *describe.Review) string {
-	if len(r.Sections) == 0 || r.Sections[0].Class == describe.Ordinary {
-		return ""
-	}
 	w := pg.open()
+	for _, row := range r.Guards() {
+		if row.Loosens {
+			w.para(0, warn, describe.GuardsTitle+": "+r.GuardText(row))
+		}
+	}
+	if len(r.Sections) == 0 || r.Sections[0].Class == describe.Ordinary {
+		return w.String()
+	}
 	s := r.Sections[0]
 	e := s.Entries[0]
 	row := words.Join("  ", r.Where(e), e.Label, e.Noun, w.spoken(e.Says()))

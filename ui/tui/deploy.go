@@ -30,11 +30,16 @@ func (s *planScreen) sending() (stacks []*stackPlan) {
 	for _, st := range s.stacks {
 		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
 		onlyGetsValues := awaited && st.plan.Unchanged()
-		if len(st.selection.Ready) > 0 || st.onlyOutputs || onlyGetsValues {
+		if len(st.selection.Ready) > 0 || st.onlyOutputs || onlyGetsValues || st.savesGuards() {
 			stacks = append(stacks, st)
 		}
 	}
 	return stacks
+}
+
+// savesGuards reports whether a deploy has work for the stack's guards, and no resource to change.
+func (r *review) savesGuards() bool {
+	return r.plan.Verb == plan.VerbDeploy && r.plan.Unchanged() && r.plan.ChangesGuards()
 }
 
 func (s *planScreen) whyNoDeploy() string {

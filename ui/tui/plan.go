@@ -178,6 +178,8 @@ func (s *planScreen) stacksShown() string {
 func (s *planScreen) title() string {
 	size := s.whole.Size
 	switch first := s.stacks[0]; {
+	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).savesGuards):
+		return "Only guards need a deploy"
 	case size.Resources == 0 && len(s.sending()) > 0:
 		return onlyOutputsTitle
 	case size.Resources == 0:

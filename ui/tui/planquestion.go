@@ -50,6 +50,9 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	if len(s.stacks) == 1 {
 		subject = sending[0].stack.Name
 	}
+	if s.whole.Size.Resources == 0 && slices.ContainsFunc(sending, (*stackPlan).savesGuards) {
+		return "Deploy the guards of " + subject + "?"
+	}
 	if s.whole.Size.Resources == 0 {
 		return "Save the outputs and parameters of " + subject + "?"
 	}
@@ -78,6 +81,11 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 			titled(&q.brief, roleOf(c), c.Title(), part.count, brief)
 		}
 		titled(to, roleOf(c), c.Title(), part.count, alignedText(part.lines, place, name))
+	}
+	for _, row := range s.whole.Guards() {
+		if slices.Contains(sending, s.stackOf[row.Stack]) {
+			q.dangers.Say(theme.Warn, capital(s.whole.GuardText(row))+", "+row.When()+".")
+		}
 	}
 	for _, st := range sending {
 		q.dangers = append(q.dangers, st.splitWarning()...)

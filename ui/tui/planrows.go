@@ -69,7 +69,20 @@ func (s *planScreen) rows() []widget.Row {
 		text := s.noteText(note)
 		return widget.Row{Key: text, Mark: "    i", Name: "note", Text: text, Data: text}
 	})
-	return slices.Concat(s.resourceRows(), notes, s.restRows())
+	return slices.Concat(s.guardRows(), s.resourceRows(), notes, s.restRows())
+}
+
+// guardRows have no ticks: a run stores its stack's guards, whichever rows it sends.
+func (s *planScreen) guardRows() []widget.Row {
+	rows := lists.Map(s.whole.Guards(), func(g describe.GuardRow) widget.Row {
+		text := s.whole.GuardText(g)
+		row := widget.Row{Key: text, Mark: "    ~", Name: "guard", Text: text, Data: capital(text) + ". That counts " + g.When() + "."}
+		if g.Loosens {
+			row.Role = theme.Warn
+		}
+		return row
+	})
+	return group(theme.Warn, describe.GuardsTitle, len(rows), "a deploy saves them", rows)
 }
 
 func (s *planScreen) resourceRows() []widget.Row {

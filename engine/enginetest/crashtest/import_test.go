@@ -122,9 +122,6 @@ func TestImportRefuses(t *testing.T) {
 		return map[string]any{"FunctionName": w.sim.State().Functions[0].Name, "Handler": "index.other"}
 	}
 	for code, spoil := range map[string]func(*simWorld){
-		"import.protected": func(w *simWorld) {
-			w.do("UpdateTerminationProtection", map[string]any{"StackName": stack, "EnableTerminationProtection": true})
-		},
 		"import.export-used": func(w *simWorld) {
 			w.createStack("user", `{"Outputs": {"A": {"Value": {"Fn::ImportValue": "shop-table"}}}}`)
 		},

@@ -10,7 +10,8 @@
 // The app has three stacks, as a CDK assembly or in a reclaim.yaml, with or without standing approvals, in a local or a team store.
 // It has tables that are retained and not, a layer with its revisions, and a secret. Topics stand for their users: each has the name of
 // its table in a setting, by a reference, an import or another stack's output. A table gets a marked row as soon as it has a user.
-// The account also has strangers' objects, and a second app may share the store.
+// The account also has strangers' objects, and a second app may share the store. The first commit may forbid to replace or
+// delete a table. All later ones lift that, so the advice must lead past a guard that is lifted and still stored.
 //
 // # Stories
 //

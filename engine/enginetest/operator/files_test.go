@@ -14,6 +14,7 @@ type project struct {
 	standing bool // reclaim.yaml approves all that a pattern can
 	shared   bool // a second app has a stack in the store
 	team     bool // the store is a team's
+	guarded  bool // the first commit forbids to replace or delete a table, and all later ones lift that
 }
 
 // tree is a JSON object. JSON is YAML too.
@@ -51,6 +52,23 @@ func (p project) files(c commit, broken ...string) map[string]tree {
 	} else {
 		settings["stacks"] = listed
 	}
+	return p.withNever(files)
+}
+
+// withNever sets the patterns under never in every stack of a guarded project. Without any, it lifts them.
+func (p project) withNever(files map[string]tree, patterns ...string) map[string]tree {
+	if !p.guarded {
+		return files
+	}
+	entries := tree{}
+	for _, stack := range stacks {
+		entry := tree{"never": tree{"replace": append([]string{}, patterns...), "delete": append([]string{}, patterns...)}}
+		if !p.cdk {
+			entry["template"] = stack + ".json"
+		}
+		entries[stack] = entry
+	}
+	files["reclaim.yaml"]["stacks"] = entries
 	return files
 }
 

@@ -69,7 +69,7 @@ func parseAddress(text, stack string) address {
 // runOnly has the flags of a deploy that a plan does not take, with the number of their values.
 var runOnly = map[string]int{
 	"--allow-delete": 1, "--allow-replace": 1, "--allow-data-loss": 1, "--allow-revisions": 0, "--allow-overwrite": 1,
-	"--allow-probably-yours": 1, "--decide": 1,
+	"--allow-probably-yours": 1, "--allow-unguarded": 1, "--decide": 1,
 }
 
 // preview returns the command that prints the plan of a deploy or a rollback.

@@ -40,6 +40,7 @@ func (s story) simpler() (stories []story) {
 		func(p *project) { p.standing = false },
 		func(p *project) { p.shared = false },
 		func(p *project) { p.team = false },
+		func(p *project) { p.guarded = false },
 	)
 	for _, p := range plainer {
 		stories = append(stories, story{p, s.traits, s.steps})

@@ -45,7 +45,7 @@ func (op *operator) begin() {
 	}
 
 	op.note("commit 0, %+v\n  %s", op.project, strings.Join(lists.Map(op.repo.head().resources, resource.String), "\n  "))
-	op.write(shop, op.project.files(op.repo.head()))
+	op.write(shop, op.project.withNever(op.project.files(op.repo.head()), "AWS::DynamoDB::Table"))
 	first := order{args: line{"deploy"}.with(op.target("")...), source: op.repo.head(), licence: licence{app: shop}}
 	op.settled = op.give(first, mishap{}).succeeded()
 	if !op.settled {

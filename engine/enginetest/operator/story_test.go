@@ -92,6 +92,7 @@ func (d dice) oneIn(n int) bool { return d.IntN(n) == 0 }
 func drawStory(seed uint64) story {
 	d := dice{rand.New(rand.NewPCG(seed, 0))}
 	s := story{project: project{cdk: d.oneIn(2), standing: d.oneIn(3), shared: d.oneIn(4), team: d.oneIn(8)}, traits: d.Int()}
+	s.guarded = s.traits%4 == 0
 	for range 2 + d.IntN(3) {
 		s.steps = append(s.steps, d.step(s.steps))
 	}

@@ -11,6 +11,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"reclaim/engine/words"
 )
@@ -27,11 +28,15 @@ type Stack struct {
 	Parameters, Outputs, Tags map[string]string
 	Resolved                  map[string]string // by parameter: what SSM had at the last deploy
 	Exports                   []string
+	Triggers                  []string      // the ARNs of the alarms that roll an update back
+	MonitoringTime            time.Duration // for which they are watched after it
 
 	// Inspect fills in the rest.
 	Template  []byte              // after macros
 	Resources map[string]Resource // by logical ID
 	Importers map[string][]string // by export: the stacks that import it
+	Policy    *Policy
+	PolicyErr error // why the policy is unknown: the read was denied, or the answer makes no sense
 
 	Path string // in Read's result: what the IDs of its resources begin with, such as "Network/"
 }
@@ -52,7 +57,8 @@ type Service interface {
 	DeleteStack(ctx context.Context, id string) error
 }
 
-// Read returns a stack and its nested stacks, parents first. It refuses what Check refuses.
+// Read returns a stack and its nested stacks, parents first. It refuses what Check refuses, except termination protection:
+// that stops only the last step, so that an import records it before the user turns it off.
 func Read(ctx context.Context, service Service, name string) ([]*Stack, error) {
 	return read(ctx, service, name, "")
 }
@@ -83,7 +89,7 @@ func read(ctx context.Context, service Service, name, path string) ([]*Stack, er
 			all = append(all, nested...)
 		}
 	}
-	return all, s.Check()
+	return all, s.checkExports()
 }
 
 // ReadRemaining is Read for a stack that an import has checked already. It takes the stacks in any state, and leaves out those that
@@ -128,6 +134,9 @@ func (s *Stack) Stable() bool {
 		"IMPORT_ROLLBACK_COMPLETE"}, s.Status)
 }
 
+// RolledBack reports whether the stack's last update has failed, and was undone.
+func (s *Stack) RolledBack() bool { return s.Status == "UPDATE_ROLLBACK_COMPLETE" }
+
 // Deleted reports whether only the stack's history is left.
 func (s *Stack) Deleted() bool { return s.Status == "DELETE_COMPLETE" }
 
@@ -139,6 +148,10 @@ func (s *Stack) Check() error {
 	if s.Protected {
 		return words.ImportProtected.With(s.Name).AsRefusal()
 	}
+	return s.checkExports()
+}
+
+func (s *Stack) checkExports() error {
 	for _, export := range s.Exports {
 		if users := s.Importers[export]; len(users) > 0 {
 			return words.ImportExportUsed.With(export, strings.Join(users, ", ")).AsRefusal()

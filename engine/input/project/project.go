@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
@@ -52,6 +53,8 @@ type Stack struct {
 	Region, Profile string // flags override them
 	Role            string // the ARN of a role to assume; a flag overrides it
 	Parameters      map[string]string
+	Guards          record.GivenGuards
+	Never           []Pattern // the patterns among Guards, with their positions
 
 	scope   string // ACCOUNT/REGION[+ENDPOINT], "local", or "" for any
 	scopeAt template.Problem

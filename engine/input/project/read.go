@@ -171,7 +171,8 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 		return out
 	}
-	r.members(n, where, []string{"template", "scope", "profile", "role", "parameters", "tags", "ignore", "allow"}, func(key string, _, v *yaml.Node) {
+	known := append([]string{"template", "scope", "profile", "role", "parameters", "tags", "ignore", "allow"}, guardKeys...)
+	r.members(n, where, known, func(key string, _, v *yaml.Node) {
 		switch in := where + "." + key; key {
 		case "template":
 			out.Template = r.text(v, in)
@@ -198,11 +199,13 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			}
 		case "parameters":
 			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
+		default:
+			r.guard(&out, key, v, in)
 		}
 	})
 	// A stack of a CDK app gets its template and its parameters from the app.
 	saysWhere := out.scope != "" || out.Profile != "" || out.Role != ""
-	saysHow := len(out.tags) > 0 || len(out.ignores) > 0 || !out.allow.isZero()
+	saysHow := len(out.tags) > 0 || len(out.ignores) > 0 || !out.allow.isZero() || len(out.Guards.Keys) > 0
 	ofCDKApp := (saysWhere || saysHow) && len(out.Parameters) == 0
 	if out.Template != "" {
 		out.Template = r.absolute(out.Template)

@@ -19,6 +19,9 @@ const (
 	Blocked Kind = "blocked"
 )
 
+// Watch is what a run reports of its stack's alarms, which are no item of the plan.
+const Watch Kind = "watch"
+
 // Actions that are only offered for an uncertain create or an orphan.
 const (
 	Retry    Kind = "retry"    // send the create again

@@ -56,6 +56,9 @@ type Item struct {
 	After    []string    `json:"after,omitempty"` // the IDs that it waits for
 }
 
+// WatchID is the ID under which a deploy reports the watch of its alarms. No logical ID has a hyphen.
+const WatchID = "alarm-watch"
+
 // Phase says what the run is doing with a resource.
 type Phase struct {
 	ID     string    `json:"id"`

@@ -34,6 +34,11 @@ type Basis struct {
 	Tags map[string]string `json:"tags,omitempty"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
+	// Guards are those that the stack has from the lock on. Lifts are stored ones that the run still obeys; see StoredGuards.
+	Guards Guards `json:"guards,omitempty"`
+	Lifts  Guards `json:"lifts,omitempty"`
+	// NeedsWatch is set on a deploy that has alarms, and may have changed something. It is no part of a plan; see Unwatched.
+	NeedsWatch bool `json:"needsWatch,omitempty"`
 }
 
 // Repository says which project a template is of, in a way that all its checkouts share. It is zero where an older version wrote it.
@@ -52,7 +57,7 @@ type Git struct {
 type CDK struct {
 	Stack     string `json:"stack,omitempty"`     // the name that the app gave it
 	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
-	Protected bool   `json:"protected,omitempty"` // against destroy
+	Protected bool   `json:"protected,omitempty"` // only earlier releases set it; see Basis.Wanted
 	HasAssets bool   `json:"hasAssets,omitempty"` // in a bucket or repository of cdk bootstrap
 }
 
@@ -72,17 +77,6 @@ func LastWithParameters(runs []Execution) *Execution {
 		}
 		return e.deploys() && !e.Refused
 	})
-}
-
-// Protected reports whether the stack has termination protection. A refused deploy or a rebuild can set it, but not lift it.
-func Protected(runs []Execution) bool {
-	last := lastInEffect(runs, func(e *Execution) bool {
-		if e.Basis.CDK.Protected {
-			return e.deploys() || e.Verb == VerbRebuild
-		}
-		return e.deploys() && !e.Refused
-	})
-	return last != nil && last.Basis.CDK.Protected
 }
 
 // deploys reports whether a run is a deploy, however it ended, or a complete run that has the same effect.

@@ -35,6 +35,8 @@ type Lock struct {
 	Request *command.Invocation `json:"request,omitempty"`
 	// Source is the Source.Packed that Basis names. It is only handed to Store.Acquire, which keeps it apart from the lock.
 	Source []byte `json:"-"`
+	// NeedsUpgrade is set if the run stores what a release before store schema 4 would pass over. Like Source, it is only handed over.
+	NeedsUpgrade bool `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Lock `json:"taken,omitempty"`
 }
@@ -71,6 +73,8 @@ type Execution struct {
 	Refused bool `json:"refused,omitempty"`
 	// CleanUpLeft is set if a deploy has made all its creates and updates, and could not delete all that is obsolete. It counts as complete.
 	CleanUpLeft bool `json:"cleanUpLeft,omitempty"`
+	// WatchPassed is set if the stack's alarms have stayed quiet for as long as the deploy had to watch them.
+	WatchPassed bool `json:"watchPassed,omitempty"`
 	// Counts says how many items had each result, by the result's word.
 	Counts map[string]int `json:"counts,omitempty"`
 	// LeftOut is how many of the blocked items could have run, but were not approved.

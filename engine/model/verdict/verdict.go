@@ -60,6 +60,7 @@ const (
 	NotRolledBack     Kind = "not rolled back" // S23, S24
 	StillUsed         Kind = "still used"      // S24
 	Unsupported       Kind = "unsupported"
+	Forbidden         Kind = "forbidden" // by a guard of the stack (S80)
 )
 
 // How an object compares with its record.

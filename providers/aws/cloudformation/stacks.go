@@ -4,9 +4,12 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
@@ -37,7 +40,12 @@ func (c *Client) Find(ctx context.Context, stack string) (*cfn.Stack, error) {
 }
 
 func stackOf(m value.Map) *cfn.Stack {
+	rollback := m["RollbackConfiguration"].Fields()
+	minutes, _ := strconv.Atoi(rollback["MonitoringTimeInMinutes"].Reveal()) // It is absent for none.
 	return &cfn.Stack{
+		Triggers:       slices.Sorted(maps.Keys(pairs(rollback["RollbackTriggers"], "Arn", "Type"))),
+		MonitoringTime: time.Duration(minutes) * time.Minute,
+
 		RootID:     m.Text("RootId"),
 		Resolved:   pairs(m["Parameters"], "ParameterKey", "ResolvedValue"),
 		ID:         m.Text("StackId"),
@@ -100,7 +108,24 @@ func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) (err error) {
 		}
 	}
 	s.Template, err = c.Template(ctx, s.ID)
-	return err
+	if err != nil {
+		return err
+	}
+	return c.readPolicy(ctx, s)
+}
+
+// readPolicy keeps a denial in the stack, since an import can go on without the policy.
+func (c *Client) readPolicy(ctx context.Context, s *cfn.Stack) error {
+	out, err := c.Call(ctx, "GetStackPolicy", map[string]any{"StackName": s.ID})
+	switch {
+	case resource.Is(err, resource.AccessDenied):
+		s.PolicyErr = err
+	case err != nil:
+		return session.SkipGone(err)
+	default:
+		s.Policy, s.PolicyErr = cfn.ParsePolicy(out.Text("StackPolicyBody"))
+	}
+	return nil
 }
 
 // Resources implements cfn.Reader. DescribeStackResources would stop at 100 resources without saying so.

@@ -26,7 +26,7 @@ type Stack struct {
 	Path  string
 	Plan  *plan.Plan
 	Names *names.Table
-	// Changes is set if a resource or an output of the stack changes, or is blocked.
+	// Changes is set if a resource, an output or a guard of the stack changes, or is blocked.
 	Changes bool
 
 	find    func(id string, gen int) *plan.Item
@@ -45,7 +45,7 @@ func NewReview(of Rollout) *Review {
 	r := &Review{Rollout: of}
 	for _, e := range of.Plans {
 		s := newStack(e)
-		s.Changes = of.OnlyOutputs[e.Path] || e.Plan.Any(changes)
+		s.Changes = of.OnlyOutputs[e.Path] || e.Plan.Any(changes) || e.Plan.ChangesGuards()
 		r.Stacks = append(r.Stacks, s)
 	}
 	edits := foldEdits(r.Resources(changes))

@@ -35,6 +35,8 @@ var quietNotes = []struct {
 	{words.ChangeTogether, Explains, ""},
 	{words.PlanAwaits, Explains, ""},
 	{words.ParametersKept, Explains, ""},
+	{words.Watches, Explains, ""},
+	{words.WatchesAfter, Explains, ""},
 	{words.AssetsToUpload, Explains, ""},
 	{words.AssetsCollectable, Repeats, ""},
 	{words.NoRefresh, Repeats, "did not check for drift"},

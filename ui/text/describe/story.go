@@ -259,6 +259,8 @@ func (s *Story) Says(t *follow.Task) string {
 		return cmp.Or(t.Answer, s.Reason(t))
 	case t.Result == event.Unchanged, t.Result == event.Kept:
 		return Result(t.Result).Row
+	case t.Action == action.Watch:
+		return "no alarm has fired"
 	}
 	switch e := s.entry(t); {
 	case e == nil, t.Action == action.Create:

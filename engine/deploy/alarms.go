@@ -1,0 +1,243 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A deploy watches its stack's alarms from before its first write until its clean-up. It takes its lock with the mark that a watch is
+// needed, and only the end of a run says that one has passed. So after a kill the next deploy watches again (S80).
+
+const (
+	alarmInterval = 15 * time.Second
+	// alarmTries is how many reads in a row may fail without a denial, as when CloudWatch throttles.
+	alarmTries = 4
+)
+
+// An AlarmStop says that the alarms have failed a deploy.
+type AlarmStop struct {
+	// Passable are the alarms that stopped it before its first write, if --allow-unguarded can pass all of them.
+	Passable []string
+	// Early is set if it has stopped before its first write.
+	Early bool
+}
+
+// alarmWatch is one deploy's watch.
+type alarmWatch struct {
+	*deployment
+	alarms []plan.Alarm // those that count in this run
+}
+
+// trouble is an alarm that fails the deploy.
+type trouble struct {
+	alarm  plan.Alarm
+	why    words.Fact
+	firing bool
+}
+
+// needsWatch reports whether a run has alarms, and may change something.
+func (r *Request) needsWatch() bool { return len(r.Plan.Watch.Alarms) > 0 && r.part().HasChanges() }
+
+// owesWatch reports whether a plan has alarms, and an earlier deploy than the given run has not passed its watch.
+func owesWatch(v record.View, p *plan.Plan, run string) (bool, error) {
+	if len(p.Watch.Alarms) == 0 {
+		return false, nil
+	}
+	runs, err := v.Executions(p.Stack)
+	earlier := lists.Filter(runs, func(e record.Execution) bool { return e.ID != run })
+	return record.Unwatched(earlier) != nil, err
+}
+
+// watching runs the creates and updates under the watch, if the run has one.
+func (d *deployment) watching(ctx context.Context, changes func()) {
+	if !d.lock.Basis.NeedsWatch && !d.owesWatch {
+		changes()
+		return
+	}
+	w := &alarmWatch{deployment: d, alarms: d.req.Plan.Watch.Alarms}
+	if !w.begin(ctx) {
+		changes() // The run is draining, so this only reports each item as not started.
+		return
+	}
+	polling, stop := context.WithCancel(ctx)
+	var poller sync.WaitGroup
+	poller.Go(func() {
+		for w.env.Clock.Sleep(polling, crash.Scale(alarmInterval)) == nil && w.check(polling) {
+		}
+	})
+	changes()
+	stop()
+	poller.Wait()
+	w.linger(ctx)
+}
+
+// begin makes the read before the first write, and reports whether the run may go on. It drops the alarms that the user has passed.
+func (w *alarmWatch) begin(ctx context.Context) bool {
+	isNamed := func(a plan.Alarm) bool { return slices.Contains(w.req.PassedAlarms, a.Name) }
+	w.alarms = lists.Filter(w.alarms, func(a plan.Alarm) bool { return !(a.Lifted && isNamed(a)) })
+	troubles, answered := w.read(ctx)
+	if !answered {
+		return false
+	}
+	var stopping []trouble
+	for _, t := range troubles {
+		if !t.firing || !isNamed(t.alarm) {
+			stopping = append(stopping, t)
+			continue
+		}
+		w.out.emit(event.Warning{Text: words.AlarmPassed.With(t.alarm.Name).String()})
+		w.alarms = lists.Filter(w.alarms, func(a plan.Alarm) bool { return a != t.alarm })
+	}
+	if len(stopping) == 0 {
+		return true
+	}
+	stop := &AlarmStop{Early: true}
+	why := words.Facts{stopping[0].why}
+	if slices.ContainsFunc(stopping, func(t trouble) bool { return !t.firing && !t.alarm.Lifted }) {
+		why = append(why, words.AlarmNeedsMending.With())
+	} else {
+		stop.Passable = lists.Map(stopping, func(t trouble) string { return t.alarm.Name })
+		why = append(why, words.AlarmBeforeStart.With())
+	}
+	w.fail(stop, why)
+	return false
+}
+
+// check reads the alarms once, and reports whether the watch goes on.
+func (w *alarmWatch) check(ctx context.Context) bool {
+	troubles, answered := w.read(ctx)
+	if len(troubles) > 0 {
+		w.fail(&AlarmStop{}, troubles[0].why)
+	}
+	return answered && len(troubles) == 0
+}
+
+// linger goes on watching after the last create or update, and ends with a read.
+func (w *alarmWatch) linger(ctx context.Context) {
+	if w.halt.draining() != "" {
+		return
+	}
+	until := w.now()
+	hasChanged := w.journal.wrote.Load()
+	if (hasChanged || w.owesWatch) && len(w.alarms) > 0 {
+		until = until.Add(crash.Scale(w.req.Plan.Basis.Obeyed().AlarmTime()))
+	}
+	isShown := until.After(w.now())
+	if isShown {
+		listed := lists.Map(w.alarms, func(a plan.Alarm) string { return a.Name })
+		w.out.emit(event.Phase{ID: event.WatchID, Phase: "wait", Detail: words.Watching.With(words.Some(listed, 5)).String(), Until: until})
+	}
+	passed := w.check(ctx)
+	for passed && w.now().Before(until) {
+		passed = w.sleepUntilInterrupt(ctx, min(crash.Scale(alarmInterval), until.Sub(w.now()))) && w.check(ctx)
+	}
+	result := ItemResult{ID: event.WatchID, Action: action.Watch, Result: event.Done}
+	switch {
+	case passed:
+		w.watchPassed = true
+		if isShown {
+			w.settle(result, true)
+		}
+	case w.alarmStop == nil:
+		w.halt.drain(whyInterrupted)
+		result.Result = event.Skipped
+		result.Reason = words.WatchCutShort.With().String()
+		w.addResult(&plan.Item{ID: event.WatchID}, w.settle(result, true))
+	}
+}
+
+// fail ends the deploy as a failed resource would.
+func (w *alarmWatch) fail(stop *AlarmStop, why error) {
+	w.alarmStop = stop
+	w.halt.drain(whyAlarm)
+	w.addResult(&plan.Item{ID: event.WatchID}, w.settle(ItemResult{ID: event.WatchID, Action: action.Watch, Result: event.Failed, Reason: why.Error()}, true))
+}
+
+// read returns the alarms that are in trouble. answered is false if the run was stopped first.
+func (w *alarmWatch) read(ctx context.Context) (troubles []trouble, answered bool) {
+	for try := 1; ; try++ {
+		troubles, err := w.readOnce(ctx)
+		w.drainExpired(err)
+		isFinal := resource.Is(err, resource.AccessDenied) || resource.Is(err, resource.Expired) || try == alarmTries
+		switch {
+		case err == nil:
+			return troubles, true
+		case ctx.Err() != nil:
+		case isFinal:
+			return lists.Map(w.alarms, func(a plan.Alarm) trouble { return trouble{alarm: a, why: words.AlarmsUnread.With(err)} }), true
+		case w.sleepUntilInterrupt(ctx, crash.Scale(alarmInterval)):
+			continue
+		}
+		if w.interrupted() {
+			w.halt.drain(whyInterrupted)
+		}
+		return nil, false
+	}
+}
+
+func (w *alarmWatch) readOnce(ctx context.Context) (troubles []trouble, _ error) {
+	reader, hasAlarms := w.env.Cloud.(resource.AlarmReader)
+	targets := lists.Map(w.alarms, w.target)
+	names := lists.Filter(lists.Map(targets, func(t alarmTarget) string { return t.name }), func(name string) bool { return name != "" })
+	var found []resource.Alarm
+	if hasAlarms && len(names) > 0 {
+		var err error
+		found, err = reader.Alarms(ctx, names)
+		if err != nil {
+			return nil, err
+		}
+	}
+	for i, t := range targets {
+		a := w.alarms[i]
+		at := slices.IndexFunc(found, func(f resource.Alarm) bool { return f.Name == t.name && (t.arn == "" || f.ARN == t.arn) })
+		switch {
+		case at < 0 && !t.mayLack:
+			troubles = append(troubles, trouble{alarm: a, why: words.AlarmMissing.With(a.Name, w.stack.Scope)})
+		case at >= 0 && found[at].Firing:
+			troubles = append(troubles, trouble{alarm: a, why: words.AlarmFires.With(a.Name, found[at].Reason), firing: true})
+		}
+	}
+	return troubles, nil
+}
+
+// alarmTarget is what an entry under alarms stands for at one moment.
+type alarmTarget struct {
+	name, arn string // name is "" for an alarm that has none yet, and arn is "" unless the entry is one
+	mayLack   bool
+}
+
+// target counts one of the stack's own alarms only once it exists, and reads can show it.
+func (w *alarmWatch) target(a plan.Alarm) alarmTarget {
+	if a.ID == "" {
+		name, isARN := resource.AlarmName(a.Name)
+		if isARN {
+			return alarmTarget{name: name, arn: a.Name}
+		}
+		return alarmTarget{name: name}
+	}
+	it := w.req.Plan.Item(a.ID, 0)
+	t := alarmTarget{mayLack: it.BringsNew() && !w.hasSucceeded(a.ID)}
+	r := w.records.Current(a.ID)
+	p, known := w.env.Cloud.Provider(it.Type)
+	switch {
+	case r != nil && known:
+		t.name = r.Physical
+		t.mayLack = t.mayLack || (it.BringsNew() && w.now().Before(windowEnd(r, p.Schema())))
+	case it.MovesTo.ID != "": // Its record has gone to another stack.
+		t.name = it.Physical
+	default:
+		t.mayLack = t.mayLack || it.Removal // It has made way for a successor.
+	}
+	return t
+}

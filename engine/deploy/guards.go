@@ -1,0 +1,121 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// A plan has obeyed the guards that its stack had then. A run makes sure that it has no more by now, and that no step which the plan
+// could not foresee goes against them (S80).
+
+// CheckGuards refuses a plan that does not know all guards which its stack has now.
+func CheckGuards(v record.View, p *plan.Plan) error {
+	runs, err := v.Executions(p.Stack)
+	if err != nil {
+		return fmt.Errorf("read the guards of %s: %w", p.Stack, err)
+	}
+	if added := record.StoredGuards(runs).Without(p.Basis.Obeyed()); len(added) > 0 {
+		return words.GuardIsNew.With(p.Stack.Name, added[0].Key).AsRefusal()
+	}
+	return nil
+}
+
+// checkGuardsOfMoves refuses a move that its source forbids. Another stack's guards are no part of the plan, so they are read again.
+func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
+	pending, err := move.Pending(v, r.Plan.Stack.Scope, moves)
+	if err != nil {
+		return err
+	}
+	grants := plan.GrantsOf(r.Approvals)
+	for _, m := range pending {
+		guards, err := forbidMove(v, record.StackID{Name: m.From.Stack, Scope: r.Plan.Stack.Scope}, m)
+		if err != nil {
+			return fmt.Errorf("read the guards of %s: %w", m.From.Stack, err)
+		}
+		id := m.To.ID
+		if m.To.Stack != r.Plan.Stack.Name {
+			id = m.From.ID
+		}
+		isPassed := func(it *plan.Item) bool {
+			return it.ID == id && it.PassesLifted() && len(guards.Without(it.Lifted)) == 0
+		}
+		if len(guards) > 0 && !(r.Plan.Any(isPassed) && grants[id][plan.GrantUnguarded]) {
+			return words.MoveForbidden.With(m, plan.WhyForbidden(guards[0])).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// forbidMove returns the stored guards that count a move as a forbidden delete.
+func forbidMove(v record.View, source record.StackID, m record.Move) (record.Guards, error) {
+	runs, err := v.Executions(source)
+	guards := record.StoredGuards(runs).Under(record.NeverDelete)
+	if len(guards) == 0 || err != nil {
+		return nil, err
+	}
+	records, _, err := v.Records(source)
+	i := slices.IndexFunc(records, func(r record.Record) bool { return r.ID == m.From.ID })
+	if i < 0 || err != nil {
+		return nil, err
+	}
+	return guards.Fitting(record.Names(records))(m.From.ID, records[i].Type), nil
+}
+
+// permitByGuards ends a task whose next step a guard forbids.
+func (t *task) permitByGuards(it *plan.Item) ending {
+	if len(t.planned.Never)+len(t.planned.Lifted) == 0 {
+		return proceed
+	}
+	keys := t.guardsOfStep(it)
+	if staying := t.planned.Never.Under(keys...); len(staying) > 0 {
+		return ends(event.Blocked, words.Facts{plan.WhyForbidden(staying[0]), words.LiftFirst.With()})
+	}
+	if len(t.planned.Lifted.Under(keys...)) > 0 && !slices.Contains(t.grants, plan.GrantUnguarded) {
+		return notApproved(it, []plan.Grant{plan.GrantUnguarded})
+	}
+	return proceed
+}
+
+// guardsOfStep returns the keys that can forbid a step. The writes that complete a new object are no update.
+func (t *task) guardsOfStep(it *plan.Item) []record.GuardKey {
+	before, now := t.atStart.Peek(it.ID), t.record()
+	isOldObject := before != nil && now != nil && before.Gen == now.Gen && !before.Uncertain() && before.Status != record.Acknowledged
+	switch {
+	case it.Action == action.Retain, it.Action == action.Delete && !it.DropsOnlyRecord():
+		return []record.GuardKey{record.NeverDelete, record.NeverReplace} // A removal has only the guards of one of these.
+	case it.Action == action.Replace:
+		return []record.GuardKey{record.NeverReplace}
+	case it.Writes() && isOldObject && t.firstAction != action.Create:
+		return []record.GuardKey{record.NeverUpdate}
+	}
+	return nil
+}
+
+// checkGuardsBeforeLock comes before the moves between stacks, which take locks of their own.
+func checkGuardsBeforeLock(ctx context.Context, env Env, r *Request, moves []record.Move) error {
+	if len(moves) == 0 {
+		return nil
+	}
+	return env.Store.Read(record.LatestOfAll(ctx), func(v record.View) error { return checkGuardsOfMoves(v, r, moves) })
+}
+
+// checkGuardsUnderLock is CheckGuards once no other run can add any. It also reports whether an earlier deploy's watch is owed.
+func checkGuardsUnderLock(ctx context.Context, env Env, p *plan.Plan, lock record.Lock) (owed bool, _ error) {
+	err := env.Store.Read(ctx, func(v record.View) (err error) {
+		owed, err = owesWatch(v, p, lock.Execution)
+		return cmp.Or(err, CheckGuards(v, p))
+	})
+	if words.IsRefusal(err) {
+		return false, words.PlanAgainForGuard.With(err).AsRefusal()
+	}
+	return owed, err
+}

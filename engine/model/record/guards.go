@@ -1,0 +1,176 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"reclaim/engine/model/names"
+	"reclaim/engine/support/lists"
+)
+
+// GuardKey is the key of reclaim.yaml under which a guard stands. Stores and plans keep these values.
+type GuardKey string
+
+// The keys of a stack's guards.
+const (
+	GuardProtect   GuardKey = "protect"
+	NeverUpdate    GuardKey = "never.update"
+	NeverReplace   GuardKey = "never.replace"
+	NeverDelete    GuardKey = "never.delete"
+	GuardAlarms    GuardKey = "alarms"
+	GuardAlarmTime GuardKey = "alarm-time"
+)
+
+// GuardKeys returns all keys in the order in which they are shown.
+func GuardKeys() []GuardKey {
+	return []GuardKey{GuardProtect, NeverUpdate, NeverReplace, NeverDelete, GuardAlarms, GuardAlarmTime}
+}
+
+// A Guard is one thing that a stack forbids or watches.
+type Guard struct {
+	Key   GuardKey `json:"key"`
+	Value string   `json:"value,omitempty"` // a pattern, an alarm or a duration; "" for GuardProtect
+}
+
+// Protection is termination protection.
+var Protection = Guard{Key: GuardProtect}
+
+// Guards is a set. More of them never allow more, so a run obeys two sets together by obeying their union.
+type Guards []Guard
+
+// And returns the union, in a fixed order. It is nil if that is empty.
+func (g Guards) And(more ...Guard) Guards {
+	all := slices.SortedFunc(slices.Values(slices.Concat(g, more)), func(a, b Guard) int {
+		return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
+	})
+	return slices.Compact(all)
+}
+
+// Without returns those that others lack.
+func (g Guards) Without(others Guards) Guards {
+	dropped := make(map[Guard]bool, len(others))
+	for _, guard := range others {
+		dropped[guard] = true
+	}
+	return lists.Filter(g, func(guard Guard) bool { return !dropped[guard] })
+}
+
+// Under returns those that have one of the keys.
+func (g Guards) Under(keys ...GuardKey) Guards {
+	return lists.Filter(g, func(guard Guard) bool { return slices.Contains(keys, guard.Key) })
+}
+
+// Values returns what stands under a key.
+func (g Guards) Values(key GuardKey) (values []string) {
+	for _, guard := range g.Under(key) {
+		values = append(values, guard.Value)
+	}
+	return values
+}
+
+// Protect reports whether they include termination protection.
+func (g Guards) Protect() bool { return slices.Contains(g, Protection) }
+
+// AlarmTime is how long the alarms are watched after the last change. Of several times the longest counts.
+func (g Guards) AlarmTime() (longest time.Duration) {
+	for _, text := range g.Values(GuardAlarmTime) {
+		d, _ := time.ParseDuration(text) // It was checked before it was stored.
+		longest = max(longest, d)
+	}
+	return longest
+}
+
+// Fitting returns a function that finds the guards whose patterns fit a resource, by its name in any of the tables.
+func (g Guards) Fitting(tables ...*names.Table) func(id, typ string) Guards {
+	var tests []func(id, typ string) bool
+	for _, guard := range g {
+		for _, table := range tables {
+			tests = append(tests, table.Matcher(guard.Value))
+		}
+	}
+	return func(id, typ string) (fitting Guards) {
+		for i, fits := range tests {
+			if fits(id, typ) {
+				fitting = append(fitting, g[i/len(tables)])
+			}
+		}
+		return slices.Compact(fitting)
+	}
+}
+
+// GivenGuards are what reclaim.yaml and a CDK app say about a stack's guards. The zero value says nothing.
+type GivenGuards struct {
+	Keys   []GuardKey // those that are present, even as false or as an empty list
+	Guards Guards
+}
+
+// With adds a key and what stands under it.
+func (g GivenGuards) With(key GuardKey, values ...string) GivenGuards {
+	guards := lists.Map(values, func(value string) Guard { return Guard{key, value} })
+	return GivenGuards{Keys: append(slices.Clip(g.Keys), key), Guards: g.Guards.And(guards...)}
+}
+
+// WithProtection adds a setting of termination protection. Of two settings, the one that protects wins.
+func (g GivenGuards) WithProtection(on bool) GivenGuards {
+	if on {
+		return g.With(GuardProtect, Protection.Value)
+	}
+	return g.With(GuardProtect)
+}
+
+// WithAlarmTime adds a setting of the time for which alarms are watched.
+func (g GivenGuards) WithAlarmTime(d time.Duration) GivenGuards {
+	if d == 0 {
+		return g.With(GuardAlarmTime)
+	}
+	return g.With(GuardAlarmTime, d.String())
+}
+
+// Apply returns the guards that a stack is to have, and the stored ones that it is to lose. An absent key keeps its stored value.
+func (g GivenGuards) Apply(stored Guards) (wanted, lifted Guards) {
+	lifted = stored.Under(g.Keys...).Without(g.Guards)
+	return stored.Without(lifted).And(g.Guards...), lifted
+}
+
+// StoredGuards returns the guards that a stack has by its runs. Any run adds its own, however it ends. Only a whole deploy of the
+// user's files that ends well lifts any (S80).
+func StoredGuards(runs []Execution) (stored Guards) {
+	first := slices.IndexFunc(runs, func(e Execution) bool { return len(e.Basis.Guards)+len(e.Basis.Lifts) > 0 })
+	if first < 0 {
+		first = len(runs)
+	}
+	if protectedByEarlierRelease(runs[:first]) {
+		stored = Guards{Protection}
+	}
+	for i := first; i < len(runs); i++ {
+		e := &runs[i]
+		if added := e.Basis.Wanted().Without(stored); len(added) > 0 {
+			stored = stored.And(added...)
+		}
+		isGoodDeploy := e.completed(VerbDeploy) && e.Exit == 0 && e.Basis.AsOf == ""
+		switch {
+		case e.completed(VerbDestroy):
+			stored = nil
+		case isGoodDeploy:
+			stored = stored.Without(e.Basis.Lifts)
+		}
+	}
+	return stored
+}
+
+// Obeyed returns all guards that a run with this basis obeys.
+func (b *Basis) Obeyed() Guards { return b.Wanted().And(b.Lifts...) }
+
+// Unwatched returns the newest deploy that has changed the stack without a passed watch of its alarms, or nil.
+func Unwatched(runs []Execution) *Execution {
+	for i := range slices.Backward(runs) {
+		switch e := &runs[i]; {
+		case e.WatchPassed, e.completed(VerbDestroy), e.wentBack():
+			return nil
+		case e.Basis.NeedsWatch:
+			return e
+		}
+	}
+	return nil
+}

@@ -1,0 +1,39 @@
+package resource
+
+import (
+	"context"
+	"slices"
+	"strings"
+)
+
+// Alarm is the state of one of the alarms that a deploy watches.
+type Alarm struct {
+	Name, ARN string
+	Firing    bool
+	Reason    string // the service's sentence about the state
+}
+
+// AlarmReader is a Cloud that has alarms.
+type AlarmReader interface {
+	// Alarms returns those of the named alarms that exist, of whatever kind.
+	Alarms(ctx context.Context, names []string) ([]Alarm, error)
+}
+
+// IsAlarm reports whether the objects of a type are alarms. The physical ID of one is its name.
+func IsAlarm(typ string) bool {
+	return slices.Contains([]string{"AWS::CloudWatch::Alarm", "AWS::CloudWatch::CompositeAlarm", "AWS::CloudWatch::LogAlarm"}, typ)
+}
+
+// AlarmName returns the name in an alarm's ARN, and whether the text is one. Any other text is a name already.
+func AlarmName(text string) (name string, isARN bool) {
+	parts := strings.SplitN(text, ":", 7)
+	if len(parts) == 7 && parts[0] == "arn" && parts[2] == "cloudwatch" && parts[5] == "alarm" && parts[6] != "" {
+		return parts[6], true
+	}
+	return text, false
+}
+
+// AlarmARN returns the ARN of an alarm in the scope.
+func (s Scope) AlarmARN(name string) string {
+	return strings.Join([]string{"arn", s.Partition, "cloudwatch", s.Region, s.Account, "alarm", name}, ":")
+}

@@ -1,0 +1,257 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A plan obeys a stack's stored guards and the new ones together. So a commit cannot both lift a guard and use that (S80).
+
+// stackGuards are the guards of one stack while a plan is made.
+type stackGuards struct {
+	stored, wanted, lifted record.Guards
+	given                  record.Guards
+	unwatched              *record.Execution // see record.Unwatched
+	// records are those from before the plan's moves.
+	records []record.Record
+}
+
+// readGuards compares a stack's stored guards with what the user's files say.
+func (m *maker) readGuards(ctx context.Context, stack record.StackID, records []record.Record) (*stackGuards, error) {
+	var given record.GivenGuards
+	var runs []record.Execution
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+		runs, err = v.Executions(stack)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the guards of %s: %w", stack, err)
+	}
+	if m.env.Guards != nil {
+		given, err = m.env.Guards(stack)
+	}
+	g := &stackGuards{stored: record.StoredGuards(runs), given: given.Guards, unwatched: record.Unwatched(runs), records: records}
+	g.wanted, g.lifted = given.Apply(g.stored)
+	return g, err
+}
+
+// never finds the guards under never that fit a resource: those that stay, and those that reclaim.yaml has lifted.
+type never func(id, typ string, keys ...record.GuardKey) (staying, lifted record.Guards)
+
+// never goes by the recorded names too, or a new construct path would take a resource out of a pattern.
+func (g *stackGuards) never(more ...*names.Table) never {
+	patterns := g.wanted.And(g.lifted...).Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)
+	fitting := patterns.Fitting(append(more, record.Names(g.records))...)
+	return func(id, typ string, keys ...record.GuardKey) (staying, lifted record.Guards) {
+		all := fitting(id, typ).Under(keys...)
+		staying = all.Without(g.lifted)
+		return staying, all.Without(staying)
+	}
+}
+
+func (g *stackGuards) forbidAnything() bool {
+	return len(slices.Concat(g.wanted, g.lifted).Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)) > 0
+}
+
+// obeyNever blocks the items whose steps a guard forbids. It notes on the others which guards a run must still obey, because an update
+// may turn out to be a replacement.
+func (m *maker) obeyNever(items []plan.Item) {
+	if !m.guards.forbidAnything() || m.opts.importing {
+		return
+	}
+	var tables []*names.Table
+	if m.graph != nil {
+		tables = append(tables, plan.TemplateNames(m.graph))
+	}
+	find := m.guards.never(tables...)
+	for i := range items {
+		it := &items[i]
+		r := m.state.Peek(it.ID)
+		typ := it.Type
+		if r != nil && !it.Removal {
+			typ = r.Type
+		}
+		keys := []record.GuardKey{record.NeverUpdate, record.NeverReplace}
+		if it.Removal {
+			keys = []record.GuardKey{m.guardOfRemoval(it)}
+		}
+		it.Never, it.Lifted = find(it.ID, typ, keys...)
+		if step := m.guardOfStep(it); step != "" {
+			m.forbid(it, it.Never.Under(step), it.Lifted.Under(step))
+		}
+	}
+}
+
+// guardOfStep returns the key that can forbid what an item does, or "".
+func (m *maker) guardOfStep(it *plan.Item) record.GuardKey {
+	removesObject := it.Action == action.Retain || (it.Action == action.Delete && !it.DropsOnlyRecord())
+	switch {
+	case it.Removal && removesObject:
+		return m.guardOfRemoval(it)
+	case it.Action == action.Replace, it.Restores > 0:
+		return record.NeverReplace
+	case it.Writes():
+		return record.NeverUpdate
+	}
+	return ""
+}
+
+// guardOfRemoval counts the removal of one version as the end of a replacement, if the resource stays in the stack.
+func (m *maker) guardOfRemoval(it *plan.Item) record.GuardKey {
+	removesSome := m.graph == nil && (m.undo != nil || len(m.state.Removes) > 0)
+	otherStays := slices.ContainsFunc(m.state.Generations(it.ID), func(r record.Record) bool {
+		removed := slices.Contains(m.state.Removes, r.Ref()) || (m.undo != nil && m.undo.made[r.Ref()])
+		return removesSome && !removed
+	})
+	if m.inTemplate(it.ID) || otherStays {
+		return record.NeverReplace
+	}
+	return record.NeverDelete
+}
+
+// forbid blocks an item. If all its guards are lifted, it asks for consent by name instead.
+func (m *maker) forbid(it *plan.Item, staying, lifted record.Guards) {
+	isRemovalPlan := m.graph == nil && m.undo == nil // Its command takes no --allow-unguarded.
+	switch all := slices.Concat(staying, lifted); {
+	case len(all) == 0 || !it.CanRun():
+	case isRemovalPlan && len(m.state.Removes) == 0:
+		it.Block(verdict.Forbidden, plan.WhyForbidden(all[0]), words.DestroyAnyway.With())
+	case isRemovalPlan:
+		it.Block(verdict.Forbidden, plan.WhyForbidden(all[0]), words.LiftAndDeploy.With())
+	case len(staying) > 0:
+		it.Block(verdict.Forbidden, plan.WhyForbidden(staying[0]), words.LiftFirst.With())
+	default:
+		it.Lifted = it.Lifted.And(lifted...)
+		it.Need(plan.GrantUnguarded)
+		it.Unguarded = append(it.Unguarded, words.StillForbidden.With(lifted[0].Key, lifted[0].Value))
+	}
+}
+
+// obeyNeverOfMoves counts a move as a delete in the stack that loses the name. Either stack's deploy may carry it out, so both plans ask.
+func (m *maker) obeyNeverOfMoves(ctx context.Context, items []plan.Item) error {
+	sources := map[string]*stackGuards{m.stack.Name: m.guards}
+	finders := map[string]never{}
+	for _, mv := range m.moves.Moves {
+		from := mv.From.Stack
+		if sources[from] == nil {
+			stack := record.StackID{Name: from, Scope: m.stack.Scope}
+			source, err := state.Read(ctx, m.unmoved, stack, m.env.Now())
+			if err == nil {
+				sources[from], err = m.readGuards(ctx, stack, source.Records())
+			}
+			if err != nil {
+				return err
+			}
+		}
+		if finders[from] == nil {
+			finders[from] = sources[from].never()
+		}
+		for _, it := range m.itemsOfMove(items, mv) {
+			staying, lifted := finders[from](mv.From.ID, it.Type, record.NeverDelete)
+			m.forbid(it, staying, lifted)
+		}
+	}
+	return nil
+}
+
+func (m *maker) itemsOfMove(items []plan.Item, mv record.Move) []*plan.Item {
+	if mv.To.Stack != m.stack.Name {
+		return lists.Where(m.departures, func(it *plan.Item) bool { return it.ID == mv.From.ID })
+	}
+	return lists.Where(items, func(it *plan.Item) bool { return it.ID == mv.To.ID && !it.Removal })
+}
+
+// noteGuards gives a plan the guards that its run stores, and a row for each change of them.
+func (m *maker) noteGuards(p *plan.Plan) {
+	g := m.guards
+	p.Basis.Guards = g.wanted
+	p.Basis.Lifts = g.lifted
+	after := g.wanted
+	mayLift := p.Verb == plan.VerbDeploy && m.opts.Stored == nil && len(m.opts.Selected) == 0 && !m.opts.importing
+	if !mayLift {
+		after = after.And(g.lifted...)
+	}
+	p.Guards = plan.CompareGuards(g.stored, after)
+	if m.graph == nil || m.back != nil || m.opts.importing {
+		return
+	}
+	m.noteIdlePatterns(p)
+	m.noteWatch(p)
+}
+
+// noteIdlePatterns names what is written under never like one resource, and fits none. A typo there would guard nothing.
+func (m *maker) noteIdlePatterns(p *plan.Plan) {
+	written := m.guards.given.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)
+	idle := record.Guards(lists.Filter(written, func(g record.Guard) bool { return !names.IsPattern(g.Value) }))
+	if len(idle) == 0 {
+		return
+	}
+	fitting := idle.Fitting(p.Names())
+	for i := range p.Items {
+		if used := fitting(p.Items[i].ID, p.Items[i].Type); len(used) > 0 {
+			idle = idle.Without(used)
+		}
+	}
+	for _, g := range idle {
+		p.Note(words.GuardFitsNothing.With(g.Key, g.Value))
+	}
+}
+
+// noteWatch gives a deploy's plan its alarms.
+func (m *maker) noteWatch(p *plan.Plan) {
+	obeyed := p.Basis.Obeyed()
+	alarms := obeyed.Under(record.GuardAlarms)
+	if len(alarms) == 0 {
+		return
+	}
+	table := p.Names()
+	for _, g := range alarms {
+		p.Watch.Alarms = append(p.Watch.Alarms, plan.Alarm{Name: g.Value, ID: m.ownAlarm(p, table, g.Value), Lifted: slices.Contains(p.Basis.Lifts, g)})
+	}
+	if e := m.guards.unwatched; e != nil {
+		p.Watch.Owed = e.ID
+		p.Note(words.WatchOwed.With(e.ID))
+	}
+	listed := words.Some(obeyed.Values(record.GuardAlarms), maxNamed)
+	switch after := obeyed.AlarmTime(); {
+	case !p.HasChanges() && p.Watch.Owed == "":
+	case after > 0:
+		p.Note(words.WatchesAfter.With(listed, words.Span(after)))
+	default:
+		p.Note(words.Watches.With(listed))
+	}
+}
+
+// ownAlarm returns the ID of the stack's alarm that an entry means: by the resource's name, or by the alarm's own name or ARN.
+// It is "" for an alarm from elsewhere.
+func (m *maker) ownAlarm(p *plan.Plan, table *names.Table, entry string) string {
+	ids := table.Lookup(entry)
+	for _, mv := range m.moves.Moves {
+		if mv.From == (record.Address{Stack: m.stack.Name, ID: entry}) && !mv.BetweenStacks() {
+			ids = append(ids, mv.To.ID)
+		}
+	}
+	alarms := lists.Where(p.Items, func(it *plan.Item) bool { return resource.IsAlarm(it.Type) })
+	for _, it := range alarms {
+		if slices.Contains(ids, it.ID) {
+			return it.ID
+		}
+	}
+	for _, it := range alarms {
+		if it.Physical != "" && (entry == it.Physical || entry == m.stack.Scope.AlarmARN(it.Physical)) {
+			return it.ID
+		}
+	}
+	return ""
+}

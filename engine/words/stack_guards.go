@@ -1,0 +1,47 @@
+package words
+
+// What a stack's own guards forbid.
+var (
+	Forbidden = defineRow("guard.forbidden", "forbidden by a guard", "The guard %1: %2 forbids this.")
+	LiftFirst = define("guard.lift-first",
+		"Undo the edit, or lift the guard in reclaim.yaml: an empty list lifts all that a key had.")
+	LiftAndDeploy  = define("guard.lift-and-deploy", "Lift it in reclaim.yaml, and deploy the stack first.")
+	DestroyAnyway  = define("guard.destroy-anyway", "To delete it all the same, add --ignore-protection.")
+	StillForbidden = defineRow("guard.still-forbidden", "its lifted guard",
+		"The guard %1: %2 is lifted in reclaim.yaml, but counts until a whole deploy has ended well.")
+	MoveForbidden     = define("guard.move-forbidden", "the move %1 counts as a delete. %2 Nothing was changed")
+	GuardIsNew        = define("guard.is-new", "%1 has a guard under %2 that this plan does not know")
+	PlanAgainForGuard = define("guard.plan-again", "%1. Nothing was changed; plan again")
+	GuardFitsNothing  = define("guard.fits-nothing", "%1: %2 in reclaim.yaml fits no resource, so it guards nothing")
+	LiftQuestion      = define("guard.lift-question", "Lift these guards?")
+)
+
+// The watch of a stack's alarms.
+var (
+	Watches      = define("alarm.watches", "The deploy fails if one of these alarms fires: %1")
+	WatchesAfter = define("alarm.watches-after", "The deploy fails if one of these alarms fires, until %2 after its last create or update: %1")
+	WatchOwed    = define("alarm.watch-owed", "Run %1 has not passed the watch of its alarms, so a deploy watches them again")
+	Watching     = define("alarm.watching", "watching %1")
+
+	AlarmFires        = define("alarm.fires", "The alarm %1 fires (%2).")
+	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")
+	AlarmsUnread      = define("alarm.unread", "The alarms cannot be read: %1.")
+	AlarmBeforeStart  = define("alarm.before-start", "Nothing was changed. To deploy all the same, name it in --allow-unguarded.")
+	AlarmNeedsMending = define("alarm.needs-mending", "Nothing was changed. Mend that, or correct the list under alarms in reclaim.yaml.")
+	AlarmPassed       = define("alarm.passed", "the alarm %1 fires already, so this run does not watch it")
+	WatchCutShort     = define("alarm.watch-cut-short", "the watch was cut short, so the next deploy watches again")
+	AlarmsNeedAWS     = define("alarm.needs-aws", "%1 has local types only, so it has no account to watch alarms in. Remove alarms from it in reclaim.yaml")
+)
+
+// What an import says about the guards of CloudFormation's stack.
+var (
+	ImportPolicyUnread = define("guard.import-policy-unread",
+		"the stack policy of %1 cannot be read (%2), and would end with CloudFormation's stack. So the stack stays until you add %3")
+	ImportHasPolicy = define("guard.import-has-policy",
+		"Its stack policy becomes the lists under never. They name today's resources, so later ones are not covered.")
+	ImportHasAlarms = define("guard.import-has-alarms",
+		"An alarm fails a deploy, but rolls it back only with --on-failure rollback --undo-updates.")
+	LetGoPolicy = define("guard.let-go-policy",
+		"%1. Its stack policy may have refused the change, and Reclaim leaves that alone. The store has it as guards, so you can "+
+			"allow all updates with aws cloudformation set-stack-policy, and import again")
+)

@@ -1,0 +1,85 @@
+package awssim
+
+import (
+	"slices"
+
+	"reclaim/providers/awssim/models"
+)
+
+// Alarms are made through Cloud Control or PutMetricAlarm. No metric moves them: only SetAlarmState does.
+
+const (
+	metricAlarmType = "AWS::CloudWatch::Alarm"
+	alarmsInPage    = 50
+)
+
+// alarmKinds has the type of each value of AlarmTypes.
+var alarmKinds = map[string]string{
+	"MetricAlarm": metricAlarmType, "CompositeAlarm": "AWS::CloudWatch::CompositeAlarm", "LogAlarm": "AWS::CloudWatch::LogAlarm",
+}
+
+func alarmOperations() []operation {
+	return []operation{
+		{"PutMetricAlarm", []string{"AlarmName"}, (*Server).putMetricAlarm},
+		{"DescribeAlarms", nil, (*Server).describeAlarms},
+		{"SetAlarmState", []string{"AlarmName"}, (*Server).setAlarmState},
+	}
+}
+
+// putMetricAlarm keeps only the name, which is all that a watch needs of somebody else's alarm.
+func (s *Server) putMetricAlarm(c *call) (any, *failure) {
+	name := c.need("AlarmName", shape{min: 1, max: 255})
+	if f := c.violations(); f != nil {
+		return nil, f
+	}
+	r, _ := s.store(c, metricAlarmType, name, nil)
+	r.Model["AlarmName"] = name
+	return tree{}, nil
+}
+
+// describeAlarms lists only metric alarms, unless the request asks for other kinds.
+func (s *Server) describeAlarms(c *call) (any, *failure) {
+	kinds := texts(c.params["AlarmTypes"])
+	if len(kinds) == 0 {
+		kinds = []string{"MetricAlarm"}
+	}
+	names := texts(c.params["AlarmNames"])
+	if len(names) > 100 || slices.ContainsFunc(kinds, func(kind string) bool { return alarmKinds[kind] == "" }) {
+		return nil, reject("ValidationError", "AlarmNames takes at most 100 names, and AlarmTypes only the kinds of alarms.")
+	}
+	var all []*Resource
+	for _, kind := range kinds {
+		all = append(all, filter(s.visible(c, alarmKinds[kind]), func(r *Resource) bool { return len(names) == 0 || slices.Contains(names, r.ID) })...)
+	}
+	found, next, ok := page(all, func(r *Resource) string { return r.ID }, c.str("NextToken"), alarmsInPage)
+	if !ok {
+		return nil, reject("InvalidNextToken", "The next token is not valid.")
+	}
+	out := tree{}
+	for _, kind := range kinds {
+		ofKind := filter(found, func(r *Resource) bool { return r.Type == alarmKinds[kind] })
+		out[kind+"s"] = mapped(ofKind, func(r *Resource) any {
+			return tree{
+				"AlarmName":   r.ID,
+				"AlarmArn":    "arn:aws:cloudwatch:" + r.Region + ":" + r.Account + ":alarm:" + r.ID,
+				"StateValue":  orText(r.Parts["StateValue"], "INSUFFICIENT_DATA"),
+				"StateReason": orText(r.Parts["StateReason"], "Unchecked: Initial alarm creation"),
+			}
+		})
+	}
+	return withNextToken(out, next), nil
+}
+
+func (s *Server) setAlarmState(c *call) (any, *failure) {
+	state := models.Text(c.params, "StateValue")
+	if !slices.Contains([]string{"OK", "ALARM", "INSUFFICIENT_DATA"}, state) {
+		return nil, reject("ValidationError", "StateValue must be one of OK, ALARM and INSUFFICIENT_DATA.")
+	}
+	for _, typeName := range alarmKinds {
+		if r := s.resource(c, typeName, c.str("AlarmName")); r != nil {
+			r.Parts = merged(r.Parts, map[string]any{"StateValue": state, "StateReason": c.str("StateReason")})
+			return tree{}, nil
+		}
+	}
+	return nil, notFound("ResourceNotFound", "The alarm was not found.")
+}

@@ -1,0 +1,27 @@
+package store_test
+
+import (
+	"testing"
+
+	"reclaim/engine/model/record"
+	"reclaim/store"
+)
+
+// The release before would pass over a guard, so the store must keep it out first. Other stacks do not notice.
+func TestTeamNeedsItsUpgradeOnlyForGuards(t *testing.T) {
+	t.Parallel()
+	team := newShared(t)
+	team.setManifest(t, "team", 3)
+	laptop := team.place(t)
+	s := openPlace(t, laptop)
+	must(t, s.SavePlan(ctx, stack, "p", nil))
+	must(t, lock(t, s, "plain").release())
+	guarded := record.Lock{Stack: named("guarded"), Execution: "x2", Basis: record.Basis{Guards: record.Guards{record.Protection}}}
+	_, err := s.Acquire(ctx, guarded)
+	wantError(t, err, record.ErrOlder)
+	if upgraded, err := store.Upgrade(ctx, team.place(t), false, t.Logf); err != nil || !upgraded {
+		t.Fatalf("upgraded %t: %v", upgraded, err)
+	}
+	_, err = s.Acquire(ctx, guarded)
+	must(t, err)
+}
