@@ -21,7 +21,7 @@ var ownActions = map[string][]string{
 	"list":   {"cloudformation:ListResources"},
 }
 
-// moreActions are those of native types that the registry does not name.
+// moreActions are those that the registry does not name.
 var moreActions = map[string]map[string][]string{
 	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
 	"AWS::CodeBuild::Project":            passRole,
@@ -35,6 +35,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::IAM::Role":                     {"read": {"iam:ListInstanceProfilesForRole"}},
 	"AWS::IAM::Policy":                   {"read": {"iam:GetRolePolicy", "iam:GetUserPolicy", "iam:GetGroupPolicy", "iam:GetRole", "iam:ListRoleTags"}},
 	"AWS::IAM::RolePolicy":               {"read": {"iam:GetRole", "iam:ListRoleTags"}},
+	"AWS::Lambda::Alias":                 {"update": shiftActions},
 	"AWS::Lambda::Function":              {"delete": {"ec2:DescribeNetworkInterfaces", "lambda:ListFunctions"}},
 	"AWS::Logs::LogGroup":                {"read": {"logs:ListTagsLogGroup"}, "update": {"logs:TagLogGroup", "logs:UntagLogGroup"}},
 	"AWS::SNS::Subscription":             {"read": {"sns:ListSubscriptionsByTopic", "sns:ListSubscriptions"}},
@@ -70,6 +71,9 @@ var namespaceWithZone = map[string][]string{
 func members(add, remove, list string) map[string][]string {
 	return map[string][]string{"create": {add}, "update": {add, remove}, "delete": {remove}, "read": {list}}
 }
+
+// shiftActions are what a shift of traffic takes beyond the registry's list. CreateDeployment registers its revision with the caller's rights.
+var shiftActions = []string{"codedeploy:GetApplicationRevision", "codedeploy:ListDeployments", "codedeploy:RegisterApplicationRevision"}
 
 var passRole = map[string][]string{"create": {"iam:PassRole"}, "update": {"iam:PassRole"}}
 

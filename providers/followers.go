@@ -3,10 +3,13 @@ package providers
 import (
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/shift"
 )
 
 // followers has the Cloud Control types whose writes may be followed by work. Each function gets the type's provider, for its reads.
-var followers = map[string]func(*session.Session, resource.Provider) resource.Follower{}
+var followers = map[string]func(*session.Session, resource.Provider) resource.Follower{
+	shift.Type: shift.Open,
+}
 
 // cloudControlProvider is all that the provider of a Cloud Control type can do.
 type cloudControlProvider interface {
@@ -14,6 +17,7 @@ type cloudControlProvider interface {
 	resource.Finder
 	resource.Requester
 	resource.Bodied
+	resource.SideEffecter
 }
 
 type following struct {

@@ -99,5 +99,6 @@ func timed(s *resource.Schema, timeouts map[string]time.Duration) *resource.Sche
 	c := *s // schemas are shared
 	c.Deadlines.Settle = d
 	c.Deadlines.Delete = d
+	c.Deadlines.Follow = d
 	return &c
 }

@@ -23,7 +23,7 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 		return in
 	}
 	in.Recorded = r.Params
-	in.Sending = r.Pending
+	in.Sending = s.pending(obs)
 	if obs == nil || (s.Finding == nil && s.isStranger(obs)) { // We wrote nothing to this object, so the echo says nothing about it.
 		return in
 	}

@@ -27,6 +27,7 @@ func Decide(s *Subject) plan.Item {
 	s.spareStrangersChild(&it)
 
 	s.requireGuardConsent(&it)
+	s.noteWork(&it)
 	s.noteMayFollow(&it)
 	s.noteKept(&it)
 	s.noteListsHashedWhole(&it)

@@ -18,6 +18,7 @@ func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provid
 	s.Desired = r.Params
 	s.Now = sh.env.Now()
 	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
+	s.hideOwnWork()
 	s.managed = s.findManaged()
 	it.ReadAt = s.Look.At
 	it.Rev = r.Rev

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // requireGuardConsent makes an item wait for consent if its change is one that the template guards in a way that Reclaim cannot carry
@@ -16,10 +17,15 @@ func (s *Subject) requireGuardConsent(it *plan.Item) {
 	it.Unguarded = nil
 	for _, u := range s.unmet {
 		if s.concerns(u, it) {
-			it.Unguarded = append(it.Unguarded, u.Why)
+			s.goWithout(it, u.Why)
 		}
 	}
-	if len(it.Unguarded) > 0 && !s.shared.goesBack() {
+}
+
+// goWithout adds something that the item cannot carry out.
+func (s *Subject) goWithout(it *plan.Item, why words.Fact) {
+	it.Unguarded = append(it.Unguarded, why)
+	if !s.shared.goesBack() {
 		it.Need(plan.GrantUnguarded)
 	}
 }

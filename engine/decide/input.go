@@ -86,6 +86,8 @@ type Goal struct {
 	Adopt   *string // set if the user asked to take the object over: a physical ID or ""
 	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
 	Planned func(id string) *plan.Item
+	// Facts resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
+	Facts template.Facts
 }
 
 // Rollback says which run is undone.
@@ -173,6 +175,9 @@ func (s *Subject) want(g *Goal) {
 		s.inPlace = r.KeptInPlace()
 		s.unmet = sh.graph.Unmet(r)
 		s.leftToOthers = r.HandedOver()
+		s.policy = r.Policy(g.Facts)
+		s.policy.Back = sh.goesBack()
+		s.policyNeeds, s.policyCircle = sh.graph.PolicyNeeds(r)
 		s.template = sh.graph.Path
 		s.construct = r.Construct()
 	} else if s.Record != nil {

@@ -110,6 +110,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 	case key != nil:
 		s.Look = s.read(s.narrowed(ctx), p, key)
 		s.conceal()
+		s.hideOwnWork()
 		s.pinFoundName()
 		s.findObstacles(ctx, p)
 		s.readNextKey(ctx, key)

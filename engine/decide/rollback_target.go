@@ -122,7 +122,7 @@ func (s *Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	notDeployed := s.notShowing(r.Params)
 	notSent := notDeployed
 	if r.Pending != nil {
-		notSent = s.notShowing(r.Pending)
+		notSent = s.notShowing(s.pending(s.Look.Obs))
 	}
 	for _, f := range it.Fields {
 		written := f.Changes() && !f.Immutable

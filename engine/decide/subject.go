@@ -52,6 +52,9 @@ type Subject struct {
 
 	unmet        []template.Unmet // what the template asks for and cannot get
 	leftToOthers []value.Path     // the params that its UpdatePolicy hands over
+	policy       resource.Policy  // for a resource.Follower
+	policyNeeds  []string         // see template.Graph.PolicyNeeds
+	policyCircle string
 
 	withheld []template.Withheld // the secrets that a stored source lacks; see keepDeployedSecrets
 

@@ -118,7 +118,7 @@ func callLater(param string) string { return "later " + param }
 
 // noteMayFollow marks an update that has no edit of its own. It only waits for attributes that may move, and the run skips it if they stay.
 func (s *Subject) noteMayFollow(it *plan.Item) {
-	if it.Action != action.Update || s.planned == nil {
+	if it.Action != action.Update || s.planned == nil || s.owed() != nil {
 		return
 	}
 	var awaited []string

@@ -38,7 +38,8 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		s.planReplace(it, cause)
 		return
 	}
-	calls, withheld, err := s.previewCalls(s.Change(obs, write), res.Fields)
+	work := s.Work(obs, res.Fields)
+	calls, withheld, err := s.previewCalls(work.LeaveOut(s.Change(obs, write)), res.Fields)
 	if err != nil {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
 		return
@@ -49,8 +50,8 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		return
 	}
 	it.Calls = append(it.Calls, calls...)
-	s.chooseAction(it, calls)
-	if len(res.Late) > 0 && it.Action == action.Update { // A call that is built from a late read would write the old value back.
+	s.chooseAction(it, calls, work)
+	if len(res.Late) > 0 && it.Action == action.Update && !work.Supersedes { // A call that is built from a late read would write the old value back.
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
 	}
 	s.requireDataLossApproval(it, obs, write)
@@ -85,8 +86,11 @@ func (s *Subject) describeChanges(fields []diff.Field) words.Facts {
 }
 
 // chooseAction chooses between an update and nothing. An update without calls only brings the record up to date.
-func (s *Subject) chooseAction(it *plan.Item, calls []string) {
-	maySend := len(calls) > 0 || count(it.Fields, diff.Unknown) > 0
+func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
+	isCarried := func(f diff.Field) bool {
+		return f.Changes() && work.Next != nil && slices.Contains(work.Next.Carries, f.Path.Top())
+	}
+	maySend := len(calls) > 0 || count(it.Fields, diff.Unknown) > 0 || slices.ContainsFunc(it.Fields, isCarried)
 	recordOnly := s.recordOnly(it)
 	switch {
 	case it.Action == action.Reclaim || it.Action == action.Adopt:
@@ -99,6 +103,8 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string) {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
 			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(changed)))
 		}
+	case s.owed() != nil:
+		it.Act(action.Update, plan.GrantChange, words.WorkIsOwed.With(NameOfWork(s.owed().Kind)))
 	case s.justMoved():
 		it.Act(action.Update, plan.GrantChange, s.whereFrom())
 	case s.RefusedCreate != nil:

@@ -140,6 +140,7 @@ func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resour
 		rec.DependsOn = t.beforeUpdate.DependsOn
 		rec.Pending = t.beforeUpdate.Pending
 		rec.Lasting = t.beforeUpdate.Lasting
+		rec.Follow = t.beforeUpdate.Follow
 		t.beforeUpdate = nil
 	}
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), why); err != nil {

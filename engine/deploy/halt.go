@@ -21,11 +21,12 @@ const (
 
 // halt tracks why a run starts nothing new, or stops altogether.
 type halt struct {
-	mu      sync.Mutex
-	why     string // "" while all is well
-	fatal   error  // the lock is lost or the store failed: send nothing more
-	lost    []record.Evidence
-	onDrain func(why string)
+	mu        sync.Mutex
+	why       string // "" while all is well
+	fatal     error  // the lock is lost or the store failed: send nothing more
+	cancelled error  // see cancelWork
+	lost      []record.Evidence
+	onDrain   func(why string)
 }
 
 // onWrite halts the run on a store error, unless the error concerns only one resource.

@@ -22,7 +22,8 @@ func unanswered(rec *record.Record) *record.Attempt {
 
 // loadHosts notes which machine each earlier run used, if any of them left a call unanswered.
 func (s *activeRun) loadHosts(ctx context.Context) error {
-	if !slices.ContainsFunc(s.atStart.Records(), func(r record.Record) bool { return r.InFlight != nil || unanswered(&r) != nil }) {
+	mayHaveOpenCall := func(r record.Record) bool { return r.InFlight != nil || unanswered(&r) != nil || r.Follow.Started() }
+	if !slices.ContainsFunc(s.atStart.Records(), mayHaveOpenCall) {
 		return nil
 	}
 	return s.env.Store.Read(ctx, func(v record.View) error {

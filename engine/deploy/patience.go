@@ -44,7 +44,7 @@ func isBlank(v value.Value) bool {
 // mustFinish reports whether an item's own record counts on the end of its change. used are the attributes that the template uses.
 func (d *deployment) mustFinish(it *plan.Item, used []string) bool {
 	createsOrUpdates := it.Action == action.Create || it.Action == action.Update
-	if !createsOrUpdates || it.MayBeReplaced() {
+	if !createsOrUpdates || it.MayBeReplaced() || len(it.Then) > 0 {
 		return true
 	}
 	schema := d.req.Graph.Resource(it.ID).Schema

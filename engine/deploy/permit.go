@@ -176,6 +176,9 @@ func (t *task) permitFields(it *plan.Item) ending {
 // shownParams returns the top-level params that the approval of the planned item lets the run write.
 func (t *task) shownParams(it *plan.Item) map[string]bool {
 	shown := map[string]bool{}
+	for _, param := range t.owedParams() {
+		shown[param] = true
+	}
 	planned := map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
 		planned[f.Path] = f.Observed

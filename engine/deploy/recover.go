@@ -62,7 +62,7 @@ type recoveryRun struct {
 
 func (c *recoveryRun) run(ctx context.Context) Outcome {
 	defer c.watchDrain(ctx)()
-	records := c.needingVerdict()
+	records := c.inDoubt()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
 	began := event.Began{Stack: c.stack, Verb: RecoverVerb, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
 	var nodes []schedule.Node
@@ -120,14 +120,14 @@ func (c *recoveryRun) keepDecisions(ctx context.Context) {
 
 func nodeName(r record.Ref) string { return fmt.Sprintf("%s %d", r.ID, r.Gen) }
 
-// needingVerdict returns the records that need a verdict.
-func (c *recoveryRun) needingVerdict() []record.Record {
+// inDoubt returns the records that need a verdict, and those whose work after a write may be running.
+func (c *recoveryRun) inDoubt() []record.Record {
 	return c.records.Find(func(r *record.Record) bool {
 		p, supported := c.env.Cloud.Provider(r.Type)
 		if !supported {
 			return r.Uncertain()
 		}
-		return recovery.NeedsVerdict(r, p.Schema())
+		return recovery.NeedsVerdict(r, p.Schema()) || (r.Follow.Started() && r.Current())
 	})
 }
 
@@ -146,6 +146,9 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	}
 	t.provider = p
 	t.gen = rec.Gen
+	if rec.Follow.Started() {
+		return t.end(t.reportWork(ctx, rec))
+	}
 	if t.auto && t.decision == nil && t.atStart.OutOfReach(rec, t.env.Cloud.Machine()) {
 		return t.end(t.leaveUnfinished(ctx, rec))
 	}

@@ -178,6 +178,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	defer d.watchDrain(ctx)()
 	d.emitBegan()
 	d.watching(ctx, func() { d.runNodes(ctx, d.changeNodes()) })
+	d.stopUnattendedWork(ctx)
 	d.unfinished = d.deletesWaitFor()
 	d.live = d.isLive()
 	d.awaitUsers(ctx)
@@ -373,6 +374,9 @@ func (d *deployment) addResult(it *plan.Item, r ItemResult) {
 	}
 	if r.Result == event.Failed && !d.live {
 		d.halt.drain(whyFailed)
+		if d.req.OnFailure != nil && d.req.OnFailure.UndoUpdates { // To finish a rollout would only delay its undoing.
+			d.halt.cancelWork(words.RollbackComes.With(r.ID))
+		}
 	}
 }
 

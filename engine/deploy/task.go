@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
@@ -77,6 +78,8 @@ type making struct {
 	replaced       bool           // this run has begun to replace the resource
 	inTheWay       []record.Ref   // what is still to be deleted before the task's first change
 	deletedGen     int            // the version that this run has deleted ahead of its replacement, or 0
+	lostStarts     int            // starts of work after a write that got no answer
+	workDeadline   time.Time      // see workWait.deadline
 }
 
 // deleting is what a task remembers of its delete.

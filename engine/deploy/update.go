@@ -30,9 +30,13 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() && !s.FromSource() {
 		return ends(event.Done, words.RunFinishNeedsSecrets.With())
 	}
+	if end := t.beforeWrite(ctx, rec, u.work); end != proceed {
+		return end
+	}
 	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
 		return end
 	}
+	t.beforeUpdate = nil
 	if len(u.calls) > 0 {
 		t.beforeUpdate = rec.Clone()
 		if len(it.SideEffects) > 0 {
@@ -41,11 +45,15 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		rec.Pending = state.NextPending(rec, t.env.Sealer.SealMap(s.Desired))
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the update ends, the object may use both the old and the new dependencies.
 	}
+	t.owe(s, u.work)
 	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
 		return end
 	}
 	if len(u.calls) > 0 {
 		rec.TouchedAt = t.now().UTC() // The visibility delay counts from the answer (S12).
+	}
+	if end := t.afterWrite(ctx, rec, u.work); end != proceed {
+		return end
 	}
 	t.dropMembers(rec, s.Desired)
 	return t.finishUpdate(ctx, s, u)
@@ -55,6 +63,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 type preparedUpdate struct {
 	diff.Write
 	calls    []resource.Call
+	work     decide.Work
 	written  []string  // the top-level params that the calls change
 	withheld []string  // those that they cannot change, because a call would carry a blocked one (S30)
 	resolved value.Map // the template's params with their secrets
@@ -78,7 +87,8 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 	if s.FromSource() {
 		change.Desired = s.WithoutHashes(u.resolved)
 	}
-	u.calls, u.withheld, err = decide.SyncCalls(t.provider, change, it.Fields)
+	u.work = s.Work(obs, it.Fields)
+	u.calls, u.withheld, err = decide.SyncCalls(t.provider, u.work.LeaveOut(change), it.Fields)
 
 	isWithheld := func(param string) bool { return slices.Contains(u.withheld, param) }
 	u.written = slices.DeleteFunc(slices.Clone(u.written), isWithheld)
@@ -111,6 +121,11 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		rec.Incomplete = ""
 	}
 	rec.Status = record.Created
+	if t.mode == recovering && rec.Follow != nil { // Only a deploy has the template that says what the work is.
+		rec.Status = record.Updating
+	} else {
+		rec.Follow = nil
+	}
 	rec.Intent = rec.Intent.Settled()
 	rec.InFlight = nil
 	rec.DeleteRefused = false

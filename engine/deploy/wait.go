@@ -73,7 +73,8 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 	schema := t.provider.Schema()
 	rec := s.Record
 	latest := s.Look.Obs
-	if len(u.calls) == 0 && (latest.Ready || !schema.Settles) {
+	untouched := len(u.calls) == 0 && u.work.Next == nil
+	if untouched && (latest.Ready || !schema.Settles) {
 		u.After = latest
 		return latest.Output, proceed
 	}

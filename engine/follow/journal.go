@@ -170,6 +170,10 @@ func (j *journal) step(v record.View, s record.Step) {
 		j.started = append(j.started, t)
 	}
 	t.last = s
+	if s.IsFollow() && s.Detail != "" {
+		t.phase = t.phaseOf(s)
+		j.add(s.At, event.Phase{ID: s.ID, Gen: s.Gen, Phase: t.phase, Detail: s.Detail})
+	}
 	if phase := t.phaseOf(s); phase != t.phase {
 		t.phase = phase
 		j.add(s.At, event.Phase{ID: s.ID, Gen: s.Gen, Phase: phase})
@@ -182,7 +186,7 @@ func (j *journal) step(v record.View, s record.Step) {
 		}
 		return
 	}
-	t.open = s.IsCreate() || s.IsCall() || s.IsSettle()
+	t.open = s.IsCreate() || s.IsCall() || s.IsSettle() || s.IsFollow()
 	r, found, err := v.Record(s.Stack, s.ID, s.Gen)
 	stillAsWritten := err == nil && found && r.Seq == s.Seq
 	if t.open || !stillAsWritten {
@@ -202,6 +206,8 @@ func (t *journalTask) phaseOf(s record.Step) string {
 		return "create"
 	case s.IsSettle():
 		return "settle"
+	case s.IsFollow():
+		return "follow"
 	case s.IsCall():
 		return "sync"
 	}

@@ -178,7 +178,7 @@ func (t *Task) enter(phase event.Phase, e event.Envelope) {
 	t.Started = cmp.Or(t.Started, e.At)
 	t.Phase = phase
 	switch {
-	case phase.Phase == "settle" || phase.Phase == "confirm": // a read has been answered
+	case phase.Phase == "settle", phase.Phase == "follow", phase.Phase == "confirm": // a read has been answered
 		t.asked = time.Time{}
 		t.Lost = ""
 	case t.Lost != "": // the answer is still owed

@@ -81,6 +81,9 @@ type Item struct {
 	Never  record.Guards `json:"never,omitempty"`
 	Lifted record.Guards `json:"lifted,omitempty"`
 
+	// Then says what the service does around the item's write, such as a shift of traffic. The run waits for all of it.
+	Then words.Facts `json:"then,omitempty"`
+
 	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
 	Follows []string `json:"follows,omitempty"`
 	// Superseded is set if what the item deletes, or may replace, is a revision whose place a newer one takes.
@@ -108,7 +111,7 @@ type Item struct {
 
 	// DeletesFirst lists the versions that are deleted to make way for this item, in that order.
 	DeletesFirst []record.Ref `json:"deletesFirst,omitempty"`
-	// After names the resources besides DependsOn whose changes come first, because they move out of the way.
+	// After names the resources besides DependsOn whose changes come first, because they move out of the way or a policy names them.
 	After []string `json:"after,omitempty"`
 	// Group is shared by the changes that run together or not at all; see HeldBack.
 	Group string `json:"group,omitempty"`
@@ -191,6 +194,7 @@ func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	i.Calls = nil
 	i.SideEffects = nil
 	i.Unguarded = nil
+	i.Then = nil
 	i.Explain(why...)
 }
 

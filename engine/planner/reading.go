@@ -41,7 +41,8 @@ func newReading(g *template.Graph, o Options) *reading {
 	add = func(id string) {
 		if declared := g.Resource(id); declared != nil && !r.selected[id] {
 			r.selected[id] = true
-			for _, dependency := range declared.DependsOn {
+			policyNeeds, _ := g.PolicyNeeds(declared)
+			for _, dependency := range slices.Concat(declared.DependsOn, policyNeeds) {
 				add(dependency)
 			}
 		}

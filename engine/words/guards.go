@@ -2,8 +2,6 @@ package words
 
 // What a template asks for, and Reclaim cannot carry out. A short form names what is given up.
 var (
-	NoTrafficShift = defineRow("guard.no-traffic-shift", "the gradual shift",
-		"Reclaim cannot carry out %1, so all traffic moves to the new version at once, without hooks or alarms.")
 	NoRollingUpdate = defineRow("guard.no-rolling-update", "the rolling update",
 		"Reclaim cannot carry out %1, so the running instances stay as they are when the group's launch settings change.")
 	NoReplacingUpdate = defineRow("guard.no-replacing-update", "the new group",

@@ -57,8 +57,9 @@ func findOperation(service, name string) (string, operation, error) {
 	if op, ok := services["dynamodb"].operations[name]; ok && service == "" && strings.HasSuffix(name, "Table") {
 		return "dynamodb", op, nil // scripts need not name the service, although Glue has tables too
 	}
-	if op, ok := services["apigateway"].operations[name]; ok && service == "" && strings.HasSuffix(name, "Route") {
-		return "apigateway", op, nil // and EC2 has routes
+	isShared := strings.HasSuffix(name, "Route") || strings.HasSuffix(name, "Deployment")
+	if op, ok := services["apigateway"].operations[name]; ok && service == "" && isShared {
+		return "apigateway", op, nil // and EC2 has routes, and CodeDeploy deployments
 	}
 	var found string
 	for candidate, served := range services {

@@ -37,6 +37,8 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
 	case scalingGroupType:
 		return typeHandler{write: (*Server).advanceBeforeUpdate}
+	case aliasType:
+		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
 	case repositoryType:
 		return typeHandler{keep: (*Server).refuseWithImages}
 	}

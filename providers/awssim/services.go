@@ -78,6 +78,12 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			wire:       jsonWire{service: "codecommit", prefix: "CodeCommit_20150413."},
 			operations: table(repositoryOperations()),
 		},
+		"codedeploy": {
+			common:     jsonErrors,
+			lowerCase:  true,
+			wire:       jsonWire{service: "codedeploy", prefix: "CodeDeploy_20141006."},
+			operations: table(shiftOperations()),
+		},
 		"config": {
 			common:     jsonErrors,
 			wire:       jsonWire{service: "config", prefix: "StarlingDoveService."},

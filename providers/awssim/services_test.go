@@ -73,6 +73,13 @@ var stories = map[string][]step{
 		{"autoscaling", "StartInstanceRefresh", "AutoScalingGroupName=web", 200, "<InstanceRefreshId>"},
 		{"autoscaling", "DescribeInstanceRefreshes", "AutoScalingGroupName=web", 200, "<MinHealthyPercentage>90<"},
 	},
+	"a deployment needs its group": {
+		{"codedeploy", "CreateDeployment", `{"applicationName":"shop","deploymentGroupName":"live"}`, 400, "ApplicationDoesNotExist"},
+		creating("AWS::CodeDeploy::Application", `{"ApplicationName":"shop","ComputePlatform":"Lambda"}`),
+		{"codedeploy", "ListDeployments", `{"applicationName":"shop"}`, 400, "DeploymentGroupNameRequired"},
+		{"codedeploy", "CreateDeployment", `{"applicationName":"shop","deploymentGroupName":"live"}`, 400, "DeploymentGroupDoesNotExist"},
+		{"codedeploy", "StopDeployment", `{"deploymentId":"d-000000001"}`, 400, "DeploymentDoesNotExist"},
+	},
 	"a queue's name rests after its delete": {
 		{"sqs", "CreateQueue", `{"QueueName":"orders","Attributes":{"DelaySeconds":"5"}}`, 200, `/123456789012/orders"`},
 		{"sqs", "CreateQueue", `{"QueueName":"orders"}`, 200, `/123456789012/orders"`},

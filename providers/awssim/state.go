@@ -18,6 +18,7 @@ type State struct {
 	Functions  []*Function        `json:"functions"`
 	Resources  []*Resource        `json:"resources,omitempty"`        // of all other types
 	Requests   []*ResourceRequest `json:"resourceRequests,omitempty"` // Cloud Control's
+	Shifts     []*Shift           `json:"shifts,omitempty"`           // CodeDeploy's deployments
 
 	// Revisions has the last number of each series, such as a family of task definitions. A delete frees no number.
 	// Only the state file has it, since it is no object.

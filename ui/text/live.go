@@ -145,6 +145,9 @@ func (r *liveRun) Emit(e event.Envelope) {
 		if ev.Phase == "wait" && !brief && r.first("wait", ev.ID, ev.Detail) {
 			r.entry(warn, "wait", words.Join(" ", name(ev.ID), howLong(e.At, ev.Until))+": "+ev.Detail)
 		}
+		if ev.Phase == "follow" && ev.Detail != "" && r.first("follow", ev.ID, ev.Detail) {
+			r.entry(plain, "rollout", name(ev.ID)+": "+ev.Detail)
+		}
 	case event.Called:
 		if ev.Outcome != "ok" && !slices.Contains(explained, resource.Kind(ev.Outcome)) && r.first("call", ev.ID, ev.Call, ev.Outcome, ev.Code) {
 			r.entry(warn, "call", fmt.Sprintf("%s %s: %s %s", name(ev.ID), ev.Call, ev.Outcome, ev.Code))

@@ -41,7 +41,7 @@ func (p *parser) guardPolicy(n *node) *node {
 }
 
 // guardPolicy evaluates a CreationPolicy or an UpdatePolicy, without the values that resources give. n may be nil.
-// Its references are no dependencies: no call needs their values, and a stack of an earlier release would plan to record them.
+// Its references are no dependencies, or a stack of an earlier release would plan to record them; see Graph.PolicyNeeds.
 func (b *binder) guardPolicy(d *declared, n *node) value.Map {
 	if n == nil {
 		return nil
@@ -144,7 +144,6 @@ func (r *Resource) unmetOfCreation() (unmet []Unmet) {
 
 // rollouts has the sentence for each rollout. Reclaim carries out none of them.
 var rollouts = map[resource.Rollout]words.Code{
-	resource.ShiftTraffic: words.NoTrafficShift,
 	resource.RollMachines: words.NoRollingUpdate,
 	resource.SwapMachines: words.NoReplacingUpdate,
 }

@@ -63,7 +63,7 @@ const WatchID = "alarm-watch"
 type Phase struct {
 	ID     string    `json:"id"`
 	Gen    int       `json:"gen"`
-	Phase  string    `json:"phase"` // look, create, sync, settle, delete, confirm, wait, judge
+	Phase  string    `json:"phase"` // look, create, sync, settle, follow, delete, confirm, wait, judge
 	Detail string    `json:"detail,omitempty"`
 	Until  time.Time `json:"until,omitzero"` // for wait
 }

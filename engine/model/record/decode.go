@@ -162,6 +162,10 @@ func (s *scanner) record(r *Record) {
 		r.Custom = new(Custom)
 		s.unmarshal(r.Custom)
 	}
+	if s.has("follow") {
+		r.Follow = new(Follow)
+		s.unmarshal(r.Follow)
+	}
 	s.want("}")
 }
 

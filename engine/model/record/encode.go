@@ -97,6 +97,10 @@ func (p *printer) record(r *Record) {
 		p.name("custom")
 		p.marshal(r.Custom)
 	}
+	if r.Follow != nil {
+		p.name("follow")
+		p.marshal(r.Follow)
+	}
 	p.end()
 }
 

@@ -163,6 +163,8 @@ type Record struct {
 	Lasting Lasting `json:"lasting,omitzero"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
+	// Follow is work that must succeed before the last write counts as deployed, or nil.
+	Follow *Follow `json:"follow,omitempty"`
 }
 
 // DeleteBegun reports whether a delete may have been sent, and was not refused.
@@ -188,7 +190,7 @@ func (r *Record) Refused() bool {
 
 // Uncompared reports whether the record is Updating only because a rebuild or a take-over found its object, and no deploy has compared it yet.
 func (r *Record) Uncompared() bool {
-	writing := r.Pending != nil || r.InFlight != nil
+	writing := r.Pending != nil || r.InFlight != nil || r.Follow != nil
 	return r.Status == Updating && r.TouchedAt.IsZero() && !writing
 }
 
@@ -200,7 +202,7 @@ func (r *Record) Restore() {
 	r.RolledBack = false
 	r.DeleteRefused = false
 	r.Status = Created
-	if r.Pending != nil || r.InFlight != nil {
+	if r.Pending != nil || r.InFlight != nil || r.Follow != nil {
 		r.Status = Updating
 	}
 }

@@ -12,15 +12,16 @@ import (
 //
 //	FollowUp, Prepare, the calls of Sync, Prepare, Start, and Poll until the work has ended
 //
-// After a kill it continues with Poll, or with Prepare if no start was sent.
+// After a kill it continues with Poll, or with Prepare if no start was sent. Work without a start begins afresh.
 type Follower interface {
 	// FollowUp returns the work that a change calls for, or nil. It calls nothing.
 	//
 	// Beside what is to be written, c.Write names the triggers of work that is still owed. In a plan it also names the params that are
-	// not known yet, and any value may be unknown. An error says why the work cannot be carried out: the change then waits for
-	// consent, and is written without it (S78).
+	// not known yet, and any value may be unknown. Before a create, c has no key, and its Observed is as desired.
+	// An error says why the work cannot be carried out: the change then waits for consent, and is written without it (S78).
 	FollowUp(c Change) (*FollowUp, error)
 	// Prepare only reads. It says whether the work could start now. An error fails the resource, before its write if possible.
+	// For work without a start it is only called after the write.
 	Prepare(ctx context.Context, f FollowUp) (Prepared, error)
 	// Start makes exactly one changing call, which is never retried, and returns the service's ID of the work.
 	// An error of kind Busy that was not executed means that other work is in the way. It is not called if FollowUp.Call is "".
@@ -51,6 +52,8 @@ type FollowUp struct {
 	Request value.Map `json:"request,omitempty"`
 	// Call names the operation that starts the work. It is "" for work that only waits, such as for healthy machines.
 	Call string `json:"call,omitempty"`
+	// Cancel names the operation that stops it.
+	Cancel string `json:"cancel,omitempty"`
 	// Triggers are the params of Change.Write that call for the work.
 	Triggers []string `json:"triggers,omitempty"`
 	// Carries are the params that the work itself sets. The write leaves them out, and the record gets them only after success.

@@ -183,6 +183,8 @@ type Deadlines struct {
 	// Settle is from the last changing call until the read says Ready, and from Create.Accepted until the create is answered.
 	Settle time.Duration
 	Delete time.Duration // from the delete call until the object is gone
+	// Follow bounds the wait for work after a write. Only the user sets it; 0 means no bound.
+	Follow time.Duration `json:"-"`
 }
 
 // Tokened reports whether a create has an idempotency token. That is independent of the identity class.

@@ -49,9 +49,8 @@ func keepSizes(setting value.Value) resource.UpdateGuard {
 	return resource.UpdateGuard{HandsOver: []value.Path{"MinSize", "MaxSize", "DesiredCapacity"}}
 }
 
-func shiftAlias(value.Value) resource.UpdateGuard {
-	return resource.UpdateGuard{Rollout: resource.ShiftTraffic, Triggers: []string{"FunctionVersion"}}
-}
+// shiftAlias leaves all to the alias's follower, since what can be carried out depends on its versions.
+func shiftAlias(value.Value) resource.UpdateGuard { return resource.UpdateGuard{} }
 
 // mayBeOn reports whether a switch is on. A value that is not known yet counts as on, which is the careful side.
 func mayBeOn(setting value.Value, name string) bool {

@@ -27,6 +27,10 @@ func TestScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	canaries, err := filepath.Abs("../../../testdata/canary")
+	if err != nil {
+		t.Fatal(err)
+	}
 	testscript.Run(t, testscript.Params{
 		Dir:                 "../../../testdata/scripts",
 		RequireExplicitExec: true,
@@ -36,6 +40,7 @@ func TestScripts(t *testing.T) {
 			env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
 			env.Setenv("MACHINE", store.MachineID())
 			env.Setenv("LIBRARY", releases)
+			env.Setenv("CANARY", canaries)
 			env.Defer(takeTurn())
 			cloud, err := startCloud("sim-script")
 			if err == nil {

@@ -57,8 +57,11 @@ func rowChanges(it *plan.Item) []Change {
 }
 
 func row(it *plan.Item, changes []Change, names *names.Table) string {
-	return words.Join("; ", ownRow(it, changes, names), unguardedRow(it), sideEffects(it).Row())
+	return words.Join("; ", ownRow(it, changes, names), thenRow(it), unguardedRow(it), sideEffects(it).Row())
 }
+
+// thenRow says what AWS does around an item's write, or is "".
+func thenRow(it *plan.Item) string { return words.Join(", ", lists.Map(it.Then, words.Fact.Row)...) }
 
 // unguardedRow says what an item goes without, or is "".
 func unguardedRow(it *plan.Item) string {
@@ -183,7 +186,7 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes
 		why = it.Detail
 	}
-	out := []string{why, it.Unguarded.String(), sideEffects(it).String()}
+	out := []string{why, it.Then.String(), it.Unguarded.String(), sideEffects(it).String()}
 	if it.CanRun() {
 		out = append(out, snapshot(it), it.OldFate, it.WhyMayReplace().String())
 	}

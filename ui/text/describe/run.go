@@ -19,6 +19,7 @@ var phases = map[string]Text{
 	"create":  {"creating", "Creating it."},
 	"sync":    {"changing", "Changing its settings."},
 	"settle":  {"AWS prepares it", "AWS has accepted it and is preparing it."},
+	"follow":  {"rolling out", "AWS is bringing the change out:"},
 	"delete":  {"deleting", "Deleting it."},
 	"confirm": {"AWS deletes it", "Waiting until it is gone."},
 	"wait":    {"waiting", "Waiting."},
@@ -113,6 +114,15 @@ var statuses = map[record.Status]string{record.Adopting: "taking over", record.R
 // Status is the word for a record's status.
 func Status(s record.Status) string { return cmp.Or(statuses[s], string(s)) }
 
+// OwedWork says which work a record's last write still owes, and whether that was started.
+func OwedWork(f *record.Follow) string {
+	name := words.Work(string(f.Kind))
+	if !f.Started() {
+		return name + ", which the next deploy begins"
+	}
+	return fmt.Sprintf("%s, sent %s by %s", words.Join(" ", name, f.ID), words.Stamp(f.SentAt), f.Execution)
+}
+
 var origins = map[record.Origin]string{record.ByAdopt: "taken over", record.Presumed: "probably yours"}
 
 // Origin is the word for how a record got its resource.
@@ -131,7 +141,7 @@ func Step(s record.Step) string {
 	return cmp.Or(steps[kind], Status(record.Status(kind)))
 }
 
-var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "forget": "forgotten", "restore": "kept"}
+var steps = map[string]string{"": "recorded", "settle": "waiting until ready", "follow": "rolling out", "forget": "forgotten", "restore": "kept"}
 
 // Who names the owner of a run.
 func Who(o record.Owner) string { return o.User + " on " + o.Host }

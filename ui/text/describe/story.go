@@ -247,6 +247,8 @@ func (s *Story) Says(t *follow.Task) string {
 	switch stage := s.StageOf(t); {
 	case stage == StageRunning && t.Phase.Phase == "wait":
 		return Phase(t.Phase, s.Now).Row + ": " + t.Phase.Detail
+	case stage == StageRunning && t.Phase.Phase == "follow" && t.Phase.Detail != "":
+		return t.Phase.Detail
 	case stage == StageRunning:
 		return Phase(t.Phase, s.Now).Row
 	case s.onlyReads(t):

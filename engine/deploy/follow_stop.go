@@ -1,0 +1,115 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/words"
+)
+
+// cancelWork makes the run start no more work after a write, and stop what it has started. The first reason wins.
+func (h *halt) cancelWork(why error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.cancelled == nil {
+		h.cancelled = why
+	}
+}
+
+// workCancelled returns the reason of cancelWork, or nil.
+func (h *halt) workCancelled() error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.cancelled
+}
+
+// endSuperseded stops work that the template no longer asks for, and records how it has ended.
+func (t *task) endSuperseded(ctx context.Context, rec *record.Record) ending {
+	p, end := t.awaitWork(ctx, rec, true)
+	if end.ended() {
+		return end
+	}
+	if p.State != resource.JobSucceeded {
+		return t.recordEnd(ctx, rec, p)
+	}
+	why := describeProgress(rec.Follow.Job, p)
+	for _, param := range rec.Follow.Carries {
+		rec.Params = rec.Params.With(param, rec.Follow.Target[param])
+	}
+	rec.Follow = nil
+	return t.saveWork(ctx, rec, why)
+}
+
+// stopWork journals and sends the request to stop the record's work. It repeats that only after a refusal (S40).
+func (t *task) stopWork(ctx context.Context, rec *record.Record) ending {
+	job := rec.Follow.Job
+	name := decide.NameOfJob(job)
+	call := cmp.Or(job.Cancel, "stop")
+	stopping := words.WorkStopping.With(name).String()
+	for tries := 1; ; tries++ {
+		var end ending
+		err := t.journalAndSend(ctx, call, func() (time.Time, bool) {
+			end = t.commitWork(ctx, rec, record.StepCall(rec.ID, call, "before"), stopping)
+			return t.now(), !end.ended()
+		}, func(ctx context.Context) error {
+			t.phase("follow", stopping, time.Time{})
+			began := t.now()
+			err := t.follower().Stop(ctx, job)
+			t.emitCall(call, job.ID, began, err)
+			return err
+		})
+		if err == nil {
+			return end
+		}
+		// A second stop does no harm, so even a lost answer is worth another try. A failing run tries too, unlike for other calls.
+		mayPass := resource.Is(err, resource.Throttled) || resource.Is(err, resource.Busy) || resource.Is(err, resource.Uncertain)
+		if !mayPass || tries == maxStopTries || !t.sleep(ctx, crash.Scale(t.backoff(tries, longestPause))) {
+			return failed(words.WorkNotStopped.With(name, err))
+		}
+	}
+}
+
+const maxStopTries = 6
+
+// stopUnattendedWork stops the work that no task is waiting for, if the run has cancelled its work. An earlier run may have started
+// that, and this one has not got to its resource, or its wait has timed out.
+func (d *deployment) stopUnattendedWork(ctx context.Context) {
+	if d.halt.workCancelled() == nil || d.halt.stopped() != nil {
+		return
+	}
+	for _, rec := range d.records.Find(func(r *record.Record) bool { return r.Follow.Started() && r.Current() }) {
+		p, supported := d.env.Cloud.Provider(rec.Type)
+		if !supported || d.remover(rec.Ref()) == nil { // --only leaves it out.
+			continue
+		}
+		t := &task{activeRun: d.activeRun, provider: p, planned: &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen}}
+		if end := t.awaitSuccess(crash.With(ctx, rec.ID), &rec); end.ended() {
+			d.out.emit(event.Warning{ID: rec.ID, Text: end.reason()})
+		}
+	}
+}
+
+// reportWork is all that a recovery does with work that was started: it reads how that stands, and records its ID if that was missing.
+func (t *task) reportWork(ctx context.Context, rec *record.Record) ending {
+	p, end, err := t.pollWork(ctx, rec)
+	if end.ended() {
+		return end
+	}
+	if err != nil {
+		return leftUnfinished(rec, failed(err))
+	}
+	status := describeProgress(rec.Follow.Job, p)
+	if p.State == resource.JobAbsent || p.State == resource.JobBusy { // One read cannot rule it out.
+		status = words.WorkSought.With(decide.NameOfJob(rec.Follow.Job)).String()
+	}
+	report := words.WorkLeftOpen.With(status)
+	t.phase("follow", report.String(), time.Time{})
+	return ends(event.Done, report)
+}

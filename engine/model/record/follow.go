@@ -1,0 +1,43 @@
+package record
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Follow is work that is owed after a write, such as a shift of traffic (S79). It is committed before that write.
+// Its values are sealed, and it is never changed in place.
+type Follow struct {
+	// Job is the latest try. Once that has failed or was stopped, only its FollowUp stays, so that a later deploy starts afresh.
+	resource.Job
+	// Target has the values of the triggers that the work brings out.
+	Target value.Map `json:"target,omitempty"`
+	// New is set if the work belongs to the object's create; see resource.Policy.
+	New bool `json:"new,omitempty"`
+	// Execution is the run that sent the start.
+	Execution string `json:"execution,omitempty"`
+}
+
+// Started reports whether a start may have been sent, and no run has recorded the end of that work. f may be nil.
+func (f *Follow) Started() bool { return f != nil && f.Call != "" && !f.SentAt.IsZero() }
+
+// Owed returns the work without its try.
+func (f *Follow) Owed() *Follow {
+	return &Follow{Job: resource.Job{FollowUp: f.FollowUp}, Target: f.Target, New: f.New}
+}
+
+// Changes returns the params that the service changes while it works. f may be nil.
+func (f *Follow) Changes() []string {
+	if f == nil {
+		return nil
+	}
+	return slices.Concat(f.Carries, f.Moves)
+}
+
+// StepFollow is the step that records how far the work after a write is.
+func StepFollow(id string) string { return StepPersist(id) + ":follow" }
+
+// IsFollow reports whether the step is a StepFollow.
+func (s Step) IsFollow() bool { return s.Name == StepFollow(s.ID) }
