@@ -180,7 +180,6 @@ func (s *Server) accept(c *call, r *ResourceRequest) progress {
 
 // settle starts the handlers whose time has come. The caller holds the lock.
 func (s *Server) settle(now time.Time) {
-	s.advanceShifts(now)
 	changed := false
 	for _, r := range s.state.Requests[s.settled:] {
 		if !r.waiting() || now.Before(r.StartsAt) {
