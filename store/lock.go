@@ -53,7 +53,7 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 	}
 	if s.team != nil && (h.NeedsUpgrade || len(h.Basis.Guards) > 0) {
 		if err := s.team.checkUpgraded(ctx); err != nil {
-			return record.Lock{}, fmt.Errorf("%s has guards, which older releases would pass over: %w", h.Stack.Name, err)
+			return record.Lock{}, fmt.Errorf("%s has guards or a rollout, which older releases would pass over: %w", h.Stack.Name, err)
 		}
 	}
 	keys, _ := s.keyFile() // SealerOf reports a bad key file

@@ -157,10 +157,11 @@ func (w *alarmWatch) linger(ctx context.Context) {
 	}
 }
 
-// fail ends the deploy as a failed resource would.
+// fail ends the deploy as a failed resource would, and stops the rollouts that are under way.
 func (w *alarmWatch) fail(stop *AlarmStop, why error) {
 	w.alarmStop = stop
 	w.halt.drain(whyAlarm)
+	w.halt.cancelWork(why)
 	w.addResult(&plan.Item{ID: event.WatchID}, w.settle(ItemResult{ID: event.WatchID, Action: action.Watch, Result: event.Failed, Reason: why.Error()}, true))
 }
 
