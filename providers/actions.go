@@ -24,6 +24,7 @@ var ownActions = map[string][]string{
 // moreActions are those that the registry does not name.
 var moreActions = map[string]map[string][]string{
 	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
+	"AWS::AutoScaling::AutoScalingGroup": refreshActions,
 	"AWS::CodeBuild::Project":            passRole,
 	"AWS::Config::ConfigurationRecorder": passRole,
 	"AWS::DLM::LifecyclePolicy":          passRole,
@@ -65,6 +66,12 @@ var namespaceWithZone = map[string][]string{
 	"read":   {"servicediscovery:GetOperation"},
 	"update": {"route53:ChangeResourceRecordSets"},
 	"delete": {"route53:DeleteHostedZone"},
+}
+
+// refreshActions are those of an instance refresh, and of the wait for a new group's health.
+var refreshActions = map[string][]string{
+	"read":   {"autoscaling:DescribeAutoScalingGroups", "autoscaling:DescribeInstanceRefreshes"},
+	"update": {"autoscaling:CancelInstanceRefresh", "autoscaling:StartInstanceRefresh"},
 }
 
 // members are the actions of a type that adds to a list of another object.

@@ -2,13 +2,16 @@ package providers
 
 import (
 	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/guards"
+	"reclaim/providers/aws/refresh"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/shift"
 )
 
 // followers has the Cloud Control types whose writes may be followed by work. Each function gets the type's provider, for its reads.
 var followers = map[string]func(*session.Session, resource.Provider) resource.Follower{
-	shift.Type: shift.Open,
+	guards.Group: refresh.Open,
+	shift.Type:   shift.Open,
 }
 
 // cloudControlProvider is all that the provider of a Cloud Control type can do.

@@ -11,7 +11,9 @@ import (
 )
 
 func (s *Subject) compare(obs *resource.Observation) diff.Result {
-	return diff.Compare(s.Comparison(obs))
+	res := diff.Compare(s.Comparison(obs))
+	s.markSwaps(res.Fields)
+	return res
 }
 
 // Comparison returns all that is known of the subject's values, with a read that may be nil.

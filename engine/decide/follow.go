@@ -44,14 +44,15 @@ func (s *Subject) Work(obs *resource.Observation, fields []diff.Field) Work {
 	return w
 }
 
-// WorkAfterCreate returns the work that a new object with the subject's params must pass.
-func (s *Subject) WorkAfterCreate() Work {
+// WorkAfterCreate returns the work that a new object with the subject's params must pass. replaces is as in resource.Policy.
+func (s *Subject) WorkAfterCreate(replaces bool) Work {
 	follower, follows := s.Provider.(resource.Follower)
 	if !follows || s.shared.graph == nil {
 		return Work{}
 	}
 	c := resource.Change{Desired: s.Desired, Observed: &resource.Observation{Params: s.Desired}, Policy: s.policy}
 	c.Policy.New = true
+	c.Policy.Replaces = replaces
 	return s.askFollower(follower, c)
 }
 
@@ -84,6 +85,7 @@ func (s *Subject) changeToFollow(obs *resource.Observation, fields []diff.Field)
 	completesCreate := s.Record != nil && (s.Record.Status == record.Creating || s.Record.Status == record.Acknowledged)
 	if owed := s.owed(); owed != nil {
 		c.Policy.New = owed.New
+		c.Policy.Replaces = owed.New && s.isSuccessor()
 		c.Write = slices.Clone(owed.Triggers)
 		c.Recorded = withValuesOf(c.Recorded, s.Record.Params, owed.Carries) // No write has sent them.
 	}
@@ -163,11 +165,15 @@ func (s *Subject) noteWork(it *plan.Item) {
 	case !s.Wanted || !it.CanRun() || it.Action == action.Wait:
 	case it.Action == action.Create, it.Action == action.Replace:
 		if !reusesObject {
-			w = s.WorkAfterCreate()
+			w = s.WorkAfterCreate(it.Action == action.Replace)
 		}
 	case obs != nil:
 		w = s.Work(obs, it.Fields)
 		it.Then = s.describeBeforeWrite(w, obs, it.Fields)
+		if edits := s.swapEdits(it); len(edits) > 0 && it.Action == action.Update { // Only the run can tell, so the plan shows the swap.
+			it.Then = append(it.Then, s.whyNotInPlace(edits))
+			w = s.WorkAfterCreate(true)
+		}
 	}
 	if w.Next != nil && !w.Resumes {
 		it.Then = append(it.Then, thenDoes[w.Next.Kind].With(w.Next.Settings))

@@ -175,6 +175,7 @@ func (s *Subject) want(g *Goal) {
 		s.inPlace = r.KeptInPlace()
 		s.unmet = sh.graph.Unmet(r)
 		s.leftToOthers = r.HandedOver()
+		s.swappedBy = r.Triggers(resource.SwapMachines)
 		s.policy = r.Policy(g.Facts)
 		s.policy.Back = sh.goesBack()
 		s.policyNeeds, s.policyCircle = sh.graph.PolicyNeeds(r)

@@ -57,7 +57,7 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 	case len(s.runState().RefusedInPlace) > 0:
 		it.Explain(words.NeedsReplacement.With(plan.JoinPaths(cause)))
 	default:
-		it.Explain(words.Immutable.With(words.Settings(cause)))
+		it.Explain(s.whyNotInPlace(cause))
 	}
 	s.planOldFate(it, contested)
 }

@@ -27,6 +27,9 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.InvalidRead, words.ImpossibleValue.With())
 		return
 	}
+	if s.blockIfNameStopsSwap(it) {
+		return
+	}
 	changes := ClassifyChanges(res.Fields)
 	write := changes.Write
 	cause := s.replacementCauses(res.Fields, obs)

@@ -47,7 +47,11 @@ func (d *deployment) mustFinish(it *plan.Item, used []string) bool {
 	if !createsOrUpdates || it.MayBeReplaced() || len(it.Then) > 0 {
 		return true
 	}
-	schema := d.req.Graph.Resource(it.ID).Schema
+	r := d.req.Graph.Resource(it.ID)
+	if it.Action == action.Create && len(r.Policy(nil).Creation) > 0 { // The end of the create is all that stands in for its signals.
+		return true
+	}
+	schema := r.Schema
 	for _, f := range it.Fields {
 		// Of a value that no read returns, only the end of the request shows that it was applied.
 		unreadable := f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown

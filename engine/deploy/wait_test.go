@@ -37,6 +37,15 @@ func TestNoWaitSkipsOnlyWhatNothingNeeds(t *testing.T) {
 	}
 }
 
+func TestNoWaitStillAwaitsACreateThatAsksForSignals(t *testing.T) {
+	w := newCustomWorld(t)
+	w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Slow, Delay: time.Minute})
+	w.exits(0, w.deployWith(stack(strings.Replace(slowHub, "Properties", "CreationPolicy: {ResourceSignal: {}}, Properties", 1)), noWait))
+	if running := w.records()["Hub"].Running; running != "" {
+		t.Errorf("the request %s was left running", running)
+	}
+}
+
 func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
 	t.Parallel()
 	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: 0, awssim.HalfMade: 1} {

@@ -2,10 +2,6 @@ package words
 
 // What a template asks for, and Reclaim cannot carry out. A short form names what is given up.
 var (
-	NoRollingUpdate = defineRow("guard.no-rolling-update", "the rolling update",
-		"Reclaim cannot carry out %1, so the running instances stay as they are when the group's launch settings change.")
-	NoReplacingUpdate = defineRow("guard.no-replacing-update", "the new group",
-		"Reclaim cannot carry out %1, so the group and its running instances stay when its launch settings change.")
 	NoSignals = defineRow("guard.no-signals", "the wait for signals",
 		"Its %1 asks for signals, but those go to CloudFormation, so nothing shows that what is new has started well.")
 	NoCreationKey = defineRow("guard.no-creation-key", "its CreationPolicy",

@@ -110,14 +110,32 @@ func (r *Resource) guards() resource.Guards {
 	return r.Schema.Guards
 }
 
-// HandedOver returns the params that the UpdatePolicy tells a deploy to leave alone until the template edits them.
-func (r *Resource) HandedOver() (paths []value.Path) {
+// updateRequests returns what those keys of the UpdatePolicy ask for that fit the type.
+func (r *Resource) updateRequests() (requests []resource.UpdateGuard) {
 	for _, key := range r.updatePolicy.Keys() {
-		if request := r.guards().Update[key]; request != nil {
-			paths = append(paths, request(r.updatePolicy[key]).HandsOver...)
+		if read := r.guards().Update[key]; read != nil {
+			requests = append(requests, read(r.updatePolicy[key]))
 		}
 	}
+	return requests
+}
+
+// HandedOver returns the params that the UpdatePolicy tells a deploy to leave alone until the template edits them.
+func (r *Resource) HandedOver() (paths []value.Path) {
+	for _, request := range r.updateRequests() {
+		paths = append(paths, request.HandsOver...)
+	}
 	return paths
+}
+
+// Triggers returns the params for whose edits the UpdatePolicy asks for a rollout of this kind.
+func (r *Resource) Triggers(kind resource.Rollout) (params []string) {
+	for _, request := range r.updateRequests() {
+		if request.Rollout == kind {
+			params = append(params, request.Triggers...)
+		}
+	}
+	return params
 }
 
 // Unmet lists what a resource of the graph asks for and cannot get.
@@ -142,12 +160,6 @@ func (r *Resource) unmetOfCreation() (unmet []Unmet) {
 	return unmet
 }
 
-// rollouts has the sentence for each rollout. Reclaim carries out none of them.
-var rollouts = map[resource.Rollout]words.Code{
-	resource.RollMachines: words.NoRollingUpdate,
-	resource.SwapMachines: words.NoReplacingUpdate,
-}
-
 func (r *Resource) unmetOfUpdate() (unmet []Unmet) {
 	at := r.declared.updatePolicy
 	for _, key := range r.updatePolicy.Keys() {
@@ -160,9 +172,6 @@ func (r *Resource) unmetOfUpdate() (unmet []Unmet) {
 			continue
 		}
 		request := read(r.updatePolicy[key])
-		if request.Rollout != resource.NoRollout {
-			unmet = append(unmet, Unmet{Why: rollouts[request.Rollout].With(key), OfEdits: true, Params: request.Triggers, at: at})
-		}
 		if request.Signals {
 			unmet = append(unmet, Unmet{Why: words.NoSignals.With("UpdatePolicy"), OfNew: true, OfEdits: true, Params: request.Triggers, at: at})
 		}
@@ -172,8 +181,9 @@ func (r *Resource) unmetOfUpdate() (unmet []Unmet) {
 
 // unmetInit finds the metadata of cfn-init on a resource, or on what its machines boot from.
 func (g *Graph) unmetInit(r *Resource) []Unmet {
+	rolls := r.Triggers(resource.RollMachines) // A refresh starts machines too.
 	if at := r.declared.initMetadata(); at != nil {
-		return []Unmet{{Why: words.NoInit.With(), OfNew: true, at: at}}
+		return []Unmet{{Why: words.NoInit.With(), OfNew: true, OfEdits: len(rolls) > 0, Params: rolls, at: at}}
 	}
 	types := r.guards().BootsFrom
 	if len(types) == 0 {
@@ -181,7 +191,7 @@ func (g *Graph) unmetInit(r *Resource) []Unmet {
 	}
 	for _, use := range r.Uses() {
 		if source := g.byID[use.ID]; source != nil && slices.Contains(types, source.Type) && source.UsesInit() {
-			return []Unmet{{Why: words.NoInitThrough.With(source.ID), OfNew: true, at: r.declared.node}}
+			return []Unmet{{Why: words.NoInitThrough.With(source.ID), OfNew: true, OfEdits: len(rolls) > 0, Params: rolls, at: r.declared.node}}
 		}
 	}
 	return nil

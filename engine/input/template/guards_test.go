@@ -39,11 +39,11 @@ Resources:
   Image: {Type: Test::Any, Metadata: {AWS::CloudFormation::Init: {}}}
   R: {Type: Test::Group, %s}`
 	for attributes, want := range map[string][]words.Code{
-		"UpdatePolicy: {Roll: {}}":                                    {words.NoRollingUpdate},
-		"UpdatePolicy: {Roll: {Wait: true}}":                          {words.NoRollingUpdate, words.NoSignals},
-		"UpdatePolicy: !If [Always, {Roll: {}}, !Ref AWS::NoValue]":   {words.NoRollingUpdate},
-		"UpdatePolicy: !If [Never, {Roll: {}}, !Ref AWS::NoValue]":    nil,
-		"UpdatePolicy: {Roll: !If [Never, {}, !Ref AWS::NoValue]}":    nil,
+		"UpdatePolicy: {Roll: {}}":                                    nil,
+		"UpdatePolicy: {Roll: {Wait: true}}":                          {words.NoSignals},
+		"UpdatePolicy: !If [Always, {Rol: {}}, !Ref AWS::NoValue]":    {words.NoUpdateKey},
+		"UpdatePolicy: !If [Never, {Rol: {}}, !Ref AWS::NoValue]":     nil,
+		"UpdatePolicy: {Rol: !If [Never, {}, !Ref AWS::NoValue]}":     nil,
 		"UpdatePolicy: {Rol: {}}":                                     {words.NoUpdateKey},
 		"UpdatePolicy: {StopBeforeUpdate: false}":                     nil,
 		"UpdatePolicy: {EnableVersionUpgrade: true}":                  nil,

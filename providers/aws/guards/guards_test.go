@@ -13,7 +13,8 @@ func TestSwitchesOfAGroup(t *testing.T) {
 	for _, c := range []struct {
 		setting value.Value
 		on      bool
-	}{{value.Value{}, false}, {value.Of(false), false}, {value.Of("false"), false}, {value.Of("true"), true}, {value.Wait("Other"), true}} {
+	}{{value.Value{}, false}, {value.Of(false), false}, {value.Of("false"), false}, {value.Of("False"), false},
+		{value.Of("true"), true}, {value.Wait("Other"), true}} {
 		with := func(name string) value.Value { return value.OfMap(value.Map{name: c.setting}) }
 		replaces := update["AutoScalingReplacingUpdate"](with("WillReplace")).Rollout == resource.SwapMachines
 		signals := update["AutoScalingRollingUpdate"](with("WaitOnResourceSignals")).Signals

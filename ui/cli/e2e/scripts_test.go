@@ -41,6 +41,7 @@ func TestScripts(t *testing.T) {
 			env.Setenv("MACHINE", store.MachineID())
 			env.Setenv("LIBRARY", releases)
 			env.Setenv("CANARY", canaries)
+			env.Setenv("ROLLING", filepath.Join(canaries, "../rolling"))
 			env.Defer(takeTurn())
 			cloud, err := startCloud("sim-script")
 			if err == nil {
