@@ -152,7 +152,9 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 			}
 		}
 	}
-	reached[string(verdict.DependencyBlocked)] = true // the planner gives this reason, since it depends on another resource
+	// The planner gives these reasons, since they depend on another resource or on the stack.
+	reached[string(verdict.DependencyBlocked)] = true
+	reached[string(verdict.Forbidden)] = true
 	for _, a := range constants(t, "action", "Create") {
 		if !reached[a] || !slices.Contains(plan.Actions(), action.Kind(a)) {
 			t.Errorf("action %q is not reached, or not in Actions", a)
