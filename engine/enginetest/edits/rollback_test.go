@@ -119,7 +119,11 @@ func checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []r
 	if !p.HasTemplate() {
 		fail("the rollback has no source", "%v", p.Notes)
 	}
-	if p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) }) {
+	// AWS shows a definition with its substitutions filled in. If that write was not answered, nothing says whose text it is (S24).
+	mayBeRewritten := func(it *plan.Item) bool {
+		return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == it.ID && r.Pending["DefinitionSubstitutions"].IsSet() })
+	}
+	if p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) && !mayBeRewritten(it) }) {
 		fail("a rollback takes a deployed value for a stranger's", "nobody has changed anything")
 	}
 	// A resource that is retained, or that has no object of its own in the cloud, is lost without a trace there.

@@ -214,6 +214,7 @@ func (x *run) checkWrite(p *process, o *object, call string) {
 	v := o.last()
 	o.raced = o.raced || p.execution != x.holder
 	since := p.lastRead(o.typ, o.key())
+	changedUnseen := v.stranger && v.n > p.planned && v.n <= since && o.versions[0].n <= p.planned
 	switch {
 	case o.stranger && call == "Tag" && x.takesOver(p, o):
 		o.adopted = true
@@ -224,8 +225,9 @@ func (x *run) checkWrite(p *process, o *object, call string) {
 		x.broken("%s was sent to a stranger's %s", call, o.id)
 	case call != "Tag" && x.another(v) && v.n <= since:
 		x.broken("S4: %s was sent to %s, which another store has marked as its own", call, o.id)
-	case p.plan != nil && !p.completes(o.forID) && (call != "Tag" || x.adopt[o.forID] == "") &&
-		v.stranger && v.n > p.planned && v.n <= p.lastRead(o.typ, o.key()) && o.versions[0].n <= p.planned && !p.shows(o.forID, call):
+	case p.plan == nil, p.completes(o.forID):
+	case call == "Tag" && (x.adopt[o.forID] != "" || p.reclaims(o.forID)): // What is proven ours is kept and tagged unasked (S19).
+	case changedUnseen && !p.shows(o.forID, call):
 		x.broken("%s was sent to %s, whose change by somebody else its plan did not show", call, o.id)
 	}
 }
@@ -243,6 +245,11 @@ func (p *process) completes(id string) bool {
 	return slices.ContainsFunc(p.plan.Items, func(it plan.Item) bool {
 		return it.ID == id && it.Action == action.Wait && it.Status != record.Created
 	})
+}
+
+// reclaims reports whether the plan keeps the object of an unfinished create.
+func (p *process) reclaims(id string) bool {
+	return p.plan.Any(func(it *plan.Item) bool { return it.ID == id && it.Action == action.Reclaim })
 }
 
 // shows reports whether the plan of the process shows what a call writes.
