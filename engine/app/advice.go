@@ -106,16 +106,17 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
+	isStuck := len(advice.Next) == 0 && p.isStuck() // A preparation may lift the block.
 	switch {
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
-	case hasWork && !a.getsNowhere(run, merged):
+	case hasWork && !a.getsNowhere(run, merged) && !isStuck:
 		a.addAllowing(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.addIgnoringProtection(&advice, run, merged)
 	}
-	for _, part := range p.plans() {
-		advice.Join(a.adviseOnRecreating(ctx, part))
+	if len(p.parts) == 1 { // One stack cannot go back without those that it takes along.
+		advice.Join(a.adviseOnRecreating(ctx, p.parts[0].Plan))
 	}
 	return advice
 }
@@ -173,6 +174,18 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
 	mayStall := goesBack || p.Any((*plan.Item).Forbidden)
 	return whole || (mayStall && allWaitsForBlocked(p))
+}
+
+// isStuck reports whether what is blocked in one stack keeps the others from starting, whatever is approved.
+func (p prospect) isStuck() bool {
+	if len(p.parts) < 2 {
+		return false
+	}
+	first := p.parts[0].Plan
+	if first.Verb == plan.VerbRollback && allWaitsForBlocked(first) { // The stacks that it takes along wait for it.
+		return true
+	}
+	return !p.begun && slices.ContainsFunc(p.changes, (*Change).hasBlockedImporter)
 }
 
 // allWaitsForBlocked reports whether no approval would let a step start.

@@ -73,16 +73,18 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	case len(at.part.Removes) > 0:
 		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
 	default:
-		a.addRetry(ctx, advice, at, left, outcome)
+		a.addRetry(ctx, advice, at, left, outcome, isAutomaticRollback && slices.ContainsFunc(e.Items, wasKept))
 	}
 	if e.Plan.Verb == plan.VerbRollback && (stoppedShort || e.Plan.LeavesUpdates) {
 		a.addRestOfRollback(ctx, advice, e, at.change)
 	}
 }
 
-// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy that lacked no approval is planned first, since only
-// a new plan knows what the run has left, and so what the rest needs and loses.
-func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, o *deploy.Outcome) {
+func wasKept(it deploy.ItemResult) bool { return it.Result == event.Kept }
+
+// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy is planned first if it lacked no approval, or if its
+// rollback has retained something. Only a new plan knows what the run has left, and so what the rest needs and loses.
+func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, o *deploy.Outcome, retained bool) {
 	c := at.change
 	p := prospectOf(a.invocationOf(left), c, left)
 	if p.looksMoved() && c.asked.Verb != "" { // It is the command that the plan has suggested, too.
@@ -107,7 +109,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
 		return
 	}
-	if isDeploy && wasApproved && !p.looksMoved() {
+	if isDeploy && (wasApproved || retained) && !p.looksMoved() {
 		advice.Add(planning)
 		return
 	}

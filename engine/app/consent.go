@@ -36,7 +36,7 @@ func (a *App) consentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
 	if err != nil {
 		return consent{}, err
 	}
-	for _, note := range a.needless(p, given) {
+	for _, note := range a.needless(p, given, inv) {
 		a.passOn(table.In(note.String()))
 	}
 	c := consent{given: given, standing: plan.Grants{}, losses: inv.Losses, alarms: alarms}

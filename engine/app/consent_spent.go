@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -62,15 +63,20 @@ var grantEffects = map[plan.Grant]string{
 }
 
 // needless names the approvals that have no effect.
-func (a *App) needless(p *plan.Plan, given plan.Grants) (notes []words.Fact) {
+func (a *App) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Fact) {
+	takeOvers, _ := Assignments("--take-over", inv.TakeOver) // grantsByName has checked them
 	used := usedGrants(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
+		it := p.Item(id, 0)
+		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
 		for _, grant := range lists.SortedKeys(given[id]) {
 			switch {
 			case grant == plan.GrantChange, used[id][grant]:
 			case grantEffects[grant] != "" && p.Any(isBlocked):
 				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
+			case grant == plan.GrantAdopt && hasAnother:
+				notes = append(notes, words.NeedlessTakeOver.With(id, it.Physical, a.Line("state", "forget", p.Stack.Name, id)))
 			case grantEffects[grant] != "":
 				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
 			case grant == plan.GrantDeleteFirst && used[id][plan.GrantReplace]:

@@ -113,9 +113,9 @@ func (a *App) appStacks(t *target) []string {
 	return t.appStacks()
 }
 
-// hasLeftList reports whether a stack was deployed as one of the reclaim.yaml, is no longer listed, and still has resources.
-// isNeeded is set if a listed stack seems to be the same one under a new name, or wants a resource of it back.
-func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isNeeded bool) {
+// hasLeftList reports whether a stack was deployed as one of the reclaim.yaml, and is no longer listed. isObsolete is set if it has
+// resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
+func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool) {
 	file, _ := a.Project() // a plan reports its problems
 	runs, _ := v.Executions(id)
 	last := record.LastDeploy(runs)
@@ -123,15 +123,16 @@ func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID)
 	if !wasListed || file.Stacks[id.Name].Name != "" {
 		return false, false
 	}
-	records, _, _ := v.Records(id)
+	isNeeded := false
 	for _, t := range listedTargets(file) {
 		s, _ := stackOfApp(t, file)
 		// Another reclaim.yaml may lie in a folder below this one, and have no stack in common with it.
 		isSameApp := slices.Contains(last.Basis.AppStacks, s.name) && s.hasLeft(ctx, last)
-		hasLeft = hasLeft || (isSameApp && len(records) > 0)
+		hasLeft = hasLeft || isSameApp
 		isNeeded = isNeeded || s.succeeds(ctx, v, id) || s.wantsBack(v, id)
 	}
-	return hasLeft, isNeeded
+	records, _, _ := v.Records(id)
+	return hasLeft, hasLeft && len(records) > 0 && !isNeeded
 }
 
 // noteUnlisted names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
@@ -146,8 +147,8 @@ func (a *App) noteUnlisted(ctx context.Context, r *Rollout) {
 	ids, _ := a.StackIDs(ctx) // the plans have reported an unreadable store
 	for _, id := range ids {
 		isRemoved, _ := read(ctx, a, func(v record.View) (bool, error) {
-			hasLeft, isNeeded := a.hasLeftList(ctx, v, id)
-			return hasLeft && !isNeeded, nil
+			_, isObsolete := a.hasLeftList(ctx, v, id)
+			return isObsolete, nil
 		})
 		if isRemoved {
 			a.notify(words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
@@ -157,9 +158,9 @@ func (a *App) noteUnlisted(ctx context.Context, r *Rollout) {
 
 // markUnlisted is markRemoved for a stack that has left a reclaim.yaml.
 func (a *App) markUnlisted(v record.View, s *Status) {
-	hasLeft, isNeeded := a.hasLeftList(context.Background(), v, s.ID)
+	hasLeft, isObsolete := a.hasLeftList(context.Background(), v, s.ID)
 	s.Removed = s.Removed || hasLeft
-	if hasLeft && !isNeeded {
+	if isObsolete {
 		s.destroyArgs = []string{"destroy", shortName(v, s.ID)}
 	}
 }

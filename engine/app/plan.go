@@ -142,9 +142,11 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	}
 	o.Notes = append(o.Notes, unmatched...)
 	a.addThrowawayOptions(&o, w.stack)
+	var renamed []string
 	if !o.Throwaway {
-		o.Notes = append(o.Notes, a.renamedNotes(ctx, w, t, request.Pairs)...)
+		renamed = a.renamedNotes(ctx, w, t, request.Pairs)
 	}
+	o.Notes = append(o.Notes, renamed...)
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())
 	}
@@ -172,6 +174,9 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 		o.InCloudFormation = w.cloud.InCloudFormation
 	}
 	if err := a.makePlan(ctx, c, t, moves, o); err != nil {
+		for _, note := range renamed { // The former stack may be why, as when it has the exports.
+			a.passOn(note)
+		}
 		return nil, err
 	}
 	return c, c.save(ctx)

@@ -39,6 +39,14 @@ func (r *Rollout) checkImporters() {
 
 func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importerStays }
 
+// hasBlockedImporter reports whether a change would be refused because an importer has a resource that no approval lets follow.
+func (c *Change) hasBlockedImporter() bool {
+	canRun := func(_ *Step, it *plan.Item) bool { return it.CanRun() }
+	return c.rollout != nil && slices.ContainsFunc(c.rollout.Planned(), func(s *Step) bool {
+		return s.Change == c && c.rollout.checkImportersOf(s, canRun) != nil
+	})
+}
+
 func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) bool) error {
 	for _, i := range exporter.Change.impacts {
 		importer := r.stepOf(i)

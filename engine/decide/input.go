@@ -52,6 +52,7 @@ type Shared struct {
 	parentReads sync.Map           // by *record.Record; see checkParents
 	memo        *resource.Memo     // nil if searches must be thorough
 	target      string             // see GoBack
+	withOthers  bool               // see GoBack
 	undone      []string
 	history     *state.History // see UseHistory
 }

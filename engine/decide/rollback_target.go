@@ -17,8 +17,10 @@ import (
 // A rollback to an earlier deploy decides as a deploy of that template would, with the further refusals in this file (S24).
 
 // GoBack makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it before the first one.
-func (sh *Shared) GoBack(target string, undone []string) {
+// withOthers is set if further stacks go back together with this one.
+func (sh *Shared) GoBack(target string, undone []string, withOthers bool) {
 	sh.target = target
+	sh.withOthers = withOthers
 	sh.undone = undone
 }
 
@@ -80,6 +82,9 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		return
 	}
 	instead := words.BackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))
+	if s.shared.withOthers { // --as-of is of one stack.
+		instead = words.BackDeployApp.With()
+	}
 	switch {
 	case it.Action == action.Replace && it.ReturnsTo == 0:
 		it.Lose()

@@ -56,7 +56,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.journal.wrote.Store(moved)
 	sh.plan = r.part()
 	sh.atStart.Removes = r.Plan.Removes
-	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone)
+	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
 	d := newDeployment(sh, r)
 	d.owesWatch = owed
 	if err := d.guardExports(ctx); err != nil {

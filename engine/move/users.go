@@ -166,6 +166,12 @@ func (s *usedStack) isNew(id string) bool {
 	return r == nil || (r.Made() != nil && s.recent[r.Made().Maker()] && len(r.MovedFrom) == 0)
 }
 
+// hasMovedIn reports whether a resource has come from another address with its data, and so does not start empty.
+func (s *usedStack) hasMovedIn(id string) bool {
+	r := s.state.Peek(id)
+	return r != nil && len(r.MovedFrom) > 0
+}
+
 // withData returns the records among some references that have an object of a type.
 func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Address) {
 	for _, ref := range refs {
@@ -306,7 +312,8 @@ func (f *switchFinder) byNewImport() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
 		for _, importer := range lists.Filter(f.stacks, func(s *usedStack) bool { return s.uses(old) }) {
 			for _, o := range importer.importsFrom(&to.Stack, importer.deployedAnswers()) {
-				pairs = append(pairs, to.successors(old, plan.Awaited(o.Value))...)
+				ids := lists.Filter(plan.Awaited(o.Value), func(id string) bool { return !to.hasMovedIn(id) })
+				pairs = append(pairs, to.successors(old, ids)...)
 			}
 		}
 	})

@@ -283,7 +283,7 @@ func (m *maker) use(records *state.Stack) {
 	m.state = records
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
 	if m.back != nil {
-		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone))
+		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
 	}
 	m.byText = sync.OnceValue(records.ByText)
 }

@@ -93,7 +93,7 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 		m.back.touched[s.ID] = true
 	}
 	m.since = undone
-	m.decisions.GoBack(way.Target.ID, undone)
+	m.decisions.GoBack(way.Target.ID, undone, len(o.Others) > 0)
 	if err := m.assumeMovedBack(ctx); err != nil {
 		return nil, err
 	}

@@ -57,6 +57,23 @@ func (m *maker) guardSettings(own ends) {
 			m.markSwitchOfVersion(own, r)
 		}
 	}
+	m.markLeaversOfFormerStacks(own)
+}
+
+// markLeaversOfFormerStacks marks the users that switch away from a stack which has left the app, as when it was renamed. No plan of
+// that stack is made, so no other row says it.
+func (m *maker) markLeaversOfFormerStacks(own ends) {
+	last := record.LastDeploy(m.runs)
+	if last == nil || len(m.opts.AppStacks) == 0 {
+		return
+	}
+	for i := range m.state.Others {
+		r := &m.state.Others[i]
+		hasLeft := slices.Contains(last.Basis.AppStacks, r.Stack.Name) && !slices.Contains(m.opts.AppStacks, r.Stack.Name)
+		if hasLeft && r.Status != record.Retired && m.holdsAppData(r.Type) {
+			markLeavers(own, r, words.LeavesFormerStack.With(r.Address(), m.schemaOf(r.Type).Data))
+		}
+	}
 }
 
 // markSwitchOfVersion marks the users that switch between a replaced version and its successor later than the deploy which replaced it.

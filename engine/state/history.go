@@ -125,13 +125,23 @@ func (h *History) traceNote(note *record.Tombstone) {
 		if note.Why == record.WhyLetGo {
 			fate.Kind = LetGo
 		}
-		if fate.Kind == Retained {
+		if fate.Kind == Retained && !h.isRecorded(note) {
 			h.retained = append(h.retained, note)
 		}
 		// A note follows a rename of its resource, so its own address may be none of those that it has left.
 		present := []record.Departure{{From: note.Address(), Execution: note.DroppedBy()}}
 		h.trace(fate, note.CreatedBy, note.MovedFrom, slices.Concat(note.DroppedFrom, present))
 	}
+}
+
+// isRecorded reports whether a record has a note's object again, as after a take-over.
+func (h *History) isRecorded(note *record.Tombstone) bool {
+	for r := range h.stack.All {
+		if r.Type == note.Type && r.Key.Equal(note.Key) {
+			return true
+		}
+	}
+	return false
 }
 
 // trace files an object under each address of this stack that it has left.
@@ -164,7 +174,7 @@ func (h *History) isUndone(run string) bool {
 	return undone
 }
 
-// Retained returns the notes of the objects that a policy has kept, in all stacks of the scope.
+// Retained returns the notes of the objects that a policy has kept and no record has, in all stacks of the scope.
 func (h *History) Retained() []*record.Tombstone { return h.retained }
 
 // AnyType asks about an object of whatever type.

@@ -32,6 +32,7 @@ var (
 	DecideOtherObject   = define("approval.decide-object", "--decide %1: the plan would reclaim %2, not %3")
 	OnlySpent           = define("approval.only-spent", "--only %1: it is removed already")
 	NeedlessIfBlocked   = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
+	NeedlessTakeOver    = define("approval.needless-take-over", "--take-over %1 has no effect, because %1 is %2. To use another, let go of this one first: %3")
 	Needless            = define("approval.needless", "%1 %2 has no effect: this plan does not %3")
 	NeedlessDeleteFirst = define("approval.needless-order",
 		"--allow-replace %1=delete-first allows that order but does not force it: this plan creates the new %1 first. To delete the old one first: %2")

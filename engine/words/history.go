@@ -39,7 +39,9 @@ var (
 		"Its users come back from %1. What was written to that one since (%2) stays behind.")
 	MayStartEmptyAs = defineRow("data.may-start-empty-as", "may start empty as %1",
 		"Its users stop using it, and %1 is new and empty. What is in this one (%2) stays behind. If the two are one, deploy with %3")
-	MoreRetained   = define("data.more-retained", "Earlier runs also retained %1, which may be the one with the data.")
+	MoreRetained      = define("data.more-retained", "Earlier runs also retained %1, which may be the one with the data.")
+	LeavesFormerStack = defineRow("data.leaves-former-stack", "leaves a former stack",
+		"It stops using %1, whose stack has left the app. What is in that one (%2) stays behind.")
 	LeavesReplaced = defineRow("data.leaves-replaced", "leaves the replaced one",
 		"It stops using %1, which was replaced. What is in that one (%2) stays behind.")
 	ReturnsToReplaced = defineRow("data.returns-to-replaced", "back to the replaced one",

@@ -53,6 +53,7 @@ var (
 		"It was moved to %1, and cannot move back while a create or delete of it is unfinished. Recover or deploy the stack first.")
 	BackOldOneGoing  = defineRow("back.old-one-going", "old one is going", "The one that it replaced is being deleted.")
 	BackKeepsNewOne  = define("back.keeps-new-one", "The one that it replaced is gone. This one fits the earlier template, so it stays.")
+	BackDeployApp    = define("back.deploy-app", "A deploy of the app's earlier templates can create it again, but restores no data.")
 	BackDeployAsOf   = define("back.deploy-as-of", "A deploy can create it again, but restores no data: %1")
 	BackNotRetried   = define("back.not-retried", "It was not created. A rollback has begun, so it is not tried again.")
 	BackOnlyOrders   = define("back.only-orders", "no longer waits for what is rolled back")
