@@ -8,11 +8,11 @@ import (
 	"reclaim/engine/plan"
 )
 
-// Superseded reports whether the record's object is a revision, and the template has a newer one of the same thing.
+// Superseded reports whether the record's object is a revision, and the template has one of the same thing in its place.
 // Deleting it then loses no data, because every release does so (S25).
 func (s *Subject) Superseded() bool { return s.SupersededBy() != "" }
 
-// SupersededBy returns the logical ID of that newer revision, or "".
+// SupersededBy returns the logical ID of that revision, or "".
 func (s *Subject) SupersededBy() string {
 	schema := s.recordedSchema()
 	graph := s.shared.graph
@@ -27,16 +27,19 @@ func (s *Subject) SupersededBy() string {
 	}
 	// The CDK and SAM give each revision a logical ID of its own.
 	for _, r := range graph.Resources {
-		if r.Type == schema.Type && s.precedes(r, schema) {
+		if r.Type == schema.Type && s.givesWayTo(r, schema) {
 			return r.ID
 		}
 	}
 	return ""
 }
 
-// precedes reports whether the record's object is an older revision of what r is a revision of.
-func (s *Subject) precedes(r *template.Resource, schema *resource.Schema) bool {
-	if made := s.shared.atStart.Current(r.ID); made != nil && !made.AckedAt.IsZero() && made.AckedAt.Before(s.Record.AckedAt) {
+// givesWayTo reports whether the record's object and r are revisions of the same thing, and r is the newer one or the one that a rollback
+// returns to.
+func (s *Subject) givesWayTo(r *template.Resource, schema *resource.Schema) bool {
+	other := s.shared.atStart.Current(r.ID)
+	isNewest := other != nil && !other.AckedAt.IsZero() && other.AckedAt.Before(s.Record.AckedAt)
+	if isNewest && !s.shared.MadeByUndone(s.Record) {
 		return false
 	}
 	of := s.Record.Params[schema.RevisionOf]

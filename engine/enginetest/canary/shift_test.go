@@ -88,9 +88,6 @@ func TestAFailedShiftIsRolledBack(t *testing.T) {
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
 		consent.UndoUpdates = true
-		if newVersion := "ShopCurrentVersion3E70A6D4release2"; change.Plan.Item(newVersion, 0) != nil { // SAM retains its versions.
-			consent.AllowDataLoss = []string{newVersion}
-		}
 		result := w.runWith(w.Context(), change, consent, app.Control{}, deploy.ExitError)
 		if result.Rollback == nil || result.Rollback.Exit != deploy.ExitDone {
 			w.Fatalf("the rollback ended with %+v", result.Rollback)
