@@ -69,10 +69,20 @@ func (a *App) checkUnprotected(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	given, err := a.listedGuards(id)
-	if record.StoredGuards(runs).Protect() || given.Guards.Protect() {
+	isProtected := record.StoredGuards(runs).Protect() || given.Guards.Protect()
+	if isProtected && !a.isEmpty(ctx, id) { // Or a stack that is destroyed already would hold up the rest of its app.
 		return words.StackProtected.With(id.Name, a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection")).AsRefusal()
 	}
 	return err
+}
+
+// isEmpty is false if the records cannot be read.
+func (a *App) isEmpty(ctx context.Context, id record.StackID) bool {
+	isEmpty, _ := read(ctx, a, func(v record.View) (bool, error) {
+		records, unusable, err := v.Records(id)
+		return len(records)+len(unusable) == 0 && err == nil, nil
+	})
+	return isEmpty
 }
 
 // checkGuardsKnown refuses a saved plan if the store or reclaim.yaml has gained a guard since.

@@ -118,7 +118,7 @@ func (w *alarmWatch) begin(ctx context.Context) bool {
 func (w *alarmWatch) check(ctx context.Context) bool {
 	troubles, answered := w.read(ctx)
 	if len(troubles) > 0 {
-		w.fail(&AlarmStop{}, troubles[0].why)
+		w.fail(&AlarmStop{}, words.Facts{troubles[0].why})
 	}
 	return answered && len(troubles) == 0
 }
@@ -158,10 +158,10 @@ func (w *alarmWatch) linger(ctx context.Context) {
 }
 
 // fail ends the deploy as a failed resource would, and stops the rollouts that are under way.
-func (w *alarmWatch) fail(stop *AlarmStop, why error) {
+func (w *alarmWatch) fail(stop *AlarmStop, why words.Facts) {
 	w.alarmStop = stop
 	w.halt.drain(whyAlarm)
-	w.halt.cancelWork(why)
+	w.halt.cancelWork(why[0])
 	w.addResult(&plan.Item{ID: event.WatchID}, w.settle(ItemResult{ID: event.WatchID, Action: action.Watch, Result: event.Failed, Reason: why.Error()}, true))
 }
 
@@ -203,7 +203,7 @@ func (w *alarmWatch) readOnce(ctx context.Context) (troubles []trouble, _ error)
 		a := w.alarms[i]
 		at := slices.IndexFunc(found, func(f resource.Alarm) bool { return f.Name == t.name && (t.arn == "" || f.ARN == t.arn) })
 		switch {
-		case at < 0 && !t.mayLack:
+		case at < 0 && !t.mayLack && !a.Lifted: // One that is on its way out may have gone first.
 			troubles = append(troubles, trouble{alarm: a, why: words.AlarmMissing.With(a.Name, w.stack.Scope)})
 		case at >= 0 && found[at].Firing:
 			troubles = append(troubles, trouble{alarm: a, why: words.AlarmFires.With(a.Name, found[at].Reason), firing: true})

@@ -171,7 +171,7 @@ func (t *task) awaitSuccess(ctx context.Context, rec *record.Record) ending {
 	cancelled := t.halt.workCancelled()
 	switch {
 	case cancelled != nil:
-		return failed(words.WorkCancelled.With(cancelled, words.Join(": ", name, p.Detail)))
+		return failed(words.WorkCancelled.With(name, cmp.Or(p.Detail, "it never began"), cancelled))
 	case p.State == resource.JobFailed:
 		return failed(words.WorkFailed.With(name, p.Detail))
 	case t.lostStarts >= maxLostStarts:

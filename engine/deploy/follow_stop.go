@@ -92,6 +92,19 @@ func (d *deployment) stopUnattendedWork(ctx context.Context) {
 		t := &task{activeRun: d.activeRun, provider: p, planned: &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen}}
 		if end := t.awaitSuccess(crash.With(ctx, rec.ID), &rec); end.ended() {
 			d.out.emit(event.Warning{ID: rec.ID, Text: end.reason()})
+			d.amendResult(rec.ID, end)
+		}
+	}
+}
+
+// amendResult gives another end to a resource that has its result already.
+func (d *deployment) amendResult(id string, end ending) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for i := range d.items {
+		if d.items[i].ID == id {
+			d.items[i].Result = end.result
+			d.items[i].Reason = end.reason()
 		}
 	}
 }

@@ -39,6 +39,14 @@ func (c Choice) Typed(m record.Move) record.Move {
 	return c.chooser.typed(m)
 }
 
+// Declared returns the names in the template of one of the stacks, or nil if it was not read.
+func (c Choice) Declared(stack string) *names.Table {
+	if c.chooser == nil || len(c.chooser.named(stack)) == 0 {
+		return nil
+	}
+	return c.chooser.stack(stack).declared()
+}
+
 // IsOfFormerStack reports whether a move takes from a stack that has left the app. Such a move must be named.
 func (c Choice) IsOfFormerStack(m record.Move) bool {
 	return c.chooser != nil && c.chooser.stack(m.From.Stack).Left

@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -136,40 +135,6 @@ func (m *maker) forbid(it *plan.Item, staying, lifted record.Guards) {
 		it.Need(plan.GrantUnguarded)
 		it.Unguarded = append(it.Unguarded, words.StillForbidden.With(lifted[0].Key, lifted[0].Value))
 	}
-}
-
-// obeyNeverOfMoves counts a move as a delete in the stack that loses the name. Either stack's deploy may carry it out, so both plans ask.
-func (m *maker) obeyNeverOfMoves(ctx context.Context, items []plan.Item) error {
-	sources := map[string]*stackGuards{m.stack.Name: m.guards}
-	finders := map[string]never{}
-	for _, mv := range m.moves.Moves {
-		from := mv.From.Stack
-		if sources[from] == nil {
-			stack := record.StackID{Name: from, Scope: m.stack.Scope}
-			source, err := state.Read(ctx, m.unmoved, stack, m.env.Now())
-			if err == nil {
-				sources[from], err = m.readGuards(ctx, stack, source.Records())
-			}
-			if err != nil {
-				return err
-			}
-		}
-		if finders[from] == nil {
-			finders[from] = sources[from].never()
-		}
-		for _, it := range m.itemsOfMove(items, mv) {
-			staying, lifted := finders[from](mv.From.ID, it.Type, record.NeverDelete)
-			m.forbid(it, staying, lifted)
-		}
-	}
-	return nil
-}
-
-func (m *maker) itemsOfMove(items []plan.Item, mv record.Move) []*plan.Item {
-	if mv.To.Stack != m.stack.Name {
-		return lists.Where(m.departures, func(it *plan.Item) bool { return it.ID == mv.From.ID })
-	}
-	return lists.Where(items, func(it *plan.Item) bool { return it.ID == mv.To.ID && !it.Removal })
 }
 
 // noteGuards gives a plan the guards that its run stores, and a row for each change of them.

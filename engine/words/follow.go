@@ -43,12 +43,12 @@ var (
 
 	WorkFailed = define("follow.failed",
 		"%1 has failed: %2. The next deploy starts it again, unless the template has gone back or dropped the policy")
-	WorkCancelled  = define("follow.cancelled", "%1, so %2 did not go on")
+	WorkCancelled  = define("follow.cancelled", "%1 did not go on: %2. %3")
 	WorkNotStarted = define("follow.not-started", "%1 was not started: %2")
 	WorkNotStopped = define("follow.not-stopped", "%1 could not be stopped, and goes on in AWS: %2")
 	WorkGoesOn     = define("follow.goes-on", "%1 goes on in AWS, but this run waits no longer: %2. The next deploy waits for it")
 	WorkStaysOwed  = define("follow.stays-owed", "%1 is still to do, but this run waits no longer: %2. The next deploy goes on with it")
 	WorkTimedOut   = define("follow.timed-out", "its --timeout of %1 has passed")
 	WorkLeftOpen   = define("follow.left-open", "%1. A deploy finishes it")
-	RollbackComes  = define("follow.rollback-comes", "%1 has failed, and the deploy is rolled back")
+	RollbackComes  = define("follow.rollback-comes", "%1 has failed, and the deploy is rolled back.")
 )

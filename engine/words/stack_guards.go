@@ -5,7 +5,9 @@ var (
 	Forbidden = defineRow("guard.forbidden", "forbidden by a guard", "The guard %1: %2 forbids this.")
 	LiftFirst = define("guard.lift-first",
 		"Undo the edit, or lift the guard in reclaim.yaml: an empty list lifts all that a key had.")
-	LiftAndDeploy  = define("guard.lift-and-deploy", "Lift it in reclaim.yaml, and deploy the stack first.")
+	LiftAndDeploy    = define("guard.lift-and-deploy", "Lift it in reclaim.yaml, and deploy the stack first.")
+	MoveEscapesGuard = defineRow("guard.move-escapes", "would leave its guard",
+		"The move would take it out of the reach of the guard %1: %2. Give %3 that guard too, or lift it first.")
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it all the same, add --ignore-protection.")
 	StillForbidden = defineRow("guard.still-forbidden", "its lifted guard",
 		"The guard %1: %2 is lifted in reclaim.yaml, but counts until a whole deploy has ended well.")
@@ -26,8 +28,8 @@ var (
 	AlarmFires        = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")
 	AlarmsUnread      = define("alarm.unread", "The alarms cannot be read: %1.")
-	AlarmBeforeStart  = define("alarm.before-start", "Nothing was changed. To deploy all the same, name it in --allow-unguarded.")
-	AlarmNeedsMending = define("alarm.needs-mending", "Nothing was changed. Mend that, or correct the list under alarms in reclaim.yaml.")
+	AlarmBeforeStart  = define("alarm.before-start", "The deploy did not begin. To deploy all the same, name it in --allow-unguarded.")
+	AlarmNeedsMending = define("alarm.needs-mending", "The deploy did not begin. Mend that, or correct the list under alarms in reclaim.yaml.")
 	AlarmPassed       = define("alarm.passed", "the alarm %1 fires already, so this run does not watch it")
 	WatchCutShort     = define("alarm.watch-cut-short", "the watch was cut short, so the next deploy watches again")
 	AlarmsNeedAWS     = define("alarm.needs-aws", "%1 has local types only, so it has no account to watch alarms in. Remove alarms from it in reclaim.yaml")

@@ -19,6 +19,8 @@ type GuardRow struct {
 	Name    string // "termination protection"
 	Change  string // "on to off"
 	Loosens bool
+
+	alsoTightens bool
 }
 
 // namedGuards is how many values a row adds by name. What it drops is always listed whole.
@@ -28,7 +30,7 @@ const namedGuards = 10
 func (r *Review) Guards() (rows []GuardRow) {
 	for _, s := range r.Stacks {
 		for _, c := range s.Plan.Guards {
-			row := GuardRow{Stack: s, Loosens: c.Loosens}
+			row := GuardRow{Stack: s, Loosens: c.Loosens, alsoTightens: len(c.Adds) > 0 && c.Key != record.GuardAlarmTime}
 			row.Name, row.Change = guardChange(c)
 			rows = append(rows, row)
 		}
@@ -47,7 +49,10 @@ func (r *Review) GuardText(row GuardRow) string {
 
 // When says from when on the change counts.
 func (row GuardRow) When() string {
-	if row.Loosens {
+	switch {
+	case row.Loosens && row.alsoTightens:
+		return "at once for what it adds, and for the rest once a whole deploy has ended well"
+	case row.Loosens:
 		return "once a whole deploy has ended well"
 	}
 	return "at once"
