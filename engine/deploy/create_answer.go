@@ -50,12 +50,17 @@ func (t *task) recordAnswer(ctx context.Context, s *decide.Subject, rec *record.
 		//seed:read-before-retry
 		return proceed, false // It may have made an object, so the next round reads before anything is sent (S10).
 	}
-	end = failed(err)
+	needsNewToken := last.Spent && rec.Intent.Token != "" // The same token would return the same error.
+	// The refusal of a repeat says nothing of an earlier try that got no answer, and a new token could double its object (S11).
+	earlierTryOpen := !requestEnded && rec.Intent.MaybeExecuted()
+	if needsNewToken && earlierTryOpen {
+		return failed(err), false
+	}
 	retry = retries.shouldRetry(err)
-	if retry && last.Spent { // The same token would return the same error.
+	if retry && needsNewToken {
 		t.renewIntent(rec, s.Desired)
 	}
-	return end, retry
+	return failed(err), retry
 }
 
 // outcomeOf classifies a create's error (S10).

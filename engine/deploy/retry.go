@@ -59,9 +59,20 @@ func (r *retrier) shouldRetry(err error) bool {
 	case resource.InUse:
 		at, used := r.t.used.Load(r.rec.Ref())
 		dependentJustChanged := used && r.recent(at.(time.Time))
-		return r.recent(r.changed) || dependentJustChanged
+		if r.recent(r.changed) || dependentJustChanged {
+			return true
+		}
 	}
-	return e.Young && r.freshDependency()
+	return r.mayBeTooEarly(e)
+}
+
+// mayBeTooEarly reports whether the service may have refused the call because it does not see a new dependency yet (S14).
+// Services say so with the code of any bad value or denial, so no code is asked for. An error without one is Reclaim's own.
+func (r *retrier) mayBeTooEarly(e *resource.Error) bool {
+	refused := e.Kind == resource.Rejected || e.Kind == resource.AccessDenied || e.Kind == resource.InUse
+	curable := refused && e.Code != "" && !e.Final
+	usesDependencies := r.rec.Status != record.Deleting
+	return curable && usesDependencies && r.freshDependency()
 }
 
 // refusedFor returns how long the call has been refused. The tries count too, since a handler may take minutes to give up.
@@ -117,8 +128,9 @@ func (r *retrier) pause(ctx context.Context, refusal error) bool {
 // help it, whereas a service that throttles or is busy needs the rest.
 func (r *retrier) longestPause(refusal error) time.Duration {
 	e, ok := errors.AsType[*resource.Error](refusal)
-	mayBeTooNew := ok && (e.Young || e.Kind == resource.NotReady)
-	if !mayBeTooNew || !r.freshDependency() {
+	missesObject := ok && (e.Kind == resource.NotReady || e.Kind == resource.NotFound)
+	spreading := (missesObject && r.freshDependency()) || (ok && r.mayBeTooEarly(e))
+	if !spreading {
 		return longestPause
 	}
 	return min(max(r.paused/4, time.Second), longestPause)
@@ -149,6 +161,9 @@ func (t *task) backoff(n int, longest time.Duration) time.Duration {
 	return d - d*time.Duration(jitter)/512
 }
 
+// stillThere are the refusals that cast no doubt on the object, so the call is sent again without a read.
+var stillThere = []resource.Kind{resource.Throttled, resource.Cooldown, resource.Busy, resource.InUse}
+
 // await waits until a refused call on an existing object may be sent again, or ends the task with the service's last answer.
 func (r *retrier) await(ctx context.Context, refusal error) ending {
 	t := r.t
@@ -163,10 +178,10 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 			if end.ended() && !deletesFailed {
 				return end
 			}
-		case kind == resource.NotFound || kind == resource.NotReady: // It may really be gone, and somebody may have taken its name.
-			obs = t.read(resource.Needing(ctx, onlyOwner), r.rec.Key).Obs
-		default:
+		case slices.Contains(stillThere, kind):
 			return proceed
+		default: // It may really be gone, and somebody may have taken its name.
+			obs = t.read(resource.Needing(ctx, onlyOwner), r.rec.Key).Obs
 		}
 		if obs == nil {
 			continue

@@ -1,6 +1,8 @@
 package awssim
 
 import (
+	"slices"
+
 	"reclaim/providers/awssim/models"
 )
 
@@ -33,4 +35,19 @@ func (s *Server) nameOriginIdentity(c *call, principal map[string]any) {
 			principal["AWS"] = "arn:aws:iam::cloudfront:user/CloudFront Origin Access Identity " + identity.ID
 		}
 	}
+}
+
+// namesNewRole reports whether a policy has a principal that IAM has made too recently for other services to know it.
+// AWS also refuses a role that does not exist. The simulated cloud takes that one, because templates name roles of other stacks.
+func (s *Server) namesNewRole(c *call, sent string) bool {
+	policy, _ := models.Decode(sent) // what is no JSON names nobody
+	for _, statement := range several(policy, "Statement") {
+		principals := several(asObject(asObject(statement)["Principal"]), "AWS")
+		for _, role := range s.state.Roles {
+			if slices.Contains(principals, any(role.ARN)) && !s.rolePropagated(c, role.ARN) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -195,6 +195,9 @@ func (s *Server) putPart(c *call, word string) (any, *failure) {
 		if _, err := models.Decode(body); err != nil {
 			return nil, reject("MalformedPolicy", "Policies must be valid JSON and the first byte must be '{'")
 		}
+		if s.namesNewRole(c, body) {
+			return nil, reject("MalformedPolicy", "Invalid principal in policy")
+		}
 		if blocked, _ := r.part("publicAccessBlock"); isPublic(body) && strings.Contains(blocked, "<BlockPublicPolicy>true<") {
 			return nil, fail("AccessDenied", http.StatusForbidden,
 				"Access Denied because public policies are prevented by the BlockPublicPolicy setting in S3 Block Public Access.")

@@ -139,6 +139,9 @@ func (s *Server) setTopicAttributes(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	if c.str("AttributeName") == "Policy" && s.namesNewRole(c, c.str("AttributeValue")) {
+		return nil, reject("InvalidParameter", "Invalid parameter: Policy Error: PrincipalNotFound")
+	}
 	changed := map[string]any{c.str("AttributeName"): c.str("AttributeValue")}
 	known := append([]string{"DeliveryPolicy"}, topicAttributes...)
 	if f := setAttributes(r, changed, known); f != nil {

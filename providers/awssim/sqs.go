@@ -195,6 +195,9 @@ func (s *Server) setQueueAttributes(c *call, r *Resource) (any, *failure) {
 	if attributes["FifoQueue"] != nil {
 		return nil, reject("InvalidAttributeName", "You can specify the FifoQueue only when the queue is created.")
 	}
+	if s.namesNewRole(c, models.Text(attributes, "Policy")) {
+		return nil, reject("InvalidAttributeValue", "Invalid value for the parameter Policy.")
+	}
 	if f := configureQueue(r, attributes); f != nil {
 		return nil, f
 	}

@@ -40,7 +40,7 @@ type Error struct {
 	RequestID string    // as the service gave it
 	Executed  Tri       // was the request carried out
 	Blockers  []string  // for InUse: what is in the way
-	Young     bool      // a new dependency, such as a role, may be the cause, so a retry may help
+	Final     bool      // of a refusal or denial: no new dependency can be the cause, as with a quota (S14)
 	ServedAt  time.Time // the service's Date of the answer, where there was one
 	Refusal   Refusal   // of a create that was accepted and then failed
 	Err       error     // the cause; never match on its text

@@ -18,8 +18,6 @@ type failure struct {
 	kind resource.Kind
 	// done says whether the call at which the handler failed changed anything.
 	done resource.Tri
-	// young means that a new dependency, such as a role, may explain it. The service sees those within a minute.
-	young bool
 }
 
 // failures are the codes of handlers.
@@ -27,15 +25,15 @@ var failures = map[string]failure{
 	"AlreadyExists":                {kind: resource.AlreadyExists, done: resource.No},
 	"NotFound":                     {kind: resource.NotFound, done: resource.No},
 	"NotUpdatable":                 {kind: resource.NeedsReplacement, done: resource.No},
-	"InvalidRequest":               {kind: resource.Rejected, done: resource.No, young: true},
+	"InvalidRequest":               {kind: resource.Rejected, done: resource.No},
 	"ServiceLimitExceeded":         {kind: resource.Rejected, done: resource.No},
-	"AccessDenied":                 {kind: resource.AccessDenied, done: resource.No, young: true},
+	"AccessDenied":                 {kind: resource.AccessDenied, done: resource.No},
 	"UnauthorizedTaggingOperation": {kind: resource.AccessDenied, done: resource.No},
 	"InvalidCredentials":           {kind: resource.AccessDenied, done: resource.No},
 	"Throttling":                   {kind: resource.Throttled, done: resource.No},
 	"ResourceConflict":             {kind: resource.Busy, done: resource.No},
 	"NotStabilized":                {kind: resource.Uncertain, done: resource.Perhaps},
-	"GeneralServiceException":      {kind: resource.Uncertain, done: resource.Perhaps, young: true},
+	"GeneralServiceException":      {kind: resource.Uncertain, done: resource.Perhaps},
 	"ServiceInternalError":         {kind: resource.Uncertain, done: resource.Perhaps},
 	"InternalFailure":              {kind: resource.Uncertain, done: resource.Perhaps},
 	"ServiceTimeout":               {kind: resource.Uncertain, done: resource.Perhaps},
@@ -83,7 +81,8 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 	if event.Text("OperationStatus") == "CANCEL_COMPLETE" {
 		why = words.Cancelled.With(event.Text("RequestToken"))
 	}
-	if hook, refused := refusal(s.hooks); refused {
+	hook, stoppedByHook := refusal(s.hooks)
+	if stoppedByHook {
 		why = hook
 		f = failure{kind: resource.Rejected, done: resource.No}
 	} else if f.kind == resource.AccessDenied {
@@ -96,7 +95,7 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 		RequestID: event.Text("RequestToken"),
 		ServedAt:  s.reply.ServedAt,
 		Executed:  f.done,
-		Young:     f.young,
+		Final:     stoppedByHook || session.Final(operation, event.Text("ErrorCode"), event.Text("StatusMessage")),
 		Err:       why,
 	}
 }

@@ -26,9 +26,6 @@ func Rejected(operation, why string) error { return session.NotSent(resource.Rej
 
 // explain applies the type's knowledge to the error of a create or a write, and hides secrets in it.
 func (t *Type) explain(ctx context.Context, err error, reply session.Reply, params value.Map) error {
-	for _, code := range t.RetryCodes {
-		err = Retype(err, code, func(e *resource.Error) { e.Young = true })
-	}
 	if err != nil && t.Refused != nil {
 		err = t.Refused(ctx, err, reply.Status, params)
 	}

@@ -85,7 +85,6 @@ type Type struct {
 	SilentCreate bool     // the response of a create does not name the object
 	Identify     bool     // read the identity right after the create, for endpoints that drop the tags of a create
 	ExistsCodes  []string // codes of a refused create that mean "exists", if a search finds something
-	RetryCodes   []string // codes that a dependency created moments ago, such as a role, may explain
 	// Validate rejects a change that no call can make, before anything is sent.
 	Validate func(resource.Change) error
 	// Matches replaces the exact comparison that identifies an object without identity or nonce (S20).

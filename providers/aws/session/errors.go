@@ -104,6 +104,7 @@ func (s *Service) classify(operation string, err error, w *watch) error {
 		e.Kind, e.Executed = s.kindOf(api.ErrorCode(), w.last.Status)
 		if !noCode[api.ErrorCode()] {
 			e.Code = api.ErrorCode()
+			e.Final = Final(operation, e.Code, api.ErrorMessage())
 			e.Err = &serviceError{e.Err, api.ErrorMessage(), w.last.RequestID}
 		}
 	default:
@@ -171,6 +172,7 @@ func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, caus
 		RequestID: r.RequestID,
 		ServedAt:  r.ServedAt,
 		Executed:  executed,
+		Final:     Final(operation, code, cause.Error()),
 		Err:       cause,
 	}
 }

@@ -41,7 +41,6 @@ var codeDeploy = api.Service{
 		"DeploymentGroupDoesNotExistException": resource.NotFound,
 		"DeploymentDoesNotExistException":      resource.NotFound,
 		"DeploymentLimitExceededException":     resource.Busy,
-		"InvalidRoleException":                 resource.NotReady,
 	},
 }
 

@@ -133,10 +133,10 @@ func TestALookTellsWhatARefusalMeans(t *testing.T) {
 		"a target that is not there yet": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map {
 			return route(s).With("Target", value.Of("integrations/soon000"))
 		},
-			want: resource.NotReady},
+			want: resource.Rejected},
 		"an authorizer that is not there yet": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map {
 			return route(s).With("AuthorizationType", value.Of("JWT")).With("AuthorizerId", value.Of("soon00"))
-		}, want: resource.NotReady},
+		}, want: resource.Rejected},
 		"a route key that is none": {typ: apigatewayv2.RouteType, params: func(s inAPI) value.Map {
 			return s.params("RouteKey", "READ a")
 		}, want: resource.Rejected},

@@ -1,7 +1,6 @@
 package apigatewayv2
 
 import (
-	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -11,8 +10,6 @@ import (
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
-	"reclaim/providers/aws/session"
-	"reclaim/providers/aws/wire"
 )
 
 // RouteType is the CloudFormation name of the type.
@@ -77,26 +74,5 @@ func routeType(c *api.Client) native.Type {
 		Path:   t.Read.Path + "/requestparameters/{Member}",
 		None:   []string{notFound},
 	}}
-	t.Refused = func(ctx context.Context, err error, status int, route value.Map) error {
-		return dangling(ctx, c, overQuota(err, status), route)
-	}
 	return t
-}
-
-// dangling recognizes a route whose integration or authorizer is not visible yet.
-// The code is that of any bad request, so it takes a read of each to tell.
-func dangling(ctx context.Context, c *api.Client, err error, route value.Map) error {
-	return native.Retype(err, badRequest, func(e *resource.Error) {
-		integration := strings.TrimPrefix(wire.Name(route["Target"]), "integrations/")
-		missing := func(typ, param, id string) bool {
-			if id == "" {
-				return false
-			}
-			_, _, err := sibling(c, typ).Head(ctx, resource.Key{"ApiId": route.Text("ApiId"), param: id})
-			return session.Gone(err)
-		}
-		if missing(IntegrationType, "IntegrationId", integration) || missing(AuthorizerType, "AuthorizerId", wire.Name(route["AuthorizerId"])) {
-			e.Kind = resource.NotReady
-		}
-	})
 }

@@ -84,6 +84,7 @@ func overQuota(err error, status int) error {
 	return native.Retype(err, conflict, func(e *resource.Error) {
 		if status == http.StatusTooManyRequests {
 			e.Kind = resource.Rejected
+			e.Final = true
 		}
 	})
 }

@@ -98,10 +98,9 @@ func project(*api.Client) native.Type {
 				"S3Logs":         map[string]any{"Status": "DISABLED"},
 			},
 		}),
-		Created:    "Created",
-		RetryCodes: []string{"InvalidInputException"},
-		FromAPI:    projectFromAPI,
-		Normalize:  onlyWithWebhook,
+		Created:   "Created",
+		FromAPI:   projectFromAPI,
+		Normalize: onlyWithWebhook,
 	}
 }
 

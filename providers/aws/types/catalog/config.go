@@ -40,7 +40,7 @@ func onePerRegion(s *resource.Schema, doc string) {
 }
 
 // configObject is the table that recorder and channel share: operations and members are named after the noun.
-func configObject(noun string, retryCodes ...string) native.Type {
+func configObject(noun string) native.Type {
 	put := native.Op{
 		Name: "Put" + noun,
 		Members: func(m value.Map) value.Map {
@@ -50,7 +50,6 @@ func configObject(noun string, retryCodes ...string) native.Type {
 	return native.Type{
 		Spell:        native.Lower,
 		SilentCreate: true,
-		RetryCodes:   retryCodes,
 		Create:       put,
 		Writes:       []native.Write{{Op: put, Everything: true}},
 		Read:         describeByName("Describe"+noun+"s", noun+"Names", noun+"s"),
@@ -92,7 +91,7 @@ func recorderSchema(s *resource.Schema) {
 }
 
 func recorder(*api.Client) native.Type {
-	t := configObject("ConfigurationRecorder", "InvalidRoleException")
+	t := configObject("ConfigurationRecorder")
 	recording := []string{"Recording"}
 	start := native.Op{Name: "StartConfigurationRecorder", Members: t.Delete.Members}
 	stop := native.Op{Name: "StopConfigurationRecorder", Members: t.Delete.Members}
@@ -133,5 +132,5 @@ func recorder(*api.Client) native.Type {
 func channelSchema(s *resource.Schema) { onePerRegion(s, "Where AWS Config delivers what it records.") }
 
 func channel(*api.Client) native.Type {
-	return configObject("DeliveryChannel", "InsufficientDeliveryPolicyException", "NoSuchBucketException", "InvalidSNSTopicARNException")
+	return configObject("DeliveryChannel")
 }

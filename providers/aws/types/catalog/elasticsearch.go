@@ -81,8 +81,7 @@ func domain(*api.Client) native.Type {
 			Add:    native.Op{Name: "AddTags", Method: http.MethodPost, Path: root + "/tags"},
 			Remove: native.Op{Name: "RemoveTags", Method: http.MethodPost, Path: root + "/tags-removal"},
 		},
-		Reset:      resets(map[string]any{"AccessPolicies": ""}),
-		RetryCodes: []string{"InvalidTypeException", "ValidationException"}, // also the codes for a role that is too new
+		Reset: resets(map[string]any{"AccessPolicies": ""}),
 		FromAPI: func(m value.Map) value.Map {
 			return m.With("DomainEndpoint", domainEndpoint(m)).With("AccessPolicies", document(m["AccessPolicies"]))
 		},

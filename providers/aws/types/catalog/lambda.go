@@ -89,10 +89,9 @@ func mapping(c *api.Client) native.Type {
 				return value.Map{"Resource": value.Of(arn)}, err
 			},
 		},
-		Parents:    func(context.Context) ([]resource.Key, error) { return []resource.Key{{}}, nil }, // without a function the list has all
-		UniqueID:   "Id",
-		Reset:      reset,
-		RetryCodes: []string{"InvalidParameterValueException"},
+		Parents:  func(context.Context) ([]resource.Key, error) { return []resource.Key{{}}, nil }, // without a function the list has all
+		UniqueID: "Id",
+		Reset:    reset,
 		FromAPI: func(m value.Map) value.Map {
 			state := m.Text("State")
 			disabled := state == "Disabled" || state == "Disabling"

@@ -101,7 +101,6 @@ func bucket(c *api.Client) native.Type {
 		Obstacles:  objectsInTheWay(c),
 		Unreadable: whoseBucket(c),
 		Refused:    takenMeanwhile,
-		RetryCodes: []string{"InvalidArgument"}, // S3 tries the destinations of notifications at once
 		ReadMore:   func(ctx context.Context, o *resource.Observation, _ value.Map) error { return addresses(ctx, c, o) },
 	}
 	addSettings(&t)
@@ -236,7 +235,6 @@ func bucketPolicy(c *api.Client) native.Type {
 		Writes:       []native.Write{{Op: put}},
 		Read:         s3Op("GetBucketPolicy", http.MethodGet, "policy", nil),
 		Delete:       s3Op("DeleteBucketPolicy", http.MethodDelete, "policy", nil),
-		RetryCodes:   []string{"MalformedPolicy"}, // also the code for a principal that S3 does not see yet
 		FromAPI: func(m value.Map) value.Map {
 			if wire.Parsed(m["PolicyDocument"]).Kind() != value.Object {
 				return nil

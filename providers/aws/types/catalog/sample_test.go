@@ -107,7 +107,7 @@ func parent(t *testing.T, b *providertest.Backend, typ string, params value.Map)
 	var err error
 	providertest.Eventually(t, "accepted", func() bool {
 		made, err = p.Create(t.Context(), resource.Create{Key: key, Params: params})
-		return !resource.Is(err, resource.NotReady)
+		return !resource.DefinitelyNotExecuted(err)
 	})
 	if err != nil {
 		t.Fatalf("create %s: %v", typ, err)

@@ -99,7 +99,6 @@ func schedule(*api.Client) native.Type {
 			Everything: true,
 		}},
 		ExistsCodes: []string{"ConflictException"},
-		RetryCodes:  []string{"ValidationException"}, // also the code for a role that is too new
 		ToAPI:       eachDate(func(at time.Time) any { return float64(at.UnixMilli()) / 1000 }),
 		FromAPI:     datesAsText,
 		Normalize:   datesAsText,

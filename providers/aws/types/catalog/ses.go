@@ -69,6 +69,5 @@ func receiptRule(*api.Client) native.Type {
 			{Op: native.Op{Name: "UpdateReceiptRule", Members: named}},
 			{Op: native.Op{Name: "SetReceiptRulePosition"}, Params: []string{"After"}, Everything: true},
 		},
-		RetryCodes: []string{"InvalidS3Configuration", "InvalidLambdaFunction", "InvalidSnsTopic"}, // SES tries its permissions at once
 	}
 }

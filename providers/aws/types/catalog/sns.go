@@ -36,10 +36,6 @@ func regionOf(arn string) string {
 	return parts[3]
 }
 
-// newRoleCodes are retried while a role is new. For some seconds SNS refuses a role for delivery logs or for Firehose
-// with the same code as any bad value.
-var newRoleCodes = []string{"InvalidParameter"}
-
 func init() {
 	define("AWS::SNS::Topic", sns, topicSchema, native.Table(topic))
 	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, native.Table(subscription))
@@ -114,7 +110,6 @@ func topic(c *api.Client) native.Type {
 		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
 		FromAPI:     topicFromAPI,
 		ExistsCodes: []string{"InvalidParameter"},
-		RetryCodes:  newRoleCodes,
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			arn, err := arnOf(ctx, c, q.Key["TopicName"])
 			if err != nil || q.Key["TopicName"] == "" {
@@ -325,10 +320,9 @@ func subscription(c *api.Client) native.Type {
 			}
 			return answer.With("Arn", answer["SubscriptionArn"])
 		},
-		UniqueID:   "Arn",
-		InUse:      unconfirmed,
-		RetryCodes: newRoleCodes,
-		Reset:      resets(map[string]any{"FilterPolicy": "{}"}),
+		UniqueID: "Arn",
+		InUse:    unconfirmed,
+		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			if q.Key["TopicArn"] == "" {
 				return nil, nil

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -172,15 +171,5 @@ func TestASubscriptionIsFoundWithoutListingItsTopic(t *testing.T) {
 	}
 	if found := find(to("sports")); len(found) > 0 {
 		t.Errorf("found %v for another topic", found)
-	}
-}
-
-// S14
-func TestARefusedLoggingRoleMayBeNew(t *testing.T) {
-	b := providertest.Sim(t)
-	b.Sim.AddFault(awssim.Fault{Operation: "CreateTopic", Kind: awssim.Refused, Code: "InvalidParameter"})
-	_, err := b.Provider(t, "AWS::SNS::Topic", "").Create(t.Context(), resource.Create{Params: params("TopicName", "news")})
-	if !session.Typed(err).Young {
-		t.Errorf("%v would not be tried again beside a new role", err)
 	}
 }

@@ -45,7 +45,6 @@ func addressTable(c *api.Client) native.Type {
 			}
 			return params.With("Domain", value.Of(vpcDomain))
 		},
-		RetryCodes: []string{"InvalidInstanceID"}, // the instance is not running yet
 		// EC2 says "you do not have permission" of an address that a NAT gateway or a load balancer still has.
 		InUse: func(_ context.Context, err error, _ resource.Key) error {
 			return native.Retype(err, "AuthFailure", func(e *resource.Error) { e.Kind = resource.Busy })

@@ -40,7 +40,6 @@ func route(*api.Client) native.Type {
 		Lookup:  lookUpRoute,
 		FromAPI: routeProperties,
 		// A gateway whose attachment is still under way "belongs to a different network".
-		RetryCodes: []string{"InvalidParameterValue"},
 	}
 }
 

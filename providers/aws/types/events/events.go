@@ -15,7 +15,6 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -72,7 +71,6 @@ func newRule(c *api.Client, s *resource.Schema) resource.Provider {
 		ReadMore: markManaged,
 		Validate: validate,
 		Matches:  p.matches,
-		Refused:  dependency,
 		InUse:    p.nameTargets,
 	})
 	return p
@@ -163,20 +161,6 @@ func settingSteps(c resource.Change, changed []string) []native.Step {
 	}
 	members := native.Join(wire.Pick(c.Observed.Params, settings), wire.Pick(c.Desired, changed))
 	return []native.Step{{Detail: strings.Join(changed, ", "), Params: settings, Members: members}}
-}
-
-// dependency recognizes a bus or role that is not visible yet. A role gets the code of any bad value, so the request must name one.
-func dependency(_ context.Context, err error, _ int, params value.Map) error {
-	e := session.Typed(err)
-	hasRole := func(m value.Map) bool { return !wire.Empty(m["RoleArn"]) }
-	ruleNamesRole := e.Op == "PutRule" && hasRole(params)
-	targetNamesRole := e.Op == "PutTargets" && native.First(params["Targets"], hasRole) != nil
-	roleRefused := e.Code == "ValidationException" && (ruleNamesRole || targetNamesRole)
-	busMissing := e.Kind == resource.NotFound && e.Op == "PutRule"
-	if busMissing || roleRefused {
-		e.Kind = resource.NotReady
-	}
-	return err
 }
 
 // matches identifies an adopted rule by its recorded settings and tags (S20). Our targets are already removed by then.

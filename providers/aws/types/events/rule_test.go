@@ -290,7 +290,7 @@ func TestFailedEntriesAreAFailure(t *testing.T) {
 	})
 }
 
-// A role that cannot be assumed yet and a missing bus are dependency errors.
+// The engine retries only what has surely not run (S14).
 func TestWhatARuleDependsOnMayNotBeReady(t *testing.T) {
 	s := start(t)
 	for why, c := range map[string]struct {
@@ -299,7 +299,7 @@ func TestWhatARuleDependsOnMayNotBeReady(t *testing.T) {
 		want   resource.Kind
 	}{
 		"a role that is not there": {keyOf("a"),
-			value.Map{"ScheduleExpression": value.Of(everyDay), "RoleArn": value.Of(role + "later")}, resource.NotReady},
+			value.Map{"ScheduleExpression": value.Of(everyDay), "RoleArn": value.Of(role + "later")}, resource.Rejected},
 		"a bus that is not there": {resource.Key{"EventBusName": "later", "Name": "a"},
 			value.Map{"EventPattern": parse(t, `{"source":["a"]}`)}, resource.NotReady},
 		"a schedule that there is not":      {keyOf("a"), value.Map{"ScheduleExpression": value.Of("rate(often)")}, resource.Rejected},
@@ -315,8 +315,8 @@ func TestWhatARuleDependsOnMayNotBeReady(t *testing.T) {
 	t.Run("a target's role", func(t *testing.T) {
 		s.put(t, map[string]any{"Name": "tick", "ScheduleExpression": everyDay})
 		_, err := s.sync(t, value.Map{"Targets": parse(t, `[{"Id":"a","Arn":"`+function+`a","RoleArn":"`+role+`later"}]`)}, nil, "Targets")
-		if !resource.Is(err, resource.NotReady) {
-			t.Errorf("put targets: %v, want not ready", err)
+		if !resource.DefinitelyNotExecuted(err) {
+			t.Errorf("put targets: %v, want surely not executed", err)
 		}
 	})
 }

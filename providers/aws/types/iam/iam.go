@@ -4,14 +4,9 @@
 package iam
 
 import (
-	"context"
-	"slices"
-
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
-	"reclaim/providers/aws/session"
 )
 
 var codes = map[string]resource.Kind{
@@ -41,15 +36,3 @@ func list(name, items string) native.Op { return native.Op{Name: name, Items: it
 
 // removal is an operation that is done when its target is already gone.
 func removal(name string) native.Op { return native.Op{Name: name, None: []string{"NoSuchEntity"}} }
-
-// dependency marks refusals about something else that is not visible yet. A missing principal has the code of a malformed document.
-func dependency(_ context.Context, err error, _ int, params value.Map) error {
-	e := session.Typed(err)
-	refersToOthers := slices.Contains([]string{"PutRolePermissionsBoundary", "AttachRolePolicy", "PutRolePolicy"}, e.Op)
-	referenceMissing := e.Kind == resource.NotFound && refersToOthers
-	principalMissing := e.Code == "MalformedPolicyDocument" && e.Op != "PutRolePolicy" && namesPrincipal(params[trust])
-	if referenceMissing || principalMissing {
-		e.Kind = resource.NotReady
-	}
-	return err
-}

@@ -61,6 +61,5 @@ func rolePolicy(*api.Client) native.Type {
 		Delete:       native.Op{Name: "DeleteRolePolicy"},
 		Writes:       []native.Write{{Op: put}},
 		Adjust:       func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, "PolicyDocument", "PolicyDocument") },
-		Refused:      dependency,
 	}
 }

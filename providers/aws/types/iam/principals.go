@@ -50,13 +50,3 @@ func principalsIn(doc value.Value) string {
 	}
 	return text.String()
 }
-
-// namesPrincipal reports whether a trust policy names a role, a user or an account.
-func namesPrincipal(trust value.Value) bool {
-	found := false
-	wire.Parsed(trust).Walk("", func(_ value.Path, v value.Value) bool {
-		found = found || v.Get("Principal").Get("AWS").IsSet()
-		return !found
-	})
-	return found
-}

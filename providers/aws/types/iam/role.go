@@ -67,7 +67,6 @@ func newRole(c *api.Client, s *resource.Schema) resource.Provider {
 		Created:  "CreateDate",
 		Required: []string{"RoleId"},
 		FromAPI:  roleFromAPI,
-		Refused:  dependency,
 		Adjust:   func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, trust, trust) },
 	})
 	p.ReadMore = func(ctx context.Context, o *resource.Observation, _ value.Map) error {

@@ -212,7 +212,7 @@ func TestWhatIsNotThereYetIsADependency(t *testing.T) {
 		"a boundary that does not exist": {value.Map{"AssumeRolePolicyDocument": trust(`{"Service":"lambda.amazonaws.com"}`),
 			"PermissionsBoundary": value.Of("arn:aws:iam::111122223333:policy/not-yet")}, resource.NotReady},
 		"a principal that does not exist": {value.Map{"AssumeRolePolicyDocument": trust(`{"AWS":"arn:aws:iam::111122223333:role/not-yet"}`)},
-			resource.NotReady},
+			resource.Rejected},
 		"a document that is wrong": {value.Map{"AssumeRolePolicyDocument": doc(t,
 			`{"Version":"2012-10-17","Statement":[{"Effect":"Perhaps"}]}`)}, resource.Rejected},
 	} {

@@ -68,13 +68,11 @@ func newFunction(c *api.Client, s *resource.Schema) resource.Provider {
 	return p
 }
 
-// refused tells a role or signing configuration that is not visible yet, and a function that exists, from other refusals.
+// refused tells a function that exists from other refusals.
 func (p *function) refused(ctx context.Context, err error, _ int, params value.Map) error {
-	err = notReadyIf(err, "role")
 	if session.Typed(err).Op != "CreateFunction" {
 		return err
 	}
-	err = native.Retype(err, "CodeSigningConfigNotFoundException", func(e *resource.Error) { e.Kind = resource.NotReady })
 	return existsIf(err, func() error {
 		_, _, err := p.Head(ctx, resource.Key{"FunctionName": wire.Name(params["FunctionName"])})
 		return err

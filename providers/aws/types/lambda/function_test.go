@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/types/lambda"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
@@ -109,32 +110,20 @@ func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 }
 
 // Lambda sees a new role after some seconds. Until then the create does nothing and can be retried.
-func TestARoleThatCannotBeAssumedYetIsADependencyThatIsNotReady(t *testing.T) {
+func TestTheRefusalOfARoleThatCannotBeAssumedYetMayPass(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := providertest.Sim(t)
 		s := sim{b.Sim, b, native.Open(b.Session, lambda.FunctionType), value.Of("arn:aws:iam::111122223333:role/fresh")}
 		s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
 			{Op: "CreateRole", Params: map[string]any{"RoleName": "fresh", "AssumeRolePolicyDocument": trust}}}})
-		if err := s.create(t, nil, nil); !resource.Is(err, resource.NotReady) || !resource.DefinitelyNotExecuted(err) {
-			t.Errorf("create with a new role: %v, want not ready, and surely not executed", err)
+		if err := s.create(t, nil, nil); session.Typed(err).Final || !resource.DefinitelyNotExecuted(err) {
+			t.Errorf("create with a new role: %v, want a refusal that may pass, and surely not executed", err)
 		}
 		if _, err := s.p.Read(t.Context(), orders); !resource.Is(err, resource.NotFound) {
 			t.Errorf("read: %v, want not found: nothing was made", err)
 		}
 		time.Sleep(assumable)
 		s.made(t, nil, nil)
-		if err := s.create(t, value.Map{"FunctionName": value.Of("orders"), "MemorySize": value.Of(64)}, nil); !resource.Is(err, resource.Rejected) {
-			t.Errorf("create with a bad value: %v, want rejected: it is no matter of roles", err)
-		}
-		calls, err := s.p.Sync(resource.Change{Key: orders,
-			Desired:  s.params(t, value.Map{"Role": value.Of("arn:aws:iam::111122223333:role/nobody")}),
-			Observed: providertest.AwaitReady(t, s.p, orders), Write: []string{"Role"}})
-		if err != nil || len(calls) != 1 {
-			t.Fatalf("sync: %d calls, %v", len(calls), err)
-		}
-		if err := calls[0].Run(t.Context()); !resource.Is(err, resource.NotReady) {
-			t.Errorf("update to a role that is not there: %v, want not ready", err)
-		}
 	})
 }
 

@@ -7,8 +7,6 @@
 package lambda
 
 import (
-	"strings"
-
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
@@ -31,16 +29,6 @@ var service = api.Service{
 func init() {
 	native.Define(FunctionType, service, functionSchema, newFunction)
 	native.Define(PermissionType, service, permissionSchema, newPermission)
-}
-
-// notReadyIf recognizes a role or principal that Lambda cannot see yet. Only the message tells that from any other bad value.
-// One that is simply wrong gets the same error, but the engine retries only while a dependency is new (S14).
-func notReadyIf(err error, word string) error {
-	return native.Retype(err, "InvalidParameterValueException", func(e *resource.Error) {
-		if strings.Contains(strings.ToLower(e.Err.Error()), word) {
-			e.Kind = resource.NotReady
-		}
-	})
 }
 
 // existsIf classifies the conflict of a create. A failed read counts as "exists", because that is never retried.

@@ -131,7 +131,7 @@ func (p *permission) Create(ctx context.Context, c resource.Create) (resource.Cr
 	})
 	if err != nil {
 		err = native.Retype(err, "ResourceNotFoundException", func(e *resource.Error) { e.Kind = resource.NotReady })
-		err = existsIf(notReadyIf(err, "principal"), func() error {
+		err = existsIf(err, func() error {
 			_, err := p.Read(ctx, key)
 			return err
 		})
