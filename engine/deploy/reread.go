@@ -7,10 +7,13 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 
@@ -74,14 +77,83 @@ func (d *deployment) rereadFilled(ctx context.Context, t *task) {
 		if !d.hasEnded(id) { // Its own task still writes its record.
 			continue
 		}
-		f := d.fillable[id]
-		f.mu.Lock()
-		if err := d.reread(ctx, id); err != nil {
+		if err := d.awaitFilled(ctx, t, id); err != nil {
+			f := d.fillable[id]
+			f.mu.Lock()
 			d.known.ForgetOutputs(id, f.outputs)
+			f.mu.Unlock()
 			d.out.emit(event.Warning{ID: id, Text: words.NotReadAgain.With(t.planned.ID, err).String()})
 		}
-		f.mu.Unlock()
 	}
+}
+
+// awaitFilled reads a resource until it shows what the task has done to it, because reads lag behind changes (S12).
+// After the resource's visibility delay the read counts as it is: not every filler changes an attribute.
+func (d *deployment) awaitFilled(ctx context.Context, t *task, id string) error {
+	rec := d.records.Current(id)
+	if rec == nil || rec.Status != record.Created {
+		return nil
+	}
+	p, _ := d.env.Cloud.Provider(rec.Type) // The graph has only supported types.
+	shows := d.showsFill(t.planned, rec, p.Schema())
+	until := d.now().Add(crash.Scale(p.Schema().Window))
+	for n := 0; ; n++ {
+		final := !d.now().Before(until)
+		recorded, err := d.reread(ctx, id, p, func(output value.Map) bool { return final || shows(output) })
+		switch {
+		case recorded || err != nil:
+			return err
+		case final || !t.awaitLateRead(ctx, n):
+			return words.RunNotVisible.With()
+		}
+	}
+}
+
+// showsFill returns the test of whether a read of filled has caught up with the filler's change.
+//
+// Mostly the attribute repeats a value of the filler, as a VPC lists a block's range. Where it does not, any change of it will do,
+// unless another filler may have caused that.
+func (d *deployment) showsFill(filler *plan.Item, filled *record.Record, schema *resource.Schema) func(output value.Map) bool {
+	attributes := func(output value.Map) []string {
+		var texts []string
+		for _, o := range schema.Outputs {
+			if slices.Contains(o.FilledBy, filler.Type) {
+				texts = append(texts, textsIn(output[o.Name])...)
+			}
+		}
+		return texts
+	}
+	repeats := func(output value.Map, r *record.Record) bool {
+		own := append(textsIn(value.OfMap(r.Params)), textsIn(value.OfMap(r.Output))...)
+		return slices.ContainsFunc(attributes(output), func(text string) bool { return slices.Contains(own, text) })
+	}
+	current := d.records.Current(filler.ID)
+	if filler.Removal || !slices.Contains(filler.DependsOn, filled.ID) {
+		return func(output value.Map) bool { return !repeats(output, d.atStart.Current(filler.ID)) }
+	}
+	if current == nil || current.Status != record.Created { // It has failed, so there is nothing to wait for.
+		return func(value.Map) bool { return true }
+	}
+	before := attributes(filled.Output)
+	hasRival := slices.ContainsFunc(d.req.Plan.Items, func(other plan.Item) bool {
+		return other.ID != filler.ID && other.Action != action.Noop && slices.Contains(d.filledBy(&other), filled.ID)
+	})
+	return func(output value.Map) bool {
+		changed := !slices.Equal(attributes(output), before)
+		return repeats(output, current) || (changed && !hasRival)
+	}
+}
+
+// textsIn returns the texts in a value that are not empty, sorted.
+func textsIn(v value.Value) (texts []string) {
+	v.Walk("", func(_ value.Path, part value.Value) bool {
+		if text, ok := part.Str(); ok && text != "" {
+			texts = append(texts, text)
+		}
+		return true
+	})
+	slices.Sort(texts)
+	return texts
 }
 
 // hasEnded reports whether a resource's item has ended and published its outputs.
@@ -92,25 +164,27 @@ func (d *deployment) hasEnded(id string) bool {
 	return ended && d.known.Has(id)
 }
 
-// reread records and publishes the present outputs of a finished resource.
-func (d *deployment) reread(ctx context.Context, id string) error {
+// reread records and publishes the present outputs of a finished resource, if a read shows it and they are accepted.
+func (d *deployment) reread(ctx context.Context, id string, p resource.Provider, accept func(output value.Map) bool) (recorded bool, _ error) {
+	f := d.fillable[id]
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	rec := d.records.Current(id)
-	if rec == nil || rec.Status != record.Created {
-		return nil
-	}
-	p, _ := d.env.Cloud.Provider(rec.Type) // The graph has only supported types.
 	l := decide.At(resource.Briefly(ctx), d.env.Cloud, p, d.stack.Scope, rec.Key)
-	if l.Err != nil {
-		return l.Err
+	if l.Obs == nil || l.Err != nil {
+		return false, l.Err
 	}
-	if l.Obs == nil || rec.Identity.Differs(l.Obs.Identity) {
-		return words.RunNotVisible.With()
+	if rec.Identity.Differs(l.Obs.Identity) {
+		return false, words.RunNotVisible.With()
 	}
 	output := p.Schema().Conceal(l.Obs.Output, rec.Params)
+	if !accept(output) {
+		return false, nil
+	}
 	rec.Output = d.env.Sealer.SealMap(output)
 	if err := d.journal.put(ctx, rec, record.StepPersist(id), words.ReadAgain.With().String()); err != nil {
-		return err
+		return false, err
 	}
 	d.known.SetOutput(id, output)
-	return nil
+	return true, nil
 }

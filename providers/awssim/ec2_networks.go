@@ -38,9 +38,12 @@ func (s *Server) provideIpv6Range(c *call, model map[string]any) *failure {
 	return nil
 }
 
-// showVpcRanges adds the ranges that were associated with a VPC after its create.
+// showVpcRanges adds the ranges that were associated with a VPC after its create, once reads show them.
 func (s *Server) showVpcRanges(c *call, vpc *Resource, shown map[string]any) {
 	for _, block := range s.linked(c, rangesOfVpc, vpc) {
+		if !c.sees(block.Birth) {
+			continue
+		}
 		if ipv6 := block.Model["Ipv6CidrBlock"]; ipv6 != nil {
 			appendTo(shown, "Ipv6CidrBlocks", ipv6)
 		} else {

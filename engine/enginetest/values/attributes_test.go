@@ -3,7 +3,9 @@ package values
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -94,6 +96,26 @@ func TestAnAttributeIsReadAgainAfterTheResourceThatFillsItIn(t *testing.T) {
 			s.deploy(network)
 			s.deploy(network + block + subnet)
 		})
+	})
+}
+
+// S12
+func TestAFilledAttributeIsReadUntilItShowsTheFiller(t *testing.T) {
+	const second = `
+  Second: {Type: AWS::EC2::VPCCidrBlock, Properties: {VpcId: !Ref Vpc, AmazonProvidedIpv6CidrBlock: true}}`
+	withStack(t, func(s *stack) {
+		s.deploy(network)
+		s.cloud.AddFault(awssim.Fault{Operation: "DescribeVpcs", Kind: awssim.Lag, Delay: 5 * time.Second, Times: -1})
+		began := time.Now()
+		result := s.deploy(network + block + second + subnet + blocksOutput)
+		if got := result.Outputs[0].Value.Reveal(); strings.Count(got, "/56") != 2 {
+			s.Errorf("the output is %q, want both ranges", got)
+		}
+		for _, r := range s.cloud.Log() {
+			if waited := r.At.Sub(began); r.Operation == "CreateSubnet" && waited >= 30*time.Second {
+				s.Errorf("the subnet waited %s, although the reads caught up sooner", waited)
+			}
+		}
 	})
 }
 
