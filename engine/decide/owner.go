@@ -100,6 +100,11 @@ func (s *Subject) owner(o *resource.Observation) words.Fact {
 // isStranger reports whether the object at the recorded key is not the recorded one.
 func (s *Subject) isStranger(obs *resource.Observation) bool { return !s.whyStranger(obs).IsZero() }
 
+// IsRecorded reports whether a later read still shows an object that a delete of the record may remove (S20).
+func (s *Subject) IsRecorded(obs *resource.Observation) bool {
+	return !s.isStranger(obs) && s.outsideChanges(obs) == ""
+}
+
 // whyStranger says why the object at the recorded key is not ours, or is zero if it counts as ours. There are three reasons: it has
 // another identity, as a role that was deleted and created again has another RoleId; another store has tagged it; or it has no identity
 // to compare, and our nonce is gone from its tags.

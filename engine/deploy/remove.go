@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -50,7 +51,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	rec := s.Record
 	schema := t.provider.Schema()
 	visible := windowEnd(rec, schema)
-	acknowledged, end := t.sendDelete(ctx, s)
+	sent, end := t.sendDelete(ctx, s)
 	if !end.ended() {
 		end = t.awaitRelease(ctx, rec)
 	}
@@ -60,13 +61,13 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	case end.ended():
 		return end
 	//seed:confirm-delete
-	case !acknowledged || schema.Window == 0 || t.makesWay:
-		end = t.confirmGone(ctx, rec, visible)
+	case sent.notFound != nil || schema.Window == 0 || t.makesWay:
+		end = t.confirmGone(ctx, s, sent, visible)
 	case tomb == nil && !schema.Settles:
 		return t.endAtAcknowledgement(ctx, rec, visible)
 	default: // Wait while the service works on it, but not for the window: a tombstone keeps it in sight.
 		conclusive := !t.now().Before(visible)
-		end = t.confirmGone(ctx, rec, time.Time{})
+		end = t.confirmGone(ctx, s, sent, time.Time{})
 		if tomb == nil && !conclusive {
 			tomb = t.tombstone(rec, record.WhyUnconfirmed, "")
 		}
@@ -101,12 +102,20 @@ func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return t.dropRecord(ctx, s.Record, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
-// sendDelete deletes exactly the object that was read (S20). An answer of "not found" is no acknowledgement.
-func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (acknowledged bool, end ending) {
+// sentDelete is a delete that the service has answered.
+type sentDelete struct {
+	call resource.Call
+	// notFound is the last answer, if that was no acknowledgement. It may be about another object than ours: EC2 says it of the
+	// network interface that an address has just left.
+	notFound error
+}
+
+// sendDelete deletes exactly the object that was read (S20).
+func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, ending) {
 	rec := s.Record
 	obs := s.Look.Obs
 	if t.sharesObject(rec) {
-		return false, ends(event.Blocked, words.RunSameObject.With())
+		return nil, ends(event.Blocked, words.RunSameObject.With())
 	}
 	d := s.DeleteOf(obs, t.consented())
 	d.Left = func(note string) {
@@ -114,7 +123,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (acknowledged 
 		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), note) // A failure halts the run.
 	}
 	if end := t.guardData(s); end.ended() {
-		return false, end
+		return nil, end
 	}
 	t.intact = rec.Status != record.Deleting || rec.DeleteRefused
 	rec.Status = record.Deleting
@@ -123,22 +132,23 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (acknowledged 
 	}
 	before, err := s.CallsBeforeDelete(d, obs)
 	if err != nil {
-		return false, failed(err)
+		return nil, failed(err)
 	}
 	if end := t.runCalls(ctx, rec, before); end.ended() {
-		return false, end
+		return nil, end
 	}
-	del := resource.Call{Name: t.provider.Schema().DeleteCall(), Run: func(ctx context.Context) error {
+	sent := &sentDelete{}
+	sent.call = resource.Call{Name: t.provider.Schema().DeleteCall(), Run: func(ctx context.Context) error {
 		err := t.provider.Delete(ctx, d)
 		t.expiring = resource.Is(err, resource.Expiring)
-		acknowledged = err == nil
+		sent.notFound = nil
 		if resource.Is(err, resource.NotFound) {
+			sent.notFound = err
 			return nil // A read must confirm it.
 		}
 		return err
 	}}
-	end = t.runCall(ctx, rec, del)
-	return acknowledged, end
+	return sent, t.runCall(ctx, rec, sent.call)
 }
 
 // sharesObject reports whether another generation has the same object. A service may answer a create with the old one (S22).
@@ -159,7 +169,10 @@ func sameObject(a, b *record.Record) bool {
 }
 
 // confirmGone polls until the object is gone. Absence counts from visible on.
-func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time.Time) ending {
+// While a read shows the object of a delete that was not acknowledged, that delete is sent again (S21).
+func (t *task) confirmGone(ctx context.Context, s *decide.Subject, sent *sentDelete, visible time.Time) ending {
+	rec := s.Record
+	retries := &retrier{t: t, rec: rec}
 	deadline := later(visible, t.now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
 	for n := 0; ; n++ {
 		l := t.read(resource.Briefly(ctx), rec.Key)
@@ -173,13 +186,30 @@ func (t *task) confirmGone(ctx context.Context, rec *record.Record, visible time
 			t.keyReused = true
 			return proceed
 		case l.Obs != nil && !now.Before(deadline):
-			return failed(words.RunDeleteSlow.With())
+			return failed(cmp.Or[error](sent.notFound, words.RunDeleteSlow.With()))
+		case l.Obs != nil && sent.notFound != nil && s.IsRecorded(l.Obs):
+			if end := t.deleteAgain(ctx, rec, sent, retries); end.ended() {
+				return end
+			}
+			continue
 		}
 		t.phase("confirm", words.RunUntilGone.With().String(), deadline)
 		if !t.poll(ctx, n) {
 			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		}
 	}
+}
+
+// deleteAgain repeats a delete, and pauses if that is not acknowledged either. The provider checks the identity each time (S20).
+func (t *task) deleteAgain(ctx context.Context, rec *record.Record, sent *sentDelete, retries *retrier) ending {
+	end := t.runCall(ctx, rec, sent.call)
+	if end.ended() || sent.notFound == nil {
+		return end
+	}
+	if !retries.pause(ctx, sent.notFound) {
+		return ends(event.Skipped, words.RunStoppedDeleting.With())
+	}
+	return proceed
 }
 
 // abandon replaces a record by a tombstone (S18).

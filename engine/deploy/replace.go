@@ -147,10 +147,11 @@ func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *pl
 // deleteFirst deletes the object and waits until its successor can be created. It keeps the record.
 func (t *task) deleteFirst(ctx context.Context, s *decide.Subject) ending {
 	visible := windowEnd(s.Record, t.provider.Schema())
-	if _, end := t.sendDelete(ctx, s); end.ended() {
+	sent, end := t.sendDelete(ctx, s)
+	if end.ended() {
 		return end
 	}
-	return t.confirmGone(ctx, s.Record, visible)
+	return t.confirmGone(ctx, s, sent, visible)
 }
 
 // replaceInstead records that the service refused an update in place. The replacement needs its own approval.
