@@ -52,7 +52,7 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	case in == nil || in.Maker() != u.Execution:
 		it.Block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.Execution))
 		return
-	case r.Origin == record.Presumed, !s.recordedSchema().Taggable() && !r.Uncertain() && !in.Confirmed():
+	case r.Origin == record.Presumed, !s.provenWithoutAnswer() && !r.Uncertain() && !in.Confirmed():
 		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())
 		return
 	case u.UsedBy != "":
@@ -84,6 +84,12 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	}
 	s.remove(it, policy)
 	s.adaptToRollback(it)
+}
+
+// provenWithoutAnswer reports whether an object can be proven ours although its create got no answer: by its tags, or by those of its ends.
+func (s *Subject) provenWithoutAnswer() bool {
+	schema := s.recordedSchema()
+	return schema.Taggable() || len(schema.Ends) > 0
 }
 
 // blockIfUnmarked blocks an object that lacks the nonce of the create being rolled back.

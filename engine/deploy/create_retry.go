@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"slices"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
@@ -11,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 
@@ -36,9 +38,13 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 	if value.OfMap(s.Desired).HasHash() {
 		return ends(event.Blocked, words.RunRetryNeedsSecrets.With())
 	}
+	if until := t.lateRequestShows(rec); s.Finding.MayRunLate && until.After(t.now()) {
+		return t.sleepUntil(ctx, until, words.MayArrive.With()) // The next round searches again.
+	}
 	// A used token always returns its first result, so a type with tokens always needs a new request (S11).
 	sameParams := value.DigestMap(rec.Intent.Params) == value.DigestMap(t.env.Sealer.SealMap(s.Desired))
-	reusable := s.Finding.Verdict == verdict.NotCreated && !t.provider.Schema().Tokened() && sameParams
+	createdNothing := s.Finding.Verdict == verdict.NotCreated && !s.Finding.MayRunLate
+	reusable := createdNothing && !t.provider.Schema().Tokened() && sameParams
 	if !reusable {
 		if end := t.startNewIntent(ctx, s); end.ended() {
 			return end
@@ -48,6 +54,12 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 		s.Annotate(rec)
 	}
 	return t.send(ctx, s, rec)
+}
+
+// lateRequestShows returns when reads show what another run's unanswered create has made. The finding went by the sender's clock,
+// which says nothing if that was another machine (S46).
+func (t *task) lateRequestShows(rec *record.Record) time.Time {
+	return t.inFlightUntil(rec).Add(crash.Scale(t.provider.Schema().Window))
 }
 
 // startNewIntent gives the record a new request. The old one stays in the record, because it may still run and must stay searchable (S15).

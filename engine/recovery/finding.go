@@ -117,6 +117,9 @@ type Finding struct {
 	NeverRan bool `json:"neverRan,omitempty"`
 	// Refused is set if the service says that the last request failed, and the reads show that it left nothing.
 	Refused bool `json:"-"`
+	// MayRunLate is set if a retry goes ahead although nothing would refuse the earlier request. The retry needs a nonce of its own,
+	// so that a late twin can be told from its object (S15).
+	MayRunLate bool `json:"-"`
 	// Circumstantial is set if only settings, name or timing tie the candidates to the create. One that is kept is only "probably yours" (S19).
 	Circumstantial bool `json:"-"`
 	// Answer is that of a custom resource's handler; nil while there is none.

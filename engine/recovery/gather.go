@@ -169,6 +169,9 @@ func readStore(v record.View, e *Evidence) error {
 		return err
 	}
 	e.Stray = slices.DeleteFunc(stray, func(s record.Evidence) bool { return s.ID != r.ID || s.Gen != r.Gen })
+	if err := findEnds(v, e); err != nil {
+		return err
+	}
 	if e.Schema == nil || e.Schema.Taggable() || e.Schema.KeyByParams() {
 		return nil // Tags or the key tell whose an object is, so no other create can be mistaken for ours.
 	}

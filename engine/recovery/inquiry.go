@@ -21,6 +21,7 @@ type object struct {
 	hasFormerNonce    bool            // carries the nonce of an intent that was given up for a later one
 	hasAcknowledgedID bool            // has the unique ID that the acknowledgement gave
 	madeByRequest     bool            // the service says that our create made it
+	isOwnLink         bool            // it is the link that our create asked for, between objects of ours
 	maybeHalfMade     bool            // our create failed on it, and the only sign for us is that it is new
 	tagged            bool            // carries our stack and resource tags
 	equal             bool            // is equal to what was sent
@@ -36,7 +37,9 @@ type object struct {
 
 // proven reports whether the current intent has made the object beyond doubt. If exactly one object is proven, it is kept without a
 // question.
-func (o *object) proven() bool { return o.hasNonce || o.hasAcknowledgedID || o.madeByRequest }
+func (o *object) proven() bool {
+	return o.hasNonce || o.hasAcknowledgedID || o.madeByRequest || o.isOwnLink
+}
 
 // inquiry is the evidence and the facts derived from it.
 type inquiry struct {
@@ -125,6 +128,7 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 	}
 	q.compare(o)
 	q.matchRequests(o)
+	o.isOwnLink = q.isOwnLink(o)
 	return o
 }
 
@@ -179,8 +183,22 @@ func (q *inquiry) atKey() bool {
 // A retry is then as safe as one at a known key: if the first try runs late, one of the two fails, and the one-time tag finds the other.
 func (q *inquiry) refusesSecond() bool {
 	findable := q.schema.Taggable() && q.searchedAll()
-	exclusive := q.schema.Contested(q.intent.Params, q.intent.Params) != ""
+	exclusive := q.schema.RefusesRepeat || q.schema.Contested(q.intent.Params, q.intent.Params) != ""
 	return q.intent.Token == "" && findable && exclusive
+}
+
+// leftNoTrace reports whether complete searches found nothing of a create whose late twin would do no harm, and would be found by its tag.
+// A request that the service has accepted does not count: its handler may have left an object before it set the tags.
+func (q *inquiry) leftNoTrace() bool {
+	unanswered := q.intent.Unanswered() && q.intent.Request() == ""
+	searchedTwice := q.Searches >= 2 && q.searchedAll()
+	return q.schema.HarmlessTwin && unanswered && searchedTwice
+}
+
+// existsUnexplained reports whether the service answered "exists", and it is too late for that to be an earlier try's object on its way.
+func (q *inquiry) existsUnexplained() bool {
+	mayStillShow := q.maybeSent() && q.windowLeft() > 0
+	return answeredExists(&q.intent) != nil && !mayStillShow
 }
 
 // presumable reports whether an object that cannot have tags is presumably ours: it fits, it is new, and our create may have run.

@@ -51,13 +51,15 @@ var table = []row{
 	{"7", verdict.Unproven, func(q *inquiry) bool { return len(q.remaining) > 0 }, (*inquiry).reportUnproven},
 	// Nothing is there that may be ours. The rows differ in whether that proves that nothing was created.
 	{"8", verdict.NotCreated, (*inquiry).allRefused, (*inquiry).reportRefused},
-	{"9", verdict.Unreadable, func(q *inquiry) bool { return answeredExists(&q.intent) != nil }, (*inquiry).reportUnreadable},
+	{"9", verdict.Unreadable, (*inquiry).existsUnexplained, (*inquiry).reportUnreadable},
 	{"10", verdict.NotVisible, func(q *inquiry) bool { return q.windowLeft() > 0 }, (*inquiry).reportNotVisible},
 	{"11", verdict.Gone, (*inquiry).acknowledged, (*inquiry).reportGone},
 	{"12", verdict.NotCreated, func(q *inquiry) bool {
 		//seed:not-created
 		return q.atKey() || q.refusesSecond()
 	}, (*inquiry).reportNotCreated},
+	{"14w", verdict.NotVisible, func(q *inquiry) bool { return q.leftNoTrace() && q.arrivalLeft() > 0 }, (*inquiry).reportMayArrive},
+	{"14r", verdict.NotCreated, (*inquiry).leftNoTrace, (*inquiry).reportNoTrace},
 	{"14", verdict.Uncertain, func(*inquiry) bool { return true }, (*inquiry).reportUncertain},
 }
 

@@ -112,9 +112,12 @@ func (q *inquiry) reportOurs(f *Finding) {
 // whyOurs names the proof, and says that any other candidates are left alone.
 func (q *inquiry) whyOurs(o *object) words.Facts {
 	var why words.Facts
-	if o.hasNonce {
+	switch {
+	case o.hasNonce:
 		why = append(why, words.YoursByTag.With())
-	} else {
+	case o.isOwnLink:
+		why = append(why, words.YoursByEnds.With())
+	default:
 		why = append(why, words.YoursByID.With())
 	}
 	if more := len(q.objects) - 1; more > 0 {
@@ -273,7 +276,21 @@ func (q *inquiry) reportReplayable(f *Finding) {
 	f.Offered = []Option{q.retryOption(words.SendsAgainBy), abandon()}
 }
 
-// reportUncertain is for a create of which nothing was found, although it may have run, such as a CreateVpc without an answer. A retry
+func (q *inquiry) reportMayArrive(f *Finding) {
+	f.setWhy(words.MayArrive.With())
+	q.waitWithoutAsking(f, q.arrivalLeft(), recheck(), enterID(), abandon())
+}
+
+// reportNoTrace retries without asking, although the first request could still run. Its object would be an empty one, such as a VPC that
+// nothing uses, and the old nonce would find it (S19).
+func (q *inquiry) reportNoTrace(f *Finding) {
+	f.setWhy(words.NoTrace.With())
+	f.MayRunLate = true
+	f.defaultWithoutAsking(action.Retry)
+	f.Offered = []Option{q.retryOption(words.RetriesAndWatches), enterID(), abandon()}
+}
+
+// reportUncertain is for a create of which nothing was found, although it may have run, such as a CreateApi without an answer. A retry
 // could make a second object, so nothing happens until the user decides.
 func (q *inquiry) reportUncertain(f *Finding) {
 	f.Default = action.Later

@@ -29,7 +29,7 @@ func (s *searcher) run(ctx context.Context) {
 		s.e.Wrong = words.CheckOtherMachine.With(m, s.Cloud.Machine()).String()
 		return
 	}
-	for _, step := range []func(context.Context) error{s.byRequest, s.byKey, s.bySearch, s.byExtraKeys, s.Verify} {
+	for _, step := range []func(context.Context) error{s.byRequest, s.byKey, s.bySearch, s.bySecondSearch, s.byExtraKeys, s.Verify} {
 		err := step(ctx)
 		if place, elsewhere := errors.AsType[*resource.WrongScope](err); elsewhere {
 			s.e.Wrong = place.Error()
@@ -73,6 +73,7 @@ func (s *searcher) bySearch(ctx context.Context) error {
 	if !canSearch || s.foundByRequest || keyIsEnough {
 		return nil
 	}
+	s.e.Searches++
 	for _, q := range s.queries() {
 		a := s.Find(ctx, q)
 		what := "nothing found"
@@ -95,6 +96,17 @@ func (s *searcher) bySearch(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// bySecondSearch searches again where finding nothing lets a create be repeated that the service would not refuse.
+// Another of the service's replicas may answer, and know more.
+func (s *searcher) bySecondSearch(ctx context.Context) error {
+	r := &s.e.Record
+	unanswered := r.Status == record.Creating && r.Intent != nil && r.Intent.Unanswered()
+	if !unanswered || !s.e.Schema.HarmlessTwin || slices.ContainsFunc(s.e.Candidates, func(c resource.Candidate) bool { return c.ByNonce }) {
+		return nil
+	}
+	return s.bySearch(ctx)
 }
 
 // criteria says what a search looked for, such as " by tags, settings".

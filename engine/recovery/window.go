@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/support/crash"
 )
 
@@ -32,7 +33,8 @@ func (q *inquiry) lastSend() time.Time {
 		last = q.answer.EndedAt.Add(-q.intent.Offset)
 	}
 	for _, a := range q.attempts() {
-		if a.MaybeExecuted() && a.SentAt.After(last) {
+		metEarlierTry := a.Outcome == verdict.Exists && !last.IsZero() // That one may have run only just before.
+		if (a.MaybeExecuted() || metEarlierTry) && a.SentAt.After(last) {
 			last = a.SentAt
 		}
 	}
@@ -51,6 +53,11 @@ func (q *inquiry) windowLeft() time.Duration {
 	}
 	//seed:recovery-window
 	return sent.Add(crash.Scale(q.schema.Window)).Sub(q.serviceNow())
+}
+
+// arrivalLeft is windowLeft for a request that has reached the service only at the end of its deadline.
+func (q *inquiry) arrivalLeft() time.Duration {
+	return q.windowLeft() + crash.Scale(q.schema.Deadlines.Call)
 }
 
 // deletionWindow returns how much longer reads may still show a replaced version whose delete was sent.

@@ -10,8 +10,6 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
-	"reclaim/engine/recovery"
 	"reclaim/providers/awssim"
 )
 
@@ -42,7 +40,7 @@ func TestANetworkFromCloudControlIsKeptEditedAndDestroyed(t *testing.T) {
 func TestCreatesThatCloudControlRanAreKept(t *testing.T) {
 	for _, name := range []string{"f0090e90-accepted", "f0090e90-unanswered", "755cd1ce-unanswered"} {
 		withNetwork(t, name, awssim.Config{}, func(p *pinned) {
-			p.recoverNetwork(nil)
+			p.recoverNetwork()
 			p.deploy(p.planNetwork("2"))
 			if sent := p.changingCalls(); len(sent) > 0 {
 				p.Errorf("everything was there, but %v was sent", sent)
@@ -53,29 +51,16 @@ func TestCreatesThatCloudControlRanAreKept(t *testing.T) {
 	}
 }
 
-// S11: EC2 has not seen a token that went to Cloud Control, so a repeat could make a second object. Only a person may ask for it.
-func TestCreatesThatCloudControlNeverGotAreNotRepeatedUnasked(t *testing.T) {
+// S19: EC2 has not seen a token that went to Cloud Control, so only the searches show that these creates made nothing.
+func TestCreatesThatCloudControlNeverGotAreRepeatedUnasked(t *testing.T) {
 	withNetwork(t, "f0090e90-lost", awssim.Config{}, func(p *pinned) {
-		p.recoverNetwork(nil)
-		for _, create := range []string{"CreateVpc", "CreateSubnet", "CreateInternetGateway", "CreateRouteTable", "AllocateAddress", "CreateNatGateway"} {
-			if slices.Contains(p.changingCalls(), create) {
-				p.Errorf("%s was sent", create)
-			}
-		}
-		for _, create := range []string{"AttachInternetGateway", "CreateRoute"} {
+		p.recoverNetwork()
+		for _, create := range []string{"CreateVpc", "CreateSubnet", "CreateInternetGateway", "CreateRouteTable", "AllocateAddress",
+			"CreateNatGateway", "AttachInternetGateway", "CreateRoute"} {
 			if !slices.Contains(p.changingCalls(), create) {
-				p.Errorf("%s was not sent, although EC2 would refuse a second one", create)
+				p.Errorf("%s was not sent", create)
 			}
 		}
-
-		findings, err := p.app.Findings(p.Context(), p.stack("network"), true)
-		must(p.T, err)
-		var retries []record.Decision
-		for _, finding := range findings {
-			at := slices.IndexFunc(finding.Offered, func(o recovery.Option) bool { return o.Choice == action.Retry })
-			retries = append(retries, p.app.Decision(&finding, finding.Offered[at]))
-		}
-		p.recoverNetwork(retries)
 		p.deploy(p.planNetwork("2"))
 		p.wantSettled(p.planNetwork("2"))
 		p.editAndDestroyNetwork()
@@ -91,15 +76,15 @@ func (p *pinned) planNetwork(version string) *app.Change {
 	return p.plan("network", "Version="+version, "Associated="+associated)
 }
 
-// recoverNetwork does what is safe and what the decisions say. It takes the lock of a killed run.
-func (p *pinned) recoverNetwork(decisions []record.Decision) {
+// recoverNetwork does what needs no decision. It takes the lock of a killed run.
+func (p *pinned) recoverNetwork() {
 	p.Helper()
 	status, err := p.app.Status(p.Context(), p.stack("network"))
 	must(p.T, err)
 	if len(status.Uncertain) == 0 {
 		p.Fatal("no create is uncertain")
 	}
-	request := deploy.RecoverRequest{Stack: status.ID, Auto: true, Decide: decisions}
+	request := deploy.RecoverRequest{Stack: status.ID, Auto: true}
 	if status.Lock != nil {
 		request.TakeLock = status.Lock.Execution
 	}

@@ -16,6 +16,7 @@ func aclEntrySchema(s *resource.Schema) {
 	s.Data = ""
 	s.Identity = resource.Named
 	s.Key = []string{"NetworkAclId", "Egress", "RuleNumber"}
+	s.Ends = []string{"NetworkAclId"}
 	s.Ref = "RuleNumber"
 	s.Parent = nil
 	for _, name := range s.Key {

@@ -29,6 +29,7 @@ var (
 
 func attachmentSchema(s *resource.Schema) {
 	s.Doc = "Connects an internet gateway or a VPN gateway to a VPC."
+	s.Ends = []string{"VpcId", internetKind.param, vpnKind.param}
 	s.Identity = resource.Named
 	s.Natural = []string{"VpcId", internetKind.param}
 	s.Locators = []string{internetKind.param, vpnKind.param}

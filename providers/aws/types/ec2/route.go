@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
@@ -21,6 +22,11 @@ func routeSchema(s *resource.Schema) {
 	s.Identity = resource.Named
 	s.Natural = []string{"RouteTableId", "DestinationCidrBlock"}
 	s.Locators = []string{"DestinationCidrBlock", "DestinationIpv6CidrBlock", "DestinationPrefixListId"}
+	for _, f := range s.Params { // its table, and whichever target it has
+		if !slices.Contains(s.Locators, f.Name) {
+			s.Ends = append(s.Ends, f.Name)
+		}
+	}
 	s.Param("GatewayId").Mirror = true // see routeProperties
 	s.Param("VpcEndpointId").Mirror = true
 }

@@ -32,6 +32,7 @@ func associationSchema(s *resource.Schema) {
 	s.Doc = "Makes a subnet use a route table instead of the VPC's main one. A subnet has at most one."
 	s.Identity = resource.Named
 	s.Natural = []string{"SubnetId"}
+	s.Ends = []string{"SubnetId", "RouteTableId"}
 }
 
 func association(c *api.Client) native.Type {
