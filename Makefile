@@ -150,8 +150,9 @@ EXPLORE   ?= 10m
 SCHEDULES ?= 100000
 STORIES   ?= 3000
 KILLS     ?= 1000
+LIVES     ?= 200
 FLIPS     ?= 20000
-SEARCHES  := explore-schedules explore-mutants explore-edits explore-operator explore-kills explore-faults explore-flips explore-power-cut
+SEARCHES  := explore-schedules explore-mutants explore-edits explore-operator explore-kills explore-lives explore-faults explore-flips explore-power-cut
 SEARCH    := $(GO) test -count=1 -timeout 0 -v
 QUIETLY   := | grep --line-buffered -v '=== '
 .PHONY: $(SEARCHES)
@@ -177,6 +178,9 @@ explore-operator:
 
 explore-kills:
 	$(SEARCH) -tags crash -timeout 3h -run TestKills ./engine/enginetest/crashtest -kills $(KILLS) $(QUIETLY)
+
+explore-lives:
+	$(SEARCH) -tags crash -timeout 3h -run TestLivesOfANetwork ./engine/enginetest/crashtest -lives $(LIVES) $(QUIETLY)
 
 explore-flips:
 	$(SEARCH) -timeout 3h -run TestWhateverHappensToAByte ./store -flips $(FLIPS) $(QUIETLY)

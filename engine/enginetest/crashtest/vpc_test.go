@@ -13,7 +13,6 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/providertest"
@@ -30,9 +29,7 @@ func TestACDKNetworkOnMinistack(t *testing.T) { liveNetwork(t, providertest.Mini
 func liveNetwork(t *testing.T, b *providertest.Backend, killedGroup string) {
 	scope, err := b.Session.Verify(t.Context())
 	must(t, err)
-	w := &networkWorld{world: newWorld(t, "0.05", "8"), emulator: openEmulator(t, b)}
-	w.cloud = emulated{Backend: b, at: scope.String()}
-	must(t, os.CopyFS(w.path("stack/out"), os.DirFS("../../../testdata/vpc/out")))
+	w := newNetworkWorld(t, b, scope.String(), openEmulator(t, b))
 
 	// With --only, no run gets past the resource of a later kill. The outbound rule is killed between its two calls.
 	for _, id := range []string{"Profile", "Vpc8", "VpcPublicSubnet1EIP", killedGroup, "Workerto", "Databasefrom"} {
@@ -83,6 +80,14 @@ type networkWorld struct {
 	emulator *emulator
 }
 
+// newNetworkWorld has both releases of the app, and sends its calls to b.
+func newNetworkWorld(t *testing.T, b *providertest.Backend, scope string, e *emulator) *networkWorld {
+	w := &networkWorld{world: newWorld(t, fmt.Sprint(livesScale), "8"), emulator: e}
+	w.cloud = emulated{Backend: b, at: scope}
+	must(t, os.CopyFS(w.path("stack/out"), os.DirFS("../../../testdata/vpc/out")))
+	return w
+}
+
 // logicalID completes the beginning of an ID, since the CDK ends each in a hash.
 func (w *networkWorld) logicalID(release, beginning string) string {
 	w.t.Helper()
@@ -102,32 +107,14 @@ func (w *networkWorld) deploy(release string) []string {
 }
 
 func (w *networkWorld) destroy() []string {
-	args := append([]string{"destroy", stack, "--allow-delete", "*"}, w.consent()...)
-	for _, r := range w.records() {
-		if r.Origin == record.Presumed { // routes and associations have no tags to prove whose they are
-			args = append(args, "--allow-probably-yours", r.ID)
-		}
-	}
-	return args
+	return append([]string{"destroy", stack, "--allow-delete", "*"}, w.consent()...)
 }
 
-// killAndRecover kills a command once the cloud has carried out a resource's first change.
-// It retries the creates of which recover can find no trace, as its user would. A wrong "no trace" then shows as a second object.
+// killAndRecover kills a command once the cloud has carried out a resource's first change. The recovery must need no decision.
 func (w *networkWorld) killAndRecover(id string, command []string) {
 	w.t.Helper()
 	w.killAt("after-executed@"+id+"#1", command)
-	a := w.reclaim(nil, w.recoverArgs(w.lock())...)
-	if a.Exit == 0 {
-		return
-	}
-	args := w.recoverArgs(nil)
-	for _, f := range w.findings() {
-		if f.ID == id || f.Row != "14" {
-			w.t.Fatalf("%s is left to an operator by row %s: %s\n%s", f.ID, f.Row, f.Summary, a.text)
-		}
-		args = append(args, "--decide", f.ID+"=retry")
-	}
-	w.exits(0, args...)
+	w.exits(0, w.recoverArgs(w.lock())...)
 }
 
 // finish deploys a release to its end, and checks the cloud and the next plan.
