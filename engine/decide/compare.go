@@ -24,7 +24,7 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 		in.Recorded = s.SetBeforeRetained(obs)
 		return in
 	}
-	in.Recorded = r.Params
+	in.Recorded = s.withoutSharedMembers(r.Params)
 	in.Sending = s.pending(obs)
 	if obs == nil || (s.Finding == nil && s.isStranger(obs)) { // We wrote nothing to this object, so the echo says nothing about it.
 		return in

@@ -30,6 +30,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteWork(&it)
 	s.noteMayFollow(&it)
 	s.noteKept(&it)
+	s.noteSharing(&it)
 	s.noteListsHashedWhole(&it)
 	s.noteRefusedCreate(&it)
 	s.noteSideEffects(&it)

@@ -19,6 +19,7 @@ func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provid
 	s.Now = sh.env.Now()
 	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
 	s.hideOwnWork()
+	s.hideRemarks()
 	s.managed = s.findManaged()
 	it.ReadAt = s.Look.At
 	it.Rev = r.Rev

@@ -14,6 +14,7 @@ import (
 type Look struct {
 	Obs      *resource.Observation   // the object at the key or natural key; nil if absent or not read
 	Ours     []resource.Candidate    // objects with our tags, for an unrecorded resource whose ID the service assigns
+	Equal    *resource.Observation   // the desired object of a type whose resources share theirs, whoever has it
 	Existing []string                // all that the search listed: by unique ID, or else by physical ID
 	Others   []resource.Candidate    // candidates with neither our key nor our tags: namesakes or siblings
 	Partial  *resource.PartialSearch // set if the search may have missed objects

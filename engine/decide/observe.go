@@ -111,6 +111,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 		s.Look = s.read(s.narrowed(ctx), p, key)
 		s.conceal()
 		s.hideOwnWork()
+		s.hideRemarks()
 		s.pinFoundName()
 		s.findObstacles(ctx, p)
 		s.readNextKey(ctx, key)
@@ -129,6 +130,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 // explainUnrecorded finds out what the read of a resource without a record means: it may show objects that are
 // on their way out, one that another record claims, or objects that a create would duplicate.
 func (s *Subject) explainUnrecorded(ctx context.Context) error {
+	s.shareInsteadOfTakingOver()
 	s.hideDeleted(&s.Look)
 	s.hideRetained()
 	if err := s.hideLeaving(ctx, &s.Look); err != nil {
@@ -188,11 +190,29 @@ func (s *Subject) findTwins(ctx context.Context) error {
 }
 
 // search looks for the subject's object by natural key, tags and params.
-func (s *Subject) search(ctx context.Context) Look {
+func (s *Subject) search(ctx context.Context) Look { return s.searchWith(ctx, s.shared.memo) }
+
+// searchWith may reuse the lists in memo, which may be nil.
+func (s *Subject) searchWith(ctx context.Context, memo *resource.Memo) Look {
 	found := Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
-		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.sendsNext() && s.Record == nil, Memo: s.shared.memo})
+		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.sendsNext() && s.Record == nil, Memo: memo})
 	s.hideMoved(&found)
+	s.sortShared(&found)
 	return found
+}
+
+// FindExisting returns the object that has the desired name or place, or nil. It uses none of the lists that the run has kept.
+func (s *Subject) FindExisting(ctx context.Context) (*resource.Observation, error) {
+	l := s.searchWith(ctx, nil)
+	if s.Provider.Schema().Sharing != nil {
+		return l.Equal, l.Err
+	}
+	for _, c := range slices.Concat(l.Ours, l.Others) {
+		if c.ByName {
+			return &c.Observation, nil
+		}
+	}
+	return l.Obs, l.Err
 }
 
 // conceal marks outputs that derive from sensitive params. A read alone cannot know that (S32).

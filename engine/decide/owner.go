@@ -18,7 +18,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	it.Physical = schema.Physical(obs.Key)
 	it.OtherStore = s.otherStore(obs)
 	//seed:own-tags
-	ours := s.OwnTags(obs.Owner)
+	ours := s.OwnTags(obs.Owner) || s.taggedByThisStack(obs)
 	switch {
 	case s.ownCopy(obs):
 		it.Act(action.Reclaim, plan.GrantChange, words.OwnCopy.With())

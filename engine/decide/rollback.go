@@ -70,16 +70,17 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	}
 	obs := s.Look.Obs
 	seemsRecorded := s.Finding == nil && obs != nil && !r.Identity.Differs(obs.Identity)
+	needsNonce := seemsRecorded && !s.undoesShare(obs)
 	policy := r.DeletionPolicy
 	if policy == record.PolicyRetainOnCreate {
 		policy = record.PolicyDelete // The create itself is rolled back, which is this policy's exception.
 	}
-	nonceMayAppear := seemsRecorded && s.inWindow() && s.recordedSchema().Untagged(obs)
+	nonceMayAppear := needsNonce && s.inWindow() && s.recordedSchema().Untagged(obs)
 	if nonceMayAppear && !state.Keeps(policy) {
 		s.waitToDelete(it)
 		return
 	}
-	if seemsRecorded && s.blockIfUnmarked(it, obs) {
+	if needsNonce && s.blockIfUnmarked(it, obs) {
 		return
 	}
 	s.remove(it, policy)

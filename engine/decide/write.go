@@ -118,9 +118,9 @@ func (s *Subject) Change(obs *resource.Observation, write []string) resource.Cha
 	case r == nil:
 		c.Recorded = s.SetBeforeRetained(obs)
 	case r.Pending != nil:
-		c.Recorded = state.JoinMembers(r.Params, r.Pending)
+		c.Recorded = s.withoutSharedMembers(state.JoinMembers(r.Params, r.Pending))
 	default:
-		c.Recorded = r.Params
+		c.Recorded = s.withoutSharedMembers(r.Params)
 	}
 	c.Recorded = diff.RecognizeMembers(c.Recorded, obs.Params, s.Sealer)
 	return c

@@ -141,6 +141,7 @@ func TestAnOlderCandidateIsRuledOut(t *testing.T) {
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
 	w.elapse()
 	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour, Times: 2}) // one read by the plan, one by the run
+	w.lose("CreateLogGroup")
 	o := w.deploy(stack(logs))
 	if o.Exit != deploy.ExitUncertain || w.executed("CreateLogGroup") != 0 {
 		t.Errorf("exit %d: %s", o.Exit, problems(o))
@@ -296,28 +297,25 @@ func TestAnOrphanThatNeverExisted(t *testing.T) {
 	}
 }
 
-// Row 9: a name that differs only in case is found by listing, and needs an explicit take-over.
+// A name that differs only in case is found by listing, and needs an explicit take-over.
 func TestARoleOfAnotherCaseIsFoundByTheList(t *testing.T) {
 	text := stack(strings.Replace(role, "Properties:\n", "Properties:\n      RoleName: orders-role\n", 1))
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Then: []awssim.Action{{Op: "CreateRole", Params: map[string]any{"RoleName": "ORDERS-role",
 		"AssumeRolePolicyDocument": trustPolicy("ec2")}}}})
 	o := w.deploy(text)
-	if o.Exit != deploy.ExitUncertain || w.executed("CreateRole") != 0 {
+	if o.Exit != deploy.ExitBlocked || !strings.Contains(reason(o, "Role"), "Role=ORDERS-role") {
 		t.Errorf("exit %d: %s", o.Exit, problems(o))
 	}
 	w.elapse()
-	w.wantRow("Role", "7")
-	w.wantNothing(text)
-	w.decideAs("Role", action.Adopt, "ORDERS-role")
-	wantDone(t, w.deploy(text))
+	wantDone(t, w.takingOver(text, map[string]string{"Role": "ORDERS-role"}))
 	w.wantNoop(text)
 	if roles := w.sim.State().Roles; len(roles) != 1 || roles[0].Name != "ORDERS-role" || roles[0].Tags["reclaim:nonce"] != "" {
 		t.Errorf("there are %d roles", len(roles))
 	}
 }
 
-// Row 9: "exists", but nothing is found. Only the user can retry, which reads again and starts a new intent.
+// Row 9: "exists" after a lost try, but nothing is found. Only the user can retry, which reads again and starts a new intent.
 func TestAnObjectThatExistsAndCannotBeRead(t *testing.T) {
 	for _, c := range []struct{ id, create, code, text string }{
 		{"Role", "CreateRole", "EntityAlreadyExists", stack(role)},
@@ -325,6 +323,7 @@ func TestAnObjectThatExistsAndCannotBeRead(t *testing.T) {
 	} {
 		t.Run(c.id, func(t *testing.T) {
 			w := newWorld(t)
+			w.lose(c.create)
 			w.sim.AddFault(awssim.Fault{Operation: c.create, Kind: awssim.Refused, Code: c.code})
 			if o := w.deploy(c.text); o.Exit != deploy.ExitUncertain {
 				t.Errorf("exit %d: %s", o.Exit, problems(o))

@@ -358,7 +358,7 @@ func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
 	t.Run("a stranger's that came between plan and create is not ours", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(api))
-		w.sim.AddFault(awssim.Fault{Operation: "CreateRoute", Then: []awssim.Action{{Op: "CreateRoute",
+		w.sim.AddFault(awssim.Fault{Operation: "CreateRoute", Kind: awssim.NotExecutedUnanswered, Then: []awssim.Action{{Op: "CreateRoute",
 			Params: map[string]any{"apiId": w.sim.State().Apis[0].ID, "routeKey": "POST /orders", "operationName": "theirs"}}}})
 		o := w.deploy(text)
 		if o.Exit == 0 || len(w.routes()) != 1 || w.routes()[0].OperationName != "theirs" {

@@ -138,6 +138,9 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 	if t.mode != recovering { // A recovery has no template, and keeps what the first try has recorded.
 		rec.Follow = s.WorkAfterCreate(rec.Intent.Replaces > 0).ToRecord(s)
 	}
+	if end := t.share(ctx, s, rec, s.Look.Equal, with...); end.ended() {
+		return end
+	}
 	retries := &retrier{t: t, rec: rec}
 	for {
 		release, end := t.awaitTurn(rec)
@@ -163,6 +166,11 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 		t.acted = true
 		if outcomeOf(err) != verdict.Rejected {
 			t.attempts++
+		}
+		if outcomeOf(err) == verdict.Exists && len(created.Key) == 0 {
+			if end := t.settleExists(ctx, s, rec, err); end.ended() {
+				return end
+			}
 		}
 		end, retry := t.recordAnswer(ctx, s, rec, created, err, retries)
 		// The service accepted the create and then turned it down, so only a search can tell whether it left something.

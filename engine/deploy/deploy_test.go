@@ -119,10 +119,10 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 	w.wantNoop(whole)
 }
 
-// An object that a stranger created between our read and our create needs an explicit take-over.
+// An object that a stranger created between our read and our lost create needs an explicit take-over.
 func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 	w := newWorld(t)
-	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Then: []awssim.Action{
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.NotExecutedUnanswered, Then: []awssim.Action{
 		{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}}})
 	o := w.deploy(whole)
 	if o.Exit != deploy.ExitUncertain || result(o, "Logs") != event.Uncertain {

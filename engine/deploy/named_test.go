@@ -151,10 +151,9 @@ func TestABusyFunctionDoesNotExist(t *testing.T) {
 			"FunctionName": "orders", "Role": w.sim.State().Roles[0].ARN, "Runtime": "nodejs22.x", "Handler": "theirs.handler",
 			"Code": map[string]any{"ZipFile": emptyZip}}}}})
 		o := w.deploy(text)
-		if o.Exit == 0 || w.executed("CreateFunction") != 0 {
+		if o.Exit != deploy.ExitBlocked || w.executed("CreateFunction") != 0 {
 			t.Errorf("exit %d: %s", o.Exit, problems(o))
 		}
-		w.wantRow("Code", "7")
 		before := len(w.sim.Log())
 		w.elapse()
 		w.deploy(text)
@@ -167,14 +166,15 @@ func TestABusyFunctionDoesNotExist(t *testing.T) {
 	})
 }
 
-// A log group that Lambda created just before our create needs an explicit take-over.
+// A log group that Lambda created just before our lost create needs an explicit take-over.
 func TestALogGroupThatLambdaMadeIsNotOurs(t *testing.T) {
 	may := strings.Replace(role, "dynamodb:GetItem", "logs:*", 1)
 	group := strings.Replace(logs, "/orders/app", "/aws/lambda/orders", 1)
 	base, text := stack(may, code), stack(may, code, group)
 	w := newWorld(t)
 	wantDone(t, w.deploy(base))
-	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Then: []awssim.Action{{Op: "Invoke", Params: map[string]any{"FunctionName": "orders"}}}})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.NotExecutedUnanswered,
+		Then: []awssim.Action{{Op: "Invoke", Params: map[string]any{"FunctionName": "orders"}}}})
 	o := w.deploy(text)
 	if groups := w.sim.State().LogGroups; len(groups) != 1 || len(groups[0].Tags) != 0 || o.Exit != deploy.ExitUncertain {
 		t.Fatalf("exit %d, %d groups: %s", o.Exit, len(groups), problems(o))

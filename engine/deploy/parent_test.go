@@ -134,12 +134,9 @@ func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
 
 // S26
 func TestAMemberIsNotLostBetweenAListAndItsOwnResource(t *testing.T) {
-	const https, queue = "IpProtocol: tcp, FromPort: 443, ToPort: 443, CidrIp: 10.0.0.0/8", "Protocol: sqs, Endpoint: !GetAtt Queue.Arn"
-	const group = "  Owner:\n    Type: AWS::EC2::SecurityGroup\n    Properties:\n      GroupDescription: web\n"
+	const queue = "Protocol: sqs, Endpoint: !GetAtt Queue.Arn"
 	const topic = "  Queue: {Type: AWS::SQS::Queue}\n  Owner:\n    Type: AWS::SNS::Topic\n    Properties:\n      TopicName: news\n"
 	for name, c := range map[string]struct{ owner, list, member string }{
-		"rule": {group, "      SecurityGroupIngress: [{" + https + "}]\n",
-			"  Member: {Type: AWS::EC2::SecurityGroupIngress, Properties: {GroupId: !GetAtt Owner.GroupId, " + https + "}}\n"},
 		"subscription": {topic, "      Subscription: [{" + queue + "}]\n",
 			"  Member: {Type: AWS::SNS::Subscription, Properties: {TopicArn: !Ref Owner, " + queue + "}}\n"},
 		"attachment": {role, "      ManagedPolicyArns: ['" + readOnly + "']\n", strings.Replace(attachment, "Attachment:", "Member:", 1)},

@@ -48,6 +48,9 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 
 // deleteAndDrop deletes the object and drops its record. It leaves tomb, unless that is nil.
 func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *record.Tombstone, why string) ending {
+	if end := t.leaveToSharers(ctx, s); end.ended() {
+		return end
+	}
 	rec := s.Record
 	schema := t.provider.Schema()
 	visible := windowEnd(rec, schema)

@@ -95,7 +95,7 @@ func TestAnEqualRoleWithoutOurNonceIsNotOurs(t *testing.T) {
 	plain, _, _ := strings.Cut(named(role, "worker"), "      Policies:")
 	theirs := awssim.Action{Op: "CreateRole", Params: map[string]any{"RoleName": "worker", "AssumeRolePolicyDocument": trustPolicy("lambda")}}
 	for name, fault := range map[string]awssim.Fault{
-		"the create was answered that it exists": {Operation: "CreateRole", Then: []awssim.Action{theirs}},
+		"the create was answered with a failure": {Operation: "CreateRole", Kind: awssim.Refused, Then: []awssim.Action{theirs}},
 		"the create was not answered":            {Operation: "CreateRole", Kind: awssim.NotExecutedUnanswered, Then: []awssim.Action{theirs}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -158,6 +158,7 @@ const maxRounds = 24
 func (t *task) reconcile(ctx context.Context) ItemResult {
 	ctx = crash.With(ctx, t.planned.ID)
 	ctx = trace.WithResource(ctx, t.planned.ID)
+	defer t.awaitTurnToLeave()()
 	for n := range maxRounds {
 		if end := t.round(ctx, n); end.ended() {
 			return t.end(end)

@@ -24,6 +24,9 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 			if !ok || leaves || it.Action == action.Blocked {
 				continue
 			}
+			if p.Schema().Sharing != nil { // Several items may have its key, and one that another stack has is blocked already.
+				continue
+			}
 			claim := claimOf(p.Schema(), m.stack.Scope, it.Key, it.Desired)
 			if claim == "" || it.FreesKey() {
 				continue

@@ -28,7 +28,7 @@ func (m *maker) blockDoubleMembers(items []plan.Item) {
 	for i := range items {
 		it := &items[i]
 		p, ok := m.env.Cloud.Provider(it.Type)
-		if !ok || p.Schema().MemberOf == nil {
+		if !ok || p.Schema().MemberOf == nil || p.Schema().Sharing != nil {
 			continue
 		}
 		of := p.Schema().MemberOf

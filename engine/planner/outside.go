@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -46,7 +47,7 @@ func (m *maker) declarers(holder *record.Record, f *diff.Field, param *resource.
 	adders := func(members ...value.Value) (ids []string) {
 		for _, member := range members {
 			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {
-				return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member)
+				return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member) || m.sharesItem(by, holder, param, member)
 			})
 			if i < 0 {
 				return nil
@@ -62,6 +63,17 @@ func (m *maker) declarers(holder *record.Record, f *diff.Field, param *resource.
 		}
 	}
 	return adders(f.Added...)
+}
+
+// sharesItem reports whether a record has an item of the holder's list, although it may describe it in other words (S81).
+func (m *maker) sharesItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
+	p, ok := m.env.Cloud.Provider(by.Type)
+	if !ok || p.Schema().Sharing == nil {
+		return false
+	}
+	of := p.Schema().MemberOf
+	inThatList := of.Param == list.Name && by.Params.Text(of.Owner) == holder.Physical
+	return inThatList && decide.SameMember(p.Schema(), m.env.Sealer, by.Params, item.Fields())
 }
 
 // declaresItem reports whether a record's params are the fields of an item of the holder's list. The service may have filled in more.

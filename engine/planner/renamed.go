@@ -22,7 +22,7 @@ func (m *maker) blockRenamed(items []plan.Item) {
 		p, ok := m.env.Cloud.Provider(it.Type)
 		holdsKey := len(it.Key) > 0 && !it.FreesKey()
 		removes := it.Removal && it.Action != action.Blocked
-		if !ok || !removes || !holdsKey {
+		if !ok || !removes || !holdsKey || p.Schema().Sharing != nil {
 			continue
 		}
 		same := wanted()[p.Schema().Claim(m.stack.Scope, it.Key)]

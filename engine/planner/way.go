@@ -114,6 +114,9 @@ func (w *way) contests() (out []contest) {
 		return nil
 	}
 	schema := w.graph.Resource(it.ID).Schema
+	if schema.Sharing != nil { // The successor shares the object, which then stays without a gap (S81).
+		return nil
+	}
 	if len(it.Key) > 0 && it.Action != action.Update {
 		if r := w.byClaim[schema.Claim(w.stack.Scope, it.Key)]; r != nil {
 			out = append(out, contest{holder: r, what: "name", sameKey: true})

@@ -247,7 +247,7 @@ func (q *inquiry) allRefused() bool {
 	if q.Record.Intent == nil || q.acknowledged() {
 		return false
 	}
-	return !slices.ContainsFunc(q.attempts(), notRejected)
+	return !slices.ContainsFunc(q.attempts(), notRejected) || q.Record.MadeNothing()
 }
 
 func notRejected(a record.Attempt) bool { return a.Outcome != verdict.Rejected }

@@ -6,7 +6,8 @@ import (
 
 // Disposable reports whether a record's object was created in its stack under the declaration that the stack is throwaway (S25).
 func Disposable(r *record.Record) bool {
-	return r.Throwaway && r.Origin == record.ByCreate && !r.MovedIn()
+	madeByStack := r.Origin == record.ByCreate || r.Origin == record.ByShare
+	return r.Throwaway && madeByStack && !r.MovedIn()
 }
 
 // Throwaway reports whether the stack was declared throwaway. The declaration lives in the records, so it ends with the last of them.

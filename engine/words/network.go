@@ -10,3 +10,17 @@ var (
 	RetriesAndWatches = defineRow("network.retries-and-watches", "create it",
 		"Sends a new request. If AWS runs the old one after all, reclaim orphans --check finds what it made.")
 )
+
+// What is said of an object that several resources declare, such as a rule of a security group.
+var (
+	SharesWith    = define("network.shares-with", "%1 has the same one already, so they share it.")
+	GoesWithLast  = define("network.goes-with-last", "It stays for as long as another resource has it too: %1.")
+	RunShares     = define("network.shares", "shares it with %1")
+	RunLeftToThem = define("network.left-to-them", "it stays for %1")
+)
+
+// How a create ends that AWS has certainly refused with "exists".
+var (
+	RunExistsAlready = define("network.exists-already", "AWS refused the create, because %1 exists already. Nothing was created.")
+	RunExistsUnseen  = define("network.exists-unseen", "%1. Nothing was created, and no read shows what is in the way. Try again, or choose another name.")
+)

@@ -61,6 +61,7 @@ type Origin string
 const (
 	ByCreate Origin = "created"
 	ByAdopt  Origin = "adopted"  // never removed by a rollback
+	ByShare  Origin = "shared"   // another resource of the stack had the object already, and may still have the claim (S81)
 	Presumed Origin = "presumed" // verdict row 5; destroying or replacing it asks for its own approval
 )
 
@@ -186,6 +187,16 @@ func (r *Record) Refused() bool {
 		}
 	}
 	return true
+}
+
+// MadeNothing reports whether each try of the record's creates was refused, be it with "exists". Under a token that answer proves
+// nothing, because the SDK or a handler may have repeated the request and met its own object.
+func (r *Record) MadeNothing() bool {
+	mayHaveMade := func(i Intent) bool {
+		toldExists := slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome == verdict.Exists })
+		return i.MaybeExecuted() || (toldExists && i.Token != "")
+	}
+	return !slices.ContainsFunc(r.Intents(), mayHaveMade)
 }
 
 // Uncompared reports whether the record is Updating only because a rebuild or a take-over found its object, and no deploy has compared it yet.

@@ -77,6 +77,10 @@ type Schema struct {
 	SameAs string `json:",omitempty"`
 	// MemberOf names the param of another type that may hold the same objects as members; nil where none does.
 	MemberOf *Member `json:",omitempty"`
+	// Sharing is set if several resources of a stack may declare one object. It needs MemberOf.
+	Sharing *Sharing `json:"-"`
+	// SharesWith names the types with Sharing whose objects this type lists as members.
+	SharesWith []string `json:"-"`
 	// Natural names params that the service keeps unique although it assigns the ID (a route's API and route key). The
 	// type is Named and Key holds the assigned ID: until that is known, a Finder looks the object up by these params.
 	Natural []string
@@ -173,6 +177,16 @@ type Member struct {
 	Type, Param string
 	Owner       string   // this object's param that has the physical ID of the list's owner
 	By          []string // its params that tell members apart; a member has fields of these names, or is the value of the only one
+}
+
+// Sharing describes an object that exists once, however often a stack declares it, such as a rule of a security group (S81).
+type Sharing struct {
+	// Same reports whether the params of two resources or members of one owner mean one object. It is false while it cannot tell.
+	Same func(a, b value.Map) bool
+	// Yields reports whether an object that nobody declares is in nobody's way, because the create of an equal one removes it.
+	Yields func(params value.Map) bool
+	// Remarks names the params in which those who share an object may differ, such as a description.
+	Remarks []string
 }
 
 // Problem is what Schema.Check found.

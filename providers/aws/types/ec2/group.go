@@ -31,6 +31,7 @@ const (
 func groupSchema(s *resource.Schema) {
 	s.Doc = "A security group with its inline rules. Rules that others add are kept, standalone ones too. " +
 		"The default rule that allows all outbound traffic goes with the first own outbound rule, and does not come back."
+	s.SharesWith = []string{ingressType, egressType}
 	s.RefusesRepeat = true // see generatedGroupName
 	s.Check = func(params value.Map) []resource.Problem {
 		return slices.Concat(ingress.checkList(params), egress.checkList(params))

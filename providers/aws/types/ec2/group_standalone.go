@@ -13,10 +13,13 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-const egressType = "AWS::EC2::SecurityGroupEgress"
+const (
+	ingressType = "AWS::EC2::SecurityGroupIngress"
+	egressType  = "AWS::EC2::SecurityGroupEgress"
+)
 
 func init() {
-	define("AWS::EC2::SecurityGroupIngress", ingress.ruleSchema, ingress.newRule)
+	define(ingressType, ingress.ruleSchema, ingress.newRule)
 	define(egressType, egress.ruleSchema, egress.newRule)
 }
 
@@ -34,6 +37,18 @@ func (d direction) ruleSchema(s *resource.Schema) {
 	}
 	s.Tags = resource.TagList
 	s.Check = d.checkRule
+	// CloudFormation's handler forgives EC2's refusal of an equal rule, and the CDK writes such pairs.
+	s.Sharing = &resource.Sharing{Same: d.sameTraffic, Remarks: []string{"Description"},
+		Yields: func(rule value.Map) bool { return d.outbound() && looksLikeDefault(rule) }}
+}
+
+// sameTraffic reports whether two rules are known to allow the same traffic.
+func (d direction) sameTraffic(a, b value.Map) bool {
+	readable := func(rule value.Map) bool {
+		hidden := func(name string) bool { return !rule[name].IsNil() && !known(rule[name]) }
+		return !slices.ContainsFunc([]string{"IpProtocol", "FromPort", "ToPort"}, hidden) && d.trafficOf(rule).peer != ""
+	}
+	return readable(a) && readable(b) && d.trafficOf(a) == d.trafficOf(b)
 }
 
 func (d direction) checkRule(params value.Map) (problems []resource.Problem) {
@@ -172,7 +187,7 @@ func (p *ruleProvider) Find(ctx context.Context, q resource.Query) ([]resource.C
 	}
 	var found []resource.Candidate
 	for _, entry := range rules {
-		c := resource.Candidate{ByName: name == "group-id" && p.takesPlaceOf(entry.Params, q.Like)}
+		c := resource.Candidate{ByName: name == "group-id" && p.sameTraffic(entry.Params, q.Like)}
 		c.ByNonce, c.ByTags = session.Match(q, entry.Owner)
 		if !c.ByNonce && !c.ByTags && !c.ByName {
 			continue
@@ -191,11 +206,6 @@ func (p *ruleProvider) Find(ctx context.Context, q resource.Query) ([]resource.C
 		return found, &resource.PartialSearch{}
 	}
 	return found, nil
-}
-
-// takesPlaceOf reports whether a present rule allows the traffic of a wanted one. A default rule does not count, since a create revokes it.
-func (p *ruleProvider) takesPlaceOf(present, wanted value.Map) bool {
-	return p.trafficOf(present) == p.trafficOf(wanted) && !(p.outbound() && looksLikeDefault(present))
 }
 
 // searchFilter chooses the narrowest list that has what a query seeks. Rules cannot be filtered by the mere key of a tag.

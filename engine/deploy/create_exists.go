@@ -1,0 +1,67 @@
+package deploy
+
+import (
+	"context"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/words"
+)
+
+// settleExists ends a create that the service has answered with "exists", if it can: the stack has that object, or the refusal is certain.
+// It lets the task proceed if one of the create's own tries may have made the object, which only a recovery can judge (S10).
+func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.Record, refusal error) ending {
+	rec.Intent.Last().Outcome = verdict.Exists
+	if !rec.MadeNothing() && t.provider.Schema().Sharing == nil {
+		return proceed
+	}
+	existing := t.findExisting(ctx, s)
+	if end := t.share(ctx, s, rec, existing); end.ended() {
+		return end
+	}
+	if !rec.MadeNothing() {
+		return proceed
+	}
+	// Without the record, the next plan reads as before a first create, and offers what it finds for a take-over (S5).
+	if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
+		return end
+	}
+	if existing == nil {
+		return failed(words.RunExistsUnseen.With(refusal))
+	}
+	physical := t.provider.Schema().Physical(existing.Key)
+	claimant, err := record.ClaimantIn(ctx, t.env.Store, t.provider.Schema().Claim(t.stack.Scope, existing.Key))
+	switch {
+	case err != nil:
+		return failed(err)
+	case claimant != nil:
+		return ends(event.Blocked, words.InStack.With(physical, claimant.ID, claimant.Stack.Name))
+	}
+	takeOver := words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, physical))
+	return ends(event.Blocked, words.Facts{words.RunExistsAlready.With(physical), takeOver})
+}
+
+// findExisting returns the object for which the service has refused a create, or nil if no read shows it.
+// It waits out the visibility delay only for one that may be shared, since any other only serves to word the result.
+func (t *task) findExisting(ctx context.Context, s *decide.Subject) *resource.Observation {
+	schema := t.provider.Schema()
+	until := t.now().Add(crash.Scale(schema.Window))
+	for n := 0; ; n++ {
+		var existing *resource.Observation
+		var err error
+		t.withSlot(func() { existing, err = s.FindExisting(ctx) })
+		mayStillShow := existing == nil && err == nil && t.now().Before(until)
+		if !mayStillShow || schema.Sharing == nil {
+			return existing
+		}
+		t.phase("wait", words.RunNotVisible.With().String(), until)
+		if !t.awaitLateRead(ctx, n) {
+			return nil
+		}
+	}
+}

@@ -1,0 +1,113 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// Several resources of a stack can have one object, such as a rule of a security group (S81). Each has a record with its key.
+// The store allows one claim of that key, so the first record has it, and hands it on when it goes.
+
+// awaitSharers waits until no other task joins or leaves an object. Two that left at once would each leave it to the other.
+func (t *task) awaitSharers(physical string) (release func()) {
+	lock := t.turns.of("shared " + physical)
+	lock.take()
+	return lock.release
+}
+
+// awaitTurnToLeave is awaitSharers for the whole of a removal, so that it reads its record after any claim was handed to it.
+func (t *task) awaitTurnToLeave() (release func()) {
+	if t.wanted != nil || t.provider.Schema().Sharing == nil {
+		return func() {}
+	}
+	rec := t.record()
+	if rec == nil {
+		return func() {}
+	}
+	return t.awaitSharers(rec.Physical)
+}
+
+// share records an object for a create without sending it, if the stack has that object already. Otherwise it lets the create proceed.
+func (t *task) share(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation, with ...change) ending {
+	schema := t.provider.Schema()
+	if obs == nil || schema.Sharing == nil {
+		return proceed
+	}
+	defer t.awaitSharers(schema.Physical(obs.Key))()
+	sharers := s.SharersOf(obs)
+	if len(sharers) == 0 {
+		return proceed
+	}
+	rec.SetKey(schema, obs.Key)
+	free, err := t.mayClaim(ctx, rec.Claim, sharers, with)
+	if err != nil {
+		return failed(err)
+	}
+	if !free {
+		rec.Claim = ""
+	}
+	nonce := obs.Owner[resource.TagNonce]
+	madeByThisRun := func(r record.Record) bool {
+		return r.CreatedBy == t.lock.Execution && slices.Contains(r.Nonces(), nonce)
+	}
+	if slices.ContainsFunc(sharers, madeByThisRun) { // It proves that to a rollback, in whichever order the records go (S24).
+		rec.Nonce = nonce
+	}
+	rec.Origin = record.ByShare
+	rec.Status = record.Created
+	rec.Identity = obs.Identity
+	rec.Params = rec.Intent.Params
+	output := schema.Conceal(obs.Output, s.Desired)
+	rec.Output = t.env.Sealer.SealMap(output)
+	rec.Intent = rec.Intent.Settled()
+	rec.AckedAt = t.now().UTC()
+	rec.TouchedAt = rec.AckedAt // The object may be new, and the next read may miss it (S12).
+	why := words.RunShares.With(sharers[0].ID)
+	if end := t.save(uncancelled(ctx, rec.ID), rec, why.String(), with...); end.ended() {
+		return end
+	}
+	t.publish(s.Desired, output)
+	return ends(event.Done, why)
+}
+
+// mayClaim reports whether a claim is free once the changes are committed, and no unfinished create is going to need it.
+func (t *task) mayClaim(ctx context.Context, claim string, sharers []record.Record, with []change) (bool, error) {
+	if slices.ContainsFunc(sharers, func(r record.Record) bool { return r.Uncertain() }) {
+		return false, nil
+	}
+	if slices.ContainsFunc(with, func(c change) bool { return c.drop && c.rec.Claim == claim }) {
+		return true, nil
+	}
+	claimant, err := record.ClaimantIn(ctx, t.env.Store, claim)
+	return claimant == nil, err
+}
+
+// leaveToSharers drops a record in place of deleting its object, if others still have that. Otherwise it lets the delete proceed.
+func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
+	others := s.KeptFor()
+	if len(others) == 0 {
+		return proceed
+	}
+	rec := s.Record
+	why := words.RunLeftToThem.With(strings.Join(others, ", "))
+	changes := []change{{rec: rec, drop: true, tomb: t.lateCreateTombstone(rec), step: record.StepDropped(rec.ID), why: why.String()}}
+	sharers := s.Sharers()
+	i := slices.IndexFunc(sharers, func(r record.Record) bool { return r.Type == rec.Type && !r.Uncertain() })
+	if i >= 0 && rec.Claim != "" {
+		heir := &sharers[i]
+		heir.Claim = rec.Claim
+		changes = append(changes, change{rec: heir, step: record.StepPersist(heir.ID), why: why.String()})
+	}
+	if err := t.journal.commit(uncancelled(ctx, rec.ID), changes...); err != nil {
+		return t.commitFailed(err)
+	}
+	t.acted = true
+	return ends(event.Done, why)
+}
