@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/planner"
 	"reclaim/providers/awssim"
 )
 
@@ -183,11 +182,7 @@ func problems(o deploy.Outcome) string {
 // adopting deploys text with a take-over of id and every approval.
 func (w *world) adopting(text, id string) deploy.Outcome {
 	w.t.Helper()
-	g := w.graph(text)
-	opt := map[string]string{id: ""}
-	p, err := planner.Make(w.t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: opt})
-	must(w.t, err)
-	return w.run(deploy.Request{Plan: p, Graph: g, Approvals: approveAll(p), Adopt: opt})
+	return w.takingOver(text, map[string]string{id: ""})
 }
 
 // integrations are those of the only API.
