@@ -122,6 +122,9 @@ func (s *Subject) Change(obs *resource.Observation, write []string) resource.Cha
 	default:
 		c.Recorded = s.withoutSharedMembers(r.Params)
 	}
+	if s.Record != nil {
+		c.Acknowledged = s.Record.Params
+	}
 	c.Recorded = diff.RecognizeMembers(c.Recorded, obs.Params, s.Sealer)
 	return c
 }

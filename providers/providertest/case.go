@@ -28,6 +28,8 @@ type Case struct {
 	Stranger value.Map
 	// Together lists params that the service takes in one call.
 	Together []string
+	// GoneBetweenCalls is set if an update takes the object apart before it makes it again.
+	GoneBetweenCalls bool
 	// FilledIn has what the service fills in for params whose default the schema cannot know, because it depends on others.
 	FilledIn value.Map
 	// With lists, by param, the others that must change with it. An absent value removes one.
@@ -163,6 +165,14 @@ func (c *Case) make(t *testing.T) object {
 	return o
 }
 
+// settleBefore is settle after a call of an update that has these calls left.
+func (c *Case) settleBefore(t *testing.T, key resource.Key, left []resource.Call) {
+	t.Helper()
+	if len(left) == 0 || !c.GoneBetweenCalls {
+		c.settle(t, key)
+	}
+}
+
 // with returns params with one of them set to v, and with what must change along.
 func (c *Case) with(t *testing.T, params value.Map, name string, v value.Value) value.Map {
 	t.Helper()
@@ -201,7 +211,7 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 			t.Errorf("%d calls sent %d changing requests: the engine would have written down another number", len(calls), sent)
 		}
 	}()
-	for _, call := range calls {
+	for i, call := range calls {
 		for _, param := range call.Params {
 			if !slices.Contains(write, param) && !slices.Contains(c.Together, param) {
 				t.Errorf("call %s carries %s, which was not to be written; if it must, list it in Together", call.Name, param)
@@ -211,7 +221,7 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 			t.Fatalf("run %s: %v", call.Name, err)
 		}
 		names = append(names, call.Name)
-		c.settle(t, key)
+		c.settleBefore(t, key, calls[i+1:])
 	}
 	return names
 }

@@ -27,9 +27,9 @@ func hashIsNeverSent(t *testing.T, c *Case) {
 			Observed: c.read(t, o.key),
 			Write:    []string{name},
 		})
-		for _, call := range calls {
+		for i, call := range calls {
 			_ = call.Run(t.Context())
-			c.settle(t, o.key)
+			c.settleBefore(t, o.key, calls[i+1:])
 		}
 		for _, r := range c.log()[before:] {
 			if strings.Contains(fmt.Sprint(r.Target, r.Params), hash) {

@@ -255,7 +255,7 @@ var catalog = []*kind{
 	{name: "Gateway", typ: "AWS::EC2::InternetGateway", properties: []property{tags}},
 	{name: "Attachment", typ: "AWS::EC2::VPCGatewayAttachment", single: true, properties: []property{
 		has("VpcId", required|immutable|unique, "!Ref <Vpc>"),
-		has("InternetGatewayId", required|immutable|unique, "!Ref <Gateway>"),
+		has("InternetGatewayId", required|unique, "!Ref <Gateway>"),
 	}},
 	{name: "Outward", typ: "AWS::EC2::EgressOnlyInternetGateway", single: true, properties: []property{
 		has("VpcId", required|immutable, "!Ref <Vpc>"),

@@ -49,6 +49,8 @@ type Change struct {
 	Desired  value.Map
 	Recorded value.Map    // what we last wrote, or were writing; members of shared collections not in here are not ours
 	Observed *Observation // never nil
+	// Acknowledged is Recorded without what an unfinished write was changing.
+	Acknowledged value.Map
 	// Write names the top-level params to write, as the diff decided. Sync touches no other.
 	Write []string
 	// Own are ownership tags to add (adoption); nil to leave them.

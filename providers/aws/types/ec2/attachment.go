@@ -2,11 +2,13 @@ package ec2
 
 import (
 	"context"
+	"slices"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -33,18 +35,32 @@ func attachmentSchema(s *resource.Schema) {
 	s.Identity = resource.Named
 	s.Natural = []string{"VpcId", internetKind.param}
 	s.Locators = []string{internetKind.param, vpnKind.param}
-	// Another gateway means a detach and an attach, with no connection in between. That is a replacement which deletes first.
-	s.Param(internetKind.param).Mode = resource.Immutable
-	s.Param(vpnKind.param).Mode = resource.Immutable
+	s.Param(internetKind.param).Mode = resource.Mutable
+	s.Param(vpnKind.param).Mode = resource.Mutable
+	s.Replaces = func(have, want value.Map) []value.Path {
+		if kindOf(have) == kindOf(want) {
+			return nil
+		}
+		return []value.Path{value.Path(kindOf(want).param)} // The kind is a part of the key.
+	}
 }
 
-func (k gatewayKind) table() native.Type {
+func kindOf(params value.Map) gatewayKind {
+	if wire.Empty(params[vpnKind.param]) {
+		return internetKind
+	}
+	return vpnKind
+}
+
+func (k gatewayKind) table(c *api.Client) native.Type {
 	return native.Type{
 		Create: native.Op{Name: k.attach, Pick: func(_, sent value.Map) value.Map { return sent }},
-		Read: native.Op{Name: k.describe, Items: k.set, Pick: k.pick,
-			Members: func(m value.Map) value.Map { return filtered(filter("attachment.vpc-id", m.Text("VpcId"))) }},
-		Delete:  native.Op{Name: k.detach},
-		Address: func(_ context.Context, key value.Map) (value.Map, error) { return key.Without("AttachmentType"), nil },
+		Read:   k.read(),
+		Delete: native.Op{Name: k.detach},
+		Writes: []native.Write{{Op: native.Op{Name: k.attach, Fill: k.awaitDetached(c)}, Others: []native.Op{{Name: k.detach}},
+			Params: []string{k.param}, Steps: k.swapSteps}},
+		Validate: k.checkSwap,
+		Address:  func(_ context.Context, key value.Map) (value.Map, error) { return key.Without("AttachmentType"), nil },
 		FromAPI: func(attachment value.Map) value.Map {
 			return native.Join(attachment, value.Map{
 				"AttachmentType": value.Of(k.attachmentType),
@@ -69,6 +85,49 @@ func (k gatewayKind) table() native.Type {
 	}
 }
 
+func (k gatewayKind) read() native.Op {
+	return native.Op{Name: k.describe, Items: k.set, Pick: k.pick,
+		Members: func(m value.Map) value.Map { return filtered(filter("attachment.vpc-id", m.Text("VpcId"))) }}
+}
+
+// swapSteps puts another gateway in the place of the attached one, as CloudFormation's update does. The VPC has none in between.
+func (k gatewayKind) swapSteps(c resource.Change, _ []string) []native.Step {
+	return []native.Step{
+		{Op: native.Op{Name: k.detach}, Detail: k.param, Members: value.Map{k.param: c.Observed.Params[k.param]}},
+		{Detail: k.param, Members: value.Map{k.param: c.Desired[k.param]}},
+	}
+}
+
+// checkSwap refuses a detach after which nothing would be attached, and that of a gateway which somebody else has put in the place of ours.
+func (k gatewayKind) checkSwap(c resource.Change) error {
+	attached := c.Observed.Params.Text(k.param)
+	ours := attached == c.Acknowledged.Text(k.param) || attached == c.Recorded.Text(k.param)
+	takenOver := len(c.Acknowledged) == 0
+	switch {
+	case !slices.Contains(c.Write, k.param):
+		return nil
+	case wire.Empty(c.Desired[k.param]):
+		return native.Rejected(k.detach, "the attachment names no gateway; set "+k.param+", or remove the resource")
+	case !ours && !takenOver:
+		return native.Rejected(k.detach, "the VPC has the gateway "+attached+", which this stack did not attach; detach it, or name it in the template")
+	}
+	return nil
+}
+
+// awaitDetached returns a Fill that holds an attach back until the last gateway has left, which takes a VPN gateway minutes.
+func (k gatewayKind) awaitDetached(c *api.Client) func(context.Context, value.Map) (value.Map, error) {
+	return func(ctx context.Context, params value.Map) (value.Map, error) {
+		last, err := describe(ctx, c, k.read(), wire.Pick(params, []string{"VpcId"}))
+		switch {
+		case err != nil && !session.Gone(err):
+			return nil, session.NotSent(resource.Cooldown, k.attach, "the VPC's gateways could not be read: "+err.Error())
+		case last.Text("State") == "detaching":
+			return nil, session.NotSent(resource.Cooldown, k.attach, "the gateway "+last.Text(k.param)+" is still being detached")
+		}
+		return params, nil
+	}
+}
+
 func (k gatewayKind) pick(answer, at value.Map) value.Map {
 	toVpc := func(attachment value.Map) bool {
 		return attachment.Text("vpcId") == at.Text("VpcId") && attachment.Text("state") != "detached"
@@ -88,7 +147,7 @@ type attachmentProvider struct {
 }
 
 func openAttachment(c *api.Client, s *resource.Schema) resource.Provider {
-	return attachmentProvider{newProvider(c, s, internetKind.table()), newProvider(c, s, vpnKind.table())}
+	return attachmentProvider{newProvider(c, s, internetKind.table(c)), newProvider(c, s, vpnKind.table(c))}
 }
 
 func (p attachmentProvider) atKey(key resource.Key) *provider {
@@ -99,7 +158,7 @@ func (p attachmentProvider) atKey(key resource.Key) *provider {
 }
 
 func (p attachmentProvider) forParams(params value.Map) *provider {
-	if wire.Empty(params[vpnKind.param]) {
+	if kindOf(params) == internetKind {
 		return p.provider
 	}
 	return p.vpn
@@ -113,6 +172,11 @@ func (p attachmentProvider) Read(ctx context.Context, key resource.Key) (*resour
 // Create implements resource.Provider.
 func (p attachmentProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	return p.forParams(c.Params).Create(ctx, c)
+}
+
+// Sync implements resource.Provider.
+func (p attachmentProvider) Sync(c resource.Change) ([]resource.Call, error) {
+	return p.atKey(c.Key).Sync(c)
 }
 
 // Find implements resource.Finder.

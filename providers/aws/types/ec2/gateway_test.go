@@ -35,8 +35,12 @@ func TestGatewayAttachment(t *testing.T) {
 			Sample: func(n int) value.Map {
 				return params("VpcId", fmt.Sprintf("vpc-%s%d", kind, n), param, fmt.Sprintf("%s-%d", kind, n))
 			},
-			Absent:   resource.Key{"AttachmentType": kind, "VpcId": "vpc-00000000000000000"},
-			CreateOp: "Attach" + noun, DeleteOp: "Detach" + noun, ReadOp: "Describe" + noun + "s", ListOp: "Describe" + noun + "s",
+			Changed:          params(param, kind+"-other"),
+			With:             map[string]value.Map{param: {}}, // A second create then names the same gateway.
+			GoneBetweenCalls: true,
+			Needs:            map[string]string{param: "an attachment has a gateway"},
+			Absent:           resource.Key{"AttachmentType": kind, "VpcId": "vpc-00000000000000000"},
+			CreateOp:         "Attach" + noun, DeleteOp: "Detach" + noun, ReadOp: "Describe" + noun + "s", ListOp: "Describe" + noun + "s",
 		}
 	}
 	conform(t, b, "AWS::EC2::VPCGatewayAttachment", of("IGW", "InternetGatewayId", "InternetGateway"), of("VGW", "VpnGatewayId", "VpnGateway"))
