@@ -81,6 +81,9 @@ func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) comm
 
 // adviseOn orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
 func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Advice {
+	if a.awaitsUpgrade.Load() { // Every run would be refused, and no script should upgrade a team's store by following advice.
+		return command.Advice{}
+	}
 	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused, and a recovery says how to go on.
 		return command.Advice{Next: unlocking}
 	}
@@ -296,6 +299,14 @@ func (a *App) ReplanCommand(r *Rollout) string {
 		inv.Verb = command.Plan
 	}
 	return a.Command(inv)
+}
+
+// ShowAllCommand returns the command that lists all of a plan.
+func (a *App) ShowAllCommand(c *Change) string {
+	if a.awaitsUpgrade.Load() {
+		return a.Command(c.asked) + " --all"
+	}
+	return a.Line("show", words.Short(c.Plan.Fingerprint), "--all")
 }
 
 // ApplyCommand returns the command that does the same as a run with these approvals. It does no I/O.

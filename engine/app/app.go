@@ -47,6 +47,8 @@ type App struct {
 	store   Store        // nil until first used
 	team    atomic.Value // the store again, if it is a team store
 	teamErr error        // why that did not open
+
+	awaitsUpgrade atomic.Bool // the team store takes no plans from this version yet
 }
 
 // Env is what the application needs from outside. Package main provides it.
@@ -72,6 +74,7 @@ type Env struct {
 type Options struct {
 	StorePath       string
 	ReadOnly        bool // never write to the store, not even a lock file
+	OnlyPlans       bool // nothing but plans is written, so a team store that awaits its upgrade will do
 	Offline         bool // read a team store from this machine's copy only
 	StaysOpen       bool // a UI: reads never wait for a team store
 	Region          string

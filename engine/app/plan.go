@@ -179,7 +179,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 		}
 		return nil, err
 	}
-	return c, c.save(ctx)
+	return c, a.save(ctx, c)
 }
 
 // makePlan gives a change its plan.
@@ -213,7 +213,10 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	return nil
 }
 
-func (c *Change) save(ctx context.Context) error {
+func (a *App) save(ctx context.Context, c *Change) error {
+	if a.awaitsUpgrade.Load() {
+		return nil
+	}
 	if err := plan.Save(ctx, c.workspace.store, c.Plan); err != nil {
 		return fmt.Errorf("save the plan: %w", err)
 	}
@@ -355,7 +358,7 @@ func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.E
 	if err != nil {
 		return nil, err
 	}
-	return c, c.save(ctx)
+	return c, a.save(ctx, c)
 }
 
 // planRemoval plans to delete the given resources and nothing else. It does not save the plan.

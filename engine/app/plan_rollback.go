@@ -87,7 +87,7 @@ func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, r reques
 	if err != nil || len(c.Plan.Items) == 0 {
 		return c, err
 	}
-	return c, c.save(ctx)
+	return c, a.save(ctx, c)
 }
 
 // planRollback binds w to the source that the rollback returns to, if it has one.

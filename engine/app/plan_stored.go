@@ -164,7 +164,7 @@ func (a *App) planAsOf(ctx context.Context, r request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	return c, c.save(ctx)
+	return c, a.save(ctx, c)
 }
 
 // makeAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.

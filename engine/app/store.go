@@ -89,7 +89,16 @@ func (a *App) openStore(o StoreOptions) (Store, error) {
 	if err := a.refuseSecondStore(location); err != nil {
 		return nil, err
 	}
-	st, err := a.OpenStore(location, a.storeOptions(o))
+	o = a.storeOptions(o)
+	st, err := a.OpenStore(location, o)
+	if team && a.OnlyPlans && errors.Is(err, record.ErrOlder) {
+		o.ReadOnly = true
+		st, err = a.OpenStore(location, o)
+		if err == nil {
+			a.awaitsUpgrade.Store(true)
+			a.notify(words.StoreAwaitsUpgrade.With(StoreName(location), a.Line("store", "upgrade")))
+		}
+	}
 	if err != nil {
 		err = a.explainOpen(location, err)
 		if team && !a.StaysOpen { // a command waits for the bucket only once

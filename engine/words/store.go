@@ -9,6 +9,8 @@ var (
 	StoreInWorkspace = define("store.in-workspace",
 		"warning: CI is set and the store %1 is inside the workspace. If the runner dies, you lose the only record of what it was "+
 			"creating. Move the store with --store or RECLAIM_STORE, or to S3 with reclaim store move")
+	StoreAwaitsUpgrade = define("store.awaits-upgrade",
+		"no plan is saved in %1, which has the format of an older version. Before a deploy, give the whole team this version and run %2")
 	StoreKeyMissing = define("store.key-missing",
 		"warning: %1%2 is missing, so the next plan will update every secret once. To avoid that, copy the old store's hash.key into "+
 			"%3 before you deploy")

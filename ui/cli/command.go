@@ -29,6 +29,7 @@ type spec struct {
 	completes            string // placeholders for completion, where those of use do not fit
 	anyArgs              bool   // run checks the arguments itself
 	writes               bool   // it may write to the store
+	onlyPlans            bool   // it changes no record, and can do without saving its plans
 	hidden               bool
 	run                  body
 	subcommands          []spec
@@ -67,6 +68,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		s.cmd = c
 		s.app.ReadOnly = !sp.writes && !s.opt.accept // drift only reads, unless it accepts
+		s.app.OnlyPlans = sp.onlyPlans
 		s.app.Asked = s.opt.As(c.Name())
 		s.app.Parallel = cmp.Or(s.opt.Parallel, plan.DefaultParallel)
 		if sp.run == nil {

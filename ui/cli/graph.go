@@ -17,10 +17,11 @@ var graphCommand = spec{
 points from a resource to one that waits for it.`,
 	example: `  reclaim graph orders.yaml --changes
   reclaim graph ci.plan --format dot`,
-	flags:   templateFlags + "transform format changes ignore-cloudformation",
-	anyArgs: true,
-	writes:  true,
-	run:     (*session).graph,
+	flags:     templateFlags + "transform format changes ignore-cloudformation",
+	anyArgs:   true,
+	writes:    true,
+	onlyPlans: true,
+	run:       (*session).graph,
 }
 
 func (s *session) graph(ctx context.Context) error {

@@ -16,7 +16,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -35,11 +34,12 @@ Exits 3 if resources are uncertain, and 4 if a change is blocked.` + appHelp,
   reclaim plan orders-prod --parameters file://prod.json
   reclaim plan cdk.out 'Prod/*'
   reclaim plan orders.yaml --out ci.plan --markdown --detailed-exitcode`,
-	flags:    planFlags + mannerFlags + "parallel all out detailed-exitcode markdown",
-	flagHelp: flagHelp{"out": "also write the plan to `FILE`"},
-	anyArgs:  true,
-	writes:   true,
-	run:      (*session).plan,
+	flags:     planFlags + mannerFlags + "parallel all out detailed-exitcode markdown",
+	flagHelp:  flagHelp{"out": "also write the plan to `FILE`"},
+	anyArgs:   true,
+	writes:    true,
+	onlyPlans: true,
+	run:       (*session).plan,
 }
 
 type planJSON struct {
@@ -164,7 +164,7 @@ func (s *session) reportPlan(c *app.Change, next command.Advice) error {
 	if c.OnlyOutputs {
 		shown.OnlyOutputs = map[string]bool{p.Stack.Name: true}
 	}
-	s.reportReview(shown, next, s.app.Line("show", words.Short(p.Fingerprint), "--all"))
+	s.reportReview(shown, next, s.app.ShowAllCommand(c))
 	return nil
 }
 

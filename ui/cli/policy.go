@@ -20,10 +20,11 @@ For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
 They share one policy.`,
 	example: `  reclaim policy orders.yaml > deploy.json
   reclaim policy cdk.out --plan-only`,
-	flags:   templateFlags + "context transform plan-only",
-	anyArgs: true,
-	writes:  true, // the result of a macro
-	run:     (*session).policy,
+	flags:     templateFlags + "context transform plan-only",
+	anyArgs:   true,
+	writes:    true, // the result of a macro
+	onlyPlans: true,
+	run:       (*session).policy,
 }
 
 type policyJSON struct {

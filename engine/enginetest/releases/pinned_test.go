@@ -88,8 +88,8 @@ func open(t *testing.T, archive, lastPlan string, team bool, cloud awssim.Config
 	if team {
 		p.app.StorePath = "file://" + p.path("bucket")
 		p.place = store.Place{Dir: p.path("copy"), Team: &store.Team{URL: p.app.StorePath, Bucket: bucket.Folder(p.path("bucket"))}}
-		p.app.OpenStore = func(string, app.StoreOptions) (app.Store, error) {
-			return store.Open(p.place.Dir, store.Options{Team: p.place.Team})
+		p.app.OpenStore = func(_ string, o app.StoreOptions) (app.Store, error) {
+			return store.Open(p.place.Dir, store.Options{Team: p.place.Team, ReadOnly: o.ReadOnly})
 		}
 	}
 	t.Cleanup(func() { must(t, errors.Join(p.app.Close(), p.cloud.Close())) })

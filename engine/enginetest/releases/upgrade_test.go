@@ -2,6 +2,10 @@ package releases
 
 import (
 	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -28,6 +32,45 @@ func TestAStoreIsReadBeforeItsUpgrade(t *testing.T) {
 			p.Errorf("%d stacks, with the flaws %+v", len(export.Stacks), flaws)
 		}
 	})
+}
+
+func TestATeamStoreIsPlannedBeforeItsUpgrade(t *testing.T) {
+	eachAsItWasLeft(t, func(p *pinned) {
+		if p.place.Team == nil || p.release != beforeSources {
+			return
+		}
+		var notes string
+		p.app.Notify = func(note string) { notes += note }
+		p.app.OnlyPlans = true
+		before := p.bucketFiles()
+
+		p.wantSettled(p.planShop("2"))
+		edit := p.planShop("3")
+		if advice := p.app.AdviseOnPlan(p.Context(), edit, ""); !edit.Plan.HasChanges() || len(advice.Next) > 0 {
+			p.Errorf("the plan counts %v, and suggests %q", edit.Plan.Counts(), advice.Next)
+		}
+		if !testtool.Says(notes, words.StoreAwaitsUpgrade.With(p.app.StorePath, p.app.Line("store", "upgrade"))) {
+			p.Errorf("the notes are %q", notes)
+		}
+		must(p.T, p.app.Close())
+		if after := p.bucketFiles(); !maps.Equal(after, before) {
+			p.Errorf("the bucket has changed: it had %d files, and has %d", len(before), len(after))
+		}
+	})
+}
+
+// bucketFiles returns the content of each file of a team store.
+func (p *pinned) bucketFiles() map[string]string {
+	files := map[string]string{}
+	must(p.T, filepath.WalkDir(p.path("bucket"), func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		content, err := os.ReadFile(path)
+		files[path] = string(content)
+		return err
+	}))
+	return files
 }
 
 func TestATeamStoreIsUpgradedOnlyWhenAsked(t *testing.T) {
