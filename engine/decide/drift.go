@@ -15,9 +15,10 @@ import (
 // Drift reads a record's object, and sets the item's state from that read.
 func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provider, it *plan.DriftItem) {
 	s := sh.NewInput(Request{ID: r.ID, Gen: r.Gen, Provider: p}).subject
-	s.Desired = r.Params
 	s.Now = sh.env.Now()
 	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
+	s.splitListsHashedWhole()
+	s.Desired = s.Record.Params
 	s.hideOwnWork()
 	s.hideRemarks()
 	s.managed = s.findManaged()

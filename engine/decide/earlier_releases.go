@@ -156,25 +156,92 @@ func (s *Subject) noteKept(it *plan.Item) {
 	}
 }
 
-// noteListsHashedWhole warns of an edit to a secret list that an earlier release recorded without secretByMember.
-// No run can tell the members that the template has dropped from those of others, so they stay (S26).
+// maxArrangements bounds the search of membersBehind to a fraction of a second. It covers every order of every part of eight members.
+const maxArrangements = 120_000
+
+// splitListsHashedWhole gives the record a hash of each member of a secret list, where an earlier release recorded one hash of the whole
+// list, without secretByMember. That hash proves which members are ours, and so no other is ever removed (S26).
+func (s *Subject) splitListsHashedWhole() {
+	if s.Record == nil || !s.Sealer.HasKey() {
+		return
+	}
+	for name, recorded := range s.Record.Params {
+		if !s.isListHashedWhole(name) {
+			continue
+		}
+		var read value.Value
+		if obs := s.Look.Obs; obs != nil {
+			read = obs.Params[name]
+		}
+		if members, found := s.membersBehind(recorded, s.Desired[name], read); found {
+			s.Record = s.Record.Clone() // A plan shares its records.
+			s.Record.Params = s.Record.Params.With(name, s.Sealer.Seal(value.ListOf(members.AsSensitive().Items()...)))
+		}
+	}
+}
+
+func (s *Subject) isListHashedWhole(param string) bool {
+	if s.Record.Params[param].Kind() != value.Hash {
+		return false
+	}
+	f := s.recordedSchema().Param(param)
+	return f != nil && f.Shared && f.Type == resource.TList
+}
+
+// membersBehind searches for the list that has a hash, among the members that the template wants and those that the object has.
+// The hash depends on their order, which a read does not keep. So the search starts from the template's order, which reaches long lists
+// that are unedited or have lost a few members.
+func (s *Subject) membersBehind(hash, desired, read value.Value) (list value.Value, found bool) {
+	among := func(members []value.Value) func(value.Value) bool {
+		return func(v value.Value) bool {
+			return slices.ContainsFunc(members, func(member value.Value) bool { return member.Reveal() == v.Reveal() })
+		}
+	}
+	present := read.Items()
+	wanted := slices.DeleteFunc(slices.Clone(desired.Items()), value.Value.HasUnknown)
+	isPresent := among(present)
+	kept := slices.DeleteFunc(slices.Clone(wanted), func(v value.Value) bool { return !isPresent(v) })
+	unwanted := slices.DeleteFunc(slices.Clone(present), among(wanted))
+
+	search := func(fixed, optional []value.Value) bool {
+		tries := 0
+		arrange(fixed, optional, func(members []value.Value) (more bool) {
+			list = value.ListOf(members...)
+			found, _ = s.Sealer.Matches(hash, list)
+			tries++
+			return !found && tries < maxArrangements
+		})
+		return found
+	}
+	found = search(wanted, nil) || search(kept, unwanted) || (len(kept) > 0 && search(nil, present))
+	return list, found
+}
+
+// arrange yields each list that has the fixed members in their order, and any of the optional ones anywhere. It ends when yield says so.
+func arrange(fixed, optional []value.Value, yield func([]value.Value) (more bool)) (more bool) {
+	if len(optional) == 0 {
+		return yield(fixed)
+	}
+	more = arrange(fixed, optional[1:], yield)
+	for at := len(fixed); more && at >= 0; at-- {
+		more = arrange(slices.Insert(slices.Clone(fixed), at, optional[0]), optional[1:], yield)
+	}
+	return more
+}
+
+// noteListsHashedWhole warns of a secret list whose members splitListsHashedWhole has not found.
+// No run can tell those that the template has dropped from those of others, so they stay (S26).
 func (s *Subject) noteListsHashedWhole(it *plan.Item) {
 	objectStays := it.Action == action.Update || it.Action == action.Noop
 	if !s.Wanted || s.Record == nil || !objectStays {
 		return
 	}
-	params := s.Provider.Schema().Params
-	for i := range params {
-		f := &params[i]
-		if !f.Shared || f.Type != resource.TList {
+	for _, name := range s.Record.Params.Keys() {
+		if !s.isListHashedWhole(name) {
 			continue
 		}
-		recorded := s.Record.Params[f.Name]
-		if recorded.Kind() != value.Hash {
-			continue
-		}
-		if unedited, _ := s.Sealer.Matches(recorded, s.Desired[f.Name]); !unedited {
-			it.Also(words.SecretListHashedWhole.With(f.Name))
+		if unedited, _ := s.Sealer.Matches(s.Record.Params[name], s.Desired[name]); !unedited {
+			it.Also(words.SecretListHashedWhole.With(name))
 		}
 	}
 }

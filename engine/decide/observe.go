@@ -25,6 +25,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 	if err != nil {
 		return s, err
 	}
+	s.splitListsHashedWhole()
 	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate)
 	s.remake = s.mayRemake()
 	if s.Wanted {

@@ -55,13 +55,14 @@ func Moves(it *plan.Item, schema *resource.Schema, o resource.Output) bool {
 }
 
 // idleOutputs names the outputs that have moved without an update, and that the template does not use.
-// A database's latest restorable time would otherwise be a change in every plan, and so would an output that an earlier release lacked.
+// A database's latest restorable time would otherwise be a change in every plan, and so would an output that an earlier release lacked,
+// or that only Cloud Control gave before the type became native.
 func (s *Subject) idleOutputs() []string {
 	var moved []string
 	for _, o := range s.Provider.Schema().Outputs {
 		movesAlone := o.Unstable || len(o.FilledBy) > 0
-		unrecorded := !s.Record.Output[o.Name].IsSet()
-		if (movesAlone || unrecorded) && !value.Equal(s.Record.Output[o.Name], s.Look.Obs.Output[o.Name]) {
+		onOneSide := !s.Record.Output[o.Name].IsSet() || !s.Look.Obs.Output[o.Name].IsSet()
+		if (movesAlone || onOneSide) && !value.Equal(s.Record.Output[o.Name], s.Look.Obs.Output[o.Name]) {
 			moved = append(moved, o.Name)
 		}
 	}

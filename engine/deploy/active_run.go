@@ -62,6 +62,7 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 	if err != nil {
 		return nil, err
 	}
+	records.Respell(env.Cloud.Provider)
 	s := newActiveRun(env, lock, records, parallel)
 	s.decisions = decide.NewShared(env.forPlan(), s.records, s.atStart, g)
 	return s, s.loadHosts(ctx)

@@ -3,6 +3,7 @@ package deploy_test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -100,27 +101,36 @@ func withOlderSecretList(t *testing.T, names ...string) *world {
 	return w
 }
 
-func TestAPlanWarnsOfAnEditToAnOlderSecretList(t *testing.T) {
+// tenPolicies are as many as a role may have, and have too many orders to try them all.
+var tenPolicies = []string{"TranslateReadOnly", "ServiceQuotasFullAccess", "SecurityAudit", "PowerUserAccess", "VPCLatticeFullAccess",
+	"ServerMigrationConnector", "TranslateFullAccess", "SimpleWorkflowFullAccess", "VPCLatticeReadOnlyAccess", "ServiceQuotasReadOnlyAccess"}
+
+// S26. Package releases has short lists, in the stores of the releases themselves.
+func TestALongSecretListOfAnEarlierReleaseIsEdited(t *testing.T) {
+	t.Parallel()
+	w := withOlderSecretList(t, tenPolicies...)
+	w.wantNoop(withSecretPolicies(tenPolicies...))
+
+	edited := slices.Delete(slices.Clone(tenPolicies), 2, 4)
+	wantDone(t, w.deploy(withSecretPolicies(edited...)))
+	w.wantInCloud("SecurityAudit", false)
+	w.wantInCloud("PowerUserAccess", false)
+	wantDone(t, w.destroy())
+}
+
+func TestAPlanWarnsOfASecretListWhoseMembersAreNotFound(t *testing.T) {
+	t.Parallel()
 	w := withOlderSecretList(t, "SecurityAudit", "PowerUserAccess")
+	w.stranger("DetachRolePolicy", map[string]any{"RoleName": w.records()["Role"].Physical, "PolicyArn": policyARNs("SecurityAudit")[0]})
 	for edit, text := range map[string]string{
-		"none":           withSecretPolicies("SecurityAudit", "PowerUserAccess"),
-		"member dropped": withSecretPolicies("SecurityAudit"),
-		"list dropped":   "Resources:\n" + role,
+		"none":         withSecretPolicies("SecurityAudit", "PowerUserAccess"),
+		"list dropped": "Resources:\n" + role,
 	} {
 		it := &w.plan(w.graph(text)).Items[0]
 		if warned := it.Why.Has(words.SecretListHashedWhole); warned != (edit != "none") {
 			t.Errorf("edit %q: the plan says %s: %s", edit, it.Action, it.Detail)
 		}
 	}
-}
-
-// docs/upgrading.md asks for a deploy before the list is edited.
-func TestADeployWithoutEditsHashesAnOlderSecretListByMember(t *testing.T) {
-	w := withOlderSecretList(t, "SecurityAudit", "PowerUserAccess")
-	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit", "PowerUserAccess")))
-	wantDone(t, w.deploy(withSecretPolicies("SecurityAudit")))
-	w.wantInCloud("PowerUserAccess", false)
-	wantDone(t, w.destroy())
 }
 
 // S26

@@ -28,7 +28,8 @@ func (w *walker) markAddedLater(p place) {
 	// Filled has the hash of keyCheck if it was made with the store's present secret. It has the bare name of a param if it says nothing
 	// about that param.
 	tracked := w.filledHas(keyCheck) && !w.filledHas(p.path.Top())
-	if !documented || !tracked || p.hidden() {
+	// Nobody can have set an immutable value later. Such a value is new only to our reads, as when its type has become native.
+	if !documented || !tracked || p.immutable || p.hidden() {
 		return
 	}
 	var c change

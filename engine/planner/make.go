@@ -280,6 +280,7 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 
 // use makes the plan go by these records.
 func (m *maker) use(records *state.Stack) {
+	records.Respell(m.env.Cloud.Provider)
 	m.state = records
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
 	if m.back != nil {

@@ -38,7 +38,7 @@ var (
 			"Give it again with --parameters %1=…, or use its default with --reset-parameter %1")
 	SecretListHashedWhole = define("parameter.secret-list-hashed-whole",
 		"What you have dropped from %1 will stay, because an earlier release kept only one hash of that secret list. "+
-			"To have it removed, first deploy once with the list as it was.")
+			"Remove it by hand.")
 )
 
 // Local files of another checkout.

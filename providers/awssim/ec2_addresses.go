@@ -52,7 +52,8 @@ func (s *Server) acceptAddressTransfer(c *call) (any, *failure) {
 }
 
 func (s *Server) showAddress(c *call, r *Resource) tree {
-	address, _ := s.ec2Show(c, r, "AllocationId", "PublicIp", "Domain", "NetworkBorderGroup", "PublicIpv4Pool", "InstanceId")
+	address, _ := s.ec2Show(c, r, "AllocationId", "PublicIp", "NetworkBorderGroup", "PublicIpv4Pool", "InstanceId")
+	address["domain"] = "vpc" // also if "standard" was asked for, since EC2-Classic has ended
 	if id := addressAssociation(c, r); id != "" {
 		address["associationId"] = id
 	}

@@ -4,6 +4,9 @@
 // that goes with them. Its folder app has the same for an app with moves, a retained table and a throwaway stack. The script
 // testdata/releases/pin makes both. Never make them again to get a test to pass: users have these files.
 //
+// Its folder typical has the stacks of testdata/stacks/typical, and two with values that are recorded differently today, as far as the
+// release had their types. The script testdata/releases/pin-typical makes that one. The first release, 64306b7, has only this folder.
+//
 // testdata/networks has networks that releases made through Cloud Control, whose types are native now. Its script pin makes them.
 //
 // Package store has a store and a plan of the first release, which had no team stores and no Cloud Control.

@@ -141,6 +141,8 @@ type Schema struct {
 
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`
+	// Normalize is the part of an Expander's work that needs nothing but the params, so that it can be done to a record. It may be nil.
+	Normalize func(params value.Map) value.Map `json:"-"`
 	// Replaces names changes to mutable params that still need a replacement. It may be nil.
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
 	// Detaches names the shared lists that must be empty before the object can be deleted (S42).

@@ -176,6 +176,7 @@ func (t *Type) describe() {
 	s.Create = t.Create.Name
 	s.Delete = t.Delete.Name
 	s.Settles = t.Ready != nil
+	s.Normalize = t.Normalize
 	if s.Unsent == nil {
 		s.Unsent = t.unsent
 	}

@@ -39,6 +39,7 @@ func scheduleSchema(s *resource.Schema) {
 	s.Param("GroupName").Mode = resource.KeyParam
 	s.Check = checkScheduleDates
 	defaults(s, map[string]any{"GroupName": defaultGroup, "State": "ENABLED", "ScheduleExpressionTimezone": "UTC"})
+	defaults(s, map[string]any{"Target.RetryPolicy": map[string]any{"MaximumEventAgeInSeconds": 86400, "MaximumRetryAttempts": 185}})
 	field(s, "Target.EcsParameters.Tags").Elem = &resource.Field{
 		Type:  resource.TMap,
 		Loose: true,
