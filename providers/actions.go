@@ -25,9 +25,6 @@ var ownActions = map[string][]string{
 var moreActions = map[string]map[string][]string{
 	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
 	"AWS::AutoScaling::AutoScalingGroup": refreshActions,
-	"AWS::CodeBuild::Project":            passRole,
-	"AWS::Config::ConfigurationRecorder": passRole,
-	"AWS::DLM::LifecyclePolicy":          passRole,
 	"AWS::DocDB::DBCluster":              {"create": {"rds:ModifyDBCluster", "rds:RestoreDBClusterFromSnapshot", "rds:RestoreDBClusterToPointInTime"}},
 	"AWS::EC2::SecurityGroup":            {"read": {"ec2:DescribeSecurityGroupRules"}},
 	"AWS::EC2::SecurityGroupEgress":      {"read": {"ec2:DescribeSecurityGroups"}},
@@ -82,8 +79,6 @@ func members(add, remove, list string) map[string][]string {
 // shiftActions are what a shift of traffic takes beyond the registry's list. CreateDeployment registers its revision with the caller's rights.
 var shiftActions = []string{"codedeploy:GetApplicationRevision", "codedeploy:ListDeployments", "codedeploy:RegisterApplicationRevision"}
 
-var passRole = map[string][]string{"create": {"iam:PassRole"}, "update": {"iam:PassRole"}}
-
 var recordActions = oneWrite("route53:ChangeResourceRecordSets", "route53:ListResourceRecordSets", "route53:ListHostedZonesByName",
 	"route53:GetChange")
 
@@ -106,7 +101,7 @@ func Actions(typ string) map[string][]string {
 	}
 	if t, ok := registry.Lookup(typ); ok {
 		for call, h := range t.Handlers {
-			add(map[string][]string{call: h.Permissions})
+			add(map[string][]string{call: listedActions(call, h.Permissions)})
 		}
 		if _, own := nativeSchema(typ); !own {
 			add(ownActions)
@@ -114,6 +109,7 @@ func Actions(typ string) map[string][]string {
 	}
 	add(tableActions(typ))
 	add(moreActions[typ])
+	add(sideActions(typ))
 	if actions := snapshot.Actions(typ); len(actions) > 0 {
 		add(map[string][]string{"delete": actions})
 	}

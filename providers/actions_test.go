@@ -70,6 +70,12 @@ func TestActionsGoBeyondTheMainOperation(t *testing.T) {
 		{"AWS::Budgets::Budget", "read", "budgets:ViewBudget"},
 		{"AWS::Config::ConfigurationRecorder", "create", "config:StartConfigurationRecorder"},
 		{"AWS::CodeBuild::Project", "create", "iam:PassRole"},
+		{"AWS::SageMaker::EndpointConfig", "create", "iam:PassRole"},
+		{"AWS::ApiGatewayV2::Stage", "update", "logs:CreateLogDelivery"},
+		{"AWS::ApiGatewayV2::Stage", "create", "apigateway:*"},
+		{"AWS::ElasticLoadBalancingV2::LoadBalancer", "create", "iam:CreateServiceLinkedRole"},
+		{"AWS::ElasticLoadBalancingV2::LoadBalancer", "create", "ec2:DescribeInternetGateways"},
+		{"AWS::Lambda::Function", "update", "ecr:BatchGetImage"},
 		{"AWS::AppSync::GraphQLSchema", "update", "s3:GetObject"},
 	} {
 		if got := providers.Actions(c.typ)[c.call]; !slices.Contains(got, c.action) {
@@ -82,5 +88,28 @@ func TestActionsGoBeyondTheMainOperation(t *testing.T) {
 func TestActionsIncludeThoseOfTheTable(t *testing.T) {
 	if got := providers.Actions("AWS::Lambda::Function")["read"]; !slices.Contains(got, "lambda:ListTags") {
 		t.Error(got)
+	}
+}
+
+func TestNoTypeNeedsAnActionThatIAMDoesNotKnow(t *testing.T) {
+	list, err := os.ReadFile("unlisted_actions.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	unlisted := strings.Split(string(list), "\n")
+	if !slices.Contains(unlisted, "s3:rest.put.object") {
+		t.Error("the list lacks an action that the registry is known to have wrong")
+	}
+	wellFormed := regexp.MustCompile(`^[a-z0-9-]+:[a-z0-9*]+$`)
+	for _, typ := range providers.Names() {
+		for call, actions := range providers.Actions(typ) {
+			for _, action := range actions {
+				action = strings.ToLower(action)
+				planMayChange := action == "apigateway:*" && (call == "read" || call == "list")
+				if slices.Contains(unlisted, action) || !wellFormed.MatchString(action) || planMayChange {
+					t.Errorf("%s of %s needs %q", call, typ, action)
+				}
+			}
+		}
 	}
 }

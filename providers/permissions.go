@@ -37,7 +37,7 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 	}
 	for _, typ := range u.Types {
 		for call, actions := range Actions(typ) {
-			if call == "read" || call == "list" || !u.PlanOnly {
+			if onlyReads(call) || !u.PlanOnly {
 				all = append(all, actions...)
 			}
 		}
