@@ -57,6 +57,14 @@ func TestAPutIsOursOnlyOnceARulesReadShowsIt(t *testing.T) {
 		}
 		w.wantNoop(text)
 	})
+	t.Run("one that shows no tags is not said to have been overwritten", func(t *testing.T) {
+		w := newWorld(t)
+		w.sim.AddFault(awssim.Fault{Service: "events", Operation: "ListTagsForResource", Kind: awssim.Untagged, Delay: time.Hour, Times: -1})
+		o := w.deploy(text)
+		if o.Exit != deploy.ExitUncertain || !strings.Contains(reason(o, "Rule"), words.ShowsNoTags.With().String()) {
+			t.Errorf("exit %d: %s", o.Exit, problems(o))
+		}
+	})
 	t.Run("one that a stranger made between look and put was overwritten: blocked, and told", func(t *testing.T) {
 		w := newWorld(t)
 		w.sim.AddFault(awssim.Fault{Operation: "PutRule", Then: []awssim.Action{{Op: "PutRule", Params: theirRule}}})

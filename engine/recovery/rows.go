@@ -194,10 +194,14 @@ func (q *inquiry) reportAlike(f *Finding) {
 
 // reportUnproven is for objects that are neither ruled out nor tied to our create. Only a take-over with the typed ID makes one ours.
 func (q *inquiry) reportUnproven(f *Finding) {
-	if q.acknowledged() && q.schema.Identity == resource.Upsert {
+	upserted := q.acknowledged() && q.schema.Identity == resource.Upsert
+	switch first := q.remaining[0]; {
+	case upserted && q.absentBefore() && q.schema.Untagged(&first.Observation):
+		f.setWhy(words.ShowsNoTags.With())
+	case upserted:
 		f.setWhy(words.Overwrote.With())
-	} else {
-		f.setWhy(q.doubt(q.remaining[0])...)
+	default:
+		f.setWhy(q.doubt(first)...)
 	}
 	for _, o := range q.remaining {
 		f.Offered = append(f.Offered, q.adoptOption(o, o.physical))
