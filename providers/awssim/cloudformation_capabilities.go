@@ -18,9 +18,16 @@ var iamTypes = map[string]string{
 	"AWS::IAM::User":                "UserName",
 }
 
+// readableTemplate returns nil for a template that cannot be read. Its expansion reports that.
+func readableTemplate(body string) map[string]any {
+	text, _ := templateJSON(body)
+	template, _ := models.Decode(text)
+	return template
+}
+
 // checkIAM refuses a template with IAM resources that the call does not acknowledge.
 func checkIAM(c *call, body string) *failure {
-	template, _ := models.Decode(body) // invalid JSON has no resources
+	template := readableTemplate(body)
 	var f *failure
 	for _, r := range asObject(template["Resources"]) {
 		name, isIAM := iamTypes[models.Text(asObject(r), "Type")]
@@ -36,7 +43,7 @@ func checkIAM(c *call, body string) *failure {
 
 // checkMacros refuses to expand macros without a change set, unless the call allows that.
 func checkMacros(c *call, body string) *failure {
-	if template, _ := models.Decode(body); template["Transform"] == nil && innerMacros(template) == nil {
+	if template := readableTemplate(body); template["Transform"] == nil && innerMacros(template) == nil {
 		return nil
 	}
 	return needCapability(c, "CAPABILITY_AUTO_EXPAND")

@@ -112,6 +112,10 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 	} else {
 		set["Processed"] = processed
 	}
+	if kind == "CREATE" {
+		set["Parameters"] = stackParameters(c, nil)
+		set["Capabilities"] = c.params["Capabilities"]
+	}
 	if err == nil && kind == "UPDATE" {
 		template, _ := models.Decode(processed) // invalid JSON has no resources
 		s.compareStack(c, r, set, template, stackParameters(c, asObject(r.Parts["Parameters"])))
@@ -128,9 +132,13 @@ func takesUpdate(stack *Resource, now time.Time) bool {
 
 // transform runs a template's macros: the inner ones first, then those of its Transform section.
 func (s *Server) transform(c *call, body string) (string, error) {
+	body, err := templateJSON(body)
+	if err != nil {
+		return "", fmt.Errorf("template format error: %w", err)
+	}
 	template, err := models.Decode(body)
 	if err != nil {
-		return "", fmt.Errorf("the simulated cloud reads templates in JSON: %w", err)
+		return "", fmt.Errorf("template format error: %w", err)
 	}
 	parameters := map[string]string{}
 	for _, p := range several(c.params, "Parameters") {

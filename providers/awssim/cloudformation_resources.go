@@ -35,7 +35,12 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case own:
 		name = cmp.Or(models.Text(p, t.name), name)
 		r.createOwn(t, id, name, p)
-		return name, map[string]any{"Arn": fmt.Sprintf(t.arn, r.c.region, r.c.account, name)}
+		attributes := map[string]any{"Arn": fmt.Sprintf(t.arn, r.c.region, r.c.account, name)}
+		if typ == bucketType {
+			attributes["DomainName"] = name + ".s3.amazonaws.com"
+			attributes["RegionalDomainName"] = name + ".s3." + r.c.region + ".amazonaws.com"
+		}
+		return name, attributes
 	case typ == stackType:
 		return r.createNested(name, p)
 	case typ == "AWS::IAM::Policy":
@@ -90,6 +95,9 @@ func (r *stackRun) createOwn(t stackedType, id, name string, p map[string]any) {
 	}
 }
 
+// skippedBucketSettings are those of the CDK's bootstrap bucket, which works without them.
+var skippedBucketSettings = []string{"AccessControl", "BucketEncryption", "LifecycleConfiguration", "PublicAccessBlockConfiguration"}
+
 func (r *stackRun) createBucket(name string, p map[string]any, tags map[string]string) {
 	bucket, f := r.s.makeResource(r.c, typeOf(bucketType), map[string]any{"BucketName": name})
 	if f != nil {
@@ -105,7 +113,7 @@ func (r *stackRun) createBucket(name string, p map[string]any, tags map[string]s
 				"Bucket": name,
 				"Body":   fmt.Sprintf("<%s><Status>%v</Status></%[1]s>", property, asObject(v)["Status"]),
 			}, nil)
-		} else if property != "BucketName" {
+		} else if property != "BucketName" && !slices.Contains(skippedBucketSettings, property) {
 			r.fail("a stack of the simulated cloud cannot set a bucket's %s", property)
 		}
 	}

@@ -11,18 +11,19 @@ import (
 
 var subVariable = pattern(`\$\{[^}]+\}`)
 
-// stackRun evaluates a stack's template. It knows Ref, Fn::GetAtt, Fn::Join, Fn::ImportValue and Fn::Sub of a text, and no conditions.
+// stackRun evaluates a stack's template. It knows Ref, Fn::GetAtt, Fn::Join, Fn::ImportValue, Fn::Sub of a text, and conditions.
 type stackRun struct {
 	s          *Server
 	c          *call
 	stack      *Resource
 	template   map[string]any
 	parameters map[string]any
-	creates    bool // a reference to a missing resource creates it
+	creates    bool     // a reference to a missing resource creates it
+	deciding   []string // the conditions that are being evaluated
 	err        error
 }
 
-// buildStack expands a template, creates its resources and evaluates its outputs. A stack that fails stays, as CREATE_FAILED.
+// buildStack expands a template, and makes a stack of it.
 func (s *Server) buildStack(c *call, name, original string, parameters map[string]any) (*Resource, error) {
 	body, err := s.transform(c, original)
 	if err != nil {
@@ -32,13 +33,23 @@ func (s *Server) buildStack(c *call, name, original string, parameters map[strin
 	if f != nil {
 		return nil, fmt.Errorf("%s", f.Message)
 	}
+	return r, s.fillStack(c, r, original, parameters)
+}
+
+// fillStack creates the resources of a new stack and evaluates its outputs. A stack that fails stays, as CREATE_FAILED.
+func (s *Server) fillStack(c *call, r *Resource, original string, parameters map[string]any) error {
 	run := s.newStackRun(c, r, stackTemplate(r), parameters)
 	run.creates = true
 	r.Parts = properties{"Original": original, "Parameters": run.parameters, "Resources": map[string]any{}}
 	for _, id := range sortedKeys(run.section("Resources")) {
-		run.resource(id)
+		if run.applies(asObject(run.section("Resources")[id])) {
+			run.resource(id)
+		}
 	}
 	for _, key := range sortedKeys(run.section("Outputs")) {
+		if !run.applies(asObject(run.section("Outputs")[key])) {
+			continue
+		}
 		o := asObject(run.eval(run.section("Outputs")[key]))
 		name := asObject(o["Export"])["Name"]
 		if name != nil && s.export(c, fmt.Sprint(name)) != nil {
@@ -51,7 +62,7 @@ func (s *Server) buildStack(c *call, name, original string, parameters map[strin
 	if run.err != nil {
 		r.Model["StackStatus"] = "CREATE_FAILED"
 	}
-	return r, run.err
+	return run.err
 }
 
 func (s *Server) newStackRun(c *call, stack *Resource, template, given map[string]any) *stackRun {
@@ -82,17 +93,25 @@ func (r *stackRun) fail(format string, args ...any) any {
 func (r *stackRun) eval(v any) any {
 	switch v := v.(type) {
 	case []any:
-		out := make([]any, len(v))
+		out := make([]any, 0, len(v))
 		for i := range v {
-			out[i] = r.eval(v[i])
+			if item := r.eval(v[i]); item != nil { // AWS::NoValue
+				out = append(out, item)
+			}
 		}
 		return out
 	case map[string]any:
+		if choice := several(v, "Fn::If"); len(choice) == 3 {
+			return r.choose(fmt.Sprint(choice[0]), choice[1], choice[2])
+		}
 		out := maps.Clone(v)
 		for key := range v {
 			out[key] = r.eval(v[key])
 			if len(v) == 1 && (key == "Ref" || strings.HasPrefix(key, "Fn::")) {
 				return r.function(key, out[key])
+			}
+			if out[key] == nil {
+				delete(out, key)
 			}
 		}
 		return out
@@ -135,7 +154,11 @@ func (r *stackRun) reference(name string) any {
 		}
 		return r.fail("unable to fetch parameter %s", name)
 	}
+	if asObject(r.section("Parameters")[name])["Type"] == any("CommaDelimitedList") {
+		return mapped(strings.Split(models.Text(r.parameters, name), ","), func(item string) any { return strings.TrimSpace(item) })
+	}
 	known := merged(r.parameters, map[string]any{
+		"AWS::NoValue":   nil,
 		"AWS::StackName": r.stack.Model["StackName"],
 		"AWS::StackId":   r.stack.ID,
 		"AWS::Region":    r.c.region,
@@ -167,8 +190,8 @@ func (r *stackRun) resource(id string) map[string]any {
 	if all[id] != nil || !r.creates {
 		return asObject(all[id])
 	}
-	if declared == nil || declared["Condition"] != nil {
-		return asObject(r.fail("the simulated cloud cannot create %s: it is missing or has a condition", id))
+	if declared == nil || !r.applies(declared) {
+		return asObject(r.fail("unresolved resource dependency: %s", id))
 	}
 	made := map[string]any{"Type": declared["Type"]}
 	all[id] = made

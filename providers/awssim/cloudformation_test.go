@@ -59,3 +59,57 @@ func TestStacksNeedCapabilities(t *testing.T) {
 		}
 	}
 }
+
+// This is how cdk bootstrap makes its stack.
+func TestAChangeSetCreatesAStackFromYAMLWithConditions(t *testing.T) {
+	const template = `
+Parameters:
+  Trusted: {Type: CommaDelimitedList, Default: ""}
+  Key: {Type: String, Default: ""}
+Conditions:
+  Trusts: !Not [!Equals ["", !Join ["", !Ref Trusted]]]
+  OwnKey: !And [!Condition Trusts, !Equals [!Ref Key, ""]]
+Resources:
+  Secret: {Type: AWS::KMS::Key, Condition: OwnKey}
+  Assets:
+    Type: AWS::S3::Bucket
+    Properties:
+      BucketName: assets
+      AccessControl: Private
+      ObjectLockEnabled: !If [Trusts, true, !Ref "AWS::NoValue"]
+Outputs:
+  Key: {Condition: OwnKey, Value: !GetAtt Secret.Arn}
+  Where: {Value: !If [OwnKey, !Ref Secret, !GetAtt Assets.RegionalDomainName]}
+  Since: {Value: 2012-10-17}
+`
+	s, at := newCloud(t, Config{})
+	body := func(text string) string { return "&TemplateBody=" + url.QueryEscape(text) }
+	const set = "StackName=tools&ChangeSetName=first"
+	for _, c := range []struct {
+		action, body string
+		status       int
+		shows        string
+	}{
+		{"CreateChangeSet", set + "&ChangeSetType=CREATE" + body(template), http.StatusOK, ""},
+		{"DescribeChangeSet", set, http.StatusOK, ""},
+		{"ExecuteChangeSet", set, http.StatusOK, ""},
+		{"DescribeStacks", "StackName=tools", http.StatusOK, "assets.s3."},
+		{"DescribeStacks", "StackName=tools", http.StatusOK, ">2012-10-17<"},
+		{"CreateChangeSet", set + body(template), http.StatusOK, ""},
+		{"DescribeChangeSet", set, http.StatusOK, ""},
+		{"DescribeChangeSet", set, http.StatusOK, "contain changes"},
+		{"CreateStack", "StackName=a" + body("a: [b"), http.StatusBadRequest, "line 1"},
+		{"CreateStack", "StackName=b" + body("a: &a [*a, *a]"), http.StatusBadRequest, "too large"},
+		{"CreateStack", "StackName=c" + body("Conditions: {C: !Condition C}\nOutputs: {O: {Condition: C}}"), http.StatusBadRequest, "circular"},
+	} {
+		status, answer := say(t, at, step{service: "cloudformation", ask: c.action, body: c.body})
+		if status != c.status || !strings.Contains(answer, c.shows) {
+			t.Errorf("%s, which should show %q: %d %s", c.action, c.shows, status, answer)
+		}
+	}
+	for _, r := range s.State().Resources {
+		if r.Type == "AWS::KMS::Key" {
+			t.Error("a resource was created against its condition")
+		}
+	}
+}

@@ -57,6 +57,15 @@ func addAttributeUses(change, declared, changes map[string]any) {
 func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 	now := asObject(r.section("Resources")[id])
 	made := r.resource(id)
+	if made == nil { // its condition was false
+		was = nil
+	}
+	if !r.applies(now) {
+		now = nil
+	}
+	if was == nil && now == nil {
+		return nil
+	}
 	if was == nil || now == nil {
 		set["ChangesResources"] = true
 		if was == nil {
@@ -125,7 +134,7 @@ func withChanges(c *call, out tree, set map[string]any) (any, *failure) {
 	return withNextToken(out, next), nil
 }
 
-// executeChangeSet changes policies and metadata, and refuses to change resources.
+// executeChangeSet creates a stack, or changes its policies and metadata. It refuses to change resources.
 func (s *Server) executeChangeSet(c *call) (any, *failure) {
 	r, set, f := s.changeSet(c)
 	switch {
@@ -133,6 +142,13 @@ func (s *Server) executeChangeSet(c *call) (any, *failure) {
 		return nil, f
 	case set["Status"] != any("CREATE_COMPLETE") || set["Polled"] == nil || set["Processed"] == nil:
 		return nil, reject("InvalidChangeSetStatus", "ChangeSet [%s] cannot be executed", set["ChangeSetId"])
+	case r.Model["StackStatus"] == any("REVIEW_IN_PROGRESS"):
+		c.params["Capabilities"] = set["Capabilities"] // for nested stacks
+		r.Model["TemplateBody"] = set["Processed"]
+		if err := s.fillStack(c, r, models.Text(set, "Original"), asObject(set["Parameters"])); err != nil {
+			return nil, invalid(c.service, "%v", err)
+		}
+		return tree{}, nil
 	case set["Changes"] == nil || set["ChangesResources"] != nil:
 		return nil, invalid(c.service, "The simulated cloud executes only change sets that leave the resources as they are.")
 	}
