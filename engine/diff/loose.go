@@ -75,6 +75,9 @@ func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, 
 
 func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, Caveat) {
 	eq := func(x, y value.Value) (answer, Caveat) { return c.same(elem(f), x, y) }
+	if c.ignoreExtra && len(f.Fills) > 0 {
+		b = slices.DeleteFunc(slices.Clone(b), func(read value.Value) bool { return isFilledItem(f, a, read) })
+	}
 	anyOrder := f.Set || c.allowRespelling
 	if all, why := sameInOrder(a, b, eq); all != no || !anyOrder {
 		return all, why
@@ -82,6 +85,16 @@ func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, 
 	// Exactly equal items pair up first. Otherwise an item with few members would match any other.
 	a, b = unpaired(distinct(a, exactly), distinct(b, exactly), value.Equal)
 	return c.sameSet(a, b, eq)
+}
+
+// isFilledItem reports whether an item of a read is one that the service adds to a list, and that the wanted items lack.
+func isFilledItem(list *resource.Field, wanted []value.Value, read value.Value) bool {
+	for member, name := range read.Fields() {
+		if slices.Contains(list.Fills, name.Reveal()) {
+			return !slices.ContainsFunc(wanted, func(item value.Value) bool { return item.Get(member).Reveal() == name.Reveal() })
+		}
+	}
+	return false
 }
 
 func exactly(x, y value.Value) (answer, Caveat) { return answerOf(value.Equal(x, y)), noCaveat }
@@ -122,6 +135,8 @@ func knownSpelling(f *resource.Field, x, y string) bool {
 		return true
 	case f.Equal == resource.FoldCase && strings.EqualFold(x, y):
 		return true
+	case f.Equal == resource.Qualified && (strings.HasSuffix(y, ":"+x) || strings.HasSuffix(x, ":"+y)):
+		return true
 	case f.Equal == resource.SSHKey && slices.Equal(firstTwo(x), firstTwo(y)):
 		return true
 	}
@@ -155,7 +170,7 @@ func sameName(name, full string) bool {
 	return isAddress && wholePart
 }
 
-// respelled reports whether read is a service's spelling of sent: other case, a final dot, a full or latest version, or hours for minutes.
+// respelled reports whether read is a service's spelling of sent: other case, a final dot, another form of a version, or hours for minutes.
 func respelled(sent, read string) bool {
 	sent = strings.TrimSuffix(strings.ToLower(sent), ".")
 	read = strings.TrimSuffix(strings.ToLower(read), ".")
@@ -165,6 +180,10 @@ func respelled(sent, read string) bool {
 	onlyVersion := func(text string) bool { return strings.Trim(text, "0123456789.") == "" }
 	// 8.0 comes back as 8.0.45.
 	if rest, longer := strings.CutPrefix(read, sent+"."); longer && sent != "" && onlyVersion(rest) {
+		return true
+	}
+	// 1.6.22 comes back as 1.6.
+	if strings.HasPrefix(sent, read+".") && strings.Contains(read, ".") && onlyVersion(sent) {
 		return true
 	}
 	// $Latest comes back as 3.

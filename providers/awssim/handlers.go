@@ -39,6 +39,18 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).advanceBeforeUpdate}
 	case aliasType:
 		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
+	case versionType:
+		return typeHandler{write: (*Server).refuseUnchangedFunction, keep: (*Server).refuseWithAlias}
+	case "AWS::Lambda::Url":
+		return typeHandler{write: (*Server).setURLTarget}
+	case globalTableType:
+		return typeHandler{write: (*Server).refuseTwoIndexChanges}
+	case "AWS::Cognito::UserPool":
+		return typeHandler{write: (*Server).refuseRepeatedAttribute, read: (*Server).showAttributeNames}
+	case "AWS::ElastiCache::CacheCluster":
+		return typeHandler{read: (*Server).showMemcachedVersion}
+	case "AWS::KinesisFirehose::DeliveryStream":
+		return typeHandler{read: (*Server).showProcessorRetries}
 	case repositoryType:
 		return typeHandler{keep: (*Server).refuseWithImages}
 	}

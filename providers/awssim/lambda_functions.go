@@ -152,7 +152,7 @@ func (s *Server) hasQualifier(c *call, fn *Function, qualifier string) bool {
 		return true
 	}
 	arn := fn.arn() + ":" + qualifier
-	return s.resource(c, aliasType, arn) != nil || s.resource(c, "AWS::Lambda::Version", arn) != nil
+	return s.resource(c, aliasType, arn) != nil || s.resource(c, versionType, arn) != nil
 }
 
 // qualified is what a call adds to the ARN of its function: ":live", or "".

@@ -261,7 +261,9 @@ func (e *evaluation) fitJSON(f *resource.Field, r result) value.Value {
 		if f.Name == trustPolicy {
 			doc = withUsualEffects(doc)
 		}
-		e.distinctSids(f, r, doc)
+		if f.UniqueSids {
+			e.distinctSids(f, r, doc)
+		}
 		for _, problem := range policyProblems(doc) {
 			e.fail(r.at, words.HintPolicy, problem)
 		}

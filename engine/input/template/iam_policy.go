@@ -79,7 +79,7 @@ func notOneOf(object value.Value, member string, allowed ...string) []words.Fact
 	return nil
 }
 
-// distinctSids refuses two statements with one Sid: the service keeps one of them.
+// distinctSids refuses two statements with one Sid, as IAM and SNS do. S3 and ECR take them.
 func (e *evaluation) distinctSids(f *resource.Field, r result, doc value.Value) {
 	seen := map[string]bool{}
 	for _, st := range doc.Get("Statement").Items() {

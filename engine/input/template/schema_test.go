@@ -53,7 +53,7 @@ var schemas = map[string]*resource.Schema{
 			{Name: "RoleName", Type: resource.TString},
 			{Name: "Path", Type: resource.TString},
 			{Name: "Description", Type: resource.TString},
-			{Name: "AssumeRolePolicyDocument", Type: resource.TJSON, Required: true, Equal: resource.IAMPolicy},
+			{Name: "AssumeRolePolicyDocument", Type: resource.TJSON, Required: true, Equal: resource.IAMPolicy, UniqueSids: true},
 			{Name: "MaxSessionDuration", Type: resource.TInt, Min: at(3600), Max: at(43200)},
 			{Name: "ManagedPolicyArns", Type: resource.TList, Elem: &resource.Field{Type: resource.TString}, Max: at(20)},
 			{Name: "PermissionsBoundary", Type: resource.TString},

@@ -29,6 +29,11 @@ type Field struct {
 	// Mirror marks a field in which a read may repeat another one. It then says nothing, unless the template sets it.
 	Mirror bool `json:"-"`
 
+	// Fills names the items that the service adds to a list by itself, unless the template has them.
+	Fills []string `json:"-"`
+	// UniqueSids marks a policy whose service refuses two statements with one Sid.
+	UniqueSids bool `json:"-"`
+
 	Enum     []string // allowed strings
 	Ints     []int64  // allowed integers
 	Min, Max *int64   // bounds of an integer, or of a string's or list's length
@@ -106,6 +111,7 @@ const (
 	AtLeast    Equivalence = "at-least"         // the service may raise this number, so a higher one matches
 	KMSKey     Equivalence = "kms-key"          // a key's ID equals its ARN; an alias cannot be compared with either
 	SSHKey     Equivalence = "ssh-key"          // a public key: what follows the key is a comment
+	Qualified  Equivalence = "qualified"        // the service may put words before a name, as in custom:tenant
 	OffIsNil   Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
 )
 

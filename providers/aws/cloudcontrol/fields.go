@@ -123,6 +123,9 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 		f.Shared = true // reads return all of them
 	}
 	f.Stays = f.Mode != "" && source().MatchString(path)
+	if q, ok := b.q.anywhere[name]; ok {
+		q.apply(&f)
+	}
 	if q, ok := b.q.fields[path]; ok {
 		q.apply(&f)
 	}

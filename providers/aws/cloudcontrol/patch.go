@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/wire"
 )
 
@@ -17,6 +18,8 @@ type patch struct {
 	c      resource.Change
 	steps  []step
 	params []string // the params that it changes
+
+	followsAnother bool // an earlier patch of the same change will have outdated its read
 }
 
 // step is one operation of a JSON Patch.
@@ -196,26 +199,55 @@ func merged(f *resource.Field, recorded, desired, observed value.Value) value.Va
 			if f.ItemKey != "" {
 				return e.Get(f.ItemKey).Reveal() == member.Get(f.ItemKey).Reveal()
 			}
-			return covers(e, member)
+			return covers(f.Elem, e, member)
 		})
 	}
+	names := value.ListOf(lists.Map(desired.Items(), func(e value.Value) value.Value { return nameOf(f, e) })...)
 	var all []value.Value
 	for _, member := range observed.Items() {
-		if !has(recorded, member) && !has(desired, member) {
+		if !has(recorded, member) && !has(names, member) {
 			all = append(all, member)
 		}
 	}
 	return value.ListOf(append(all, desired.Items()...)...)
 }
 
-// covers reports whether a live member is the declared one, ignoring what the service filled in.
-func covers(declared, read value.Value) bool {
+// nameOf reduces a declared member to what names it, such as its Key or PolicyName. The live member of that name is then ours whatever
+// else it holds, and is not sent beside the declared one. A member without a name stays whole.
+func nameOf(list *resource.Field, declared value.Value) value.Value {
+	if list.Elem == nil || list.ItemKey != "" {
+		return declared
+	}
+	parts := value.Map{}
+	named := false
+	for _, m := range list.Elem.Fields {
+		v := declared.Get(m.Name)
+		alwaysNames := m.Name == "Key" || m.Name == "Name"
+		mayName := strings.HasSuffix(m.Name, "Name") || m.Name == "Namespace"
+		if wire.Set(v) && (alwaysNames || mayName) {
+			parts[m.Name] = v
+			named = named || alwaysNames || m.Required
+		}
+	}
+	if !named {
+		return declared
+	}
+	return value.OfMap(parts)
+}
+
+// covers reports whether a live member is the declared one, ignoring what the service filled in or put before a name. f may be nil.
+func covers(f *resource.Field, declared, read value.Value) bool {
 	if declared.Kind() != value.Object || read.Kind() != value.Object {
 		sameText := declared.Reveal() != "" && strings.EqualFold(declared.Reveal(), read.Reveal())
-		return sameText || value.Equal(declared, read)
+		qualified := f != nil && f.Equal == resource.Qualified && strings.HasSuffix(read.Reveal(), ":"+declared.Reveal())
+		return sameText || qualified || value.Equal(declared, read)
 	}
 	for name, v := range declared.Fields() {
-		if wire.Set(v) && !covers(v, read.Get(name)) {
+		var member *resource.Field
+		if f != nil {
+			member = f.Lookup(name)
+		}
+		if wire.Set(v) && !covers(member, v, read.Get(name)) {
 			return false
 		}
 	}

@@ -28,6 +28,10 @@ type quirk struct {
 	texts      string           // an object param whose members must be sent as texts, although the schema allows any JSON
 	attributes []string         // extra attributes for GetAtt
 	fields     map[string]field // by path, without "*"
+	anywhere   map[string]field // by name, for a property that the type has in many places
+
+	// stages splits a change that the handler takes only in steps. It returns nil if one patch will do.
+	stages func(resource.Change) []stage
 }
 
 // field corrects or completes one property.
@@ -35,6 +39,8 @@ type field struct {
 	equal  resource.Equivalence
 	shared bool   // others add members: the service itself, or resources of other types
 	adds   string // a word that the service puts into the text
+	// fills names the items that the service adds to the list.
+	fills []string
 	// empty is the service's default. An update sends it explicitly, because a removal succeeds without effect.
 	empty  any
 	secret bool // although its name does not say so
@@ -48,6 +54,7 @@ func (q field) apply(f *resource.Field) {
 	}
 	f.Shared = f.Shared || q.shared
 	f.Adds = q.adds
+	f.Fills = q.fills
 	f.Stays = q.stays
 	f.Sensitive = f.Sensitive || q.secret
 	if q.empty != nil {
@@ -56,6 +63,9 @@ func (q field) apply(f *resource.Field) {
 }
 
 var shared = field{shared: true}
+
+// processorParameters are those of a Firehose processor. A Lambda processor gets defaults for the ones that it lacks.
+var processorParameters = field{fills: []string{"BufferIntervalInSeconds", "BufferSizeInMBs", "NumberOfRetries", "RoleArn"}}
 
 // memberOf has the types whose objects another type can list too.
 var memberOf = map[string]*resource.Member{
@@ -143,6 +153,7 @@ var quirks = map[string]quirk{
 		"DeletionProtection": {empty: "INACTIVE"},
 		"MfaConfiguration":   {empty: "OFF"},
 		"Schema":             shared,
+		"Schema/Name":        {equal: resource.Qualified},
 	}},
 	"AWS::Cognito::UserPoolClient":           {ref: "ClientId"},
 	"AWS::Cognito::UserPoolDomain":           {ref: "Domain"},
@@ -152,6 +163,7 @@ var quirks = map[string]quirk{
 	"AWS::Cognito::UserPoolUser":             {ref: "Username"},
 	"AWS::Config::AggregationAuthorization":  {ref: "AggregationAuthorizationArn"},
 	"AWS::Config::ConfigRule":                {texts: "InputParameters"},
+	"AWS::DynamoDB::GlobalTable":             {stages: indexStages},
 	"AWS::EC2::EIP":                          {ref: "PublicIp"},
 	"AWS::EC2::Instance": {fields: map[string]field{
 		"MetadataOptions":     {stays: true},
@@ -211,6 +223,7 @@ var quirks = map[string]quirk{
 	"AWS::IAM::User":                           {fields: map[string]field{"Policies": shared, "ManagedPolicyArns": shared, "Groups": shared}},
 	"AWS::IoT::TopicRule":                      {under: true},
 	"AWS::Kinesis::Stream":                     {fields: map[string]field{"RetentionPeriodHours": {empty: 24}}},
+	"AWS::KinesisFirehose::DeliveryStream":     {anywhere: map[string]field{"Parameters": processorParameters}},
 	"AWS::Lambda::Alias":                       {fields: map[string]field{"Description": {empty: ""}}},
 	"AWS::Lambda::LayerVersion":                {counted: true},
 	"AWS::Lambda::Permission":                  {ref: "Id"},

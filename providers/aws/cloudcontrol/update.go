@@ -12,25 +12,44 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Sync implements resource.Provider: all changes of an object are one patch.
-func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
-	b := p.build(c)
-	if len(b.params) == 0 {
-		return nil, nil
+// Sync implements resource.Provider: all changes of an object are one patch, unless its handler takes them only in stages.
+func (p *provider) Sync(c resource.Change) (calls []resource.Call, _ error) {
+	for _, s := range p.stages(c) {
+		b := p.build(s.Change)
+		if len(b.params) == 0 {
+			continue
+		}
+		if err := wire.Whole("UpdateResource", wire.Pick(s.Desired, b.params)); err != nil {
+			return nil, err
+		}
+		identifier, err := identifierOf(p.schema, c.Key)
+		if err != nil {
+			return nil, err
+		}
+		b.followsAnother = len(calls) > 0
+		calls = append(calls, resource.Call{
+			Name:   "UpdateResource",
+			Detail: strings.Join(b.params, ", ") + s.detail,
+			Params: b.params,
+			Run:    func(ctx context.Context) error { return b.send(ctx, identifier) },
+		})
 	}
-	if err := wire.Whole("UpdateResource", wire.Pick(c.Desired, b.params)); err != nil {
-		return nil, err
+	return calls, nil
+}
+
+// stage is the part of a change that one patch carries.
+type stage struct {
+	resource.Change
+	detail string // what tells it from the other stages
+}
+
+func (p *provider) stages(c resource.Change) []stage {
+	if split := quirks[p.schema.Type].stages; split != nil {
+		if stages := split(c); stages != nil {
+			return stages
+		}
 	}
-	identifier, err := identifierOf(p.schema, c.Key)
-	if err != nil {
-		return nil, err
-	}
-	return []resource.Call{{
-		Name:   "UpdateResource",
-		Detail: strings.Join(b.params, ", "),
-		Params: b.params,
-		Run:    func(ctx context.Context) error { return b.send(ctx, identifier) },
-	}}, nil
+	return []stage{{Change: c}}
 }
 
 // send brings the patch up to date and sends it. If an emulator refuses its tests, it is sent again without them.
@@ -48,10 +67,10 @@ func (b *patch) send(ctx context.Context, identifier string) error {
 }
 
 // refreshed merges shared lists again, from a read right before the write. No patch can test a list, and a retry may come minutes after
-// the first read: what others added meanwhile must stay (S26).
+// the first read: what others added meanwhile must stay (S26). A patch that follows another is built anew from that read.
 func (b *patch) refreshed(ctx context.Context) (*patch, error) {
 	shared := slices.DeleteFunc(slices.Clone(b.params), func(name string) bool { return !b.p.schema.Param(name).Shared })
-	if len(shared) == 0 {
+	if len(shared) == 0 && !b.followsAnother {
 		return b, nil
 	}
 	now, err := b.p.Read(ctx, b.c.Key)
@@ -62,6 +81,9 @@ func (b *patch) refreshed(ctx context.Context) (*patch, error) {
 	observed := *b.c.Observed
 	for _, name := range shared {
 		observed.Params = observed.Params.With(name, now.Params[name])
+	}
+	if b.followsAnother {
+		observed = *now
 	}
 	c.Observed = &observed
 	return b.p.build(c), nil

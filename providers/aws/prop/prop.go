@@ -143,6 +143,12 @@ func (p Prop) LocalPath() Prop {
 	return p
 }
 
+// UniqueSids refuses a policy in which two statements have one Sid.
+func (p Prop) UniqueSids() Prop {
+	p.f.UniqueSids = true
+	return p
+}
+
 // Equal says how values are compared.
 func (p Prop) Equal(e resource.Equivalence) Prop {
 	p.f.Equal = e

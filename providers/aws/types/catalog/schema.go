@@ -40,6 +40,7 @@ func policyOn(targets string, serial resource.Serial, operation, doc string) fun
 		s.Param(targets).Set = true
 		documents(s, "PolicyDocument")
 		s.Param("PolicyDocument").Equal = resource.IAMPolicy
+		s.Param("PolicyDocument").UniqueSids = targets == "Topics" // SNS wants that, as IAM does (aws/aws-cdk#30)
 		// CloudFormation makes up a text for Ref and Id. The first target serves as well.
 		delete(s.Unsupported, "Id")
 		s.Ref = "Id"

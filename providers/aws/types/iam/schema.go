@@ -55,5 +55,5 @@ func entityName(name, doc string, longest int64) prop.Prop {
 
 // document declares a required policy document.
 func document(name, doc string) prop.Prop {
-	return prop.JSON(name, doc).Required().Equal(resource.IAMPolicy)
+	return prop.JSON(name, doc).Required().Equal(resource.IAMPolicy).UniqueSids()
 }

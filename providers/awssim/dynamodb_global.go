@@ -1,0 +1,52 @@
+package awssim
+
+import (
+	"maps"
+
+	"reclaim/providers/awssim/models"
+)
+
+const globalTableType = "AWS::DynamoDB::GlobalTable"
+
+// refuseTwoIndexChanges lets an update add or remove one index (aws/aws-cdk#12246). What it leaves must fit the indexes that are left.
+func (s *Server) refuseTwoIndexChanges(c *call, model map[string]any) *failure {
+	table := s.resource(c, globalTableType, models.Text(model, "TableName"))
+	isUpdate := table != nil && model["Arn"] != nil
+	if !isUpdate {
+		return nil
+	}
+	before := namesIn(several(map[string]any(table.Model), "GlobalSecondaryIndexes"), "IndexName")
+	after := namesIn(several(model, "GlobalSecondaryIndexes"), "IndexName")
+	all := len(merged(before, after))
+	added := all - len(before)
+	removed := all - len(after)
+	if added+removed > 1 {
+		return fail("InvalidRequest", 0, "Cannot perform more than one GSI creation or deletion in a single update")
+	}
+	for _, replica := range several(model, "Replicas") {
+		for name := range namesIn(several(replica, "GlobalSecondaryIndexes"), "IndexName") {
+			if after[name] == nil {
+				return fail("InvalidRequest", 0, "A replica has the index %s, which the table lacks", name)
+			}
+		}
+	}
+	keys := several(model, "KeySchema")
+	for _, kind := range []string{"GlobalSecondaryIndexes", "LocalSecondaryIndexes"} {
+		for _, index := range several(model, kind) {
+			keys = append(keys, several(index, "KeySchema")...)
+		}
+	}
+	if !maps.Equal(namesIn(keys, "AttributeName"), namesIn(several(model, "AttributeDefinitions"), "AttributeName")) {
+		return fail("InvalidRequest", 0, "The attribute definitions must be exactly those of the keys")
+	}
+	return nil
+}
+
+// namesIn returns the set of the texts that some objects have in a member.
+func namesIn(objects []any, member string) map[string]any {
+	names := map[string]any{}
+	for _, object := range objects {
+		names[models.Text(asObject(object), member)] = true
+	}
+	return names
+}
