@@ -244,6 +244,10 @@ func (a *App) Inspector(ctx context.Context) (inspect.Env, error) {
 	if err != nil {
 		return inspect.Env{}, err
 	}
+	return a.inspectorOf(cloud), nil
+}
+
+func (a *App) inspectorOf(cloud Cloud) inspect.Env {
 	return inspect.Env{Stacks: cloud.ReadOnly(), Cloud: cloud, Schemas: a.Types.Lookup, Profile: a.Profile,
-		Parallel: cmp.Or(a.Parallel, plan.DefaultParallel), Now: a.Now}, nil
+		Parallel: cmp.Or(a.Parallel, plan.DefaultParallel), Now: a.Now}
 }

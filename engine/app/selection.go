@@ -26,6 +26,7 @@ type Use struct {
 	Offline     bool // run a CDK app without an account
 	Alone       bool // like --exclusively, for a command that has no such flag
 	NamesOnly   bool // accept an assembly that must not be deployed
+	Forecast    bool // CloudFormation deploys it, so the store knows nothing that could be read in advance
 	OneTemplate bool // the arguments mean one stack, even if they name an app
 
 	early *earlyReading  // takes what is read while a CDK app runs; may be nil

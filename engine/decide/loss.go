@@ -24,8 +24,7 @@ func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observati
 		if _, unread := obs.Gaps[value.Path(l.Param)]; unread && s.Record != nil {
 			have = s.Record.Params[l.Param]
 		}
-		f := schema.Param(l.Param)
-		if l.When(orDefault(have, f), orDefault(s.Desired[l.Param], f)) {
+		if isLost(schema, l, have, s.Desired[l.Param]) {
 			lost = append(lost, words.LosesByUpdate.With(l.What))
 		}
 	}
@@ -47,6 +46,21 @@ func (s *Subject) partOfCreate(param string) bool {
 	return asked.IsSet() && value.Equal(asked, s.Sealer.Seal(s.Desired[param]))
 }
 
+// UpdateLosses returns what it destroys to give a param another value.
+func UpdateLosses(schema *resource.Schema, param string, have, want value.Value) (lost words.Facts) {
+	for _, l := range schema.Losses {
+		if l.Param == param && isLost(schema, l, have, want) {
+			lost = append(lost, words.LosesByUpdate.With(l.What))
+		}
+	}
+	return lost
+}
+
+func isLost(schema *resource.Schema, l resource.Loss, have, want value.Value) bool {
+	f := schema.Param(l.Param)
+	return l.When(orDefault(have, f), orDefault(want, f))
+}
+
 func orDefault(v value.Value, f *resource.Field) value.Value {
 	if !v.IsNil() {
 		return v
@@ -58,20 +72,21 @@ func orDefault(v value.Value, f *resource.Field) value.Value {
 func (s *Subject) Loss() string { return plan.LossText(s.lost()) }
 
 func (s *Subject) lost() (out words.Facts) {
-	schema := s.recordedSchema()
-	obs := s.Look.Obs
-	switch {
-	case !schema.DataBearing, s.Superseded():
-		// The object has no data of its own.
-	case obs != nil && obs.Holds != "":
-		out = append(out, words.LosesCountedData.With(schema.Data, obs.Holds))
-	default:
-		out = append(out, words.LosesData.With(schema.Data))
+	if schema := s.recordedSchema(); schema.DataBearing && !s.Superseded() {
+		out = append(out, DataLoss(schema, s.Look.Obs))
 	}
 	if len(s.keptChildren) > 0 {
 		out = append(out, words.LosesInside.With(strings.Join(s.keptChildren, "; "), len(s.keptChildren)))
 	}
 	return out
+}
+
+// DataLoss names the data of an object. obs may be nil.
+func DataLoss(schema *resource.Schema, obs *resource.Observation) words.Fact {
+	if obs != nil && obs.Holds != "" {
+		return words.LosesCountedData.With(schema.Data, obs.Holds)
+	}
+	return words.LosesData.With(schema.Data)
 }
 
 // requireDeleteApprovals adds the approvals that giving up the record's object needs, beside that for the delete or replacement itself.

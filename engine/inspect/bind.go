@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/resource"
@@ -46,21 +47,40 @@ func (s *stack) declared() []*template.Resource {
 	return s.graph.Resources
 }
 
-// bind uses the stack's own parameters. Those that CloudFormation hides become sensitive unknowns (S32).
+// Parse reads a template that CloudFormation has. See template.Parse for the results.
+func Parse(stack string, text []byte) (*template.Template, error) {
+	return template.Parse(remoteFolder+stack, text)
+}
+
+// bind returns a lenient graph beside the problems, if Reclaim refuses a part of the template. That part then costs only its own resource.
 func (s *stack) bind(env Env, scope resource.Scope, answers map[resource.Lookup]resource.Answer) (*template.Graph, error) {
-	t, err := template.Parse(remoteFolder+s.Name, s.Template)
+	t, err := Parse(s.Name, s.Template)
 	if t == nil {
 		return nil, err
 	}
-	in := template.Binding{Stack: s.Name, StackID: s.ID, Scope: scope, Schemas: env.Schemas, MayBeEmpty: true, MayLackParameters: true,
-		Parameters: map[string]string{}, Withheld: value.Map{}, Answers: map[resource.Lookup]resource.Answer{}}
+	in := BindingOf(t, s.Stack, scope, env.Schemas)
 	maps.Copy(in.Answers, answers)
+	g, problems := t.Bind(in)
+	if problems != nil {
+		in.Lenient = true
+		g, _ = t.Bind(in) // The problems are among those of the first try.
+	}
+	return g, problems
+}
+
+// Hidden stands in a binding for a value that CloudFormation does not show.
+var Hidden = value.HashOf("hidden")
+
+// BindingOf has a stack's own parameters. Those that CloudFormation hides become sensitive unknowns (S32).
+func BindingOf(t *template.Template, s *cfn.Stack, scope resource.Scope, schemas func(string) (*resource.Schema, bool)) template.Binding {
+	in := template.Binding{Stack: s.Name, StackID: s.ID, Scope: scope, Schemas: schemas, MayBeEmpty: true, MayLackParameters: true,
+		Parameters: map[string]string{}, Withheld: value.Map{}, Answers: map[resource.Lookup]resource.Answer{}}
 	for _, p := range t.Parameters() {
 		text, listed := s.Parameters[p.Name]
 		switch {
 		case p.NoEcho && !p.Default.IsSet(): // without a value it is unknown anyway
 		case p.NoEcho || strings.Contains(text, mask): // the default must not stand in for it
-			in.Withheld[p.Name] = value.HashOf("hidden")
+			in.Withheld[p.Name] = Hidden
 		case listed:
 			in.Parameters[p.Name] = text
 			if resolved := s.Resolved[p.Name]; resolved != "" { // SSM may have changed since
@@ -68,7 +88,7 @@ func (s *stack) bind(env Env, scope resource.Scope, answers map[resource.Lookup]
 			}
 		}
 	}
-	return t.Bind(in)
+	return in
 }
 
 // answerLookups binds again with exports and zones. Dynamic references stay unknown, and so does all if a read fails.
@@ -87,7 +107,7 @@ func (s *stack) answerLookups(ctx context.Context, env Env, scope resource.Scope
 	if err != nil {
 		return
 	}
-	if graph, err := s.bind(env, scope, answers); err == nil {
+	if graph, _ := s.bind(env, scope, answers); graph != nil {
 		s.graph = graph
 	}
 }

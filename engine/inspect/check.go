@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -31,7 +32,14 @@ type Resource struct {
 	Remarks  []Remark `json:"remarks,omitempty"`
 	Log      []string `json:"log,omitempty"` // of a handler that has not answered
 
-	notFound bool // the search found nothing, but that does not prove that it is gone
+	// These are for a forecast.
+	Object   *resource.Observation `json:"-"` // nil unless it was found
+	Declared value.Map             `json:"-"` // the template's params, as deployed
+	Opened   []exposure.Change     `json:"-"` // the access that its drift has opened
+	Blockers []string              `json:"-"` // what would keep it from being deleted, where that was asked
+
+	sides    sides // what the object was compared with
+	notFound bool  // the search found nothing, but that does not prove that it is gone
 }
 
 func (r *Resource) say(code words.Code, args ...any) {
@@ -45,22 +53,12 @@ func (r *Resource) uncheck(why words.Code, args ...any) {
 
 // Check reads the resources and the older events. It leaves the Diagnosis as it is, so that a screen can draw that meanwhile.
 func (in *Inspection) Check(ctx context.Context) (*Findings, error) {
-	key := make([]byte, 32)
-	rand.Read(key)
-	sealer, err := value.NewSealer(key)
-	if err != nil {
-		return nil, err
-	}
-	found := &Findings{Resources: []Resource{}}
+	found := &Findings{}
 	problems := make([][]Remark, len(in.stacks))
 	schedule.Each(ctx, len(in.stacks), stacksAtOnce, func(i int) { problems[i] = in.prepare(ctx, in.stacks[i]) })
 	found.Notes = slices.Concat(problems...)
 	var candidates []Orphan
-	for _, s := range in.stacks {
-		c := &checker{Inspection: in, stack: s, sealer: sealer, known: plan.NewKnown()}
-		found.Resources = append(found.Resources, c.checkAll(ctx)...)
-		candidates = append(candidates, c.leftovers()...)
-	}
+	found.Resources, candidates = in.checkStacks(ctx)
 	found.Forgotten = confirmOrphans(ctx, in.env, in.Scope, candidates)
 	found.Resources = slices.DeleteFunc(found.Resources, func(r Resource) bool {
 		return r.State == InTheWay && slices.ContainsFunc(found.Forgotten, func(o Orphan) bool { return o.ID == r.ID && o.Collides })
@@ -69,6 +67,27 @@ func (in *Inspection) Check(ctx context.Context) (*Findings, error) {
 		found.Import = in.importOutlook(found)
 	}
 	return found, ctx.Err()
+}
+
+// checkStacks reads all resources, and returns them with the candidates for orphans.
+func (in *Inspection) checkStacks(ctx context.Context) (resources []Resource, candidates []Orphan) {
+	resources = []Resource{}
+	sealer := NewSealer()
+	for _, s := range in.stacks {
+		c := &checker{Inspection: in, stack: s, sealer: sealer, known: plan.NewKnown()}
+		resources = append(resources, c.checkAll(ctx)...)
+		candidates = append(candidates, c.leftovers()...)
+	}
+	in.markAdditions(resources)
+	return resources, candidates
+}
+
+// NewSealer returns one with a key of its own, for work without a store.
+func NewSealer() value.Sealer {
+	key := make([]byte, 32)
+	rand.Read(key)
+	sealer, _ := value.NewSealer(key) // It refuses only a shorter key.
+	return sealer
 }
 
 // olderEvents limits how far a check goes back before the last operation. Pages come one by one, and an old stack has hundreds.

@@ -31,9 +31,14 @@ type Field struct {
 	Now    value.Value `json:"now"`
 	// Unverified is set if no read tells what it is now.
 	Unverified bool `json:"unverified,omitempty"`
+	// Added is set if somebody has only added to a list or a map, and no resource of the stack declares that.
+	Added bool `json:"added,omitempty"`
 
 	notBefore, notTried bool // the read contradicts that side
 }
+
+// IsDrift reports whether the read shows something else than what CloudFormation believes.
+func (f Field) IsDrift() bool { return f.notBefore || f.Added }
 
 // Gap is a setting that could not be compared.
 type Gap struct {
@@ -70,7 +75,7 @@ func (c sides) compare(r *Resource, obs *resource.Observation) {
 			unread := cmp.Or(fromBefore.Verdict, fromTried.Verdict)
 			r.Gaps = append(r.Gaps, Gap{Path: path, Blocked: unread == diff.Blocked, Reason: gapReason(fromBefore, fromTried)})
 		}
-		triedAnother := !value.Equal(asTexts(fromBefore.Desired), asTexts(fromTried.Desired))
+		triedAnother := !value.Equal(AsTexts(fromBefore.Desired), AsTexts(fromTried.Desired))
 		wasEdited := c.tried != nil && triedAnother && !fromBefore.Desired.HasUnknown()
 		if f.notBefore || wasEdited {
 			r.Fields = append(r.Fields, c.concealed(f))
@@ -81,8 +86,8 @@ func (c sides) compare(r *Resource, obs *resource.Observation) {
 	}
 }
 
-// asTexts spells numbers and booleans as events do.
-func asTexts(v value.Value) value.Value {
+// AsTexts spells numbers and booleans as events do.
+func AsTexts(v value.Value) value.Value {
 	return v.Rewrite(func(e value.Value) value.Value {
 		if e.IsScalar() {
 			return value.Of(e.Reveal())
@@ -91,7 +96,7 @@ func asTexts(v value.Value) value.Value {
 	})
 }
 
-// fields compares what a side sets. What only the service or others have set is no concern of CloudFormation's.
+// fields compares what a side sets. additions.go has what others have added to that.
 func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Path]diff.Field {
 	fields := map[value.Path]diff.Field{}
 	if params == nil {

@@ -35,7 +35,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 			attributes := func(attr string) bool { return attr != resource.CustomRef }
 			if api, _, isPart := strings.Cut(r.ID, "/"); isPart {
 				refuse(words.ImportOpenAPI, s.Path+api)
-			} else if resource.IsCustom(r.Type) && slices.ContainsFunc(s.graph.UsedAttributes(r.ID), attributes) {
+			} else if r.Schema != nil && resource.IsCustom(r.Type) && slices.ContainsFunc(s.graph.UsedAttributes(r.ID), attributes) {
 				o.Needs = append(o.Needs, remark(words.InspectImportAttr, s.Path+r.ID))
 			}
 		}
@@ -43,7 +43,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 	var drifted []string
 	for _, r := range found.Resources {
 		switch {
-		case r.State == Differs || r.State == AsTried:
+		case r.Object != nil && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.notBefore }): // What was only added stops no import.
 			drifted = append(drifted, r.ID)
 		case r.State == Gone:
 			refuse(words.ImportNotFound, r.ID, r.Type, r.Physical)

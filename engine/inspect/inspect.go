@@ -12,6 +12,7 @@
 package inspect
 
 import (
+	"slices"
 	"time"
 
 	"reclaim/engine/input/cfn"
@@ -76,4 +77,9 @@ type Findings struct {
 	Forgotten []Orphan       `json:"forgotten"`
 	Import    *ImportOutlook `json:"import,omitempty"` // of a stable stack
 	Notes     []Remark       `json:"notes,omitempty"`
+}
+
+// HasDrift reports whether a read has shown that something is not as CloudFormation believes.
+func (f *Findings) HasDrift() bool {
+	return slices.ContainsFunc(f.Resources, func(r Resource) bool { return r.State != AsBefore && r.State != Unchecked })
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/model/resource"
+	"reclaim/engine/input/template"
 	"reclaim/engine/words"
 )
 
@@ -20,26 +20,14 @@ func (c *checker) checkName(ctx context.Context, r *Resource, id string) bool {
 	if declared == nil || !c.createFailed() || !c.fixesName(id) {
 		return false
 	}
-	from, ok := reader(c.env, c.Scope, declared.Type)
-	if !ok {
-		return false
-	}
-	params := declared.Sketch(c.facts)
-	name := params[declared.Schema.Name.Param]
 	r.Type = declared.Type
-	r.Physical = ""
-	var read resource.ReadResult
-	if key, keyed := declared.Schema.KeyOf(params, ""); keyed {
-		read = from.Read(ctx, key)
-	} else if place := declared.Schema.Place(params); place[declared.Schema.Name.Param] != "" && !name.HasUnknown() {
-		read = from.Find(ctx, resource.Query{Key: place, Like: params})
-	}
+	occupant, err := c.Occupant(ctx, declared.Type, declared.Sketch(c.facts))
+	r.Physical = occupant
 	switch {
-	case read.Err != nil:
-		r.uncheck(words.InspectUnreadable, read.Err)
-	case len(read.Found) > 0:
+	case err != nil:
+		r.uncheck(words.InspectUnreadable, err)
+	case occupant != "":
 		r.State = InTheWay
-		r.Physical = declared.Schema.Physical(read.Found[0].Key)
 		r.say(words.InspectInTheWay, r.Physical)
 	}
 	return r.State != ""
@@ -48,8 +36,11 @@ func (c *checker) checkName(ctx context.Context, r *Resource, id string) bool {
 // fixesName reports whether the template names a resource that CloudFormation would otherwise name.
 func (c *checker) fixesName(id string) bool {
 	r := c.declaration(id)
-	return r != nil && r.Schema.Name != nil && r.Sketch(c.facts)[r.Schema.Name.Param].IsSet()
+	return hasName(r) && r.Sketch(c.facts)[r.Schema.Name.Param].IsSet()
 }
+
+// hasName reports whether a resource, which may be nil, is of a type whose objects have names.
+func hasName(r *template.Resource) bool { return r != nil && r.Schema != nil && r.Schema.Name != nil }
 
 // leftovers returns the stack's candidates for orphans, and says of a failed create's whether they block the next one.
 func (c *checker) leftovers() []Orphan {
@@ -63,7 +54,7 @@ func (c *checker) leftovers() []Orphan {
 		case c.fixesName(id):
 			o.Collides = true
 			o.Remarks = append(o.Remarks, remark(words.InspectCollides))
-		case c.declaration(id).Schema.Name != nil:
+		case hasName(c.declaration(id)):
 			o.Remarks = append(o.Remarks, remark(words.InspectOnlyCosts))
 		}
 	}

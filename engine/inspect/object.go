@@ -30,7 +30,7 @@ func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause
 		sought = decide.Resolved{Desired: before}
 	}
 	need := resource.NeedOf(ctx)
-	need.Obstacles = cause.Kind == DeleteFailed
+	need.Obstacles = cause.Kind == DeleteFailed || (c.leaves != nil && c.leaves(r.ID))
 	found := locate(resource.Needing(ctx, need), from, r.Physical, sought)
 
 	declared := c.declaredParams(id, schema, res, found.Object, tried != nil)
@@ -39,7 +39,13 @@ func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause
 		compared.before = declared
 	}
 	r.HasTried = tried != nil
+	r.Object = found.Object
+	r.Declared = declared
+	r.sides = compared
 	r.take(found, compared)
+	if need.Obstacles && found.Object != nil {
+		r.Blockers = blockersOf(from.Provider, found.Object)
+	}
 	updateIsOpen := strings.HasPrefix(c.stack.Status, "UPDATE_") && !c.stack.Stable()
 	if updateIsOpen && before == nil && len(r.Fields) > 0 {
 		r.Remarks = append(r.Remarks, unconfirmed(words.InspectWhichOne))
@@ -48,7 +54,7 @@ func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause
 	case RollbackFailed:
 		r.explainSkip()
 	case DeleteFailed:
-		r.explainDelete(from.Provider, found.Object)
+		r.explainDelete()
 	}
 }
 
@@ -159,23 +165,25 @@ func (r *Resource) explainSkip() {
 	}
 }
 
-// explainDelete says whether a delete would still fail, by the checks that Reclaim makes before its own (S42).
-func (r *Resource) explainDelete(p resource.Provider, obs *resource.Observation) {
-	if r.State == Gone {
+// explainDelete says whether a delete would still fail.
+func (r *Resource) explainDelete() {
+	for _, why := range r.Blockers {
+		r.say(words.InspectBlocked, why)
+	}
+	switch {
+	case r.State == Gone:
 		r.say(words.InspectDeleteGone)
+	case r.Object != nil && len(r.Blockers) == 0:
+		r.say(words.InspectNoBlocker)
 	}
-	if obs == nil {
-		return
-	}
+}
+
+// blockersOf makes the checks that Reclaim makes before a delete of its own (S42).
+func blockersOf(p resource.Provider, obs *resource.Observation) []string {
 	blockers := lists.Map(obs.Obstacles, func(o resource.Obstacle) error { return o.Err })
 	// Unmake only plans calls, and sends none.
 	if _, err := p.Unmake(resource.Delete{Key: obs.Key, Expect: obs.Identity, Recorded: obs.Params, Consent: true}, obs); err != nil {
 		blockers = append(blockers, err)
 	}
-	for _, why := range slices.Compact(lists.Map(blockers, error.Error)) {
-		r.say(words.InspectBlocked, why)
-	}
-	if len(blockers) == 0 {
-		r.say(words.InspectNoBlocker)
-	}
+	return slices.Compact(lists.Map(blockers, error.Error))
 }

@@ -22,6 +22,9 @@ type Inspection struct {
 	env    Env
 	stacks []*stack // parents first
 	names  *names.Table
+
+	withoutEvents bool                 // see Open
+	leaves        func(id string) bool // see Compare; may be nil
 }
 
 // stack is one stack of an Inspection.
@@ -31,8 +34,8 @@ type stack struct {
 	nextPage  string          // the token of the older events
 	readAll   bool            // there are no older events
 	operation history         // the events since the top stack's last operation began
-	graph     *template.Graph // nil if the template cannot be bound
-	unbound   error           // why it cannot
+	graph     *template.Graph // nil if the template cannot be parsed
+	unbound   error           // what Reclaim refuses of it. The graph is then a lenient one
 	unread    []Remark        // what could not be read
 }
 
@@ -78,13 +81,22 @@ func Diagnose(ctx context.Context, env Env, name string) (*Inspection, error) {
 
 func (in *Inspection) top() *stack { return in.stacks[0] }
 
-func (in *Inspection) findTop(ctx context.Context, name string) (*cfn.Stack, error) {
+// IsStuck reports whether CloudFormation would refuse an update of the stack now.
+func (in *Inspection) IsStuck() bool { return !in.top().Stable() }
+
+// find also learns the scope. It returns nil for a stack that CloudFormation does not know.
+func (in *Inspection) find(ctx context.Context, name string) (*cfn.Stack, error) {
 	var verifying sync.WaitGroup
 	var scopeErr error
 	verifying.Go(func() { in.Scope, scopeErr = in.env.Cloud.Verify(ctx) })
 	named, err := in.env.Stacks.Find(ctx, name)
 	verifying.Wait()
-	if err := cmp.Or(scopeErr, err); err != nil {
+	return named, cmp.Or(scopeErr, err)
+}
+
+func (in *Inspection) findTop(ctx context.Context, name string) (*cfn.Stack, error) {
+	named, err := in.find(ctx, name)
+	if err != nil {
 		return nil, err
 	}
 	if named == nil {
@@ -156,7 +168,8 @@ func (in *Inspection) readNested(ctx context.Context) {
 			for _, id := range slices.Sorted(maps.Keys(nested)) {
 				if !seen[id] {
 					seen[id] = true
-					children = append(children, &stack{Stack: &cfn.Stack{ID: id, Name: cfn.NameOf(id), Path: parent.Path + nested[id] + "/"}})
+					child := &cfn.Stack{ID: id, Name: cfn.NameOf(id), Path: parent.Path + nested[id] + "/"}
+					children = append(children, &stack{Stack: child, readAll: in.withoutEvents})
 				}
 			}
 		}

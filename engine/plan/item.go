@@ -146,6 +146,9 @@ type Item struct {
 	// OtherStore is the ID of another store whose tags claim the object for this very stack.
 	OtherStore string `json:"otherStore,omitempty"`
 
+	// Outlook is set on the items of a forecast.
+	Outlook *Outlook `json:"outlook,omitempty"`
+
 	Finding *recovery.Finding `json:"finding,omitempty"`
 	Facts   string            `json:"facts,omitempty"` // a hash of what the decision rests on; an approval holds only while it stays the same
 	Seen    map[string]string `json:"seen,omitempty"`  // those facts other than fields, in readable form; see Moved

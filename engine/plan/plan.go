@@ -57,6 +57,8 @@ type Plan struct {
 	// Guards are the changes of the stack's guards. Basis has all that the run obeys.
 	Guards []GuardChange `json:"guards,omitempty"`
 	Watch  Watch         `json:"watch,omitzero"`
+	// Forecast is set with VerbForecast.
+	Forecast *Forecast `json:"forecast,omitempty"`
 	// Locked says that a run had the stack's lock while this process made the plan.
 	Locked bool `json:"-"`
 }
@@ -75,7 +77,9 @@ type Output = record.Output
 func (p *Plan) ReadsPart() bool { return p.NoRefresh || len(p.Selected) > 0 }
 
 // HasTemplate reports whether the plan leads to a template's resources and outputs. Other plans only remove.
-func (p *Plan) HasTemplate() bool { return p.Verb == VerbDeploy || p.Basis.AsOf != "" }
+func (p *Plan) HasTemplate() bool {
+	return p.Verb == VerbDeploy || p.Verb == VerbForecast || p.Basis.AsOf != ""
+}
 
 // UseFiles turns the plan of a stored source into a pattern for planning its template's files as they are now.
 func (p *Plan) UseFiles() {

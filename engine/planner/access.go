@@ -23,7 +23,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	if len(rules) == 0 || it.Action == action.Noop {
 		return
 	}
-	r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), New: m.withoutUnknowns(m.env.Sealer.SealMap(s.Desired))}
+	r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), New: exposure.WithTexts(m.env.Sealer.SealMap(s.Desired), m.standIn)}
 	live := s.Look.Object()
 	recorded := s.Record != nil && len(s.Record.Params) > 0
 	switch {
@@ -117,27 +117,6 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 
 // identifiers are the attributes that stand for a resource as a whole. The empty one is Ref.
 var identifiers = []string{"", "Arn"}
-
-// withoutUnknowns writes a text in the place of each value that is not known yet.
-func (m *maker) withoutUnknowns(params value.Map) value.Map {
-	whole := value.OfMap(params)
-	if !whole.HasUnknown() {
-		return whole.Fields() // This is never nil, which would mean that the resource does not exist.
-	}
-	return whole.Rewrite(func(v value.Value) value.Value {
-		switch {
-		case v.Kind() != value.Unknown:
-			return v
-		case v.Sensitive():
-			return value.HashOf("not known yet")
-		}
-		var text strings.Builder
-		for _, part := range v.Parts() {
-			text.WriteString(part.Text + strings.Join(lists.Map(part.Waits, m.standIn), "+"))
-		}
-		return value.Of(text.String())
-	}).Fields()
-}
 
 // standIn is the text for an attribute that is not known yet, "Orders.Arn". A replacement rarely changes a port, say, so an attribute
 // that the last deploy knew keeps its value.

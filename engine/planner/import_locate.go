@@ -46,6 +46,7 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	}
 	// Policies, routes and the like are found by their properties alone: CloudFormation makes their IDs up.
 	_, keyed := schema.KeyOf(params, "")
+	hasNoOwnID := schema.Name == nil && !schema.Taggable() && schema.Identity != resource.Assigned
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
 	var failure error
 	sawAny := false
@@ -66,7 +67,8 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	}
 	guesses := guessKeys(schema, params, physical)
 	obs := only(guesses)
-	keyIsKnown := keyed || (len(guesses) > 0 && slices.Contains(schema.Key, schema.Ref))
+	idIsKey := len(guesses) > 0 && slices.Contains(schema.Key, schema.Ref) && !hasNoOwnID
+	keyIsKnown := keyed || idIsKey
 	gone := keyIsKnown && !sawAny && failure == nil
 	if res.Generated {
 		params = params.With(schema.Name.Param, value.Of(lastPart(physical)))

@@ -26,7 +26,8 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		case schema.Local && value.OfMap(r.Params).HasSensitive(): // A secret file has a default mode of its own.
 			f.Outside = false
 		default:
-			if by := m.declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
+			siblings := Siblings{ByText: m.byText(), Cloud: m.env.Cloud, Sealer: m.env.Sealer}
+			if by := siblings.Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
 				why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
 				f.Outside = false
 				f.Folded = true // It is compared as a part of that resource.
@@ -37,17 +38,24 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 	}
 }
 
-// declarers returns the IDs of the records that declare what was added to a record's object, as an ingress resource declares a rule of
+// Siblings are the records of one stack.
+type Siblings struct {
+	ByText map[string][]*record.Record // see state.Stack.ByText
+	Cloud  resource.Cloud
+	Sealer value.Sealer
+}
+
+// Declarers returns the IDs of the records that declare what was added to a record's object, as an ingress resource declares a rule of
 // its security group. It is nil unless they declare all of it. Using the object is not enough: that would hide a port that somebody opened.
-func (m *maker) declarers(holder *record.Record, f *diff.Field, param *resource.Field) []string {
+func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resource.Field) []string {
 	var neighbours []*record.Record
 	for _, name := range state.NamesOf(holder) {
-		neighbours = append(neighbours, m.byText()[strings.ToLower(name)]...)
+		neighbours = append(neighbours, s.ByText[strings.ToLower(name)]...)
 	}
 	adders := func(members ...value.Value) (ids []string) {
 		for _, member := range members {
 			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {
-				return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member) || m.sharesItem(by, holder, param, member)
+				return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member) || s.sharesItem(by, holder, param, member)
 			})
 			if i < 0 {
 				return nil
@@ -66,14 +74,14 @@ func (m *maker) declarers(holder *record.Record, f *diff.Field, param *resource.
 }
 
 // sharesItem reports whether a record has an item of the holder's list, although it may describe it in other words (S81).
-func (m *maker) sharesItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
-	p, ok := m.env.Cloud.Provider(by.Type)
+func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
+	p, ok := s.Cloud.Provider(by.Type)
 	if !ok || p.Schema().Sharing == nil {
 		return false
 	}
 	of := p.Schema().MemberOf
 	inThatList := of.Param == list.Name && by.Params.Text(of.Owner) == holder.Physical
-	return inThatList && decide.SameMember(p.Schema(), m.env.Sealer, by.Params, item.Fields())
+	return inThatList && decide.SameMember(p.Schema(), s.Sealer, by.Params, item.Fields())
 }
 
 // declaresItem reports whether a record's params are the fields of an item of the holder's list. The service may have filled in more.

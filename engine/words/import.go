@@ -27,7 +27,7 @@ var (
 // Taking a stack over.
 var (
 	ImportFirst = define("import.first", "CloudFormation has a stack named %1, so a deploy would create its resources a second time. "+
-		"If you want that, add --ignore-cloudformation. To take the stack over: %2")
+		"If you want that, add --ignore-cloudformation. To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")

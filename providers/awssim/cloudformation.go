@@ -107,10 +107,9 @@ func stackTemplate(r *Resource) map[string]any {
 	return template
 }
 
-func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
-	var parameters, outputs []any
-	values := asObject(r.Parts["Parameters"])
-	declared := asObject(stackTemplate(r)["Parameters"])
+// shownParameters masks the values that a template calls NoEcho.
+func shownParameters(values, template map[string]any) (parameters []any) {
+	declared := asObject(template["Parameters"])
 	for _, key := range sortedKeys(values) {
 		p := tree{"ParameterKey": key, "ParameterValue": values[key]}
 		if models.Text(asObject(declared[key]), "NoEcho") == "true" {
@@ -118,6 +117,12 @@ func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
 		}
 		parameters = append(parameters, p)
 	}
+	return parameters
+}
+
+func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
+	var outputs []any
+	parameters := shownParameters(asObject(r.Parts["Parameters"]), stackTemplate(r))
 	for _, o := range several(map[string]any(r.Parts), "Outputs") {
 		outputs = append(outputs, tree(asObject(o)))
 	}

@@ -120,6 +120,7 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 		template, _ := models.Decode(processed) // invalid JSON has no resources
 		s.compareStack(c, r, set, template, stackParameters(c, asObject(r.Parts["Parameters"])))
 	}
+	set["Parameters"] = stackParameters(c, asObject(r.Parts["Parameters"]))
 	r.Parts = merged(r.Parts, map[string]any{changeSetPrefix + name: set})
 	return tree{"Id": id, "StackId": r.ID}, nil
 }
@@ -205,6 +206,8 @@ func (s *Server) describeChangeSet(c *call) (any, *failure) {
 	}
 	out["Status"] = set["Status"]
 	out["StatusReason"] = set["StatusReason"]
+	template, _ := models.Decode(models.Text(set, "Processed")) // a failed one has none
+	out["Parameters"] = shownParameters(asObject(set["Parameters"]), template)
 	if set["Status"] == "CREATE_COMPLETE" {
 		out["ExecutionStatus"] = "AVAILABLE"
 	}

@@ -3,6 +3,7 @@ package awssim
 import (
 	"bytes"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -80,11 +81,17 @@ func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 		"Replacement":        "False",
 	}
 	add := func(attribute string, name any, evaluation, source string) {
+		recreation := recreationFor(models.Text(now, "Type"), name)
+		if recreation == "Always" {
+			change["Replacement"] = "True"
+		} else if recreation == "Conditionally" && change["Replacement"] != any("True") {
+			change["Replacement"] = "Conditional"
+		}
 		change["Scope"] = append(several(change, "Scope"), attribute)
 		change["Details"] = append(several(change, "Details"), map[string]any{
 			"Evaluation":   evaluation,
 			"ChangeSource": source,
-			"Target":       map[string]any{"Attribute": attribute, "Name": name},
+			"Target":       map[string]any{"Attribute": attribute, "Name": name, "RequiresRecreation": recreation},
 		})
 	}
 	for _, attribute := range []string{"DeletionPolicy", "UpdateReplacePolicy", "Metadata"} {
@@ -117,6 +124,19 @@ func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 		return nil
 	}
 	return change
+}
+
+// recreationFor says whether an edit of a property needs a new resource. property is nil for an attribute.
+func recreationFor(typ string, property any) string {
+	name, _ := property.(string)
+	switch t := typeOf(typ); {
+	case t == nil:
+	case slices.Contains(t.CreateOnly, name):
+		return "Always"
+	case slices.Contains(t.MaybeCreateOnly, name):
+		return "Conditionally"
+	}
+	return "Never"
 }
 
 // withChanges adds a page of changes to the description of a change set.

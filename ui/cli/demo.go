@@ -21,7 +21,8 @@ var demoCommand = spec{
 opens the UI. You find a role that is yours, an API that exists twice, and a log
 group that somebody else created. Without a terminal it prints what to try next.
 
-With --inspect you find a CloudFormation stack whose rollback has failed.
+With --inspect you find a CloudFormation stack whose rollback has failed, and
+a healthy one with an edit to review.
 
 Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
 	flags: "inspect",
@@ -80,8 +81,26 @@ func (s *session) demoInspect(d *demoRun) error {
 	s.rep.text += "\n"
 	s.flushText()
 	err = s.runChild(inspect)
+	if err != nil {
+		return err
+	}
 	s.rep.text = "\nTo come back:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + " inspect " + stuckStack + "\n"
-	return cmp.Or(err, s.print())
+	if err := d.prepareReview(); err != nil {
+		return fmt.Errorf("prepare the demo: %w", err)
+	}
+	s.rep.text += "\nto see what an edit of another stack would do, before CloudFormation tries it:\n  " + d.inSim() + " review " + reviewedStack + ".json\n"
+	return s.print()
+}
+
+// reviewedStack is the CloudFormation stack of which the demo has an edited template.
+const reviewedStack = "orders"
+
+func (d *demoRun) prepareReview() error {
+	edited, err := d.cloud.Drift(reviewedStack)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(d.dir, reviewedStack+".json"), []byte(edited), 0o644)
 }
 
 func (s *session) printStory(story []string) {
@@ -174,5 +193,5 @@ func (d *demoRun) nextSteps() string {
 		"\n\nthe UI:\n  " + inSim +
 		"\n\nthe evidence, as text:\n  " + inSim + " recover checkout" +
 		"\n\nwhat a deploy would do now:\n  " + inSim + " plan " + demoStack +
-		"\n\nanother story, of a stack that is stuck in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
+		"\n\nother stories, of stacks that stay in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
 }

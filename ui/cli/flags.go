@@ -40,6 +40,11 @@ type options struct {
 	attributes, allowDrift []string
 	dryRun, keepStack      bool
 
+	// Of review.
+	changeSet       string
+	revertDrift     bool
+	failOn, excused []string
+
 	// Of state and store.
 	gen              int
 	note, printOnly  bool
@@ -151,9 +156,15 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.dryRun, "dry-run", false, "only save the template and show the review")
 	f.BoolVar(&o.keepStack, "keep-stack", false, "leave CloudFormation's stack until the next import")
 
+	// review
+	f.StringVar(&o.changeSet, "change-set", "", "take the template and the parameters from the existing change set `NAME`")
+	f.BoolVar(&o.revertDrift, "revert-drift", false, "forecast a deploy that reverts drift")
+	f.StringSliceVar(&o.failOn, "fail-on", []string{string(plan.RiskFailure)}, "exit 4 for each `RISK`: failure, loss, delete, access, drift")
+	f.StringSliceVar(&o.excused, "allow", nil, "let the row `ID` pass --fail-on")
+
 	// inspect
 	f.BoolVar(&o.inspectOrphans, "orphans", false, "list what CloudFormation let go of, and still exists")
-	f.BoolVar(&o.demoInspect, "inspect", false, "practise on a stuck CloudFormation stack instead")
+	f.BoolVar(&o.demoInspect, "inspect", false, "practise on stacks that stay in CloudFormation instead")
 
 	// orphans
 	f.StringVar(&o.orphans.File, "file", "", "compare with the template `FILE` instead of the last deploy")

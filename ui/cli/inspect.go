@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/project"
 	"reclaim/engine/inspect"
@@ -26,8 +27,8 @@ On a terminal it opens a screen. Pipe it, or add --plain, for text.`,
 	example: `  reclaim inspect
   reclaim inspect shop
   reclaim inspect --orphans --region eu-west-1`,
-	flags:     "orphans all parallel theme",
-	flagHelp:  flagHelp{"all": "also list what is healthy"},
+	flags:     "orphans all parallel detailed-exitcode theme",
+	flagHelp:  flagHelp{"all": "also list what is healthy", "detailed-exitcode": "exit 2 for drift, a stack that takes no update, or orphans"},
 	completes: "NAME",
 	run:       (*session).inspect,
 }
@@ -46,13 +47,9 @@ func (s *session) inspect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.interactive() && !s.plain {
-		in, _ := s.Stdin.(*os.File)
-		out, _ := s.Stdout.(*os.File)
-		err := tui.Run(ctx, s.app, tui.Options{Inspect: &tui.Inspect{Env: env, Stack: name, Orphans: s.opt.inspectOrphans},
-			Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out})
+	if s.interactive() && !s.plain && !s.opt.detailedExit {
+		err := s.openScreen(ctx, tui.Options{Inspect: &tui.Inspect{Env: env, Stack: name, Orphans: s.opt.inspectOrphans}})
 		if !errors.Is(err, tui.ErrNoTerminal) {
-			s.rep.codes = append(s.rep.codes, s.interrupt.Code())
 			return err
 		}
 	}
@@ -63,6 +60,24 @@ func (s *session) inspect(ctx context.Context) error {
 		return s.inspectRegion(ctx, env)
 	}
 	return s.inspectStack(ctx, env, name)
+}
+
+// openScreen runs the terminal UI on a screen that needs no store.
+func (s *session) openScreen(ctx context.Context, o tui.Options) error {
+	o.In, _ = s.Stdin.(*os.File)
+	o.Out, _ = s.Stdout.(*os.File)
+	o.Theme = s.opt.theme
+	o.NoColor = s.noColor
+	err := tui.Run(ctx, s.app, o)
+	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
+	return err
+}
+
+// noteTrouble gives --detailed-exitcode its answer.
+func (s *session) noteTrouble(found bool) {
+	if found && s.opt.detailedExit {
+		s.rep.codes = append(s.rep.codes, deploy.ExitChanges)
+	}
 }
 
 // inspectStack prints the cause and the command at once, since the reads of the resources take longer.
@@ -78,6 +93,7 @@ func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string
 		return err
 	}
 	s.rep.result = inspectionJSON{in.Diagnosis, found}
+	s.noteTrouble(in.IsStuck() || found.HasDrift())
 	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.DryImportLine(in.Stack)))
 	return nil
 }
@@ -88,6 +104,7 @@ func (s *session) inspectRegion(ctx context.Context, env inspect.Env) error {
 		return err
 	}
 	s.rep.result = overview
+	s.noteTrouble(len(overview.Troubled) > 0)
 	s.rep.text = s.page().InspectHead("stacks", "", overview.Scope) + s.page().Chapters(describe.StackOverview(overview))
 	if len(overview.Troubled) > 0 {
 		s.rep.text += "\n"
@@ -102,6 +119,7 @@ func (s *session) inspectOrphans(ctx context.Context, env inspect.Env, name stri
 		return err
 	}
 	s.rep.result = search
+	s.noteTrouble(len(search.Orphans) > 0)
 	s.rep.text = s.page().InspectHead("orphans", "", search.Scope) + s.page().Chapters(describe.OrphanSearch(search, env.Now()))
 	return nil
 }

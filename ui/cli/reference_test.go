@@ -99,6 +99,9 @@ func TestTheReferenceExplainsEveryJSONMember(t *testing.T) {
 		if pkg == "engine/model/action" {
 			values = append(values, verbsAsActions...)
 		}
+		if pkg == "engine/plan" && typeName == "Verb" { // These are spelled in another package.
+			values = append([]string{record.VerbDeploy, record.VerbDestroy, record.VerbRollback}, values...)
+		}
 		return values
 	})
 	testtool.Golden(t, references+"json.md", page.String())

@@ -22,6 +22,8 @@ type Sim interface {
 	Crash(ctx context.Context, deploy *exec.Cmd) (story []string, err error)
 	// Stick leaves a CloudFormation stack in a failed rollback, and says what happened.
 	Stick(stack string) (story []string, err error)
+	// Drift leaves a CloudFormation stack that somebody has changed by hand, and returns an edit of its template.
+	Drift(stack string) (edited string, err error)
 	Close() error
 }
 

@@ -55,6 +55,9 @@ func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	} else {
 		out = append(out, pg.fields(it.Fields, describe.Changes(it))...)
 	}
+	for _, part := range describe.DriftOf(it, pg.All) {
+		out = append(out, detail{text: part.Title, diff: part.Lines})
+	}
 	if len(e.Items) == 1 {
 		out = append(out, detail{label: "at", text: it.Source.String()})
 	}
@@ -82,7 +85,7 @@ func (r review) reasons(e *describe.Entry) (out []detail) {
 	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
 		out = append(out, detail{text: e.Stack.Names.In(reason)})
 	}
-	if flags := it.ReplacementFlags(); flags != nil {
+	if flags := it.ReplacementFlags(); flags != nil && !r.IsForecast() {
 		text := "A replacement would need " + e.Stack.Names.In(command.Shell(flags...))
 		if r.coveredByYes(e.Stack, &plan.Item{ID: it.ID, Action: action.Replace, Needs: it.ReplacementGrants()}) {
 			text = "A replacement is allowed by reclaim.yaml."
@@ -99,6 +102,9 @@ func (r review) effects(e *describe.Entry) (out []detail) {
 	remains := it.CanRun() && it.Action != action.Delete
 	if len(e.Items) == 1 && remains && !strings.HasSuffix(e.Change, name) {
 		out = append(out, detail{label: "name", text: name})
+	}
+	if r.IsForecast() { // The calls are CloudFormation's, and it asks for no approval.
+		return out
 	}
 	if calls := describe.Calls(it); calls != "create" && calls != "delete" { // those of local types say nothing new
 		out = append(out, detail{label: "calls", text: calls})

@@ -40,6 +40,9 @@ func (w *page) point(p describe.Point) {
 		w.facts(2*indent, 0).commands("", p.Command)
 	}
 	w.table(2*indent, p.Table)
+	for _, l := range p.Diff {
+		w.diffLine(l)
+	}
 	for _, sentence := range p.Sentences {
 		w.para(2*indent, plain, sentence)
 	}

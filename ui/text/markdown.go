@@ -38,7 +38,11 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	if isApp(of) {
 		subject = code(r.App) + ", " + r.CountStacks()
 	}
-	m.linef("### reclaim %s: %s\n\n%s", inert(string(r.Verb())), subject, markdownCounts(r))
+	title, footer := "reclaim "+string(r.Verb()), "plan "+code(r.fingerprint())
+	if of.IsForecast() {
+		title, footer = "reclaim review, a "+describe.ForecastTitle, "forecast"
+	}
+	m.linef("### %s: %s\n\n%s", inert(title), subject, markdownCounts(r))
 	switch {
 	case r.OnlyGuards() != "" && r.Size.Resources == 0:
 		m.linef("\n**%s**", r.OnlyGuards())
@@ -49,7 +53,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	}
 	m.body(r)
 	m.next(next)
-	m.linef("\nplan %s%s", code(r.fingerprint()), made)
+	m.linef("\n%s%s", footer, made)
 	return m.b.String()
 }
 
@@ -150,7 +154,7 @@ func (m *markdown) entryLine(r review, e *describe.Entry) {
 		where = "in " + code(r.Where(e))
 	}
 	subject := words.Join(", ", words.Join(" ", code(e.Name), where), inert(e.Noun))
-	m.linef("- %s %s: %s%s", inert(e.Action()), subject, code(e.Change), bracketed(inert(r.remark(e))))
+	m.linef("- %s: %s%s", words.Join(" ", inert(e.Action()), subject), code(e.Change), bracketed(inert(r.remark(e))))
 }
 
 // markdown is a comment for a pull request that is being written.
@@ -166,6 +170,8 @@ func markdownCounts(r review) string {
 	var counts []string
 	for _, s := range r.Sections {
 		switch s.Class {
+		case describe.WouldFail:
+			counts = append(counts, strong(fmt.Sprint(s.Count, " would fail")))
 		case describe.LosesData:
 			counts = append(counts, strong(words.Plural(s.Count, "loses", "lose")+" data"))
 		case describe.OpensAccess:
@@ -223,11 +229,15 @@ func foldedList[T any](m *markdown, summary string, items []T, write func(T)) {
 func (m *markdown) details(r review, e *describe.Entry) {
 	m.entryLine(r, e)
 	for _, d := range (Page{}).below(r, e, true) {
+		isTitle := d.text != "" && len(d.diff) > 0
+		if isTitle {
+			m.linef("  - %s", code(d.text))
+		}
 		if len(d.diff) > 0 && !d.minor {
 			lines := lists.Map(d.diff, func(l describe.Line) string { return inert(l.String()) })
 			m.linef("  <pre>\n  %s\n  </pre>\n", strings.Join(lines, "\n  "))
 		}
-		if d.minor || d.text == "" {
+		if d.minor || d.text == "" || isTitle {
 			continue
 		}
 		if d.level == ofSetting && d.label != "" {

@@ -99,6 +99,9 @@ type review struct {
 func (pg Page) review(of *describe.Review) review {
 	r := review{Review: of, standing: map[*describe.Stack]plan.Grants{}, withYes: map[*describe.Stack]plan.Selection{}}
 	for _, s := range of.Stacks {
+		if of.IsForecast() { // Nothing of it is approved.
+			break
+		}
 		if pg.Standing != nil {
 			r.standing[s] = pg.Standing(s.Plan)
 		}
@@ -164,7 +167,7 @@ func (r review) sends() string {
 	switch {
 	case allowed > 0:
 		return fmt.Sprintf("--yes alone would send %d of them, including %d that reclaim.yaml allows", ready, allowed)
-	case ready >= r.Size.Runnable():
+	case ready >= r.Size.Runnable(), r.IsForecast():
 		return ""
 	case ready == 0:
 		return "--yes alone would send nothing"
@@ -217,12 +220,15 @@ func (w *page) plannedOutputs(r *describe.Review) {
 func (pg Page) PlanHead(r *describe.Review) string {
 	w := pg.open()
 	var hint string
-	if isApp(r) {
+	switch {
+	case r.IsForecast():
+		w.forecastHeading(r)
+	case isApp(r):
 		w.appHeading(r)
-	} else {
+	default:
 		w.stackHeading(r.Stacks[0].Plan)
 	}
-	if !isApp(r) && !w.All {
+	if !isApp(r) && !w.All && !r.IsForecast() {
 		hint = " (show --all lists them)"
 	}
 	label := "parameters"
@@ -243,6 +249,21 @@ func (w *page) appHeading(r *describe.Review) {
 	}
 	w.table(2, lists.Map(listed, func(s *describe.Stack) []string {
 		return []string{s.Path, s.Plan.Stack.String(), "plan " + words.Short(s.Plan.Fingerprint)}
+	}))
+}
+
+// forecastHeading names each stack with its status in CloudFormation.
+func (w *page) forecastHeading(r *describe.Review) {
+	verdict := words.Join("; ", "read only", r.Verdict())
+	if p := r.Stacks[0].Plan; !isApp(r) {
+		w.line(bold, words.Join("  ", p.Stack.Name, describe.ForecastTitle, describe.StackStatus(p)))
+		w.linef("%s/%s  %s", p.Stack.Scope.Account, p.Stack.Scope.Region, verdict)
+		return
+	}
+	w.line(bold, words.Join("  ", r.App, describe.ForecastTitle, r.CountStacks()))
+	w.linef("%s", verdict)
+	w.table(2, lists.Map(r.Stacks, func(s *describe.Stack) []string {
+		return []string{s.Path, s.Plan.Stack.Scope.Account + "/" + s.Plan.Stack.Scope.Region, describe.StackStatus(s.Plan)}
 	}))
 }
 
@@ -324,7 +345,9 @@ func mayBeCut(s describe.Section) bool {
 	return s.Class == describe.Ordinary || s.Class == describe.Blocked
 }
 
-var classTones = map[describe.Class]tone{describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint}
+var classTones = map[describe.Class]tone{
+	describe.WouldFail: bad, describe.LosesData: bad, describe.Deletes: bad, describe.Ordinary: bold, describe.Unchanged: faint,
+}
 
 func (w *page) sectionHeading(s describe.Section) {
 	w.section(cmp.Or(classTones[s.Class], warn), fmt.Sprint(s.Class.Title(), " ", s.Count))
@@ -382,8 +405,8 @@ func (w *page) sumsUp(r review, e *describe.Entry) bool {
 // entry writes a row with its details.
 func (w *page) entry(r review, e *describe.Entry, detailed bool) {
 	w.entryLine(r, e, 0)
-	if it := e.Item(); it.Action == action.Noop {
-		w.details(w.fields(it.Fields, nil)...)
+	if e.Class == describe.Unchanged {
+		w.details(w.fields(e.Item().Fields, nil)...)
 		return
 	}
 	w.details(w.below(r, e, detailed)...)
@@ -413,8 +436,13 @@ func (w *page) entryLine(r review, e *describe.Entry, indent int) {
 
 // rowTone keeps red for what needs a look: the delete of a superseded revision is routine.
 func rowTone(e *describe.Entry) tone {
-	if e.Class == describe.Ordinary && e.Item().Superseded {
+	switch {
+	case e.Class == describe.Ordinary && e.Item().Superseded:
 		return plain
+	case e.Class == describe.WouldFail:
+		return bad
+	case e.Class == describe.DriftStays:
+		return warn
 	}
 	return actionTones[e.Item().Action]
 }

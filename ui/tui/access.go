@@ -29,9 +29,12 @@ func (s *planScreen) accessKey() widget.Key {
 
 func (m *model) openAccess(plans *planScreen) {
 	s := &accessScreen{overlay: m.newOverlay(nil), plans: plans}
-	s.command = m.app.Line("show", words.Short(plans.stacks[0].plan.Fingerprint), "--all")
-	if plans.whole.Several() {
+	switch {
+	case plans.whole.IsForecast(): // No plan is saved that a command could show.
+	case plans.whole.Several():
 		s.command = m.app.ReplanCommand(plans.rollout) + " --all"
+	default:
+		s.command = m.app.Line("show", words.Short(plans.stacks[0].plan.Fingerprint), "--all")
 	}
 	sheet := plans.whole.Access()
 	s.counts = sheet.Counts

@@ -134,6 +134,7 @@ func (s *inspectScreen) selected() describe.Point {
 	now := describe.ResourcePoint(s.found[i])
 	p.Sentences = append([]string{"As read now: " + now.Text + "."}, now.Sentences...)
 	p.Table = now.Table
+	p.Diff = now.Diff
 	p.Log = now.Log
 	return p
 }
@@ -167,7 +168,7 @@ func (s *inspectScreen) detail() (d widget.Detail) {
 		d.Lead.Say(theme.Strong, p.Command)
 		offer(&d.Choices, "c", "copy", plain("Reclaim does not run it"))
 	}
-	d.Facts = tableText(p.Table)
+	d.Facts = append(tableText(p.Table), diffText(p.Diff, 0)...)
 	for _, sentence := range p.Sentences {
 		d.Facts.Say(theme.Plain, sentence)
 	}

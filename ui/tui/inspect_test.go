@@ -18,7 +18,7 @@ func TestAStuckStackIsExplainedWithoutAStore(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.must(sandbox.StickStack(w.cloud, "shop"))
 		u := w.inspect("").size(120, 40).sees("IN TROUBLE OR BUSY 1", "UPDATE_ROLLBACK_FAILED")
-		u.press("enter").sees("WHY", "FORGOTTEN 1").seesNo("Role").on("Data/Jobs").sees("VisibilityTimeout", "gone").fitsEverySize()
+		u.press("enter").sees("WHY", "FORGOTTEN 1").seesNo("Role").on("Data/Jobs").sees("VisibilityTimeout", "gone").picture("inspect")
 		u.size(120, 40).on("Worker").sees("MemorySize", "128", "512")
 		u.press("/").enters("Or skip").press("n").sees("not confirmed on AWS").press("c").sees("Copied: aws cloudformation continue-update-rollback")
 		u.press("esc").press("x").sees("Role")

@@ -116,7 +116,11 @@ func (s *planScreen) arrange() {
 	for _, st := range s.stacks {
 		st.ticksChanged()
 	}
-	s.listing.unchanged = s.showsAll() || (s.whole.Size.Resources == 0 && !s.whole.Several())
+	s.listRows()
+}
+
+func (s *planScreen) listRows() {
+	s.listing.unchanged = s.showsAll() || (len(s.whole.Sections) == 0 && !s.whole.Several())
 	s.list.Refresh = refreshPlanRow
 	s.list.Wraps = true
 	s.list.Set(s.rows())
@@ -240,7 +244,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		r.detail = new(s.foldDetail(r.Entry))
 	}
 	d = *r.detail
-	if r.Kind != describe.OneResource {
+	if r.Kind != describe.OneResource || s.whole.IsForecast() {
 		return d
 	}
 	if e := s.stale[it.ID]; e != nil {

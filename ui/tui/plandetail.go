@@ -58,7 +58,7 @@ func sentences(it *plan.Item) (above, below []string) {
 	switch {
 	case it.Action != action.Update && it.Action != action.Replace:
 		return all, nil
-	case describe.Loss(it).Full != "":
+	case describe.Loss(it).Full != "", it.Outlook.WouldFail():
 		return all[:1], all[1:]
 	}
 	return nil, all
@@ -74,6 +74,7 @@ func (s *stackPlan) explanation(it *plan.Item) widget.Text {
 func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
 	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Facts: changeText(it)}
 	d.Facts.Section("", s.explanation(it))
+	d.Facts.Section("", driftText(it, false))
 	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
 	d.Facts.Section("LEFT ALONE", leftAlone(it))
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
@@ -131,6 +132,15 @@ func changeText(it *plan.Item) widget.Text {
 			shown = plain(c.New)
 		}
 		out.Pair(dim(string(c.Field.Path)), column+2, shown)
+	}
+	return out
+}
+
+// driftText is what a forecast has found changed by somebody.
+func driftText(it *plan.Item, all bool) (out widget.Text) {
+	for _, part := range describe.DriftOf(it, all) {
+		out.Say(theme.Warn, part.Title)
+		out = append(out, diffText(part.Lines, 0)...)
 	}
 	return out
 }
@@ -199,6 +209,7 @@ func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
 	out.Section("", choiceText(s.waysOut(it)))
 	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))
 	out.Section("", s.explanation(it))
+	out.Section("", driftText(it, all))
 	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))
 	out.Section("UNVERIFIED", reasons(describe.Unverified(it.Fields)))
 	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers, true))

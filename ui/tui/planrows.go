@@ -50,6 +50,9 @@ var classStyles = [describe.Unchanged + 1]struct {
 	role theme.Role
 	hint string
 }{
+	describe.WouldFail:       {theme.Bad, ""},
+	describe.NotChecked:      {theme.Warn, ""},
+	describe.DriftStays:      {theme.Warn, ""},
 	describe.LosesData:       {theme.Bad, "you confirm each by its name"},
 	describe.OpensAccess:     {theme.Warn, "ticked already; press a to see more"},
 	describe.DropsProtection: {theme.Warn, "ticked already; press a to see more"},
@@ -105,7 +108,8 @@ func (s *planScreen) resourceRows() []widget.Row {
 	}
 	sections := s.whole.Sections
 	if s.listing.unchanged {
-		sections = slices.Concat(sections, s.whole.Flat(func(it *plan.Item) bool { return it.Action == action.Noop }))
+		idle := s.whole.Flat(func(it *plan.Item) bool { return it.Action == action.Noop })
+		sections = slices.Concat(sections, lists.Filter(idle, func(section describe.Section) bool { return section.Class == describe.Unchanged }))
 	}
 	for _, section := range sections {
 		var tree []widget.Row
@@ -119,7 +123,10 @@ func (s *planScreen) resourceRows() []widget.Row {
 
 func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
 	hint := classStyles[c].hint
-	if c == describe.Blocked && s.whole.Size.Runnable() == 0 {
+	switch {
+	case s.whole.IsForecast(): // The hints are about ticks.
+		hint = ""
+	case c == describe.Blocked && s.whole.Size.Runnable() == 0:
 		hint = "nothing can be deployed yet"
 	}
 	return group(roleOf(c), c.Title(), count, hint, rows)
@@ -219,7 +226,7 @@ func refreshPlanRow(row *widget.Row) {
 		p.box = s.box(p.Entry)
 		p.aside = s.aside(p.Entry)
 	}
-	row.Mark = p.box + " " + p.sign()
+	row.Mark = words.Join(" ", p.box, p.sign())
 	row.Aside = p.aside
 	row.Urgent = p.box != tickedBox && p.Class != describe.Unchanged && (p.Kind == describe.OneResource || p.box == emptyBox)
 }
@@ -234,6 +241,8 @@ const (
 func (s *planScreen) box(e *describe.Entry) string {
 	isLeftOut := func(part *describe.Entry) bool { return part.Item().CanRun() && !s.isTicked(part) }
 	switch it := e.Item(); {
+	case s.whole.IsForecast():
+		return ""
 	case s.stackOf[e.Stack].isStale(it):
 		return "[?]"
 	case e.Class == describe.Blocked && e.Sign != "!":

@@ -226,6 +226,9 @@ func sameChange(a, b *plan.Item) bool {
 
 // waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
 func (s *stackPlan) waysOut(it *plan.Item) []choice {
+	if s.whole.IsForecast() {
+		return nil
+	}
 	if len(it.LooksMoved) > 0 {
 		return s.moveChoices(it)
 	}

@@ -66,18 +66,20 @@ func readReview(ctx context.Context, a *app.App, c *app.Change, outline *describ
 func newReview(c *app.Change, outline *describe.Stack, unticked []string, records []record.Record) *review {
 	p := outline.Plan
 	r := &review{
-		change:        c,
-		plan:          p,
-		outline:       outline,
-		names:         outline.Names,
-		outside:       p.CountOutside(),
-		changesAccess: p.Any(func(it *plan.Item) bool { return len(it.Access) > 0 }),
-		users:         map[string][]string{},
-		records:       map[string]*record.Record{},
-		ticked:        map[*plan.Item]bool{},
-		chosen:        map[*plan.Item]bool{},
-		mayReplace:    map[*plan.Item]bool{},
-		was:           map[*plan.Item]string{},
+		change:  c,
+		plan:    p,
+		outline: outline,
+		names:   outline.Names,
+		outside: p.CountOutside(),
+		changesAccess: p.Any(func(it *plan.Item) bool {
+			return len(it.Access) > 0 || (it.Outlook != nil && len(it.Outlook.Opened) > 0)
+		}),
+		users:      map[string][]string{},
+		records:    map[string]*record.Record{},
+		ticked:     map[*plan.Item]bool{},
+		chosen:     map[*plan.Item]bool{},
+		mayReplace: map[*plan.Item]bool{},
+		was:        map[*plan.Item]string{},
 	}
 	for i := range records {
 		if records[i].Current() {

@@ -31,11 +31,13 @@ import (
 
 // Options say how the UI starts.
 type Options struct {
-	Plan      *command.Invocation // opens these plans at once; may be nil
-	Inspect   *Inspect            // shows CloudFormation's stacks in place of the store's; may be nil
-	AfterDemo bool                // the first screen tells what the demo did
-	Demo      func() *exec.Cmd    // runs the demo; may be nil
-	Theme     string              // auto, dark, light, none or a file; "" is auto
+	Plan    *command.Invocation // opens these plans at once; may be nil
+	Inspect *Inspect            // shows CloudFormation's stacks in place of the store's; may be nil
+	// Review opens a forecast of CloudFormation's deploy, which needs no store either.
+	Review    *app.ReviewRequest
+	AfterDemo bool             // the first screen tells what the demo did
+	Demo      func() *exec.Cmd // runs the demo; may be nil
+	Theme     string           // auto, dark, light, none or a file; "" is auto
 	NoColor   bool
 	In, Out   *os.File
 }
@@ -134,6 +136,10 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 	close(m.saved) // no ticks wait to be saved
 	if o.Inspect != nil {
 		m.startInspecting(*o.Inspect)
+		return m, nil
+	}
+	if o.Review != nil {
+		m.startReviewing(*o.Review)
 		return m, nil
 	}
 	m.openStacks(o)

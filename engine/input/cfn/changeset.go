@@ -12,11 +12,16 @@ import (
 type ChangeSet struct {
 	Status, Reason string
 	Changes        []Change
+
+	ID, Stack            string
+	Obsolete             bool              // the stack has been updated since
+	Parameters, Resolved map[string]string // as of a Stack
 }
 
 // Change is what an update would do to one resource.
 type Change struct {
 	ID, Action, Replacement string
+	PolicyAction            string   // what becomes of the object: "Retain", "ReplaceAndDelete", …
 	Scope                   []string // the attributes that change
 	Details                 []Detail
 	Nested                  *ChangeSet // of a nested stack
@@ -27,11 +32,20 @@ type Detail struct {
 	Attribute, Name string // "Properties", "ImageId"
 	Source, Cause   string // "ResourceAttribute", "Network.Outputs.VpcId"
 	Dynamic         bool   // known only during the update
+	Recreation      string // "Never", "Conditionally" or "Always"
 }
 
 // Pending reports whether CloudFormation is still working the changes out.
 func (c ChangeSet) Pending() bool {
 	return c.Status == "CREATE_PENDING" || c.Status == "CREATE_IN_PROGRESS"
+}
+
+// Usable reports whether the change set says what an update would do. CloudFormation calls one without changes failed.
+func (c ChangeSet) Usable() bool { return c.Status == "CREATE_COMPLETE" || ChangesNothing(c.Reason) }
+
+// ChangesNothing reports whether a change set failed only because it had nothing to do.
+func ChangesNothing(reason string) bool {
+	return strings.Contains(reason, "didn't contain changes") || strings.Contains(reason, "No updates are to be performed")
 }
 
 // Check refuses a change set unless it shows that it changes only DeletionPolicy and UpdateReplacePolicy.

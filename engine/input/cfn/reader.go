@@ -19,6 +19,12 @@ type Reader interface {
 	// Events returns one page, newest first. The first page has the token "", and the last one returns it.
 	Events(ctx context.Context, id, token string) (events []Event, next string, err error)
 	Importers(ctx context.Context, export string) ([]string, error)
+	// Policy returns nil for a stack without one.
+	Policy(ctx context.Context, id string) (*Policy, error)
+	// Proposal reads a change set. stack may be "" if name is an ARN.
+	Proposal(ctx context.Context, stack, name string) (Proposal, error)
+	// Replacing says what CloudFormation's registry has on the replacement of a type. It calls nothing.
+	Replacing(typ string) Replacing
 	// Owner returns the ID of the stack that has an object, or "".
 	Owner(ctx context.Context, physical string) (string, error)
 	// FailedChangeSets leaves out those that failed only because they change nothing.
@@ -42,4 +48,17 @@ type Event struct {
 type FailedChangeSet struct {
 	ID, Name, Reason string
 	At               time.Time
+}
+
+// Proposal is a change set with the template and the parameters that it would deploy.
+type Proposal struct {
+	ChangeSet
+	Template []byte // after macros; nil unless the change set is usable
+}
+
+// Replacing says which edits make CloudFormation replace a resource. A path is written "Rules/*/Id", where * is every item.
+type Replacing struct {
+	Known         bool // the registry has the type
+	Always, Maybe []string
+	DeleteFirst   bool
 }

@@ -114,12 +114,15 @@ func (b *binder) bind(t *Template) *Graph {
 	b.conditions()
 	b.exclude()
 	b.rules(g)
-	b.convertOpenAPI()
+	if !in.Lenient {
+		b.convertOpenAPI()
+	}
 	b.nest(g)
 	b.graph(g)
 	b.addOutputs(g)
 	b.flatten(g)
 	b.implySecrets(g)
+	b.setAside()
 	return g
 }
 
@@ -341,13 +344,15 @@ type gathered struct {
 	read    *reading                      // what a Source needs in order to stand in for the files
 	top     string                        // the top template's path
 	unread  []string                      // see Graph.Unread
+	refused map[string]Problem            // see Graph.Refused
 	repeats Problems                      // see repeatedKeys
 	stacks  int                           // how many nested stacks were bound so far
 	err     error                         // why Binding.Expand failed
 }
 
 func newGathered() *gathered {
-	return &gathered{asked: map[resource.Lookup]retention{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{}, read: newReading()}
+	return &gathered{asked: map[resource.Lookup]retention{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{},
+		refused: map[string]Problem{}, read: newReading()}
 }
 
 // finish puts what was gathered into the top graph.
@@ -369,6 +374,7 @@ func (b *binder) finish(g *Graph) {
 	g.read = b.read
 	g.stored = b.Source
 	g.Unread = b.unread
+	g.Refused = b.refused
 	g.Assets = b.assets
 	for _, a := range b.Assets {
 		if !b.inlined[a.Key] {

@@ -31,6 +31,12 @@ type Binding struct {
 	// MayLackParameters makes a parameter without a value unknown instead of a problem. Such a graph is not to be planned.
 	MayLackParameters bool
 
+	// Lenient is for a template that CloudFormation deploys. What is wrong with it goes to Graph.Refused, a resource may lack its
+	// schema, and an OpenAPI document stays whole. Such a graph is not to be planned.
+	Lenient bool
+	// Deployed has the templates of the nested stacks as CloudFormation has them, by the prefix of their IDs: "Network/".
+	Deployed map[string][]byte
+
 	// Source is set if the template is from one. It then stands in for all files, and for what an assembly adds.
 	Source *Source
 	// Withheld has the hashes of the secret parameters that the source's deploy was given, and that are not given again.
@@ -75,6 +81,8 @@ type Graph struct {
 	// Unread names the templates and nested stacks of which parts are missing. Such a graph is not to be planned.
 	Unread []string
 	Assets []asset.Asset // to publish before the first change
+	// Refused has the first problem of each resource and nested stack, and under "" that of the rest. See Binding.Lenient.
+	Refused map[string]Problem
 
 	bound  *bound
 	byID   map[string]*Resource

@@ -152,7 +152,7 @@ func (b *binder) nestedTemplate(location *node, prefix string) *Template {
 		}
 		return t
 	}
-	path, src, ok := b.nestedSource(location)
+	path, src, ok := b.nestedSource(location, prefix)
 	if !ok {
 		return nil
 	}
@@ -165,7 +165,10 @@ func (b *binder) nestedTemplate(location *node, prefix string) *Template {
 }
 
 // nestedSource reads what a TemplateURL names: an asset of the assembly, an object in S3, or a local file.
-func (b *binder) nestedSource(location *node) (path string, src []byte, ok bool) {
+func (b *binder) nestedSource(location *node, prefix string) (path string, src []byte, ok bool) {
+	if b.Deployed != nil { // What the URL named then may have changed since, or be gone.
+		return b.top + "/" + strings.TrimSuffix(prefix, "/"), b.Deployed[prefix], len(b.Deployed[prefix]) > 0
+	}
 	for _, a := range b.Assets {
 		if strings.HasSuffix(lastText(location), "/"+a.Key) {
 			b.inlined[a.Key] = true

@@ -93,7 +93,7 @@ func (p Parameter) Hashes(text string, hash value.Value, sealer value.Sealer) bo
 
 // checkDecided stops the binding if a condition depends on a withheld secret, since nobody knows then which resources exist.
 func (b *binder) checkDecided(condition string) {
-	if secrets := WithheldIn(b.conds[condition]); len(secrets) > 0 && b.err == nil {
+	if secrets := WithheldIn(b.conds[condition]); len(secrets) > 0 && b.err == nil && !b.Lenient {
 		b.err = SecretDecidesError{words.SecretDecides.With(secrets[0].Parameter, condition), secrets[0].Parameter}
 	}
 }

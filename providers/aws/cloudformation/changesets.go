@@ -6,11 +6,11 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"strings"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/registry"
 )
 
 // CreateChangeSet implements cfn.Service.
@@ -50,8 +50,43 @@ func (c *Client) createChangeSet(ctx context.Context, key string, template []byt
 
 // DescribeChangeSet implements cfn.Service.
 func (c *Client) DescribeChangeSet(ctx context.Context, id string) (cfn.ChangeSet, error) {
-	changes, page, err := c.list(ctx, "DescribeChangeSet", "Changes", map[string]any{"ChangeSetName": id})
-	set := cfn.ChangeSet{Status: page.Text("Status"), Reason: page.Text("StatusReason")}
+	return c.describeChangeSet(ctx, map[string]any{"ChangeSetName": id})
+}
+
+// Proposal implements cfn.Reader.
+func (c *Client) Proposal(ctx context.Context, stack, name string) (cfn.Proposal, error) {
+	request := map[string]any{"ChangeSetName": name}
+	if stack != "" {
+		request["StackName"] = stack
+	}
+	set, err := c.describeChangeSet(ctx, request)
+	if err != nil || !set.Usable() {
+		return cfn.Proposal{ChangeSet: set}, err
+	}
+	out, err := c.Call(ctx, "GetTemplate", map[string]any{"ChangeSetName": set.ID, "TemplateStage": "Processed"})
+	return cfn.Proposal{ChangeSet: set, Template: []byte(out.Text("TemplateBody"))}, err
+}
+
+// Replacing implements cfn.Reader.
+func (c *Client) Replacing(typ string) cfn.Replacing {
+	t, known := registry.Lookup(typ)
+	if !known {
+		return cfn.Replacing{}
+	}
+	return cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: t.MaybeCreateOnly, DeleteFirst: t.DeleteFirst}
+}
+
+func (c *Client) describeChangeSet(ctx context.Context, request map[string]any) (cfn.ChangeSet, error) {
+	changes, page, err := c.list(ctx, "DescribeChangeSet", "Changes", request)
+	set := cfn.ChangeSet{
+		Status:     page.Text("Status"),
+		Reason:     page.Text("StatusReason"),
+		ID:         page.Text("ChangeSetId"),
+		Stack:      page.Text("StackName"),
+		Obsolete:   page.Text("ExecutionStatus") == "OBSOLETE",
+		Parameters: pairs(page["Parameters"], "ParameterKey", "ParameterValue"),
+		Resolved:   pairs(page["Parameters"], "ParameterKey", "ResolvedValue"),
+	}
 	if err != nil || set.Pending() {
 		return set, err
 	}
@@ -60,9 +95,7 @@ func (c *Client) DescribeChangeSet(ctx context.Context, id string) (cfn.ChangeSe
 		change := changeOf(m)
 		if id := m.Text("ChangeSetId"); id != "" {
 			nested, err := c.DescribeChangeSet(ctx, id)
-			// CloudFormation calls a change set without changes failed, but it is as good as a complete one.
-			usable := nested.Status == "CREATE_COMPLETE" || unchanged(nested.Reason)
-			if err != nil || !usable {
+			if err != nil || !nested.Usable() {
 				return nested, err
 			}
 			change.Nested = &nested
@@ -72,27 +105,24 @@ func (c *Client) DescribeChangeSet(ctx context.Context, id string) (cfn.ChangeSe
 	return set, nil
 }
 
-// unchanged reports whether a change set failed only because it had nothing to do.
-func unchanged(reason string) bool {
-	return strings.Contains(reason, "didn't contain changes") || strings.Contains(reason, "No updates are to be performed")
-}
-
 func changeOf(m value.Map) cfn.Change {
 	change := cfn.Change{
-		ID:          m.Text("LogicalResourceId"),
-		Action:      m.Text("Action"),
-		Replacement: m.Text("Replacement"),
-		Scope:       texts(api.Items(m["Scope"])),
+		ID:           m.Text("LogicalResourceId"),
+		Action:       m.Text("Action"),
+		Replacement:  m.Text("Replacement"),
+		PolicyAction: m.Text("PolicyAction"),
+		Scope:        texts(api.Items(m["Scope"])),
 	}
 	for _, item := range api.Items(m["Details"]) {
 		d := item.Fields()
 		target := item.Get("Target").Fields()
 		change.Details = append(change.Details, cfn.Detail{
-			Attribute: target.Text("Attribute"),
-			Name:      target.Text("Name"),
-			Source:    d.Text("ChangeSource"),
-			Cause:     d.Text("CausingEntity"),
-			Dynamic:   d.Text("Evaluation") == "Dynamic",
+			Attribute:  target.Text("Attribute"),
+			Name:       target.Text("Name"),
+			Source:     d.Text("ChangeSource"),
+			Cause:      d.Text("CausingEntity"),
+			Recreation: target.Text("RequiresRecreation"),
+			Dynamic:    d.Text("Evaluation") == "Dynamic",
 		})
 	}
 	return change

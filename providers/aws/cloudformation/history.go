@@ -80,7 +80,7 @@ func (c *Client) FailedChangeSets(ctx context.Context, id string) (failed []cfn.
 	listed, _, err := c.list(ctx, "ListChangeSets", "Summaries", map[string]any{"StackName": id})
 	for _, item := range listed {
 		m := item.Fields()
-		if m.Text("Status") == "FAILED" && !unchanged(m.Text("StatusReason")) {
+		if m.Text("Status") == "FAILED" && !cfn.ChangesNothing(m.Text("StatusReason")) {
 			failed = append(failed, cfn.FailedChangeSet{
 				ID:     m.Text("ChangeSetId"),
 				Name:   m.Text("ChangeSetName"),

@@ -116,16 +116,30 @@ func (c *Client) Inspect(ctx context.Context, s *cfn.Stack) (err error) {
 
 // readPolicy keeps a denial in the stack, since an import can go on without the policy.
 func (c *Client) readPolicy(ctx context.Context, s *cfn.Stack) error {
-	out, err := c.Call(ctx, "GetStackPolicy", map[string]any{"StackName": s.ID})
+	body, err := c.getPolicy(ctx, s.ID)
 	switch {
 	case resource.Is(err, resource.AccessDenied):
 		s.PolicyErr = err
 	case err != nil:
 		return session.SkipGone(err)
 	default:
-		s.Policy, s.PolicyErr = cfn.ParsePolicy(out.Text("StackPolicyBody"))
+		s.Policy, s.PolicyErr = cfn.ParsePolicy(body)
 	}
 	return nil
+}
+
+// Policy implements cfn.Reader.
+func (c *Client) Policy(ctx context.Context, id string) (*cfn.Policy, error) {
+	body, err := c.getPolicy(ctx, id)
+	if err != nil {
+		return nil, session.SkipGone(err)
+	}
+	return cfn.ParsePolicy(body)
+}
+
+func (c *Client) getPolicy(ctx context.Context, id string) (body string, _ error) {
+	out, err := c.Call(ctx, "GetStackPolicy", map[string]any{"StackName": id})
+	return out.Text("StackPolicyBody"), err
 }
 
 // Resources implements cfn.Reader. DescribeStackResources would stop at 100 resources without saying so.

@@ -101,7 +101,7 @@ func (r *Reader) Answer(ctx context.Context, questions []resource.Lookup) (map[r
 		case resource.LookupOutput:
 			out[q], err = r.output(ctx, q)
 		case resource.LookupObject:
-			out[q], err = r.object(ctx, q.RealName())
+			out[q], err = r.object(session.ForTemplate(ctx), q.RealName())
 			err = discreet(err, q)
 		}
 		if err != nil {

@@ -37,7 +37,7 @@ type Reply struct {
 
 // Call runs send, which sends the operation with the context that it is given, and classifies its error. ctx limits the time, retries included.
 func (s *Service) Call(ctx context.Context, operation string, send func(context.Context) error) (Reply, error) {
-	if err := s.permit(operation); err != nil {
+	if err := s.permit(ctx, operation); err != nil {
 		return Reply{}, err
 	}
 	w := &watch{}

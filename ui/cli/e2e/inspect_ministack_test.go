@@ -26,14 +26,21 @@ def handler(event, context):
     urllib.request.urlopen(urllib.request.Request(event["ResponseURL"], json.dumps(answer).encode(), method="PUT"))
 `
 
-// stuckStack is one stack in ministack's CloudFormation.
-type stuckStack struct {
+// cfnStack is one stack in ministack's CloudFormation.
+type cfnStack struct {
 	*world
 	name, url string
 }
 
+func onMinistack(t *testing.T, url, name string) cfnStack {
+	w := &world{t: t, dir: t.TempDir()}
+	w.env = append(cleanEnv(w.dir), "AWS_ENDPOINT_URL="+url, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=test",
+		"AWS_REGION=us-east-1", "AWS_DEFAULT_REGION=us-east-1", "AWS_EC2_METADATA_DISABLED=true")
+	return cfnStack{world: w, name: name, url: url}
+}
+
 // template has the handler, and the resource Moody with the given properties unless they are "".
-func (s stuckStack) template(moody string) string {
+func (s cfnStack) template(moody string) string {
 	code, _ := json.Marshal(moodyHandler)
 	more := ""
 	if moody != "" {
@@ -47,14 +54,14 @@ func (s stuckStack) template(moody string) string {
 }
 
 // shell runs a command line of the aws CLI as it was printed, against ministack.
-func (s stuckStack) shell(line string) {
+func (s cfnStack) shell(line string) {
 	s.t.Helper()
 	if r := s.startAs("sh", "-c", line+" --endpoint-url "+s.url).result(); r.code != 0 {
 		s.t.Fatalf("%s: exit %d\n%s", line, r.code, r.stderr)
 	}
 }
 
-func (s stuckStack) send(operation, template, flags string) {
+func (s cfnStack) send(operation, template, flags string) {
 	s.t.Helper()
 	s.file("template.json", template)
 	s.shell("aws cloudformation " + operation + " --stack-name " + s.name + " --template-body file://template.json " + flags)
@@ -66,7 +73,7 @@ type inspection struct {
 }
 
 // until inspects a stack until it is as wanted.
-func (s stuckStack) until(stack string, wanted func(inspection) bool) (in inspection) {
+func (s cfnStack) until(stack string, wanted func(inspection) bool) (in inspection) {
 	s.t.Helper()
 	for deadline := time.Now().Add(patience); ; time.Sleep(300 * time.Millisecond) {
 		in = inspection{}
@@ -80,7 +87,7 @@ func (s stuckStack) until(stack string, wanted func(inspection) bool) (in inspec
 	}
 }
 
-func (s stuckStack) reaches(stack, status string) inspection {
+func (s cfnStack) reaches(stack, status string) inspection {
 	s.t.Helper()
 	in := s.until(stack, func(in inspection) bool { return !strings.HasSuffix(in.Status, "_IN_PROGRESS") })
 	if in.Status != status {
@@ -89,7 +96,7 @@ func (s stuckStack) reaches(stack, status string) inspection {
 	return in
 }
 
-func (s stuckStack) blames(in inspection, kind inspect.CauseKind, reason string) {
+func (s cfnStack) blames(in inspection, kind inspect.CauseKind, reason string) {
 	s.t.Helper()
 	if !slices.ContainsFunc(in.Causes, func(c inspect.Cause) bool {
 		return c.Kind == kind && c.ID == "Moody" && strings.Contains(c.Reason, reason)
@@ -99,7 +106,7 @@ func (s stuckStack) blames(in inspection, kind inspect.CauseKind, reason string)
 }
 
 // follows runs a step's command, which the text must have too, and waits for the status.
-func (s stuckStack) follows(in inspection, step int, status string) inspection {
+func (s cfnStack) follows(in inspection, step int, status string) inspection {
 	s.t.Helper()
 	command := in.Steps[step].Command
 	if printed := s.exits(0, "inspect", s.name).stdout; !strings.Contains(printed, "  "+command+"\n") {
@@ -113,8 +120,8 @@ func TestInspectGetsStacksOutOfTroubleOnMinistack(t *testing.T) {
 	t.Parallel()
 	testtool.Need(t, "aws")
 	url := testtool.Ministack(t)
-	for name, story := range map[string]func(stuckStack){
-		"update-rollback-failed": func(s stuckStack) {
+	for name, story := range map[string]func(cfnStack){
+		"update-rollback-failed": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Update", "Version": 1`), "")
 			s.reaches(s.name, "CREATE_COMPLETE")
 			s.send("update-stack", s.template(`"FailOn": "Update", "Version": 2`), "")
@@ -124,7 +131,7 @@ func TestInspectGetsStacksOutOfTroubleOnMinistack(t *testing.T) {
 			in = s.follows(in, 0, "UPDATE_ROLLBACK_FAILED") // nothing was repaired
 			s.follows(in, 1, "UPDATE_ROLLBACK_COMPLETE")
 		},
-		"delete-failed": func(s stuckStack) {
+		"delete-failed": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Delete"`), "")
 			s.reaches(s.name, "CREATE_COMPLETE")
 			s.shell("aws cloudformation delete-stack --stack-name " + s.name)
@@ -132,7 +139,7 @@ func TestInspectGetsStacksOutOfTroubleOnMinistack(t *testing.T) {
 			s.blames(in, inspect.DeleteFailed, "no Delete today")
 			s.follows(in, 1, "DELETE_COMPLETE")
 		},
-		"rollback-complete": func(s stuckStack) {
+		"rollback-complete": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Create"`), "")
 			in := s.reaches(s.name, "ROLLBACK_COMPLETE")
 			s.blames(in, inspect.Failed, "no Create today")
@@ -144,13 +151,13 @@ func TestInspectGetsStacksOutOfTroubleOnMinistack(t *testing.T) {
 				s.t.Errorf("the orphans lack the log group:\n%s", printed)
 			}
 		},
-		"create-failed": func(s stuckStack) {
+		"create-failed": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Create"`), "--disable-rollback")
 			in := s.reaches(s.name, "CREATE_FAILED")
 			s.blames(in, inspect.Failed, "no Create today")
 			s.follows(s.follows(in, 0, "ROLLBACK_COMPLETE"), 0, "DELETE_COMPLETE")
 		},
-		"cleanup-failed": func(s stuckStack) {
+		"cleanup-failed": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Delete"`), "")
 			s.reaches(s.name, "CREATE_COMPLETE")
 			s.send("update-stack", s.template(""), "")
@@ -160,7 +167,7 @@ func TestInspectGetsStacksOutOfTroubleOnMinistack(t *testing.T) {
 				s.t.Errorf("want Moody forgotten, and no command: %+v", in)
 			}
 		},
-		"hanging-handler": func(s stuckStack) {
+		"hanging-handler": func(s cfnStack) {
 			s.send("create-stack", s.template(`"HangOn": "Create"`), "")
 			in := s.until(s.name, func(in inspection) bool {
 				return slices.ContainsFunc(in.Findings.Resources, func(r inspect.Resource) bool { return slices.Contains(r.Log, "got Create for Moody") })
@@ -173,10 +180,7 @@ func TestInspectGetsStacksOutOfTroubleOnMinistack(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := &world{t: t, dir: t.TempDir()}
-			w.env = append(cleanEnv(w.dir), "AWS_ENDPOINT_URL="+url, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=test",
-				"AWS_REGION=us-east-1", "AWS_DEFAULT_REGION=us-east-1", "AWS_EC2_METADATA_DISABLED=true")
-			story(stuckStack{world: w, name: name, url: url})
+			story(onMinistack(t, url, name))
 		})
 	}
 }

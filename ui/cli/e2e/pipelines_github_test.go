@@ -11,7 +11,7 @@ import (
 // gitHub plays as much of GitHub Actions as the manual's workflows use, and fails on anything else.
 type gitHub struct {
 	*cdkProject
-	workflows [2]workflow
+	workflows [3]workflow
 	artifacts string
 }
 
@@ -29,6 +29,7 @@ func newGitHub(p *cdkProject) ciSystem {
 	g := &gitHub{cdkProject: p, artifacts: p.t.TempDir()}
 	p.readPipeline("github-actions.md", ".github/workflows/deploy.yml", &g.workflows[0])
 	p.readPipeline("github-actions.md", ".github/workflows/preview.yml", &g.workflows[1])
+	p.readPipeline("forecast.md", ".github/workflows/review.yml", &g.workflows[2])
 	p.standIn("gh", `[ "$GH_TOKEN $1 $2 $3 $4" = "secret pr comment 7 --body-file" ] && cp "$5" '`+p.path("comment")+`'`)
 	return g
 }

@@ -40,6 +40,12 @@ func TestThePipelinesOfTheManual(t *testing.T) {
 	for _, tool := range []string{"bash", "curl", "tar", "sha256sum"} {
 		testtool.Need(t, tool)
 	}
+	t.Run("GitHub reviews for CloudFormation", func(t *testing.T) {
+		t.Parallel()
+		p := newCDKProject(t, "s3://acme-reclaim/prod")
+		p.ci = newGitHub(p)
+		p.forecast()
+	})
 	for name, open := range map[string]func(*cdkProject) ciSystem{"GitHub": newGitHub, "GitLab": newGitLab} {
 		t.Run(name+" deploys the reviewed plan", func(t *testing.T) {
 			t.Parallel()
@@ -175,7 +181,7 @@ func (p *cdkProject) serveWithSignIn(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-var pipelineRole = regexp.MustCompile(`^arn:aws:iam::123456789012:role/reclaim-(plan|deploy|preview)$`)
+var pipelineRole = regexp.MustCompile(`^arn:aws:iam::123456789012:role/reclaim-(plan|deploy|preview|review)$`)
 
 func (p *cdkProject) commit(dataTemplate string) { write(p.t, p.repository, "data.json", dataTemplate) }
 
@@ -195,6 +201,18 @@ func (p *cdkProject) hasTables(want int) {
 	if got := len(p.State().Tables); got != want {
 		p.t.Fatalf("the account has %d tables, want %d", got, want)
 	}
+}
+
+// forecast opens a pull request for an app that CloudFormation deploys, and then has it drop the table.
+func (p *cdkProject) forecast() {
+	must(p.t, p.BuildStack("Data", nil, strings.ReplaceAll(withTable, "PREFIX", "shop")))
+	p.job(0, "review", trigger{request: "7"})
+	p.commit(withoutTable)
+	p.job(4, "review", trigger{request: "7"})
+	if comment := p.ci.comments(); !strings.Contains(comment, "forecast") || !strings.Contains(comment, "Orders") {
+		p.t.Errorf("the comment is:\n%s", comment)
+	}
+	p.hasTables(1)
 }
 
 // readPipeline decodes the block of a page that is marked as that file.

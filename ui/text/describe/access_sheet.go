@@ -64,10 +64,7 @@ func (r *Review) Access() AccessSheet {
 	counts := map[exposure.Effect]int{}
 	for _, e := range r.Resources(func(it *plan.Item) bool { return len(it.Access) > 0 }) {
 		for _, c := range e.Item().Access {
-			line := accessLine(e.Item(), c, e.Stack.Names.Of)
-			line.Stack = e.Stack
-			line.Subject = r.Qualified(e.Stack, line.Subject)
-			byArea[c.Area] = append(byArea[c.Area], line)
+			byArea[c.Area] = append(byArea[c.Area], r.accessLine(e, c))
 			counts[c.Effect]++
 			sheet.Opens = sheet.Opens || c.Opens()
 		}
@@ -80,14 +77,39 @@ func (r *Review) Access() AccessSheet {
 			sheet.Sections = append(sheet.Sections, AccessSection{a.title, lines})
 		}
 	}
+	opened := r.openedByDrift()
+	if len(opened) > 0 {
+		sheet.Sections = append(sheet.Sections, AccessSection{"Opened by drift", opened})
+		sheet.Opens = true
+	}
 	var parts []string
 	for _, effect := range []exposure.Effect{exposure.Wider, exposure.Unclear, exposure.Narrower, exposure.Same} {
 		if counts[effect] > 0 {
 			parts = append(parts, fmt.Sprint(counts[effect], " ", effectWords[effect]))
 		}
 	}
+	if len(opened) > 0 {
+		parts = append(parts, fmt.Sprint(len(opened), " opened by drift"))
+	}
 	sheet.Counts = strings.Join(parts, ", ")
 	return sheet
+}
+
+// openedByDrift returns the lines that only a forecast has: what is open now, although no template says so.
+func (r *Review) openedByDrift() (lines []AccessLine) {
+	for _, e := range r.Resources(func(it *plan.Item) bool { return it.Outlook != nil }) {
+		for _, c := range e.Item().Outlook.Opened {
+			lines = append(lines, r.accessLine(e, c))
+		}
+	}
+	return lines
+}
+
+func (r *Review) accessLine(e *Entry, c exposure.Change) AccessLine {
+	line := accessLine(e.Item(), c, e.Stack.Names.Of)
+	line.Stack = e.Stack
+	line.Subject = r.Qualified(e.Stack, line.Subject)
+	return line
 }
 
 // joinLookalikes makes one line of those that differ only in their details, such as a function's permissions for each route of an API.

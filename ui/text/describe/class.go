@@ -14,14 +14,17 @@ type Class int
 
 // The classes, in the order in which they are shown.
 const (
-	LosesData Class = iota
+	WouldFail Class = iota // only in a forecast, as are NotChecked and DriftStays
+	LosesData
 	OpensAccess
 	DropsProtection // such as encryption or backups, and opens nothing
 	Deletes         // or replaces
-	Unguarded       // goes without what the template asks for
+	NotChecked
+	Unguarded // goes without what the template asks for
 	Blocked
 	TakesOver // needs any other approval of its own
 	UndoesDrift
+	DriftStays
 	Ordinary
 	Unchanged
 )
@@ -29,6 +32,9 @@ const (
 // Title is the heading of the class.
 func (c Class) Title() string {
 	return [...]string{
+		WouldFail:       "WOULD FAIL",
+		NotChecked:      "NOT CHECKED",
+		DriftStays:      "DRIFT THAT STAYS",
 		LosesData:       "LOSES DATA",
 		OpensAccess:     "OPENS ACCESS",
 		DropsProtection: "DROPS A PROTECTION",
@@ -47,6 +53,13 @@ func (c Class) Title() string {
 func ClassOf(it *plan.Item) Class { return classOf(it, rowChanges(it)) }
 
 func classOf(it *plan.Item, changes []Change) Class {
+	if it.Outlook != nil {
+		return forecastClass(it, plannedClass(it, changes))
+	}
+	return plannedClass(it, changes)
+}
+
+func plannedClass(it *plan.Item, changes []Change) Class {
 	switch {
 	case it.Action == action.Noop:
 		return Unchanged

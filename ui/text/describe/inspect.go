@@ -41,6 +41,7 @@ type Point struct {
 
 	Sentences []string
 	Table     [][]string // its first row has the titles
+	Diff      []Line     // from the template's value to the present one, for what a table has no room for
 	Log       []string
 	Command   string
 }
@@ -164,6 +165,10 @@ func ResourcePoint(r inspect.Resource) Point {
 	p.Sentences = lists.Map(r.Remarks, RemarkText)
 	p.Log = r.Log
 	p.Table = sidesTable(r)
+	p.Diff = Lines(lists.Map(lists.Filter(r.Fields, needsDiff), func(f inspect.Field) Change { return DriftChange(f.Path, f.Before, f.Now) }), false)
+	if slices.ContainsFunc(r.Fields, func(f inspect.Field) bool { return f.Added }) {
+		p.Sentences = append(p.Sentences, "No resource of this stack declares what was added. One of another stack may.")
+	}
 	blocked := 0
 	for _, gap := range r.Gaps {
 		label := "Unverified: "
@@ -182,15 +187,22 @@ func ResourcePoint(r inspect.Resource) Point {
 	return p
 }
 
+// needsDiff reports whether a field is drift in a list or a document, such as a policy, which is shown part by part as in a plan.
+func needsDiff(f inspect.Field) bool {
+	isPlain := func(v value.Value) bool { return v.IsNil() || v.IsScalar() && !strings.HasPrefix(v.Reveal(), "{") }
+	return f.IsDrift() && !f.Unverified && !(isPlain(f.Before) && isPlain(f.Now))
+}
+
 func sidesTable(r inspect.Resource) [][]string {
-	if len(r.Fields) == 0 {
+	fields := lists.Filter(r.Fields, func(f inspect.Field) bool { return !needsDiff(f) || (r.HasTried && !f.Added) })
+	if len(fields) == 0 {
 		return nil
 	}
 	table := [][]string{{"setting", "template", "now"}}
 	if r.HasTried {
 		table[0] = []string{"setting", "before", "tried", "now"}
 	}
-	for _, f := range r.Fields {
+	for _, f := range fields {
 		row := []string{string(f.Path), sideText(f.Before)}
 		if r.HasTried {
 			row = append(row, sideText(f.Tried))

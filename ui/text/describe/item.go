@@ -39,6 +39,9 @@ func Action(a action.Kind) string {
 
 // intendedSign is the sign of what the template asks for, also if that is blocked.
 func intendedSign(it *plan.Item, changes []Change) string {
+	if it.Outlook.WouldFail() {
+		return signs[action.Blocked]
+	}
 	if it.Intended() == action.Update && it.Action == action.Blocked && len(changes) == 0 {
 		return Sign(it)
 	}
@@ -57,6 +60,9 @@ func rowChanges(it *plan.Item) []Change {
 }
 
 func row(it *plan.Item, changes []Change, names *names.Table) string {
+	if hasForecastNews(it) {
+		return names.In(forecastRow(it, ownRow(it, changes, names)))
+	}
 	return words.Join("; ", ownRow(it, changes, names), thenRow(it), unguardedRow(it), sideEffects(it).Row())
 }
 
@@ -186,7 +192,7 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes
 		why = it.Detail
 	}
-	out := []string{why, it.Then.String(), it.Unguarded.String(), sideEffects(it).String()}
+	out := append(forecastSentences(it), why, it.Then.String(), it.Unguarded.String(), sideEffects(it).String())
 	if it.CanRun() {
 		out = append(out, snapshot(it), it.OldFate, it.WhyMayReplace().String())
 	}
@@ -196,6 +202,8 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 // deed is the sentence for an item's action. It is "" where the item's reasons say that better.
 func deed(it *plan.Item) string {
 	switch {
+	case it.Outlook.WouldFail():
+		return ""
 	case it.Action == action.Create:
 		return "Creates " + subject(it) + "."
 	case it.Action == action.Replace:

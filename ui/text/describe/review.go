@@ -15,7 +15,7 @@ import (
 type Review struct {
 	Rollout
 	Stacks []*Stack
-	// Sections have all that changes or is blocked. None is empty.
+	// Sections have all that changes or is blocked, and a forecast's remarks. None is empty.
 	Sections []Section
 	Size     Size
 	Notes    []Note
@@ -50,7 +50,7 @@ func NewReview(of Rollout) *Review {
 	}
 	edits := foldEdits(r.Resources(changes))
 	r.Size = r.sizeOf(edits)
-	r.Sections = sections(edits, r.Size.Of)
+	r.Sections = sections(slices.Concat(edits, r.remarks()), r.Size.Of)
 	r.Notes = r.notes()
 	return r
 }
@@ -82,7 +82,8 @@ func (r *Review) Edits() (edits []*Entry) {
 
 // Flat returns the sections with one entry for each resource that matches, and nothing folded.
 func (r *Review) Flat(match func(*plan.Item) bool) []Section {
-	return sections(r.Resources(match), func(entries []*Entry) int { return len(entries) })
+	remarks := lists.Filter(r.remarks(), func(e *Entry) bool { return e.Class == WouldFail || !match(e.Item()) })
+	return sections(slices.Concat(r.Resources(match), remarks), func(entries []*Entry) int { return len(entries) })
 }
 
 // Resources returns the entries of the items that match, in the order of the plans.

@@ -75,7 +75,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		e.Label = route
 		e.Noun = routeNoun
 	}
-	if s.find(it.ID, 0) != it {
+	if s.find(it.ID, 0) != it && it.Outlook == nil {
 		e.Name += " (old)"
 		e.Label += " (old)"
 	}
@@ -116,6 +116,9 @@ func (e *Entry) Stacks() []*Stack {
 func (e *Entry) Action() string {
 	if e.Item().Action == action.Retain && e.Item().MovesTo.ID != "" {
 		return Moves
+	}
+	if e.Item().Action == action.Noop && e.Class != Unchanged { // A forecast remarks on it.
+		return ""
 	}
 	return Action(e.Item().Action)
 }

@@ -37,6 +37,7 @@ var quietNotes = []struct {
 	{words.ParametersKept, Explains, ""},
 	{words.Watches, Explains, ""},
 	{words.WatchesAfter, Explains, ""},
+	{words.ForecastNoDrift, Explains, ""},
 	{words.AssetsToUpload, Explains, ""},
 	{words.AssetsCollectable, Repeats, ""},
 	{words.NoRefresh, Repeats, "did not check for drift"},

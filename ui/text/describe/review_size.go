@@ -29,7 +29,7 @@ func (r *Review) sizeOf(edits []*Entry) (size Size) {
 		creates += counts[action.Create]
 	}
 	size.allNew = creates > 0 && creates == size.Resources && size.Unchanged == 0
-	if size.Resources > 0 && r.Verb() == plan.VerbDeploy && !size.allNew {
+	if size.Resources > 0 && (r.Verb() == plan.VerbDeploy || r.IsForecast()) && !size.allNew {
 		size.Edits = len(edits)
 	}
 	return size

@@ -1,0 +1,160 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/plan"
+	"reclaim/engine/review"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// A ReviewRequest names a deploy of CloudFormation's: by the templates of an invocation, or by a change set of its only target.
+type ReviewRequest struct {
+	command.Invocation
+	ChangeSet   string
+	RevertDrift bool
+}
+
+// A Review has the forecast for each stack of a deploy, in their order.
+type Review struct {
+	Selection *Selection
+	Steps     []ReviewStep
+	Compared  bool // the resources are read, and not only the templates
+}
+
+// A ReviewStep has a stack's forecast, or why there is none.
+type ReviewStep struct {
+	Path string
+	Plan *plan.Plan
+	Err  error
+
+	stack  *review.Stack
+	target *target // nil for a change set
+}
+
+// stacksAtOnce is low because CloudFormation throttles its reads early.
+const stacksAtOnce = 4
+
+// Review forecasts from the templates alone, which is quick. It sends nothing but reads, and needs no store.
+func (a *App) Review(ctx context.Context, r ReviewRequest) (*Review, error) {
+	sel := &Selection{Members: []*Member{{}}}
+	if r.ChangeSet == "" {
+		var err error
+		sel, err = a.Select(ctx, r.As(command.Plan), Use{Forecast: true})
+		if err != nil {
+			return nil, err
+		}
+	}
+	v := &Review{Selection: sel, Steps: make([]ReviewStep, len(sel.Members))}
+	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
+		step := &v.Steps[i]
+		step.Path = sel.Members[i].Path
+		step.Err = a.openReview(ctx, step, sel.Members[i], r)
+	})
+	v.forecast(ctx)
+	return v, ctx.Err()
+}
+
+func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r ReviewRequest) (err error) {
+	request := review.Request{Stack: r.Stack, ChangeSet: r.ChangeSet, RevertDrift: r.RevertDrift}
+	t := &target{name: r.Stack}
+	if r.ChangeSet == "" {
+		t, err = a.reviewedTarget(ctx, m)
+		if err != nil {
+			return err
+		}
+		step.target = t
+		request.Stack = t.name
+		request.Template = t.template
+		request.Origins = t.origins()
+		request.Given = template.Binding{Parameters: t.params.Values, Tags: t.tags(), Assets: a.offlineBinding(t).Assets}
+	}
+	listed, err := a.listed(t.name)
+	if err != nil {
+		return err
+	}
+	cloud, err := a.openCloudOf(ctx, t.name, listed, t.fallbackRegion(), a.Types.anyCloudType())
+	if err != nil {
+		return err
+	}
+	step.stack, err = review.Open(ctx, a.inspectorOf(cloud), request)
+	if err != nil {
+		return err
+	}
+	step.Path = cmp.Or(step.Path, step.stack.Name())
+	if !step.stack.Exists() && r.ChangeSet == "" && len(a.named(ctx, t.name)) > 0 {
+		return words.ReviewOwnStack.With(t.name, a.Command(r.As(command.Plan)))
+	}
+	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.checkScope(step.stack.Scope()))
+}
+
+func (a *App) reviewedTarget(ctx context.Context, m *Member) (*target, error) {
+	t, err := a.resolveTarget(ctx, m.request)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.loadTemplate(t); err != nil {
+		return nil, t.relabel(err)
+	}
+	return t, a.routeTarget(ctx, t)
+}
+
+// Compare reads the resources, and returns the forecasts that have what those show. It leaves the plans of v as they are.
+func (v *Review) Compare(ctx context.Context) (*Review, error) {
+	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true}
+	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
+		if step := &compared.Steps[i]; step.Err == nil {
+			step.Err = step.stack.Compare(ctx)
+		}
+	})
+	compared.forecast(ctx)
+	return compared, ctx.Err()
+}
+
+// forecast goes through the stacks in their order, so that each gets the exports of those before it. A project file lists its stacks
+// in any order, so one that lacks a value then gets a second turn.
+func (v *Review) forecast(ctx context.Context) {
+	for i := range v.Steps {
+		v.Steps[i].Plan = nil
+	}
+	for i := range v.Steps {
+		v.forecastStep(ctx, &v.Steps[i])
+	}
+	for i := range v.Steps {
+		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && review.LacksValue(step.Plan) {
+			v.forecastStep(ctx, step)
+		}
+	}
+}
+
+func (v *Review) forecastStep(ctx context.Context, step *ReviewStep) {
+	if step.Err != nil {
+		return
+	}
+	var others plan.Earlier
+	for _, other := range v.Steps {
+		if other.Plan != nil && other.Plan != step.Plan {
+			others = append(others, other.Plan)
+		}
+	}
+	step.Plan, step.Err = step.stack.Forecast(ctx, others)
+	if step.Err == nil {
+		return
+	}
+	step.Plan = nil
+	if step.target != nil {
+		step.Err = step.target.relabel(step.Err)
+	}
+}
+
+// Forecasts returns the stacks that have one.
+func (v *Review) Forecasts() plan.Bundle {
+	made := lists.Filter(v.Steps, func(s ReviewStep) bool { return s.Err == nil })
+	return lists.Map(made, func(s ReviewStep) plan.Entry { return plan.Entry{Path: s.Path, Plan: s.Plan} })
+}

@@ -1,0 +1,275 @@
+package template
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// CloudFormation compares what two templates say, before anything is fitted to a schema or filled in. This file gives that view.
+
+// Written is a property or an attribute of a resource, as its template has it.
+type Written struct {
+	Value value.Value
+	// Form is equal for two values that are surely equal, also while parts of them are unknown. It has secrets in the clear.
+	Form string
+	Uses []Use
+}
+
+// WrittenProperties returns the properties that are set. Dynamic references stay as text.
+func (r *Resource) WrittenProperties(f Facts) map[string]Written {
+	written := map[string]Written{}
+	for _, n := range r.declared.props.members() {
+		w := r.written(n, f)
+		if text, _ := w.Value.Str(); !w.Value.IsSet() || text == noValue {
+			continue
+		}
+		if r.Schema != nil {
+			w.Value = withSecretsMarked(r.Schema.Param(n.key), w.Value)
+		}
+		written[n.key] = w
+	}
+	return written
+}
+
+// WrittenAttributes returns what else makes CloudFormation update a resource: its policies and its metadata. Functions in the
+// metadata are not evaluated.
+func (r *Resource) WrittenAttributes(f Facts) map[string]Written {
+	written := map[string]Written{}
+	add := func(name string, v value.Value) {
+		if text, isText := v.Str(); len(v.Fields()) > 0 || (isText && text != "") {
+			written[name] = Written{Value: v, Form: formOfValue(v)}
+		}
+	}
+	add("DeletionPolicy", value.Of(r.declared.deletionPolicy))
+	add("UpdateReplacePolicy", value.Of(r.declared.updateReplacePolicy))
+	if n := r.declared.node.get("Metadata"); n != nil {
+		add("Metadata", withoutToolMarks(n.unevaluated()))
+	}
+	for _, n := range []*node{r.declared.creationPolicy, r.declared.updatePolicy} {
+		if n == nil {
+			continue
+		}
+		if w := r.written(n, f); w.Value.IsSet() {
+			written[n.key] = w
+		}
+	}
+	return written
+}
+
+// WrittenOutputs returns the outputs by their names.
+func (g *Graph) WrittenOutputs(f Facts) map[string]Written {
+	written := map[string]Written{}
+	for _, o := range g.Outputs {
+		written[o.Name] = o.bound.written(o.value, f)
+	}
+	return written
+}
+
+// WrittenExports returns the exported outputs by the names of their exports.
+func (g *Graph) WrittenExports(f Facts) map[string]Written {
+	outputs := g.WrittenOutputs(f)
+	written := map[string]Written{}
+	for output, export := range g.ExportNames() {
+		written[export] = outputs[output]
+	}
+	return written
+}
+
+// ExportNames returns the names of the exports, by output.
+func (g *Graph) ExportNames() map[string]string {
+	names := map[string]string{}
+	for _, o := range g.Outputs {
+		if o.export == nil {
+			continue
+		}
+		e := &evaluation{bound: o.bound, problems: new(Problems)}
+		if name := e.exportName(o.export); name != "" {
+			names[o.Name] = name
+		}
+	}
+	return names
+}
+
+func (r *Resource) written(n *node, f Facts) Written {
+	if r.declared.badProps { // Its functions may not be compiled.
+		v := n.unevaluated()
+		return Written{Value: v, Form: formOfValue(v)}
+	}
+	return r.bound.written(n, f)
+}
+
+func (b *bound) written(n *node, f Facts) (w Written) {
+	noting := func(id, attr string) (value.Value, bool) {
+		if use := (Use{id, attr}); !slices.Contains(w.Uses, use) {
+			w.Uses = append(w.Uses, use)
+		}
+		return f(id, attr)
+	}
+	e := &evaluation{bound: b, facts: noting, problems: new(Problems)}
+	w.Value = e.eval(n).value()
+	w.Form = e.form(n)
+	return w
+}
+
+// The parts of a form stand between these, which no template's text has in a way that would make two forms alike by chance.
+const (
+	formOpen  = "\x01"
+	formClose = "\x02"
+)
+
+// form spells what n gives. Where that is not known, it spells the function and its arguments. It is "" for AWS::NoValue.
+func (e *evaluation) form(n *node) string {
+	if n.op == opIf {
+		switch cond := e.condition(n.text); {
+		case isFalse(cond):
+			return e.form(n.items[1])
+		case cond.Kind() != value.Unknown:
+			return e.form(n.items[0])
+		}
+	}
+	switch n.op {
+	case opList:
+		return formOfList(e.forms(n.items))
+	case opObject:
+		members := map[string]string{}
+		for _, m := range n.items {
+			members[m.key] = e.form(m)
+		}
+		return formOfObject(members)
+	}
+	v := e.eval(n).value()
+	// An encoding would hide that two texts differ only in what GetTemplate cannot show.
+	if !v.HasUnknown() && n.op != opBase64 {
+		return formOfValue(v)
+	}
+	parts := e.forms(n.items)
+	if len(n.items) == 0 {
+		parts = []string{formOfValue(v)}
+	}
+	return "function " + strconv.Itoa(int(n.op)) + formOfList(parts)
+}
+
+func (e *evaluation) forms(nodes []*node) (forms []string) {
+	for _, n := range nodes {
+		forms = append(forms, e.form(n))
+	}
+	return forms
+}
+
+// formOfValue spells 80 and "80" alike, as CloudFormation does.
+func formOfValue(v value.Value) string {
+	var parts []string
+	switch v.Kind() {
+	case value.Absent:
+		return ""
+	case value.List:
+		for _, item := range v.Items() {
+			parts = append(parts, formOfValue(item))
+		}
+		return formOfList(parts)
+	case value.Object:
+		members := map[string]string{}
+		for name, member := range v.Fields() {
+			members[name] = formOfValue(member)
+		}
+		return formOfObject(members)
+	case value.Unknown:
+		for _, part := range v.Parts() {
+			parts = append(parts, part.Text, formOfList(part.Waits))
+		}
+		return "unknown" + formOfList(slices.Concat(v.Waits(), parts))
+	}
+	return "=" + v.Reveal()
+}
+
+func formOfList(items []string) string {
+	var b strings.Builder
+	for _, item := range items {
+		if item != "" {
+			b.WriteString(formOpen + item + formClose)
+		}
+	}
+	return "[" + b.String() + "]"
+}
+
+func formOfObject(members map[string]string) string {
+	var items []string
+	for _, name := range keys(members) {
+		if members[name] != "" {
+			items = append(items, name+formOpen+members[name])
+		}
+	}
+	slices.Sort(items)
+	return "object" + formOfList(items)
+}
+
+// unevaluated returns a node as data. A function in its short form is given in its long one.
+func (n *node) unevaluated() value.Value {
+	var v value.Value
+	switch n.op {
+	case opObject:
+		members := value.Map{}
+		for _, m := range n.items {
+			members[m.key] = m.unevaluated()
+		}
+		v = value.OfMap(members)
+	case opLiteral:
+		v = value.Of(n.text)
+	default:
+		items := []value.Value{}
+		if n.text != "" {
+			items = append(items, value.Of(n.source()))
+		}
+		for _, item := range n.items {
+			items = append(items, item.unevaluated())
+		}
+		v = value.ListOf(items...)
+	}
+	switch name, isShort := strings.CutPrefix(n.tag, "!"); {
+	case !isShort:
+		return v
+	case name == "Ref":
+		return value.OfMap(value.Map{name: v})
+	default:
+		return value.OfMap(value.Map{"Fn::" + name: v})
+	}
+}
+
+// withoutToolMarks drops the metadata by which the CDK and SAM find their own files again.
+func withoutToolMarks(metadata value.Value) value.Value {
+	marks := slices.DeleteFunc(metadata.Fields().Keys(), func(key string) bool {
+		return !strings.HasPrefix(key, "aws:cdk:") && !strings.HasPrefix(key, "aws:asset:") && key != "SamResourceId"
+	})
+	return value.OfMap(metadata.Fields().Without(marks...))
+}
+
+// withSecretsMarked marks what a field, which may be nil, says is secret.
+func withSecretsMarked(f *resource.Field, v value.Value) value.Value {
+	switch {
+	case f == nil, v.Sensitive():
+		return v
+	case f.Sensitive:
+		return v.AsSensitive()
+	case v.Kind() == value.List:
+		items := slices.Clone(v.Items())
+		for i := range items {
+			items[i] = withSecretsMarked(f.Elem, items[i])
+		}
+		return value.ListOf(items...)
+	case v.Kind() != value.Object:
+		return v
+	}
+	members := value.Map{}
+	for name, member := range v.Fields() {
+		inner := f.Lookup(name)
+		if inner == nil {
+			inner = f.Elem
+		}
+		members[name] = withSecretsMarked(inner, member)
+	}
+	return value.OfMap(members)
+}

@@ -1,0 +1,128 @@
+package inspect
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// What somebody has added to a list or a map of the template is drift too, such as a rule of a security group. That is known only
+// once all resources are read, because another one may declare it.
+
+// markAdditions adds those fields, and notes the access that any drift has opened.
+func (in *Inspection) markAdditions(all []Resource) {
+	records := lists.Map(all, func(r Resource) record.Record {
+		rec := record.Record{ID: r.ID, Type: r.Type, Physical: r.Physical, Status: record.Created, Params: r.Declared}
+		if r.Object != nil {
+			rec.Output = r.Object.Output
+		}
+		return rec
+	})
+	byText := state.New(records, nil).ByText()
+	for i := range all {
+		r := &all[i]
+		if r.Object == nil || r.sides.before == nil {
+			continue
+		}
+		siblings := planner.Siblings{ByText: byText, Cloud: in.env.Cloud, Sealer: r.sides.sealer}
+		undeclared := lists.Filter(r.sides.additions(r.Object), func(f diff.Field) bool {
+			param := r.sides.schema.Param(f.Path.Top())
+			return !in.isStackTag(f) && siblings.Declarers(&records[i], &f, param) == nil
+		})
+		for _, ofParam := range lists.GroupBy(undeclared, func(f diff.Field) string { return f.Path.Top() }) {
+			r.add(ofParam)
+		}
+		r.noteOpened()
+	}
+}
+
+// additions returns the members of lists and maps that only the read has.
+func (c sides) additions(obs *resource.Observation) []diff.Field {
+	in := diff.Input{Schema: c.schema, Desired: c.before, Recorded: c.sealer.SealMap(c.before), Observed: obs, Sealer: c.sealer}
+	return lists.Filter(diff.Compare(in).Fields, func(f diff.Field) bool {
+		isSomebodys := f.Member == diff.OfShared || (f.Outside && (f.Member == diff.OfOwn || f.Added != nil))
+		wasTried := c.tried != nil && !value.Equal(AsTexts(c.tried[f.Path.Top()]), AsTexts(c.before[f.Path.Top()]))
+		return isSomebodys && !wasTried && !c.before[f.Path.Top()].HasUnknown()
+	})
+}
+
+// isStackTag reports whether a field is a tag that CloudFormation, or an import on trial, puts on a stack's resources.
+func (in *Inspection) isStackTag(f diff.Field) bool {
+	steps := f.Path.Steps()
+	key := steps[len(steps)-1].Name
+	ofStack := slices.ContainsFunc(in.stacks, func(s *stack) bool { return hasTag(s.Stack, key) })
+	return isTags(f.Path) && (ofStack || strings.HasPrefix(key, "aws:") || resource.IsMark(key))
+}
+
+func hasTag(s *cfn.Stack, key string) bool {
+	_, has := s.Tags[key]
+	return has
+}
+
+func isTags(path value.Path) bool { return strings.HasSuffix(path.Top(), "Tags") }
+
+// add gives the resource a field for what was added to one param. If the template does not set that param, only what lets somebody in counts.
+func (r *Resource) add(members []diff.Field) {
+	param := r.sides.schema.Param(members[0].Path.Top())
+	declared := r.sides.before[param.Name]
+	var fields []Field
+	var items []value.Value
+	for _, m := range members {
+		switch isItem := param.Type == resource.TList && len(m.Path.Steps()) <= 2; {
+		case isItem && m.Added != nil:
+			items = append(items, m.Added...)
+		case isItem:
+			items = append(items, m.Observed)
+		case isTags(m.Path):
+			fields = append(fields, Field{Path: m.Path, Now: m.Observed, Added: true})
+		default: // Somebody's variable may be a secret (S32).
+			fields = append(fields, Field{Path: m.Path, Now: value.Of(mask).AsSensitive(), Added: true})
+		}
+	}
+	if len(items) > 0 {
+		now := value.ListOf(slices.Concat(declared.Items(), items)...)
+		fields = append(fields, Field{Path: value.Path("").Child(param.Name), Before: declared, Now: now, Added: true})
+	}
+	if !declared.IsSet() && len(r.opens(fields)) == 0 {
+		return
+	}
+	for _, f := range fields {
+		if r.HasTried {
+			f.Tried = f.Before
+		}
+		r.Fields = append(r.Fields, r.sides.concealed(f))
+	}
+	r.State = Differs
+}
+
+func (r *Resource) noteOpened() {
+	r.Opened = r.opens(lists.Filter(r.Fields, Field.IsDrift))
+}
+
+// opens returns the access that some fields have opened. Outbound traffic is left out, since AWS allows all of it by default.
+func (r *Resource) opens(fields []Field) []exposure.Change {
+	now := r.sides.before
+	for _, f := range fields {
+		switch name := f.Path.Top(); {
+		case r.sides.hides(name):
+			// The read has the secret in the clear.
+		case f.Added && string(f.Path) == name:
+			now = now.With(name, f.Now)
+		case !f.Added:
+			now = now.With(name, r.Object.Params[name])
+		}
+	}
+	seal := r.sides.sealer.SealMap
+	aliases := exposure.Aliases{r.Physical: r.ID}
+	changes := exposure.Compare(r.sides.schema.Exposure, exposure.Resource{ID: r.ID, Aliases: aliases, Old: seal(r.sides.before), New: seal(now)})
+	return lists.Filter(changes, func(c exposure.Change) bool { return c.Opens() && !c.Outbound })
+}

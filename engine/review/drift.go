@@ -1,0 +1,78 @@
+package review
+
+import (
+	"slices"
+
+	"reclaim/engine/inspect"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CloudFormation does not look at an object before it updates it. So drift is never a change, unless the deploy asks to revert it.
+
+func (f *forecaster) isGone(id string) bool {
+	return f.live[id] != nil && f.live[id].State == inspect.Gone
+}
+
+// addDrift says what the update does to the resource's drift. That of a removed resource goes with it.
+func (f *forecaster) addDrift(r *row) {
+	live := f.live[r.ID]
+	switch {
+	case live == nil, r.Action == action.Create:
+		return
+	case r.Removal && f.isGone(r.ID):
+		r.Also(words.ForecastGoneAlready.With())
+		return
+	case r.Removal:
+		return
+	}
+	r.Outlook.Gone = f.isGone(r.ID)
+	r.Outlook.Opened = live.Opened
+	for _, field := range lists.Filter(live.Fields, inspect.Field.IsDrift) {
+		drifted := plan.Drifted{Path: field.Path, Template: f.sealer.Seal(field.Before), Now: f.sealer.Seal(field.Now), Fate: f.fateOf(r, field)}
+		r.Outlook.Drift = append(r.Outlook.Drift, drifted)
+	}
+	if f.request.RevertDrift && r.Outlook.HasDrift() {
+		f.revert(r)
+	}
+}
+
+// fateOf does not know what an update does to a property that it does not edit. Each type's handler decides that.
+func (f *forecaster) fateOf(r *row, field inspect.Field) plan.DriftFate {
+	editsProperties := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
+	editsIt := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty && e.name == field.Path.Top() })
+	switch {
+	case f.request.RevertDrift, r.Action == action.Replace:
+		return plan.DriftOverwritten
+	case editsIt && !field.Added: // A handler may remove only those members of a list that the old template had.
+		return plan.DriftOverwritten
+	case editsProperties:
+		return plan.DriftMayBeOverwritten
+	}
+	return plan.DriftStays
+}
+
+// revert makes a change of drift: what is gone is created again, and the rest gets its template's values.
+func (f *forecaster) revert(r *row) {
+	switch {
+	case r.Outlook.Gone:
+		r.Item = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Construct: r.Construct, Source: r.Source, Outlook: r.Outlook}
+		f.create(r)
+		r.Also(words.ForecastCreatedAgain.With())
+	case r.Action == action.Noop:
+		r.Act(action.Update, plan.GrantChange, words.ForecastReverts.With())
+	}
+}
+
+// unreadResources returns those of which no read tells whether they have drifted. Only its handler knows a custom resource.
+func (f *forecaster) unreadResources() []string {
+	return lists.Filter(lists.SortedKeys(f.live), f.isUnreadable)
+}
+
+func (f *forecaster) isUnreadable(id string) bool {
+	live := f.live[id]
+	return live != nil && live.State == inspect.Unchecked && !resource.IsCustom(live.Type)
+}

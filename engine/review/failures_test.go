@@ -1,0 +1,133 @@
+package review_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+const jobsURL = "https://sqs.eu-west-1.amazonaws.com/123456789012/jobs"
+
+func jobs(more string) string { return queue("Jobs", `"QueueName": "jobs"`+more) }
+
+func exporting(template, value string) string {
+	return with(template, "Outputs", fmt.Sprintf(`"O": {"Value": %s, "Export": {"Name": "shared"}}`, value))
+}
+
+func TestEachCauseOfAFailureIsForeseen(t *testing.T) {
+	importIt := func(w *world) {
+		w.must(w.cloud.BuildStack("user", nil, resources(parameter("P", `{"Fn::ImportValue": "shared"}`))))
+	}
+	deleteJobs := func(w *world) { w.do("DeleteQueue", "QueueUrl", jobsURL) }
+	one := resources(jobs(""))
+	token := func(name string) string {
+		return resources(declare("Hook", "Custom::Hook", `"ServiceToken": "arn:aws:lambda:eu-west-1:123456789012:function:`+name+`"`))
+	}
+	for code, c := range map[words.Code]struct {
+		before, after, id string
+		meanwhile         func(*world)
+	}{
+		words.FailsStatus: {one, one, "shop", func(w *world) {
+			w.must(w.cloud.Narrate("shop", awssim.StackEvent{Status: "UPDATE_ROLLBACK_FAILED"}))
+		}},
+		words.FailsFixedName: {
+			resources(table("Orders", "id", `"TableName": "orders",`)), resources(table("Orders", "pk", `"TableName": "orders",`)), "Orders", nil,
+		},
+		words.FailsNameTaken: {one, resources(jobs(""), logs("Logs", "/theirs", 7)), "Logs", func(w *world) {
+			w.do("CreateLogGroup", "logGroupName", "/theirs")
+		}},
+		words.FailsNameHeld:      {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},
+		words.FailsGone:          {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", deleteJobs},
+		words.FailsUsesGone:      {one, resources(jobs(""), parameter("Arn", att("Jobs", "Arn"))), "Arn", deleteJobs},
+		words.FailsExportGoes:    {exporting(one, ref("Jobs")), one, "shared", importIt},
+		words.FailsExportChanges: {exporting(one, ref("Jobs")), exporting(resources(queue("Jobs", `"QueueName": "work"`)), ref("Jobs")), "shared", importIt},
+		words.FailsPolicy: {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", func(w *world) {
+			w.do("SetStackPolicy", "StackName", "shop", "StackPolicyBody", `{"Statement": [{"Effect": "Deny", "Action": "Update:*", "Resource": "*"}]}`)
+		}},
+		words.FailsOtherType:  {one, resources(parameter("Jobs", `"1"`)), "Jobs", nil},
+		words.FailsOtherToken: {token("a"), token("b"), "Hook", nil},
+		words.FailsLacksValue: {one, resources(jobs(""), parameter("P", `{"Fn::ImportValue": "nothing"}`)), "P", nil},
+	} {
+		t.Run(string(code), func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.build(c.before)
+				w.rows(w.forecast(c.before))
+				if c.meanwhile != nil {
+					c.meanwhile(w)
+				}
+				w.says(w.forecast(c.after), c.id, code)
+			})
+		})
+	}
+}
+
+func TestAnExportThatNobodyImportsMayChange(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(exporting(resources(jobs("")), `"a"`))
+		p := w.forecast(exporting(resources(jobs("")), `"b"`))
+		w.rows(p)
+		if !p.Forecast.OnlyOutputs {
+			w.Error("the output's edit is not noticed")
+		}
+	})
+}
+
+func TestANewExportReachesTheAppsLaterStacks(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs("")))
+		w.write("shop.json", exporting(resources(jobs(""), queue("Mail", "")), ref("Mail")))
+		w.write("api.json", resources(parameter("P", `{"Fn::ImportValue": "shared"}`)))
+		w.request.Stack = ""
+		w.request.Targets = []string{project.FileName}
+		w.write(project.FileName, "stacks: {shop: {template: shop.json}, api: {template: api.json}}")
+		w.Chdir(w.dir)
+		_, whole := w.review()
+		for _, step := range whole.Steps {
+			w.must(step.Err)
+			w.rows(step.Plan, map[string]string{"shop": "Mail create", "api": "P create"}[step.Path])
+		}
+	})
+}
+
+func TestDriftIsNoChange(t *testing.T) {
+	inWorld(t, func(w *world) {
+		timeout := func(seconds int, more string) string {
+			return resources(jobs(fmt.Sprintf(`, "VisibilityTimeout": %d%s`, seconds, more)), logs("Logs", "/shop", 7))
+		}
+		w.build(timeout(30, ""))
+		w.do("SetQueueAttributes", "QueueUrl", jobsURL, "Attributes", map[string]any{"VisibilityTimeout": "99"})
+		w.do("DeleteLogGroup", "logGroupName", "/shop")
+		wantFate := func(template string, want plan.DriftFate, rows ...string) {
+			w.Helper()
+			p := w.forecast(template)
+			w.rows(p, rows...)
+			got := lists.Map(p.Item("Jobs", 0).Outlook.Drift, func(d plan.Drifted) plan.DriftFate { return d.Fate })
+			if !slices.Equal(got, []plan.DriftFate{want}) {
+				w.Errorf("the drift %v, want %s", got, want)
+			}
+		}
+		wantFate(timeout(30, ""), plan.DriftStays, "Jobs noop [drift]", "Logs noop [drift]")
+		wantFate(timeout(60, ""), plan.DriftOverwritten, "Jobs update [drift]", "Logs noop [drift]")
+		wantFate(timeout(30, `, "DelaySeconds": 1`), plan.DriftMayBeOverwritten, "Jobs update [drift]", "Logs noop [drift]")
+		w.request.RevertDrift = true
+		wantFate(timeout(30, ""), plan.DriftOverwritten, "Jobs update [drift]", "Logs create [drift]")
+	})
+}
+
+func TestADeleteThatWouldFailLeavesItsResourceBehind(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs(""), declare("Role", "AWS::IAM::Role", `"RoleName": "worker", "AssumeRolePolicyDocument": {"Statement": [
+			{"Effect": "Allow", "Principal": {"Service": "ec2.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`)))
+		w.do("CreateInstanceProfile", "InstanceProfileName", "theirs")
+		w.do("AddRoleToInstanceProfile", "InstanceProfileName", "theirs", "RoleName", "worker")
+		p := w.forecast(resources(jobs("")))
+		w.rows(p, "Role delete [delete]")
+		w.says(p, "Role", words.ForecastLeftBehind)
+	})
+}

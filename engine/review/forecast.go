@@ -1,0 +1,274 @@
+package review
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/inspect"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// forecaster makes one forecast.
+type forecaster struct {
+	*Stack
+	next    *template.Graph
+	sealer  value.Sealer // its key lasts for this forecast only, so no hash tells anything
+	plan    *plan.Plan
+	rows    map[string]*row
+	changes map[string]cfn.Change // of the change set, by the IDs of the rows
+}
+
+// A row is an item with what it is made from.
+type row struct {
+	plan.Item
+	old, next *template.Resource // nil where a template lacks it
+	schema    *resource.Schema   // nil for a type that Reclaim does not know
+	edits     []edit
+}
+
+// Forecast says what CloudFormation would do. earlier are the forecasts of the app's stacks that go first.
+func (s *Stack) Forecast(ctx context.Context, earlier plan.Earlier) (*plan.Plan, error) {
+	next, err := s.bindBoth(ctx, earlier)
+	if err != nil {
+		return nil, err
+	}
+	f := &forecaster{Stack: s, next: next, sealer: inspect.NewSealer(), rows: map[string]*row{}}
+	f.beginPlan()
+	f.indexChangeSet()
+	var rows []*row
+	for _, r := range next.Resources {
+		if made := f.item(r); made != nil {
+			f.rows[r.ID] = made
+			rows = append(rows, made)
+		}
+	}
+	removals := f.removals()
+	rows = slices.Concat(rows, removals, f.unreadStacks())
+	f.pairRemovals(removals, rows)
+	f.findAccess(rows)
+	for _, r := range rows {
+		f.addDrift(r)
+	}
+	f.findFailures(ctx, rows)
+	f.compareOutputs(ctx)
+	for _, r := range rows {
+		f.weigh(r)
+		f.plan.Items = append(f.plan.Items, r.Item)
+	}
+	f.finishPlan()
+	return f.plan, ctx.Err()
+}
+
+func (f *forecaster) beginPlan() {
+	f.plan = &plan.Plan{
+		Schema:   plan.FormatVersion,
+		Stack:    record.StackID{Name: f.Name(), Scope: f.Scope()},
+		Verb:     plan.VerbForecast,
+		MadeAt:   f.env.Now().UTC(),
+		Items:    []plan.Item{},
+		Forecast: &plan.Forecast{},
+	}
+	if f.Exists() {
+		f.plan.Forecast.Status = f.top.Status
+	}
+	if f.proposal != nil {
+		f.plan.Forecast.ChangeSet = f.proposal.ID
+		return
+	}
+	origins := maps.Clone(f.request.Origins)
+	for name, origin := range origins {
+		if f.Exists() && origin == plan.FromDefault && f.top.Parameters[name] != "" {
+			origins[name] = plan.FromLastDeploy
+		}
+	}
+	f.plan.Template = plan.TemplateRef{Path: f.next.Path, SHA256: f.next.SHA256, Parameters: f.sealer.SealMap(f.next.Parameters), Origins: origins}
+}
+
+// item judges one resource of the new template. Those that it uses have their rows already. It returns nil if the resource neither
+// exists nor would, as under a condition that depends on a NoEcho value.
+func (f *forecaster) item(next *template.Resource) *row {
+	r := f.newRow(next.ID, next)
+	_, exists := f.believed[r.ID]
+	switch {
+	case !exists && r.old != nil && f.top.Stable() && f.compareRow(r) == nil && f.changes[r.ID].Action == "":
+		return nil
+	case !exists:
+		f.create(r)
+	case r.old == nil:
+		r.Action = action.Update
+		r.Outlook.Unchecked = words.Facts{words.ForecastNoOld.With()}
+	default:
+		f.update(r, f.compareRow(r))
+	}
+	f.overrule(r)
+	if r.Action != action.Noop {
+		f.addFate(r)
+		f.noteUnchecked(r)
+		f.annotate(r)
+	}
+	return r
+}
+
+func (f *forecaster) newRow(id string, next *template.Resource) *row {
+	r := &row{next: next}
+	if f.old != nil {
+		r.old = f.old.Resource(id)
+	}
+	listed := f.believed[id]
+	r.Item = plan.Item{ID: id, Type: listed.Type, Gen: 1, Action: action.Noop, Physical: listed.Physical, Outlook: &plan.Outlook{}}
+	if declared := cmp.Or(next, r.old); declared != nil {
+		r.Type = declared.Type
+		r.Construct = declared.Construct()
+		r.DependsOn = declared.DependsOn
+		r.PolicyDelete = declared.DeletionPolicy
+		r.PolicyReplace = declared.UpdateReplacePolicy
+	}
+	r.schema, _ = f.env.Schemas(r.Type)
+	return r
+}
+
+func (f *forecaster) create(r *row) {
+	r.Act(action.Create, plan.GrantChange)
+	r.Desired = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(shown(f.factsAfter, f.stays))))
+	if name := r.fixedName(); name != "" {
+		r.Physical = name
+	}
+}
+
+// fixedName is the name that the new template gives the resource, or "" if CloudFormation makes one up or it is not known yet.
+func (r *row) fixedName() string {
+	if r.schema == nil || r.schema.Name == nil {
+		return ""
+	}
+	return r.Desired.Text(r.schema.Name.Param)
+}
+
+func valuesOf(written map[string]template.Written) value.Map {
+	values := value.Map{}
+	for name, w := range written {
+		values[name] = w.Value
+	}
+	return values
+}
+
+// removals returns a row for each resource that the new template no longer has.
+func (f *forecaster) removals() (rows []*row) {
+	f.leaving = map[string]bool{}
+	for _, id := range lists.SortedKeys(f.believed) {
+		if f.rows[id] != nil || isUnread(f.next, id) {
+			continue
+		}
+		r := f.newRow(id, nil)
+		r.Removal = true
+		r.DependsOn = nil
+		r.Act(action.Delete, plan.GrantDelete)
+		f.overrule(r)
+		r.Superseded = f.isSuperseded(r)
+		if r.Action != action.Noop {
+			f.addFate(r)
+			f.noteUnchecked(r)
+		}
+		f.leaving[id] = r.Action == action.Delete
+		f.rows[id] = r
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// unreadStacks returns a row for each nested stack whose new template cannot be read. Nothing is known of what becomes of its resources.
+func (f *forecaster) unreadStacks() []*row {
+	return lists.Map(f.next.Unread, func(id string) *row {
+		why := words.ForecastNestedUnread.With()
+		if problem, refused := f.next.Refused[id]; refused {
+			why = words.ForecastRefused.With(problem.Text)
+		}
+		return &row{Item: plan.Item{ID: id, Type: cfn.NestedType, Gen: 1, Action: action.Update, Outlook: &plan.Outlook{Unchecked: words.Facts{why}}}}
+	})
+}
+
+// noteUnchecked marks a change of which Reclaim knows too little. A value that is not there at all would stop CloudFormation too.
+func (f *forecaster) noteUnchecked(r *row) {
+	problem, refused := f.next.Refused[r.ID]
+	switch {
+	case refused && problem.Kind == template.MissingOutsideValue:
+		r.fail(words.FailsLacksValue.With(problem.Text))
+	case r.schema == nil:
+		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastUnknownType.With(r.Type))
+	case refused:
+		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastRefused.With(problem.Text))
+	}
+}
+
+// annotate adds where the first edit is written, and which of the awaited values are those of new objects.
+func (f *forecaster) annotate(r *row) {
+	var first value.Path
+	if i := slices.IndexFunc(r.edits, func(e edit) bool { return e.own }); i >= 0 {
+		first = r.edits[i].path()
+	}
+	if file, line := r.next.Position(first); f.proposal == nil {
+		if relative, err := filepath.Rel(filepath.Dir(f.next.Path), file); err == nil {
+			file = relative
+		}
+		r.Source = plan.Source{File: file, Line: line}
+	}
+}
+
+// finishPlan adds what needs all items, and the notes on what could not be read.
+func (f *forecaster) finishPlan() {
+	p := f.plan
+	table := p.Names()
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, ref := range value.OfMap(it.Desired).Waits() {
+			id := plan.Awaited(value.Wait(ref))[0]
+			if used := f.rows[id]; used != nil {
+				it.Gaps = withGap(it.Gaps, ref, plan.Gap{Name: table.Of(id), New: it.Action != action.Create && used.BringsNew()})
+			}
+		}
+	}
+	if f.retags() {
+		p.Note(words.ForecastRetags.With())
+		p.Forecast.OnlyOutputs = true
+	}
+	p.Forecast.OnlyOutputs = p.Forecast.OnlyOutputs && !p.HasChanges()
+	if problem, refused := f.next.Refused[""]; refused {
+		p.Note(words.ForecastRestUnchecked.With(problem.Message()))
+	}
+	if len(f.next.Lookups) > 0 {
+		p.Note(words.ForecastNotAnswered.With(words.Some(lists.Map(f.next.Lookups, resource.Lookup.String), maxNamed)))
+	}
+	if f.Exists() && f.top.PolicyErr != nil {
+		p.Note(words.ForecastNoPolicy.With(f.top.PolicyErr))
+	}
+	if unread := f.unreadResources(); len(unread) > 0 {
+		p.Note(words.ForecastNoDrift.With(words.Some(table.OfEach(unread), maxNamed), f.Name()))
+	}
+}
+
+// maxNamed is how many things a sentence names.
+const maxNamed = 3
+
+func withGap(gaps map[string]plan.Gap, ref string, gap plan.Gap) map[string]plan.Gap {
+	if gaps == nil {
+		gaps = map[string]plan.Gap{}
+	}
+	gaps[ref] = gap
+	return gaps
+}
+
+// retags reports whether the deploy gives the stack other tags. One that gives none keeps them.
+func (f *forecaster) retags() bool {
+	tags := f.request.Given.Tags
+	return f.Exists() && len(tags) > 0 && !maps.Equal(tags, f.top.Tags)
+}

@@ -1,0 +1,242 @@
+package review
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/inspect"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// judgeReplacement goes by CloudFormation's registry. That has gaps, so what only Reclaim's own schema calls immutable may be replaced.
+// Where the registry says that it depends, as of a table's key, and the service has no call for the edit, the matter is certain.
+func (f *forecaster) judgeReplacement(r *row) {
+	rules := f.env.Stacks.Replacing(r.Type)
+	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
+		forces := f.oddsWithin(e, rules.Always)
+		mayForce := f.oddsWithin(e, rules.Maybe)
+		switch {
+		case forces == changes, mayForce == changes && r.isImmutable(e):
+			r.Cause = append(r.Cause, e.path())
+		case forces == mayChange, mayForce != stays, r.isImmutable(e):
+			r.MaybeReplace = append(r.MaybeReplace, e.path())
+		}
+	}
+	if len(r.Cause) > 0 {
+		r.replace(rules.DeleteFirst)
+	}
+}
+
+func (r *row) replace(deleteFirst bool) {
+	r.Act(action.Replace, plan.GrantReplace)
+	r.MaybeReplace = nil
+	r.Old = r.Physical
+	r.Order = plan.CreateFirst
+	if deleteFirst {
+		r.Order = plan.DeleteFirst
+	}
+	r.Superseded = r.schema != nil && r.schema.Revision
+	for i := range r.Fields {
+		r.Fields[i].Immutable = slices.Contains(r.Cause, r.Fields[i].Path)
+	}
+}
+
+// oddsWithin says whether an edit changes one of some places, which are written "Rules/*/Id".
+func (f *forecaster) oddsWithin(e edit, places []string) (most odds) {
+	for _, place := range places {
+		steps := strings.Split(place, "/")
+		if steps[0] != e.name {
+			continue
+		}
+		before := valuesAt(e.before, steps[1:])
+		after := valuesAt(e.after, steps[1:])
+		isTouched := len(steps) == 1 || after.HasUnknown() || !before.Equal(after)
+		isEdited := len(steps) == 1 || (!before.HasUnknown() && !before.Equal(valuesAt(e.unmoved, steps[1:])))
+		switch {
+		case e.sure && (isEdited || f.awaitsNew(after)):
+			return changes
+		case isTouched:
+			most = mayChange
+		}
+	}
+	return most
+}
+
+// awaitsNew reports whether a value is made of one that surely changes.
+func (f *forecaster) awaitsNew(v value.Value) bool {
+	return slices.ContainsFunc(v.Waits(), func(ref string) bool {
+		id, attr, _ := strings.Cut(ref, ".")
+		return f.oddsOf(template.Use{ID: id, Attr: attr}) == changes
+	})
+}
+
+// valuesAt lists the values at a place, with every scalar as a text. An unknown value on the way stands for what lies in it.
+func valuesAt(v value.Value, steps []string) value.Value {
+	switch {
+	case !v.IsSet():
+		return value.ListOf()
+	case len(steps) == 0 || v.Kind() == value.Unknown:
+		return value.ListOf(inspect.AsTexts(v))
+	case steps[0] != "*" && v.Kind() != value.List:
+		return valuesAt(v.Get(steps[0]), steps[1:])
+	case steps[0] == "*": // The registry also leaves the star out.
+		steps = steps[1:]
+	}
+	var found []value.Value
+	for _, item := range v.Items() {
+		found = append(found, valuesAt(item, steps).Items()...)
+	}
+	return value.ListOf(found...)
+}
+
+func (r *row) isImmutable(e edit) bool {
+	if r.schema == nil {
+		return false
+	}
+	param := r.schema.Param(e.name)
+	return param != nil && (param.Mode == resource.Immutable || param.Mode == resource.KeyParam)
+}
+
+// keepsName reports whether the template names the resource, and nothing changes of what makes that name unique.
+func (r *row) keepsName() bool {
+	if r.schema == nil || r.schema.Name == nil || !r.Desired[r.schema.Name.Param].IsSet() {
+		return false
+	}
+	parts := slices.Concat([]string{r.schema.Name.Param}, r.schema.Key, r.schema.Natural)
+	return !slices.ContainsFunc(r.edits, func(e edit) bool { return slices.Contains(parts, e.name) })
+}
+
+// isSuperseded reports whether a removed resource is a revision, and the new template has another of the same thing.
+func (f *forecaster) isSuperseded(r *row) bool {
+	if r.schema == nil || !r.schema.Revision || r.old == nil {
+		return false
+	}
+	of := r.old.WrittenProperties(f.factsBefore)[r.schema.RevisionOf].Form
+	return of != "" && slices.ContainsFunc(f.next.Resources, func(other *template.Resource) bool {
+		return other.Type == r.Type && other.WrittenProperties(f.factsBefore)[r.schema.RevisionOf].Form == of
+	})
+}
+
+// addFate says what becomes of the object and its data. A removal goes by the deployed template's policy.
+func (f *forecaster) addFate(r *row) {
+	switch {
+	case r.Removal && state.Keeps(r.PolicyDelete):
+		r.Act(action.Retain, plan.GrantChange, words.ForecastRetained.With())
+	case r.Removal:
+		f.destroy(r)
+	case r.Action == action.Replace && state.Keeps(r.PolicyReplace):
+		r.OldFate = words.ForecastOldRetained.With(r.Old).String()
+		if r.holdsAppData() {
+			r.LeavesData = true
+			r.Lose(words.StartsEmpty.With(r.Old, r.schema.Data))
+		}
+	case r.Action == action.Replace && r.Order == plan.DeleteFirst:
+		r.OldFate = words.DeletedFirst.With(r.Old).String()
+		f.destroy(r)
+	case r.Action == action.Replace:
+		r.OldFate = words.DeletedAfter.With(r.Old).String()
+		f.destroy(r)
+	case r.Action == action.Update && r.schema != nil && r.old != nil:
+		f.addUpdateLosses(r)
+	}
+}
+
+func (r *row) holdsData() bool { return r.schema != nil && r.schema.DataBearing && !r.Superseded }
+
+func (r *row) holdsAppData() bool { return r.holdsData() && !r.schema.Auxiliary && !r.schema.Revision }
+
+// destroy notes what is lost with the object.
+func (f *forecaster) destroy(r *row) {
+	live := f.live[r.ID]
+	switch {
+	case r.schema == nil, f.isGone(r.ID):
+	case r.holdsData() && live != nil:
+		r.lose(decide.DataLoss(r.schema, live.Object))
+	case r.holdsData():
+		r.lose(decide.DataLoss(r.schema, nil))
+	case r.schema.Address != "":
+		r.Lose(words.LosesAddress.With(r.schema.Address))
+	}
+	isUsedByRemoval := func(other *template.Resource) bool {
+		return f.next.Resource(other.ID) == nil && slices.Contains(other.DependsOn, r.ID)
+	}
+	// What stands in the way may be another removal's, and gone by then.
+	if r.Removal && live != nil && len(live.Blockers) > 0 && !slices.ContainsFunc(f.old.Resources, isUsedByRemoval) {
+		r.Also(words.ForecastLeftBehind.With(live.Blockers[0]))
+	}
+}
+
+func (r *row) lose(lost ...words.Fact) {
+	r.Need(plan.GrantDataLoss)
+	r.Lose(lost...)
+}
+
+// addUpdateLosses notes what an update destroys, as a shorter retention does, and what a replacement would if it came to that.
+func (f *forecaster) addUpdateLosses(r *row) {
+	var lost words.Facts
+	for _, e := range r.edits {
+		if e.isProperty && !e.after.HasUnknown() {
+			lost = append(lost, decide.UpdateLosses(r.schema, e.name, e.before, e.after)...)
+		}
+	}
+	if len(lost) > 0 {
+		r.lose(lost...)
+	}
+	if r.mayLoseData() {
+		r.Also(words.ForecastMayLose.With(r.schema.Data))
+	}
+	if r.MayBeReplaced() && r.keepsName() && !f.env.Stacks.Replacing(r.Type).DeleteFirst {
+		r.Also(words.ForecastMayFail.With())
+	}
+}
+
+// mayLoseData is false for a custom resource: every edit of one is its handler's to judge, so a gate would stop most releases.
+func (r *row) mayLoseData() bool {
+	return r.MayBeReplaced() && !resource.IsCustom(r.Type) && r.holdsData() && !r.schema.Revision
+}
+
+// pairRemovals finds the new resource that takes the place of a removed one: the next revision, or the same under another ID.
+func (f *forecaster) pairRemovals(removals, rows []*row) {
+	if len(removals) == 0 {
+		return
+	}
+	creates := lists.Filter(rows, func(r *row) bool { return r.Action == action.Create && r.next != nil })
+	for _, gone := range lists.Filter(removals, func(r *row) bool { return r.old != nil && r.Action != action.Noop }) {
+		was := gone.old.WrittenProperties(f.factsBefore)
+		alike := lists.Filter(creates, func(r *row) bool {
+			if r.Type != gone.Type {
+				return false
+			}
+			now := r.next.WrittenProperties(f.factsBefore)
+			if gone.Superseded {
+				return now[gone.schema.RevisionOf].Form == was[gone.schema.RevisionOf].Form
+			}
+			return maps.EqualFunc(was, now, func(a, b template.Written) bool { return a.Form == b.Form })
+		})
+		if len(alike) == 1 {
+			pair(gone, alike[0])
+		}
+	}
+}
+
+func pair(gone, successor *row) {
+	if gone.Superseded {
+		successor.Follows = []string{gone.ID}
+		return
+	}
+	gone.Also(words.ForecastRenamedTo.With(successor.ID))
+	successor.Also(words.ForecastRenamedFrom.With(gone.ID))
+	if gone.Action == action.Retain && gone.holdsAppData() {
+		gone.LeavesData = true
+		gone.Lose(words.StartsEmptyAs.With(successor.ID, gone.schema.Data))
+	}
+}

@@ -1,0 +1,111 @@
+package review
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// findAccess applies the types' rules to the two templates. Both name a resource by its ID, so a replacement alone changes no access.
+func (f *forecaster) findAccess(rows []*row) {
+	var all []*exposure.Change
+	for _, r := range rows {
+		if r.schema == nil || len(r.schema.Exposure) == 0 || r.Action == action.Noop || r.Action == action.Retain {
+			continue
+		}
+		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next)}
+		if r.Action != action.Create {
+			compared.Old = f.mentioning(r.old)
+		}
+		r.Access = slices.DeleteFunc(exposure.Compare(r.schema.Exposure, compared), func(c exposure.Change) bool {
+			return c.Deny && c.Removed && f.actionOn(c.Subject) == action.Delete // Nothing is left to reach.
+		})
+		for i := range r.Access {
+			c := &r.Access[i]
+			c.Initial = r.Action == action.Create && f.actionOn(c.Subject) == action.Create
+			all = append(all, c)
+		}
+	}
+	exposure.SettleMoves(all)
+}
+
+// actionOn returns what happens to the subject of a change of access, or "" if that is no resource of the stack.
+func (f *forecaster) actionOn(subject string) action.Kind {
+	if id, ours := exposure.Mentioned(subject); ours && f.rows[id] != nil {
+		return f.rows[id].Action
+	}
+	return ""
+}
+
+// mentioning returns the properties of a resource, which may be nil, as the rules of access need them: sealed, and without unknowns.
+func (f *forecaster) mentioning(r *template.Resource) value.Map {
+	if r == nil {
+		return nil
+	}
+	mention := func(id, attr string) (value.Value, bool) {
+		if identifies(attr) {
+			return value.Of(exposure.Mention(id)), true
+		}
+		return value.Of(exposure.Mention(id) + "." + attr), true
+	}
+	sealed := f.sealer.SealMap(valuesOf(r.WrittenProperties(mention)))
+	return exposure.WithTexts(sealed, exposure.Awaited)
+}
+
+// weigh gives a row its risks. A change that was not checked has all that such a change could have.
+func (f *forecaster) weigh(r *row) {
+	o := r.Outlook
+	if o.WouldFail() { // The update would be rolled back before it deletes anything.
+		r.Lose()
+		r.LeavesData = false
+		r.OldFate = ""
+		r.Needs = slices.DeleteFunc(r.Needs, func(g plan.Grant) bool { return g == plan.GrantDataLoss })
+	}
+	unchecked := len(o.Unchecked) > 0
+	mayDestroy := unchecked && r.Action != action.Create && r.Action != action.Retain
+	destroys := (r.Action == action.Delete || r.Action == action.Replace) && !r.Superseded
+	mayBeReplaced := r.MayBeReplaced() && !resource.IsCustom(r.Type)
+	has := map[plan.Risk]bool{
+		plan.RiskFailure: o.WouldFail() || (unchecked && !r.Removal),
+		plan.RiskLoss:    r.LeavesData || slices.Contains(r.Needs, plan.GrantDataLoss) || r.mayLoseData() || mayDestroy,
+		plan.RiskDelete:  destroys || mayBeReplaced || mayDestroy,
+		plan.RiskAccess:  r.OpensAccess() || unchecked,
+		plan.RiskDrift:   o.HasDrift() || (r.Action != action.Noop && !r.Removal && f.isUnreadable(r.ID)),
+	}
+	o.Risks = lists.Filter(plan.Risks(), func(risk plan.Risk) bool { return has[risk] })
+}
+
+// Gate says on which rows a forecast fails.
+type Gate struct {
+	Risks   []plan.Risk
+	Allowed []string // the names of rows that are excused
+}
+
+// Stopped is a row that fails a gate.
+type Stopped struct {
+	ID    string
+	Risks []plan.Risk
+}
+
+// Check returns the rows of one stack that fail the gate, and the allowed names that fit a row. path is the stack's name in flags.
+func (g Gate) Check(path string, p *plan.Plan) (stopped []Stopped, used []string) {
+	table := p.Names()
+	for _, it := range slices.Concat(p.Forecast.Obstacles, p.Items) {
+		excuses := lists.Filter(g.Allowed, func(typed string) bool {
+			name := strings.TrimPrefix(typed, plan.Qualified(path, ""))
+			return name == it.ID || slices.Equal(table.Lookup(name), []string{it.ID})
+		})
+		used = append(used, excuses...)
+		if risks := lists.Filter(g.Risks, it.Outlook.Has); len(risks) > 0 && len(excuses) == 0 {
+			stopped = append(stopped, Stopped{ID: it.ID, Risks: risks})
+		}
+	}
+	return stopped, used
+}

@@ -1,0 +1,184 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A forecast of CloudFormation's deploy is a review like any other. This file has what only its rows say.
+
+// ForecastTitle stands on every page of a forecast, so that nobody takes it for a promise.
+const ForecastTitle = "forecast for CloudFormation"
+
+// RolloutOfReview describes the forecasts of some stacks. At least one must have been made.
+func RolloutOfReview(v *app.Review) Rollout {
+	d := Rollout{App: v.Selection.AppName(), Plans: v.Forecasts(), OnlyOutputs: map[string]bool{}}
+	for _, step := range v.Steps {
+		switch {
+		case step.Err != nil:
+			d.Failed = append(d.Failed, step.Path)
+		case step.Plan.Forecast.OnlyOutputs:
+			d.OnlyOutputs[step.Path] = true
+		}
+	}
+	return d
+}
+
+// IsForecast reports whether the review is of CloudFormation's deploy. Nothing in it is approved or run.
+func (r *Review) IsForecast() bool { return r.Verb() == plan.VerbForecast }
+
+// StackStatus is how CloudFormation has the stack of a forecast.
+func StackStatus(p *plan.Plan) string { return cmp.Or(p.Forecast.Status, "a new stack") }
+
+// remarks returns the rows that are no changes: what would fail the update of a whole stack, and drift that stays.
+func (r *Review) remarks() (entries []*Entry) {
+	if !r.IsForecast() {
+		return nil
+	}
+	for _, s := range r.Stacks {
+		for i := range s.Plan.Forecast.Obstacles {
+			entries = append(entries, s.Entry(&s.Plan.Forecast.Obstacles[i]))
+		}
+	}
+	return append(entries, r.Resources(func(it *plan.Item) bool { return !changes(it) && it.Outlook.HasDrift() })...)
+}
+
+// Verdict counts what a forecast has found: "1 would fail, 1 opens access".
+func (r *Review) Verdict() string {
+	var counts []string
+	for _, s := range r.Sections {
+		switch s.Class {
+		case WouldFail:
+			counts = append(counts, strconv.Itoa(s.Count)+" would fail")
+		case LosesData:
+			counts = append(counts, lossCount(s))
+		case OpensAccess:
+			counts = append(counts, words.Plural(s.Count, "opens", "open")+" access")
+		case NotChecked:
+			counts = append(counts, words.Plural(s.Count, "is", "are")+" not checked")
+		case DriftStays:
+			counts = append(counts, words.Plural(s.Count, "keeps its", "keep their")+" drift")
+		}
+	}
+	return strings.Join(counts, ", ")
+}
+
+func lossCount(s Section) string {
+	if slices.ContainsFunc(s.Entries, func(e *Entry) bool { return e.Item().Loss != "" }) {
+		return words.Plural(s.Count, "loses", "lose") + " data"
+	}
+	return strconv.Itoa(s.Count) + " may lose data"
+}
+
+// forecastClass returns the class that only a forecast's item can have, if it has one. usual is its class as a plan's item.
+func forecastClass(it *plan.Item, usual Class) Class {
+	o := it.Outlook
+	switch {
+	case o.WouldFail():
+		return WouldFail
+	case len(o.Unchecked) > 0:
+		return min(usual, NotChecked)
+	case o.Has(plan.RiskLoss):
+		return LosesData
+	case o.Has(plan.RiskDelete):
+		return min(usual, Deletes)
+	case o.HasDrift() && it.Action == action.Noop:
+		return DriftStays
+	case o.HasDrift() && slices.ContainsFunc(o.Drift, func(d plan.Drifted) bool { return d.Fate != plan.DriftStays }):
+		return min(usual, UndoesDrift)
+	}
+	return usual
+}
+
+// hasForecastNews reports whether an item has more to say than a plan's would.
+func hasForecastNews(it *plan.Item) bool {
+	return it.Outlook != nil && (it.Outlook.WouldFail() || it.Outlook.HasDrift() || len(it.Outlook.Unchecked) > 0)
+}
+
+// forecastRow puts a failure before what a row says of the change, and the drift after it.
+func forecastRow(it *plan.Item, change string) string {
+	o := it.Outlook
+	if it.Action == action.Noop {
+		change = ""
+	}
+	if it.Action == action.Replace && o.WouldFail() {
+		change = "needs a new one" + strings.TrimPrefix(change, "replaced")
+	}
+	if change == o.Unchecked.Row() || change == it.Detail {
+		change = ""
+	}
+	return words.Join("; ", o.Fails.Row(), change, o.Unchecked.Row(), forecastDriftRow(it))
+}
+
+var driftFates = map[plan.DriftFate]string{
+	plan.DriftStays:            "drift that stays",
+	plan.DriftOverwritten:      "drift that is overwritten",
+	plan.DriftMayBeOverwritten: "drift that may be overwritten",
+}
+
+func forecastDriftRow(it *plan.Item) string {
+	o := it.Outlook
+	switch {
+	case o.Gone && it.Action == action.Noop:
+		return "is gone. CloudFormation will not create it again"
+	case o.Gone && it.Action != action.Create && !o.WouldFail():
+		return "is gone"
+	}
+	var parts []string
+	for _, alike := range lists.GroupBy(o.Drift, func(d plan.Drifted) plan.DriftFate { return d.Fate }) {
+		text := words.Some(lists.Map(alike, driftSummary), 2)
+		if it.Action != action.Noop { // The heading says it otherwise.
+			text = driftFates[alike[0].Fate] + ": " + text
+		}
+		parts = append(parts, text)
+	}
+	return strings.Join(parts, "; ")
+}
+
+func driftSummary(d plan.Drifted) string {
+	c := DriftChange(d.Path, d.Template, d.Now)
+	if d.Template.IsScalar() && d.Now.IsScalar() && isShort(c.Old) && isShort(c.New) {
+		return c.Label + " is " + c.New + ", and the template says " + c.Old
+	}
+	return c.Row
+}
+
+// DriftChange describes drift as the change that somebody has made to what the template says.
+func DriftChange(path value.Path, template, now value.Value) Change {
+	return ChangeOf(&diff.Field{Path: path, Verdict: diff.Changed, Recorded: template, Desired: now})
+}
+
+// forecastSentences say why an update would fail, or what was not checked.
+func forecastSentences(it *plan.Item) []string {
+	if it.Outlook == nil {
+		return nil
+	}
+	return []string{it.Outlook.Fails.String(), it.Outlook.Unchecked.String()}
+}
+
+// A DriftPart is an item's drift of one fate.
+type DriftPart struct {
+	Title string
+	Lines []Line // from the template's value to the present one
+}
+
+// DriftOf returns what somebody has changed of a forecast's item.
+func DriftOf(it *plan.Item, all bool) []DriftPart {
+	if it.Outlook == nil {
+		return nil
+	}
+	return lists.Map(lists.GroupBy(it.Outlook.Drift, func(d plan.Drifted) plan.DriftFate { return d.Fate }), func(alike []plan.Drifted) DriftPart {
+		changes := lists.Map(alike, func(d plan.Drifted) Change { return DriftChange(d.Path, d.Template, d.Now) })
+		return DriftPart{Title: "Changed by somebody, " + driftFates[alike[0].Fate] + ":", Lines: Lines(changes, all)}
+	})
+}

@@ -1,0 +1,115 @@
+package tui
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// forecastScreen is the screen of a plan for what CloudFormation would do. It has no ticks, and starts nothing.
+type forecastScreen struct {
+	*planScreen
+	request app.ReviewRequest
+}
+
+// startReviewing makes a forecast the first screen. The store's screen is never opened.
+func (m *model) startReviewing(request app.ReviewRequest) {
+	m.inspecting = true
+	m.home = &stacksScreen{view: m.newView(record.StackID{})}
+	s := &forecastScreen{planScreen: &planScreen{view: m.newView(record.StackID{})}, request: request}
+	m.open(s)
+	s.refresh()
+}
+
+// refresh shows the changes of the templates at once. What the reads of the resources add fills in behind them.
+func (s *forecastScreen) refresh() {
+	compare := func(ctx context.Context) (*app.Review, error) { return withForecasts(s.app.Review(ctx, s.request)) }
+	load(&s.view, "comparing the templates", compare, func(first *app.Review) {
+		s.show(first)
+		load(&s.view, "reading resources", func(ctx context.Context) (*app.Review, error) { return withForecasts(first.Compare(ctx)) }, s.show)
+	})
+}
+
+// withForecasts gives the first stack's error if no stack has a forecast.
+func withForecasts(v *app.Review, err error) (*app.Review, error) {
+	if err == nil && len(v.Forecasts()) == 0 {
+		return nil, v.Steps[0].Err
+	}
+	return v, err
+}
+
+func (s *forecastScreen) show(v *app.Review) {
+	s.uncover()
+	s.whole = describe.NewReview(describe.RolloutOfReview(v))
+	for _, step := range lists.Filter(v.Steps, func(step app.ReviewStep) bool { return step.Err != nil }) {
+		s.whole.Notes = append(s.whole.Notes, describe.Note{Text: step.Path + ": " + step.Err.Error()})
+	}
+	s.rowOf = map[*describe.Entry]*planRow{}
+	s.stackOf = map[*describe.Stack]*stackPlan{}
+	s.stacks = nil
+	for _, outline := range s.whole.Stacks {
+		st := &stackPlan{planScreen: s.planScreen, review: newReview(nil, outline, nil, nil), stack: outline.Plan.Stack}
+		clear(st.ticked)
+		s.stacks = append(s.stacks, st)
+		s.stackOf[outline] = st
+	}
+	s.arrange()
+}
+
+func (s *forecastScreen) arrange() {
+	if s.whole != nil {
+		s.revision++
+		s.listRows()
+	}
+}
+
+func (s *forecastScreen) tick() {}
+
+func (s *forecastScreen) frame() widget.Frame {
+	f := widget.Frame{Title: "Forecast", Place: place("reclaim", dim(describe.ForecastTitle)), ListFirst: true}
+	st := s.focused()
+	if st == nil {
+		f.Detail.Lead.Say(theme.Plain, "Comparing with what CloudFormation has deployed. This only reads.")
+		return f
+	}
+	name, status := st.stack.Name, describe.StackStatus(st.plan)
+	if s.whole.Several() {
+		name, status = s.whole.App, s.whole.CountStacks()
+	}
+	f.Place = place(name, plain(describe.ForecastTitle), plain(status), dim(st.stack.Scope.Region))
+	f.Title = "Forecast: no changes"
+	switch {
+	case s.whole.Size.Resources > 0:
+		f.Title = "Forecast: " + s.whole.Size.String()
+	case len(s.whole.OnlyOutputs) > 0:
+		f.Title = "Forecast: no resource is edited"
+	}
+	f.Count = s.whole.Verdict()
+	f.Status = dim("read only, " + s.ago(st.plan.MadeAt))
+	f.Detail = st.detail()
+	return f
+}
+
+func (s *forecastScreen) keys() widget.Keys {
+	st := s.focused()
+	if st == nil {
+		return widget.Keys{s.refreshKey(s.refresh), s.editKey()}
+	}
+	var foldWord string
+	if s.list.HasFolds() {
+		foldWord = "fold"
+	}
+	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open the row", Do: st.enter}}, s.treeKeys(foldWord), widget.Keys{
+		s.accessKey(),
+		s.refreshKey(s.refresh),
+		s.foldKey(""),
+		s.switchKey("T", "", "tree or list", &s.listing.flat),
+		s.editKey(),
+	})
+}
