@@ -21,7 +21,8 @@ func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
 	if obs == nil || s.recordedSchema().Sharing == nil {
 		return nil
 	}
-	sharers := s.shared.records.Find(func(r *record.Record) bool { return s.has(r, obs) })
+	schema := s.recordedSchema()
+	sharers := s.shared.records.Find(func(r *record.Record) bool { return s.has(r, schema, obs) })
 	slices.SortFunc(sharers, func(a, b record.Record) int { return strings.Compare(a.ID, b.ID) })
 	return sharers
 }
@@ -31,9 +32,8 @@ func (s *Subject) Sharers() []record.Record {
 	return slices.DeleteFunc(s.SharersOf(s.Look.Obs), func(r record.Record) bool { return r.Ref() == s.Record.Ref() })
 }
 
-// has reports whether a record has an object of the subject's type.
-func (s *Subject) has(r *record.Record, obs *resource.Observation) bool {
-	schema := s.recordedSchema()
+// has reports whether a record has an object, which is of the schema's type.
+func (s *Subject) has(r *record.Record, schema *resource.Schema, obs *resource.Observation) bool {
 	switch {
 	case r.Type == schema.Type && r.Status == record.Creating: // The resource's own unfinished create is for a recovery to judge.
 		return r.ID != s.ID && slices.Contains(r.Nonces(), obs.Owner[resource.TagNonce])
@@ -74,7 +74,7 @@ func (s *Subject) KeptFor() (ids []string) {
 	}
 	ids = lists.Map(s.Sharers(), func(r record.Record) string { return r.ID })
 	for i := range s.shared.atStart.Others {
-		if r := &s.shared.atStart.Others[i]; r.Type == s.Record.Type && s.has(r, obs) {
+		if r := &s.shared.atStart.Others[i]; r.Type == s.Record.Type && s.has(r, s.recordedSchema(), obs) {
 			ids = append(ids, s.Label(r))
 		}
 	}
@@ -120,15 +120,16 @@ func (s *Subject) sortShared(l *Look) {
 // A run leaves a stranger's for the service to refuse, since a read may still show a rule that the group has only just dropped.
 // For the same reason, a plan passes over one that another stack lists, which may be deployed first.
 func (s *Subject) isInTheWay(obs *resource.Observation) bool {
+	schema := s.Provider.Schema()
 	switch {
 	case len(s.SharersOf(obs)) > 0:
 		return false
 	case s.taggedByThisStack(obs), s.adopt != nil:
 		return true
-	case s.sendsNext(), s.Provider.Schema().Sharing.Yields(obs.Params):
+	case s.sendsNext(), schema.Sharing.Yields(obs.Params):
 		return false
 	}
-	listsIt := func(r record.Record) bool { return r.Type != s.Provider.Schema().Type && s.has(&r, obs) }
+	listsIt := func(r record.Record) bool { return r.Type != schema.Type && s.has(&r, schema, obs) }
 	return !slices.ContainsFunc(s.shared.atStart.Others, listsIt)
 }
 
@@ -157,14 +158,13 @@ func (s *Subject) hideRemarks() {
 		return
 	}
 	joined := s.Record.Origin == record.ByShare
-	decides := func(r record.Record) bool { return joined || r.Type != s.Record.Type }
-	shown := s.Desired
-	switch {
-	case s.Wanted && slices.ContainsFunc(s.Sharers(), decides):
-	case joined, slices.ContainsFunc(s.Sharers(), decides):
-		shown = s.Record.Params
-	default:
+	otherDecides := slices.ContainsFunc(s.Sharers(), func(r record.Record) bool { return joined || r.Type != s.Record.Type })
+	if !joined && !otherDecides {
 		return
+	}
+	shown := s.Record.Params
+	if otherDecides && s.Wanted { // Not even an edit is written.
+		shown = s.Desired
 	}
 	obs := *s.Look.Obs
 	for _, name := range sharing.Remarks {

@@ -270,3 +270,18 @@ func TestARefusalAfterAnUnansweredTryStaysUncertain(t *testing.T) {
 		t.Errorf("its record is %q", r.Status)
 	}
 }
+
+// S23
+func TestAReplacementThatIsRefusedAsExistingLeavesTheOldVersionInCharge(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(logs)))
+	theirs := awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/next"}}
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Then: []awssim.Action{theirs}})
+	w.exits(deploy.ExitBlocked, w.deploy(stack(strings.Replace(logs, "/orders/app", "/orders/next", 1))))
+	wantDone(t, w.deploy(stack(logs)))
+	w.wantNoop(stack(logs))
+	if deleted, created := w.requests("DeleteLogGroup"), w.executed("CreateLogGroup"); deleted != 0 || created != 1 {
+		t.Errorf("%d deletes and %d creates, want only the first create", deleted, created)
+	}
+}

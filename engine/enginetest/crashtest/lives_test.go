@@ -65,6 +65,7 @@ func liveOn(t *testing.T, lives int, clouds ...*providertest.Backend) {
 	for _, b := range clouds {
 		scope, err := b.Session.Verify(t.Context())
 		must(t, err)
+		scope.Endpoint = "" // Each life calls its own proxy.
 		census := openEmulator(t, b)
 		workers.Go(func() {
 			for n := count.begun.Add(1); n <= int64(lives); n = count.begun.Add(1) {
