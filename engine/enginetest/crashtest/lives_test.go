@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -75,6 +76,9 @@ func liveOn(t *testing.T, lives int, clouds ...*providertest.Backend) {
 					must(t, err)
 					defer proxy.Close()
 					l.networkWorld = newNetworkWorld(t, &providertest.Backend{URL: proxy.URL}, scope.String(), census)
+					if b.Name == "ministack" {
+						l.dropDefaultRulesDescription()
+					}
 					l.live()
 				})
 				if !passed {
@@ -112,6 +116,18 @@ func (l *networkLife) live() {
 	l.wantCloud(map[string]int{})
 	if left := l.records(); len(left) > 0 {
 		l.t.Errorf("%d records are left, such as %s", len(left), left[0].ID)
+	}
+}
+
+// dropDefaultRulesDescription edits both releases for ministack, which cannot change a rule's description.
+// A group that is killed right after its create still has EC2's default rule, which would only get the CDK's description.
+func (l *networkLife) dropDefaultRulesDescription() {
+	description := regexp.MustCompile(`"Description": *"Allow all outbound traffic by default",`)
+	for _, release := range []string{"first", "second"} {
+		path := l.path("stack/out/" + release + "/" + stack + ".template.json")
+		text, err := os.ReadFile(path)
+		must(l.t, err)
+		must(l.t, os.WriteFile(path, description.ReplaceAll(text, nil), 0o644))
 	}
 }
 
