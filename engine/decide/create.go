@@ -79,9 +79,13 @@ func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 	return known
 }
 
+// MayMeanTwin reports whether a create resembles an object that exists. That is normal for a revision: those that earlier releases have
+// retained look the same, and a new ID asks for a new one.
+func (s *Subject) MayMeanTwin() bool { return len(s.Twins) > 0 && !s.Provider.Schema().Revision }
+
 // warnOfTwin names existing objects that the user may mean. It does not block, since the create touches none of them.
 func (s *Subject) warnOfTwin(it *plan.Item) {
-	if len(s.Twins) == 0 {
+	if !s.MayMeanTwin() {
 		return
 	}
 	twin := words.TwinByName

@@ -152,9 +152,6 @@ func (s *Subject) findTwins(ctx context.Context) error {
 	if s.Record != nil || s.sendsNext() { // A deploy does what its plan has shown.
 		return nil
 	}
-	if schema.Revision && s.lostNote() == nil { // Those that earlier releases have retained look the same, and a new ID asks for a new one.
-		return nil
-	}
 	// A nonce alone names no store, so it proves nothing without a record.
 	nonceOnly := schema.Tags == resource.NonceOnly
 	if schema.Identity != resource.Assigned && !nonceOnly {

@@ -140,7 +140,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.findAccess(&it, s)
 	m.keepSubject(&it, s)
 	m.publish(&it, s)
-	if it.Action == action.Create && len(s.Twins) > 0 {
+	if it.Action == action.Create && s.MayMeanTwin() {
 		m.search.noteTwin(it.ID)
 	}
 	return it, nil
