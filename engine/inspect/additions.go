@@ -92,7 +92,7 @@ func (r *Resource) add(members []diff.Field) {
 		now := value.ListOf(slices.Concat(declared.Items(), items)...)
 		fields = append(fields, Field{Path: value.Path("").Child(param.Name), Before: declared, Now: now, Added: true})
 	}
-	if !declared.IsSet() && len(r.opens(fields)) == 0 {
+	if !declared.IsSet() && len(r.opens(r.sides.before, r.paramsWith(fields))) == 0 {
 		return
 	}
 	for _, f := range fields {
@@ -105,11 +105,13 @@ func (r *Resource) add(members []diff.Field) {
 }
 
 func (r *Resource) noteOpened() {
-	r.Opened = r.opens(lists.Filter(r.Fields, Field.IsDrift))
+	now := r.paramsWith(lists.Filter(r.Fields, Field.IsDrift))
+	r.Opened = r.opens(r.sides.before, now)
+	r.Closed = r.opens(now, r.sides.before)
 }
 
-// opens returns the access that some fields have opened. Outbound traffic is left out, since AWS allows all of it by default.
-func (r *Resource) opens(fields []Field) []exposure.Change {
+// paramsWith returns what CloudFormation believes, but with some fields as they were read.
+func (r *Resource) paramsWith(fields []Field) value.Map {
 	now := r.sides.before
 	for _, f := range fields {
 		switch name := f.Path.Top(); {
@@ -121,8 +123,13 @@ func (r *Resource) opens(fields []Field) []exposure.Change {
 			now = now.With(name, r.Object.Params[name])
 		}
 	}
+	return now
+}
+
+// opens returns the access that a change of params opens. Outbound traffic is left out, since AWS allows all of it by default.
+func (r *Resource) opens(from, to value.Map) []exposure.Change {
 	seal := r.sides.sealer.SealMap
 	aliases := exposure.Aliases{r.Physical: r.ID}
-	changes := exposure.Compare(r.sides.schema.Exposure, exposure.Resource{ID: r.ID, Aliases: aliases, Old: seal(r.sides.before), New: seal(now)})
+	changes := exposure.Compare(r.sides.schema.Exposure, exposure.Resource{ID: r.ID, Aliases: aliases, Old: seal(from), New: seal(to)})
 	return lists.Filter(changes, func(c exposure.Change) bool { return c.Opens() && !c.Outbound })
 }

@@ -36,7 +36,9 @@ type Resource struct {
 	Object   *resource.Observation `json:"-"` // nil unless it was found
 	Declared value.Map             `json:"-"` // the template's params, as deployed
 	Opened   []exposure.Change     `json:"-"` // the access that its drift has opened
-	Blockers []string              `json:"-"` // what would keep it from being deleted, where that was asked
+	// Closed is the access that undoing the drift would open again.
+	Closed   []exposure.Change `json:"-"`
+	Blockers []string          `json:"-"` // what would keep it from being deleted, where that was asked
 
 	sides    sides // what the object was compared with
 	notFound bool  // the search found nothing, but that does not prove that it is gone

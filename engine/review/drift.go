@@ -3,6 +3,7 @@ package review
 import (
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
@@ -37,6 +38,28 @@ func (f *forecaster) addDrift(r *row) {
 	}
 	if f.request.RevertDrift && r.Outlook.HasDrift() {
 		f.revert(r)
+	}
+	f.weighOverwrites(r, live)
+}
+
+// weighOverwrites adds what it costs to overwrite drift: somebody may have kept logs for longer, or closed a port.
+func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
+	if live.Object == nil || r.Action != action.Update {
+		return
+	}
+	if f.request.RevertDrift {
+		r.Access = append(r.Access, live.Closed...)
+	}
+	wanted := f.paramsAfter(r)
+	for _, d := range r.Outlook.Drift {
+		param := d.Path.Top()
+		isNamed := slices.Contains(r.Needs, plan.GrantDataLoss)
+		if d.Fate != plan.DriftOverwritten || isNamed || wanted[param].HasUnknown() {
+			continue
+		}
+		if lost := decide.UpdateLosses(r.schema, param, live.Object.Params[param], wanted[param]); len(lost) > 0 {
+			r.lose(lost...)
+		}
 	}
 }
 

@@ -189,7 +189,7 @@ func (f *forecaster) update(r *row, edits []edit) {
 		return
 	}
 	r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Count(len(r.edits), "setting")))
-	r.Desired = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(shown(f.factsAfter, f.stays))))
+	r.Desired = f.sealer.SealMap(f.paramsAfter(r))
 	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.own }) {
 		for _, e := range r.edits {
 			r.Follows = append(r.Follows, e.follows...)

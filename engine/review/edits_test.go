@@ -45,7 +45,11 @@ func TestTheTemplatesAreComparedAsCloudFormationDoes(t *testing.T) {
 			[]string{table("Carts", "pk", ""), parameter("Name", ref("Carts"))},
 			[]string{"Carts replace [loss delete]", "Name update after Carts"},
 		},
-		"an update does not": {
+		"a key of another type may need a new table": {
+			[]string{table("Carts", "id", "")}, []string{strings.Replace(table("Carts", "id", ""), `"S"`, `"N"`, 1)},
+			[]string{"Carts update? [loss delete]"},
+		},
+		"an update reaches no user": {
 			[]string{queue("Jobs", ""), parameter("Arn", att("Jobs", "Arn"))},
 			[]string{queue("Jobs", `"DelaySeconds": 1`), parameter("Arn", att("Jobs", "Arn"))},
 			[]string{"Jobs update"},

@@ -7,8 +7,11 @@ import (
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
+	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
@@ -35,6 +38,9 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	}
 	if f.live != nil {
 		schedule.Each(ctx, len(changing), f.env.Parallel, func(i int) { f.checkName(ctx, changing[i]) })
+	}
+	for _, r := range changing {
+		f.checkPlace(r, changing)
 	}
 	if f.Exists() && !f.top.Stable() {
 		f.addObstacle(f.Name(), cfn.NestedType, words.FailsStatus.With(f.top.Status, f.Name()))
@@ -100,6 +106,33 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 		}
 		r.fail(why)
 	}
+}
+
+// checkPlace finds a new object that cannot exist beside one which only the clean-up deletes, such as a second policy of a bucket.
+func (f *forecaster) checkPlace(r *row, changing []*row) {
+	makesObject := r.Action == action.Create || r.Action == action.Replace
+	if !makesObject || r.schema == nil || r.next == nil || r.Outlook.WouldFail() {
+		return
+	}
+	for _, other := range changing {
+		leavesLater := other.Removal || (other.Action == action.Replace && other.Order == plan.CreateFirst)
+		isRival := leavesLater && other.Type == r.Type && other.old != nil && !f.isGone(other.ID)
+		if isRival && excludes(r.schema, f.paramsBefore(other), f.paramsAfter(r)) {
+			r.fail(words.FailsPlaceHeld.With(other.ID))
+			return
+		}
+	}
+}
+
+// excludes reports whether two declarations have one key, or share something else that only one object can have.
+func excludes(schema *resource.Schema, old, next value.Map) bool {
+	old = inspect.AsTexts(value.OfMap(old)).Fields()
+	next = inspect.AsTexts(value.OfMap(next)).Fields()
+	isNamed := schema.Name == nil || next[schema.Name.Param].IsSet()
+	differs := func(param string) bool { return next[param].HasUnknown() || !value.Equal(old[param], next[param]) }
+	hasSameKey := schema.KeyByParams() && isNamed && !slices.ContainsFunc(schema.Key, differs) &&
+		slices.ContainsFunc(schema.Key, func(param string) bool { return next[param].IsSet() })
+	return hasSameKey || schema.Contested(old, next) != ""
 }
 
 // goesBy reports whether the object of one of the stack's resources has a physical ID, as Reclaim writes it.

@@ -131,3 +131,76 @@ func TestADeleteThatWouldFailLeavesItsResourceBehind(t *testing.T) {
 		w.says(p, "Role", words.ForecastLeftBehind)
 	})
 }
+
+func TestWhatCannotExistTwiceFails(t *testing.T) {
+	const statement = `"PolicyDocument": {"Statement": [{"Effect": "Allow", "Principal": {"AWS": "123456789012"}, "Action": "s3:GetObject", "Resource": "*"}]}`
+	const grant = `"PolicyDocument": {"Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}`
+	base := []string{
+		declare("Files", "AWS::S3::Bucket", ""), declare("Vpc", "AWS::EC2::VPC", `"CidrBlock": "10.0.0.0/16"`),
+		declare("Role", "AWS::IAM::Role", `"AssumeRolePolicyDocument": {"Statement": [
+			{"Effect": "Allow", "Principal": {"Service": "ec2.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`),
+	}
+	bucketPolicy := func(id string) string {
+		return declare(id, "AWS::S3::BucketPolicy", `"Bucket": {"Ref": "Files"}, `+statement)
+	}
+	inline := func(id, name string) string {
+		return declare(id, "AWS::IAM::Policy", fmt.Sprintf(`"PolicyName": %q, "Roles": [{"Ref": "Role"}], %s`, name, grant))
+	}
+	subnet := func(zone, cidr string) string {
+		return declare("New", "AWS::EC2::Subnet", fmt.Sprintf(`"VpcId": {"Ref": "Vpc"}, "AvailabilityZone": "eu-west-1%s", "CidrBlock": %q`, zone, cidr))
+	}
+	for name, c := range map[string]struct {
+		before, after string
+		fails         bool
+	}{
+		"a bucket's policy under another ID":  {bucketPolicy("Old"), bucketPolicy("New"), true},
+		"an inline policy under another ID":   {inline("Old", "a"), inline("New", "a"), true},
+		"but not under another name too":      {inline("Old", "a"), inline("New", "b"), false},
+		"a subnet that moves with its range":  {subnet("a", "10.0.0.0/24"), subnet("b", "10.0.0.0/24"), true},
+		"but not to another range":            {subnet("a", "10.0.0.0/24"), subnet("b", "10.0.1.0/24"), false},
+		"nor a queue whose name is generated": {queue("Old", ""), queue("New", ""), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.build(resources(append(slices.Clone(base), c.before)...))
+				w.cloud.AddFault(awssim.Fault{Operation: "GetBucketPolicy", Kind: awssim.Denied, Times: -1}) // Its stacks put no policy on a bucket.
+				outlook := w.forecast(resources(append(slices.Clone(base), c.after)...)).Item("New", 0).Outlook
+				if outlook.WouldFail() != c.fails {
+					w.Errorf("it fails for %q", outlook.Fails)
+				}
+			})
+		})
+	}
+}
+
+func TestOverwritingDriftMayLoseDataOrOpenAccess(t *testing.T) {
+	inWorld(t, func(w *world) {
+		template := func(days int) string {
+			return resources(logs("Logs", "/shop", days), declare("Role", "AWS::IAM::Role", `"RoleName": "worker",
+				"ManagedPolicyArns": ["arn:aws:iam::aws:policy/AdministratorAccess"], "AssumeRolePolicyDocument": {"Statement": [
+				{"Effect": "Allow", "Principal": {"Service": "ec2.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`))
+		}
+		w.build(template(7))
+		w.do("PutRetentionPolicy", "logGroupName", "/shop", "retentionInDays", 365)
+		w.do("DetachRolePolicy", "RoleName", "worker", "PolicyArn", "arn:aws:iam::aws:policy/AdministratorAccess")
+		w.rows(w.forecast(template(14)), "Logs update [loss drift]", "Role noop [drift]")
+		w.request.RevertDrift = true
+		w.rows(w.forecast(template(7)), "Logs update [loss drift]", "Role update [access drift]")
+	})
+}
+
+func TestATemplateThatNoDeployAcceptsHasNoForecast(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(queue("A", ""), queue("B", "")))
+		for _, template := range []string{
+			resources(queue("A", "", `"DependsOn": "B"`), queue("B", "", `"DependsOn": "A"`)),
+			resources(queue("A", "", `"DependsOn": "Nope"`), queue("B", "")),
+			with(resources(queue("A", ""), queue("B", "")), "Outputs", `"O": {"Value": {"Ref": "Nope"}}`),
+		} {
+			w.request.Targets = []string{w.write("shop.json", template)}
+			if _, whole := w.review(); whole.Steps[0].Err == nil {
+				w.Errorf("there is a forecast of %s", template)
+			}
+		}
+	})
+}

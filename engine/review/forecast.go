@@ -140,7 +140,7 @@ func (f *forecaster) newRow(id string, next *template.Resource) *row {
 
 func (f *forecaster) create(r *row) {
 	r.Act(action.Create, plan.GrantChange)
-	r.Desired = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(shown(f.factsAfter, f.stays))))
+	r.Desired = f.sealer.SealMap(f.paramsAfter(r))
 	if name := r.fixedName(); name != "" {
 		r.Physical = name
 	}
@@ -152,6 +152,14 @@ func (r *row) fixedName() string {
 		return ""
 	}
 	return r.Desired.Text(r.schema.Name.Param)
+}
+
+func (f *forecaster) paramsBefore(r *row) value.Map {
+	return valuesOf(r.old.WrittenProperties(shown(f.factsBefore, always)))
+}
+
+func (f *forecaster) paramsAfter(r *row) value.Map {
+	return valuesOf(r.next.WrittenProperties(shown(f.factsAfter, f.stays)))
 }
 
 func valuesOf(written map[string]template.Written) value.Map {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -21,13 +22,15 @@ import (
 // Where the registry says that it depends, as of a table's key, and the service has no call for the edit, the matter is certain.
 func (f *forecaster) judgeReplacement(r *row) {
 	rules := f.env.Stacks.Replacing(r.Type)
+	immutable := f.immutableEdits(r)
 	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
 		forces := f.oddsWithin(e, rules.Always)
 		mayForce := f.oddsWithin(e, rules.Maybe)
+		isImmutable := slices.Contains(immutable, e.name)
 		switch {
-		case forces == changes, mayForce == changes && r.isImmutable(e):
+		case forces == changes, mayForce == changes && isImmutable:
 			r.Cause = append(r.Cause, e.path())
-		case forces == mayChange, mayForce != stays, r.isImmutable(e):
+		case forces == mayChange, mayForce != stays, isImmutable:
 			r.MaybeReplace = append(r.MaybeReplace, e.path())
 		}
 	}
@@ -98,12 +101,20 @@ func valuesAt(v value.Value, steps []string) value.Value {
 	return value.ListOf(found...)
 }
 
-func (r *row) isImmutable(e edit) bool {
+// immutableEdits returns the edited properties that Reclaim itself could not change in place.
+func (f *forecaster) immutableEdits(r *row) (names []string) {
 	if r.schema == nil {
-		return false
+		return nil
 	}
-	param := r.schema.Param(e.name)
-	return param != nil && (param.Mode == resource.Immutable || param.Mode == resource.KeyParam)
+	for _, e := range r.edits {
+		if param := r.schema.Param(e.name); param != nil && (param.Mode == resource.Immutable || param.Mode == resource.KeyParam) {
+			names = append(names, e.name)
+		}
+	}
+	if r.schema.Replaces != nil {
+		names = append(names, lists.Map(r.schema.Replaces(f.paramsBefore(r), f.paramsAfter(r)), value.Path.Top)...)
+	}
+	return names
 }
 
 // keepsName reports whether the template names the resource, and nothing changes of what makes that name unique.
@@ -166,6 +177,9 @@ func (f *forecaster) destroy(r *row) {
 	case r.schema.Address != "":
 		r.Lose(words.LosesAddress.With(r.schema.Address))
 	}
+	if f.takesSnapshot(r) {
+		r.Also(words.SnapshotFirst.With())
+	}
 	isUsedByRemoval := func(other *template.Resource) bool {
 		return f.next.Resource(other.ID) == nil && slices.Contains(other.DependsOn, r.ID)
 	}
@@ -173,6 +187,15 @@ func (f *forecaster) destroy(r *row) {
 	if r.Removal && live != nil && len(live.Blockers) > 0 && !slices.ContainsFunc(f.old.Resources, isUsedByRemoval) {
 		r.Also(words.ForecastLeftBehind.With(live.Blockers[0]))
 	}
+}
+
+// takesSnapshot reports whether CloudFormation saves the object before it deletes it. It does so for a database unless told otherwise.
+func (f *forecaster) takesSnapshot(r *row) bool {
+	if !r.Removal {
+		return r.PolicyReplace == record.PolicySnapshot
+	}
+	hasDefault := r.PolicyDelete == "" && r.old != nil && r.schema != nil && r.schema.SnapshotByDefault != nil
+	return r.PolicyDelete == record.PolicySnapshot || (hasDefault && r.schema.SnapshotByDefault(f.paramsBefore(r)))
 }
 
 func (r *row) lose(lost ...words.Fact) {

@@ -8,6 +8,9 @@ var (
 	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken", "Something outside the stack has the name %1. Choose another, or import that one.")
 	FailsNameHeld  = defineRow("fails.name-held", "%2 still has its name",
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
+	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
+		"It cannot exist beside the old %1, and CloudFormation creates before it deletes. So the create fails, or the clean-up takes away "+
+			"what both declare. Keep the logical ID, or remove the old one in a deploy of its own.")
 	FailsGone     = defineRow("fails.gone", "it is gone", "%1 no longer exists, so it cannot be updated. Give it another logical ID to create it again.")
 	FailsUsesGone = defineRow("fails.uses-gone", "it needs %1, gone",
 		"It needs the %2 of %1, which no longer exists. That this fails is not confirmed for every type.")

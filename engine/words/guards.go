@@ -15,7 +15,7 @@ var (
 
 // What is said about them.
 var (
-	Unguarded  = define("guard.unguarded", "%1: %2 A deploy that this concerns needs --allow-unguarded %1. "+
+	Unguarded = define("guard.unguarded", "%1: %2 A deploy that this concerns needs --allow-unguarded %1. "+
 		"Or leave the stack in CloudFormation, and see its changes with reclaim review")
 	InitIsIdle = define("guard.init-is-idle",
 		"cfn-init cannot work without CloudFormation, so edits of AWS::CloudFormation::Init have no effect: %1")

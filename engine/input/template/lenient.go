@@ -5,19 +5,28 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 )
 
 // A template that CloudFormation deploys may have what Reclaim refuses. A lenient binding keeps the rest of it usable.
 
-// setAside turns the problems of a lenient binding into the graph's Refused, by resource. Only those of the parameters stay, since
-// the user's own values may be their cause.
+// refusedByAll are the problems for which CloudFormation refuses the whole template too.
+var refusedByAll = []words.Code{
+	words.ResourcesInCircle, words.ConditionsInCircle,
+	words.UnknownRef, words.UnknownResource, words.UnknownDependency, words.UnknownCondition,
+}
+
+// setAside turns the problems of a lenient binding into the graph's Refused, by resource. Those of the parameters stay, since the user's
+// own values may be their cause, and so do those that no deploy would get past.
 func (b *binder) setAside() {
 	if !b.Lenient {
 		return
 	}
 	b.problems = slices.DeleteFunc(b.problems, func(p Problem) bool {
 		steps := value.Path(p.Where).Steps()
-		if len(steps) > 0 && steps[0].Name == "Parameters" && b.parent == nil {
+		ofParameter := len(steps) > 0 && steps[0].Name == "Parameters" && b.parent == nil
+		isDeployed := b.Deployed != nil
+		if ofParameter || (!isDeployed && slices.Contains(refusedByAll, p.Code)) {
 			return false
 		}
 		id := strings.TrimSuffix(b.prefix, "/")
