@@ -51,7 +51,8 @@ func (c sides) additions(obs *resource.Observation) []diff.Field {
 	return lists.Filter(diff.Compare(in).Fields, func(f diff.Field) bool {
 		isSomebodys := f.Member == diff.OfShared || (f.Outside && (f.Member == diff.OfOwn || f.Added != nil))
 		wasTried := c.tried != nil && !value.Equal(AsTexts(c.tried[f.Path.Top()]), AsTexts(c.before[f.Path.Top()]))
-		return isSomebodys && !wasTried && !c.before[f.Path.Top()].HasUnknown()
+		mayBeOurs := f.Member != diff.OfOwn && c.before[f.Path.Top()].HasUnknown() // An unknown item may be this one, but a map's keys are known.
+		return isSomebodys && !wasTried && !mayBeOurs
 	})
 }
 

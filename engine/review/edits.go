@@ -208,7 +208,7 @@ func (f *forecaster) update(r *row, edits []edit) {
 
 // field describes an edit as a plan does one that no read shows: against what was deployed.
 func (f *forecaster) field(e edit) diff.Field {
-	before, after := e.before, e.after
+	before, after := withMasks(e.before), withMasks(e.after)
 	if isHidden(before) || isHidden(after) { // One side would give the other away.
 		before, after = before.AsSensitive(), after.AsSensitive()
 	}
@@ -229,6 +229,17 @@ func (f *forecaster) field(e edit) diff.Field {
 		field.Follows = e.follows
 	}
 	return field
+}
+
+// withMasks writes the stack's NoEcho values as CloudFormation shows them. As unknown ones they would read like changes.
+func withMasks(v value.Value) value.Value {
+	return v.Rewrite(func(part value.Value) value.Value {
+		isWholeSecret := len(part.Waits()) == 1 && len(template.WithheldIn(part)) == 1 && len(part.Parts()) <= 1
+		if isWholeSecret {
+			return value.Of("****")
+		}
+		return part
+	})
 }
 
 func isHidden(v value.Value) bool { return v.Sensitive() }

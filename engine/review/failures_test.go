@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
@@ -201,6 +202,29 @@ func TestATemplateThatNoDeployAcceptsHasNoForecast(t *testing.T) {
 			if _, whole := w.review(); whole.Steps[0].Err == nil {
 				w.Errorf("there is a forecast of %s", template)
 			}
+		}
+	})
+}
+
+func TestASecretVariableHidesNoOtherAndDoesNotChange(t *testing.T) {
+	inWorld(t, func(w *world) {
+		template := func(level string) string {
+			return with(resources(
+				declare("Role", "AWS::IAM::Role", `"AssumeRolePolicyDocument": {"Statement": [
+					{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`),
+				declare("Fn", "AWS::Lambda::Function", fmt.Sprintf(`"FunctionName": "fn", "Runtime": "python3.13", "Handler": "index.h", "Role": %s,
+					"Code": {"ZipFile": "pass"}, "Environment": {"Variables": {"LEVEL": %q, "KEY": {"Ref": "Key"}}}`, att("Role", "Arn"), level)),
+			), "Parameters", `"Key": {"Type": "String", "NoEcho": true}`)
+		}
+		w.must(w.cloud.BuildStack("shop", map[string]string{"Key": "secret"}, template("info")))
+		time.Sleep(time.Minute)
+		w.do("UpdateFunctionConfiguration", "FunctionName", "fn", "Environment",
+			map[string]any{"Variables": map[string]any{"LEVEL": "info", "KEY": "secret", "HOTFIX": "1"}})
+		time.Sleep(time.Minute)
+		p := w.forecast(template("warn"))
+		w.rows(p, "Fn update [drift]")
+		if field := p.Item("Fn", 0).Fields[0]; field.Desired.HasUnknown() {
+			w.Errorf("the secret seems to change: %+v", field)
 		}
 	})
 }

@@ -177,8 +177,8 @@ func (f *forecaster) destroy(r *row) {
 	case r.schema.Address != "":
 		r.Lose(words.LosesAddress.With(r.schema.Address))
 	}
-	if f.takesSnapshot(r) {
-		r.Also(words.SnapshotFirst.With())
+	if f.isSavedByDefault(r) {
+		r.PolicyDelete = record.PolicySnapshot
 	}
 	isUsedByRemoval := func(other *template.Resource) bool {
 		return f.next.Resource(other.ID) == nil && slices.Contains(other.DependsOn, r.ID)
@@ -189,13 +189,10 @@ func (f *forecaster) destroy(r *row) {
 	}
 }
 
-// takesSnapshot reports whether CloudFormation saves the object before it deletes it. It does so for a database unless told otherwise.
-func (f *forecaster) takesSnapshot(r *row) bool {
-	if !r.Removal {
-		return r.PolicyReplace == record.PolicySnapshot
-	}
-	hasDefault := r.PolicyDelete == "" && r.old != nil && r.schema != nil && r.schema.SnapshotByDefault != nil
-	return r.PolicyDelete == record.PolicySnapshot || (hasDefault && r.schema.SnapshotByDefault(f.paramsBefore(r)))
+// isSavedByDefault reports whether CloudFormation takes a snapshot of a removed resource that has no DeletionPolicy, as of a database.
+func (f *forecaster) isSavedByDefault(r *row) bool {
+	hasDefault := r.Removal && r.PolicyDelete == "" && r.old != nil && r.schema != nil && r.schema.SnapshotByDefault != nil
+	return hasDefault && r.schema.SnapshotByDefault(f.paramsBefore(r))
 }
 
 func (r *row) lose(lost ...words.Fact) {
