@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
 
@@ -66,5 +67,13 @@ func TestUsersFollowCommits(t *testing.T) {
 	s.Drop(next)
 	if len(s.Users(old)) != 1 {
 		t.Error("a reference to a dropped generation may mean the old one")
+	}
+}
+
+func TestAnObjectIsNotNamedByItsAccount(t *testing.T) {
+	rule := &record.Record{Physical: "sgr-1", Output: value.Map{"SourceSecurityGroupOwnerId": value.Of("123456789012")}}
+	rule.Stack.Scope.Account = "123456789012"
+	if Mentions("arn:aws:iam::123456789012:role/worker", rule) || !Mentions("sgr-1", rule) {
+		t.Error("a rule must be named by its ID, and by nothing that every ARN has")
 	}
 }

@@ -130,7 +130,8 @@ func (o origin) names(r *record.Record) bool {
 func Mentions(text string, r *record.Record) bool {
 	given := NamedIn(value.OfMap(r.Params)) // What a resource was given is not its own: a subnet's attributes repeat its VPC's ID.
 	return slices.ContainsFunc(NamesOf(r), func(name string) bool {
-		isOwn := name == r.Physical || !given(name)
+		isPlace := name == r.Stack.Scope.Account || name == r.Stack.Scope.Region // Every ARN has these.
+		isOwn := name == r.Physical || (!given(name) && !isPlace)
 		return isOwn && hasWhole(text, name)
 	})
 }
