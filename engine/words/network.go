@@ -8,7 +8,7 @@ var (
 	NoTrace   = defineRow("network.no-trace", "not created",
 		"The request has had its time, and two searches for its one-time tag found nothing.")
 	RetriesAndWatches = defineRow("network.retries-and-watches", "create it",
-		"Sends a new request. If AWS runs the old one after all, reclaim orphans --check finds what it made.")
+		"Sends a new request. If AWS runs the old one after all, a check of the orphans finds what it made.")
 )
 
 // What is said of an object that several resources declare, such as a rule of a security group.

@@ -18,7 +18,7 @@ func TestWhichRefusalsNoNewDependencyExplains(t *testing.T) {
 		{"CreateListener", "DuplicateListener", "", true},
 		{"CreateResource", "GeneralServiceException", "The maximum number of addresses has been reached.", true},
 		{"CreateResource", "InvalidRequest", "A policy called p already exists.", true},
-		{"CreateResource", "ValidationException", "Model validation failed (#: extraneous key [Nmae] is not permitted)", true},
+		{"CreateResource", "ValidationException", "Model validation failed (#: extraneous key [Colour] is not permitted)", true},
 		{"CreateFunction", "ValidationException", "1 validation error detected: Value at 'memorySize' failed to satisfy constraint", true},
 		{"CreateQueue", "AccessDenied", denied + "sqs:createqueue on resource: q", true},
 

@@ -14,7 +14,7 @@ var reads = map[string][][]string{
 	"status": {{}, {"checkout"}}, "show": {{}}, "lock show": {{}, {"checkout"}}, "state list": {{}, {"checkout"}}, "state show": {{"CheckoutRole"}},
 	"history": {{"checkout"}}, "output": {{"checkout"}}, "drift": {{"checkout"}},
 	"resources":   {{"checkout"}, {"checkout", "--check"}, {"checkout", "CheckoutRole"}},
-	"state check": {{}}, "state export": {{}}, "inspect": {{}, {"--orphans"}}, "review": {{"checkout.yaml", "other"}},
+	"state check": {{}}, "state export": {{}}, "inspect": {{}, {"--orphans"}}, "review": {{"checkout.yaml", "other", "--fail-on", "loss"}},
 	"recover": {{"checkout"}}, // read-only without a terminal or decisions
 }
 
