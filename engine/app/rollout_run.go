@@ -23,6 +23,16 @@ type Hooks struct {
 	Stop <-chan struct{}
 }
 
+// report tells of a stack that has ended without a run.
+func (h Hooks) report(r *StackRun) {
+	if h.Began != nil {
+		h.Began(r.Step)
+	}
+	if h.Ended != nil {
+		h.Ended(r)
+	}
+}
+
 // A StackRun says what became of one stack of a proposal.
 type StackRun struct {
 	Step     *Step
@@ -46,6 +56,13 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		part.approvals = p.Approvals(part)
 		part.reviewed = cmp.Or(part.reviewed, part.Plan)
 		runs[part.Step].Part = part
+	}
+	for _, part := range lists.Filter(p.Parts, (*Part).isWatchedAfterOthers) {
+		if held := a.heldByAlarm(ctx, part); held != nil {
+			runs[part.Step].Result = held
+			h.report(runs[part.Step])
+			return p.Rollout.rest(without(p.steps, part.Step)), nil
+		}
 	}
 	stacks := a.newDispatcher(p.steps)
 	begin := func(step *Step) func() {

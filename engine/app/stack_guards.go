@@ -71,7 +71,11 @@ func (a *App) checkUnprotected(ctx context.Context, id record.StackID) error {
 	given, err := a.listedGuards(id)
 	isProtected := record.StoredGuards(runs).Protect() || given.Guards.Protect()
 	if isProtected && !a.isEmpty(ctx, id) { // Or a stack that is destroyed already would hold up the rest of its app.
-		return words.StackProtected.With(id.Name, a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection")).AsRefusal()
+		way := "run " + a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection")
+		if a.Asked.Verb == command.Destroy { // It may name more stacks, without which this one cannot go.
+			way = "add --ignore-protection"
+		}
+		return words.StackProtected.With(id.Name, way).AsRefusal()
 	}
 	return err
 }

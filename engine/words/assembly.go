@@ -22,7 +22,7 @@ var (
 	StackElsewhere  = define("assembly.other-environment", "the stack %1 is for %2, but calls go to %3. "+
 		"Check --profile and --region, or give the stack a role in reclaim.yaml")
 	StackProtected = define("assembly.protected", "%1 has termination protection. "+
-		"Turn it off in reclaim.yaml or the CDK app and deploy, or run: %2")
+		"Turn it off in reclaim.yaml or the CDK app and deploy, or %2")
 	DeployFirst      = define("assembly.deploy-first", "Deploy %1 first")
 	SeveralStacks    = define("assembly.several", "the app has several stacks. Choose one: %1")
 	AssemblyMoved    = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run plan in the app's folder")

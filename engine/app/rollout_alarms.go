@@ -1,0 +1,55 @@
+package app
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// A stack reads its alarms before its own first write. In an app that is too late, since the stacks before it have changed by then (S80).
+
+// heldByAlarm returns how a stack ends if one of its alarms fires before any stack has begun, or nil. Its own watch judges the rest:
+// an alarm that cannot be read, and a watch that an earlier run still owes.
+func (a *App) heldByAlarm(ctx context.Context, part *Part) *Result {
+	reader, hasAlarms := part.Change.workspace.cloud.(resource.AlarmReader)
+	if !hasAlarms || part.Plan.Watch.Owed != "" {
+		return nil
+	}
+	var firing []string
+	var why words.Facts
+	for _, entry := range part.Plan.Watch.Alarms {
+		name, _ := resource.AlarmName(entry.Name)
+		if entry.ID != "" {
+			name = part.Change.Plan.Item(entry.ID, 0).Physical
+		}
+		if name == "" || slices.Contains(part.alarms, entry.Name) {
+			continue
+		}
+		found, _ := reader.Alarms(ctx, []string{name})
+		if len(found) == 1 && found[0].Firing {
+			firing = append(firing, entry.Name)
+			why = append(why, words.AlarmFires.With(entry.Name, found[0].Reason))
+		}
+	}
+	if len(firing) == 0 {
+		return nil
+	}
+	ending := deploy.Ending{AlarmStop: &deploy.AlarmStop{Early: true, Passable: firing}}
+	at := &attempt{change: part.Change, part: part.Plan, only: part.only, grants: plan.GrantsOf(part.approvals), passedAlarms: part.alarms}
+	return &Result{Outcome: deploy.Outcome{
+		Items:   []deploy.ItemResult{},
+		Exit:    deploy.ExitError,
+		Exits:   []int{deploy.ExitError},
+		Summary: append(why, words.AlarmBeforeStart.With()).String(),
+		Advice:  a.adviseOnEarlyAlarm(ctx, ending, at),
+	}}
+}
+
+// isWatchedAfterOthers reports whether a stack has alarms and changes, and waits for a stack with changes.
+func (p *Part) isWatchedAfterOthers() bool {
+	return len(p.Plan.Watch.Alarms) > 0 && p.Plan.HasChanges() && p.followsChanges()
+}
