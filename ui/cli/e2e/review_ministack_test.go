@@ -43,6 +43,7 @@ func (s cfnStack) refuses(template string, cause words.Code) {
 	}
 }
 
+// ministack accepts a taken name, a changed export and a denied update, so only the simulated cloud shows those causes.
 func TestAForecastComesTrueOnMinistack(t *testing.T) {
 	t.Parallel()
 	testtool.Need(t, "aws")
@@ -55,17 +56,9 @@ func TestAForecastComesTrueOnMinistack(t *testing.T) {
 		return fmt.Sprintf(`%q: {"Type": "AWS::SQS::Queue", "Properties": {%s}}`, id, properties)
 	}
 	of := func(resources ...string) string { return `{"Resources": {` + strings.Join(resources, ",") + `}}` }
-	exporting := func(name, value string) string {
-		return fmt.Sprintf(`{"Resources": {%s}, "Outputs": {"O": {"Value": %q, "Export": {"Name": %q}}}}`, queue("Jobs", ""), value, name)
-	}
 	deploy := func(s cfnStack, template string) {
 		s.send("create-stack", template, "")
 		s.reaches(s.name, "CREATE_COMPLETE")
-	}
-	importFrom := func(s cfnStack) {
-		deploy(s, exporting(s.name, "1"))
-		user := cfnStack{world: s.world, name: s.name + "-user", url: s.url}
-		deploy(user, of(queue("Jobs", fmt.Sprintf(`"DelaySeconds": {"Fn::ImportValue": %q}`, s.name))))
 	}
 	for name, story := range map[string]func(cfnStack){
 		"edits": func(s cfnStack) {
@@ -91,32 +84,9 @@ func TestAForecastComesTrueOnMinistack(t *testing.T) {
 			deploy(s, of(table("Orders", s.name, "id")))
 			s.refuses(of(table("Orders", s.name, "pk")), words.FailsFixedName)
 		},
-		"name-held": func(s cfnStack) {
-			deploy(s, of(table("Orders", s.name, "id")))
-			s.refuses(of(table("Sales", s.name, "id")), words.FailsNameHeld)
-		},
-		"name-taken": func(s cfnStack) {
-			deploy(cfnStack{world: s.world, name: s.name + "-theirs", url: s.url}, of(table("Orders", s.name, "id")))
-			deploy(s, of(queue("Jobs", "")))
-			s.refuses(of(queue("Jobs", ""), table("Orders", s.name, "id")), words.FailsNameTaken)
-		},
-		"export-changes": func(s cfnStack) {
-			importFrom(s)
-			s.refuses(exporting(s.name, "2"), words.FailsExportChanges)
-		},
-		"export-goes": func(s cfnStack) {
-			importFrom(s)
-			s.refuses(of(queue("Jobs", "")), words.FailsExportGoes)
-		},
 		"lacks-value": func(s cfnStack) {
 			deploy(s, of(queue("Jobs", "")))
 			s.refuses(of(queue("Jobs", `"DelaySeconds": {"Fn::ImportValue": "nowhere"}`)), words.FailsLacksValue)
-		},
-		"policy": func(s cfnStack) {
-			deploy(s, of(queue("Jobs", "")))
-			s.shell(`aws cloudformation set-stack-policy --stack-name policy --stack-policy-body ` +
-				`'{"Statement": [{"Effect": "Deny", "Action": "Update:*", "Principal": "*", "Resource": "*"}]}'`)
-			s.refuses(of(queue("Jobs", `"DelaySeconds": 1`)), words.FailsPolicy)
 		},
 		"status": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Create"`), "")
