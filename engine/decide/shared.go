@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// A security group has one rule for some traffic, however many resources and inline lists declare it. Those of one stack share it (S81).
+// A security group has one rule for some traffic, however many resources and inline lists declare it (S81).
+// A create shares it only within its stack. But a list or a move can give it to another stack too, so it stays for the records of any.
 // Nothing is stored about who shares with whom: it follows from the records, so no kill can leave a count wrong.
 
 // SharersOf returns the stack's records that have an object: resources like the subject, and the owner if it lists the object.
@@ -27,9 +28,27 @@ func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
 	return sharers
 }
 
-// Sharers returns the other records that have the object of the subject's record.
+// Sharers returns the other records that have the object of the subject's record, in whichever stack.
 func (s *Subject) Sharers() []record.Record {
-	return slices.DeleteFunc(s.SharersOf(s.Look.Obs), func(r record.Record) bool { return r.Ref() == s.Record.Ref() })
+	obs := s.Look.Obs
+	schema := s.recordedSchema()
+	if obs == nil || schema.Sharing == nil {
+		return nil
+	}
+	isOwn := func(r *record.Record) bool { return r.Stack == s.Stack && r.Ref() == s.Record.Ref() }
+	return s.findInAnyStack(func(r *record.Record) bool { return !isOwn(r) && s.has(r, schema, obs) })
+}
+
+// findInAnyStack returns copies of the records that fit: this stack's by ID, and then those of the other stacks.
+func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record {
+	found := s.shared.records.Find(fits)
+	slices.SortFunc(found, func(a, b record.Record) int { return strings.Compare(a.ID, b.ID) })
+	for i := range s.shared.atStart.Others {
+		if r := &s.shared.atStart.Others[i]; fits(r) {
+			found = append(found, *r.Clone())
+		}
+	}
+	return found
 }
 
 // has reports whether a record has an object, which is of the schema's type.
@@ -65,19 +84,14 @@ func SameMember(schema *resource.Schema, sealer value.Sealer, a, b value.Map) bo
 	return schema.Sharing.Same(a, b)
 }
 
-// KeptFor returns the IDs for which the object stays when the subject's record goes. Beside its sharers, those are one that has moved
-// to another stack, and one that a policy has retained since the subject got the object.
+// KeptFor returns the IDs for which the object stays when the subject's record goes. Beside its sharers, that is one that a policy
+// has retained since the subject got the object.
 func (s *Subject) KeptFor() (ids []string) {
 	obs := s.Look.Obs
 	if obs == nil || s.recordedSchema().Sharing == nil {
 		return nil
 	}
-	ids = lists.Map(s.Sharers(), func(r record.Record) string { return r.ID })
-	for i := range s.shared.atStart.Others {
-		if r := &s.shared.atStart.Others[i]; r.Type == s.Record.Type && s.has(r, s.recordedSchema(), obs) {
-			ids = append(ids, s.Label(r))
-		}
-	}
+	ids = lists.Map(s.Sharers(), func(r record.Record) string { return s.Label(&r) })
 	for _, note := range s.retainedOfType() {
 		retainedSince := !s.Record.AckedAt.IsZero() && note.At.After(s.Record.AckedAt)
 		if retainedSince && note.ID != s.ID && note.Key.Equal(obs.Key) {
@@ -178,7 +192,7 @@ func (s *Subject) hideRemarks() {
 }
 
 // withoutSharedMembers returns recorded params without the members that the template has dropped, but that a resource of their own has.
-// They are that resource's alone now, so no update removes them.
+// They are that resource's alone now, in whichever stack it is, so no update removes them.
 func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
 	for _, typ := range s.Provider.Schema().SharesWith {
 		p, _ := s.shared.env.Cloud.Provider(typ)
@@ -189,7 +203,7 @@ func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
 			if slices.ContainsFunc(s.Desired[list].Items(), func(wanted value.Value) bool { return isIt(wanted.Fields()) }) {
 				return false
 			}
-			return len(s.shared.records.Find(func(r *record.Record) bool {
+			return len(s.findInAnyStack(func(r *record.Record) bool {
 				hasObject := r.Type == typ && !r.Uncertain() && !r.DeleteBegun()
 				return hasObject && r.Params.Text(schema.MemberOf.Owner) == s.Record.Physical && isIt(r.Params)
 			})) > 0

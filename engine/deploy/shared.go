@@ -99,7 +99,9 @@ func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
 	why := words.RunLeftToThem.With(strings.Join(others, ", "))
 	changes := []change{{rec: rec, drop: true, tomb: t.lateCreateTombstone(rec), step: record.StepDropped(rec.ID), why: why.String()}}
 	sharers := s.Sharers()
-	i := slices.IndexFunc(sharers, func(r record.Record) bool { return r.Type == rec.Type && !r.Uncertain() })
+	// A run may write only the records of the stack whose lock it has.
+	canInherit := func(r record.Record) bool { return r.Stack == rec.Stack && r.Type == rec.Type && !r.Uncertain() }
+	i := slices.IndexFunc(sharers, canInherit)
 	if i >= 0 && rec.Claim != "" {
 		heir := &sharers[i]
 		heir.Claim = rec.Claim

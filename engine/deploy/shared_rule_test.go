@@ -158,6 +158,72 @@ func TestTheClaimOfASharedRulePassesToWhoStays(t *testing.T) {
 	}
 }
 
+// inStack does something in another stack of the same store.
+func (w *world) inStack(name string, do func()) {
+	own := w.stack.Name
+	w.stack.Name = name
+	do()
+	w.stack.Name = own
+}
+
+// sharingWithAPI gives the stack api a standalone sshRule on Firewall, which then lists it too. It returns api's template.
+func (w *world) sharingWithAPI() string {
+	w.t.Helper()
+	w.deploysRules(firewall(), allOut)
+	group := w.records()["Firewall"].Physical
+	api := stack(logs, strings.Replace(sshAs("In"), "!GetAtt Firewall.GroupId", group, 1))
+	w.inStack("api", func() { w.exits(deploy.ExitDone, w.deploy(api)) })
+	w.deploysRules(sshInline, sshIn+" inline", allOut)
+	w.elapse()
+	return api
+}
+
+// S81
+func TestARuleStaysWhileAnotherStackHasIt(t *testing.T) {
+	t.Run("the list goes last", func(t *testing.T) {
+		t.Parallel()
+		w := newWorld(t)
+		w.sharingWithAPI()
+		w.inStack("api", func() { wantDone(t, w.deploy(stack(logs))) })
+		w.wantRules(sshIn+" inline", allOut)
+		w.deploysRules(firewall(), allOut)
+	})
+	t.Run("the list goes first", func(t *testing.T) {
+		t.Parallel()
+		w := newWorld(t)
+		api := w.sharingWithAPI()
+		w.deploysRules(firewall(), sshIn+" inline", allOut)
+		w.inStack("api", func() {
+			wantDone(t, w.deploy(api))
+			wantDone(t, w.deploy(stack(logs)))
+		})
+		w.wantRules(allOut)
+	})
+	t.Run("the list decides the description", func(t *testing.T) {
+		t.Parallel()
+		w := newWorld(t)
+		api := w.sharingWithAPI()
+		w.inStack("api", func() {
+			w.wantNoop(api)
+			w.wantNoDrift()
+		})
+	})
+}
+
+// S81
+func TestARuleIsNotLeftOpenWhenTwoStacksPlanToLeaveItToEachOther(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.sharingWithAPI()
+	planned := w.request(stack(firewall()))
+	w.inStack("api", func() { wantDone(t, w.deploy(stack(logs))) })
+	if o := w.run(planned); result(o, "Firewall") != event.Stale {
+		t.Errorf("the plan that left the rule to api ends as %s", result(o, "Firewall"))
+	}
+	w.wantRules(sshIn+" inline", allOut)
+	w.deploysRules(firewall(), allOut)
+}
+
 func TestARetainedRuleOutlivesThoseWhoSharedIt(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
