@@ -42,7 +42,9 @@ func objectsOf(state awssim.State, records []record.Record) []object {
 		o.owner = taggedOwner(o.fields)
 		for _, r := range records {
 			formerID := slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return r.TagsBehind && d.From.ID == o.owner })
-			if (o.owner == "" || o.owner == r.ID || formerID) && o.isAt(r.Physical) {
+			isRule := r.Type == "AWS::EC2::SecurityGroupIngress" || r.Type == "AWS::EC2::SecurityGroupEgress"
+			inheritsRule := isRule && !o.recorded // A shared rule keeps the tags of the resource that made it (S81).
+			if (o.owner == "" || o.owner == r.ID || formerID || inheritsRule) && o.isAt(r.Physical) {
 				o.owner = r.ID
 				o.recorded = true
 			}

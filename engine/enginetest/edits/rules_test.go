@@ -91,7 +91,10 @@ func (pl *player) checkStopped(change *app.Change, t template, before []object) 
 		if o.isAmong(after) {
 			continue
 		}
-		if !change.Plan.Any(deletesFirst) {
+		// An update gives a VPC another gateway by detaching the old one first, since it can have only one.
+		swapsGateway := o.fields["type"] == "AWS::EC2::VPCGatewayAttachment" &&
+			change.Plan.Any(func(it *plan.Item) bool { return it.ID == o.owner && it.Action == action.Update })
+		if !change.Plan.Any(deletesFirst) && !swapsGateway {
 			checkDeleteCameLast(o, after, t)
 		}
 		pl.checkNotExported(p, o)
