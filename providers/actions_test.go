@@ -92,7 +92,7 @@ func TestActionsIncludeThoseOfTheTable(t *testing.T) {
 }
 
 func TestNoTypeNeedsAnActionThatIAMDoesNotKnow(t *testing.T) {
-	list, err := os.ReadFile("unlisted_actions.txt")
+	list, err := os.ReadFile("aws/registry/unlisted_actions.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,24 +1,10 @@
 package providers
 
 import (
-	_ "embed"
 	"strings"
-	"sync"
+
+	"reclaim/providers/aws/registry"
 )
-
-//go:embed unlisted_actions.txt
-var unlistedText string
-
-// unlisted has the actions, in lower case, that the registry names and IAM does not know. IAM Access Analyzer reports each as an error.
-var unlisted = sync.OnceValue(func() map[string]bool {
-	actions := map[string]bool{"": true}
-	for line := range strings.Lines(unlistedText) {
-		if !strings.HasPrefix(line, "#") {
-			actions[strings.TrimSpace(line)] = true
-		}
-	}
-	return actions
-})
 
 // listedActions returns what IAM knows of the actions of a call, such as "create".
 //
@@ -27,7 +13,7 @@ var unlisted = sync.OnceValue(func() map[string]bool {
 func listedActions(call string, actions []string) (listed []string) {
 	for _, action := range actions {
 		switch {
-		case !unlisted()[strings.ToLower(action)]:
+		case !registry.IsUnlisted(action):
 			listed = append(listed, action)
 		case strings.HasPrefix(action, "apigateway:") && !onlyReads(call):
 			listed = append(listed, "apigateway:*")

@@ -150,7 +150,7 @@ func actionsOf(c *call, operation string) []string {
 	if typ, ok := registry.Lookup(c.str("TypeName")); ok && c.service == "cloudcontrolapi" {
 		actions = append(actions, typ.Handlers[handlerNames[operation]].Permissions...)
 	}
-	return actions
+	return slices.Concat(actions[:1], slices.DeleteFunc(actions[1:], registry.IsUnlisted))
 }
 
 // Action returns the IAM action that the request needs.
