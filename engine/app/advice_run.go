@@ -109,7 +109,8 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
 		return
 	}
-	if isDeploy && (wasApproved || retained) && !p.looksMoved() {
+	needsNewPlan := isDeploy && (wasApproved || retained)
+	if needsNewPlan && !p.looksMoved() {
 		advice.Add(planning)
 		return
 	}

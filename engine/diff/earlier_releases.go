@@ -29,7 +29,8 @@ func (w *walker) markAddedLater(p place) {
 	// about that param.
 	tracked := w.filledHas(keyCheck) && !w.filledHas(p.path.Top())
 	// Nobody can have set an immutable value later. Such a value is new only to our reads, as when its type has become native.
-	if !documented || !tracked || p.immutable || p.hidden() {
+	mayShowAddition := !p.immutable && !p.hidden()
+	if !documented || !tracked || !mayShowAddition {
 		return
 	}
 	var c change

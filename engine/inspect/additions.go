@@ -61,7 +61,8 @@ func (in *Inspection) isStackTag(f diff.Field) bool {
 	steps := f.Path.Steps()
 	key := steps[len(steps)-1].Name
 	ofStack := slices.ContainsFunc(in.stacks, func(s *stack) bool { return hasTag(s.Stack, key) })
-	return isTags(f.Path) && (ofStack || strings.HasPrefix(key, "aws:") || resource.IsMark(key))
+	isReserved := strings.HasPrefix(key, "aws:") || resource.IsMark(key)
+	return isTags(f.Path) && (ofStack || isReserved)
 }
 
 func hasTag(s *cfn.Stack, key string) bool {

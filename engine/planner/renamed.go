@@ -22,7 +22,8 @@ func (m *maker) blockRenamed(items []plan.Item) {
 		p, ok := m.env.Cloud.Provider(it.Type)
 		holdsKey := len(it.Key) > 0 && !it.FreesKey()
 		removes := it.Removal && it.Action != action.Blocked
-		if !ok || !removes || !holdsKey || p.Schema().Sharing != nil {
+		isUnshared := ok && p.Schema().Sharing == nil // Two IDs may have a shared object at once (S81).
+		if !isUnshared || !removes || !holdsKey {
 			continue
 		}
 		same := wanted()[p.Schema().Claim(m.stack.Scope, it.Key)]

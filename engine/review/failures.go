@@ -111,7 +111,8 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 // checkPlace finds a new object that cannot exist beside one which only the clean-up deletes, such as a second policy of a bucket.
 func (f *forecaster) checkPlace(r *row, changing []*row) {
 	makesObject := r.Action == action.Create || r.Action == action.Replace
-	if !makesObject || r.schema == nil || r.next == nil || r.Outlook.WouldFail() {
+	isKnown := r.schema != nil && r.next != nil
+	if !makesObject || !isKnown || r.Outlook.WouldFail() {
 		return
 	}
 	for _, other := range changing {

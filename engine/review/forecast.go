@@ -96,12 +96,12 @@ func (f *forecaster) beginPlan() {
 }
 
 // item judges one resource of the new template. Those that it uses have their rows already. It returns nil if the resource neither
-// exists nor would, as under a condition that depends on a NoEcho value.
+// exists nor would.
 func (f *forecaster) item(next *template.Resource) *row {
 	r := f.newRow(next.ID, next)
 	_, exists := f.believed[r.ID]
 	switch {
-	case !exists && r.old != nil && f.top.Stable() && f.compareRow(r) == nil && f.changes[r.ID].Action == "":
+	case !exists && f.staysLeftOut(r):
 		return nil
 	case !exists:
 		f.create(r)
@@ -118,6 +118,14 @@ func (f *forecaster) item(next *template.Resource) *row {
 		f.annotate(r)
 	}
 	return r
+}
+
+// staysLeftOut reports whether the last deploy has passed over a resource that nobody has edited since, as under a condition that
+// depends on a NoEcho value.
+func (f *forecaster) staysLeftOut(r *row) bool {
+	wasPassedOver := r.old != nil && f.top.Stable()
+	isInChangeSet := f.changes[r.ID].Action != ""
+	return wasPassedOver && !isInChangeSet && f.compareRow(r) == nil
 }
 
 func (f *forecaster) newRow(id string, next *template.Resource) *row {
