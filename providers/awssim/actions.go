@@ -21,6 +21,7 @@ type Action struct {
 func (s *Server) Do(a Action) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.advanceStacks(s.cfg.Now())
 	return s.act(a, &call{account: s.cfg.Account, region: s.cfg.Region})
 }
 

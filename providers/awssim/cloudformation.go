@@ -13,7 +13,7 @@ import (
 const (
 	stackType = "AWS::CloudFormation::Stack"
 	stackPage = 100
-	stackWork = 2 * time.Second // of an update or a delete; scaled
+	stackWork = 2 * time.Second // of an import, an update or a delete; scaled
 )
 
 func stackOperations() []operation {
@@ -88,16 +88,13 @@ func (s *Server) stack(c *call) (*Resource, *failure) {
 	return nil, invalid(c.service, "Stack with id %s does not exist", name)
 }
 
-// stackStatus returns a stack's status by the cloud's clock, since updates and deletes take time.
+// stackStatus returns a stack's status by the cloud's clock, since a delete takes time.
 func stackStatus(r *Resource, now time.Time) string {
-	updated, _ := time.Parse(time.RFC3339Nano, models.Text(r.Parts, "UpdatedAt")) // zero if it never was
 	switch {
 	case !r.exists(now):
 		return "DELETE_COMPLETE"
 	case !r.GoneAt.IsZero():
 		return "DELETE_IN_PROGRESS"
-	case now.Before(updated):
-		return "UPDATE_IN_PROGRESS"
 	}
 	return models.Text(r.Model, "StackStatus")
 }
@@ -133,6 +130,9 @@ func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
 		"Parameters":                  parameters,
 		"Outputs":                     outputs,
 		"ParentId":                    r.Parts["ParentId"],
+		"ChangeSetId":                 r.Parts["ChangeSetId"],
+		"RoleARN":                     r.Parts["RoleARN"],
+		"Tags":                        tagList(asObject(r.Parts["Tags"]), "Key", "Value"),
 		"EnableTerminationProtection": orText(r.Parts["Protected"], "false"),
 		"RollbackConfiguration":       rollbackConfiguration(r),
 	}}}, nil
@@ -195,8 +195,8 @@ func (s *Server) deleteStack(c *call) (any, *failure) {
 	case r == nil || !r.GoneAt.IsZero():
 	case r.Parts["Protected"] == any("true"):
 		return nil, invalid(c.service, "Stack [%s] cannot be deleted while TerminationProtection is enabled", r.Model["StackName"])
-	case stackStatus(r, c.now) == "UPDATE_IN_PROGRESS":
-		return nil, invalid(c.service, "Stack [%s] cannot be deleted while in status UPDATE_IN_PROGRESS", r.Model["StackName"])
+	case stackStatus(r, c.now) == "UPDATE_IN_PROGRESS", stackStatus(r, c.now) == "IMPORT_IN_PROGRESS":
+		return nil, invalid(c.service, "Stack [%s] cannot be deleted while in status %s", r.Model["StackName"], stackStatus(r, c.now))
 	case !s.isImported(c, r):
 		s.dropStack(c, r)
 	}
@@ -268,7 +268,17 @@ func (s *Server) describeType(c *call) (any, *failure) {
 		"TypeName":         name,
 		"Schema":           string(schema),
 		"Visibility":       "PUBLIC",
-		"ProvisioningType": "FULLY_MUTABLE",
+		"ProvisioningType": provisioningType(typeOf(name)),
 		"Arn":              "arn:aws:cloudformation:" + c.region + "::type/resource/" + name,
 	}, nil
+}
+
+func provisioningType(t *registry.Type) string {
+	if !t.Managed() {
+		return "NON_PROVISIONABLE"
+	}
+	if _, updates := t.Handlers["update"]; !updates {
+		return "IMMUTABLE"
+	}
+	return "FULLY_MUTABLE"
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -45,7 +46,7 @@ func (s *Server) changeSet(c *call) (*Resource, map[string]any, *failure) {
 	for _, r := range s.resources(c, stackType) {
 		for _, part := range r.Parts {
 			set := asObject(part)
-			byName := r == named && set["ChangeSetName"] == any(name)
+			byName := r == named && set["ChangeSetName"] == any(name) && set["Execution"] == nil
 			if byName || set["ChangeSetId"] == any(name) {
 				return r, set, nil
 			}
@@ -71,64 +72,111 @@ func (s *Server) templateOf(c *call) (string, *failure) {
 	return "", invalid(c.service, "TemplateURL must reference a valid S3 object to which you have access.")
 }
 
-// createChangeSet of type CREATE also makes an empty stack, which stays until it is deleted.
+// createChangeSet makes an empty stack for a change set that would create one. That stack stays until it is deleted.
 func (s *Server) createChangeSet(c *call) (any, *failure) {
 	name := c.need("ChangeSetName", stackNameShape)
-	kind := c.enum("ChangeSetType", "UPDATE", "CREATE", "UPDATE")
-	if kind == "CREATE" {
+	kind := c.enum("ChangeSetType", "UPDATE", "CREATE", "UPDATE", "IMPORT")
+	r, _ := s.stack(c) // refuseChangeSet judges a missing one
+	if kind == "CREATE" || (kind == "IMPORT" && r == nil) {
 		c.need("StackName", stackNameShape)
 	}
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
 	body, f := s.templateOf(c)
-	f = cmp.Or(f, checkIAM(c, body))
-	if f != nil {
-		return nil, f
-	}
-	r, f := s.stack(c)
-	switch {
-	case kind == "CREATE" && r == nil:
-		r, f = s.createModel(c, stackType, map[string]any{"StackName": c.str("StackName")}, nil)
-		if f == nil {
-			r.Model["StackStatus"] = "REVIEW_IN_PROGRESS"
-		}
-	case kind == "CREATE" && r.Model["StackStatus"] != "REVIEW_IN_PROGRESS":
-		f = invalid(c.service, "Stack [%s] already exists and cannot be created again with the changeSet [%s].", c.str("StackName"), name)
-	case kind == "UPDATE" && r != nil && !takesUpdate(r, c.now):
-		f = invalid(c.service, "Stack:%s is in %s state and can not be updated.", r.ID, stackStatus(r, c.now))
-	case r != nil && r.Parts[changeSetPrefix+name] != nil:
-		f = reject("AlreadyExistsException", "ChangeSet %s already exists", name)
-	}
+	f = cmp.Or(f, checkIAM(c, body), refuseChangeSet(c, r, kind, name))
 	if f != nil {
 		return nil, f
 	}
 	id := fmt.Sprintf("arn:aws:cloudformation:%s:%s:changeSet/%s/%s", c.region, c.account, name, requestID())
-	set := map[string]any{"ChangeSetName": name, "ChangeSetId": id, "Original": body, "Status": "CREATE_COMPLETE"}
-	processed, err := s.transform(c, body)
-	if err != nil {
-		set["Status"] = "FAILED"
-		set["StatusReason"] = err.Error()
-	} else {
-		set["Processed"] = processed
+	set := map[string]any{
+		"ChangeSetName": name,
+		"ChangeSetId":   id,
+		"Type":          kind,
+		"Original":      body,
+		"Status":        "CREATE_COMPLETE",
+		"CreationTime":  c.now.UTC().Format(time.RFC3339Nano),
+		"Capabilities":  c.params["Capabilities"],
+		"RoleARN":       c.params["RoleARN"],
 	}
-	if kind == "CREATE" {
-		set["Parameters"] = stackParameters(c, nil)
-		set["Capabilities"] = c.params["Capabilities"]
+	if f := s.fillChangeSet(c, r, set); f != nil {
+		return nil, f
 	}
-	if err == nil && kind == "UPDATE" {
-		template, _ := models.Decode(processed) // invalid JSON has no resources
-		s.compareStack(c, r, set, template, stackParameters(c, asObject(r.Parts["Parameters"])))
+	if r == nil {
+		r, f = s.createModel(c, stackType, map[string]any{"StackName": c.str("StackName")}, nil)
+		if f != nil {
+			return nil, f
+		}
+		r.Model["StackStatus"] = "REVIEW_IN_PROGRESS"
 	}
 	set["Parameters"] = stackParameters(c, asObject(r.Parts["Parameters"]))
+	set["Tags"] = stackTagsOf(c, r)
 	r.Parts = merged(r.Parts, map[string]any{changeSetPrefix + name: set})
 	return tree{"Id": id, "StackId": r.ID}, nil
 }
 
-// takesUpdate reports whether a stack is at rest, in a state that allows an update.
-func takesUpdate(stack *Resource, now time.Time) bool {
-	status := stackStatus(stack, now)
-	return status == "CREATE_COMPLETE" || status == "UPDATE_COMPLETE" || status == "UPDATE_ROLLBACK_COMPLETE"
+// refuseChangeSet refuses a change set that does not suit the stack, which is nil if there is none.
+func refuseChangeSet(c *call, stack *Resource, kind, name string) *failure {
+	if kind == "IMPORT" && c.str("IncludeNestedStacks") == "true" {
+		return invalid(c.service, "IncludeNestedStacks is not supported for changeSet type: IMPORT")
+	}
+	if stack == nil && kind == "UPDATE" {
+		return invalid(c.service, "Stack with id %s does not exist", c.str("StackName"))
+	}
+	if stack == nil {
+		return nil
+	}
+	status := stackStatus(stack, c.now)
+	awaitsFirst := status == "REVIEW_IN_PROGRESS" && kind != "UPDATE"
+	switch {
+	case kind == "CREATE" && !awaitsFirst:
+		return invalid(c.service, "Stack [%s] already exists and cannot be created again with the changeSet [%s].", c.str("StackName"), name)
+	case !awaitsFirst && !slices.Contains(updatableStatuses, status):
+		return invalid(c.service, "Stack:%s is in %s state and can not be updated.", stack.ID, status)
+	case stack.Parts[changeSetPrefix+name] != nil:
+		return reject("AlreadyExistsException", "ChangeSet %s already exists", name)
+	}
+	return nil
+}
+
+var updatableStatuses = []string{"CREATE_COMPLETE", "UPDATE_COMPLETE", "UPDATE_ROLLBACK_COMPLETE", "IMPORT_COMPLETE", "IMPORT_ROLLBACK_COMPLETE"}
+
+// fillChangeSet expands a change set's template, and works out its changes. stack is nil if there is none yet.
+func (s *Server) fillChangeSet(c *call, stack *Resource, set map[string]any) *failure {
+	processed, err := s.transform(c, models.Text(set, "Original"))
+	if err != nil {
+		failChangeSet(set, err.Error())
+		return nil
+	}
+	set["Processed"] = processed
+	if set["Type"] == any("CREATE") {
+		return nil
+	}
+	template, _ := models.Decode(processed) // invalid JSON has no resources
+	for _, name := range sortedKeys(stackParameters(c, nil)) {
+		if asObject(template["Parameters"])[name] == nil {
+			return invalid(c.service, "Parameters: [%s] do not exist in the template", name)
+		}
+	}
+	if set["Type"] == any("UPDATE") {
+		s.compareStack(c, stack, set, template, stackParameters(c, asObject(stack.Parts["Parameters"])))
+		return nil
+	}
+	p, f := s.planImport(c, stack, template)
+	if f != nil {
+		return f
+	}
+	if p.problem != nil {
+		failChangeSet(set, p.problem.Error())
+	}
+	set["Identifiers"] = p.identifiers
+	set["Changes"] = p.changes
+	return nil
+}
+
+func failChangeSet(set map[string]any, reason string) {
+	set["Status"] = "FAILED"
+	set["StatusReason"] = reason
 }
 
 // transform runs a template's macros: the inner ones first, then those of its Transform section.
@@ -208,9 +256,8 @@ func (s *Server) describeChangeSet(c *call) (any, *failure) {
 	out["StatusReason"] = set["StatusReason"]
 	template, _ := models.Decode(models.Text(set, "Processed")) // a failed one has none
 	out["Parameters"] = shownParameters(asObject(set["Parameters"]), template)
-	if set["Status"] == "CREATE_COMPLETE" {
-		out["ExecutionStatus"] = "AVAILABLE"
-	}
+	out["Tags"] = tagList(asObject(set["Tags"]), "Key", "Value")
+	out["ExecutionStatus"] = executionStatus(set)
 	return withChanges(c, out, set)
 }
 

@@ -54,8 +54,9 @@ func policyRefuses(r *Resource, changes map[string]any) bool {
 	for _, item := range several(policy, "Statement") {
 		statement := asObject(item)
 		denies := statement["Effect"] == any("Deny") && statement["Condition"] == nil && covers(statement, "Action", "Update:Modify")
-		for id := range changes {
-			if denies && covers(statement, "Resource", "LogicalResourceId/"+id) {
+		for id, change := range changes {
+			modifies := asObject(change)["Action"] == any("Modify")
+			if denies && modifies && covers(statement, "Resource", "LogicalResourceId/"+id) {
 				return true
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// The simulated CloudFormation never fails by itself, and keeps no events. A history is scripted beside the real objects of a stack.
+// The simulated CloudFormation keeps events only of imports and updates. Any other history is scripted beside the real objects of a stack.
 
 // StackEvent is one scripted event.
 type StackEvent struct {
@@ -227,9 +227,22 @@ func (s *Server) describeStackResources(c *call) (any, *failure) {
 	return nil, invalid(c.service, "Stack for %s does not exist", physical)
 }
 
-// listChangeSets serves only what RefuseChangeSet scripted.
+// listChangeSets lists those that are not executed, and what RefuseChangeSet scripted.
 func (s *Server) listChangeSets(_ *call, r *Resource) (any, *failure) {
 	var summaries []any
+	for _, part := range sortedKeys(r.Parts) {
+		if set := asObject(r.Parts[part]); set["ChangeSetName"] != nil && set["Execution"] == nil {
+			summaries = append(summaries, tree{
+				"StackId":         r.ID,
+				"ChangeSetId":     set["ChangeSetId"],
+				"ChangeSetName":   set["ChangeSetName"],
+				"Status":          set["Status"],
+				"StatusReason":    set["StatusReason"],
+				"ExecutionStatus": executionStatus(set),
+				"CreationTime":    set["CreationTime"],
+			})
+		}
+	}
 	if set := asObject(r.Parts["Refused"]); set != nil {
 		summaries = append(summaries, tree{
 			"ChangeSetId":   r.ID + "/refused",
@@ -242,7 +255,11 @@ func (s *Server) listChangeSets(_ *call, r *Resource) (any, *failure) {
 	return tree{"Summaries": summaries}, nil
 }
 
+// describeEvents has events only for what RefuseChangeSet scripted.
 func (s *Server) describeEvents(c *call) (any, *failure) {
+	if _, set, _ := s.changeSet(c); set != nil {
+		return tree{}, nil
+	}
 	r, err := s.nestedStack(c, strings.TrimSuffix(c.str("ChangeSetName"), "/refused"), nil)
 	if err != nil {
 		return nil, invalid(c.service, "ChangeSet does not exist")

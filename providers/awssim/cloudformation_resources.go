@@ -27,7 +27,7 @@ var stackedTypes = map[string]stackedType{
 	"AWS::S3::Bucket":       {"s3", "Bucket", "BucketName", "arn:aws:s3:::%[3]s"},
 }
 
-// create returns what Ref and Fn::GetAtt give. A custom resource's handler is not called: its attributes are its properties.
+// create returns what Ref and Fn::GetAtt give. A new stack calls no custom resource's handler: the attributes are the properties.
 func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]any) {
 	name := strings.ToLower(fmt.Sprintf("%.24s-%.24s-%s", r.stack.Model["StackName"], id, randomHex(6)))
 	t, own := stackedTypes[typ]
@@ -44,11 +44,12 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case typ == stackType:
 		return r.createNested(name, p)
 	case typ == "AWS::IAM::Policy":
-		for _, role := range texts(p["Roles"]) {
-			r.putRolePolicy(role, p)
-		}
+		r.createInlinePolicy(p)
 		return name, nil
-	case strings.HasPrefix(typ, "Custom::"), typ == "AWS::CDK::Metadata":
+	case policyHolders[typ].typ != "":
+		r.setHeldPolicy(typ, p, string(mustJSON(p["PolicyDocument"])))
+		return name, nil
+	case isCustom(typ), typ == "AWS::CDK::Metadata":
 		return name, p
 	case typeOf(typ) == nil:
 		return name, asObject(r.fail("unrecognized resource type %s", typ))
@@ -67,11 +68,7 @@ func (r *stackRun) do(service, op string, params map[string]any, tags map[string
 
 // createOwn creates a resource through its service's own operations, with the tags that CloudFormation adds.
 func (r *stackRun) createOwn(t stackedType, id, name string, p map[string]any) {
-	tags := map[string]string{
-		"aws:cloudformation:stack-id":   r.stack.ID,
-		"aws:cloudformation:logical-id": id,
-		"aws:cloudformation:stack-name": models.Text(r.stack.Model, "StackName"),
-	}
+	tags := r.ownerTags(id)
 	for key, text := range tagPairs(several(p, "Tags")) {
 		tags[key] = fmt.Sprint(text)
 	}
@@ -133,6 +130,38 @@ func (r *stackRun) createRole(name string, p map[string]any, tags map[string]str
 	}
 }
 
+// createInlinePolicy refuses to overwrite a policy, although IAM itself would.
+func (r *stackRun) createInlinePolicy(p map[string]any) {
+	name := models.Text(p, "PolicyName")
+	for _, holder := range texts(p["Roles"]) {
+		if role := r.s.findRole(r.c.account, holder); role != nil && role.Inline[name] != "" {
+			r.fail("The policy %s already exists on the role %s.", name, holder)
+			return
+		}
+	}
+	for _, holder := range texts(p["Roles"]) {
+		r.putRolePolicy(holder, p)
+	}
+}
+
+// policyHolders has, for a type that only sets the policy of other objects, their type and the property that lists them.
+var policyHolders = map[string]struct{ typ, property string }{
+	"AWS::SQS::QueuePolicy": {queueType, "Queues"},
+	"AWS::SNS::TopicPolicy": {topicType, "Topics"},
+}
+
+// setHeldPolicy overwrites the policy of queues or topics. An empty document removes it.
+func (r *stackRun) setHeldPolicy(typ string, p map[string]any, document string) {
+	for _, id := range texts(p[policyHolders[typ].property]) {
+		holder := r.s.resource(r.c, policyHolders[typ].typ, id)
+		if holder != nil {
+			holder.Parts = merged(holder.Parts, map[string]any{"Policy": document})
+		} else if document != "" {
+			r.fail("%s does not exist", id)
+		}
+	}
+}
+
 func (r *stackRun) putRolePolicy(role string, policy map[string]any) {
 	r.do("iam", "PutRolePolicy", map[string]any{
 		"RoleName":       role,
@@ -183,7 +212,7 @@ func (s *Server) dropStack(c *call, stack *Resource) {
 	order := texts(stack.Parts["Order"])
 	for _, id := range slices.Backward(order) {
 		if !strings.HasPrefix(models.Text(asObject(run.section("Resources")[id]), "DeletionPolicy"), "Retain") {
-			run.delete(run.resource(id))
+			run.delete(id, run.resource(id))
 		}
 	}
 	switch {
@@ -196,13 +225,22 @@ func (s *Server) dropStack(c *call, stack *Resource) {
 	}
 }
 
-// delete removes one resource that the stack made, wherever the simulated cloud keeps its type.
-func (r *stackRun) delete(made map[string]any) {
+// delete removes one of the stack's resources, wherever the simulated cloud keeps its type.
+func (r *stackRun) delete(id string, made map[string]any) {
 	typ := models.Text(made, "Type")
 	ref := models.Text(made, "Ref")
 	t := stackedTypes[typ]
-	generic := r.s.resource(r.c, typ, ref)
+	object := cmp.Or(r.objectOf(made), &stackObject{})
+	generic := object.generic
 	switch {
+	case made["Handled"] != nil:
+		r.askHandler("Delete", id, made)
+	case policyHolders[typ].typ != "":
+		r.setHeldPolicy(typ, asObject(made["Properties"]), "")
+	case object.remove.Op != "":
+		r.do(object.remove.Service, object.remove.Op, object.remove.Params, nil)
+	case typ == "AWS::Events::Rule" && generic == nil:
+		r.s.state.Rules = slices.DeleteFunc(r.s.state.Rules, func(rule *Rule) bool { return rule.arn() == made["Identifier"] })
 	case t.noun == "Role":
 		r.s.state.Roles = slices.DeleteFunc(r.s.state.Roles, func(role *Role) bool {
 			return role.Account == r.c.account && role.Name == ref

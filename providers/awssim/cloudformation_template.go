@@ -2,6 +2,8 @@ package awssim
 
 import (
 	"cmp"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -11,16 +13,19 @@ import (
 
 var subVariable = pattern(`\$\{[^}]+\}`)
 
-// stackRun evaluates a stack's template. It knows Ref, Fn::GetAtt, Fn::Join, Fn::ImportValue, Fn::Sub of a text, and conditions.
+// stackRun evaluates a stack's template. It knows conditions, and the functions that [stackRun.function] lists.
 type stackRun struct {
 	s          *Server
 	c          *call
 	stack      *Resource
 	template   map[string]any
 	parameters map[string]any
-	creates    bool     // a reference to a missing resource creates it
-	deciding   []string // the conditions that are being evaluated
+	creates    bool           // a reference to a missing resource creates it
+	deciding   []string       // the conditions that are being evaluated
+	imports    map[string]any // the identifiers of the missing resources that exist already
+	work       map[string]any // of the change set that is being executed; nil while a stack is created
 	err        error
+	culprit    string // the resource that has caused err, if any
 }
 
 // buildStack expands a template, and makes a stack of it.
@@ -41,28 +46,48 @@ func (s *Server) fillStack(c *call, r *Resource, original string, parameters map
 	run := s.newStackRun(c, r, stackTemplate(r), parameters)
 	run.creates = true
 	r.Parts = properties{"Original": original, "Parameters": run.parameters, "Resources": map[string]any{}}
-	for _, id := range sortedKeys(run.section("Resources")) {
-		if run.applies(asObject(run.section("Resources")[id])) {
-			run.resource(id)
-		}
-	}
-	for _, key := range sortedKeys(run.section("Outputs")) {
-		if !run.applies(asObject(run.section("Outputs")[key])) {
-			continue
-		}
-		o := asObject(run.eval(run.section("Outputs")[key]))
-		name := asObject(o["Export"])["Name"]
-		if name != nil && s.export(c, fmt.Sprint(name)) != nil {
-			run.fail("export with name %v is already exported", name)
-			break
-		}
-		run.note("Outputs", map[string]any{"OutputKey": key, "OutputValue": o["Value"], "ExportName": name})
-	}
+	run.addResources()
+	run.setOutputs()
+	run.setStackTags(stackTagsOf(c, r))
 	r.Model["StackStatus"] = "CREATE_COMPLETE"
 	if run.err != nil {
 		r.Model["StackStatus"] = "CREATE_FAILED"
 	}
 	return run.err
+}
+
+// addResources creates or imports the resources that the stack lacks.
+func (r *stackRun) addResources() {
+	for _, id := range sortedKeys(r.section("Resources")) {
+		if r.applies(asObject(r.section("Resources")[id])) {
+			r.resource(id)
+		}
+	}
+}
+
+// setOutputs evaluates the outputs. An export must have a free name, and keeps its value while another stack imports it.
+func (r *stackRun) setOutputs() {
+	former := exportsOf(r.stack)
+	delete(r.stack.Parts, "Outputs")
+	for _, key := range sortedKeys(r.section("Outputs")) {
+		if !r.applies(asObject(r.section("Outputs")[key])) {
+			continue
+		}
+		o := asObject(r.eval(r.section("Outputs")[key]))
+		name := asObject(o["Export"])["Name"]
+		if name != nil && r.s.export(r.c, fmt.Sprint(name)) != nil {
+			r.fail("export with name %v is already exported", name)
+			break
+		}
+		r.note("Outputs", map[string]any{"OutputKey": key, "OutputValue": o["Value"], "ExportName": name})
+	}
+	for _, item := range former {
+		was := item.(tree)
+		stays := fmt.Sprint(r.s.export(r.c, fmt.Sprint(was["Name"]))["Value"]) == fmt.Sprint(was["Value"])
+		if users := r.s.importers(r.c, was["Name"]); len(users) > 0 && !stays {
+			r.fail("export %v cannot be updated as it is in use by %v", was["Name"], users[0])
+		}
+	}
 }
 
 func (s *Server) newStackRun(c *call, stack *Resource, template, given map[string]any) *stackRun {
@@ -129,12 +154,24 @@ func (r *stackRun) function(name string, arg any) any {
 	case name == "Fn::Join" && len(list) == 2:
 		return strings.Join(texts(list[1]), fmt.Sprint(list[0]))
 	case name == "Fn::Sub" && text != "":
-		return subVariable().ReplaceAllStringFunc(text, func(v string) string {
-			if literal, escaped := strings.CutPrefix(v, "${!"); escaped {
-				return "${" + literal
-			}
-			return fmt.Sprint(r.reference(v[2 : len(v)-1]))
-		})
+		return r.substitute(text, nil)
+	case name == "Fn::Sub" && len(list) == 2:
+		return r.substitute(fmt.Sprint(list[0]), asObject(list[1]))
+	case name == "Fn::Split" && len(list) == 2:
+		return anyList(strings.Split(fmt.Sprint(list[1]), fmt.Sprint(list[0])))
+	case name == "Fn::Select" && len(list) == 2:
+		if items, _ := list[1].([]any); number(list[0]) >= 0 && number(list[0]) < len(items) {
+			return items[number(list[0])]
+		}
+	case name == "Fn::FindInMap" && len(list) == 3:
+		mapping := asObject(r.section("Mappings")[fmt.Sprint(list[0])])
+		if v := asObject(mapping[fmt.Sprint(list[1])])[fmt.Sprint(list[2])]; v != nil {
+			return v
+		}
+	case name == "Fn::GetAZs":
+		return []any{r.c.region + "a", r.c.region + "b", r.c.region + "c"}
+	case name == "Fn::Base64":
+		return base64.StdEncoding.EncodeToString([]byte(text))
 	case name == "Fn::ImportValue":
 		if e := r.s.export(r.c, text); e != nil {
 			if r.creates { // a change set imports nothing yet
@@ -144,6 +181,20 @@ func (r *stackRun) function(name string, arg any) any {
 		}
 	}
 	return r.fail("the simulated cloud cannot evaluate %s of %v", name, arg)
+}
+
+// substitute is Fn::Sub.
+func (r *stackRun) substitute(text string, variables map[string]any) string {
+	return subVariable().ReplaceAllStringFunc(text, func(v string) string {
+		if literal, escaped := strings.CutPrefix(v, "${!"); escaped {
+			return "${" + literal
+		}
+		name := v[2 : len(v)-1]
+		if own, given := variables[name]; given {
+			return fmt.Sprint(own)
+		}
+		return fmt.Sprint(r.reference(name))
+	})
 }
 
 // reference reads a parameter of an SSM type afresh each time, as CloudFormation does in each operation.
@@ -200,9 +251,31 @@ func (r *stackRun) resource(id string) map[string]any {
 	}
 	made["Properties"] = r.eval(declared["Properties"])
 	if r.err == nil {
-		own := merged(asObject(r.eval(made["Properties"])), nil) // a copy, because create edits it
-		made["Ref"], made["Attributes"] = r.create(id, models.Text(declared, "Type"), own)
-		r.note("Order", id)
+		r.provide(id, made)
+	}
+	if r.err != nil && r.culprit == "" {
+		r.culprit = id
+	}
+	if errors.Is(r.err, errAwaitsHandler) { // the next round begins this resource again
+		delete(all, id)
 	}
 	return made
+}
+
+// provide imports or creates the object of a resource whose properties are evaluated.
+func (r *stackRun) provide(id string, made map[string]any) {
+	typ := models.Text(made, "Type")
+	switch {
+	case r.imports[id] != nil:
+		r.adopt(made, models.Text(r.imports, id))
+	case r.work != nil && isCustom(typ):
+		r.createCustom(id, made)
+	default:
+		own := merged(asObject(r.eval(made["Properties"])), nil) // a copy, because create edits it
+		made["Ref"], made["Attributes"] = r.create(id, typ, own)
+	}
+	// A stack that fails to be created stays, and its delete removes what was half made. An update rolls back instead.
+	if r.err == nil || r.work == nil {
+		r.note("Order", id)
+	}
 }

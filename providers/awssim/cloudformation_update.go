@@ -2,10 +2,7 @@ package awssim
 
 import (
 	"bytes"
-	"maps"
 	"slices"
-	"strings"
-	"time"
 
 	"reclaim/providers/awssim/models"
 )
@@ -22,15 +19,15 @@ func (s *Server) compareStack(c *call, stack *Resource, set, template, parameter
 		}
 	}
 	for id, change := range changes {
-		addAttributeUses(asObject(change), asObject(run.section("Resources")[id]), changes)
+		if asObject(change)["Action"] == any("Modify") {
+			addAttributeUses(asObject(change), asObject(run.section("Resources")[id]), changes)
+		}
 	}
 	set["Changes"] = changes
 	if run.err != nil {
-		set["Status"] = "FAILED"
-		set["StatusReason"] = run.err.Error()
-	} else if len(changes) == 0 {
-		set["Status"] = "FAILED"
-		set["StatusReason"] = "The submitted information didn't contain changes."
+		failChangeSet(set, run.err.Error())
+	} else if len(changes) == 0 && !run.changesOutputs() && !run.changesTags() {
+		failChangeSet(set, "The submitted information didn't contain changes.")
 	}
 }
 
@@ -67,11 +64,11 @@ func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 	if was == nil && now == nil {
 		return nil
 	}
-	if was == nil || now == nil {
+	if was == nil {
+		return map[string]any{"Action": "Add", "ResourceType": now["Type"]}
+	}
+	if now == nil {
 		set["ChangesResources"] = true
-		if was == nil {
-			return map[string]any{"Action": "Add"}
-		}
 		return map[string]any{"Action": "Remove"}
 	}
 	change := map[string]any{
@@ -80,7 +77,7 @@ func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 		"PhysicalResourceId": made["Ref"],
 		"Replacement":        "False",
 	}
-	add := func(attribute string, name any, evaluation, source string) {
+	add := func(attribute string, name any, evaluation string, source any) {
 		recreation := recreationFor(models.Text(now, "Type"), name)
 		if recreation == "Always" {
 			change["Replacement"] = "True"
@@ -106,6 +103,9 @@ func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 			add("Properties", name, "Static", "DirectModification")
 			set["ChangesResources"] = true
 		}
+	}
+	if t := typeOf(models.Text(now, "Type")); t != nil && t.Tags.Property != "" && r.changesTags() {
+		add("Tags", nil, "Static", nil)
 	}
 	if child := r.s.resource(r.c, stackType, models.Text(made, "Ref")); child != nil {
 		add("Properties", nil, "Dynamic", "Automatic")
@@ -154,40 +154,15 @@ func withChanges(c *call, out tree, set map[string]any) (any, *failure) {
 	return withNextToken(out, next), nil
 }
 
-// executeChangeSet creates a stack, or changes its policies and metadata. It refuses to change resources.
-func (s *Server) executeChangeSet(c *call) (any, *failure) {
-	r, set, f := s.changeSet(c)
-	switch {
-	case f != nil:
-		return nil, f
-	case set["Status"] != any("CREATE_COMPLETE") || set["Polled"] == nil || set["Processed"] == nil:
-		return nil, reject("InvalidChangeSetStatus", "ChangeSet [%s] cannot be executed", set["ChangeSetId"])
-	case r.Model["StackStatus"] == any("REVIEW_IN_PROGRESS"):
-		c.params["Capabilities"] = set["Capabilities"] // for nested stacks
-		r.Model["TemplateBody"] = set["Processed"]
-		if err := s.fillStack(c, r, models.Text(set, "Original"), asObject(set["Parameters"])); err != nil {
-			return nil, invalid(c.service, "%v", err)
-		}
-		return tree{}, nil
-	case set["Changes"] == nil || set["ChangesResources"] != nil:
-		return nil, invalid(c.service, "The simulated cloud executes only change sets that leave the resources as they are.")
-	}
-	maps.DeleteFunc(r.Parts, func(part string, _ any) bool { return strings.HasPrefix(part, changeSetPrefix) })
-	if policyRefuses(r, asObject(set["Changes"])) {
-		r.Model["StackStatus"] = "UPDATE_ROLLBACK_COMPLETE"
-		return tree{}, nil
-	}
-	r.Model["TemplateBody"] = set["Processed"]
-	r.Model["StackStatus"] = "UPDATE_COMPLETE"
-	r.Parts["Original"] = set["Original"]
-	r.Parts["UpdatedAt"] = c.now.Add(s.scaled(stackWork)).Format(time.RFC3339Nano)
-	return tree{}, nil
-}
-
+// deleteChangeSet refuses one that was executed.
 func (s *Server) deleteChangeSet(c *call) (any, *failure) {
 	r, set, f := s.changeSet(c)
-	if f == nil {
-		delete(r.Parts, changeSetPrefix+models.Text(set, "ChangeSetName"))
+	if f != nil {
+		return nil, f
 	}
-	return tree{}, f
+	if set["Execution"] != nil {
+		return nil, reject("InvalidChangeSetStatus", "Cannot delete ChangeSet in execution status %s", set["Execution"])
+	}
+	delete(r.Parts, changeSetPrefix+models.Text(set, "ChangeSetName"))
+	return tree{}, nil
 }

@@ -70,8 +70,12 @@ func (r *CustomRequest) Answer(members map[string]any) {
 	r.Put(mustJSON(answer))
 }
 
-// Put uploads to the ResponseURL and logs a refusal. Whatever host the URL names, the upload goes to this cloud's S3.
+// Put uploads to the ResponseURL and logs a refusal. Whatever host the URL names, the upload stays in this cloud.
 func (r *CustomRequest) Put(body []byte) {
+	if strings.HasPrefix(r.ResponseURL, stackResponseURL) {
+		r.server.answerStack(r, body)
+		return
+	}
 	put, err := http.NewRequest(http.MethodPut, r.ResponseURL, bytes.NewReader(body))
 	if err != nil {
 		r.Log("the ResponseURL is not a URL")

@@ -33,6 +33,7 @@ const (
 	NeverReady     FaultKind = "never-ready"  // executes; the function that was created or changed, or the rollout that was started, fails
 
 	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
+	// On ExecuteChangeSet, HandlerFails rolls an import or an update back before it has done anything, and HalfMade after it has done all.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
 	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left
 	HalfMadeUnnamed FaultKind = "half-made-unnamed" // the same without the identifier

@@ -1,6 +1,8 @@
 package awssim
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 
 	"reclaim/providers/awssim/models"
@@ -11,7 +13,8 @@ const secretType = "AWS::SecretsManager::Secret"
 func secretOperations() []operation {
 	return []operation{
 		{"CreateSecret", []string{"Name"}, (*Server).createSecret},
-		{"GetSecretValue", []string{"SecretId"}, (*Server).getSecretValue},
+		{"GetSecretValue", []string{"SecretId"}, on((*Server).secret, (*Server).getSecretValue)},
+		{"DescribeSecret", []string{"SecretId"}, on((*Server).secret, (*Server).describeSecret)},
 	}
 }
 
@@ -31,7 +34,7 @@ func (s *Server) createSecret(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	return map[string]any{"ARN": r.ID, "Name": name, "VersionId": requestID()}, nil
+	return map[string]any{"ARN": r.ID, "Name": name, "VersionId": secretVersion(r)}, nil
 }
 
 // secretSuffixLength is the length of the random end of a secret's ARN, with its hyphen.
@@ -46,7 +49,8 @@ func isSecretNamed(r *Resource, id string) bool {
 	return end > 0 && r.ID[:end] == id
 }
 
-func (s *Server) getSecretValue(c *call) (any, *failure) {
+// secret finds the secret that a call names. A generated value is made on its first use.
+func (s *Server) secret(c *call) (*Resource, *failure) {
 	id := c.need("SecretId", newShape(1, 2048, `.+`))
 	if f := c.violations(); f != nil {
 		return nil, f
@@ -60,6 +64,24 @@ func (s *Server) getSecretValue(c *call) (any, *failure) {
 	if r.Model["SecretString"] == nil && r.Model["GenerateSecretString"] != nil {
 		r.Model["SecretString"] = generated(r.Model["GenerateSecretString"])
 	}
+	return r, nil
+}
+
+// secretVersion changes with the value, whichever call has changed that.
+func secretVersion(r *Resource) string {
+	sum := sha256.Sum256([]byte(r.ID + models.Text(r.Model, "SecretString")))
+	return hex.EncodeToString(sum[:16])
+}
+
+func (s *Server) describeSecret(_ *call, r *Resource) (any, *failure) {
+	out := map[string]any{"ARN": r.ID, "Name": r.Model["Name"], "CreatedDate": seconds(r.CreatedAt)}
+	if r.Model["SecretString"] != nil {
+		out["VersionIdsToStages"] = map[string][]string{secretVersion(r): {"AWSCURRENT"}}
+	}
+	return out, nil
+}
+
+func (s *Server) getSecretValue(_ *call, r *Resource) (any, *failure) {
 	value, ok := r.Model["SecretString"].(string)
 	if !ok {
 		return nil, noResource("Secrets Manager can't find the specified secret value for staging label: AWSCURRENT")
@@ -69,7 +91,7 @@ func (s *Server) getSecretValue(c *call) (any, *failure) {
 		"Name":          r.Model["Name"],
 		"SecretString":  value,
 		"VersionStages": []string{"AWSCURRENT"},
-		"VersionId":     requestID(),
+		"VersionId":     secretVersion(r),
 		"CreatedDate":   seconds(r.CreatedAt),
 	}, nil
 }

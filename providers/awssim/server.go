@@ -156,6 +156,7 @@ func (s *Server) handle(x *exchange) answer {
 	x.entry.At = s.cfg.Now()
 	x.life = s.life
 	s.advanceShifts(x.entry.At)
+	s.advanceStacks(x.entry.At)
 	s.settle(x.entry.At)
 	x.call.n = x.entry.N
 	x.call.now = x.entry.At

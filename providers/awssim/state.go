@@ -135,6 +135,7 @@ func (s *Server) State() State {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.advanceShifts(s.cfg.Now())
+	s.advanceStacks(s.cfg.Now())
 	s.settle(s.cfg.Now())
 	for _, r := range s.state.Resources {
 		if r.Fleet != nil {
