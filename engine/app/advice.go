@@ -118,6 +118,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.addIgnoringProtection(&advice, run, merged)
 	}
+	if len(advice.Next) == 0 {
+		a.addStacksBehind(ctx, &advice, p)
+	}
 	if len(p.parts) == 1 { // One stack cannot go back without those that it takes along.
 		advice.Join(a.adviseOnRecreating(ctx, p.parts[0].Plan))
 	}

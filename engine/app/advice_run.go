@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -109,6 +110,9 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
 		return
 	}
+	if wasApproved && onlyRemovalsAreBlocked(o) {
+		planning = cmp.Or(a.planWithStacksBehind(ctx, p.inv, c), planning)
+	}
 	needsNewPlan := isDeploy && (wasApproved || retained)
 	if needsNewPlan && !p.looksMoved() {
 		advice.Add(planning)
@@ -172,6 +176,14 @@ func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) 
 func onlyAwaitsUsers(o *deploy.Outcome) bool {
 	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
 	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
+}
+
+// onlyRemovalsAreBlocked reports whether a run has done all but some removals that it was refused.
+func onlyRemovalsAreBlocked(o *deploy.Outcome) bool {
+	isOtherBlock := func(it deploy.ItemResult) bool {
+		return it.Result == event.Blocked && it.Action != action.Delete && it.Action != action.Retain
+	}
+	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, isOtherBlock)
 }
 
 // stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.

@@ -1,11 +1,15 @@
 package app
 
 import (
+	"context"
 	"slices"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -19,10 +23,10 @@ func (r *Rollout) othersOf(s *Step) []string {
 }
 
 // stepOf returns the step of a stack that uses another, or nil.
-func (r *Rollout) stepOf(i planner.Impact) *Step {
+func (r *Rollout) stepOf(u state.Use) *Step {
 	for _, s := range r.Steps {
-		isPlanned := s.Change != nil && s.plannedStack() == i.By
-		if isPlanned || (s.Change == nil && s.Name == i.By.Name) {
+		isPlanned := s.Change != nil && s.plannedStack() == u.By
+		if isPlanned || (s.Change == nil && s.Name == u.By.Name) {
 			return s
 		}
 	}
@@ -49,7 +53,7 @@ func (c *Change) hasBlockedImporter() bool {
 
 func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) bool) error {
 	for _, i := range exporter.Change.impacts {
-		importer := r.stepOf(i)
+		importer := r.stepOf(i.Use)
 		goesBefore := slices.Contains(exporter.predecessors(), importer)
 		switch {
 		case !i.NeedsFollower() && !i.Breaks():
@@ -116,7 +120,7 @@ func (a *App) addImporters(advice *command.Advice, p prospect) bool {
 	var missing []string
 	for _, c := range refused {
 		for _, i := range lists.Filter(c.impacts, planner.Impact.NeedsFollower) {
-			isInDeploy := c.rollout != nil && c.rollout.stepOf(i) != nil
+			isInDeploy := c.rollout != nil && c.rollout.stepOf(i.Use) != nil
 			if !isInDeploy && !i.Breaks() {
 				missing = append(missing, a.pathInApp(c, i.By.Name))
 			}
@@ -125,11 +129,55 @@ func (a *App) addImporters(advice *command.Advice, p prospect) bool {
 	inv := p.inv
 	isOfOneStack := inv.AsOf != "" || inv.Stack != "" || len(inv.Only) > 0
 	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
-		slices.Sort(missing)
-		inv.Targets = slices.Concat(inv.Targets, slices.Compact(missing))
-		advice.Add(a.Command(inv.As(command.Plan)))
+		advice.Add(a.planAlso(inv, missing))
 	}
 	return len(refused) > 0
+}
+
+// addStacksBehind leads on from plans that are left with the removal of what other stacks still use.
+func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p prospect) {
+	isStillUsed := func(it *plan.Item) bool { return it.Removal && it.Reason == verdict.StillUsed }
+	for i, c := range p.changes {
+		if !p.parts[i].Plan.Any(isStillUsed) {
+			continue
+		}
+		planning := a.planWithStacksBehind(ctx, p.inv, c)
+		if planning != "" {
+			advice.Add(planning)
+			return
+		}
+	}
+}
+
+// planWithStacksBehind returns the command that also plans the stacks for which a change keeps an old object, or "" if its app has none.
+// It drops --only, since those stacks move on only with a whole deploy.
+func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *Change) string {
+	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
+		return ""
+	}
+	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+		return state.UsesOf(v, c.Plan.Stack)
+	})
+	var behind []string
+	for _, u := range uses {
+		isInDeploy := c.rollout != nil && c.rollout.stepOf(u) != nil
+		path := a.pathInApp(c, u.By.Name)
+		if u.Standing == state.Ended && !isInDeploy && path != "" {
+			behind = append(behind, path)
+		}
+	}
+	if len(behind) == 0 {
+		return ""
+	}
+	inv.Only = nil
+	return a.planAlso(inv, behind)
+}
+
+// planAlso returns the command that plans more stacks than an invocation does.
+func (a *App) planAlso(inv command.Invocation, stacks []string) string {
+	slices.Sort(stacks)
+	inv.Targets = slices.Concat(inv.Targets, slices.Compact(stacks))
+	return a.Command(inv.As(command.Plan))
 }
 
 // pathInApp returns what a command calls another stack of a change's app, or "" if the app has no such stack.
