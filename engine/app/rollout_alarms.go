@@ -2,10 +2,8 @@ package app
 
 import (
 	"context"
-	"slices"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -15,26 +13,10 @@ import (
 // heldByAlarm returns how a stack ends if one of its alarms fires before any stack has begun, or nil. Its own watch judges the rest:
 // an alarm that cannot be read, and a watch that an earlier run still owes.
 func (a *App) heldByAlarm(ctx context.Context, part *Part) *Result {
-	reader, hasAlarms := part.Change.workspace.cloud.(resource.AlarmReader)
-	if !hasAlarms || part.Plan.Watch.Owed != "" {
+	if part.Plan.Watch.Owed != "" {
 		return nil
 	}
-	var firing []string
-	var why words.Facts
-	for _, entry := range part.Plan.Watch.Alarms {
-		name, _ := resource.AlarmName(entry.Name)
-		if entry.ID != "" {
-			name = part.Change.Plan.Item(entry.ID, 0).Physical
-		}
-		if name == "" || slices.Contains(part.alarms, entry.Name) {
-			continue
-		}
-		found, _ := reader.Alarms(ctx, []string{name})
-		if len(found) == 1 && found[0].Firing {
-			firing = append(firing, entry.Name)
-			why = append(why, words.AlarmFires.With(entry.Name, found[0].Reason))
-		}
-	}
+	firing, why := deploy.FiringAlarms(ctx, part.Change.workspace.cloud, part.Change.Plan, part.alarms)
 	if len(firing) == 0 {
 		return nil
 	}

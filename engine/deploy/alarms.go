@@ -39,13 +39,6 @@ type alarmWatch struct {
 	alarms []plan.Alarm // those that count in this run
 }
 
-// trouble is an alarm that fails the deploy.
-type trouble struct {
-	alarm  plan.Alarm
-	why    words.Fact
-	firing bool
-}
-
 // needsWatch reports whether a run has alarms, and may change something.
 func (r *Request) needsWatch() bool { return len(r.Plan.Watch.Alarms) > 0 && r.part().HasChanges() }
 
@@ -168,7 +161,7 @@ func (w *alarmWatch) fail(stop *AlarmStop, why words.Facts) {
 // read returns the alarms that are in trouble. answered is false if the run was stopped first.
 func (w *alarmWatch) read(ctx context.Context) (troubles []trouble, answered bool) {
 	for try := 1; ; try++ {
-		troubles, err := w.readOnce(ctx)
+		troubles, err := readAlarms(ctx, w.env.Cloud, w.stack.Scope, lists.Map(w.alarms, w.target))
 		w.drainExpired(err)
 		isFinal := resource.Is(err, resource.AccessDenied) || resource.Is(err, resource.Expired) || try == alarmTries
 		switch {
@@ -187,48 +180,13 @@ func (w *alarmWatch) read(ctx context.Context) (troubles []trouble, answered boo
 	}
 }
 
-func (w *alarmWatch) readOnce(ctx context.Context) (troubles []trouble, _ error) {
-	reader, hasAlarms := w.env.Cloud.(resource.AlarmReader)
-	targets := lists.Map(w.alarms, w.target)
-	names := lists.Filter(lists.Map(targets, func(t alarmTarget) string { return t.name }), func(name string) bool { return name != "" })
-	var found []resource.Alarm
-	if hasAlarms && len(names) > 0 {
-		var err error
-		found, err = reader.Alarms(ctx, names)
-		if err != nil {
-			return nil, err
-		}
-	}
-	for i, t := range targets {
-		a := w.alarms[i]
-		at := slices.IndexFunc(found, func(f resource.Alarm) bool { return f.Name == t.name && (t.arn == "" || f.ARN == t.arn) })
-		switch {
-		case at < 0 && !t.mayLack && !a.Lifted: // One that is on its way out may have gone first.
-			troubles = append(troubles, trouble{alarm: a, why: words.AlarmMissing.With(a.Name, w.stack.Scope)})
-		case at >= 0 && found[at].Firing:
-			troubles = append(troubles, trouble{alarm: a, why: words.AlarmFires.With(a.Name, found[at].Reason), firing: true})
-		}
-	}
-	return troubles, nil
-}
-
-// alarmTarget is what an entry under alarms stands for at one moment.
-type alarmTarget struct {
-	name, arn string // name is "" for an alarm that has none yet, and arn is "" unless the entry is one
-	mayLack   bool
-}
-
 // target counts one of the stack's own alarms only once it exists, and reads can show it.
 func (w *alarmWatch) target(a plan.Alarm) alarmTarget {
 	if a.ID == "" {
-		name, isARN := resource.AlarmName(a.Name)
-		if isARN {
-			return alarmTarget{name: name, arn: a.Name}
-		}
-		return alarmTarget{name: name}
+		return outsideTarget(a)
 	}
 	it := w.req.Plan.Item(a.ID, 0)
-	t := alarmTarget{mayLack: it.BringsNew() && !w.hasSucceeded(a.ID)}
+	t := alarmTarget{alarm: a, mayLack: it.BringsNew() && !w.hasSucceeded(a.ID)}
 	r := w.records.Current(a.ID)
 	p, known := w.env.Cloud.Provider(it.Type)
 	switch {
