@@ -23,9 +23,7 @@ func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
 		return nil
 	}
 	schema := s.recordedSchema()
-	sharers := s.shared.records.Find(func(r *record.Record) bool { return s.has(r, schema, obs) })
-	slices.SortFunc(sharers, func(a, b record.Record) int { return strings.Compare(a.ID, b.ID) })
-	return sharers
+	return s.findInStack(func(r *record.Record) bool { return s.has(r, schema, obs) })
 }
 
 // Sharers returns the other records that have the object of the subject's record, in whichever stack.
@@ -39,10 +37,16 @@ func (s *Subject) Sharers() []record.Record {
 	return s.findInAnyStack(func(r *record.Record) bool { return !isOwn(r) && s.has(r, schema, obs) })
 }
 
-// findInAnyStack returns copies of the records that fit: this stack's by ID, and then those of the other stacks.
-func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record {
+// findInStack returns copies of this stack's records that fit, by ID.
+func (s *Subject) findInStack(fits func(*record.Record) bool) []record.Record {
 	found := s.shared.records.Find(fits)
 	slices.SortFunc(found, func(a, b record.Record) int { return strings.Compare(a.ID, b.ID) })
+	return found
+}
+
+// findInAnyStack is findInStack, followed by the records of the other stacks.
+func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record {
+	found := s.findInStack(fits)
 	for i := range s.shared.atStart.Others {
 		if r := &s.shared.atStart.Others[i]; fits(r) {
 			found = append(found, *r.Clone())
