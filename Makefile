@@ -62,10 +62,11 @@ TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
 test:
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e ./ui/tui ./store ./...
 
-# Runs in full each package that -short cuts down. rapid draws a fifth of its cases under that flag.
-SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid' --include '*_test.go' .)))
+# Runs in full the tests of each file that -short cuts down. rapid draws a fifth of its cases under that flag.
+SAMPLED = $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid' --include '*_test.go' .)
 test-full:
-	$(TEST) -skip '$(EMULATED)' $(SAMPLED)
+	@names=$$(grep -hoE '^func Test[A-Za-z0-9_]+' $(SAMPLED) | cut -c6- | paste -sd '|' -); \
+		$(TEST) -timeout 20m -skip '$(EMULATED)' -run "^($$names)$$" $(sort $(dir $(SAMPLED)))
 
 emulators:
 	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
@@ -205,4 +206,8 @@ demo:
 commands:
 	.ci/commands
 
-check: test test-full emulators race lint vulnerabilities crash commands
+# The tests often wait, and the linters get the time that they leave.
+check: LINTERS := lint vulnerabilities
+check: TESTS := test test-full emulators race crash commands
+check:
+	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) $(TESTS); tests=$$?; wait $$linters && exit $$tests

@@ -87,7 +87,8 @@ func checkRunsInCI(command string) error {
 	if words := strings.Fields(command); words[0] == "make" && !strings.Contains(string(makefile), "\n"+words[1]+":") {
 		return errors.New("no such target")
 	}
-	for target := range strings.FieldsSeq(regexp.MustCompile(`(?m)^check:.*`).FindString(string(makefile))) {
+	checkRule := regexp.MustCompile(`(?m)(^check:.*\n)+`).FindString(string(makefile))
+	for target := range strings.FieldsSeq(checkRule) {
 		if command == "make "+strings.TrimSuffix(target, ":") {
 			return nil
 		}
