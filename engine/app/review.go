@@ -71,6 +71,7 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 		}
 		step.target = t
 		request.Stack = t.name
+		request.NameIsTyped = r.Stack != ""
 		request.Template = t.template
 		request.Origins = t.origins()
 		request.Given = template.Binding{Parameters: t.params.Values, Tags: t.tags(), Assets: a.offlineBinding(t).Assets}
@@ -124,26 +125,32 @@ func (v *Review) forecast(ctx context.Context) {
 		v.Steps[i].Plan = nil
 	}
 	for i := range v.Steps {
-		v.forecastStep(ctx, &v.Steps[i])
+		v.forecastStep(ctx, i)
 	}
 	for i := range v.Steps {
 		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && review.LacksValue(step.Plan) {
-			v.forecastStep(ctx, step)
+			v.forecastStep(ctx, i)
 		}
 	}
 }
 
-func (v *Review) forecastStep(ctx context.Context, step *ReviewStep) {
+func (v *Review) forecastStep(ctx context.Context, at int) {
+	step := &v.Steps[at]
 	if step.Err != nil {
 		return
 	}
 	var others plan.Earlier
-	for _, other := range v.Steps {
-		if other.Plan != nil && other.Plan != step.Plan {
-			others = append(others, other.Plan)
+	var before []*review.Stack
+	for i, other := range v.Steps {
+		if other.Plan == nil || i == at {
+			continue
+		}
+		others = append(others, other.Plan)
+		if i < at {
+			before = append(before, other.stack)
 		}
 	}
-	step.Plan, step.Err = step.stack.Forecast(ctx, others)
+	step.Plan, step.Err = step.stack.Forecast(ctx, before, others)
 	if step.Err == nil {
 		return
 	}

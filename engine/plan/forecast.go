@@ -15,10 +15,12 @@ const VerbForecast Verb = "forecast"
 type Forecast struct {
 	Status    string `json:"status,omitempty"`    // of the stack in CloudFormation; "" if it would be created
 	ChangeSet string `json:"changeSet,omitempty"` // the ARN of the one that has the new template
-	// Obstacles would fail the update, and are no resources: the stack's status, and its exports.
+	// Obstacles are the rows that have a risk and are no resources: the stack itself, its exports and its parameters.
 	Obstacles []Item `json:"obstacles,omitempty"`
-	// OnlyOutputs is set if no resource has an edit, but the stack's outputs or tags do.
-	OnlyOutputs bool `json:"onlyOutputs,omitempty"`
+	// OnlyOutputs is set if no resource has an edit, but the stack's outputs, tags or parameters do.
+	OnlyOutputs    bool     `json:"onlyOutputs,omitempty"`
+	RemovedOutputs []string `json:"removedOutputs,omitempty"`
+	Tags           []string `json:"tags,omitempty"` // the keys of the stack's tags that come, change or go
 }
 
 // Outlook is what only an item of a forecast has.

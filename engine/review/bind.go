@@ -23,6 +23,8 @@ func (s *Stack) bindOld(ctx context.Context) (*template.Graph, error) {
 	if t == nil {
 		return nil, err
 	}
+	secrets := lists.Filter(t.Parameters(), func(p template.Parameter) bool { return p.NoEcho })
+	s.secrets = lists.Map(secrets, func(p template.Parameter) string { return p.Name })
 	in := s.binding(t, s.top)
 	in.Deployed = map[string][]byte{}
 	for _, nested := range s.deployed.Stacks() {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -101,7 +102,11 @@ func (f *forecaster) modify(r *row, c cfn.Change) {
 	r.Superseded = false
 	r.MaybeReplace = nil
 	if c.Replacement == "Conditional" {
-		r.MaybeReplace = recreating(c, unsure)
+		inPlace := f.env.Stacks.Replacing(r.Type).InPlace
+		r.MaybeReplace = lists.Filter(recreating(c, unsure), func(path value.Path) bool { return !slices.Contains(inPlace, path.Top()) })
+		if len(r.MaybeReplace) == 0 {
+			r.Also(words.ChangeSetInPlace.With())
+		}
 	}
 }
 

@@ -141,7 +141,7 @@ func (f *forecaster) compare(old, next side) (edits []edit) {
 		e := edit{name: name, own: was[name].Form != unmoved[name].Form}
 		e.mangled = e.own && was[name].Form == cfn.Mangle(unmoved[name].Form)
 		e.own = e.own && !e.mangled
-		e.sure = e.own && !mayBeRespelled(was[name].Value, unmoved[name].Value)
+		e.sure = e.own && (!mayBeRespelled(was[name].Value, unmoved[name].Value) || differsWhereKnown(was[name].Value, unmoved[name].Value))
 		for _, use := range unmoved[name].Uses {
 			odds := f.oddsOf(use)
 			e.sure = e.sure || odds == changes
@@ -176,6 +176,29 @@ func mayBeRespelled(a, b value.Value) bool {
 	return !slices.Equal(a.Waits(), b.Waits()) && !ofOtherResources
 }
 
+// differsWhereKnown reports whether two values differ whatever their unknown parts turn out to be, as when a variable is edited beside
+// one that has a NoEcho value.
+func differsWhereKnown(old, next value.Value) bool {
+	switch {
+	case old.Kind() == value.Object && next.Kind() == value.Object:
+		keys := slices.Concat(old.Fields().Keys(), next.Fields().Keys())
+		return slices.ContainsFunc(keys, func(key string) bool { return differsWhereKnown(old.Get(key), next.Get(key)) })
+	case old.Kind() == value.List && next.Kind() == value.List:
+		return !slices.EqualFunc(old.Items(), next.Items(), func(a, b value.Value) bool { return !differsWhereKnown(a, b) })
+	case old.IsSet() != next.IsSet():
+		return true
+	case old.IsScalar() && next.IsScalar():
+		return cfn.Mangle(old.Reveal()) != cfn.Mangle(next.Reveal())
+	}
+	return false
+}
+
+// getsSecret reports whether a given NoEcho value takes the place of the deployed one, which nobody can read.
+func (e edit) getsSecret() bool {
+	hidden := len(template.WithheldIn(e.after))
+	return hidden < len(template.WithheldIn(e.before)) && e.after.HasSensitive()
+}
+
 func (e edit) isChange() bool { return e.own || len(e.follows) > 0 }
 
 // update gives an existing resource its edits, and the action that they call for.
@@ -198,6 +221,8 @@ func (f *forecaster) update(r *row, edits []edit) {
 	}
 	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.sure }) {
 		r.Also(words.ForecastMayChange.With())
+	} else if slices.ContainsFunc(r.edits, edit.getsSecret) {
+		r.Also(words.ForecastSecretMayStay.With())
 	}
 	if resource.IsCustom(r.Type) {
 		r.leaveToHandler()

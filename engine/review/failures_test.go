@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -51,6 +50,9 @@ func TestEachCauseOfAFailureIsForeseen(t *testing.T) {
 		words.FailsPolicy: {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", func(w *world) {
 			w.do("SetStackPolicy", "StackName", "shop", "StackPolicyBody", `{"Statement": [{"Effect": "Deny", "Action": "Update:*", "Resource": "*"}]}`)
 		}},
+		words.FailsExportTaken: {one, exporting(one, ref("Jobs")), "shared", func(w *world) {
+			w.must(w.cloud.BuildStack("other", nil, exporting(resources(queue("Mail", "")), `"a"`)))
+		}},
 		words.FailsOtherType:  {one, resources(parameter("Jobs", `"1"`)), "Jobs", nil},
 		words.FailsOtherToken: {token("a"), token("b"), "Hook", nil},
 		words.FailsLacksValue: {one, resources(jobs(""), parameter("P", `{"Fn::ImportValue": "nothing"}`)), "P", nil},
@@ -82,17 +84,9 @@ func TestAnExportThatNobodyImportsMayChange(t *testing.T) {
 func TestANewExportReachesTheAppsLaterStacks(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.build(resources(jobs("")))
-		w.write("shop.json", exporting(resources(jobs(""), queue("Mail", "")), ref("Mail")))
-		w.write("api.json", resources(parameter("P", `{"Fn::ImportValue": "shared"}`)))
-		w.request.Stack = ""
-		w.request.Targets = []string{project.FileName}
-		w.write(project.FileName, "stacks: {shop: {template: shop.json}, api: {template: api.json}}")
-		w.Chdir(w.dir)
-		_, whole := w.review()
-		for _, step := range whole.Steps {
-			w.must(step.Err)
-			w.rows(step.Plan, map[string]string{"shop": "Mail create", "api": "P create"}[step.Path])
-		}
+		shop, api := w.forecastApp(exporting(resources(jobs(""), queue("Mail", "")), ref("Mail")), resources(parameter("P", `{"Fn::ImportValue": "shared"}`)))
+		w.rows(shop, "Mail create")
+		w.rows(api, "P create")
 	})
 }
 

@@ -22,6 +22,7 @@ import (
 // forecaster makes one forecast.
 type forecaster struct {
 	*Stack
+	before  []*Stack // of the app, in the order of their deploys
 	next    *template.Graph
 	sealer  value.Sealer // its key lasts for this forecast only, so no hash tells anything
 	plan    *plan.Plan
@@ -37,14 +38,17 @@ type row struct {
 	edits     []edit
 }
 
-// Forecast says what CloudFormation would do. earlier are the forecasts of the app's stacks that go first.
-func (s *Stack) Forecast(ctx context.Context, earlier plan.Earlier) (*plan.Plan, error) {
-	next, err := s.bindBoth(ctx, earlier)
+// Forecast says what CloudFormation would do. before are the app's stacks that go first, which have their forecasts. others are the
+// forecasts that may bring the values which this stack imports.
+func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earlier) (*plan.Plan, error) {
+	s.after = newAftermath()
+	next, err := s.bindBoth(ctx, others)
 	if err != nil {
 		return nil, err
 	}
-	f := &forecaster{Stack: s, next: next, sealer: inspect.NewSealer(), rows: map[string]*row{}}
+	f := &forecaster{Stack: s, before: before, next: next, sealer: inspect.NewSealer(), rows: map[string]*row{}}
 	f.beginPlan()
+	f.noteNewStack()
 	f.indexChangeSet()
 	var rows []*row
 	for _, r := range next.Resources {
@@ -62,6 +66,8 @@ func (s *Stack) Forecast(ctx context.Context, earlier plan.Earlier) (*plan.Plan,
 	}
 	f.findFailures(ctx, rows)
 	f.compareOutputs(ctx)
+	f.compareTags()
+	f.findExposedParameters()
 	for _, r := range rows {
 		f.weigh(r)
 		f.plan.Items = append(f.plan.Items, r.Item)
@@ -253,11 +259,10 @@ func (f *forecaster) finishPlan() {
 			}
 		}
 	}
-	if f.retags() {
-		p.Note(words.ForecastRetags.With())
-		p.Forecast.OnlyOutputs = true
-	}
 	p.Forecast.OnlyOutputs = p.Forecast.OnlyOutputs && !p.HasChanges()
+	if p.Forecast.OnlyOutputs && len(p.Outputs) > 0 { // No row says what changes.
+		p.Note(words.ForecastOutputsChange.With(words.Some(lists.Map(p.Outputs, func(o plan.Output) string { return o.Name }), maxNamed)))
+	}
 	if problem, refused := f.next.Refused[""]; refused {
 		p.Note(words.ForecastRestUnchecked.With(problem.Message()))
 	}
@@ -281,10 +286,4 @@ func withGap(gaps map[string]plan.Gap, ref string, gap plan.Gap) map[string]plan
 	}
 	gaps[ref] = gap
 	return gaps
-}
-
-// retags reports whether the deploy gives the stack other tags. One that gives none keeps them.
-func (f *forecaster) retags() bool {
-	tags := f.request.Given.Tags
-	return f.Exists() && len(tags) > 0 && !maps.Equal(tags, f.top.Tags)
 }

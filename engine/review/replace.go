@@ -217,6 +217,9 @@ func (f *forecaster) addUpdateLosses(r *row) {
 	if r.MayBeReplaced() && r.keepsName() && !f.env.Stacks.Replacing(r.Type).DeleteFirst {
 		r.Also(words.ForecastMayFail.With())
 	}
+	if r.MayBeReplaced() && !resource.IsCustom(r.Type) {
+		r.Also(words.ForecastMayBeInPlace.With(r.Type, r.ID))
+	}
 }
 
 // mayLoseData is false for a custom resource: every edit of one is its handler's to judge, so a gate would stop most releases.

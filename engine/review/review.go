@@ -30,6 +30,8 @@ import (
 // Request says which deploy to forecast.
 type Request struct {
 	Stack string // may be "" if ChangeSet is an ARN
+	// NameIsTyped is set if the command line has the stack's name, and no app or project file does.
+	NameIsTyped bool
 	// ChangeSet names an existing one, which then has the new template and its parameters.
 	ChangeSet string
 	Template  *template.Template
@@ -51,10 +53,15 @@ type Stack struct {
 
 	// These keep what was read from one forecast to the next.
 	old       *template.Graph // nil until the first forecast
+	secrets   []string        // its NoEcho parameters
 	answers   map[resource.Lookup]resource.Answer
 	importers map[string][]string
 	live      map[string]*inspect.Resource // nil until Compare
 	leaving   map[string]bool              // the resources that the last forecast deletes
+	after     aftermath                    // of the last forecast
+
+	neighbours    []string // the region's other stacks, if this one does not exist
+	neighboursErr error
 }
 
 // Open reads the deployed stack, and the change set if the request names one.
@@ -121,6 +128,7 @@ func (s *Stack) readProposal(ctx context.Context) error {
 
 // Compare reads the stack's resources. Call it after a first forecast, which tells it what would be deleted.
 func (s *Stack) Compare(ctx context.Context) error {
+	s.readNeighbours(ctx)
 	resources, err := s.deployed.Compare(ctx, func(id string) bool { return s.leaving[id] })
 	if err != nil {
 		return err

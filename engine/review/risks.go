@@ -1,15 +1,18 @@
 package review
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 )
 
@@ -17,14 +20,18 @@ import (
 func (f *forecaster) findAccess(rows []*row) {
 	var all []*exposure.Change
 	for _, r := range rows {
-		if r.schema == nil || len(r.schema.Exposure) == 0 || r.Action == action.Noop || r.Action == action.Retain {
+		if r.Action == action.Noop || r.Action == action.Retain {
 			continue
 		}
-		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next)}
+		r.Access = f.weakenedPolicies(r)
+		if r.schema == nil || len(r.schema.Exposure) == 0 {
+			continue
+		}
+		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next), MayUnset: r.Action == action.Update}
 		if r.Action != action.Create {
 			compared.Old = f.mentioning(r.old)
 		}
-		r.Access = slices.DeleteFunc(exposure.Compare(r.schema.Exposure, compared), func(c exposure.Change) bool {
+		r.Access = slices.DeleteFunc(append(exposure.Compare(r.schema.Exposure, compared), r.Access...), func(c exposure.Change) bool {
 			return c.Deny && c.Removed && f.actionOn(c.Subject) == action.Delete // Nothing is left to reach.
 		})
 		for i := range r.Access {
@@ -34,6 +41,44 @@ func (f *forecaster) findAccess(rows []*row) {
 		}
 	}
 	exposure.SettleMoves(all)
+}
+
+// weakenedPolicies finds a DeletionPolicy or UpdateReplacePolicy that keeps less than before. Nothing is lost yet, but it is like a
+// deletion protection that is switched off.
+func (f *forecaster) weakenedPolicies(r *row) (dropped []exposure.Change) {
+	if r.old == nil || r.next == nil || r.Action == action.Create {
+		return nil
+	}
+	check := func(name, old, next, otherwise string) {
+		old = cmp.Or(old, otherwise)
+		next = cmp.Or(next, otherwise)
+		if keepingRank(next) < keepingRank(old) {
+			dropped = append(dropped, droppedProtection(r.ID, name, old, next))
+		}
+	}
+	onRemoval := "Delete"
+	if r.schema != nil && r.schema.SnapshotByDefault != nil && r.schema.SnapshotByDefault(f.paramsAfter(r)) {
+		onRemoval = record.PolicySnapshot
+	}
+	check("DeletionPolicy", r.old.DeletionPolicy, r.next.DeletionPolicy, onRemoval)
+	check("UpdateReplacePolicy", r.old.UpdateReplacePolicy, r.next.UpdateReplacePolicy, "Delete")
+	return dropped
+}
+
+// keepingRank is the higher, the more a policy keeps.
+func keepingRank(policy string) int {
+	switch {
+	case state.Keeps(policy):
+		return 2
+	case policy == record.PolicySnapshot:
+		return 1
+	}
+	return 0
+}
+
+func droppedProtection(id, setting, old, next string) exposure.Change {
+	return exposure.Change{Area: exposure.Protection, Kind: exposure.Setting, Effect: exposure.Wider, Path: value.Path(setting),
+		Subject: exposure.Mention(id), Setting: setting, Old: old, New: next}
 }
 
 // actionOn returns what happens to the subject of a change of access, or "" if that is no resource of the stack.
@@ -100,7 +145,8 @@ func (g Gate) Check(path string, p *plan.Plan) (stopped []Stopped, used []string
 	for _, it := range slices.Concat(p.Forecast.Obstacles, p.Items) {
 		excuses := lists.Filter(g.Allowed, func(typed string) bool {
 			name := strings.TrimPrefix(typed, plan.Qualified(path, ""))
-			return name == it.ID || slices.Equal(table.Lookup(name), []string{it.ID})
+			isWholeExport := it.Type == exportType && typed == it.Physical
+			return name == it.ID || isWholeExport || slices.Equal(table.Lookup(name), []string{it.ID})
 		})
 		used = append(used, excuses...)
 		if risks := lists.Filter(g.Risks, it.Outlook.Has); len(risks) > 0 && len(excuses) == 0 {

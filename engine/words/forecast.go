@@ -5,6 +5,9 @@ var (
 	FailsStatus    = defineRow("fails.status", "it is %1", "CloudFormation does not update a stack that is %1. To see why it is: reclaim inspect %2")
 	FailsFixedName = defineRow("fails.fixed-name", "its name %1 is fixed",
 		"CloudFormation creates the new one first, and the old one still has the name %1. Give it another name, or undo the edit.")
+	FailsFixedValue = defineRow("fails.fixed-value", "its %1 is fixed",
+		"CloudFormation creates the new one first, and two cannot have the same %1. Change that too, or undo the edit.")
+	FailsTwin      = defineRow("fails.twin", "same %2 as %1", "%1 has the same %2, and only one of them can. Change one, or remove it.")
 	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken", "Something outside the stack has the name %1. Choose another, or import that one.")
 	FailsNameHeld  = defineRow("fails.name-held", "%2 still has its name",
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
@@ -18,6 +21,8 @@ var (
 		"An export cannot go while it is imported. First deploy %1 without the import.")
 	FailsExportChanges = defineRow("fails.export-changes", "changes; %1 imports it",
 		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that.")
+	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
+		"The stack %1 exports %2, and a region has each name once. Choose another, or first deploy %1 without it.")
 	FailsPolicy     = defineRow("fails.policy", "the policy denies it", "The stack policy denies %1 on it. A deploy would have to override that policy.")
 	FailsOtherType  = defineRow("fails.other-type", "it changes its type", "It is a %1, and CloudFormation changes no type. Give it another logical ID.")
 	FailsOtherToken = defineRow("fails.other-token", "its handler changes", "CloudFormation does not change a ServiceToken. Give it another logical ID.")
@@ -31,18 +36,24 @@ var (
 	ForecastNoOld        = defineRow("forecast.no-old", "not checked", "The deployed template does not say what it was.")
 	ForecastNestedUnread = defineRow("forecast.nested-unread", "not checked", "Its new template cannot be read, so anything in it may change.")
 	ForecastNameUnread   = defineRow("forecast.name-unread", "not checked", "Whether its name is free is not known: %1")
+	ForecastOtherStack   = defineRow("forecast.other-stack", "did you mean %2?",
+		"CloudFormation has no stack %1, but it has %2. If you do mean a new stack, add --allow %1.")
 )
 
 // What else a row of a forecast says.
 var (
 	ForecastMayChange      = defineRow("forecast.may-change", "may change", "It changes only if a value that is not known here turns out to differ.")
 	ForecastHandlerDecides = defineRow("forecast.handler-decides", "its handler decides", "Its handler decides what the update does.")
-	ForecastMayLose        = define("forecast.may-lose", "If it is replaced, the new one starts without the %1.")
-	ForecastMayFail        = define("forecast.may-fail", "If it is replaced, the update fails, because its name is fixed.")
-	ForecastMayBeDenied    = define("forecast.may-be-denied", "If it is replaced, the update fails, because the stack policy denies that.")
-	ForecastRetained       = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
-	ForecastOldRetained    = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
-	ForecastLeftBehind     = defineRow("forecast.left-behind", "will be left behind",
+	ForecastMayLose        = define("forecast.may-lose", "If it is replaced, the new one starts empty, without what this one has: %1.")
+	ForecastMayBeInPlace   = define("forecast.may-be-in-place",
+		"CloudFormation's reference of %1 says which edits replace it. If this one does not, --allow %2 excuses it.")
+	ForecastSecretMayStay = define("forecast.secret-may-stay", "The NoEcho value that you give may be the deployed one, which CloudFormation hides.")
+	ForecastEchoes        = define("forecast.echoes", "CloudFormation will show its value to all who may describe the stack.")
+	ForecastMayFail       = define("forecast.may-fail", "If it is replaced, the update fails, because its name is fixed.")
+	ForecastMayBeDenied   = define("forecast.may-be-denied", "If it is replaced, the update fails, because the stack policy denies that.")
+	ForecastRetained      = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
+	ForecastOldRetained   = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
+	ForecastLeftBehind    = defineRow("forecast.left-behind", "will be left behind",
 		"As it is now, its delete fails, and CloudFormation forgets it: %1")
 	ForecastGoneAlready  = defineRow("forecast.gone-already", "gone already", "It is gone already.")
 	ForecastRenamedTo    = defineRow("forecast.renamed-to", "seems renamed to %1", "It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one.")
@@ -53,13 +64,21 @@ var (
 	ChangeSetOverrules = define("change-set.overrules", "The change set says %1, where the templates alone suggest %2.")
 	ChangeSetUnsure    = defineRow("change-set.unsure", "the change set is unsure",
 		"The change set cannot tell whether a value of it changes. By the templates and the reads, all stay.")
-	ChangeSetLists = defineRow("change-set.lists", "by the change set", "The change set lists a change of its %1.")
+	ChangeSetInPlace = define("change-set.in-place", "The change set calls a replacement conditional, but the type's handler makes this edit in place.")
+	ChangeSetLists   = defineRow("change-set.lists", "by the change set", "The change set lists a change of its %1.")
 )
 
 // The notes and errors of a forecast.
 var (
 	ChangeSetLacks          = define("change-set.lacks", "the templates suggest %2 of %1, but the change set has none")
-	ForecastRetags          = define("forecast.retags", "the stack gets other tags, and CloudFormation passes them on to its resources")
+	ForecastRetags          = define("forecast.retags", "the stack's tags change, and with them those of its resources: %1")
+	ForecastOutputsChange   = define("forecast.outputs-change", "outputs that are new or change: %1")
+	ForecastOutputsGo       = define("forecast.outputs-go", "outputs that go: %1")
+	ForecastExportsGo       = define("forecast.exports-go", "exports that go: %1")
+	ForecastExportUnread    = define("forecast.export-unread", "could not read whether another stack exports %1. If one does, the update fails")
+	ForecastNewStack        = define("forecast.new-stack", "CloudFormation has no stack %1 in %2/%3, so all of it would be new. If it should exist, check the name, the account and the region")
+	ForecastSimilarStacks   = define("forecast.similar-stacks", "stacks with a similar name: %1")
+	ForecastStacksUnread    = define("forecast.stacks-unread", "could not list the stacks with a similar name: %1")
 	ForecastRestUnchecked   = define("forecast.rest-unchecked", "a part of the template was not checked: %1")
 	ForecastNotAnswered     = define("forecast.not-answered", "could not read the %1, so what uses that may change")
 	ForecastNoPolicy        = define("forecast.no-policy", "could not read the stack policy, which may deny the update: %1")

@@ -162,7 +162,7 @@ func (s *session) replyWithForecast(step app.ReviewStep, stopped []review.Stoppe
 		risks := strings.Join(lists.Map(stop.Risks, func(r plan.Risk) string { return string(r) }), ", ")
 		s.rep.shown(deploy.ExitBlocked, stop.ID, "fails the gate: "+risks)
 		name := table.Typed(stop.ID)
-		if qualifies {
+		if qualifies && stop.ID != p.Stack.Name {
 			name = plan.Qualified(step.Path, name)
 		}
 		stops = append(stops, fmt.Sprintf("%s (%s)", name, risks))

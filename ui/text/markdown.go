@@ -47,7 +47,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	case r.OnlyGuards() != "" && r.Size.Resources == 0:
 		m.linef("\n**%s**", r.OnlyGuards())
 	case len(r.OnlyOutputs) > 0 && r.Size.Resources == 0:
-		m.linef("\n**%s**", onlyOutputs)
+		m.linef("\n**%s**", r.onlyOutputs())
 	case len(r.OnlyOutputs) > 0:
 		m.linef("\n%s", inert(r.outputsOnlyIn()))
 	}

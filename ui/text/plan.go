@@ -447,7 +447,13 @@ func rowTone(e *describe.Entry) tone {
 	return actionTones[e.Item().Action]
 }
 
-const onlyOutputs = "Only outputs change. A deploy saves them."
+// onlyOutputs is the sentence for a deploy that has no row. A forecast's notes say what it changes.
+func (r review) onlyOutputs() string {
+	if r.IsForecast() {
+		return "No resource is edited, but the stack is updated."
+	}
+	return "Only outputs change. A deploy saves them."
+}
 
 // total is the last sentence of a plan.
 func (r review) total() string {
@@ -477,13 +483,17 @@ func (r review) outputsOnlyIn() string {
 	if len(r.OnlyOutputs) == 0 {
 		return ""
 	}
-	return "In " + strings.Join(lists.SortedKeys(r.OnlyOutputs), ", ") + " only outputs change."
+	in := "In " + strings.Join(lists.SortedKeys(r.OnlyOutputs), ", ")
+	if r.IsForecast() {
+		return in + " no resource is edited, but the stack is updated."
+	}
+	return in + " only outputs change."
 }
 
 func (r review) noChanges() string {
 	text := "No changes."
 	if len(r.OnlyOutputs) > 0 {
-		text = onlyOutputs
+		text = r.onlyOutputs()
 	}
 	text = cmp.Or(r.OnlyGuards(), text)
 	if outside := r.sum((*plan.Plan).CountOutside); outside > 0 {

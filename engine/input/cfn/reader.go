@@ -60,5 +60,6 @@ type Proposal struct {
 type Replacing struct {
 	Known         bool // the registry has the type
 	Always, Maybe []string
+	InPlace       []string // the registry and a change set call these conditional, but the type's handler never replaces for them
 	DeleteFirst   bool
 }

@@ -23,6 +23,8 @@ type Resource struct {
 	ID       string
 	Old, New value.Map // nil where the resource does not exist
 	Aliases  Aliases
+	// MayUnset is set if a setting that the template drops may be taken off the object, where Reclaim would give it its default.
+	MayUnset bool
 }
 
 // Compare returns what the rules find changed.

@@ -128,6 +128,10 @@ func (s Safeguards) Paths() []string {
 func (s Safeguards) compare(r Resource) []Change {
 	old := s.off(r.Old)
 	new := s.off(r.New)
+	isDropped := r.MayUnset && !r.Old[s.Path].IsNil() && r.New[s.Path].IsNil()
+	if isDropped {
+		new = s.Members
+	}
 	if r.New == nil || slices.Equal(old, new) {
 		return nil
 	}
@@ -138,6 +142,10 @@ func (s Safeguards) compare(r Resource) []Change {
 	if slices.ContainsFunc(new, func(member string) bool { return !slices.Contains(old, member) }) {
 		c.Effect = Wider
 		c.Broad = true
+	}
+	if isDropped {
+		c.Effect = Unclear
+		c.New = "not set"
 	}
 	return []Change{c}
 }

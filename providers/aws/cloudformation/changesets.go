@@ -73,7 +73,16 @@ func (c *Client) Replacing(typ string) cfn.Replacing {
 	if !known {
 		return cfn.Replacing{}
 	}
-	return cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: t.MaybeCreateOnly, DeleteFirst: t.DeleteFirst}
+	maybe := slices.DeleteFunc(slices.Clone(t.MaybeCreateOnly), func(path string) bool { return slices.Contains(inPlace[typ], path) })
+	return cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: maybe, InPlace: inPlace[typ], DeleteFirst: t.DeleteFirst}
+}
+
+// inPlace has the properties that the registry calls conditional although they never replace. CloudFormation replaces for such a
+// property only if the type's handler refuses the update, and the published handler of RDS (ImmutabilityHelper) refuses none of these.
+var inPlace = map[string][]string{
+	"AWS::RDS::DBInstance": {
+		"AutoMinorVersionUpgrade", "BackupRetentionPeriod", "DBParameterGroupName", "MultiAZ", "PreferredMaintenanceWindow", "StorageType",
+	},
 }
 
 func (c *Client) describeChangeSet(ctx context.Context, request map[string]any) (cfn.ChangeSet, error) {

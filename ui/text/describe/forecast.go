@@ -38,9 +38,9 @@ func RolloutOfReview(v *app.Review) Rollout {
 func (r *Review) IsForecast() bool { return r.Verb() == plan.VerbForecast }
 
 // StackStatus is how CloudFormation has the stack of a forecast.
-func StackStatus(p *plan.Plan) string { return cmp.Or(p.Forecast.Status, "a new stack") }
+func StackStatus(p *plan.Plan) string { return cmp.Or(p.Forecast.Status, "NO SUCH STACK") }
 
-// remarks returns the rows that are no changes: what would fail the update of a whole stack, and drift that stays.
+// remarks returns the rows that are no changes of resources: those of a whole stack, and drift that stays.
 func (r *Review) remarks() (entries []*Entry) {
 	if !r.IsForecast() {
 		return nil

@@ -1,0 +1,72 @@
+package review
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file has the edits of the stack itself. outputs.go has those of its outputs.
+
+// These stand in the place of a resource's type.
+const (
+	stackType     = "Stack"
+	exportType    = "Export"
+	parameterType = "Parameter"
+)
+
+// addOwnRow adds a row that is no resource.
+func (f *forecaster) addOwnRow(it plan.Item) {
+	f.plan.Forecast.Obstacles = append(f.plan.Forecast.Obstacles, it)
+}
+
+// compareTags names the stack's tags that change. A deploy that gives none keeps them.
+func (f *forecaster) compareTags() {
+	next := f.request.Given.Tags
+	if !f.Exists() || len(next) == 0 {
+		return
+	}
+	all := maps.Clone(next)
+	maps.Copy(all, f.top.Tags)
+	var edits []string
+	for _, key := range lists.SortedKeys(all) {
+		before, had := f.top.Tags[key]
+		after, has := next[key]
+		switch {
+		case !had:
+			edits = append(edits, "+ "+key+"="+after)
+		case !has:
+			edits = append(edits, "- "+key+"="+before)
+		case before != after:
+			edits = append(edits, key+" "+before+" → "+after)
+		default:
+			continue
+		}
+		f.plan.Forecast.Tags = append(f.plan.Forecast.Tags, key)
+	}
+	if len(edits) > 0 {
+		f.plan.Note(words.ForecastRetags.With(strings.Join(edits, ", ")))
+		f.plan.Forecast.OnlyOutputs = true
+	}
+}
+
+// findExposedParameters gives a row to each parameter that is no longer NoEcho. Whoever may describe the stack can then read it.
+func (f *forecaster) findExposedParameters() {
+	for _, p := range f.request.Template.Parameters() {
+		if p.NoEcho || !slices.Contains(f.secrets, p.Name) {
+			continue
+		}
+		it := plan.Item{ID: p.Name, Type: parameterType, Outlook: &plan.Outlook{Risks: []plan.Risk{plan.RiskAccess}}}
+		it.Action = action.Update
+		it.Access = []exposure.Change{droppedProtection(p.Name, "NoEcho", "on", "off")}
+		it.Explain(words.ForecastEchoes.With())
+		f.addOwnRow(it)
+		f.plan.Forecast.OnlyOutputs = true
+	}
+}

@@ -1,0 +1,108 @@
+package review
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// No read shows that two declarations want one name while neither object exists. So the declarations are compared with each other.
+
+// A claim is what a resource of the new template takes for itself.
+type claim struct {
+	stack, id string
+	params    value.Map
+}
+
+// aftermath is what a stack's deploy leaves to the app's later stacks.
+type aftermath struct {
+	claims  map[string][]claim // by the type and the space in which its names are unique
+	freed   map[string]bool    // the objects that it deletes, as row.object names them
+	exports map[string]bool    // true for one that it adds, and false for one that goes
+}
+
+func newAftermath() aftermath {
+	return aftermath{claims: map[string][]claim{}, freed: map[string]bool{}, exports: map[string]bool{}}
+}
+
+func (r *row) makesObject() bool { return r.Action == action.Create || r.Action == action.Replace }
+
+// space is equal for two resources whose names can collide. Those of roles do so across regions, for example.
+func (f *forecaster) space(r *row) string { return r.schema.Claim(f.Scope(), nil) }
+
+// object names an object of a row's type in a way that holds for every stack.
+func (f *forecaster) object(r *row, physical string) string { return f.space(r) + " " + physical }
+
+// findTwins fails each new object that cannot exist beside another of the new templates: one that stays, or that comes before it.
+func (f *forecaster) findTwins(rows []*row) {
+	var staying, coming []*row
+	for _, r := range rows {
+		switch {
+		case r.schema == nil, r.next == nil:
+		case r.makesObject():
+			coming = append(coming, r)
+		case !f.isGone(r.ID):
+			staying = append(staying, r)
+		}
+	}
+	for _, r := range slices.Concat(staying, coming) {
+		own := claim{stack: f.Name(), id: r.ID, params: f.claimedParams(r)}
+		if r.makesObject() && !r.Outlook.WouldFail() {
+			f.checkTwin(r, own)
+		}
+		f.after.claims[f.space(r)] = append(f.after.claims[f.space(r)], own)
+	}
+}
+
+func (f *forecaster) checkTwin(r *row, own claim) {
+	for _, s := range slices.Concat([]*Stack{f.Stack}, f.before) {
+		for _, other := range s.after.claims[f.space(r)] {
+			param := contested(r.schema, other.params, own.params)
+			if param == "" {
+				continue
+			}
+			name := other.id
+			if s != f.Stack {
+				name = plan.Qualified(other.stack, other.id)
+			}
+			r.fail(words.FailsTwin.With(name, param))
+			return
+		}
+	}
+}
+
+// claimedParams puts a text in the place of each value that is not known yet. It is equal where the stack has one expression twice, as
+// for two security groups in one new VPC.
+func (f *forecaster) claimedParams(r *row) value.Map {
+	params := value.Map{}
+	for name, w := range r.next.WrittenProperties(f.factsAfter) {
+		params[name] = w.Value
+		if w.Value.HasUnknown() {
+			params[name] = value.Of(f.Scope().Region + f.Name() + w.Form)
+		}
+	}
+	return textsOf(params)
+}
+
+// noteFreed remembers the objects that the deploy deletes, so that a later stack may take their names.
+func (f *forecaster) noteFreed(rows []*row) {
+	for _, r := range rows {
+		live := f.live[r.ID]
+		if live == nil || live.Object == nil || r.schema == nil {
+			continue
+		}
+		isRenamed := r.Action == action.Replace && !r.keepsName() && !state.Keeps(r.PolicyReplace)
+		isLeftBehind := len(live.Blockers) > 0
+		if isDeleted := r.Action == action.Delete || isRenamed; isDeleted && !isLeftBehind {
+			f.after.freed[f.object(r, r.schema.Physical(live.Object.Key))] = true
+		}
+	}
+}
+
+func (f *forecaster) isFreed(r *row, physical string) bool {
+	return slices.ContainsFunc(f.before, func(s *Stack) bool { return s.after.freed[f.object(r, physical)] })
+}
