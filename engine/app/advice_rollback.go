@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -24,7 +25,7 @@ func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt
 	if at == nil {
 		return []string{a.Command(back)}
 	}
-	exporter := at.change.followedExporter()
+	exporter := a.followedExporter(ctx, at.change)
 	if exporter != nil && movesBetweenStacks(exporter.Change.Plan) { // No rollback reverses that.
 		return nil
 	}
@@ -37,9 +38,12 @@ func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt
 	return []string{a.Command(back)}
 }
 
-// mayHaveUpdated reports whether an item may have begun to use what its run has created. Then that cannot go before the update is undone.
+// mayHaveUpdated reports whether something may have begun to use what a run has created: an updated resource, or the outputs after a
+// replacement. Only a rollback to the earlier template undoes that.
 func mayHaveUpdated(it deploy.ItemResult) bool {
-	return it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
+	wasUpdated := it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
+	wasReplaced := it.Action == action.Replace && it.Result == event.Done
+	return wasUpdated || wasReplaced
 }
 
 func movesBetweenStacks(p *plan.Plan) bool {
@@ -55,14 +59,22 @@ func (a *App) leadsNowhere(ctx context.Context, c *Change, back command.Invocati
 	return a.getsNowhere(back, p)
 }
 
-// followedExporter returns the first stack of the deploy whose changed exports this one has followed, or nil.
-func (c *Change) followedExporter() (exporter *Step) {
+// followedExporter returns the first stack of the deploy whose changed exports this one has set out to follow, or nil.
+// The store knows that also when the exporter has changed in an earlier try of the release.
+func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) {
 	if c.rollout == nil {
 		return nil
 	}
 	importer := c.Plan.Stack
 	for _, s := range slices.Backward(c.rollout.Planned()) {
-		if slices.ContainsFunc(s.Change.impacts, func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }) {
+		uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the importer's own rollback serves if the store cannot tell
+			return state.UsesOf(v, s.plannedStack())
+		})
+		isBehind := func(u state.Use) bool {
+			return u.By == importer && u.Of == s.plannedStack() && !u.IsWeak() && u.Standing == state.Ended
+		}
+		hasFollowed := func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }
+		if slices.ContainsFunc(uses, isBehind) || slices.ContainsFunc(s.Change.impacts, hasFollowed) {
 			exporter = s
 			importer = s.plannedStack()
 		}
@@ -70,7 +82,8 @@ func (c *Change) followedExporter() (exporter *Step) {
 	return exporter
 }
 
-// runThatTakesAlong returns the last deploy of an exporter, which may be nil, if its rollback can run and takes an importer back too.
+// runThatTakesAlong returns the deploy with which an exporter, which may be nil, got its present template, if its rollback can run and
+// takes an importer back too.
 func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer record.StackID) string {
 	if exporter == nil {
 		return ""
@@ -81,7 +94,7 @@ func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer re
 			return "", err
 		}
 		run, err := planner.RunThatTakesAlong(v, exporter.plannedStack(), importer)
-		if last := record.LastDeploy(runs); last == nil || last.ID != run {
+		if !hasPresentSource(runs, run) {
 			return "", err
 		}
 		strands, err := planner.StrandsImporter(v, exporter.plannedStack(), run)
@@ -91,4 +104,14 @@ func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer re
 		return run, nil
 	})
 	return run
+}
+
+// hasPresentSource reports whether a run is a stack's last deploy, or an earlier try of the same templates and parameters.
+func hasPresentSource(runs []record.Execution, run string) bool {
+	last := record.LastDeploy(runs)
+	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
+	if last == nil || i < 0 {
+		return false
+	}
+	return last.ID == run || (last.Basis.Source != "" && last.Basis.Source == runs[i].Basis.Source)
 }

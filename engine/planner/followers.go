@@ -76,11 +76,34 @@ func (m *maker) refuseGoingBack(ctx context.Context, export string, importer rec
 		if err := cmp.Or(err, theirErr); err != nil {
 			return err
 		}
-		if last := record.LastDeploy(theirs); run == "" && last != nil {
-			run = cmp.Or(last.Of, last.ID)
+		run = cmp.Or(run, runThatBeganToImport(theirs, export))
+		if run == "" { // The stack has had the import since it was taken over.
+			return words.ExportInUse.With(export, importer.Name).AsRefusal()
 		}
 		return words.ExportGoesBack.With(export, importer.Name, m.rollbackLine(run)).AsRefusal()
 	})
+}
+
+// runThatBeganToImport returns the newest deploy whose rollback takes a stack off an export. A rollback that only removed has not done that.
+func runThatBeganToImport(runs []record.Execution, export string) string {
+	imported := func(e *record.Execution) value.Value {
+		for _, a := range e.Basis.Answers {
+			if a.Kind == resource.LookupExport && a.Name == export {
+				return a.Value
+			}
+		}
+		return value.Value{}
+	}
+	for i, e := range slices.Backward(runs) {
+		if e.Verb != record.VerbDeploy || e.Refused || !imported(&e).IsSet() {
+			continue
+		}
+		before := record.CompleteBefore(runs, i)
+		if before < 0 || !value.Equal(imported(&runs[before]), imported(&e)) {
+			return e.ID
+		}
+	}
+	return ""
 }
 
 // followersOf returns the runs with which other stacks have exchanged an import for one that the rollback of a run takes away.

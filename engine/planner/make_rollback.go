@@ -160,10 +160,30 @@ func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step) {
 			}
 		}
 	}
+	if withdrawn := withdrawnOutputs(p, way); len(withdrawn) > 0 {
+		p.LeavesUpdates = true
+		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), m.rollbackLine(way.Run)))
+	}
 	recorded := record.Names(m.state.Records()) // The plan has no item for what stays, so it cannot name that later.
 	for _, why := range slices.Sorted(maps.Keys(staying)) {
 		p.Note(sentences[why].With(strings.Join(recorded.OfEach(staying[why]), ", "), way.Run))
 	}
+}
+
+// withdrawnOutputs names the earlier deploy's outputs that have gone over to what a rollback removes. Only a template can set them again.
+func withdrawnOutputs(p *plan.Plan, way WayBack) (names []string) {
+	if !way.HasSource() {
+		return nil
+	}
+	isUndone := func(source record.Ref) bool {
+		return p.Any(func(it *plan.Item) bool { return it.ID == source.ID && it.CanRun() })
+	}
+	for _, o := range way.Target.Outputs {
+		if slices.ContainsFunc(way.Target.OutputSources[o.Name], isUndone) {
+			names = append(names, o.Name)
+		}
+	}
+	return names
 }
 
 // stepsOf returns the journal of some runs.

@@ -51,13 +51,15 @@ var (
 		"The earlier one was moved to %1, and another one has its ID by now. Deploy a template without that newer one first.")
 	BackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
 		"It was moved to %1, and cannot move back while a create or delete of it is unfinished. Recover or deploy the stack first.")
-	BackOldOneGoing  = defineRow("back.old-one-going", "old one is going", "The one that it replaced is being deleted.")
-	BackKeepsNewOne  = define("back.keeps-new-one", "The one that it replaced is gone. This one fits the earlier template, so it stays.")
-	BackDeployApp    = define("back.deploy-app", "A deploy of the app's earlier templates can create it again, but restores no data.")
-	BackDeployAsOf   = define("back.deploy-as-of", "A deploy can create it again, but restores no data: %1")
-	BackNotRetried   = define("back.not-retried", "It was not created. A rollback has begun, so it is not tried again.")
-	BackOnlyOrders   = define("back.only-orders", "no longer waits for what is rolled back")
-	StaysWithoutFlag = define("back.stays-without-flag", "%1: changed in place by %2. To undo that too, add --undo-updates")
+	BackOldOneGoing      = defineRow("back.old-one-going", "old one is going", "The one that it replaced is being deleted.")
+	BackKeepsNewOne      = define("back.keeps-new-one", "The one that it replaced is gone. This one fits the earlier template, so it stays.")
+	BackDeployApp        = define("back.deploy-app", "A deploy of the app's earlier templates can create it again, but restores no data.")
+	BackDeployAsOf       = define("back.deploy-as-of", "A deploy can create it again, but restores no data: %1")
+	BackNotRetried       = define("back.not-retried", "It was not created. A rollback has begun, so it is not tried again.")
+	BackOnlyOrders       = define("back.only-orders", "no longer waits for what is rolled back")
+	OutputsStayWithdrawn = define("back.outputs-withdrawn", "this leaves the stack without these outputs: %1. To bring them back too: %2")
+	ReleasedInPart       = define("run.released-in-part", "deployed all the same: %1. A rollback takes back only the stacks that its plan shows")
+	StaysWithoutFlag     = define("back.stays-without-flag", "%1: changed in place by %2. To undo that too, add --undo-updates")
 )
 
 // Why a deploy's stored source cannot be used, or what it lacks.

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -42,6 +43,7 @@ func (s *session) run(ctx context.Context, sel *selection, p proposal) (*app.Sel
 		return rest, err
 	}
 	report.adviseOnApp(ctx, p.Rollout)
+	report.noteDeployedStacks(steps)
 	if rest != nil {
 		err = errors.Join(notStarted(exit, rest.Members), err)
 	}
@@ -133,6 +135,26 @@ func (r *runReport) printResult(p proposal) {
 		r.rep.text += r.page().Result(p.review, func(e *describe.Entry) bool {
 			return done[doneItem{e.Stack.Path, record.Ref{ID: e.Item().ID, Gen: e.Item().Gen}}]
 		})
+	}
+}
+
+// noteDeployedStacks names the stacks that have the new release although another one has failed.
+func (r *runReport) noteDeployedStacks(steps []*app.Step) {
+	var deployed []string
+	hasFailed := false
+	for _, step := range steps {
+		run := r.ended[step]
+		if run == nil || run.Result == nil || run.Result.Execution == "" || run.Part.Plan.Verb != plan.VerbDeploy {
+			continue
+		}
+		hasFailed = hasFailed || (!run.Succeeded() && run.Result.Exit == deploy.ExitError)
+		if run.Succeeded() && run.Part.Plan.HasChanges() {
+			deployed = append(deployed, step.Path)
+		}
+	}
+	if hasFailed && len(deployed) > 0 {
+		r.flushText()
+		r.note("%s", words.ReleasedInPart.With(app.ShortList(deployed)))
 	}
 }
 

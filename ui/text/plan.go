@@ -160,9 +160,9 @@ func countBeyondYes(items []*plan.Item) int {
 // sends says how much --yes alone would send. It says nothing if that is all that can run, and none of it is owed to reclaim.yaml.
 func (r review) sends() string {
 	var ready, allowed int
-	for _, selection := range r.withYes {
-		ready += len(selection.Ready)
-		allowed += countBeyondYes(selection.Ready)
+	for _, s := range r.startedByYes() {
+		ready += len(r.withYes[s].Ready)
+		allowed += countBeyondYes(r.withYes[s].Ready)
 	}
 	switch {
 	case allowed > 0:
@@ -173,6 +173,24 @@ func (r review) sends() string {
 		return "--yes alone would send nothing"
 	}
 	return fmt.Sprintf("--yes alone would send %d of them", ready)
+}
+
+// startedByYes leaves out the stacks that come after one whose creates and updates --yes would not finish.
+func (r review) startedByYes() (started []*describe.Stack) {
+	var unfinished []string
+	for i, s := range r.Stacks {
+		after := r.Plans[i].After
+		isHeldUp := slices.ContainsFunc(unfinished, func(path string) bool { return after == nil || slices.Contains(after, path) })
+		if !isHeldUp {
+			started = append(started, s)
+		}
+		leavesChange := slices.ContainsFunc(r.withYes[s].LeftOut, func(it *plan.Item) bool { return !it.Removal })
+		sendsNothing := len(r.withYes[s].Ready) == 0 && s.Plan.HasChanges()
+		if isHeldUp || leavesChange || sendsNothing {
+			unfinished = append(unfinished, s.Path)
+		}
+	}
+	return started
 }
 
 func (r review) sentences(notes []describe.Note) []string { return lists.Map(notes, r.Sentence) }
