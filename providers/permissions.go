@@ -26,7 +26,7 @@ func Permissions(u access.Usage) []access.Statement {
 	if !u.InAWS && !slices.ContainsFunc(u.Types, inAWS) {
 		return nil
 	}
-	return slices.Concat(forTypes(u), forTemplates(u), forAssets(u))
+	return slices.Concat(forTypes(u), forTemplates(u), forAssets(u), forExport(u))
 }
 
 // forTypes has one statement for each service.
@@ -71,14 +71,29 @@ func forTemplates(u access.Usage) []access.Statement {
 		access.Allow("TemplateValues", values, "*"),
 		access.Allow("TemplateFiles", []string{"s3:GetObject", "s3:GetObjectVersion"}, objects...),
 	}
-	if !u.Macros {
-		return statements
+	if u.Macros {
+		expand := []string{"cloudformation:CreateChangeSet", "cloudformation:DeleteStack", "cloudformation:DescribeChangeSet", "cloudformation:GetTemplate"}
+		statements = append(statements,
+			access.Allow("Macros", expand, "arn:*:cloudformation:*:*:stack/reclaim-expand-*", "arn:*:cloudformation:*:aws:transform/*"))
 	}
-	expand := []string{"cloudformation:CreateChangeSet", "cloudformation:DeleteStack", "cloudformation:DescribeChangeSet", "cloudformation:GetTemplate"}
-	stage := []string{"s3:CreateBucket", "s3:DeleteObject", "s3:GetObject", "s3:ListBucket", "s3:PutObject"}
-	return append(statements,
-		access.Allow("Macros", expand, "arn:*:cloudformation:*:*:stack/reclaim-expand-*", "arn:*:cloudformation:*:aws:transform/*"),
-		access.Allow("LargeTemplates", stage, s3ARN(ownBucket)))
+	if u.Macros || u.Export {
+		stage := []string{"s3:CreateBucket", "s3:DeleteObject", "s3:GetObject", "s3:ListBucket", "s3:PutObject"}
+		statements = append(statements, access.Allow("LargeTemplates", stage, s3ARN(ownBucket)))
+	}
+	return statements
+}
+
+// forExport allows an export and its cancelling. CloudFormation's handlers act with the caller's rights, which forTypes has.
+func forExport(u access.Usage) []access.Statement {
+	if !u.Export {
+		return nil
+	}
+	actions := []string{
+		"cloudformation:CreateChangeSet", "cloudformation:DeleteChangeSet", "cloudformation:DeleteStack", "cloudformation:DescribeChangeSet",
+		"cloudformation:DescribeStackEvents", "cloudformation:ExecuteChangeSet", "cloudformation:GetStackPolicy", "cloudformation:GetTemplate",
+		"cloudformation:ListImports", "cloudformation:ListStackResources", "cloudformation:UpdateTerminationProtection",
+	}
+	return []access.Statement{access.Allow("Export", actions, "*")}
 }
 
 // forAssets allows both ways to upload, because a role that cannot be assumed leaves it to the caller's own rights.

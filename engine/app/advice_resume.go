@@ -19,6 +19,9 @@ func (a *App) addResumption(ctx context.Context, advice *command.Advice, e deplo
 	if e.Run.Verb == record.VerbImport && e.Exit != deploy.ExitDone {
 		rest.Add(a.Line(e.Run.ResumeArgs(stack)...))
 	}
+	if e.Run.Basis.Leave != nil && e.Exit != deploy.ExitDone {
+		rest = a.adviseOnLeaving(ctx, &e.Run)
+	}
 	if dead := e.Interrupted; dead != nil {
 		advice.Add(a.recoveriesOfSame(ctx, dead)...)
 		resuming, _ := read(ctx, a, func(v record.View) (resuming command.Advice, _ error) { // the recovery counts even if this read fails

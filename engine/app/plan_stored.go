@@ -238,8 +238,11 @@ func (a *App) openAsOf(ctx context.Context, id string) (*workspace, *stored, err
 	if err != nil {
 		return nil, nil, err
 	}
-	run := &runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })]
-	s, err := a.loadStored(ctx, w, run)
+	at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+	if err := planner.CheckNotHandedOver(runs[at:]); err != nil {
+		return nil, nil, err
+	}
+	s, err := a.loadStored(ctx, w, &runs[at])
 	if lacking, ok := errors.AsType[noSourceError](err); ok {
 		err = words.SourceUnusable.With(id, lacking, a.Line("history", a.ShortName(ctx, stack)))
 	}

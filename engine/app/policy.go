@@ -14,7 +14,7 @@ import (
 
 // Policy returns the IAM policy that planning or deploying some stacks needs, with that of a team store.
 func (a *App) Policy(ctx context.Context, stacks []*Member, planOnly bool) (access.Policy, error) {
-	usage := access.Usage{PlanOnly: planOnly}
+	usage := access.Usage{PlanOnly: planOnly, Export: a.Asked.ToCloudFormation}
 	for _, m := range stacks {
 		if err := a.addUsage(ctx, &usage, m.request); err != nil {
 			return access.Policy{}, err

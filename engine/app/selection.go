@@ -115,7 +115,7 @@ func (a *App) Select(ctx context.Context, inv command.Invocation, use Use) (*Sel
 	switch {
 	case inv.Verb == command.Rollback:
 		err = a.selectRun(ctx, s)
-	case inv.Verb == command.Destroy:
+	case inv.Verb == command.Destroy, inv.Verb == command.Export:
 		err = a.selectToDestroy(ctx, s)
 	case !use.OneTemplate && a.NamesApp(inv):
 		err = a.selectApp(ctx, s, use)

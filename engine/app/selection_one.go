@@ -104,6 +104,7 @@ func (s *Selection) selectRecorded(id record.StackID) {
 }
 
 // selectToDestroy selects throwaway stacks by a pattern, the stacks of an app, or one stack of the store.
+// An export names its stacks in the same way.
 func (a *App) selectToDestroy(ctx context.Context, s *Selection) error {
 	inv := s.asked
 	if len(inv.Targets) == 0 && strings.Contains(inv.Throwaway, "*") {

@@ -38,12 +38,14 @@ type Status struct {
 	Moving      []record.Move // to and from other stacks, unfinished
 
 	HalfImported bool // CloudFormation has not let go yet
+	Leaving      bool // its export to CloudFormation is unfinished
+	HandedOver   bool // that export has finished
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
 	Removed      bool // its app no longer has it
 
 	Template   string
 	PlanArgs   []string // plan it again; nil if no template is known
-	ResumeArgs []string // resume an unfinished destroy, rollback or import, or nil
+	ResumeArgs []string // resume an unfinished destroy, rollback, import or export, or nil
 	command.Advice
 
 	resumeLoses string   // the data that ResumeArgs would leave behind
@@ -170,6 +172,14 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.HalfImported = record.HalfImported(runs)
 	if s.HalfImported && s.ResumeArgs == nil {
 		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, command.Optional("--region", a.regionToName(s.ID.Scope))...)
+	}
+	if export := record.Leaving(runs); export != nil {
+		s.Leaving = true
+		s.ResumeArgs = export.ResumeArgs(shortName(v, s.ID))
+	}
+	s.HandedOver = record.HandedOver(runs)
+	if s.HandedOver {
+		return nil
 	}
 	s.PlanArgs = a.replanArgs(v, s)
 	s.retryArgs = a.retryArgs(v, asked)

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
@@ -60,6 +61,9 @@ type activeRun struct {
 func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, parallel int) (*activeRun, error) {
 	records, err := readUsable(ctx, env, lock.Stack)
 	if err != nil {
+		return nil, err
+	}
+	if err := planner.CheckNotLeaving(env.Flags, records); err != nil && lock.Verb != RecoverVerb { // A killed export needs its lock taken.
 		return nil, err
 	}
 	records.Respell(env.Cloud.Provider)

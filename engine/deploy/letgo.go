@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -31,7 +32,7 @@ func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Servi
 	lock.Basis.Guards = guards
 	return runStoreChanges(ctx, env, lock, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
-		h := &handover{task: &task{activeRun: s, planned: &plan.Item{ID: stack.Name}}, service: service}
+		h := newHandover(s, service)
 		lost, err := h.run(ctx)
 		switch {
 		case err == nil && len(lost) == 0:
@@ -60,6 +61,10 @@ type handover struct {
 	*task
 	service cfn.Service
 	repeats bool // the run before it was stopped too, and this one has sent nothing
+}
+
+func newHandover(s *activeRun, service cfn.Service) *handover {
+	return &handover{task: &task{activeRun: s, planned: &plan.Item{ID: s.stack.Name}}, service: service}
 }
 
 // run goes parents first: a parent that retains its nested stacks leaves them as stacks of their own.
@@ -102,7 +107,7 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 		return err
 	}
 	// After a failed update the template may say Retain although the resources do not.
-	settled := s.Stable() || s.Status == "DELETE_FAILED"
+	settled := s.Stable() || s.NeverMade() || s.Status == "DELETE_FAILED"
 	if !s.Retained() && s.Policy != nil {
 		return words.LetGoPolicy.With(words.LetGoNotRetained.With(s.Name, s.Status))
 	}
@@ -127,11 +132,7 @@ func (h *handover) awaitIdle(ctx context.Context, imported record.ImportedStack,
 		if err != nil || s == nil || s.Busy() {
 			return s == nil, err
 		}
-		if err := h.service.Inspect(ctx, s); err != nil {
-			return false, err
-		}
-		// An update that began meanwhile shows its template before it has applied it.
-		if now, err := h.service.Describe(ctx, s.ID); err != nil || now == nil || now.Status != s.Status {
+		if steady, err := h.inspect(ctx, s); !steady {
 			return false, err
 		}
 		return expected(s) || h.now().After(shown), nil
@@ -143,6 +144,15 @@ func (h *handover) awaitIdle(ctx context.Context, imported record.ImportedStack,
 		return nil, words.LetGoMoved.With(s.Name)
 	}
 	return s, s.Check()
+}
+
+// inspect fills a stack in, and reports whether it has kept its status meanwhile. An update shows its template before it has applied it.
+func (h *handover) inspect(ctx context.Context, s *cfn.Stack) (steady bool, _ error) {
+	if err := h.service.Inspect(ctx, s); err != nil {
+		return false, err
+	}
+	now, err := h.service.Describe(ctx, s.ID)
+	return err == nil && now != nil && now.Status == s.Status, err
 }
 
 // setRetain gives every resource the policy Retain, by a change set that must show nothing else.
@@ -162,11 +172,7 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	if err != nil {
 		return err
 	}
-	var set cfn.ChangeSet
-	err = h.pollUntil(ctx, func() (ok bool, err error) {
-		set, err = h.service.DescribeChangeSet(ctx, id)
-		return !set.Pending(), err
-	})
+	set, err := h.awaitChangeSet(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -176,25 +182,45 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	return h.change(ctx, "ExecuteChangeSet", s, func(ctx context.Context) error { return h.service.ExecuteChangeSet(ctx, id) })
 }
 
-// change journals a call under the lock (S33), then sends it.
+// awaitChangeSet waits until CloudFormation has worked the changes out.
+func (h *handover) awaitChangeSet(ctx context.Context, id string) (set cfn.ChangeSet, err error) {
+	err = h.pollUntil(ctx, func() (ok bool, err error) {
+		set, err = h.service.DescribeChangeSet(ctx, id)
+		return !set.Pending(), err
+	})
+	return set, err
+}
+
+// change makes a call about a stack, unless the run is stopping.
 func (h *handover) change(ctx context.Context, name string, s *cfn.Stack, send func(context.Context) error) error {
 	if h.halt.draining() != "" {
 		return errLetGoStopped
 	}
-	ctx, cancel := context.WithTimeout(ctx, stackCall)
+	return h.call(ctx, s.Name, resource.Call{Name: name, Detail: s.ID, Run: send})
+}
+
+// call journals a call under the lock (S33), then sends it. subject is a stack's name or a logical ID.
+func (h *handover) call(ctx context.Context, subject string, c resource.Call) error {
+	bounded, cancel := context.WithTimeout(ctx, stackCall)
 	defer cancel()
-	err := h.env.Store.Write(ctx, h.journal.fence, func(tx record.Tx) error {
-		_, err := tx.PutStep(h.step(record.StepCall(s.Name, name, "before"), s.ID))
-		return err
-	})
-	if err != nil {
-		h.halt.onWrite(err)
+	if err := h.putStep(bounded, record.StepCall(subject, c.Name, "before"), c.Detail); err != nil {
 		return err
 	}
 	h.repeats = false
 	began := h.now()
-	err = send(ctx)
-	h.emitCall(name, s.Name, began, err)
+	err := c.Run(resource.WithRun(bounded, ctx))
+	h.emitCall(c.Name, subject, began, err)
+	return err
+}
+
+func (h *handover) putStep(ctx context.Context, name, detail string) error {
+	err := h.env.Store.Write(ctx, h.journal.fence, func(tx record.Tx) error {
+		_, err := tx.PutStep(h.step(name, detail))
+		return err
+	})
+	if err != nil {
+		h.halt.onWrite(err)
+	}
 	return err
 }
 

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -100,7 +101,11 @@ type transfer struct {
 // run makes all four commits.
 func (t transfer) run(ctx context.Context, moves []record.Move) error {
 	for _, lock := range []record.Lock{t.from, t.to} {
-		if _, err := readUsable(ctx, t.env, lock.Stack); err != nil {
+		records, err := readUsable(ctx, t.env, lock.Stack)
+		if err != nil {
+			return err
+		}
+		if err := planner.CheckNotLeaving(t.env.Flags, records); err != nil {
 			return err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/state"
 )
 
@@ -28,9 +29,18 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 		return Outcome{}, err
 	}
 	records, err := state.Read(ctx, env.Store, lock.Stack, env.Clock.Now())
+	if err == nil {
+		err = planner.CheckNotLeaving(env.Flags, records)
+	}
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
+	return runLocked(ctx, env, lock, records, items, outputs, do), nil
+}
+
+// runLocked is the part of runStoreChanges that comes after the lock.
+func runLocked(ctx context.Context, env Env, lock record.Lock, records *state.Stack, items []event.Item, outputs []plan.Output,
+	do func(context.Context, *activeRun) ending) Outcome {
 	s := newActiveRun(env, lock, records, 1)
 	s.announce(event.Began{Stack: lock.Stack, Verb: lock.Verb, Owner: lock.Owner, Epoch: lock.Epoch, Items: slices.Clone(items)},
 		record.Names(records.Records()))
@@ -44,5 +54,5 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: end.result, Physical: it.Physical, Reason: end.reason()}
 		o.Items = append(o.Items, s.settle(r, false))
 	}
-	return s.conclude(ctx, o, counts), nil
+	return s.conclude(ctx, o, counts)
 }

@@ -29,6 +29,21 @@ func cancelled(e cfn.Event) bool {
 	return strings.HasPrefix(reason, "Resource ") && strings.HasSuffix(reason, " cancelled") && len(strings.Fields(reason)) == 3
 }
 
+// FirstFailure returns the earliest failure of a resource in a stack's last operation. events are the newest first.
+func FirstFailure(events []cfn.Event) (first cfn.Event, found bool) {
+	for _, e := range events {
+		if !e.OfStack && failed(e.Status) && !cancelled(e) {
+			first = e
+			found = true
+		}
+		began := slices.Contains([]string{"IMPORT_IN_PROGRESS", "UPDATE_IN_PROGRESS"}, e.Status)
+		if e.OfStack && began {
+			break
+		}
+	}
+	return first, found
+}
+
 // nameWasTaken reports a create that met another object. The event may carry that object's ID.
 func nameWasTaken(e cfn.Event) bool {
 	return e.Status == "CREATE_FAILED" && strings.Contains(strings.ToLower(e.Reason), "already exist")

@@ -56,7 +56,7 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 			a := from.Read(ctx, key)
 			failure = cmp.Or(failure, a.Err)
 			sawAny = sawAny || len(a.Found) > 0
-			if len(a.Found) > 0 && (madeUp || hasID(schema, &a.Found[0].Observation, physical)) {
+			if len(a.Found) > 0 && (madeUp || HasID(schema, &a.Found[0].Observation, physical)) {
 				if found != nil && !found.Key.Equal(a.Found[0].Key) {
 					return nil
 				}
@@ -114,8 +114,8 @@ func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys
 // lastPart returns the end of an ARN, a path or a composite ID, which is mostly the object's name.
 func lastPart(id string) string { return id[strings.LastIndexAny(id, "|/:")+1:] }
 
-// hasID reports whether an object goes by a physical ID.
-func hasID(schema *resource.Schema, o *resource.Observation, physical string) bool {
+// HasID reports whether an object goes by a physical ID.
+func HasID(schema *resource.Schema, o *resource.Observation, physical string) bool {
 	if o.Output[schema.Ref].Reveal() == physical { // It may be a secret, which the test below would skip.
 		return true
 	}

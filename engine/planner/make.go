@@ -60,6 +60,9 @@ type Options struct {
 	// Neighbours loads the other stacks of the app, and those among also that have left it. It is nil for a stack that has none.
 	Neighbours func(ctx context.Context, also []string) (Neighbours, error)
 
+	// Exporting says that the plan only serves an export, as the proof that nothing differs.
+	Exporting bool
+
 	// importing says that CloudFormation is expected to have the stack and its exports still.
 	importing bool
 }
@@ -142,6 +145,9 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 	}
 	m, err := newMaker(ctx, env, stack, g)
 	if err != nil {
+		return nil, err
+	}
+	if err := CheckNotLeaving(env.Flags, m.state); err != nil && !o.Exporting {
 		return nil, err
 	}
 	m.opts = o

@@ -44,6 +44,9 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	case all[i].Of != "":
 		return WayBack{}, words.RollbackOfRollback.With(execution, env.Flags.Line("rollback", all[i].Of))
 	}
+	if err := CheckNotHandedOver(all[i:]); err != nil {
+		return WayBack{}, err
+	}
 	way := WayBack{Run: execution, since: runIDs(all[i:])}
 	if at := record.CompleteBefore(all, i); at >= 0 {
 		way.Target = &all[at]

@@ -31,6 +31,9 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if err != nil {
 		return nil, err
 	}
+	if err := CheckNotLeaving(env.Flags, m.state); err != nil {
+		return nil, err
+	}
 	m.state.Removes = only
 	var records []*record.Record
 	for i := range m.state.Records() {

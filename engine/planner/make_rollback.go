@@ -90,6 +90,9 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	if err != nil {
 		return nil, err
 	}
+	if err := CheckNotLeaving(env.Flags, m.state); err != nil {
+		return nil, err
+	}
 	m.since = way.since
 	if err := m.readHistory(ctx); err != nil {
 		return nil, err

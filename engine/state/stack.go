@@ -28,6 +28,8 @@ type Stack struct {
 	Unconfirmed []record.Tombstone
 	// Moving are the unfinished moves to and from other stacks. While there is one, the records do not say what the stack has.
 	Moving []record.Move
+	// Leaving is the last run of an unfinished export, or nil.
+	Leaving *record.Execution
 	// Removes has the generations that the user removes by name; see plan.Plan.
 	Removes []record.Ref
 

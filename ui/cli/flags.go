@@ -156,6 +156,12 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.dryRun, "dry-run", false, "only save the template and show the review")
 	f.BoolVar(&o.keepStack, "keep-stack", false, "leave CloudFormation's stack until the next import")
 
+	// export
+	f.BoolVar(&o.ToCloudFormation, "to-cloudformation", false, "hand the resources to CloudFormation")
+	f.BoolVar(&o.Cancel, "cancel", false, "end an unfinished export, and keep the stack in Reclaim")
+	f.StringSliceVar(&o.Gaps, "allow-gap", nil, "allow the inline policy `ID` to be missing for a moment, if IAM has no room for its copy")
+	f.StringSliceVar(&o.Recreates, "allow-recreate", nil, "allow a second Create for the custom resource `ID`")
+
 	// review
 	f.StringVar(&o.changeSet, "change-set", "", "take the template and the parameters from the existing change set `NAME`")
 	f.BoolVar(&o.revertDrift, "revert-drift", false, "forecast a deploy that reverts drift")

@@ -11,12 +11,12 @@ import (
 	"reclaim/engine/support/command"
 )
 
-var verbs = []string{command.Plan, command.Deploy, command.Destroy, command.Rollback}
+var verbs = []string{command.Plan, command.Deploy, command.Destroy, command.Rollback, command.Export}
 
 // neverRepeated are the flags that a suggested command must not take over from the typed one: consent, which comes from the plan or
 // is for one run, and what only concerns the output. --template-file is repeated as an argument.
 var neverRepeated = strings.Fields(`yes scope resume take-lock decide allow-delete allow-replace allow-revisions allow-data-loss
-	allow-probably-yours allow-overwrite allow-unguarded events all markdown detailed-exitcode template-file`)
+	allow-probably-yours allow-overwrite allow-unguarded allow-gap allow-recreate dry-run events all markdown detailed-exitcode template-file`)
 
 func TestTheInvocationHasEveryFlagOfItsVerbs(t *testing.T) {
 	_, root := tree()
@@ -34,7 +34,8 @@ func TestTheInvocationHasEveryFlagOfItsVerbs(t *testing.T) {
 func TestAnInvocationIsReadBackFromItsWords(t *testing.T) {
 	all := command.Invocation{Targets: []string{"cdk.out", "Api"}}
 	all.Inputs = command.Inputs{Stack: "s", Exclusively: true, Context: []string{"a=1,2"}, AsOf: "e-1", SavedPlan: "p", Parameters: []string{"A=1,2"},
-		Tags: []string{"t=1"}, ConfigEnv: "prod", Transform: true, IgnoreCloudFormation: true, IgnoreProtection: true, Throwaway: "pr-*", NoRefresh: true}
+		Tags: []string{"t=1"}, ConfigEnv: "prod", Transform: true, IgnoreCloudFormation: true, IgnoreProtection: true, Throwaway: "pr-*", NoRefresh: true,
+		ToCloudFormation: true, Cancel: true}
 	all.Once = command.Once{Reset: []string{"B"}, TakeOver: []string{"Logs=/a"}, Only: []string{"C", "D"}, Moves: []string{"E=F"}}
 	all.Run = command.Run{OnFailure: "rollback", UndoUpdates: true, AllOrNothing: new(false), Strict: true, NoWait: true, FullWait: true, Parallel: 3}
 	for _, verb := range verbs {

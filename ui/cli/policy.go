@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"encoding/json"
+	"errors"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/access"
@@ -20,7 +21,8 @@ For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
 They share one policy.`,
 	example: `  reclaim policy orders.yaml > deploy.json
   reclaim policy cdk.out --plan-only`,
-	flags:     templateFlags + "context transform plan-only",
+	flags:     templateFlags + "context transform plan-only to-cloudformation",
+	flagHelp:  flagHelp{"to-cloudformation": "also allow an export to CloudFormation"},
 	anyArgs:   true,
 	writes:    true, // the result of a macro
 	onlyPlans: true,
@@ -35,6 +37,9 @@ type policyJSON struct {
 
 func (s *session) policy(ctx context.Context) error {
 	planOnly := s.opt.planOnly
+	if planOnly && s.opt.ToCloudFormation {
+		return errors.New("an export changes things, so use --plan-only or --to-cloudformation, not both")
+	}
 	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Offline: true})
 	if err != nil {
 		return err

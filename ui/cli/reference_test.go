@@ -47,6 +47,7 @@ var jsonRoots = []jsonref.Root{
 	{Name: "Graph", Sample: text.Graph{}},
 	{Name: "Policy result", Sample: policyJSON{}},
 	{Name: "Import", Sample: app.Import{}},
+	{Name: "Export", Sample: app.Export{}},
 	{Name: "Inspection", Sample: inspectionJSON{}},
 	{Name: "Region overview", Sample: inspect.Overview{}},
 	{Name: "Leftover search", Sample: inspect.Search{}},
@@ -77,7 +78,7 @@ type eventLine struct {
 }
 
 // verbsAsActions are no constants of action.Kind. A run without a plan reports its own verb as the action of its items.
-var verbsAsActions = []string{"recover", "import", "let-go", "rebuild", "accept", "move", "restore", "resolve"}
+var verbsAsActions = []string{"recover", "import", "let-go", "export", "cancel", "rebuild", "accept", "move", "restore", "resolve"}
 
 func TestTheReferenceExplainsEveryJSONMember(t *testing.T) {
 	stored, err := os.ReadFile(references + "json.md")

@@ -67,7 +67,7 @@ func (s *session) root() *cobra.Command {
 	group("Every day:", validateCommand, planCommand, showCommand, deployCommand, watchCommand, statusCommand, resourcesCommand, outputCommand,
 		driftCommand, historyCommand, destroyCommand)
 	group("When a run went wrong:", recoverCommand, rollbackCommand, lockCommand, orphansCommand)
-	group("For stacks in CloudFormation:", reviewCommand, inspectCommand, importCommand)
+	group("For stacks in CloudFormation:", reviewCommand, inspectCommand, importCommand, exportCommand)
 	group("More:", graphCommand, policyCommand,
 		stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)
 	root.SetHelpCommandGroupID("More:")

@@ -35,6 +35,8 @@ type stackJSON struct {
 	Unreadable   []record.BadRecord    `json:"unusable"`
 	Template     string                `json:"template,omitempty"`
 	HalfImported bool                  `json:"halfImported,omitempty"`
+	Leaving      bool                  `json:"exporting,omitempty"`
+	HandedOver   bool                  `json:"exported,omitempty"`
 	Removed      bool                  `json:"removed,omitempty"` // from its CDK app
 	Destroyed    bool                  `json:"destroyed,omitempty"`
 	Progress     *follow.Progress      `json:"progress"` // of the run that has the lock
@@ -56,6 +58,8 @@ func stackToJSON(s *app.Status, records []record.Record) stackJSON {
 		Unreadable:   orEmpty(s.Unreadable),
 		Template:     s.Template,
 		HalfImported: s.HalfImported,
+		Leaving:      s.Leaving,
+		HandedOver:   s.HandedOver,
 		Removed:      s.Removed,
 		Destroyed:    s.Destroyed,
 		Progress:     s.Progress,

@@ -77,6 +77,12 @@ func (pg Page) stack(s app.Status) string {
 	if s.HalfImported {
 		f.toned(warn, "import", "unfinished: CloudFormation still manages this stack too")
 	}
+	if s.Leaving {
+		f.toned(warn, "export", "unfinished: nothing else may change this stack")
+	}
+	if s.HandedOver {
+		f.add("export", record.WhyHandedOver)
+	}
 	if s.Removed {
 		f.toned(warn, "app", "no longer has this stack, unless other context values add it")
 	}

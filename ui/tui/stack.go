@@ -173,6 +173,8 @@ func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
 	case s.HalfImported:
 		return "import unfinished"
+	case s.Leaving:
+		return "export unfinished"
 	case s.plannedLast():
 		parts := []string{words.Count(c.Changes+c.Blocked, "resource") + " to change"}
 		if c.Losses > 0 {

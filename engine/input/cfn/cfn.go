@@ -1,7 +1,8 @@
 // Package cfn describes a CloudFormation stack that Reclaim takes over, and decides whether it is safe to let go of (S50).
 //
 // It only reads: package deploy makes the calls that change something. Start with Read, and with ChangeSet.Check, which proves that
-// letting go changes no resource. Reader is for package inspect, which also looks at broken and deleted stacks.
+// letting go changes no resource. Receiver is for the way back, which package leave works out.
+// Reader is for package inspect, which also looks at broken and deleted stacks.
 package cfn
 
 import (
@@ -55,6 +56,7 @@ type Service interface {
 	ExecuteChangeSet(ctx context.Context, id string) error
 	DeleteChangeSet(ctx context.Context, id string) error
 	DeleteStack(ctx context.Context, id string) error
+	Receiver
 }
 
 // Read returns a stack and its nested stacks, parents first. It refuses what Check refuses, except termination protection:

@@ -15,12 +15,14 @@ type ChangeSet struct {
 
 	ID, Stack            string
 	Obsolete             bool              // the stack has been updated since
+	Available, Executing bool              // it can be executed; it is being executed
 	Parameters, Resolved map[string]string // as of a Stack
 }
 
 // Change is what an update would do to one resource.
 type Change struct {
 	ID, Action, Replacement string
+	Physical                string   // of the object, if there is one
 	PolicyAction            string   // what becomes of the object: "Retain", "ReplaceAndDelete", …
 	Scope                   []string // the attributes that change
 	Details                 []Detail
@@ -33,6 +35,14 @@ type Detail struct {
 	Source, Cause   string // "ResourceAttribute", "Network.Outputs.VpcId"
 	Dynamic         bool   // known only during the update
 	Recreation      string // "Never", "Conditionally" or "Always"
+}
+
+// attribute counts the property Tags as the attribute, because CloudFormation reports tags as either.
+func (d Detail) attribute() string {
+	if d.Attribute == "Properties" && d.Name == tags {
+		return tags
+	}
+	return d.Attribute
 }
 
 // Pending reports whether CloudFormation is still working the changes out.
@@ -54,30 +64,46 @@ func (c ChangeSet) Check() error {
 	if c.Status != "CREATE_COMPLETE" {
 		return words.LetGoChangeSetFailed.With(cmp.Or(c.Reason, c.Status))
 	}
-	if others := c.otherChanges(""); len(others) > 0 {
+	if others := c.BeyondPolicies(); len(others) > 0 {
 		return words.LetGoWouldChange.With(strings.Join(others, ", "))
 	}
 	return nil
 }
 
-func (c ChangeSet) otherChanges(path string) (out []string) {
+// BeyondPolicies names what a change set does besides changing the two policies.
+func (c ChangeSet) BeyondPolicies() []string { return c.otherChanges("", onlyPolicies) }
+
+// Beyond names what a change set does besides adding some resources, and changing tags and policies.
+func (c ChangeSet) Beyond(added []string) []string {
+	c.Changes = slices.DeleteFunc(slices.Clone(c.Changes), func(change Change) bool {
+		return change.Action == "Add" && slices.Contains(added, change.ID)
+	})
+	return c.otherChanges("", append([]string{tags}, onlyPolicies...))
+}
+
+const tags = "Tags"
+
+var onlyPolicies = []string{deletionPolicy, updateReplacePolicy}
+
+// otherChanges names the changes that go beyond some attributes.
+func (c ChangeSet) otherChanges(path string, allowed []string) (out []string) {
 	for _, change := range c.Changes {
-		if what := c.beyondPolicies(change); what != "" {
+		if what := c.beyond(change, allowed); what != "" {
 			out = append(out, path+change.ID+" ("+what+")")
 		}
 		if change.Nested != nil {
-			out = append(out, change.Nested.otherChanges(path+change.ID+"/")...)
+			out = append(out, change.Nested.otherChanges(path+change.ID+"/", allowed)...)
 		}
 	}
 	return out
 }
 
-// beyondPolicies names what else a change does, or may do.
-func (c ChangeSet) beyondPolicies(change Change) string {
+// beyond names what else a change does, or may do.
+func (c ChangeSet) beyond(change Change, allowed []string) string {
 	// An attribute counts as harmless once a detail has explained it. What remains of the scope is unexplained.
-	harmless := []string{deletionPolicy, updateReplacePolicy}
+	harmless := slices.Clone(allowed)
 	for _, d := range change.Details {
-		if d.Attribute != deletionPolicy && d.Attribute != updateReplacePolicy && !c.follows(change, d) {
+		if !slices.Contains(allowed, d.attribute()) && !c.follows(change, d) {
 			return cmp.Or(d.Name, d.Attribute, change.Action)
 		}
 		harmless = append(harmless, d.Attribute)

@@ -17,6 +17,7 @@ type Usage struct {
 	Parameters, Secrets bool
 	Objects             []string // as s3://BUCKET/KEY
 	Macros              bool
+	Export              bool // the stacks are handed to CloudFormation
 	Alarms              bool // a deploy watches some
 	LocalCode           bool // it goes to Reclaim's own bucket
 	Uploads             []Upload

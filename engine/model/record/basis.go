@@ -34,6 +34,8 @@ type Basis struct {
 	Tags map[string]string `json:"tags,omitempty"`
 	// Imported is set by an import.
 	Imported []ImportedStack `json:"imported,omitempty"`
+	// Leave is set by an export, and by the run that cancels one.
+	Leave *Leave `json:"leave,omitempty"`
 	// Guards are those that the stack has from the lock on. Lifts are stored ones that the run still obeys; see StoredGuards.
 	Guards Guards `json:"guards,omitempty"`
 	Lifts  Guards `json:"lifts,omitempty"`
@@ -87,7 +89,7 @@ func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
-		case e.completed(VerbDestroy):
+		case e.endsStack():
 			return nil
 		case e.completed(VerbRollback) && !e.wentBack():
 			undone[e.Of] = true
@@ -101,7 +103,7 @@ func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 // StackIDOf returns the AWS::StackId of a stack by its runs, "" where it was destroyed since or never had one.
 func StackIDOf(runs []Execution) string {
 	for _, e := range slices.Backward(runs) {
-		if e.completed(VerbDestroy) || e.Basis.StackID != "" {
+		if e.endsStack() || e.Basis.StackID != "" {
 			return e.Basis.StackID
 		}
 	}
@@ -119,7 +121,7 @@ func Used(runs []Execution) []resource.Answered {
 func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
 	into := &needed
 	for _, e := range slices.Backward(runs) {
-		if e.completed(VerbDestroy) {
+		if e.endsStack() {
 			break
 		}
 		if !e.Refused {

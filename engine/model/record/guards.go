@@ -150,7 +150,7 @@ func StoredGuards(runs []Execution) (stored Guards) {
 		}
 		isGoodDeploy := e.completed(VerbDeploy) && e.Exit == 0 && e.Basis.AsOf == ""
 		switch {
-		case e.completed(VerbDestroy):
+		case e.endsStack():
 			stored = nil
 		case isGoodDeploy:
 			stored = stored.Without(e.Basis.Lifts)
@@ -166,7 +166,7 @@ func (b *Basis) Obeyed() Guards { return b.Wanted().And(b.Lifts...) }
 func Unwatched(runs []Execution) *Execution {
 	for i := range slices.Backward(runs) {
 		switch e := &runs[i]; {
-		case e.WatchPassed, e.completed(VerbDestroy), e.wentBack():
+		case e.WatchPassed, e.endsStack(), e.wentBack():
 			return nil
 		case e.Basis.NeedsWatch:
 			return e

@@ -16,7 +16,7 @@ func Imported(runs []Execution) []ImportedStack {
 			return e.Basis.Imported
 		}
 		destroyed := e.Verb == VerbDestroy && !e.Refused
-		if e.Verb == VerbImport || e.Verb == VerbForget || destroyed {
+		if e.Verb == VerbImport || e.Verb == VerbForget || destroyed || e.HandsOver() {
 			break
 		}
 	}

@@ -19,7 +19,7 @@ type Output struct {
 func LastOutputs(runs []Execution) []Output {
 	var stale []string
 	for _, e := range slices.Backward(runs) {
-		if e.completed(VerbDestroy) || e.Outputs != nil {
+		if e.endsStack() || e.Outputs != nil {
 			return slices.DeleteFunc(slices.Clone(e.Outputs), func(o Output) bool { return slices.Contains(stale, o.Name) })
 		}
 		stale = append(stale, e.StaleOutputs...)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
@@ -12,6 +13,8 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	switch {
 	case e.Verb == VerbImport || e.Verb == VerbLetGo:
 		return []string{"import", "--from-cloudformation", e.Stack.Name}
+	case e.Basis.Leave != nil:
+		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel)
 	case e.Of != "":
 		inv.Targets = []string{e.Of}
 		inv.UndoUpdates = e.Basis.AsOf != ""
@@ -26,4 +29,15 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	default:
 		return nil
 	}
+}
+
+// Args returns the arguments that go on with the export, or cancel it. The export keeps its consent, so they have none.
+func (l *Leave) Args(stack string, cancel bool) []string {
+	inv := command.Invocation{Verb: command.Export, Targets: []string{stack}}
+	inv.ToCloudFormation = true
+	inv.Cancel = cancel
+	if !cancel {
+		inv.Parameters = lists.Map(l.Secrets, command.Secret)
+	}
+	return inv.Args()
 }

@@ -116,4 +116,6 @@ const (
 	VerbLetGo    = "let-go"  // then makes CloudFormation give them up
 	VerbMove     = "move"    // locks both stacks while records go from one to the other
 	VerbForget   = "forget"  // drops a record, and leaves its object
+	VerbExport   = "export"  // hands the resources to CloudFormation, and drops their records
+	VerbCancel   = "cancel"  // ends an unfinished export, and keeps the records
 )

@@ -35,7 +35,7 @@ func CompleteBefore(runs []Execution, at int) int {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
-		case e.completed(VerbDestroy):
+		case e.endsStack():
 			return -1
 		case i >= at:
 		case e.Complete() && !undone[e.ID]:

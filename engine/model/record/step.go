@@ -50,6 +50,9 @@ func StepCall(id, call, when string) string { return fmt.Sprintf("call:%s:%s:%s"
 // StepConfirmed is the step that ends the note of an unconfirmed delete.
 func StepConfirmed(id string) string { return StepPersist(id) + ":confirmed" }
 
+// StepExport notes what the later runs of an export must know.
+func StepExport(name, what string) string { return "export:" + name + ":" + what }
+
 // IsCreate reports whether the step is a StepCreating.
 func (s Step) IsCreate() bool { return s.Name == StepCreating(s.ID, s.Gen) }
 

@@ -58,6 +58,7 @@ const (
 	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
 	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
 	WhyMoving       = "moving between stacks"    // it has a Transit
+	WhyHandedOver   = "handed to CloudFormation" // by an export (S82)
 	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
@@ -124,13 +125,13 @@ func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {
 	return s.Place(r.Params)
 }
 
-// SplitTombstones separates orphans from unconfirmed deletes. The notes of a move are neither.
+// SplitTombstones separates orphans from unconfirmed deletes. The notes of a move and of an export are neither.
 func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {
 	for _, t := range all {
 		switch {
 		case t.Unconfirmed():
 			unconfirmed = append(unconfirmed, t)
-		case t.Transit == nil:
+		case t.Transit == nil && t.Why != WhyHandedOver:
 			orphans = append(orphans, t)
 		}
 	}

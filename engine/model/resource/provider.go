@@ -55,6 +55,8 @@ type Change struct {
 	Write []string
 	// Own are ownership tags to add (adoption); nil to leave them.
 	Own Tags
+	// Disown names the ownership tags to remove.
+	Disown []string
 	// Spare is as in Create.
 	Spare bool
 	// Policy is only set for a Follower.

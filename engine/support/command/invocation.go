@@ -12,10 +12,11 @@ const (
 	Deploy   = "deploy"
 	Destroy  = "destroy"
 	Rollback = "rollback"
+	Export   = "export"
 	Watch    = "watch" // a deploy that nobody reviews
 )
 
-// Invocation is one plan, deploy, destroy or rollback as a user could type it.
+// Invocation is one plan, deploy, destroy, rollback or export as a user could type it.
 // Every suggested command of those verbs is made from one, so none can forget a flag. A run stores it, so its JSON must stay readable.
 type Invocation struct {
 	Verb    string   `json:"verb,omitempty"`
@@ -44,6 +45,8 @@ type Inputs struct {
 	IgnoreProtection     bool     `json:"ignoreProtection,omitempty"`
 	Throwaway            string   `json:"throwaway,omitempty"` // the stacks that a deploy declares throwaway, or that a destroy takes as such
 	NoRefresh            bool     `json:"noRefresh,omitempty"`
+	ToCloudFormation     bool     `json:"-"` // No run stores the request of an export.
+	Cancel               bool     `json:"-"`
 }
 
 // Once are the flags that a suggested command drops when their work is done.
@@ -72,7 +75,7 @@ type Allow struct {
 	Revisions bool
 
 	// These name resources.
-	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide []string
+	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide, Gaps, Recreates []string
 }
 
 // RollsBack reports whether a failed run is rolled back.
@@ -93,27 +96,29 @@ const (
 // flags returns the table, in the order in which a command has its flags. A plan takes those of Run only to pass them on to its deploy.
 func (i *Invocation) flags() []flag {
 	return []flag{
+		{"to-cloudformation", "export", i.ToCloudFormation},
+		{"cancel", "export", i.Cancel},
 		{"stack", planning, i.Stack},
 		{"exclusively", planning, i.Exclusively},
-		{"context", "plan deploy destroy", i.Context},
+		{"context", "plan deploy destroy export", i.Context},
 		{"as-of", planning, i.AsOf},
 		{"plan", "deploy", i.SavedPlan},
 		{"on-failure", planning, i.OnFailure},
 		{"undo-updates", "plan deploy rollback", i.UndoUpdates},
-		{"parameters", "plan deploy rollback", i.Parameters},
+		{"parameters", "plan deploy rollback export", i.Parameters},
 		{"tags", planning, i.Tags},
 		{"config-env", planning, i.ConfigEnv},
 		{"reset-parameter", planning, i.Reset},
 		{"take-over", planning, i.TakeOver},
 		{"only", allVerbs, i.Only},
 		{"move", planning, i.Moves},
-		{"region", allVerbs, i.Region},
+		{"region", allVerbs + " export", i.Region},
 		{"transform", planning, i.Transform},
 		{"ignore-cloudformation", planning, i.IgnoreCloudFormation},
 		{"throwaway", "plan deploy destroy", i.Throwaway},
 		{"ignore-protection", "destroy", i.IgnoreProtection},
 		{"no-refresh", planning, i.NoRefresh},
-		{"parallel", allVerbs, i.Parallel},
+		{"parallel", allVerbs + " export", i.Parallel},
 		{"all-or-nothing", "plan deploy destroy", i.AllOrNothing},
 		{"strict", planning, i.Strict},
 		{"no-wait", planning, i.NoWait},

@@ -125,12 +125,13 @@ func (p *provider) awaitConflict(ctx context.Context, refused error) error {
 	return refused
 }
 
-// tags writes the template's tags and, for an adoption, the ownership tags. Others' tags stay (S4, S26).
+// tags writes the template's tags and, for an adoption or an export, the ownership tags. Others' tags stay (S4, S26).
 func (b *patch) tags(f *resource.Field) {
 	write := slices.Contains(b.c.Write, f.Name)
 	// A change in the template is sent even if the type cannot update its tags: that is for the service to refuse.
-	marksAdoption := len(b.c.Own) > 0 && b.p.facts.Tags.Updates
-	if fixed(f) || (!write && !marksAdoption) {
+	changesOwner := len(b.c.Own)+len(b.c.Disown) > 0
+	marksOwner := changesOwner && b.p.facts.Tags.Updates
+	if fixed(f) || (!write && !marksOwner) {
 		return
 	}
 	recorded := b.c.Recorded[f.Name]
@@ -142,13 +143,14 @@ func (b *patch) tags(f *resource.Field) {
 	}
 	marks := resource.Tags{}
 	for name, text := range b.c.Observed.Owner {
-		if !strings.HasPrefix(name, "aws:") { // reserved by AWS
+		reserved := strings.HasPrefix(name, "aws:")
+		if !reserved && !slices.Contains(b.c.Disown, name) {
 			marks[name] = text
 		}
 	}
 	maps.Copy(marks, b.c.Own)
 	all := merged(f, recorded, desired, observed)
-	if len(b.c.Own) > 0 || !same(f, all, observed) {
+	if changesOwner || !same(f, all, observed) {
 		b.add(pointer("", f.Name), b.p.tags(all, marks))
 	}
 }

@@ -93,6 +93,8 @@ func (c *Client) describeChangeSet(ctx context.Context, request map[string]any) 
 		ID:         page.Text("ChangeSetId"),
 		Stack:      page.Text("StackName"),
 		Obsolete:   page.Text("ExecutionStatus") == "OBSOLETE",
+		Available:  page.Text("ExecutionStatus") == "AVAILABLE",
+		Executing:  page.Text("ExecutionStatus") == "EXECUTE_IN_PROGRESS",
 		Parameters: pairs(page["Parameters"], "ParameterKey", "ParameterValue"),
 		Resolved:   pairs(page["Parameters"], "ParameterKey", "ResolvedValue"),
 	}
@@ -119,6 +121,7 @@ func changeOf(m value.Map) cfn.Change {
 		ID:           m.Text("LogicalResourceId"),
 		Action:       m.Text("Action"),
 		Replacement:  m.Text("Replacement"),
+		Physical:     m.Text("PhysicalResourceId"),
 		PolicyAction: m.Text("PolicyAction"),
 		Scope:        texts(api.Items(m["Scope"])),
 	}

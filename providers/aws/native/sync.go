@@ -27,7 +27,7 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	}
 	c.Write = p.writable(c)
 
-	calls := p.retag(c, "ownership tags", c.Own, nil, nil)
+	calls := p.retag(c, "ownership tags", c.Own, c.Disown, nil)
 	removals, rest := p.removals(c)
 	calls = append(calls, removals...)
 	c.Write = rest

@@ -1,0 +1,88 @@
+package app
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"os"
+	"slices"
+
+	"reclaim/engine/leave"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+// adviseOnLeaving offers both ways out of an export that has stopped.
+func (a *App) adviseOnLeaving(ctx context.Context, run *record.Execution) (advice command.Advice) {
+	stack := a.ShortName(ctx, run.Stack)
+	isCancel := run.Verb == record.VerbCancel
+	advice.Add(a.Line(run.Basis.Leave.Args(stack, isCancel)...), a.Line(run.Basis.Leave.Args(stack, !isCancel)...))
+	return advice
+}
+
+// AdviseOnExports returns the command that carries out some reviews, with the flags that their obstacles ask for.
+// It is empty if a flag is not enough.
+func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.Advice) {
+	inv := s.asked
+	inv.Parameters = nil
+	var flags []string
+	for _, e := range lists.Filter(exports, func(e *Export) bool { return e.Route != nil }) {
+		add := func(flag string, values ...string) {
+			if s.OfApp {
+				values = lists.Map(values, func(v string) string { return plan.Qualified(e.Member.Path, v) })
+			}
+			flags = append(flags, command.Each(flag, values)...)
+		}
+		add("--parameters", lists.Map(e.request.Leave.Secrets, command.Secret)...)
+		add(leave.GapFlag, e.Member.request.Gaps...)
+		add(leave.RecreateFlag, e.Member.request.Recreates...)
+		for _, o := range e.Obstacles {
+			switch {
+			case o.Flag == nil:
+				return advice
+			case o.ID != "":
+				add(o.Flag[0], o.Flag[1])
+			}
+		}
+	}
+	advice.Add(a.Line(slices.Concat(inv.Args(), flags)...))
+	return advice
+}
+
+// ProveExports returns the commands that show that CloudFormation has some exported stacks as their sources say.
+func (a *App) ProveExports(s *Selection, exports []*Export) (advice command.Advice) {
+	var inApp []string
+	appContext := s.asked.Context
+	for _, e := range lists.Filter(exports, func(e *Export) bool { return !e.Cancels }) {
+		id := e.Member.ID
+		region := command.Optional("--region", a.regionToName(id.Scope))
+		switch source := e.source; {
+		case e.Member.request.cdk != nil:
+			inApp = append(inApp, e.Member.Path)
+		case source != nil && source.run.Basis.CDK.Stack != "":
+			inApp = append(inApp, source.run.Basis.CDK.Stack)
+			appContext = firstGiven(appContext, cmp.Or(source.run.Request, &command.Invocation{}).Context)
+		case source != nil && source.isOnDisk() && !source.isSAM():
+			advice.Add(a.Line(slices.Concat([]string{"review", relative(source.file), id.Name}, region)...))
+		default:
+			advice.Add(a.Line(slices.Concat([]string{"inspect", id.Name}, region)...))
+		}
+	}
+	if len(inApp) > 0 {
+		advice.Add(command.Shell(slices.Concat([]string{"cdk", "diff"}, inApp, command.Each("-c", appContext), command.Optional("--profile", a.Profile))...))
+	}
+	return advice
+}
+
+func (s *stored) isOnDisk() bool {
+	_, err := os.Stat(s.file)
+	return err == nil
+}
+
+// isSAM asks the user's file, since the stored template is expanded.
+func (s *stored) isSAM() bool {
+	text, _ := os.ReadFile(s.file) // Without the file, it counts as any other template.
+	return bytes.Contains(text, []byte("AWS::Serverless-"))
+}

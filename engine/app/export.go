@@ -1,0 +1,134 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/leave"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An Export is one stack's way to CloudFormation, or the cancelling of that, ready for review.
+type Export struct {
+	// Route is nil if only the last step is left, and for a cancelling.
+	*leave.Route
+	Resumes        bool `json:"resumes,omitempty"` // an earlier run has begun it
+	Cancels        bool `json:"cancels,omitempty"`
+	command.Advice      // of a review that does not run
+
+	Member *Member `json:"-"`
+
+	workspace *workspace
+	request   deploy.ExportRequest
+	source    *stored // nil without a route
+}
+
+// Refusal says why the export cannot run, or is nil.
+func (e *Export) Refusal() error {
+	if e.Route == nil || len(e.Obstacles) == 0 {
+		return nil
+	}
+	return words.LeaveRefused.With(e.Member.Path, words.Count(len(e.Obstacles), "obstacle")).AsRefusal()
+}
+
+// OrderExports keeps the stacks that have something left to do. Producers go first, since CloudFormation cannot see the store.
+// A cancelling takes them in the other order.
+func (a *App) OrderExports(ctx context.Context, s *Selection) error {
+	byID := map[record.StackID]*Member{}
+	var ids []record.StackID
+	for _, m := range s.Members {
+		id, isRecorded, err := a.recordedID(ctx, m)
+		if err != nil {
+			return err
+		}
+		runs, err := a.runs(ctx, id)
+		switch {
+		case err != nil:
+			return err
+		case s.asked.Cancel && record.Leaving(runs) == nil:
+			a.notify(words.LeaveNotBegun.With(m.Path))
+		case record.HandedOver(runs):
+			a.notify(words.LeaveAlready.With(m.Path))
+		case s.OfApp && (!isRecorded || record.LastDeploy(runs) == nil):
+			a.notify(words.NotDeployed.With(m.Path))
+		default:
+			m.ID = id
+			byID[id] = m
+			ids = append(ids, id)
+		}
+	}
+	ids, err := a.exportersFirst(ctx, ids)
+	if s.asked.Cancel {
+		slices.Reverse(ids)
+	}
+	ordered := lists.Map(ids, func(id record.StackID) *Member { return byID[id] })
+	err = cmp.Or(err, a.distributeConsent(ctx, s))
+	s.Members = ordered
+	return err
+}
+
+// distributeConsent goes by all stacks that were named, so that the same command works again after some have gone.
+func (a *App) distributeConsent(ctx context.Context, s *Selection) error {
+	gaps, gapErr := a.byResource(ctx, s, leave.GapFlag, s.asked.Gaps)
+	recreates, recreateErr := a.byResource(ctx, s, leave.RecreateFlag, s.asked.Recreates)
+	for _, m := range s.Members {
+		m.request.Gaps = gaps[m]
+		m.request.Recreates = recreates[m]
+	}
+	return cmp.Or(gapErr, recreateErr)
+}
+
+// PlanExport reviews one stack of an ordered selection. It changes nothing.
+// A secret parameter that it lacks is an obstacle in a dry run, and otherwise a ParameterError.
+func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bool) (*Export, error) {
+	if m.ID.Scope.IsLocal() {
+		return nil, words.LeaveLocal.With(m.Path)
+	}
+	if err := a.CheckUnlocked(ctx, m.ID); err != nil {
+		return nil, err
+	}
+	w, err := a.connect(ctx, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := a.runs(ctx, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	e := &Export{Member: m, Cancels: s.asked.Cancel, workspace: w}
+	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.cloud.CloudFormation()}
+	last := record.CompleteBefore(runs, len(runs))
+	switch begun := record.Leaving(runs); {
+	case begun != nil:
+		e.Resumes = true
+		e.request.Leave = *begun.Basis.Leave
+	case last < 0:
+		return nil, words.LeaveNotDeployed.With(m.Path).AsRefusal()
+	default:
+		e.request.Leave = record.Leave{Name: deploy.NewExportName(), Of: runs[last].ID}
+	}
+	e.request.LastRun = runs[len(runs)-1].ID
+	if e.Cancels {
+		return e, nil
+	}
+	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
+}
+
+// Export carries out a review without obstacles.
+func (a *App) Export(ctx context.Context, e *Export, ctl Control) (Result, error) {
+	if err := e.Refusal(); err != nil {
+		return Result{}, err
+	}
+	if e.Cancels {
+		return execute(ctx, a, e.workspace, ctl, deploy.CancelExport, e.request.Leaving)
+	}
+	if err := a.backUp(ctx, e.workspace, record.VerbExport); err != nil {
+		return Result{}, err
+	}
+	return execute(ctx, a, e.workspace, ctl, deploy.Export, e.request)
+}

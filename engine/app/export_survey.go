@@ -1,0 +1,245 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/params"
+	"reclaim/engine/leave"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// exportSurvey adds to the obstacles of a template those of the deployed stack.
+type exportSurvey struct {
+	*App
+	*Export
+	selection *Selection
+	runs      []record.Execution
+	dryRun    bool
+
+	records *state.Stack
+	// hasStack is set if CloudFormation has resources of an export that has begun. Policies may then be missing, so no plan is made.
+	hasStack bool
+	lacking  []string // the secret parameters that were not given
+}
+
+func (v *exportSurvey) make(ctx context.Context) (err error) {
+	w := v.workspace
+	v.records, err = state.Read(ctx, w.store, w.stack, v.Now())
+	if err != nil {
+		return err
+	}
+	if v.Resumes && len(v.records.Records())+len(v.records.Bad) == 0 {
+		return nil // A kill has come between the last commit and the end of its run.
+	}
+	namesake, err := v.request.Service.Describe(ctx, w.stack.Name)
+	if err != nil {
+		return fmt.Errorf("ask CloudFormation about %s: %w", w.stack.Name, err)
+	}
+	v.hasStack = v.Resumes && namesake != nil && !namesake.InReview() && !namesake.NeverMade()
+	if err := v.bind(ctx); err != nil {
+		return err
+	}
+	types := leave.ReadTypes(ctx, v.request.Service, w.graph)
+	consent, err := v.consent(types)
+	if err != nil {
+		return err
+	}
+	v.Route = leave.Survey(w.graph, v.records.Records(), types, consent)
+	v.request.Route = v.Route
+
+	switch {
+	case record.HalfImported(v.runs):
+		v.Block("", words.LeaveOnTrial.With(v.Line("destroy", v.ShortName(ctx, w.stack))))
+	case namesake != nil && !v.Resumes:
+		v.Block("", words.LeaveNamesake.With(w.stack.Name))
+	}
+	for _, name := range v.lacking {
+		v.Block("", words.LeaveNoSecret.With(name), "--parameters", command.Secret(name))
+	}
+	if err := errors.Join(v.checkDeployed(ctx), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
+		return err
+	}
+	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
+	if v.source.isSAM() {
+		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
+	}
+	return nil
+}
+
+// bind gives the workspace the graph of the deploy that is exported.
+func (v *exportSurvey) bind(ctx context.Context) error {
+	w := v.workspace
+	run := &v.runs[slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })]
+	s, err := v.loadStored(ctx, w, run)
+	if lacking, ok := errors.AsType[noSourceError](err); ok {
+		return words.LeaveNoSource.With(run.ID, lacking).AsRefusal()
+	}
+	if err != nil {
+		return err
+	}
+	v.source = s
+	if err := v.takeSecrets(); err != nil {
+		return err
+	}
+	// CloudFormation reads parameters and exports as they are now, so the plan must too.
+	var basis record.Basis
+	if v.hasStack {
+		basis = run.Basis
+	}
+	v.request.Parameters = s.params.Values
+	return v.bindStored(ctx, w, s, basis)
+}
+
+// takeSecrets checks the values of the parameters of which the store has only hashes.
+func (v *exportSurvey) takeSecrets() error {
+	s := v.source
+	given, err := params.Parse(v.Member.request.Parameters)
+	if err != nil {
+		return err
+	}
+	for _, name := range lists.SortedKeys(given) {
+		if !s.withholds(name) {
+			return words.LeaveParameter.With(name)
+		}
+	}
+	v.giveSecrets(v.workspace, s, secrets{typed: given})
+	v.request.Leave.Secrets = s.withheld.Keys()
+	for _, p := range s.template.Parameters() {
+		if _, known := s.params.Values[p.Name]; known || !s.withholds(p.Name) {
+			continue
+		}
+		if !v.dryRun {
+			return ParameterError{words.LeaveAskSecret.With(p.Name, command.Secret(p.Name)), p, v.parameterKey(&s.target, p.Name)}
+		}
+		v.lacking = append(v.lacking, p.Name)
+	}
+	return nil
+}
+
+// consent adds what the flags name to what the export's earlier runs were given.
+func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
+	g := v.workspace.graph
+	table := plan.TemplateNames(g)
+	add := func(ids []string, flag string, typed []string, way cfn.Way, noun string) ([]string, error) {
+		fits := func(id string) bool { return g.Resource(id) != nil && types[g.Resource(id).Type].Way == way }
+		for _, name := range typed {
+			id, err := table.Resolve(name, fits)
+			if err != nil {
+				return nil, fmt.Errorf("%s %w", flag, err)
+			}
+			if !fits(id) {
+				return nil, words.LeaveNoSuchID.With(flag, name, noun)
+			}
+			ids = append(slices.Clip(ids), id)
+		}
+		return slices.Compact(slices.Sorted(slices.Values(ids))), nil
+	}
+	kept := &v.request.Leave
+	typed := v.Member.request.Allow
+	var gapErr, recreateErr error
+	kept.Gaps, gapErr = add(kept.Gaps, leave.GapFlag, typed.Gaps, cfn.Swapped, "inline policy")
+	kept.Recreates, recreateErr = add(kept.Recreates, leave.RecreateFlag, typed.Recreates, cfn.Recreated, "custom resource")
+	return leave.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr)
+}
+
+// checkDeployed needs finished records and an empty plan. CloudFormation compares no values, so that plan is the only proof.
+func (v *exportSurvey) checkDeployed(ctx context.Context) error {
+	w := v.workspace
+	if len(v.records.Bad) > 0 {
+		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
+	}
+	named := map[string]bool{}
+	for _, r := range v.records.Records() {
+		isFinished := r.Status == record.Created && r.Current() && r.Follow == nil
+		if !isFinished && !named[r.ID] {
+			named[r.ID] = true
+			v.Block(r.ID, words.LeaveUnfinished.With())
+		}
+	}
+	if v.hasStack {
+		return nil
+	}
+	o := v.source.options(w)
+	o.Exporting = true
+	p, err := planner.Make(ctx, v.planEnv(w), w.graph, w.stack, o)
+	if err != nil {
+		return fmt.Errorf("plan %s: %w", w.stack, err)
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		switch {
+		case it.Action == action.Noop, named[it.ID]:
+		case it.Action == action.Blocked && len(v.lacking) > 0: // The secret may be all that it lacks.
+		case it.Action == action.Blocked:
+			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
+		default:
+			v.Block(it.ID, words.LeaveDiffers.With())
+		}
+	}
+	return nil
+}
+
+// checkOtherStacks refuses a stack whose producers stay in Reclaim, and names its consumers that do.
+func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
+	w := v.workspace
+	going := lists.Map(v.selection.Members, func(m *Member) record.StackID { return m.ID })
+	earlier := going[:slices.Index(going, w.stack)]
+	var producers []record.StackID
+	for _, answer := range lists.Filter(w.graph.Answers, resource.Answered.IsFromStack) {
+		id := record.StackID{Name: answer.From, Scope: w.stack.Scope}
+		if answer.Region != "" {
+			id.Scope.Region = answer.Region
+		}
+		if !slices.Contains(producers, id) && !slices.Contains(earlier, id) {
+			producers = append(producers, id)
+		}
+	}
+	for _, id := range producers {
+		runs, err := v.App.runs(ctx, id)
+		if err != nil {
+			return err
+		}
+		if record.LastDeploy(runs) != nil && !record.HalfImported(runs) {
+			v.Block("", words.LeaveProducer.With(id.Name))
+		}
+	}
+	uses, err := state.ReadUses(ctx, w.store, w.stack)
+	var staying []string
+	for _, u := range uses {
+		if u.Of == w.stack && !slices.Contains(going, u.By) && !slices.Contains(staying, u.By.Name) {
+			staying = append(staying, u.By.Name)
+		}
+	}
+	if len(staying) > 0 {
+		v.Notes = append(v.Notes, words.LeaveUsersStay.With(ShortList(staying)).String())
+	}
+	return err
+}
+
+// carryGuardsOut copies termination protection, and names the guards that end.
+func (v *exportSurvey) carryGuardsOut() error {
+	given, err := v.listedGuards(v.workspace.stack)
+	guards := record.StoredGuards(v.runs).And(given.Guards...)
+	v.request.Protect = guards.Protect()
+	if v.request.Protect {
+		v.Notes = append(v.Notes, words.LeaveProtection.With().String())
+	}
+	ending := lists.Map(guards.Without(record.Guards{record.Protection}), func(g record.Guard) string { return string(g.Key) + " " + g.Value })
+	if len(ending) > 0 {
+		v.Notes = append(v.Notes, words.LeaveGuardsEnd.With(ShortList(ending)).String())
+	}
+	return err
+}

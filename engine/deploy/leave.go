@@ -1,0 +1,208 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/support/trace"
+	"reclaim/engine/words"
+)
+
+// What an export and its cancelling share: the lock, the journal, and the search for CloudFormation's stack (S82).
+
+// Leaving names one export of a stack.
+type Leaving struct {
+	Stack   record.StackID
+	Leave   record.Leave
+	Service cfn.Service
+	// LastRun is the stack's last run at the time of the review.
+	LastRun string
+}
+
+// NewExportName returns a record.Leave.Name.
+func NewExportName() string { return "reclaim-export-" + random(6) }
+
+// What the journal notes of an export.
+const (
+	notedStack    = "stack"     // the ID of CloudFormation's
+	notedPolicies = "policies"  // policiesSwapped while an inline policy may be missing, or have a copy
+	notedTags     = "tags"      // set once Reclaim's may be gone
+	notedProtect  = "protected" // set once the stack may have termination protection from this export
+	notedSecret   = "secret:"   // with a logical ID: its version
+)
+
+// exporter is one run of an export, or of its cancelling.
+type exporter struct {
+	*handover
+	name       string            // see record.Leave
+	noted      map[string]string // by all runs of the export; the last note counts
+	changeSets []string          // the names of those that its runs have sent, oldest first
+	executed   []string          // the IDs of those that they have asked to execute. CloudFormation no longer finds them by name
+	executing  bool              // CloudFormation may be carrying out a change set of this run
+	rolledBack bool              // it has tried one, and failed
+}
+
+// runLeaving takes the lock, which commits the export, and then calls do. It ends with finished if that returns nil.
+func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished words.Fact, do func(context.Context, *exporter) error) (Outcome, error) {
+	lock := env.newLock(l.Stack, verb)
+	ctx = trace.WithRun(ctx, lock.Execution)
+	lock.Basis.Leave = &l.Leave
+	lock.NeedsUpgrade = true // An earlier release would go on deploying.
+	lock, err := env.Store.Acquire(ctx, lock)
+	if err != nil {
+		return Outcome{}, err
+	}
+	records, err := readUsable(ctx, env, l.Stack)
+	if err == nil {
+		err = l.checkNoRunSince(ctx, env.Store)
+	}
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
+	item := event.Item{ID: l.Stack.Name, Type: cfn.NestedType, Action: action.Kind(verb)}
+	return runLocked(ctx, env, lock, records, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
+		defer s.watchDrain(ctx)()
+		x := &exporter{handover: newHandover(s, l.Service), name: l.Leave.Name, noted: map[string]string{}}
+		err := x.readJournal(ctx)
+		if err == nil {
+			err = do(ctx, x)
+		}
+		switch _, isFact := errors.AsType[words.Fact](err); {
+		case err == nil:
+			return ends(event.Done, finished)
+		case errors.Is(err, errLetGoStopped):
+			return ends(event.Skipped, words.LeaveStopped.With())
+		case isFact && !x.rolledBack:
+			return ends(event.Blocked, err)
+		}
+		return failed(err)
+	}), nil
+}
+
+// checkNoRunSince refuses a review that another run has overtaken. The newest run is the caller's own.
+func (l Leaving) checkNoRunSince(ctx context.Context, st record.Store) error {
+	return st.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(l.Stack)
+		if n := len(runs); err == nil && (n < 2 || runs[n-2].ID != l.LastRun) {
+			return words.LeaveStale.With(l.Stack.Name).AsRefusal()
+		}
+		return err
+	})
+}
+
+func (x *exporter) readJournal(ctx context.Context) error {
+	return x.env.Store.Read(ctx, func(v record.View) error {
+		steps, err := v.Steps(x.stack, 0, 0)
+		for _, step := range steps {
+			if what, isNote := strings.CutPrefix(step.Name, record.StepExport(x.name, "")); isNote {
+				x.noted[what] = step.Detail
+			}
+			switch {
+			case !strings.Contains(step.Detail, x.name):
+			case step.Name == record.StepCall(x.stack.Name, "CreateChangeSet", "before"):
+				x.changeSets = append(x.changeSets, step.Detail)
+			case step.Name == record.StepCall(x.stack.Name, "ExecuteChangeSet", "before"):
+				x.executed = append(x.executed, step.Detail)
+			}
+		}
+		return err
+	})
+}
+
+// note journals something for the export's later runs, unless they would find it already.
+func (x *exporter) note(ctx context.Context, what, detail string) error {
+	if x.noted[what] == detail {
+		return nil
+	}
+	if err := x.putStep(ctx, record.StepExport(x.name, what), detail); err != nil {
+		return err
+	}
+	x.noted[what] = detail
+	return nil
+}
+
+// earlierChangeSets waits until none that an earlier run has sent is at work, and returns those that can be executed, by name.
+// A stack's status may not show yet that one is being executed.
+func (x *exporter) earlierChangeSets(ctx context.Context) (map[string]*cfn.ChangeSet, error) {
+	found := map[string]*cfn.ChangeSet{}
+	for _, name := range slices.Concat(x.executed, x.changeSets) {
+		var set *cfn.ChangeSet
+		err := x.pollUntil(ctx, func() (ok bool, err error) {
+			set, err = x.service.FindChangeSet(ctx, x.stack.Name, name)
+			return set == nil || !(set.Pending() || set.Executing), err
+		})
+		if err != nil {
+			return nil, err
+		}
+		if set != nil && set.Available && slices.Contains(x.changeSets, name) {
+			found[name] = set
+		}
+	}
+	return found, nil
+}
+
+// errStranger means that the stack of our name is somebody else's.
+var errStranger = errors.New("another stack")
+
+// claim accepts a stack that has the noted ID, or one of this export's change sets.
+func (x *exporter) claim(ctx context.Context, s *cfn.Stack) error {
+	if s.ID == x.noted[notedStack] {
+		return nil
+	}
+	for _, name := range slices.Backward(x.changeSets) {
+		set, err := x.service.FindChangeSet(ctx, s.ID, name)
+		if err != nil {
+			return err
+		}
+		if set != nil {
+			return x.note(ctx, notedStack, s.ID)
+		}
+	}
+	return errStranger
+}
+
+// awaitStack waits until CloudFormation does nothing to our stack, and a little longer unless it is as expected. It is nil if there is none.
+func (x *exporter) awaitStack(ctx context.Context, expected func(*cfn.Stack) bool) (s *cfn.Stack, err error) {
+	shown := x.now().Add(crash.Scale(stackLag))
+	wasBusy := false
+	err = x.pollUntil(ctx, func() (ok bool, err error) {
+		s, err = x.service.Describe(ctx, x.stack.Name)
+		if err != nil || s == nil {
+			return true, err
+		}
+		if err := x.claim(ctx, s); err != nil {
+			return false, err
+		}
+		if s.Busy() && !s.InReview() {
+			wasBusy = true
+			return false, nil
+		}
+		if !s.InReview() {
+			if steady, err := x.inspect(ctx, s); !steady {
+				return false, err
+			}
+		}
+		return wasBusy || expected(s) || x.now().After(shown), nil
+	})
+	return s, err
+}
+
+func anyStack(*cfn.Stack) bool { return true }
+
+// discard deletes a change set, so that nobody can execute it.
+func (x *exporter) discard(ctx context.Context, set *cfn.ChangeSet) error {
+	send := func(ctx context.Context) error { return x.service.DeleteChangeSet(ctx, set.ID) }
+	return x.change(ctx, "DeleteChangeSet", &cfn.Stack{Name: x.stack.Name, ID: set.ID}, send)
+}
+
+// protect turns termination protection on or off.
+func (x *exporter) protect(ctx context.Context, s *cfn.Stack, on bool) error {
+	return x.change(ctx, "UpdateTerminationProtection", s, func(ctx context.Context) error { return x.service.Protect(ctx, s.ID, on) })
+}

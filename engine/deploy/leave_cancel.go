@@ -1,0 +1,121 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CancelExport ends an unfinished export as an import ends: it reads Retain back, and deletes CloudFormation's stack (S50).
+// It needs no template. It returns an error only if the run did not start.
+func CancelExport(ctx context.Context, env Env, l Leaving) (Outcome, error) {
+	return runLeaving(ctx, env, l, record.VerbCancel, words.LeaveCancelled.With(), func(ctx context.Context, x *exporter) error {
+		if err := x.disarm(ctx); err != nil {
+			return err
+		}
+		s, err := x.awaitStack(ctx, anyStack)
+		if errors.Is(err, errStranger) {
+			x.warn(words.LeaveNotOurs.With(x.stack.Name))
+			s, err = nil, nil
+		}
+		if err == nil {
+			err = x.putPoliciesBack(ctx)
+		}
+		if err == nil && s != nil {
+			err = x.takeStackAway(ctx, s)
+		}
+		if err != nil || x.noted[notedTags] == "" {
+			return err
+		}
+		return x.putTagsBack(ctx)
+	})
+}
+
+// disarm deletes the change sets that could still be executed. A late request for the last one would take Retain away.
+func (x *exporter) disarm(ctx context.Context) error {
+	earlier, err := x.earlierChangeSets(ctx)
+	if err != nil || len(earlier) == 0 {
+		return err
+	}
+	if _, err := x.awaitStack(ctx, anyStack); err != nil { // It notes the stack's ID while a change set still proves it.
+		return err
+	}
+	for _, name := range lists.SortedKeys(earlier) {
+		if err := x.discard(ctx, earlier[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// takeStackAway deletes CloudFormation's stack, and none of its resources.
+func (x *exporter) takeStackAway(ctx context.Context, s *cfn.Stack) error {
+	if s.InReview() {
+		return x.deleteEmpty(ctx, s)
+	}
+	if err := x.checkRecorded(ctx, s); err != nil {
+		return err
+	}
+	if s.Protected && x.noted[notedProtect] != "" {
+		if err := x.protect(ctx, s, false); err != nil {
+			return err
+		}
+	}
+	return x.letGo(ctx, record.ImportedStack{ID: s.ID, Digest: s.Digest()})
+}
+
+// deleteEmpty deletes a stack that has executed no change set.
+func (x *exporter) deleteEmpty(ctx context.Context, s *cfn.Stack) error {
+	if err := x.change(ctx, "DeleteStack", s, func(ctx context.Context) error { return x.service.DeleteStack(ctx, s.ID) }); err != nil {
+		return err
+	}
+	left, err := x.awaitStack(ctx, func(*cfn.Stack) bool { return false })
+	if err != nil || left == nil {
+		return err
+	}
+	return words.LetGoNotDeleted.With(left.Name, left.Status)
+}
+
+// checkRecorded refuses a stack with a resource that nobody would know afterwards. It names the objects that CloudFormation has made
+// for recorded resources, because nothing else can end an export that has stopped at one.
+func (x *exporter) checkRecorded(ctx context.Context, s *cfn.Stack) error {
+	var unrecorded []string
+	var made words.Facts
+	for _, id := range lists.Filter(lists.SortedKeys(s.Resources), s.Has) {
+		listed := s.Resources[id]
+		r := x.records.Current(id)
+		switch way := x.service.Importing(ctx, listed.Type).Way; {
+		case template.MakesNothing(listed.Type):
+		case r == nil:
+			unrecorded = append(unrecorded, id)
+		case way == cfn.Swapped, way == cfn.Overwritten: // CloudFormation makes their IDs up.
+		case !goesBy(r, listed.Physical):
+			made = append(made, words.LeaveStays.With(x.names.Of(id), listed.Physical))
+		}
+	}
+	if len(unrecorded) > 0 {
+		return words.LeaveUnrecorded.With(words.Some(unrecorded, 5))
+	}
+	for _, f := range made {
+		x.warn(f)
+		if err := x.note(ctx, "made:"+f.Args[0], f.String()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// goesBy reports whether a record has each part of a physical ID.
+func goesBy(r *record.Record, physical string) bool {
+	has := state.NamedIn(value.Of([]any{map[string]string(r.Key), r.Physical, r.Output, r.Params}))
+	return has(physical) || !slices.ContainsFunc(strings.Split(physical, "|"), func(part string) bool { return !has(part) })
+}

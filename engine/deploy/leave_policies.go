@@ -1,0 +1,238 @@
+package deploy
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/leave"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CloudFormation can neither import an inline policy nor create one over itself. So a copy gives its rights while the original is away (S83).
+
+// The values of notedPolicies.
+const (
+	policiesSwapped = "swapped"
+	policiesBack    = "back"
+)
+
+// inlinePolicy is a recorded policy with the address of its copy.
+type inlinePolicy struct {
+	record.Record
+	provider resource.Provider
+	copied   value.Map // the params of the copy
+}
+
+// inlinePolicies returns those of the stack.
+func (x *exporter) inlinePolicies(ctx context.Context) (policies []*inlinePolicy) {
+	for _, r := range x.records.Records() {
+		p, supported := x.env.Cloud.Provider(r.Type)
+		if im := x.service.Importing(ctx, r.Type); supported && im.Way == cfn.Swapped {
+			name := fmt.Sprintf("%s-%.4x", x.name, sha256.Sum256([]byte(r.ID)))
+			policies = append(policies, &inlinePolicy{r, p, r.Params.With(im.NameParam, value.Of(name))})
+		}
+	}
+	return policies
+}
+
+// swapPolicies makes way for the policies that CloudFormation is about to create.
+func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.Stack) error {
+	policies := lists.Filter(x.inlinePolicies(ctx), func(p *inlinePolicy) bool { return !s.Has(p.ID) })
+	if len(policies) == 0 {
+		return nil
+	}
+	if err := x.note(ctx, notedPolicies, policiesSwapped); err != nil {
+		return err
+	}
+	mayLack := func(p *inlinePolicy) bool {
+		return slices.ContainsFunc(route.Resources, func(res leave.Resource) bool { return res.ID == p.ID && res.Gap })
+	}
+	// Those that must have a copy get the room first.
+	mustStay := lists.Filter(policies, func(p *inlinePolicy) bool { return !mayLack(p) })
+	for _, p := range slices.Concat(mustStay, lists.Filter(policies, mayLack)) {
+		err := x.putPolicy(ctx, p, p.copied, p.Params)
+		switch {
+		case err == nil:
+		case !resource.DefinitelyNotExecuted(err):
+			return err
+		case !mayLack(p):
+			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(leave.GapFlag, x.names.Typed(p.ID)))
+		}
+	}
+	if err := x.awaitIAM(ctx, policies); err != nil {
+		return err
+	}
+	for _, p := range policies {
+		if err := x.removePolicy(ctx, p, p.Params); err != nil {
+			return err
+		}
+	}
+	return x.awaitRemoved(ctx, policies)
+}
+
+// awaitRemoved waits a little until no read shows the originals, since CloudFormation would fail on one that it still sees.
+func (x *exporter) awaitRemoved(ctx context.Context, policies []*inlinePolicy) error {
+	shown := x.now().Add(crash.Scale(stackLag))
+	return x.pollUntil(ctx, func() (bool, error) {
+		for _, p := range policies {
+			if obs, err := x.readPolicy(ctx, p, p.Params); err != nil || obs != nil {
+				return x.now().After(shown), err
+			}
+		}
+		return true, nil
+	})
+}
+
+// putPoliciesBack writes the originals that CloudFormation has not created, and then deletes the copies. It must be idle.
+func (x *exporter) putPoliciesBack(ctx context.Context) error {
+	if x.noted[notedPolicies] != policiesSwapped {
+		return nil
+	}
+	policies := x.inlinePolicies(ctx)
+	// A read may still show a policy that has just been deleted, so only one after IAM's delay counts.
+	for round := range 2 {
+		wrote, err := x.putMissing(ctx, policies)
+		if err == nil && (wrote || round == 0) {
+			err = x.awaitIAM(ctx, policies)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, p := range policies {
+		if err := x.removePolicy(ctx, p, p.copied); err != nil {
+			return err
+		}
+	}
+	return x.note(ctx, notedPolicies, policiesBack)
+}
+
+// putMissing goes on in a run that is stopping, because a role may be without its rights.
+func (x *exporter) putMissing(ctx context.Context, policies []*inlinePolicy) (wrote bool, _ error) {
+	for _, p := range policies {
+		obs, err := x.readPolicy(ctx, p, p.Params)
+		if err != nil {
+			return wrote, words.LeaveNotBack.With(x.names.Of(p.ID), err)
+		}
+		if obs != nil && p.provider.Schema().Addresses(obs.Params, "", p.Key) { // All its roles have it.
+			continue
+		}
+		wrote = true
+		err = x.putPolicy(ctx, p, p.Params, p.copied)
+		// No later run could do better if the role is gone, or if the record has only a hash of the document.
+		hopeless := resource.Is(err, resource.NotReady) || value.OfMap(p.Params).HasHash()
+		switch {
+		case err == nil:
+		case hopeless && resource.DefinitelyNotExecuted(err):
+			x.warn(words.LeaveNotBack.With(x.names.Of(p.ID), err))
+		default:
+			return wrote, words.LeaveNotBack.With(x.names.Of(p.ID), err)
+		}
+	}
+	return wrote, nil
+}
+
+func (x *exporter) awaitIAM(ctx context.Context, policies []*inlinePolicy) error {
+	if len(policies) == 0 {
+		return nil
+	}
+	until := x.now().Add(crash.Scale(policies[0].provider.Schema().PermissionDelay))
+	if x.sleepUntil(ctx, until, words.LeaveWaitsIAM.With()).ended() {
+		return errLetGoStopped
+	}
+	return nil
+}
+
+// keyOf returns the address of the original or of the copy.
+func (p *inlinePolicy) keyOf(params value.Map) resource.Key {
+	key := maps.Clone(p.Key)
+	for part := range key {
+		if text, isText := params[part].Str(); isText {
+			key[part] = text
+		}
+	}
+	return key
+}
+
+// readPolicy returns nil if nobody has it.
+func (x *exporter) readPolicy(ctx context.Context, p *inlinePolicy, params value.Map) (*resource.Observation, error) {
+	look := decide.At(ctx, x.env.Cloud, p.provider, x.stack.Scope, p.keyOf(params))
+	return look.Obs, look.Err
+}
+
+// putPolicy writes the original or the copy. The document is that of the other one, if that exists, so that the rights stay as they are.
+func (x *exporter) putPolicy(ctx context.Context, p *inlinePolicy, params, other value.Map) error {
+	schema := p.provider.Schema()
+	key := p.keyOf(params)
+	live, err := x.readPolicy(ctx, p, other)
+	if err != nil {
+		return err
+	}
+	if live != nil {
+		for name, v := range live.Params.Without(schema.Key...) {
+			params = params.With(name, v)
+		}
+	} else {
+		params, err = x.withSecrets(ctx, params)
+	}
+	if err != nil {
+		return err
+	}
+	var made resource.Created
+	err = x.call(ctx, p.ID, resource.Call{Name: schema.CreateCall(), Detail: schema.Physical(key), Run: func(ctx context.Context) (err error) {
+		made, err = p.provider.Create(ctx, resource.Create{Key: key, Params: params})
+		return err
+	}})
+	if err != nil {
+		return err
+	}
+	rest, err := p.provider.Sync(resource.Change{Key: key, Desired: params, Observed: &resource.Observation{Key: key}, Write: made.Unsent})
+	if err != nil {
+		return err
+	}
+	return x.callAll(ctx, p.ID, rest)
+}
+
+// removePolicy deletes the original or the copy, if it exists.
+func (x *exporter) removePolicy(ctx context.Context, p *inlinePolicy, params value.Map) error {
+	if x.halt.draining() != "" {
+		return errLetGoStopped
+	}
+	obs, err := x.readPolicy(ctx, p, params)
+	if obs == nil {
+		return err
+	}
+	schema := p.provider.Schema()
+	d := resource.Delete{Key: p.keyOf(params), Recorded: obs.Params}
+	calls, err := p.provider.Unmake(d, obs)
+	if err != nil {
+		return err
+	}
+	last := resource.Call{Name: schema.DeleteCall(), Detail: schema.Physical(d.Key), Run: func(ctx context.Context) error {
+		if err := p.provider.Delete(ctx, d); !resource.Is(err, resource.NotFound) {
+			return err
+		}
+		return nil
+	}}
+	return x.callAll(ctx, p.ID, append(calls, last))
+}
+
+func (h *handover) callAll(ctx context.Context, subject string, calls []resource.Call) error {
+	for _, c := range calls {
+		if err := h.call(ctx, subject, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,111 @@
+package template
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/support/lists"
+)
+
+// Portable is a graph's top template as CloudFormation could take it.
+type Portable struct {
+	JSON []byte            // with its macros expanded, and uploads in place of local paths
+	Tags map[string]string // of the stack
+	// Declared are in the order of the file. They include the resources that the graph leaves out.
+	Declared []PortableResource
+	// Transforms is set if it still has a transform that Reclaim runs itself, such as AWS::Include.
+	Transforms bool
+	// Secrets is set if it has a secret as text. A stored source has only the hash of that (S32).
+	Secrets bool
+}
+
+// PortableResource is a resource as it is written, with both branches of each condition.
+type PortableResource struct {
+	ID, Type string
+	Exists   bool     // its condition is not false
+	Refers   []string // the resources that its properties name
+	Awaits   []string // those in its DependsOn
+	// FromStackID has the properties that are made from AWS::StackId. A path is written "Rules/*/Id", where * is every item.
+	FromStackID []string
+}
+
+// Portable returns the top template. It has the secrets that the graph has, so it must not be shown or stored.
+func (g *Graph) Portable() Portable {
+	file := g.read.templates[""]
+	p := Portable{Tags: g.read.tags}
+	p.Secrets = bytes.Contains(file.text, []byte(markStart)) || len(file.copiedSecrets)+len(g.secretTexts()) > 0
+
+	root := (&parser{path: file.path}).read(file.text)
+	root.walk(func(n *node) {
+		inSection := n.key == "Transform" && n.up == root
+		p.Transforms = p.Transforms || inSection || n.key == "Fn::Transform" || n.tag == "!Transform"
+	})
+	for _, r := range root.get("Resources").members() {
+		g.pointToUploads(r)
+	}
+	var text bytes.Buffer
+	root.writeJSON(&text)
+	p.JSON = text.Bytes()
+
+	for _, d := range g.bound.Template.resources {
+		if isPartOfAPI := strings.Contains(d.id, "/"); !isPartOfAPI {
+			p.Declared = append(p.Declared, g.bound.portable(d))
+		}
+	}
+	return p
+}
+
+// pointToUploads replaces the local paths of a resource that is not compiled.
+func (g *Graph) pointToUploads(r *node) {
+	keys := g.read.code
+	if g.stored != nil {
+		keys = g.stored.Code
+	}
+	typ := r.get("Type")
+	if typ == nil {
+		return
+	}
+	for _, c := range codeProperties[typ.text] {
+		for _, n := range lists.Filter(r.get("Properties").find(c.path), isLocalPath) {
+			c.point(n, asset.Bucket(g.Scope), keys[codeKey("", n.text, c.zip)])
+		}
+	}
+}
+
+func (b *bound) portable(d *declared) PortableResource {
+	out := PortableResource{ID: d.id, Type: d.typ, Exists: b.excluded[d.id] == ""}
+	out.Awaits = lists.Map(d.dependsOn, func(n *node) string { return n.text })
+	seen := map[*node]bool{} // A variable of Fn::Sub is a part as often as it is used.
+	var visit func(n *node, path string, inFunction bool)
+	visit = func(n *node, path string, inFunction bool) {
+		if seen[n] {
+			return
+		}
+		seen[n] = true
+		isReference := n.op == opRef || n.op == opGetAtt
+		switch {
+		case isReference && n.text == "AWS::StackId":
+			out.FromStackID = append(out.FromStackID, path)
+		case isReference && b.byID[n.text] != nil:
+			out.Refers = append(out.Refers, n.text)
+		}
+		for _, item := range n.items {
+			switch {
+			case inFunction || n.op >= opRef:
+				visit(item, path, true)
+			case n.op == opList:
+				visit(item, path+"/*", false)
+			default:
+				visit(item, path+"/"+item.key, false)
+			}
+		}
+	}
+	for _, property := range d.props.members() {
+		visit(property, property.key, false)
+	}
+	out.Refers = slices.Compact(slices.Sorted(slices.Values(out.Refers)))
+	out.FromStackID = slices.Compact(out.FromStackID)
+	return out
+}

@@ -1,0 +1,96 @@
+package leave
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// Identify reads the objects that are to be imported, and takes their identifiers from those reads.
+func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.Record) {
+	byID := map[string]*record.Record{}
+	for i := range records {
+		if records[i].Current() {
+			byID[records[i].ID] = &records[i]
+		}
+	}
+	problems := make([]words.Fact, len(r.Resources))
+	schedule.Each(ctx, len(r.Resources), cmp.Or(env.Parallel, plan.DefaultParallel), func(i int) {
+		res := &r.Resources[i]
+		rec := byID[res.ID]
+		if rec != nil {
+			res.Physical = rec.Physical
+		}
+		if res.Way == cfn.Imported && !r.Blocks(res.ID) {
+			problems[i] = res.identify(ctx, env.Cloud, rec)
+		}
+	})
+	first := map[string]string{}
+	for i := range r.Resources {
+		res := &r.Resources[i]
+		object := res.Type + " " + res.joinedIdentifier()
+		switch {
+		case !problems[i].IsZero():
+			r.Block(res.ID, problems[i])
+		case res.identifier == nil:
+		case first[object] != "":
+			r.Block(res.ID, words.LeaveShared.With(first[object]))
+		default:
+			first[object] = res.Name
+		}
+	}
+}
+
+// identify returns the zero fact if it succeeds.
+func (res *Resource) identify(ctx context.Context, cloud resource.Cloud, rec *record.Record) words.Fact {
+	p, supported := cloud.Provider(res.Type)
+	if rec == nil || !supported {
+		return words.LeaveGone.With()
+	}
+	look := decide.At(ctx, cloud, p, rec.Stack.Scope, rec.Key)
+	switch {
+	case look.Err != nil:
+		return words.LeaveUnread.With(look.Err)
+	case look.Obs == nil || rec.Identity.Differs(look.Obs.Identity):
+		return words.LeaveGone.With()
+	}
+	identifier := map[string]string{}
+	for _, part := range res.Importing.Identifier {
+		identifier[part] = cmp.Or(look.Obs.Key[part], look.Obs.Output[part].Reveal(), look.Obs.Params[part].Reveal())
+		if identifier[part] == "" {
+			return words.LeaveNoID.With(part)
+		}
+	}
+	res.identifier = identifier
+	res.goesBy = func(physical string) bool {
+		return physical == res.joinedIdentifier() || planner.HasID(p.Schema(), look.Obs, physical)
+	}
+	return words.Fact{}
+}
+
+func (res *Resource) joinedIdentifier() string {
+	var parts []string
+	for _, part := range res.Importing.Identifier {
+		parts = append(parts, res.identifier[part])
+	}
+	return strings.Join(parts, "|")
+}
+
+// CheckIDs refuses a stack that has another object than the recorded one for an imported resource.
+func (r *Route) CheckIDs(s *cfn.Stack) error {
+	for _, res := range r.Taking(cfn.Imported) {
+		if listed := s.Resources[res.ID].Physical; s.Has(res.ID) && !res.goesBy(listed) {
+			return words.LeaveReplaced.With(res.Name, listed, res.Physical)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,47 @@
+package record
+
+import "slices"
+
+// Leave is what the runs of one export to CloudFormation share (S82).
+type Leave struct {
+	// Name is used once. It begins the names of the export's change sets, and so proves that CloudFormation's stack is its own.
+	Name string `json:"name"`
+	Of   string `json:"of"` // the deploy whose source is exported
+	// Gaps and Recreates have the logical IDs that the user has given consent for.
+	Gaps      []string `json:"gaps,omitempty"`
+	Recreates []string `json:"recreates,omitempty"`
+	// Secrets names the parameters that each run must be given again.
+	Secrets []string `json:"secrets,omitempty"`
+}
+
+// Leaving returns the last run of an export that is neither finished nor cancelled, or nil.
+func Leaving(runs []Execution) *Execution {
+	for i := range slices.Backward(runs) {
+		e := &runs[i]
+		switch {
+		case e.Basis.Leave == nil || e.Refused:
+		case e.completed(e.Verb):
+			return nil
+		default:
+			return e
+		}
+	}
+	return nil
+}
+
+// HandedOver reports whether an export has finished, and the stack has not come back since.
+func HandedOver(runs []Execution) bool {
+	for _, e := range slices.Backward(runs) {
+		bringsRecords := e.Verb == VerbDeploy || e.Verb == VerbImport || e.Verb == VerbRebuild
+		if e.HandsOver() || (bringsRecords && !e.Refused) {
+			return e.HandsOver()
+		}
+	}
+	return false
+}
+
+// HandsOver reports whether a run has finished an export.
+func (e *Execution) HandsOver() bool { return e.completed(VerbExport) }
+
+// endsStack reports whether the stack counts as never deployed after a run.
+func (e *Execution) endsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }

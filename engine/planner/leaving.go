@@ -1,0 +1,28 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// CheckNotLeaving refuses a stack with an unfinished export. CloudFormation may count on its resources as they are (S82).
+func CheckNotLeaving(flags command.Flags, s *state.Stack) error {
+	if s.Leaving == nil {
+		return nil
+	}
+	export := s.Leaving.Basis.Leave
+	stack := s.ID.String()
+	return words.LeaveBegun.With(s.ID.Name, flags.Line(export.Args(stack, false)...), flags.Line(export.Args(stack, true)...)).AsRefusal()
+}
+
+// CheckNotHandedOver refuses to go back to the first of some runs if one of them has finished an export. It would create all again.
+func CheckNotHandedOver(runs []record.Execution) error {
+	if slices.ContainsFunc(runs, func(e record.Execution) bool { return e.HandsOver() }) {
+		return words.LeaveSince.With(runs[0].ID).AsRefusal()
+	}
+	return nil
+}

@@ -1,0 +1,102 @@
+package words
+
+// What keeps a template from going to CloudFormation.
+var (
+	LeaveType     = define("leave.type", "CloudFormation cannot import the type %1. Move it to a stack that stays, or remove it")
+	LeaveNested   = define("leave.nested", "A nested stack cannot be exported. Move its resources into this stack, or into one of their own")
+	LeaveOpenAPI  = define("leave.openapi", "An HTTP API with a Body cannot be exported. Declare its routes as resources")
+	LeaveSchedule = define("leave.schedule",
+		"An import names a schedule without its group, so it is unlikely to find one outside the default group (not confirmed on AWS)")
+	LeaveRecreate = define("leave.recreate",
+		"CloudFormation cannot import a custom resource, so its handler would get a second Create")
+	LeaveGap = define("leave.gap",
+		"IAM has no room for a copy of this policy, so the %1 would lack these rights until CloudFormation has created it again")
+	LeaveRefers  = define("leave.refers", "It refers to %1, which CloudFormation can only create after the import. Pass that value as a parameter")
+	LeaveStackID = define("leave.stack-id",
+		"%1 is made from AWS::StackId, which will change, and a change replaces the resource. Write its present value instead")
+	LeaveShared     = define("leave.shared", "It is the same object as %1, and CloudFormation imports an object once. Remove one of them")
+	LeaveTransforms = define("leave.transforms",
+		"The template uses AWS::LanguageExtensions or AWS::Include, which an import cannot expand. Write the result out")
+	LeaveSecretText = define("leave.secret-text",
+		"The template has a secret as text, and the store keeps only its hash. Use a dynamic reference, or a NoEcho parameter without a default")
+	LeaveNothing = define("leave.nothing", "The stack has no resource that CloudFormation could import")
+	LeaveTooMany = define("leave.too-many", "The template has %1 resources, and a stack of CloudFormation takes %2. Split the stack")
+	LeaveTooLong = define("leave.too-long", "The template has %1 bytes, and CloudFormation takes %2. Split the stack")
+)
+
+// What an export relies on, although nobody has seen it on AWS.
+var (
+	LeaveUntried   = define("leave.untried", "No export has been run on AWS. Begin with a stack that you can afford to lose")
+	LeaveDoubtCopy = define("leave.doubt-copy",
+		"that CloudFormation creates an inline policy while its copy stands in: %1")
+	LeaveDoubtCreate = define("leave.doubt-create", "that the handler accepts a second Create: %1")
+	LeaveDoubtSecret = define("leave.doubt-secret",
+		"that an update leaves a secret's value alone, so the export compares its version: %1")
+	LeaveDoubtSAM = define("leave.doubt-sam", "that the first sam deploy changes nothing. It may update the locations of code")
+)
+
+// What keeps a deployed stack from going there now.
+var (
+	LeaveWhichExport = define("leave.which-export",
+		"export takes --to-cloudformation, which hands a stack to CloudFormation. To write the store as JSON: %1")
+	LeaveLocal       = define("leave.local", "%1 has only local files, which CloudFormation cannot manage")
+	LeaveNotDeployed = define("leave.not-deployed", "%1 has no complete deploy whose template could be exported. Deploy it first")
+	LeaveNoSource    = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy a change first")
+	LeaveNamesake    = define("leave.namesake", "CloudFormation has a stack named %1 already, and an export keeps the stack's name")
+	LeaveOnTrial     = define("leave.on-trial", "CloudFormation still manages this stack. To leave it there, which deletes nothing: %1")
+	LeaveUnfinished  = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
+	LeaveDiffers     = define("leave.differs",
+		"It is not as the last complete deploy says, and an import compares no values. Deploy the stack first")
+	LeaveNoSecret  = define("leave.no-secret", "The store has only a hash of the parameter %1. Give the value of the last deploy")
+	LeaveAskSecret = define("leave.ask-secret", "the store has only a hash of the parameter %1. Give the value of the last deploy with --parameters %2")
+	LeaveParameter = define("leave.parameter", "an export keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
+	LeaveBlocked   = define("leave.blocked", "A plan cannot show that it is as deployed: %1")
+	LeaveProducer  = define("leave.producer", "The stack uses a value of %1, and CloudFormation cannot see the store. Export that stack first")
+	LeaveUnread    = define("leave.unread", "It cannot be read: %1")
+	LeaveGone      = define("leave.gone", "Its object is gone, or is another one than was deployed")
+	LeaveNoID      = define("leave.no-id", "AWS does not show its %1, by which an import names it")
+	LeaveRefused   = define("leave.refused", "%1 cannot be exported as it is: it has %2. Nothing was changed")
+	LeaveNoSuchID  = define("leave.no-such-id", "%1 %2: the stack has no %3 of that name")
+)
+
+// What else an export changes.
+var (
+	LeaveStackIDUsed = define("leave.stack-id-used", "AWS::StackId changes. These keep the old one until their next update: %1")
+	LeaveProtection  = define("leave.protection", "CloudFormation's stack gets termination protection.")
+	LeaveGuardsEnd   = define("leave.guards-end", "These guards end: %1. CloudFormation has a stack policy and rollback triggers in their place.")
+	LeaveUsersStay   = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
+)
+
+// An export under way.
+var (
+	LeaveBegun = define("leave.begun",
+		"%1 is being exported to CloudFormation, so nothing else may change it. To finish: %2. To keep it in Reclaim: %3")
+	LeaveNotBegun   = define("leave.not-begun", "%1 has no unfinished export, so there is nothing to cancel")
+	LeaveAlready    = define("leave.already", "%1 has been handed to CloudFormation already")
+	LeaveSince      = define("leave.since", "the stack was handed to CloudFormation after run %1, so that run cannot be gone back to")
+	LeaveStale      = define("leave.stale", "another run has worked on %1 since the review. Nothing was changed. Run the command again")
+	LeaveNotOurs    = define("leave.stranger", "CloudFormation has a stack named %1 that this export did not create. It was left alone")
+	LeaveUnstable   = define("leave.unstable", "CloudFormation's stack is %1, and takes no change set")
+	LeaveSetFailed  = define("leave.change-set-failed", "CloudFormation refused the step %1: %2")
+	LeaveWouldDo    = define("leave.would-change", "the step %1 was not executed, because its change set is not as expected: %2")
+	LeaveUndone     = define("leave.rolled-back", "the step %1 has failed, and CloudFormation's stack is %2: %3")
+	LeaveIncomplete = define("leave.incomplete", "CloudFormation's stack lacks a resource, an output or a tag that the step %1 was to bring")
+	LeaveNoCause    = define("leave.no-cause", "it gives no reason")
+	LeaveReplaced   = define("leave.replaced", "CloudFormation has %2 as %1, in place of %3. Both exist, because of Retain")
+	LeaveNoCopy     = define("leave.no-copy", "IAM refused a copy of %1: %2. To go without its rights for a moment, add %3")
+	LeaveNotBack    = define("leave.not-back", "the policy %1 may be missing, and could not be put back: %2")
+	LeaveNewSecret  = define("leave.new-secret",
+		"the secret %1 has a new value. The one before has the version %2. Put it back if it is in use, and then go on")
+	LeaveSecretUnread = define("leave.secret-unread", "could not check whether the secret %1 keeps its value: %2")
+	LeaveExportLacks  = define("leave.export-differs", "CloudFormation does not list the export %1 with the value that it has in the store")
+	LeaveTagsStay     = define("leave.tags-stay", "%1 keeps Reclaim's tags. Remove those that begin with reclaim: by hand: %2")
+	LeaveTagsLack     = define("leave.tags-lack", "%1 did not get Reclaim's tags back: %2")
+	LeaveTagsFixed    = define("leave.tags-fixed", "its tags cannot be changed")
+	LeaveUnrecorded   = define("leave.unrecorded",
+		"CloudFormation's stack has %1, which no record has. Finish the export, or remove that from the stack first")
+	LeaveStays     = define("leave.stays", "CloudFormation has made %2 for %1. It stays in AWS, and no record has it")
+	LeaveWaitsIAM  = define("leave.waits-for-iam", "waiting until IAM has spread the policies")
+	LeaveStopped   = define("leave.stopped", "stopped before the end. Run the same command again")
+	LeaveDone      = define("leave.done", "CloudFormation manages every resource now, and Reclaim has let go")
+	LeaveCancelled = define("leave.cancelled", "the export is cancelled, and Reclaim still manages every resource")
+)

@@ -1,0 +1,143 @@
+package cli
+
+import (
+	"context"
+	"errors"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+var exportCommand = spec{
+	use:   "export STACK|APP... --to-cloudformation",
+	short: "Hand a stack to CloudFormation",
+	long: `Lets CloudFormation import the stack's resources, with the template and the
+parameters of its last deploy. No resource is replaced. Reclaim drops its
+records last, and until then refuses to deploy, destroy or roll back the stack.
+
+--dry-run names every obstacle, and exits 4 if there is one. If an export is cut
+off, run it again, or end it with --cancel.
+
+For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
+"reclaim.yaml" stands for all stacks in that file. With several stacks, write
+STACK:ID in flags where an ID or a parameter is in more than one.`,
+	example: `  reclaim export shop --to-cloudformation --dry-run
+  reclaim export cdk.out --to-cloudformation --allow-recreate Api:Seed
+  reclaim export shop --to-cloudformation --cancel`,
+	flags: runFlags + "to-cloudformation dry-run cancel allow-gap allow-recreate parameters context",
+	flagHelp: flagHelp{
+		"dry-run":    "only show the review, with every obstacle",
+		"parameters": "NoEcho parameters, as last deployed: `NAME=VALUE`, or file://FILE",
+		"yes":        "do not ask",
+	},
+	completes: "STACK",
+	anyArgs:   true,
+	writes:    true,
+	run:       (*session).export,
+}
+
+func (s *session) export(ctx context.Context) error {
+	switch {
+	case !s.opt.ToCloudFormation:
+		return words.LeaveWhichExport.With(s.app.Line("state", "export"))
+	case s.arg(0) == "":
+		return errors.New("export takes a STACK, or the folder of an app")
+	}
+	s.app.ReadOnly = s.opt.dryRun
+	sel, err := s.selectStacks(ctx, command.Export, app.Use{})
+	if err != nil {
+		return err
+	}
+	if err := s.app.OrderExports(ctx, sel.Selection); err != nil || len(sel.Members) == 0 {
+		return err
+	}
+	exports, ready := s.reviewExports(ctx, sel)
+	if s.opt.dryRun || !ready {
+		if len(exports) == len(sel.Members) {
+			s.adviseOnExports(sel, s.app.AdviseOnExports(sel.Selection, exports))
+		}
+		s.endStacks(sel)
+		return nil
+	}
+	if err := s.approveExports(ctx, sel); err != nil {
+		s.endStacks(sel)
+		return err
+	}
+	return s.runExports(ctx, newSelection(sel.Selection), exports)
+}
+
+// reviewExports shows all stacks before any of them runs. ready is set if none has an obstacle.
+func (s *session) reviewExports(ctx context.Context, sel *selection) (exports []*app.Export, ready bool) {
+	ready = true
+	for _, m := range sel.Members {
+		exit := s.forStack(sel, func() error {
+			s.rep.stack = m.ID.String()
+			if err := s.checkScope(m.ID.Scope); err != nil {
+				return err
+			}
+			e, err := withParameters(ctx, s, func() (*app.Export, error) { return s.app.PlanExport(ctx, sel.Selection, m, s.opt.dryRun) })
+			if err != nil {
+				return err
+			}
+			exports = append(exports, e)
+			s.rep.result = e
+			s.rep.text += s.page().Export(e)
+			return e.Refusal()
+		})
+		ready = ready && exit == deploy.ExitDone
+	}
+	return exports, ready
+}
+
+// approveExports asks one question. Its answer is the name of the only stack, as for an import.
+func (s *session) approveExports(ctx context.Context, sel *selection) error {
+	question := "Hand " + stackList(sel.Members) + " to CloudFormation?"
+	if s.opt.Cancel {
+		question = "Cancel the export of " + stackList(sel.Members) + "?"
+	}
+	answer := "yes"
+	if len(sel.Members) == 1 {
+		answer = sel.Members[0].Path
+	}
+	return s.requireYes(ctx, sel.Members[0].ID.Scope, question, answer)
+}
+
+// runExports stops at the first stack that does not get through, since the later ones may use its exports.
+func (s *session) runExports(ctx context.Context, sel *selection, exports []*app.Export) error {
+	defer s.endStacks(sel)
+	for i, e := range exports {
+		exit := s.forStack(sel, func() error {
+			s.rep.stack = e.Member.ID.String()
+			_, err := s.execute(func(ctl app.Control) (app.Result, error) {
+				r, err := s.app.Export(ctx, e, ctl)
+				if !sel.OfApp && r.Exit == deploy.ExitDone {
+					r.Advice = s.app.ProveExports(sel.Selection, exports)
+				}
+				return r, err
+			})
+			return err
+		})
+		if exit == deploy.ExitDone {
+			continue
+		}
+		if i+1 == len(exports) {
+			return nil
+		}
+		s.adviseOnExports(sel, s.app.AdviseOnExports(sel.Selection, exports[i:]))
+		return notStarted(exit, sel.Members[i+1:])
+	}
+	if sel.OfApp {
+		s.adviseOnExports(sel, s.app.ProveExports(sel.Selection, exports))
+	}
+	return nil
+}
+
+func (s *session) adviseOnExports(sel *selection, advice command.Advice) {
+	s.rep.text += s.page().Advice(advice)
+	sel.result.Advice = advice
+	if e, isReview := s.rep.result.(*app.Export); isReview {
+		e.Advice = advice
+	}
+}

@@ -1,0 +1,83 @@
+package text
+
+import (
+	"cmp"
+
+	"reclaim/engine/app"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/leave"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+)
+
+// ways say what becomes of a resource that is not simply imported.
+var ways = map[cfn.Way]string{
+	cfn.Swapped:     "a copy gives their rights while CloudFormation creates them again",
+	cfn.Overwritten: "CloudFormation writes them again as they are",
+	cfn.Recreated:   "their handlers get a second Create",
+}
+
+// Export is the review of one stack's way to CloudFormation.
+func (pg Page) Export(e *app.Export) string {
+	w := pg.open()
+	stack := e.Member.ID.String()
+	if e.Cancels {
+		w.para(0, bold, "cancel the export of "+stack)
+		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay, and Reclaim goes on managing them.")
+		return w.String()
+	}
+	w.para(0, bold, "export "+stack+" to CloudFormation")
+	if e.Resumes {
+		w.linef("An earlier run has begun this export.")
+	}
+	if e.Route == nil {
+		return w.String()
+	}
+	w.blank()
+	shown := lists.Filter(e.Resources, func(r leave.Resource) bool { return r.Way != cfn.Added })
+	w.table(2, lists.Map(shown, func(r leave.Resource) []string {
+		return []string{cmp.Or(string(r.Way), "blocked"), r.Name, describe.Noun(r.Type), r.Physical}
+	}))
+	w.blank()
+	w.ways(e.Route)
+	w.notes(e.Notes)
+	w.para(0, warn, words.LeaveUntried.With().String()+".")
+	for _, doubt := range e.Unconfirmed {
+		w.facts(0, 15).toned(warn, "not confirmed:", doubt)
+	}
+	w.obstacles(words.Count(len(e.Obstacles), "obstacle")+":", e.Obstacles)
+	w.blank()
+	if len(e.Obstacles) == 0 {
+		w.para(0, plain, words.Count(len(shown), "resource")+" to hand over, and no obstacle. Reclaim drops its records last.")
+	}
+	return w.String()
+}
+
+func (w *page) ways(route *leave.Route) {
+	f := w.facts(0, 11)
+	for _, way := range []cfn.Way{cfn.Swapped, cfn.Overwritten, cfn.Recreated} {
+		if len(route.Taking(way)) > 0 {
+			f.add(string(way)+":", ways[way])
+		}
+	}
+	for _, r := range lists.Filter(route.Resources, func(r leave.Resource) bool { return r.Gap }) {
+		f.toned(warn, "gap:", "the rights of "+r.Name+" are missing for a moment, if IAM refuses its copy")
+	}
+}
+
+// obstacles lists what keeps a stack from going to CloudFormation, unless there is nothing.
+func (w *page) obstacles(heading string, list []leave.Obstacle) {
+	if len(list) == 0 {
+		return
+	}
+	w.section(warn, heading)
+	for _, o := range list {
+		w.line(bold, "  "+cmp.Or(o.Name, "the stack"))
+		w.para(4, plain, o.Message+".")
+		if o.Flag != nil {
+			w.line(plain, "    add "+command.Shell(o.Flag...))
+		}
+	}
+}
