@@ -156,6 +156,8 @@ func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
 			return p.NoSuchItem("--decide", id)
 		case choice != action.Reclaim:
 			return words.DecideOnlyReclaim.With(d)
+		case it.Action == action.Create && it.Physical == "": // The object has gone since it was offered.
+			continue
 		case physical != "" && physical != it.Physical:
 			return blockedBy(words.DecideOtherObject.With(id, it.Physical, physical))
 		}

@@ -69,11 +69,19 @@ func (s *Step) dependsOnAny(steps []*Step) bool {
 
 // place accepts the steps of a wave, except those that must be planned again after another one.
 func (o *ordering) place(wave []*Step) {
+	first := len(o.done)
 	for _, s := range wave {
-		if !o.makesWay(s, wave) {
+		if !s.leavesToAny(o.done[first:]) && !o.makesWay(s, wave) {
 			o.accept(s)
 		}
 	}
+}
+
+// leavesToAny reports whether the step's plan counts on one of the stacks to keep a shared object, which that may give up too (S81).
+func (s *Step) leavesToAny(steps []*Step) bool {
+	return s.Change != nil && slices.ContainsFunc(steps, func(other *Step) bool {
+		return s.Change.Plan.Any(func(it *plan.Item) bool { return slices.Contains(it.LeavesTo, other.Name) })
+	})
 }
 
 func (o *ordering) accept(s *Step) {

@@ -25,7 +25,7 @@ func (s *Subject) decideNew(it *plan.Item) {
 			it.Key = obs.Key
 			it.Physical = schema.Physical(obs.Key)
 		}
-		it.BlockClaimedBy(s.claimant, s.Stack)
+		it.BlockClaimedBy(schema, s.claimant, s.Stack)
 	case len(s.Look.Ours) > 1:
 		it.Block(verdict.Uncertain, words.SeveralTagged.With(strconv.Itoa(len(s.Look.Ours)), Physicals(schema, s.Look.Ours), s.ID))
 	case len(s.Look.Ours) == 1:
@@ -171,17 +171,18 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 		it.Block(verdict.ClaimedTwice, s.RollbackAdvice(old))
 		return
 	}
-	physical := s.Provider.Schema().Physical(holder.Key)
+	schema := s.Provider.Schema()
+	physical := schema.Physical(holder.Key)
 	tags := holder.Owner
 	switch {
 	case tags[resource.TagStore] == s.storeID() && tags[resource.TagResource] != s.ID:
 		stack, _, _ := strings.Cut(tags[resource.TagStack], "@")
-		it.Block(verdict.ClaimedTwice, words.InStack.With(physical, tags[resource.TagResource], stack))
+		it.Block(verdict.ClaimedTwice, plan.InStack(schema, physical, tags[resource.TagResource], stack))
 	case s.OwnTags(tags):
 		// The advised take-over names the object, since a search by tags would find the present one too.
 		it.Block(verdict.Foreign, words.LetGoBefore.With(physical),
 			words.UseOldAgain.With(s.ForgetCommand(), s.Record.Physical, plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)))
 	default:
-		it.Block(verdict.Foreign, words.NameTaken.With(physical), s.owner(holder), words.ChooseAnotherName.With())
+		it.Block(verdict.Foreign, words.NameTaken.With(physical), s.owner(holder), plan.AskForAnother(schema))
 	}
 }

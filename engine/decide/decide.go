@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
@@ -119,7 +120,7 @@ func (s *Subject) decideExisting(it *plan.Item) {
 	case obs == nil && s.earlier != nil: // The replaced version still has the data, which a new one would lack.
 		s.planReplace(it, nil)
 	case obs == nil:
-		s.planCreate(it, words.DeletedOutside.With())
+		s.planCreate(it, s.whyGone())
 		it.Gen = s.LastGen + 1
 		s.setKey(it, s.Desired)
 		it.Fields = s.compare(nil).Fields
@@ -138,6 +139,14 @@ func (s *Subject) decideExisting(it *plan.Item) {
 		s.noteIncomplete(it, r.Incomplete)
 		s.noteFailed(it, obs)
 	}
+}
+
+// whyGone says why a recorded object is missing. The update of a link takes it apart first, so that is no stranger's doing.
+func (s *Subject) whyGone() words.Fact {
+	if len(s.recordedSchema().Ends) > 0 && s.Record.Status == record.Updating && s.Record.Pending != nil {
+		return words.LeftApart.With()
+	}
+	return words.DeletedOutside.With()
 }
 
 // plansReplacement reports whether a plan replaces the object however its delete ends. Only the run waits for that delete,

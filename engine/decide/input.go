@@ -101,6 +101,7 @@ type Rollback struct {
 type RunState struct {
 	Execution      string
 	RefusedInPlace []value.Path       // fields that the service refused to change in place during this run
+	Creates        bool               // the plan has shown a new object for the resource
 	MayRemake      bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed  bool               // the plan showed this very object as failed, and the run has not changed it since
 	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
@@ -126,7 +127,8 @@ type Input struct{ subject Subject }
 // NewInput is the only way to a decision, so that a plan and its deploy cannot fill one in differently.
 func (sh *Shared) NewInput(r Request) Input {
 	s := Subject{ID: r.ID, Provider: r.Provider, Stack: sh.records.ID, Sealer: sh.env.Sealer, shared: sh, stores: sh.records.Stores,
-		flags: sh.env.Flags, run: r.Run, prefetched: r.Prefetched, LastGen: sh.records.LastGen(r.ID), retired: sh.records.Replaced(r.ID)}
+		flags: sh.env.Flags, run: r.Run, prefetched: r.Prefetched, LastGen: sh.records.LastGen(r.ID), retired: sh.records.Replaced(r.ID),
+		others: sh.atStart}
 	switch {
 	case r.Gen != 0:
 		s.Record = sh.records.Generation(record.Ref{ID: r.ID, Gen: r.Gen})

@@ -41,6 +41,12 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 func (s Subject) observed(ctx context.Context) (*Subject, error) {
 	s.Observed = Observed{Now: s.shared.env.Now(), Look: Look{Machine: s.shared.env.Cloud.Machine()}}
 	s.skipImportedHashes()
+	updatesInRun := s.run != nil && s.Wanted && s.Record != nil
+	if updatesInRun && len(s.DroppedMembers()) > 0 { // The calls of an update depend on who else has them (S81).
+		if err := s.RereadOthers(ctx); err != nil {
+			return &s, err
+		}
+	}
 	if s.IsCustom() {
 		err := s.observeCustom(ctx)
 		return &s, err

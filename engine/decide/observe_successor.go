@@ -6,6 +6,8 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
 )
 
 // readNextKey reads the key that a new generation would have, if it differs from the recorded one.
@@ -37,10 +39,22 @@ func (s *Subject) mustSearchForNext() bool {
 	if gone && schema.Taggable() && !schema.KeyByParams() {
 		return true // Another object may have our tags.
 	}
+	if schema.Sharing != nil {
+		return s.mustReplace() // The service refuses a successor that equals another object.
+	}
 	if len(schema.Natural) == 0 {
 		return false
 	}
-	return gone || s.Record.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(s.Record.Params))
+	return gone || s.Record.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(s.placeOfObject()))
+}
+
+// placeOfObject returns the params that say where the record's object is. One that was just taken over has none recorded yet.
+func (s *Subject) placeOfObject() value.Map {
+	sent := state.SentParams(s.Record)
+	if len(sent) == 0 && s.Look.Obs != nil {
+		return s.Look.Obs.Params
+	}
+	return sent
 }
 
 // findSuccessor handles a record whose object is gone, while an object that nothing explains has its name or tags. It moves the record to

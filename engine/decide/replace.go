@@ -85,7 +85,7 @@ func (s *Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) 
 		return false, ""
 	}
 	//seed:contested
-	return false, schema.Contested(s.Sealer.SealMap(desired), state.SentParams(s.Record))
+	return false, schema.Contested(s.Sealer.SealMap(desired), s.placeOfObject())
 }
 
 // planOldFate says what becomes of the replaced object. contested is what the new one needs of it, or "".

@@ -143,7 +143,7 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 		found.gone = true
 		return found, nil
 	case takenByOther:
-		return obstacle(verdict.ClaimedTwice, words.InStack.With(physical, claimant.ID, claimant.Stack.Name))
+		return obstacle(verdict.ClaimedTwice, plan.InStack(s.Provider.Schema(), physical, claimant.ID, claimant.Stack.Name))
 	case fate.Kind == state.LetGo:
 		return obstacle(verdict.Foreign, words.KeptByPerson.With(physical))
 	case fate.Note.Stack != s.Stack: // No transaction spans two stacks, so this one cannot drop that note.

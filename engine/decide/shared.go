@@ -1,6 +1,8 @@
 package decide
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -9,47 +11,53 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A security group has one rule for some traffic, however many resources and inline lists declare it (S81).
-// A create shares it only within its stack. But a list or a move can give it to another stack too, so it stays for the records of any.
+// Any record or list of the store that has it makes it ours: a create shares it, and it goes with the last of them.
 // Nothing is stored about who shares with whom: it follows from the records, so no kill can leave a count wrong.
 
-// SharersOf returns the stack's records that have an object: resources like the subject, and the owner if it lists the object.
-func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
-	if obs == nil || s.recordedSchema().Sharing == nil {
-		return nil
+// RereadOthers brings up to date what the subject knows of the other stacks. A run does that right before it joins or leaves an object.
+func (s *Subject) RereadOthers(ctx context.Context) error {
+	others, err := state.ReadOthers(ctx, s.shared.env.Store, s.Stack)
+	if err == nil {
+		s.others = others
 	}
-	schema := s.recordedSchema()
-	return s.findInStack(func(r *record.Record) bool { return s.has(r, schema, obs) })
+	return err
 }
 
-// Sharers returns the other records that have the object of the subject's record, in whichever stack.
-func (s *Subject) Sharers() []record.Record {
-	obs := s.Look.Obs
+// SharersOf returns the records that have an object, in whichever stack: resources like the subject, and the owner if it lists the object.
+func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
 	schema := s.recordedSchema()
 	if obs == nil || schema.Sharing == nil {
 		return nil
 	}
-	isOwn := func(r *record.Record) bool { return r.Stack == s.Stack && r.Ref() == s.Record.Ref() }
-	return s.findInAnyStack(func(r *record.Record) bool { return !isOwn(r) && s.has(r, schema, obs) })
+	return s.findInAnyStack(func(r *record.Record) bool { return s.has(r, schema, obs) })
 }
 
-// findInStack returns copies of this stack's records that fit, by ID.
-func (s *Subject) findInStack(fits func(*record.Record) bool) []record.Record {
+// Sharers returns the other records that have the object of the subject's record, and have not begun to leave it.
+func (s *Subject) Sharers() []record.Record {
+	obs := s.Look.Obs
+	schema := s.recordedSchema()
+	return slices.DeleteFunc(s.SharersOf(obs), func(r record.Record) bool {
+		isUnlisting := r.Type != schema.Type && r.Pending != nil && !s.listHas(r.Pending, schema, obs.Params)
+		return s.isOwn(&r) || isUnlisting
+	})
+}
+
+func (s *Subject) isOwn(r *record.Record) bool {
+	return r.Stack == s.Stack && r.Ref() == s.Record.Ref()
+}
+
+// findInAnyStack returns copies of the records that fit: those of this stack by ID, and then those of the others.
+func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record {
 	found := s.shared.records.Find(fits)
 	slices.SortFunc(found, func(a, b record.Record) int { return strings.Compare(a.ID, b.ID) })
-	return found
-}
-
-// findInAnyStack is findInStack, followed by the records of the other stacks.
-func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record {
-	found := s.findInStack(fits)
-	for i := range s.shared.atStart.Others {
-		if r := &s.shared.atStart.Others[i]; fits(r) {
-			found = append(found, *r.Clone())
+	others := s.others.Others
+	for i := range others {
+		if fits(&others[i]) {
+			found = append(found, *others[i].Clone())
 		}
 	}
 	return found
@@ -59,14 +67,31 @@ func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record
 func (s *Subject) has(r *record.Record, schema *resource.Schema, obs *resource.Observation) bool {
 	switch {
 	case r.Type == schema.Type && r.Status == record.Creating: // The resource's own unfinished create is for a recovery to judge.
-		return r.ID != s.ID && slices.Contains(r.Nonces(), obs.Owner[resource.TagNonce])
+		isOwnCreate := r.Stack == s.Stack && r.ID == s.ID
+		return !isOwnCreate && slices.Contains(r.Nonces(), obs.Owner[resource.TagNonce])
 	case r.Type == schema.Type:
 		return r.Key.Equal(obs.Key) && !r.DeleteBegun()
-	case r.Type == schema.MemberOf.Type && r.Physical == obs.Params.Text(schema.MemberOf.Owner):
-		isIt := func(member value.Value) bool { return SameMember(schema, s.Sealer, member.Fields(), obs.Params) }
-		return slices.ContainsFunc(state.SentParams(r)[schema.MemberOf.Param].Items(), isIt)
+	}
+	return s.declaresMember(r, schema, obs.Params)
+}
+
+// declaresMember reports whether a record's params have a member of an owner: as a resource of its own, or in the owner's list.
+func (s *Subject) declaresMember(r *record.Record, schema *resource.Schema, member value.Map) bool {
+	of := schema.MemberOf
+	switch r.Type {
+	case schema.Type:
+		hasObject := !r.Uncertain() && !r.DeleteBegun()
+		return hasObject && r.Params.Text(of.Owner) == member.Text(of.Owner) && SameMember(schema, s.Sealer, member, r.Params)
+	case of.Type:
+		return r.Physical == member.Text(of.Owner) && s.listHas(state.SentParams(r), schema, member)
 	}
 	return false
+}
+
+// listHas reports whether an owner's params list a member of the schema's type.
+func (s *Subject) listHas(owner value.Map, schema *resource.Schema, member value.Map) bool {
+	isIt := func(listed value.Value) bool { return SameMember(schema, s.Sealer, listed.Fields(), member) }
+	return slices.ContainsFunc(owner[schema.MemberOf.Param].Items(), isIt)
 }
 
 // SameMember reports whether two sets of params mean one member of an owner. Either may be a record's, which has hashes for its secrets.
@@ -86,23 +111,6 @@ func SameMember(schema *resource.Schema, sealer value.Sealer, a, b value.Map) bo
 		b = b.With(name, value.Of(name))
 	}
 	return schema.Sharing.Same(a, b)
-}
-
-// KeptFor returns the IDs for which the object stays when the subject's record goes. Beside its sharers, that is one that a policy
-// has retained since the subject got the object.
-func (s *Subject) KeptFor() (ids []string) {
-	obs := s.Look.Obs
-	if obs == nil || s.recordedSchema().Sharing == nil {
-		return nil
-	}
-	ids = lists.Map(s.Sharers(), func(r record.Record) string { return s.Label(&r) })
-	for _, note := range s.retainedOfType() {
-		retainedSince := !s.Record.AckedAt.IsZero() && note.At.After(s.Record.AckedAt)
-		if retainedSince && note.ID != s.ID && note.Key.Equal(obs.Key) {
-			ids = append(ids, note.ID)
-		}
-	}
-	return ids
 }
 
 // isDesired reports whether an object is the very one that the template asks for, whoever has made it.
@@ -125,6 +133,10 @@ func (s *Subject) sortShared(l *Look) {
 	}
 	l.Ours = slices.DeleteFunc(l.Ours, func(c resource.Candidate) bool { return len(s.SharersOf(&c.Observation)) > 0 })
 	isEqual := func(c resource.Candidate) bool { return l.Equal != nil && c.Key.Equal(l.Equal.Key) }
+	if s.runState().Creates { // A read may still show a rule that has just been revoked, so only the service can refuse the create.
+		l.Ours = slices.DeleteFunc(l.Ours, isEqual)
+		l.Others = slices.DeleteFunc(l.Others, isEqual)
+	}
 	if !slices.ContainsFunc(l.Others, isEqual) {
 		return
 	}
@@ -135,20 +147,14 @@ func (s *Subject) sortShared(l *Look) {
 }
 
 // isInTheWay reports whether the desired object, which lacks the resource's own tags, must be kept or taken over and cannot be shared.
-// A run leaves a stranger's for the service to refuse, since a read may still show a rule that the group has only just dropped.
-// For the same reason, a plan passes over one that another stack lists, which may be deployed first.
 func (s *Subject) isInTheWay(obs *resource.Observation) bool {
-	schema := s.Provider.Schema()
 	switch {
 	case len(s.SharersOf(obs)) > 0:
 		return false
 	case s.taggedByThisStack(obs), s.adopt != nil:
 		return true
-	case s.sendsNext(), schema.Sharing.Yields(obs.Params):
-		return false
 	}
-	listsIt := func(r record.Record) bool { return r.Type != schema.Type && s.has(&r, schema, obs) }
-	return !slices.ContainsFunc(s.shared.atStart.Others, listsIt)
+	return !s.sendsNext() && !s.Provider.Schema().Sharing.Yields(obs.Params)
 }
 
 // taggedByThisStack reports whether an object that can be shared has the tags of any resource of this stack.
@@ -157,7 +163,7 @@ func (s *Subject) taggedByThisStack(obs *resource.Observation) bool {
 	return s.Provider.Schema().Sharing != nil && ofThisStack && s.storeID() != anyStore
 }
 
-// shareInsteadOfTakingOver turns the take-over of an object that the stack has by now into a share. So a command that names one rule
+// shareInsteadOfTakingOver turns the take-over of an object that a record has by now into a share. So a command that names one rule
 // for two resources can be repeated (S63).
 func (s *Subject) shareInsteadOfTakingOver() {
 	obs := s.Look.Obs
@@ -195,30 +201,6 @@ func (s *Subject) hideRemarks() {
 	s.Look.Obs = &obs
 }
 
-// withoutSharedMembers returns recorded params without the members that the template has dropped, but that a resource of their own has.
-// They are that resource's alone now, in whichever stack it is, so no update removes them.
-func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
-	for _, typ := range s.Provider.Schema().SharesWith {
-		p, _ := s.shared.env.Cloud.Provider(typ)
-		schema := p.Schema()
-		list := schema.MemberOf.Param
-		staysForOther := func(member value.Value) bool {
-			isIt := func(params value.Map) bool { return SameMember(schema, s.Sealer, member.Fields(), params) }
-			if slices.ContainsFunc(s.Desired[list].Items(), func(wanted value.Value) bool { return isIt(wanted.Fields()) }) {
-				return false
-			}
-			return len(s.findInAnyStack(func(r *record.Record) bool {
-				hasObject := r.Type == typ && !r.Uncertain() && !r.DeleteBegun()
-				return hasObject && r.Params.Text(schema.MemberOf.Owner) == s.Record.Physical && isIt(r.Params)
-			})) > 0
-		}
-		if members := recorded[list].Items(); slices.ContainsFunc(members, staysForOther) {
-			recorded = recorded.With(list, value.ListOf(slices.DeleteFunc(slices.Clone(members), staysForOther)...))
-		}
-	}
-	return recorded
-}
-
 // undoesShare reports whether a rollback may drop a record that only shares its object: others keep it, or the same run has made it.
 func (s *Subject) undoesShare(obs *resource.Observation) bool {
 	r := s.Record
@@ -232,16 +214,26 @@ func (s *Subject) undoesShare(obs *resource.Observation) bool {
 // noteSharing says with whom a create shares its object, or for whom a delete leaves it. A run decides that again, since the others may
 // change first, so the item keeps its calls and approvals.
 func (s *Subject) noteSharing(it *plan.Item) {
+	it.Leaves = s.leaves(it)
 	if len(it.Calls) == 0 || !it.CanRun() {
 		return
 	}
-	if sharers := s.SharersOf(s.Look.Equal); len(sharers) > 0 {
-		it.Also(words.SharesWith.With(sharers[0].ID))
+	equal := cmp.Or(s.Look.Equal, s.next.Equal)
+	sharers := slices.DeleteFunc(s.SharersOf(equal), func(r record.Record) bool {
+		return s.plansToLeave(&r, plan.Member{Type: s.recordedSchema().Type, Params: equal.Params}, s.shared.env.Earlier.ItemsOf(r.Stack))
+	})
+	if len(sharers) > 0 {
+		it.Also(words.SharesWith.With(s.Label(&sharers[0])))
 	}
-	if !it.Removal {
+	if len(it.Leaves) == 0 {
 		return
 	}
-	if ids := s.KeptFor(); len(ids) > 0 {
-		it.Also(words.GoesWithLast.With(strings.Join(ids, ", ")))
+	others := strings.Join(s.KeptFor(), ", ")
+	switch {
+	case others == "":
+	case it.Removal:
+		it.Also(words.GoesWithLast.With(others))
+	default:
+		it.OldFate = words.OldGoesWithLast.With(it.Old, others).String()
 	}
 }

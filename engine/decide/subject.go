@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 )
 
@@ -38,6 +39,7 @@ type Subject struct {
 	shared     *Shared
 	stores     []string      // our store ID, then its ancestors (S4)
 	flags      command.Flags // added to commands in messages
+	others     *state.Stack  // has the other stacks as they were last read; see RereadOthers
 	run        *RunState     // nil while planning
 	probing    bool          // see AsNew
 	prefetched *Prefetched

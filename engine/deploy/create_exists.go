@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// settleExists ends a create that the service has answered with "exists", if it can: the stack has that object, or the refusal is certain.
+// settleExists ends a create that the service has answered with "exists", if it can: a record has that object, or the refusal is certain.
 // It lets the task proceed if one of the create's own tries may have made the object, which only a recovery can judge (S10).
 func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.Record, refusal error) ending {
 	rec.Intent.Last().Outcome = verdict.Exists
@@ -40,7 +40,9 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	case err != nil:
 		return failed(err)
 	case claimant != nil:
-		return ends(event.Blocked, words.InStack.With(physical, claimant.ID, claimant.Stack.Name))
+		return ends(event.Blocked, plan.InStack(t.provider.Schema(), physical, claimant.ID, claimant.Stack.Name))
+	case rec.Intent.Replaces > 0 && !rec.Intent.DeleteFirst: // The resource still has its old object, so it can take over no other.
+		return ends(event.Blocked, words.Facts{words.RunExistsAlready.With(physical), plan.AskForAnother(t.provider.Schema())})
 	}
 	takeOver := words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, physical))
 	return ends(event.Blocked, words.Facts{words.RunExistsAlready.With(physical), takeOver})

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -43,6 +44,7 @@ func (t *task) runState() *decide.RunState {
 		Execution:      t.lock.Execution,
 		RefusedInPlace: t.refusedInPlace,
 		Managed:        t.planned.Managed,
+		Creates:        t.planned.Action == action.Create || t.planned.Action == action.Replace,
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
 		DeletesFirst:   t.inTheWay,

@@ -146,6 +146,9 @@ func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *pl
 
 // deleteFirst deletes the object and waits until its successor can be created. It keeps the record.
 func (t *task) deleteFirst(ctx context.Context, s *decide.Subject) ending {
+	if end := t.announceLeaving(ctx, s); end.ended() {
+		return end
+	}
 	if len(s.KeptFor()) > 0 { // The successor will share it too (S81).
 		return proceed
 	}

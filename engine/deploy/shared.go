@@ -9,11 +9,17 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// Several resources of a stack can have one object, such as a rule of a security group (S81). Each has a record with its key.
-// The store allows one claim of that key, so the first record has it, and hands it on when it goes.
+// Several resources can have one object, such as a rule of a security group (S81). Each has a record with its key.
+// The store allows one claim of that key, so the first record has it, and hands it on within its stack when it goes.
+//
+// Other stacks run under other locks. So whoever would leave an object to one of them first commits that it is leaving, and then
+// reads their records again. Of two that leave at once, at least one sees that the other does too.
 
 // awaitSharers waits until no other task joins or leaves an object. Two that left at once would each leave it to the other.
 func (t *task) awaitSharers(physical string) (release func()) {
@@ -34,13 +40,16 @@ func (t *task) awaitTurnToLeave() (release func()) {
 	return t.awaitSharers(rec.Physical)
 }
 
-// share records an object for a create without sending it, if the stack has that object already. Otherwise it lets the create proceed.
+// share records an object for a create without sending it, if another record has that object already. Otherwise it lets the create proceed.
 func (t *task) share(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation, with ...change) ending {
 	schema := t.provider.Schema()
 	if obs == nil || schema.Sharing == nil {
 		return proceed
 	}
 	defer t.awaitSharers(schema.Physical(obs.Key))()
+	if err := s.RereadOthers(ctx); err != nil {
+		return failed(err)
+	}
 	sharers := s.SharersOf(obs)
 	if len(sharers) == 0 {
 		return proceed
@@ -69,7 +78,7 @@ func (t *task) share(ctx context.Context, s *decide.Subject, rec *record.Record,
 	rec.Intent = rec.Intent.Settled()
 	rec.AckedAt = t.now().UTC()
 	rec.TouchedAt = rec.AckedAt // The object may be new, and the next read may miss it (S12).
-	why := words.RunShares.With(sharers[0].ID)
+	why := words.RunShares.With(s.Label(&sharers[0]))
 	if end := t.save(uncancelled(ctx, rec.ID), rec, why.String(), with...); end.ended() {
 		return end
 	}
@@ -89,8 +98,63 @@ func (t *task) mayClaim(ctx context.Context, claim string, sharers []record.Reco
 	return claimant == nil, err
 }
 
+// announceLeaving reads who else has the subject's object. If only other stacks do, it commits that the record is leaving and reads again.
+func (t *task) announceLeaving(ctx context.Context, s *decide.Subject) ending {
+	if t.provider.Schema().Sharing == nil {
+		return proceed
+	}
+	if err := s.RereadOthers(ctx); err != nil {
+		return failed(err)
+	}
+	if !t.allElsewhere(s.Sharers()) {
+		return proceed
+	}
+	s.Record.Status = record.Deleting
+	s.Record.DeleteRefused = false
+	return t.commitLeaving(ctx, s)
+}
+
+// announceUnlisting is announceLeaving for the members that an update drops from a list. If their keepers have changed meanwhile, the
+// update is decided again.
+func (t *task) announceUnlisting(ctx context.Context, s *decide.Subject) ending {
+	dropped := s.DroppedMembers()
+	if !slices.ContainsFunc(dropped, func(m plan.Member) bool { return t.allElsewhere(s.Keepers(m)) }) {
+		return proceed
+	}
+	areKept := func() []bool { return lists.Map(dropped, func(m plan.Member) bool { return len(s.Keepers(m)) > 0 }) }
+	decided := areKept()
+	s.Record.Status = record.Updating
+	s.Record.Pending = state.NextPending(s.Record, t.env.Sealer.SealMap(s.Desired))
+	if end := t.commitLeaving(ctx, s); end.ended() {
+		return end
+	}
+	if !slices.Equal(decided, areKept()) {
+		return replan
+	}
+	return proceed
+}
+
+// allElsewhere reports whether there are records, and all are of other stacks.
+func (t *task) allElsewhere(records []record.Record) bool {
+	return len(records) > 0 && !slices.ContainsFunc(records, func(r record.Record) bool { return r.Stack == t.stack })
+}
+
+// commitLeaving commits the subject's record, and only then reads the other stacks.
+func (t *task) commitLeaving(ctx context.Context, s *decide.Subject) ending {
+	if end := t.save(ctx, s.Record, words.RunLeaves.With().String()); end.ended() {
+		return end
+	}
+	if err := s.RereadOthers(ctx); err != nil {
+		return failed(err)
+	}
+	return proceed
+}
+
 // leaveToSharers drops a record in place of deleting its object, if others still have that. Otherwise it lets the delete proceed.
 func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
+	if end := t.announceLeaving(ctx, s); end.ended() {
+		return end
+	}
 	others := s.KeptFor()
 	if len(others) == 0 {
 		return proceed

@@ -150,11 +150,8 @@ func TestTheClaimOfASharedRulePassesToWhoStays(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(firewall(), sshAs("One"), sshAs("Two"))))
 	wantDone(t, w.deploy(stack(firewall(), sshAs("Two"))))
-	rule := w.records()["Two"]
-	w.stack.Name = "other"
-	text := stack("  It: {Type: AWS::EC2::SecurityGroupIngress, Properties: {GroupId: " + rule.Params.Text("GroupId") + ", " + sshRule + "}}\n")
-	if it := w.plan(w.graph(text)).Item("It", 0); it.Reason != verdict.ClaimedTwice {
-		t.Errorf("another stack plans %s %s: %s", it.Action, it.Reason, it.Detail)
+	if w.records()["Two"].Claim == "" {
+		t.Error("nobody claims the rule")
 	}
 }
 

@@ -22,6 +22,9 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
+	if end := t.announceUnlisting(ctx, s); end != proceed {
+		return end
+	}
 	rec := s.Record
 	u, err := t.prepareUpdate(ctx, s, it)
 	if err != nil {

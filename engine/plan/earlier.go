@@ -55,6 +55,16 @@ func (e Earlier) BringsNew(awaited string) bool {
 	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack.Name == stack && p.Any(isNew) })
 }
 
+// ItemsOf returns the items of a stack's plan, or nil if it is not among them.
+func (e Earlier) ItemsOf(stack record.StackID) []Item {
+	for _, p := range e {
+		if p.Stack == stack {
+			return p.Items
+		}
+	}
+	return nil
+}
+
 // Releases reports whether a stack will have stopped asking for an export or output.
 func (e Earlier) Releases(stack record.StackID, q resource.Lookup) bool {
 	asks := func(a resource.Answered) bool { return a.Lookup == q }

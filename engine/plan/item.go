@@ -100,6 +100,10 @@ type Item struct {
 
 	// Access is what the type's rules find changed in who can reach the resource, who may do what, and what protects its data.
 	Access []exposure.Change `json:"access,omitempty"`
+	// Leaves is what the item gives up, of all that can be shared, and LeavesTo names the stacks that have some of it too (S81).
+	// They serve the plans that this process makes next.
+	Leaves   []Member `json:"-"`
+	LeavesTo []string `json:"-"`
 
 	// Source is where the template has the first edit, or else the resource.
 	Source Source `json:"source,omitzero"`
@@ -223,11 +227,27 @@ func (i *Item) GivesUp() string {
 func (i *Item) CanRun() bool { return i.Action != action.Blocked && i.Action != action.Noop }
 
 // BlockClaimedBy blocks an item whose object belongs to another record.
-func (i *Item) BlockClaimedBy(by *record.Record, stack record.StackID) {
-	i.Block(verdict.ClaimedTwice, words.InStack.With(cmp.Or(i.Physical, by.Physical), by.ID, by.Stack.Name))
+func (i *Item) BlockClaimedBy(schema *resource.Schema, by *record.Record, stack record.StackID) {
+	i.Block(verdict.ClaimedTwice, InStack(schema, cmp.Or(i.Physical, by.Physical), by.ID, by.Stack.Name))
 	if by.Stack != stack {
 		i.Also(words.MeantThatStack.With(command.Shell("--stack", by.Stack.Name)))
 	}
+}
+
+// InStack says that an object belongs to another resource, and what to do about that.
+func InStack(schema *resource.Schema, physical, id, stack string) words.Fact {
+	if schema.HasName() {
+		return words.InStack.With(physical, id, stack)
+	}
+	return words.InStackNameless.With(physical, id, stack)
+}
+
+// AskForAnother says what to do about a stranger's object that is in the way and cannot be taken over.
+func AskForAnother(schema *resource.Schema) words.Fact {
+	if schema.HasName() {
+		return words.ChooseAnotherName.With()
+	}
+	return words.RemoveOrChange.With()
 }
 
 // Collide resolves two items with one key. If just one of them has the key already, it keeps it. Otherwise both are blocked.
@@ -316,3 +336,9 @@ func (i *Item) Intended() action.Kind {
 
 // OpensAccess reports whether the item is known to open access or to switch a protection off. False proves nothing.
 func (i *Item) OpensAccess() bool { return slices.ContainsFunc(i.Access, exposure.Change.Opens) }
+
+// Member is an object that resources and lists can share. Params are those that a resource of its own would have.
+type Member struct {
+	Type   string
+	Params value.Map
+}

@@ -142,6 +142,7 @@ func (m *maker) relateAccess(items []plan.Item) {
 	var all []*exposure.Change
 	for i := range items {
 		it := &items[i]
+		m.settleShared(it, items)
 		for j := range it.Access {
 			c := &it.Access[j]
 			all = append(all, c)

@@ -45,7 +45,7 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 			}
 			freed := r.Stack == m.stack && (r.ID == it.ID || slices.Contains(it.DeletesFirst, r.Ref()))
 			if claimed && !freed {
-				it.BlockClaimedBy(&r, m.stack)
+				it.BlockClaimedBy(p.Schema(), &r, m.stack)
 			}
 		}
 		return nil

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // ErrBadRecords refuses a changing verb while records cannot be used (S1).
@@ -63,6 +64,19 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	return s, s.readOthers(v)
 }
 
+// ReadOthers returns a stack that has only what Read tells of the other stacks, with every commit that they have made so far.
+func ReadOthers(ctx context.Context, st record.Store, id record.StackID) (*Stack, error) {
+	var s *Stack
+	err := st.Read(record.LatestOfAll(ctx), func(v record.View) error {
+		s = &Stack{ID: id}
+		return s.readOthers(v)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the stacks beside %s: %w", id, err)
+	}
+	return s, nil
+}
+
 // readOthers reads the records of the other stacks in the scope.
 func (s *Stack) readOthers(v record.View) error {
 	all, err := v.Stacks()
@@ -79,6 +93,11 @@ func (s *Stack) readOthers(v record.View) error {
 		}
 		s.Others = append(s.Others, list...)
 		s.OthersBad = s.OthersBad || len(bad) > 0
+		notes, err := v.Tombstones(other)
+		if err != nil {
+			return err
+		}
+		s.OthersRetained = append(s.OthersRetained, lists.Filter(notes, func(t record.Tombstone) bool { return t.Why == record.WhyRetained })...)
 	}
 	return nil
 }

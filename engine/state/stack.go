@@ -22,6 +22,8 @@ type Stack struct {
 	Lock   *record.Lock       // nil if no run has the stack's lock
 	// Others are the records of other stacks in the same scope, which may own children of our objects.
 	Others []record.Record
+	// OthersRetained are their notes of retained objects.
+	OthersRetained []record.Tombstone
 	// OthersBad is set if one of those stacks has records that cannot be used.
 	OthersBad bool
 	// Unconfirmed are acknowledged deletes that no read has confirmed. Tombstones leaves them out.
@@ -73,7 +75,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 // Snapshot returns the stack as it is now. Later changes do not reach it.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
-		templateDirs: s.templateDirs, openImports: s.openImports}
+		OthersRetained: s.OthersRetained, templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }

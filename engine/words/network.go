@@ -13,14 +13,24 @@ var (
 
 // What is said of an object that several resources declare, such as a rule of a security group.
 var (
-	SharesWith    = define("network.shares-with", "%1 has the same one already, so they share it.")
-	GoesWithLast  = define("network.goes-with-last", "It stays for as long as another resource has it too: %1.")
-	RunShares     = define("network.shares", "shares it with %1")
-	RunLeftToThem = define("network.left-to-them", "it stays for %1")
+	SharesWith      = define("network.shares-with", "%1 has the same one already, so they share it.")
+	GoesWithLast    = define("network.goes-with-last", "It stays for as long as another resource has it too: %1.")
+	OldGoesWithLast = define("network.old-goes-with-last", "%1 stays for as long as another resource has it too: %2.")
+	RunLeaves       = define("network.leaves", "about to leave what another stack has too")
+	RunShares       = define("network.shares", "shares it with %1")
+	RunLeftToThem   = define("network.left-to-them", "it stays for %1")
 )
 
 // How a create ends that AWS has certainly refused with "exists".
 var (
 	RunExistsAlready = define("network.exists-already", "AWS refused the create, because %1 exists already. Nothing was created.")
-	RunExistsUnseen  = define("network.exists-unseen", "%1. Nothing was created, and no read shows what is in the way. Try again, or choose another name.")
+	RunExistsUnseen  = define("network.exists-unseen",
+		"%1. Nothing was created, and no read shows what is in the way. Try again, or choose another name.")
+)
+
+// What is said of objects that have no name, such as a route or an attachment.
+var (
+	InStackNameless = defineRow("network.in-stack", "in stack %3", "%1 belongs to %2 of stack %3. Change or remove one of the two resources.")
+	RemoveOrChange  = define("network.remove-or-change", "Remove it first, or change the template so that it asks for another.")
+	LeftApart       = defineRow("network.left-apart", "update not finished", "An update took it apart and did not finish. It is created again.")
 )

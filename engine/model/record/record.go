@@ -61,7 +61,7 @@ type Origin string
 const (
 	ByCreate Origin = "created"
 	ByAdopt  Origin = "adopted"  // never removed by a rollback
-	ByShare  Origin = "shared"   // another resource of the stack had the object already, and may still have the claim (S81)
+	ByShare  Origin = "shared"   // another resource had the object already, and may still have the claim (S81)
 	Presumed Origin = "presumed" // verdict row 5; destroying or replacing it asks for its own approval
 )
 

@@ -121,6 +121,12 @@ func (s *Schema) Place(params value.Map) Key {
 	return place
 }
 
+// HasName reports whether a template can ask for another object by giving it another name. That is not so for a route, say.
+func (s *Schema) HasName() bool {
+	isName := func(param string) bool { return strings.HasSuffix(param, "Name") }
+	return s.Name != nil || s.Local || slices.ContainsFunc(slices.Concat(s.Key, s.Natural), isName)
+}
+
 // Physical returns the display form of a key: its parts joined by "|", without the machine.
 func (s *Schema) Physical(k Key) string {
 	var parts []string

@@ -77,7 +77,7 @@ type Schema struct {
 	SameAs string `json:",omitempty"`
 	// MemberOf names the param of another type that may hold the same objects as members; nil where none does.
 	MemberOf *Member `json:",omitempty"`
-	// Sharing is set if several resources of a stack may declare one object. It needs MemberOf.
+	// Sharing is set if several resources may declare one object. It needs MemberOf.
 	Sharing *Sharing `json:"-"`
 	// SharesWith names the types with Sharing whose objects this type lists as members.
 	SharesWith []string `json:"-"`
@@ -181,7 +181,7 @@ type Member struct {
 	By          []string // its params that tell members apart; a member has fields of these names, or is the value of the only one
 }
 
-// Sharing describes an object that exists once, however often a stack declares it, such as a rule of a security group (S81).
+// Sharing describes an object that exists once, however often it is declared, such as a rule of a security group (S81).
 type Sharing struct {
 	// Same reports whether the params of two resources or members of one owner mean one object. It is false while it cannot tell.
 	Same func(a, b value.Map) bool

@@ -1,0 +1,125 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file says what becomes of a shared object when one resource or list gives it up (S81).
+
+// KeptFor names the resources for which the object stays when the subject's record goes.
+func (s *Subject) KeptFor() []string {
+	return append(lists.Map(s.Sharers(), func(r record.Record) string { return s.Label(&r) }), s.retainedFor()...)
+}
+
+// retainedFor names the other resources for which a policy has retained the subject's object since the subject got it.
+func (s *Subject) retainedFor() (ids []string) {
+	obs := s.Look.Obs
+	if obs == nil || s.recordedSchema().Sharing == nil || s.Record.AckedAt.IsZero() {
+		return nil
+	}
+	keeps := func(note record.Tombstone) bool { return note.Key.Equal(obs.Key) && note.At.After(s.Record.AckedAt) }
+	for _, note := range lists.Filter(s.retainedOfType(), keeps) {
+		if note.ID != s.ID {
+			ids = append(ids, note.ID)
+		}
+	}
+	for _, note := range lists.Filter(s.others.OthersRetained, keeps) {
+		ids = append(ids, words.OfOtherStack.With(note.ID, note.Stack.Name).String())
+	}
+	return ids
+}
+
+func (s *Subject) schemaOf(typ string) *resource.Schema {
+	p, _ := s.shared.env.Cloud.Provider(typ)
+	return p.Schema()
+}
+
+// asMember returns an item of one of the subject's lists as a resource of its own would declare it.
+func (s *Subject) asMember(schema *resource.Schema, listed value.Value) plan.Member {
+	return plan.Member{Type: schema.Type, Params: listed.Fields().With(schema.MemberOf.Owner, value.Of(s.Record.Physical))}
+}
+
+// DroppedMembers returns what the record lists and the template does not, of all that can be shared.
+func (s *Subject) DroppedMembers() (dropped []plan.Member) {
+	for _, typ := range s.recordedSchema().SharesWith {
+		schema := s.schemaOf(typ)
+		for _, listed := range state.SentParams(s.Record)[schema.MemberOf.Param].Items() {
+			if !s.listHas(s.Desired, schema, listed.Fields()) {
+				dropped = append(dropped, s.asMember(schema, listed))
+			}
+		}
+	}
+	return dropped
+}
+
+// Keepers returns the records besides the subject's that declare a member.
+func (s *Subject) Keepers(m plan.Member) []record.Record {
+	schema := s.schemaOf(m.Type)
+	return s.findInAnyStack(func(r *record.Record) bool { return !s.isOwn(r) && s.declaresMember(r, schema, m.Params) })
+}
+
+// withoutSharedMembers returns recorded params without the members that the template has dropped, but that a resource of their own has.
+// They are that resource's alone now, so no update removes them.
+func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
+	for _, typ := range s.Provider.Schema().SharesWith {
+		schema := s.schemaOf(typ)
+		list := schema.MemberOf.Param
+		staysForOther := func(listed value.Value) bool {
+			return !s.listHas(s.Desired, schema, listed.Fields()) && len(s.Keepers(s.asMember(schema, listed))) > 0
+		}
+		if members := recorded[list].Items(); slices.ContainsFunc(members, staysForOther) {
+			recorded = recorded.With(list, value.ListOf(slices.DeleteFunc(slices.Clone(members), staysForOther)...))
+		}
+	}
+	return recorded
+}
+
+// leaves returns what an item gives up, of all that can be shared.
+func (s *Subject) leaves(it *plan.Item) []plan.Member {
+	if s.Record == nil || !it.CanRun() || it.Action == action.Retain {
+		return nil
+	}
+	if s.recordedSchema().Sharing == nil {
+		return s.DroppedMembers()
+	}
+	retainsOld := state.Keeps(s.Record.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace)
+	deletesOld := it.Action == action.Replace && !retainsOld
+	if !it.Removal && !deletesOld {
+		return nil
+	}
+	return []plan.Member{{Type: s.Record.Type, Params: s.Record.Params}}
+}
+
+// Stays reports whether a member outlives the deploy in which the subject gives it up. itemsOf returns what is planned for a stack.
+func (s *Subject) Stays(m plan.Member, itemsOf func(record.StackID) []plan.Item) bool {
+	keepsIt := func(r record.Record) bool { return !s.plansToLeave(&r, m, itemsOf(r.Stack)) }
+	return slices.ContainsFunc(s.Keepers(m), keepsIt) || len(s.retainedFor()) > 0
+}
+
+// plansToLeave reports whether a record gives a member up in these items of its stack.
+func (s *Subject) plansToLeave(r *record.Record, m plan.Member, items []plan.Item) bool {
+	schema := s.schemaOf(m.Type)
+	owner := schema.MemberOf.Owner
+	isIt := func(other plan.Member) bool {
+		sameList := other.Type == m.Type && other.Params.Text(owner) == m.Params.Text(owner)
+		return sameList && SameMember(schema, s.Sealer, other.Params, m.Params)
+	}
+	return slices.ContainsFunc(items, func(it plan.Item) bool { return it.ID == r.ID && slices.ContainsFunc(it.Leaves, isIt) })
+}
+
+// Declaring returns params of the subject's type that declare only a member.
+func (s *Subject) Declaring(m plan.Member) value.Map {
+	if m.Type == s.Record.Type {
+		return m.Params
+	}
+	return value.Map{s.schemaOf(m.Type).MemberOf.Param: value.ListOf(value.OfMap(m.Params))}
+}

@@ -1,0 +1,39 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+)
+
+// settleShared corrects what an item is said to take away, if another resource or list keeps that (S81). Of several stacks that give it
+// up in one deploy, only the last knows the plans of all, so that one reports it.
+func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
+	s := m.subjects[it.Ref()]
+	if s == nil {
+		return
+	}
+	itemsOf := func(stack record.StackID) []plan.Item {
+		if stack == m.stack {
+			return items
+		}
+		return m.env.Earlier.ItemsOf(stack)
+	}
+	for _, member := range it.Leaves {
+		if !s.Stays(member, itemsOf) {
+			continue
+		}
+		for _, keeper := range s.Keepers(member) {
+			it.LeavesTo = append(it.LeavesTo, keeper.Stack.Name)
+		}
+		alone := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), Old: s.Declaring(member)}
+		kept := exposure.Compare(s.Provider.Schema().Exposure, alone)
+		for i := range it.Access {
+			if slices.ContainsFunc(kept, it.Access[i].SameAs) {
+				it.Access[i].Effect = exposure.Same
+			}
+		}
+	}
+}
