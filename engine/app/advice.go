@@ -356,5 +356,5 @@ func (a *App) ApplyCommand(c *Change, approvals []plan.Approval) string {
 
 // DryImportLine is the command that shows what an import of a stack would do.
 func (a *App) DryImportLine(stack string) string {
-	return a.Line("import", "--from-cloudformation", stack, "--dry-run")
+	return a.Line(append(record.ImportArgs(stack), "--dry-run")...)
 }

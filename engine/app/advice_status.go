@@ -60,6 +60,7 @@ func (a *App) replanArgs(v record.View, s *Status) []string {
 		p = &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: s.Template}}
 		if last := record.LastDeploy(runs); last != nil {
 			p.Basis.CDK = last.Basis.CDK
+			a.preferSAMProject(p, last)
 		}
 		return a.invocationOfDeploy(p).As(command.Plan).Args()
 	}

@@ -54,8 +54,23 @@ func (a *App) keepTags(ctx context.Context, id record.StackID, t *target) (bool,
 	runs, err := a.runs(ctx, id)
 	if last := record.LastWithParameters(runs); last != nil {
 		t.keptTags = last.Basis.Tags
+		if last.Verb == record.VerbImport {
+			t.keptTags = t.withoutGivenTags(t.keptTags)
+		}
 	}
 	return len(t.keptTags) > 0, err
+}
+
+// withoutGivenTags drops the keys that the target's app or reclaim.yaml gives. CloudFormation's stack mostly had them from there,
+// and a kept copy would hide their later edits.
+func (t *target) withoutGivenTags(imported map[string]string) map[string]string {
+	bare := *t
+	bare.keptTags = nil
+	kept := maps.Clone(imported)
+	for key := range bare.tags() {
+		delete(kept, key)
+	}
+	return kept
 }
 
 // storedTags are what the next deploy keeps.

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/deploy"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
@@ -23,102 +23,89 @@ import (
 	"reclaim/engine/words"
 )
 
-// ImportRequest names a CloudFormation stack to take over.
-type ImportRequest struct {
-	Stack      string            // its name or ID
-	Folder     string            // for its template files
-	Parameters []string          // the NoEcho ones: NAME=VALUE or file://FILE
-	Attributes map[string]string // of custom resources, by ID.NAME
-	AllowDrift []string
-	// AllowUnguarded has the names and patterns of resources whose cfn-init may stop working. The stack's own name
-	// consents to the loss of a stack policy that cannot be read.
-	AllowUnguarded []string
-}
-
-// An Import is a take-over that is ready for review.
+// An Import is the take-over of one stack, ready for review.
 type Import struct {
+	Path  string         `json:"-"` // names it in flags and headings
 	Stack record.StackID `json:"-"`
-	// Plan is what a deploy would do afterwards. It is nil if the resources are recorded already and only letting go is left.
-	Plan    *plan.Plan `json:"plan,omitempty"`
-	Files   []string   `json:"files,omitempty"` // the templates, the top one first
-	Refusal error      `json:"-"`               // why Plan forbids the import
-	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. It is nil if the stack may go.
-	Stranded error `json:"-"`
+	// Plan is what a deploy would do afterwards. It is nil if the resources are recorded already.
+	Plan  *plan.Plan `json:"plan,omitempty"`
+	Files []string   `json:"files,omitempty"` // the templates, the top one first
+	// Err says why the resources cannot be recorded. If there is a Plan, that is the cause.
+	Err error `json:"-"`
+	// Finished says that an earlier import has left nothing to do.
+	Finished bool `json:"finished,omitempty"`
+	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
+	Stranded words.Facts      `json:"-"`
+	Stays    []inspect.Remark `json:"stays,omitempty"`
 	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.
 	Guards     record.Guards `json:"guards,omitempty"`
 	GuardLines []string      `json:"guardLines,omitempty"`
 	GuardNotes []string      `json:"guardNotes,omitempty"`
+	// Advice is set only if the stack is not one of several.
+	command.Advice
 
-	consentFlags []string // the consent that deleting that stack needs, if any
+	member      *Member
+	isQualified bool        // flags name its resources as STACK:ID
+	flags       ImportFlags // its share
+	workspace   *workspace
+	service     cfn.Service
+	stacks      []*cfn.Stack    // parents first; none if an earlier import has deleted them
+	survey      *planner.Import // nil if the resources are recorded already
+
+	consent      []string // the values of --allow-unguarded that deleting CloudFormation's stack needs
 	consentLoses string   // what that consent gives up
-	unprotect    string   // the command that turns that stack's termination protection off, if it has any
-	workspace    *workspace
-	service      cfn.Service
-	survey       *planner.Import
+	importers    []string // CloudFormation's stacks outside this import that must go first, in that order
 }
 
-// PlanImport reads a CloudFormation stack and its resources, and saves its templates as files. It changes nothing in AWS.
-func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*Import, error) {
-	im, err := a.openImport(ctx, cfn.NameOf(r.Stack))
-	if err != nil {
-		return nil, err
+// qualify names a resource or a parameter as the flags of the import's command do.
+func (im *Import) qualify(name string) string {
+	if im.isQualified {
+		return plan.Qualified(im.Path, name)
 	}
-	recorded, err := a.alreadyImported(ctx, im, r.Stack)
-	if err != nil {
-		return im, err
-	}
-	if recorded {
-		return im, a.checkLastStepOfRecorded(ctx, im, r)
-	}
-	stacks, err := cfn.Read(ctx, im.service, r.Stack)
-	if err != nil {
-		return nil, err
-	}
-	im.Files, err = cfn.SaveTemplates(r.Folder, stacks)
-	if err != nil {
-		return nil, err
-	}
-	a.carryGuards(ctx, im, stacks)
-	im.survey = &planner.Import{Stacks: stacks}
-	if err := a.bindImport(ctx, im, r.Parameters); err != nil {
-		return nil, err
-	}
-	im.survey.Attributes, err = attributesByID(im.survey.Graph, r.Attributes)
-	if err != nil {
-		return nil, err
-	}
-	if err := im.survey.Make(ctx, a.planEnv(im.workspace), im.Stack); err != nil {
-		return nil, askForAttributes(err)
-	}
-	im.Plan = im.survey.Plan
-	table := im.Plan.Names()
-	for _, name := range r.AllowDrift {
-		id, err := table.Resolve(name, nil)
-		if err != nil {
-			return nil, fmt.Errorf("--allow-drift %w", err)
-		}
-		if im.Plan.Item(id, 0) == nil {
-			return nil, im.Plan.NoSuchItem("--allow-drift", name)
-		}
-		im.survey.AllowDrift = append(im.survey.AllowDrift, id)
-	}
-	im.Refusal = im.survey.Check(im.Plan)
-	return im, a.checkLastStep(im, stacks, r.AllowUnguarded)
+	return name
 }
 
-func (a *App) openImport(ctx context.Context, name string) (*Import, error) {
+// openImport connects to a stack's account, and reads the stack. typed is its name or ID.
+func (a *App) openImport(ctx context.Context, im *Import, typed string) (err error) {
+	name := im.member.Name
 	if !project.ValidStackName(name) {
-		return nil, words.BadCloudFormationName.With(strconv.Quote(name))
+		return words.BadCloudFormationName.With(strconv.Quote(name))
 	}
-	if _, err := a.createStore(false); err != nil {
-		return nil, err
-	}
-	w, err := a.openNamed(ctx, name, "", a.Types.anyCloudType())
+	a.routeAsOnTrial(ctx, name)
+	w, err := a.openNamed(ctx, name, im.member.region(), a.Types.anyCloudType())
 	if err != nil {
-		return nil, err
+		return err
 	}
-	service := inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
-	return &Import{Stack: w.stack, workspace: w, service: service}, a.CheckUnlocked(ctx, w.stack)
+	im.workspace = w
+	im.Stack = w.stack
+	im.service = inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
+	if err := cmp.Or(im.member.checkScope(w.stack.Scope), a.CheckUnlocked(ctx, w.stack)); err != nil {
+		return err
+	}
+	recorded, err := a.alreadyImported(ctx, im, typed)
+	if err != nil {
+		return err
+	}
+	if recorded { // The stack may be changing, or gone.
+		im.stacks, err = cfn.ReadRemaining(ctx, im.service, typed)
+		im.Finished = len(im.stacks) == 0 && !a.halfImported(ctx, im.Stack)
+		return err
+	}
+	im.stacks, err = cfn.Read(ctx, im.service, typed)
+	im.survey = &planner.Import{Stacks: im.stacks}
+	return err
+}
+
+// routeAsOnTrial lets a stack's name alone lead where the profile of its app has led the import that is to be finished.
+func (a *App) routeAsOnTrial(ctx context.Context, name string) {
+	ids := a.named(ctx, name)
+	if len(ids) != 1 || a.Profile != "" || !a.halfImported(ctx, ids[0]) {
+		return
+	}
+	listed, _ := a.listed(name) // Opening the stack reports its problems.
+	if profile := a.profileOfRecorded(ctx, ids[0], listed); profile != "" {
+		a.cdkRoutes.LoadOrStore(name, choice{route: route{profile: profile, region: ids[0].Scope.Region}})
+	}
 }
 
 // alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.
@@ -140,11 +127,43 @@ func (a *App) alreadyImported(ctx context.Context, im *Import, name string) (boo
 	return slices.EqualFunc(stacks, imported, func(s *cfn.Stack, was record.ImportedStack) bool { return s.Digest() == was.Digest }), err
 }
 
+// surveyImport finds the resources, and plans as if they were recorded.
+func (a *App) surveyImport(ctx context.Context, im *Import) error {
+	attributes, err := Assignments("--attribute", im.flags.Attributes)
+	if err != nil {
+		return err
+	}
+	if err := a.bindImport(ctx, im); err != nil {
+		return err
+	}
+	im.survey.Attributes, err = attributesByID(im.survey.Graph, attributes)
+	if err != nil {
+		return err
+	}
+	if err := im.survey.Make(ctx, a.planEnv(im.workspace), im.Stack); err != nil {
+		return askForAttributes(err)
+	}
+	p := im.survey.Plan
+	table := p.Names()
+	for _, name := range im.flags.AllowDrift {
+		id, err := table.Resolve(name, nil)
+		if err != nil {
+			return fmt.Errorf("--allow-drift %w", err)
+		}
+		if p.Item(id, 0) == nil {
+			return p.NoSuchItem("--allow-drift", name)
+		}
+		im.survey.AllowDrift = append(im.survey.AllowDrift, id)
+	}
+	im.Plan = p
+	return im.survey.Check(p)
+}
+
 // bindImport binds the saved template with the stack's own parameters and IDs.
-func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err error) {
-	stacks := im.survey.Stacks
+func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
+	stacks := im.stacks
 	w := im.workspace
-	t := &target{file: im.Files[0], name: im.Stack.Name, basis: &record.Basis{StackID: stacks[0].ID}}
+	t := &target{file: im.Files[0], name: im.Stack.Name, basis: &record.Basis{StackID: stacks[0].ID}, keptTags: stacks[0].Tags}
 	defer func() { err = t.relabel(err) }()
 	for _, s := range stacks[1:] {
 		t.basis.Answers = append(t.basis.Answers, resource.Answered{Lookup: resource.Lookup{Kind: resource.LookupNestedID, Name: s.Path},
@@ -154,7 +173,7 @@ func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err e
 	if t.template == nil { // binding reports the problems of a template that could be parsed
 		return err
 	}
-	t.params.Values, err = params.Parse(given)
+	t.params.Values, err = params.Parse(im.flags.Parameters)
 	if err != nil {
 		return err
 	}
@@ -166,7 +185,7 @@ func (a *App) bindImport(ctx context.Context, im *Import, given []string) (err e
 	}
 	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
 	source := planner.Source{BesideStore: a.sourceOf(ctx, w, absolute(t.file)).BesideStore}
-	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.params.Values))}
+	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.params.Values)), Tags: t.storedTags()}
 	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)
 	return err
 }
@@ -180,37 +199,4 @@ func askForAttributes(err error) error {
 		}
 	}
 	return err
-}
-
-// Import records the resources, then deletes CloudFormation's stack without them, unless keepStack or im.Stranded is set.
-func (a *App) Import(ctx context.Context, im *Import, keepStack bool, ctl Control) (Result, error) {
-	keepStack = keepStack || im.Stranded != nil
-	run := func(ctx context.Context, env deploy.Env, im *Import) (o deploy.Outcome, err error) {
-		if im.survey != nil {
-			o, err = deploy.Import(ctx, env, im.survey, a.Parallel)
-			if err != nil || o.Exit != deploy.ExitDone {
-				return o, err
-			}
-		}
-		if keepStack {
-			return deploy.Join(o), nil
-		}
-		second, err := deploy.LetGo(ctx, env, im.Stack, im.service, im.Guards)
-		return deploy.Join(o, second), err
-	}
-	o, err := execute(ctx, a, im.workspace, ctl, run, im)
-	switch {
-	case keepStack || o.Exit != deploy.ExitDone:
-		o.Advice = a.AdviseOnLettingGo(im)
-	case len(im.Files) > 0 && im.Plan != nil:
-		args := []string{"plan", im.Files[0]}
-		bound := im.Plan.Template.Parameters
-		for _, name := range bound.Keys() {
-			if bound[name].HasSensitive() {
-				args = append(args, "--parameters", command.Secret(name))
-			}
-		}
-		o.Next = []string{a.Line(args...)}
-	}
-	return o, err
 }

@@ -15,7 +15,7 @@ import (
 
 // cfn-init reads its configuration from CloudFormation's stack at each boot, so deleting that stack needs consent (S78).
 
-// checkInit sets im.Stranded unless the flags or reclaim.yaml consent for every resource with such metadata.
+// checkInit keeps CloudFormation's stack unless the flags or reclaim.yaml consent for every resource with such metadata.
 func (a *App) checkInit(im *Import, stacks []*cfn.Stack, allowed []string) error {
 	p, err := initUsers(stacks)
 	if err != nil {
@@ -33,11 +33,12 @@ func (a *App) checkInit(im *Import, stacks []*cfn.Stack, allowed []string) error
 	table := p.Names()
 	typed := func(it *plan.Item) string { return table.Typed(it.ID) }
 	if users := lists.Where(p.Items, (*plan.Item).CanRun); len(users) > 0 {
-		im.consentFlags = []string{plan.GrantUnguarded.Flag(), strings.Join(lists.Map(users, typed), ",")}
+		im.consent = []string{strings.Join(lists.Map(users, func(it *plan.Item) string { return im.qualify(typed(it)) }), ",")}
 		im.consentLoses = lostGuards(p)
 	}
 	if lacking := c.given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
-		im.Stranded = words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), command.Shell(im.consentFlags...)).AsRefusal()
+		flags := command.Shell(command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
+		im.strand(words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), flags))
 	}
 	return nil
 }

@@ -16,10 +16,20 @@ func (a *App) halfImported(ctx context.Context, id record.StackID) bool {
 	return record.HalfImported(runs)
 }
 
+// trialImporters is record.TrialImporters.
+func (a *App) trialImporters(ctx context.Context, id record.StackID) []string {
+	names, _ := read(ctx, a, func(v record.View) ([]string, error) { return record.TrialImporters(v, id), nil })
+	return names
+}
+
+func (a *App) finishImportCommand(ctx context.Context, id record.StackID) string {
+	return decide.ImportCommand(a.flags(), id, a.trialImporters(ctx, id)...)
+}
+
 // warnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
 func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
 	if a.halfImported(ctx, id) {
-		a.notify(planner.UnfinishedImport(a.flags(), id))
+		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id)))
 	}
 }
 
@@ -34,7 +44,7 @@ func (a *App) checkCanLeaveToCloudFormation(ctx context.Context, w *workspace) e
 	case err != nil:
 		return fmt.Errorf("ask CloudFormation whether it still has %s: %w", w.stack.Name, err)
 	case !found:
-		return words.TrialIsOver.With(w.stack.Name, decide.ImportCommand(a.flags(), w.stack)).AsRefusal()
+		return words.TrialIsOver.With(w.stack.Name, a.finishImportCommand(ctx, w.stack)).AsRefusal()
 	}
 	return nil
 }

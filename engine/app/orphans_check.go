@@ -12,7 +12,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -78,7 +77,7 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 	}
 	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
 	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && a.halfImported(ctx, o.Stack) { // it would be refused
-		o.Next[at] = decide.ImportCommand(a.flags(), o.Stack)
+		o.Next[at] = a.finishImportCommand(ctx, o.Stack)
 	}
 	return nil
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -99,7 +98,7 @@ func (a *App) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind
 		return Result{}, err
 	}
 	if to == action.Delete && a.halfImported(ctx, note.Stack) { // a note does not say whose its object was
-		return Result{}, blockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, decide.ImportCommand(a.flags(), note.Stack)))
+		return Result{}, blockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, a.finishImportCommand(ctx, note.Stack)))
 	}
 	if to == action.Delete {
 		_, why, err := a.whyStays(ctx, note)

@@ -61,7 +61,7 @@ func (t *target) cdkGuards() (given record.GivenGuards) {
 
 // checkUnprotected refuses to destroy a stack whose termination protection is stored, or stands in reclaim.yaml.
 func (a *App) checkUnprotected(ctx context.Context, id record.StackID) error {
-	if a.Asked.IgnoreProtection {
+	if a.Asked.IgnoreProtection || a.halfImported(ctx, id) { // The end of a trial deletes nothing, and CloudFormation keeps its guards.
 		return nil
 	}
 	runs, err := a.runs(ctx, id)

@@ -171,7 +171,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	}
 	s.HalfImported = record.HalfImported(runs)
 	if s.HalfImported && s.ResumeArgs == nil {
-		s.ResumeArgs = append([]string{"import", "--from-cloudformation", s.ID.Name}, command.Optional("--region", a.regionToName(s.ID.Scope))...)
+		s.ResumeArgs = a.inRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
 	}
 	if export := record.Leaving(runs); export != nil {
 		s.Leaving = true

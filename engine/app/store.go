@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"time"
 
 	"reclaim/engine/follow"
@@ -170,6 +172,33 @@ func (a *App) createStore(evenIfLost bool) (Store, error) {
 	}
 	return a.openStore(StoreOptions{Create: true, Import: evenIfLost})
 }
+
+// openStoreOrScratch is for a command that plans, but must not create a store. If there is none, an empty one stands in until Close.
+func (a *App) openStoreOrScratch() error {
+	if _, err := a.Store(); !errors.Is(err, record.ErrNoStore) {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "reclaim-scratch-")
+	if err != nil {
+		return fmt.Errorf("make a temporary folder: %w", err)
+	}
+	st, err := a.OpenStore(filepath.Join(dir, storeFolder), StoreOptions{Create: true, Note: func(string) {}})
+	if err != nil {
+		return errors.Join(err, os.RemoveAll(dir))
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.store = scratchStore{st, dir}
+	return nil
+}
+
+// A scratchStore lies in a temporary folder, which goes when it is closed.
+type scratchStore struct {
+	Store
+	folder string
+}
+
+func (s scratchStore) Close() error { return errors.Join(s.Store.Close(), os.RemoveAll(s.folder)) }
 
 // vanishesWithRunner reports whether this is a CI job whose store lies in its workspace.
 func (a *App) vanishesWithRunner(location string) bool {

@@ -44,13 +44,13 @@ func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	if givesUp && s.inCloudFormation() && !s.endsTrial() {
 		it.Lose()
 		it.OldFate = ""
-		it.Block(verdict.Unsupported, words.StillInCloudFormation.With(ImportCommand(s.flags, s.Stack)))
+		it.Block(verdict.Unsupported, words.StillInCloudFormation.With(ImportCommand(s.flags, s.Stack, s.shared.atStart.TrialImporters...)))
 	}
 }
 
 // ImportCommand imports a stack, or finishes its import. It names the region, because a CDK stack's may differ from the shell's.
-func ImportCommand(flags command.Flags, stack record.StackID) string {
-	args := []string{"import", "--from-cloudformation", stack.Name}
+func ImportCommand(flags command.Flags, stack record.StackID, importers ...string) string {
+	args := record.ImportArgs(stack.Name, importers...)
 	if !slices.Contains(flags, "--region") {
 		args = append(args, "--region", stack.Scope.Region)
 	}

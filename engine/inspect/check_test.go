@@ -236,9 +236,11 @@ func TestTheOutlookAgreesWithImport(t *testing.T) {
 				for _, obstacle := range found.Import.Obstacles {
 					foreseen += obstacle.Code
 				}
-				im, err := w.app.PlanImport(w.Context(), app.ImportRequest{Stack: "shop", Folder: w.TempDir()})
-				if err == nil {
-					err = cmp.Or(im.Refusal, im.Stranded)
+				set, err := w.app.PlanImport(w.Context(), app.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
+				w.must(err)
+				err = set.Stacks[0].Err
+				for _, why := range set.Stacks[0].Stranded {
+					err = cmp.Or[error](err, why)
 				}
 				if refusal, _ := errors.AsType[words.Fact](err); foreseen != c.obstacle || refusal.Code != c.obstacle {
 					w.Errorf("inspect says %q and import %v, want %q", foreseen, err, c.obstacle)
@@ -258,18 +260,19 @@ func TestTheQuestionMarksOfGetTemplateAreNoDrift(t *testing.T) {
 			w.Errorf("want both texts unverified: %+v", gaps)
 		}
 
-		im, err := w.app.PlanImport(w.Context(), app.ImportRequest{Stack: "shop", Folder: w.TempDir()})
+		set, err := w.app.PlanImport(w.Context(), app.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
 		w.must(err)
-		w.must(im.Refusal)
+		im := set.Stacks[0]
+		w.must(im.Err)
 		saved, err := os.ReadFile(im.Files[0])
 		w.must(err)
 		if !strings.Contains(string(saved), "Grüße? Ja") || !strings.Contains(string(saved), "こんにちは ${AWS::Region} café") {
 			w.Errorf("the saved template lacks the texts:\n%s", saved)
 		}
-		result, err := w.app.Import(w.Context(), im, false, app.Control{})
+		results, err := w.app.Import(w.Context(), set, func(*app.Import) app.Control { return app.Control{} })
 		w.must(err)
-		if result.Exit != 0 {
-			w.Errorf("the import ends with %+v", result)
+		if results[im].Exit != 0 {
+			w.Errorf("the import ends with %+v", results[im])
 		}
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -159,13 +160,18 @@ func (im *Import) addNotes() {
 	if tags := im.Stacks[0].Tags; len(tags) > 0 {
 		p.Note(words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")))
 	}
+	if untagged := lists.Where(p.Items, im.onlyAddsStackTags); len(untagged) > 0 {
+		table := p.Names()
+		p.Note(words.ImportLacksTags.With(strings.Join(lists.Map(untagged, func(it *plan.Item) string { return table.Of(it.ID) }), ", ")))
+	}
 }
 
-// Check refuses a plan that changes anything but the allowed drift.
+// Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
 func (im *Import) Check(p *plan.Plan) error {
 	var changed []string
 	for _, it := range p.Items {
-		if it.Action != action.Noop && (it.Action != action.Update || !slices.Contains(im.AllowDrift, it.ID)) {
+		isAllowed := it.Action == action.Update && slices.Contains(im.AllowDrift, it.ID)
+		if it.Action != action.Noop && !isAllowed && !im.onlyAddsStackTags(&it) {
 			changed = append(changed, it.ID)
 		}
 	}

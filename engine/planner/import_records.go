@@ -67,7 +67,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	if err != nil {
 		return rec, err
 	}
-	params := AsDeployed(r.Schema, res, obs)
+	params := im.withoutMissingStackTags(r.Schema, AsDeployed(r.Schema, res, obs), obs)
 	output := r.Schema.Conceal(obs.Output, params)
 	im.known.Set(r.ID, r.Schema, params, output)
 	rec.SetKey(r.Schema, obs.Key)

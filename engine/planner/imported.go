@@ -3,6 +3,8 @@ package planner
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
@@ -12,18 +14,28 @@ import (
 )
 
 // UnfinishedImport says that CloudFormation still has a stack, and names the two ways to end that.
-func UnfinishedImport(flags command.Flags, stack record.StackID) words.Fact {
-	return words.ImportUnfinished.With(decide.ImportCommand(flags, stack), flags.Line("destroy", stack.String()))
+func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string) words.Fact {
+	var destroys []string
+	for _, name := range append(slices.Clip(importers), stack.Name) {
+		destroys = append(destroys, flags.Line("destroy", record.StackID{Name: name, Scope: stack.Scope}.String()))
+	}
+	return words.ImportUnfinished.With(decide.ImportCommand(flags, stack, importers...), strings.Join(destroys, " && "))
+}
+
+// endsTrial reports whether this is a destroy that only drops the records, because CloudFormation still has the stack.
+func (m *maker) endsTrial() bool {
+	destroys := m.graph == nil && m.undo == nil && len(m.state.Removes) == 0
+	return destroys && m.state.InCloudFormation()
 }
 
 // noteInCloudFormation adds to a plan of removals that CloudFormation still has the stack, if it does.
 func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	switch {
 	case !m.state.InCloudFormation():
-	case p.Verb == plan.VerbDestroy && len(p.Removes) == 0:
-		p.Note(words.TrialEnds.With(decide.ImportCommand(m.env.Flags, m.stack)))
+	case m.endsTrial():
+		p.Note(words.TrialEnds.With(decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)))
 	default:
-		p.Note(UnfinishedImport(m.env.Flags, m.stack))
+		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters))
 	}
 }
 
@@ -40,7 +52,8 @@ func (m *maker) checkMovesOutOfImports(ctx context.Context) error {
 				return fmt.Errorf("read the history of %s: %w", from, err)
 			}
 			if record.HalfImported(runs) {
-				return words.MoveOutOfImported.With(move.From, decide.ImportCommand(m.env.Flags, from)).AsRefusal()
+				finish := decide.ImportCommand(m.env.Flags, from, record.TrialImporters(v, from)...)
+				return words.MoveOutOfImported.With(move.From, finish).AsRefusal()
 			}
 		}
 		return nil

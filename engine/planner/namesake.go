@@ -2,10 +2,13 @@ package planner
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -32,7 +35,16 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err := <-done; err != nil {
 		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name).String())
 	} else if found {
-		return nil, words.ImportFirst.With(m.stack.Name, decide.ImportCommand(m.env.Flags, m.stack)).AsRefusal()
+		return nil, words.ImportFirst.With(m.stack.Name, m.firstImportCommand()).AsRefusal()
 	}
 	return m.assemble(ctx, items)
+}
+
+// firstImportCommand names the stack's CDK app if it has one, since the stacks of an app mostly cannot leave CloudFormation one by one.
+func (m *maker) firstImportCommand() string {
+	app := m.opts.Template.App
+	if app == nil {
+		return decide.ImportCommand(m.env.Flags, m.stack)
+	}
+	return m.env.Flags.Line(slices.Concat(record.ImportArgs(app.Dir), command.Each("--context", app.Context), []string{"--dry-run"})...)
 }

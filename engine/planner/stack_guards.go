@@ -66,7 +66,7 @@ func (g *stackGuards) forbidAnything() bool {
 // obeyNever blocks the items whose steps a guard forbids. It notes on the others which guards a run must still obey, because an update
 // may turn out to be a replacement.
 func (m *maker) obeyNever(items []plan.Item) {
-	if !m.guards.forbidAnything() || m.opts.importing {
+	if !m.guards.forbidAnything() || m.opts.importing || m.endsTrial() {
 		return
 	}
 	var tables []*names.Table

@@ -52,6 +52,9 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 		s.Lock = &lock
 	}
 	s.openImports, err = openImports(v, id, records)
+	if s.InCloudFormation() {
+		s.TrialImporters = record.TrialImporters(v, id)
+	}
 	if err != nil {
 		return nil, err
 	}

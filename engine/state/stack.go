@@ -34,6 +34,8 @@ type Stack struct {
 	Leaving *record.Execution
 	// Removes has the generations that the user removes by name; see plan.Plan.
 	Removes []record.Ref
+	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
+	TrialImporters []string
 
 	templateDirs map[string]string // by execution
 	openImports  map[string]bool   // by execution
@@ -75,7 +77,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 // Snapshot returns the stack as it is now. Later changes do not reach it.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
-		OthersRetained: s.OthersRetained, templateDirs: s.templateDirs, openImports: s.openImports}
+		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }

@@ -26,7 +26,6 @@ var (
 	ImportStrandsInit = define("guard.import-strands-init",
 		"cfn-init reads the Metadata of %1 from CloudFormation's stack, and without that stack new instances start bare. "+
 			"So the stack stays until you add %2")
-	ImportStaysNext = define("guard.import-stays", "%1. Next: %2")
 )
 
 // HintPolicyKeys follows PolicyNoMap.

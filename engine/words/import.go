@@ -6,7 +6,7 @@ var (
 	ImportNested     = define("import.nested", "%1 is a nested stack. Import its parent, %2")
 	ImportUnstable   = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
 	ImportProtected  = define("import.protected", "stack %1 has termination protection. Turn it off in CloudFormation first")
-	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first")
+	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
 		"If Reclaim's is an unwanted copy, destroy it and import again")
 	ImportFileExists = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
@@ -34,9 +34,11 @@ var (
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished",
 		"CloudFormation still manages this stack too. To finish the import: %1. To leave the stack to CloudFormation, which deletes nothing: %2")
-	ImportStackTags = define("import.stack-tags",
-		"The stack's tags (%1) stay on its resources. Add them under tags: in reclaim.yaml, or they show as drift.")
-	ImportUnchecked = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
+	ImportStackTags   = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
+	ImportLacksTags   = define("import.lacks-tags", "CloudFormation has not put all of the stack's tags on %1. The next deploy adds them.")
+	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so it is left out")
+	ImportMeansFolder = define("import.means-folder", "%1. For the app in that folder, write ./%2")
+	ImportUnchecked   = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 )
 
 // Letting go of it.
@@ -59,7 +61,7 @@ var (
 		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. To delete the resources, finish the import first: %1")
 	TrialIsOver = define("import.trial-is-over",
 		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
-	StaysInCloudFormation = define("import.stays", "It stays, and CloudFormation goes on managing it.")
+	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	AddedSinceImport      = define("import.added-since", "A deploy added it after the import. It stays, and is listed as an orphan.")
 	StillInCloudFormation = define("import.still-there", "CloudFormation's stack still has it. Finish the import first: %1")
 	NoteOfImported        = define("import.note", "CloudFormation still manages %1, and may have %2. Finish the import before you delete it: %3")

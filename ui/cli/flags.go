@@ -150,7 +150,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.theme, "theme", "auto", "colours of the UI: auto, dark, light, none or a theme's `NAME`")
 
 	// import
-	f.StringVar(&o.cloudFormation, "from-cloudformation", "", "name or ID of the `STACK`")
+	f.StringVar(&o.cloudFormation, "from-cloudformation", "", "name or ID of the `STACK`, or the folder of its app")
 	f.StringArrayVar(&o.attributes, "attribute", nil, "a custom resource's attribute: `ID.NAME=VALUE`")
 	f.StringSliceVar(&o.allowDrift, "allow-drift", nil, "take `ID` over although the next deploy updates it")
 	f.BoolVar(&o.dryRun, "dry-run", false, "only save the template and show the review")

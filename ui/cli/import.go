@@ -4,75 +4,169 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app"
-	"reclaim/engine/deploy"
-	"reclaim/engine/words"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 var importCommand = spec{
-	use:   "import --from-cloudformation STACK",
-	short: "Take over a CloudFormation stack",
-	long: `Saves the stack's template as a file and finds its resources. After your review
+	use:   "import --from-cloudformation STACK|APP [STACK...]",
+	short: "Take over CloudFormation's stacks",
+	long: `Saves each stack's template as a file and finds its resources. After your review
 it records and tags them, and checks that a deploy would change nothing. Then it
 sets every resource to Retain and deletes CloudFormation's stack. That stack's
-termination protection, stack policy and rollback alarms become its guards here.
+tags stay. Its termination protection, stack policy and rollback alarms become
+its guards here.
+
+--keep-stack makes it a trial, and CloudFormation keeps its stacks. Import again
+to finish, or end the trial with "reclaim destroy", which then deletes nothing.
+
+Name stacks in any order, or an app: the folder of a CDK app, such as . or
+./infra, or reclaim.yaml. With several stacks, write STACK:ID in flags where an
+ID or a parameter is in more than one.
 
 No resource is deleted. If an import is cut off, run it again.`,
 	example: `  reclaim import --from-cloudformation shop --dry-run
-  reclaim import --from-cloudformation shop
+  reclaim import --from-cloudformation . --keep-stack
   reclaim import --from-cloudformation shop --yes --scope 123456789012/eu-west-1`,
-	flags: runFlags + "from-cloudformation out parameters attribute allow-drift allow-unguarded dry-run keep-stack",
+	flags: runFlags + "from-cloudformation context out parameters attribute allow-drift allow-unguarded dry-run keep-stack",
 	flagHelp: flagHelp{
-		"out":             "save the template in `FOLDER` (default: this one)",
+		"out":             "save the templates in `FOLDER` (default: this one)",
 		"parameters":      "NoEcho parameters: `NAME=VALUE`, or file://FILE",
 		"allow-unguarded": "delete the stack although cfn-init on `ID`, a type or a pattern reads from it; or, given its name, although its policy cannot be read",
 		"yes":             "do not ask",
 	},
 	anyArgs: true,
 	writes:  true,
-	run:     (*session).importStack,
+	run:     (*session).importStacks,
 }
 
-func (s *session) importStack(ctx context.Context) error {
-	o := &s.opt
-	if o.cloudFormation == "" || len(s.args) > 0 {
-		return errors.New("import takes --from-cloudformation STACK. To take over one resource: " +
-			s.app.Line("deploy", "FILE", "--take-over", "ID=PHYSICAL"))
-	}
-	attributes, err := app.Assignments("--attribute", o.attributes)
+func (s *session) importStacks(ctx context.Context) error {
+	request, err := s.importRequest()
 	if err != nil {
 		return err
 	}
-	im, err := s.app.PlanImport(ctx, app.ImportRequest{Stack: o.cloudFormation, Folder: o.out, Parameters: o.Parameters,
-		Attributes: attributes, AllowDrift: o.allowDrift, AllowUnguarded: o.Unguarded})
+	s.app.ReadOnly = request.DryRun
+	set, err := s.app.PlanImport(ctx, request)
 	if err != nil {
 		return err
 	}
-	s.rep.stack = im.Stack.String()
-	s.rep.result = im
-	s.rep.text = s.page().Import(im, !o.keepStack && im.Refusal == nil && im.Stranded == nil)
-	if err := cmp.Or(s.checkScope(im.Stack.Scope), im.Refusal); err != nil {
+	s.rep.text = s.page().Import(set)
+	err = cmp.Or(lists.Map(set.Scopes(), s.checkScope)...)
+	runs := err == nil && set.HasWork() && !request.DryRun
+	if runs {
+		err = s.approveImport(ctx, set)
+	}
+	switch {
+	case err != nil:
+		s.reportImport(set, nil, command.Advice{})
 		return err
-	}
-	nothingLeft := o.keepStack && im.Plan == nil // the resources are recorded already, and the stack is to stay
-	if im.Stranded != nil && (o.dryRun || o.keepStack) {
-		s.flushText()
-		s.note("%s", im.Stranded)
-	}
-	if o.dryRun || nothingLeft {
+	case !runs:
+		s.reportImport(set, nil, s.app.AdviseOnImport(ctx, set, nil))
 		return nil
 	}
-	if im.Stranded != nil && im.Plan == nil {
-		return words.ImportStaysNext.With(im.Stranded, strings.Join(s.app.AdviseOnLettingGo(im).Next, " && ")).AsRefusal()
+	return s.runImport(ctx, set)
+}
+
+func (s *session) importRequest() (r app.ImportRequest, _ error) {
+	o := &s.opt
+	if o.cloudFormation == "" {
+		return r, errors.New("import takes --from-cloudformation STACK. To take over one resource: " +
+			s.app.Line("deploy", "FILE", "--take-over", "ID=PHYSICAL"))
 	}
-	if err := s.requireYes(ctx, im.Stack.Scope, "Take "+im.Stack.Name+" over from CloudFormation?", im.Stack.Name); err != nil {
+	more, parameters := splitParameters(s.args, o.Parameters, func(arg string) bool { return strings.Contains(arg, "=") })
+	lacksValue := func(arg string) bool { return !strings.ContainsAny(arg, "=:") }
+	if len(more) > 0 && slices.ContainsFunc(parameters, lacksValue) {
+		return r, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
+	}
+	r = app.ImportRequest{Targets: slices.Concat([]string{o.cloudFormation}, more), Context: o.Context, Folder: o.out,
+		DryRun: o.dryRun, KeepStack: o.keepStack}
+	r.ImportFlags = app.ImportFlags{Parameters: parameters, Attributes: o.attributes, AllowDrift: o.allowDrift, AllowUnguarded: o.Unguarded}
+	return r, nil
+}
+
+// approveImport asks once for all stacks. The answer for a single one is its name.
+func (s *session) approveImport(ctx context.Context, set *app.ImportSet) error {
+	scopes := set.Scopes()
+	if len(scopes) > 1 && s.app.Scope == "" && !s.interactive() {
+		return noTerminal("--yes --scope " + strings.Join(lists.Map(scopes, resource.Scope.String), ","))
+	}
+	names := lists.Map(set.Open(), func(im *app.Import) string { return im.Stack.Name })
+	question := "Take " + app.ShortList(names) + " over from CloudFormation?"
+	if !set.LetsGo() {
+		question = "Take " + app.ShortList(names) + " on trial? CloudFormation deletes nothing."
+	}
+	answer := "yes"
+	if len(names) == 1 {
+		answer = names[0]
+	}
+	return s.requireYes(ctx, scopes[0], question, answer)
+}
+
+func (s *session) runImport(ctx context.Context, set *app.ImportSet) error {
+	output, err := s.openRunOutput()
+	if err != nil {
 		return err
 	}
-	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Import(ctx, im, o.keepStack, ctl) })
-	if err != nil || o.keepStack || r.Exit != deploy.ExitDone {
-		return err
+	stop := s.interrupt.graceful()
+	results, err := s.app.Import(ctx, set, func(im *app.Import) app.Control {
+		if len(set.Stacks) == 1 {
+			return app.Control{Sink: output.sink(""), Stop: stop}
+		}
+		return app.Control{Sink: output.sink(im.Path), Stop: stop}
+	})
+	s.interrupt.reset()
+	closeErr := output.close()
+	var advice command.Advice
+	if err == nil { // An error has its own next step.
+		advice = s.app.AdviseOnImport(ctx, set, results)
 	}
-	return im.Stranded
+	s.reportImport(set, results, advice)
+	s.fail(closeErr)
+	return err
+}
+
+// reportImport makes the reply of each stack: how its runs have ended, or else its review.
+func (s *session) reportImport(set *app.ImportSet, results app.ImportResults, advice command.Advice) {
+	sel := newSelection(set.Selection)
+	sel.result.Advice = advice
+	for _, im := range set.Stacks {
+		s.forStack(sel, func() error { return s.replyWithImport(im, results[im], len(set.Stacks) > 1) })
+	}
+	s.endStacks(sel)
+	if only := set.Stacks[0]; !sel.OfApp {
+		only.Advice = advice
+		if r := results[only]; r != nil {
+			r.Join(advice)
+		}
+	}
+	if s.opt.keepStack && len(results) > 0 && results.Succeeded() && len(advice.Next) > 0 {
+		s.rep.text += s.page().Trial()
+	}
+	s.rep.text += s.page().Advice(advice)
+}
+
+func (s *session) replyWithImport(im *app.Import, r *app.Result, needsHeading bool) error {
+	if !im.Stack.IsZero() {
+		s.rep.stack = im.Stack.String()
+	}
+	if im.Err == nil || im.Plan != nil {
+		s.rep.result = im
+	}
+	if r != nil && needsHeading {
+		s.rep.text += s.page().StackHeading(im.Path)
+	}
+	if r != nil {
+		s.reportResult(r)
+	}
+	if !s.opt.dryRun && !s.opt.keepStack {
+		for _, why := range im.Stranded {
+			s.fail(why)
+		}
+	}
+	return im.Err
 }

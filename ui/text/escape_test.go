@@ -76,7 +76,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 
 func TestImportEscapesAHandlersPhysicalID(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{{ID: "Seed", Type: "Custom::Seed", Action: action.Noop, Physical: "id\x1b[2J"}}}
-	if got := (Page{}).Import(&app.Import{Plan: p}, false); !strings.Contains(got, `id\x1b[2J`) {
+	if got := (Page{}).Import(&app.ImportSet{Stacks: []*app.Import{{Plan: p}}}); !strings.Contains(got, `id\x1b[2J`) {
 		t.Errorf("the ID is not escaped: %q", got)
 	}
 }

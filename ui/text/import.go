@@ -1,6 +1,7 @@
 package text
 
 import (
+	"slices"
 	"strings"
 
 	"reclaim/engine/app"
@@ -12,22 +13,55 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Import is the review of a take-over.
-func (pg Page) Import(im *app.Import, letsGo bool) string {
+// Import is the review of a take-over. It leaves out the stacks that have only an error to show.
+func (pg Page) Import(set *app.ImportSet) string {
 	w := pg.open()
-	w.para(0, bold, "import "+im.Stack.String()+" from CloudFormation")
-	if im.Plan == nil {
-		w.linef("Its resources are already recorded.")
-	} else {
-		w.facts(0, 10).add("template", strings.Join(im.Files, ", "))
-		w.imported(im.Plan)
+	for _, im := range set.Stacks {
+		if im.Err == nil || im.Plan != nil || len(im.Stranded) > 0 {
+			w.importOfStack(im)
+			w.blank()
+		}
 	}
-	w.carriedGuards(im)
-	if letsGo {
+	open := lists.Map(set.Open(), func(im *app.Import) string { return im.Path })
+	slices.Reverse(open)
+	switch {
+	case !set.LetsGo():
+		return w.String()
+	case len(open) == 1:
 		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay.")
+	default:
+		w.para(0, plain, "CloudFormation's stacks will be deleted, in this order: "+strings.Join(open, ", ")+". All their resources stay.")
 	}
 	w.blank()
 	return w.String()
+}
+
+func (w *page) importOfStack(im *app.Import) {
+	w.para(0, bold, "import "+im.Stack.String()+" from CloudFormation")
+	w.facts(0, 10).add("template", strings.Join(im.Files, ", "))
+	switch {
+	case im.Finished:
+		w.linef("It is taken over already.")
+	case im.Plan != nil:
+		w.imported(im.Plan)
+	case im.Err == nil:
+		w.linef("Its resources are already recorded.")
+	}
+	w.carriedGuards(im)
+	if len(im.Stranded) > 0 {
+		w.section(warn, "This stops only the last step, which deletes CloudFormation's stack:")
+		for _, why := range im.Stranded {
+			w.para(2, plain, why.String())
+		}
+	}
+}
+
+// Trial explains the commands that are suggested after "import --keep-stack".
+func (pg Page) Trial() string {
+	w := pg.open()
+	w.para(0, plain, "This is a trial. CloudFormation has not let go, but deploy only with Reclaim while it lasts. The last command "+
+		"below ends it: that destroy only drops the records, and deletes nothing. Those between it and the plan finish the import.")
+	return "\n" + w.String()
 }
 
 // carriedGuards prints its lines unwrapped, so that they can be pasted.

@@ -2,11 +2,13 @@ package text
 
 import (
 	"cmp"
+	"slices"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -131,6 +133,11 @@ func tried(what action.Kind, moved bool, r event.Result) string {
 func (pg Page) Result(r *describe.Review, done func(*describe.Entry) bool) string {
 	w := pg.open()
 	ending := describe.Ending(string(r.Verb()), deploy.ExitDone)
+	removes := func(e *describe.Entry) bool { return done(e) && e.Item().Action != action.Retain }
+	removesAny := slices.ContainsFunc(r.Edits(), func(e *describe.Entry) bool { return slices.ContainsFunc(e.All(), removes) })
+	if r.Verb() == plan.VerbDestroy && !removesAny {
+		ending = "given up, and nothing deleted" // as at the end of a trial
+	}
 	w.para(0, good, words.Join(" ", r.App, ending)+": "+r.Part(done))
 	return w.String()
 }

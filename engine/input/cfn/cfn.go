@@ -59,8 +59,7 @@ type Service interface {
 	Receiver
 }
 
-// Read returns a stack and its nested stacks, parents first. It refuses what Check refuses, except termination protection:
-// that stops only the last step, so that an import records it before the user turns it off.
+// Read returns a stack and its nested stacks, parents first. What Check refuses stops only an import's last step, so it passes here.
 func Read(ctx context.Context, service Service, name string) ([]*Stack, error) {
 	return read(ctx, service, name, "")
 }
@@ -91,7 +90,7 @@ func read(ctx context.Context, service Service, name, path string) ([]*Stack, er
 			all = append(all, nested...)
 		}
 	}
-	return all, s.checkExports()
+	return all, nil
 }
 
 // ReadRemaining is Read for a stack that an import has checked already. It takes the stacks in any state, and leaves out those that
@@ -150,10 +149,6 @@ func (s *Stack) Check() error {
 	if s.Protected {
 		return words.ImportProtected.With(s.Name).AsRefusal()
 	}
-	return s.checkExports()
-}
-
-func (s *Stack) checkExports() error {
 	for _, export := range s.Exports {
 		if users := s.Importers[export]; len(users) > 0 {
 			return words.ImportExportUsed.With(export, strings.Join(users, ", ")).AsRefusal()

@@ -1,6 +1,11 @@
 package record
 
-import "slices"
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
+)
 
 // ImportedStack is a CloudFormation stack whose resources an import records.
 type ImportedStack struct {
@@ -35,3 +40,29 @@ func HalfImported(runs []Execution) bool {
 
 // EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
+
+// TrialImporters names the stacks that import a stack's exports, however indirectly, and that CloudFormation has not let go of either.
+// Each comes before those that it imports from. Whichever way its import ends, theirs must end first.
+// It serves only advice, so it passes over what cannot be read.
+func TrialImporters(v View, id StackID) (names []string) {
+	importers := map[string][]string{} // by exporter
+	ids, _ := v.Stacks()
+	for _, other := range ids {
+		runs, _ := v.Executions(other)
+		if other.Scope != id.Scope || !HalfImported(runs) {
+			continue
+		}
+		for _, a := range Used(runs) {
+			if a.Kind == resource.LookupExport {
+				importers[a.From] = append(importers[a.From], other.Name)
+			}
+		}
+	}
+	order := lists.Postorder([]string{id.Name}, func(name string) []string { return importers[name] })
+	return order[:len(order)-1]
+}
+
+// ImportArgs are the arguments that import a stack or finish its import, together with those of the stacks that import from it.
+func ImportArgs(stack string, importers ...string) []string {
+	return slices.Concat([]string{"import", "--from-cloudformation"}, importers, []string{stack})
+}

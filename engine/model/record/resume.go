@@ -11,8 +11,10 @@ import (
 func (e *Execution) ResumeArgs(stack string) []string {
 	inv := command.Invocation{Verb: e.Verb, Once: command.Once{Only: e.Only}}
 	switch {
-	case e.Verb == VerbImport || e.Verb == VerbLetGo:
-		return []string{"import", "--from-cloudformation", e.Stack.Name}
+	case e.Verb == VerbImport: // It may have been a trial, so resuming it must not delete CloudFormation's stack.
+		return append(ImportArgs(e.Stack.Name), "--keep-stack")
+	case e.Verb == VerbLetGo:
+		return ImportArgs(e.Stack.Name)
 	case e.Basis.Leave != nil:
 		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel)
 	case e.Of != "":

@@ -1,0 +1,176 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// AdviseOnImport returns the commands that go on after a set's runs. results is nil if it was only reviewed.
+func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results ImportResults) (advice command.Advice) {
+	r := set.request
+	isRecorded := func(im *Import) bool { return im.survey == nil || results[im] != nil }
+	allRecorded := len(lists.Filter(set.Stacks, isRecorded)) == len(set.Stacks)
+	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return a.halfImported(ctx, im.Stack) })
+	switch {
+	case len(set.readable()) < len(set.Stacks): // Each error has its own next step.
+	case results == nil && !allRecorded: // Protection must not be lifted yet, or the store would never have it.
+		advice.Add(a.importAgain(set, true))
+	case !allRecorded, !results.Succeeded() && set.records():
+		advice.Add(a.importAgain(set, r.KeepStack))
+	case len(onTrial) == 0:
+		advice.Add(a.plansAfterImport(ctx, set)...)
+	case r.KeepStack:
+		advice.Add(a.plansAfterImport(ctx, set)...)
+		a.addFinishing(&advice, set)
+		advice.Add(a.endOfTrial(ctx, set, onTrial))
+	default:
+		a.addFinishing(&advice, set)
+	}
+	return advice
+}
+
+// importArgs name a set's stacks as the user did.
+func (set *ImportSet) importArgs() []string {
+	return slices.Concat([]string{"import", "--from-cloudformation"}, set.request.Targets, set.contextArgs())
+}
+
+func (set *ImportSet) contextArgs() []string {
+	conceals := func(text string) bool {
+		return slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Plan != nil && im.survey.Graph.Conceals(text) })
+	}
+	return command.Each("--context", printableContext(set.request.Context, conceals))
+}
+
+// importAgain repeats a request with all that recording needs. Its parameters are NoEcho ones, so it shows no value (S32).
+func (a *App) importAgain(set *ImportSet, keepStack bool) string {
+	r := set.request
+	parameters := lists.Map(r.Parameters, func(arg string) string {
+		if strings.Contains(nameOf(arg), params.FilePrefix) {
+			return arg
+		}
+		return command.Secret(nameOf(arg))
+	})
+	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), command.Each("--parameters", parameters),
+		command.Each("--attribute", r.Attributes), command.Each("--allow-drift", r.AllowDrift))
+	if keepStack {
+		return a.Line(append(args, "--keep-stack")...)
+	}
+	return a.Line(append(args, command.Each(plan.GrantUnguarded.Flag(), r.AllowUnguarded)...)...)
+}
+
+// addFinishing adds the commands that finish an import whose resources are recorded, in their order.
+func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
+	args := set.importArgs()
+	var loses string
+	for _, im := range slices.Backward(set.Stacks) {
+		others := slices.DeleteFunc(slices.Clone(im.importers), func(name string) bool { return name == im.Stack.Name })
+		if len(others) > 0 {
+			first := a.Line(a.inRegion(im.Stack.Scope, slices.Concat([]string{"import", "--from-cloudformation"}, others))...)
+			if !slices.Contains(advice.Next, first) {
+				advice.Add(first)
+			}
+		}
+		if len(im.stacks) > 0 && im.stacks[0].Protected {
+			advice.Add(a.unprotectCommand(im))
+		}
+		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
+		loses = words.Join(", ", loses, im.consentLoses)
+	}
+	advice.AddLosing(a.Line(args...), loses)
+}
+
+func (a *App) unprotectCommand(im *Import) string {
+	listed, _ := a.listed(im.Stack.Name) // Opening the stack has read the file.
+	profile := cmp.Or(a.Profile, listed.Profile, a.routeOf(im.Stack.Name, listed).profile)
+	return command.Shell(slices.Concat([]string{"aws", "cloudformation", "update-termination-protection",
+		"--no-enable-termination-protection", "--stack-name", im.Stack.Name, "--region", im.Stack.Scope.Region},
+		command.Optional("--profile", profile))...)
+}
+
+// inRegion adds the flag to a command's arguments that a stack outside the shell's region needs.
+func (a *App) inRegion(scope resource.Scope, args []string) []string {
+	return append(args, command.Optional("--region", a.regionToName(scope))...)
+}
+
+// endOfTrial names the app only if that has nothing but stacks on trial, since a destroy would delete the resources of any other.
+func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []*Import) string {
+	ids := lists.Postorder(lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack }), func(id record.StackID) []record.StackID {
+		return lists.Map(a.trialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
+	})
+	if set.namesApp && set.isWhole && len(onTrial) == len(set.Stacks) && len(ids) == len(onTrial) {
+		return a.Line(slices.Concat([]string{command.Destroy}, set.request.Targets, set.contextArgs())...)
+	}
+	return strings.Join(lists.Map(ids, func(id record.StackID) string { return a.Line(command.Destroy, a.ShortName(ctx, id)) }), " && ")
+}
+
+// plansAfterImport plan the app if one was named, and otherwise each stack by the source that its import has found.
+func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines []string) {
+	if set.namesApp {
+		return []string{a.planOfImportedApp(ctx, set)}
+	}
+	for _, im := range set.Stacks {
+		status, _ := a.Status(ctx, im.Stack) // The import counts even if this read fails.
+		if args := status.PlanArgs; len(args) > 1 {
+			args[1] = relative(args[1])
+			lines = append(lines, a.Line(append(args, command.Each("--parameters", a.secretsOfImport(ctx, im))...)...))
+		}
+	}
+	return lines
+}
+
+// preferSAMProject points a plan at the template of the samconfig.toml in this folder, if the stack has only been imported, and that
+// file names it. The import's run cannot name that template, because samconfig.toml is passed over for one that has a stack already.
+func (a *App) preferSAMProject(p *plan.Plan, last *record.Execution) {
+	listed, _ := a.listed(p.Stack.Name) // The plan reports a broken file.
+	path := samconfig.In(absolute("."))
+	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
+	if hasOwnSource || path == "" {
+		return
+	}
+	c, err := samconfig.Read(path, samconfig.DefaultEnv)
+	if err == nil && c.Stack == p.Stack.Name && project.IsSource(c.DefaultTemplate()) {
+		p.Template = plan.TemplateRef{Path: c.DefaultTemplate(), ConfigEnv: c.Env}
+	}
+}
+
+func (a *App) planOfImportedApp(ctx context.Context, set *ImportSet) string {
+	args := slices.Concat([]string{command.Plan}, set.request.Targets, set.contextArgs())
+	selected := Paths(set.Selection.Members)
+	needsOthers := func(m *Member) bool {
+		return m.request.cdk != nil && slices.ContainsFunc(m.needs, func(path string) bool { return !slices.Contains(selected, path) })
+	}
+	if slices.ContainsFunc(set.Selection.Members, needsOthers) { // CloudFormation may still have those alone, which would refuse the plan.
+		args = append(args, "--exclusively")
+	}
+	for _, im := range set.Stacks {
+		args = append(args, command.Each("--parameters", lists.Map(a.secretsOfImport(ctx, im), im.qualify))...)
+	}
+	return a.Line(args...)
+}
+
+// secretsOfImport has a placeholder for each parameter of which the import has stored only a hash. A later deploy names its own.
+func (a *App) secretsOfImport(ctx context.Context, im *Import) (args []string) {
+	runs, _ := a.runs(ctx, im.Stack) // The import counts even if this read fails.
+	last := record.LastWithParameters(runs)
+	if last == nil || last.Verb != record.VerbImport {
+		return nil
+	}
+	for _, name := range last.Basis.Parameters.Keys() {
+		if last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil {
+			args = append(args, command.Secret(name))
+		}
+	}
+	return args
+}

@@ -1,0 +1,112 @@
+package app
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+)
+
+// ImportResults has what the runs of each stack have done. It lacks the stacks that nothing was started for.
+type ImportResults map[*Import]*Result
+
+// Succeeded reports whether every run has ended well.
+func (results ImportResults) Succeeded() bool {
+	for _, r := range results {
+		if r.Exit != deploy.ExitDone {
+			return false
+		}
+	}
+	return true
+}
+
+// Import records all stacks, exporters first. Only then does it delete CloudFormation's stacks, importers first, if the set lets go
+// (S50). It stops at the first run that does not end well. The same command goes on from there.
+func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(*Import) Control) (ImportResults, error) {
+	results := ImportResults{}
+	recordStack := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
+		a.linkToOwnTemplate(ctx, im)
+		return deploy.Import(ctx, env, im.survey, a.Parallel)
+	}
+	letGo := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
+		return deploy.LetGo(ctx, env, im.Stack, im.service, im.Guards)
+	}
+	for _, im := range set.Stacks {
+		if im.survey == nil {
+			continue
+		}
+		r, err := execute(ctx, a, im.workspace, controlOf(im), recordStack, im)
+		if !results.add(im, r, err) {
+			return results, err
+		}
+	}
+	if !set.LetsGo() {
+		return results, nil
+	}
+	for _, im := range slices.Backward(set.Open()) {
+		r, err := execute(ctx, a, im.workspace, controlOf(im), letGo, im)
+		if !results.add(im, r, err) {
+			return results, err
+		}
+	}
+	return results, nil
+}
+
+// add joins a run to the stack's earlier one, and reports whether it has ended well.
+func (results ImportResults) add(im *Import, r Result, err error) bool {
+	if err != nil {
+		return false
+	}
+	var earlier deploy.Outcome
+	if before := results[im]; before != nil {
+		earlier = before.Outcome
+	}
+	if r.Exit != deploy.ExitStore { // Any other advice is for this stack alone, and the set has its own.
+		r.Advice = command.Advice{}
+	}
+	r.Outcome = deploy.Join(earlier, r.Outcome)
+	results[im] = &r
+	return r.Exit == deploy.ExitDone
+}
+
+// linkToOwnTemplate makes an import's run name the user's own source in place of the saved file, so that all later advice does.
+// What the run stores as its template is still CloudFormation's.
+func (a *App) linkToOwnTemplate(ctx context.Context, im *Import) {
+	p := im.survey.Plan
+	listed, _ := a.listed(im.Stack.Name) // Opening the stack has read the file.
+	if listed.Template != "" && im.member.request.cdk == nil {
+		p.Template.Path = listed.Template
+	} else if s := a.stackOfNearbyApp(ctx, im); s != nil {
+		_, hasApp := assembly.AppAbove(s.Assembly.Dir)
+		p.Template.Path = s.Template
+		p.Basis.CDK = record.CDK{Stack: s.Name, Rerun: hasApp && len(s.Assembly.Context) == 0}
+	}
+	p.Basis.Template = a.sourceOf(ctx, im.workspace, p.Template.Path).BesideStore
+}
+
+// stackOfNearbyApp finds a stack in the CDK app that was named, or else in that of the current folder. It is nil if it is in neither.
+// An app that cannot be run or read is none of the import's business.
+func (a *App) stackOfNearbyApp(ctx context.Context, im *Import) *assembly.Stack {
+	if s := im.member.request.cdk; s != nil || !assembly.IsApp(".") {
+		return s
+	}
+	settings, err := a.settingsOf(absolute("."))
+	if err != nil {
+		return nil
+	}
+	all, err := assembly.Read(settings.OutputDir())
+	if err != nil {
+		all, err = a.synthesize(ctx, ".", command.Inputs{}, Use{NamesOnly: true})
+	}
+	if err != nil {
+		return nil
+	}
+	i := slices.IndexFunc(all.Stacks, func(s *assembly.Stack) bool { return s.Name == im.Stack.Name && s.CheckScope(im.Stack.Scope) == nil })
+	if i < 0 {
+		return nil
+	}
+	return all.Stacks[i]
+}
