@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/inspect"
+	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -37,6 +38,8 @@ type Import struct {
 	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
 	Stranded words.Facts      `json:"-"`
 	Stays    []inspect.Remark `json:"stays,omitempty"`
+	// WayBack has what would keep the stack from being exported later. Only a dry run with a Plan sets it, and then it is not nil.
+	WayBack []leave.Obstacle `json:"wayBack,omitzero"`
 	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.
 	Guards     record.Guards `json:"guards,omitempty"`
 	GuardLines []string      `json:"guardLines,omitempty"`
@@ -157,6 +160,14 @@ func (a *App) surveyImport(ctx context.Context, im *Import) error {
 	}
 	im.Plan = p
 	return im.survey.Check(p)
+}
+
+// surveyWayBack asks what an export would ask, of the records that the import would write.
+func (a *App) surveyWayBack(ctx context.Context, im *Import) {
+	g := im.survey.Graph
+	route := leave.Survey(g, im.survey.Records, leave.ReadTypes(ctx, im.service, g), leave.Consent{})
+	route.Identify(ctx, a.planEnv(im.workspace), im.survey.Records)
+	im.WayBack = route.Obstacles
 }
 
 // bindImport binds the saved template with the stack's own parameters and IDs.

@@ -25,7 +25,8 @@ func (results ImportResults) Succeeded() bool {
 
 // Import records all stacks, exporters first. Only then does it delete CloudFormation's stacks, importers first, if the set lets go
 // (S50). It stops at the first run that does not end well. The same command goes on from there.
-func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(*Import) Control) (ImportResults, error) {
+// controlOf gets the name that a run needs before its items in the lines of progress, or "".
+func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(label string) Control) (ImportResults, error) {
 	results := ImportResults{}
 	recordStack := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
 		a.linkToOwnTemplate(ctx, im)
@@ -38,7 +39,11 @@ func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(*Import
 		if im.survey == nil {
 			continue
 		}
-		r, err := execute(ctx, a, im.workspace, controlOf(im), recordStack, im)
+		label := ""
+		if len(set.Stacks) > 1 {
+			label = im.Path
+		}
+		r, err := execute(ctx, a, im.workspace, controlOf(label), recordStack, im)
 		if !results.add(im, r, err) {
 			return results, err
 		}
@@ -47,7 +52,7 @@ func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(*Import
 		return results, nil
 	}
 	for _, im := range slices.Backward(set.Open()) {
-		r, err := execute(ctx, a, im.workspace, controlOf(im), letGo, im)
+		r, err := execute(ctx, a, im.workspace, controlOf(""), letGo, im) // Its only item is the stack.
 		if !results.add(im, r, err) {
 			return results, err
 		}

@@ -231,6 +231,9 @@ func (a *App) reviewImport(ctx context.Context, set *ImportSet, im *Import) erro
 	if im.survey != nil {
 		surveyErr = a.surveyImport(ctx, im)
 	}
+	if set.request.DryRun && im.Plan != nil {
+		a.surveyWayBack(ctx, im)
+	}
 	return cmp.Or(surveyErr, a.checkLastStep(ctx, set, im))
 }
 

@@ -18,10 +18,21 @@ import (
 
 // removeTags takes the ownership tags away. A rebuild would claim the objects by them, and another store's import would refuse them.
 func (x *exporter) removeTags(ctx context.Context) error {
-	return x.retag(ctx, words.LeaveTagsStay, func(_ *record.Record, has resource.Tags) (c resource.Change) {
-		c.Disown = lists.Filter(lists.SortedKeys(has), func(name string) bool { return strings.HasPrefix(name, "reclaim:") })
-		return c
-	})
+	return x.retag(ctx, words.LeaveTagsStay, disown)
+}
+
+func disown(_ *record.Record, has resource.Tags) (c resource.Change) {
+	c.Disown = lists.Filter(lists.SortedKeys(has), func(name string) bool { return strings.HasPrefix(name, "reclaim:") })
+	return c
+}
+
+// untagAfterTrial is removeTags for an object that CloudFormation has kept all along. A trial must be able to end, so a failure is
+// only reported.
+func (t *task) untagAfterTrial(ctx context.Context, r *record.Record) {
+	h := newHandover(t.activeRun, nil)
+	if err := h.retagOne(ctx, r, disown); err != nil {
+		h.warn(words.LeaveTagsStay.With(r.ID+" ("+r.Physical+")", err))
+	}
 }
 
 // putTagsBack undoes removeTags.

@@ -102,6 +102,9 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
+	if t.atStart.CloudFormationHas(s.Record) {
+		t.untagAfterTrial(ctx, s.Record)
+	}
 	return t.dropRecord(ctx, s.Record, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
 }
 

@@ -269,7 +269,7 @@ func TestTheQuestionMarksOfGetTemplateAreNoDrift(t *testing.T) {
 		if !strings.Contains(string(saved), "Grüße? Ja") || !strings.Contains(string(saved), "こんにちは ${AWS::Region} café") {
 			w.Errorf("the saved template lacks the texts:\n%s", saved)
 		}
-		results, err := w.app.Import(w.Context(), set, func(*app.Import) app.Control { return app.Control{} })
+		results, err := w.app.Import(w.Context(), set, func(string) app.Control { return app.Control{} })
 		w.must(err)
 		if results[im].Exit != 0 {
 			w.Errorf("the import ends with %+v", results[im])

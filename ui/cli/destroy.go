@@ -19,8 +19,8 @@ not the recorded one. Data is deleted only with --allow-data-loss ID.
 --allow-delete '*'. If the stack's first deploy had --throwaway, it also covers
 the data of what the stack created. With * in NAME it destroys all such stacks.
 
-After "import --keep-stack" it deletes nothing: it drops the records, and leaves
-the stack to CloudFormation.
+After "import --keep-stack" it deletes nothing: it drops Reclaim's records and
+tags, and leaves the stack to CloudFormation.
 
 A stack that this store never deployed is removed together with its plans. If
 its last plan found that another store deployed it, the exit code is 4.` + appHelp,

@@ -113,12 +113,7 @@ func (s *session) runImport(ctx context.Context, set *app.ImportSet) error {
 		return err
 	}
 	stop := s.interrupt.graceful()
-	results, err := s.app.Import(ctx, set, func(im *app.Import) app.Control {
-		if len(set.Stacks) == 1 {
-			return app.Control{Sink: output.sink(""), Stop: stop}
-		}
-		return app.Control{Sink: output.sink(im.Path), Stop: stop}
-	})
+	results, err := s.app.Import(ctx, set, func(label string) app.Control { return app.Control{Sink: output.sink(label), Stop: stop} })
 	s.interrupt.reset()
 	closeErr := output.close()
 	var advice command.Advice

@@ -54,13 +54,18 @@ func (w *page) importOfStack(im *app.Import) {
 			w.para(2, plain, why.String())
 		}
 	}
+	if im.WayBack != nil && len(im.WayBack) == 0 {
+		w.section(plain, "The way back, by export --to-cloudformation, has no obstacle.")
+	}
+	w.obstacles("The way back, by export --to-cloudformation, has "+words.Count(len(im.WayBack), "obstacle")+
+		". That stops neither the import nor the end of a trial:", im.WayBack)
 }
 
 // Trial explains the commands that are suggested after "import --keep-stack".
 func (pg Page) Trial() string {
 	w := pg.open()
 	w.para(0, plain, "This is a trial. CloudFormation has not let go, but deploy only with Reclaim while it lasts. The last command "+
-		"below ends it: that destroy only drops the records, and deletes nothing. Those between it and the plan finish the import.")
+		"below ends it: that destroy only drops Reclaim's records and tags, and deletes nothing. Those between it and the plan finish the import.")
 	return "\n" + w.String()
 }
 

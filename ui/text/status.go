@@ -22,13 +22,21 @@ func (pg Page) Stacks(stacks []app.Status) string {
 		return pg.Status(stacks)
 	}
 	w := pg.open()
-	var names []string
+	var destroyed, givenBack []string
 	for _, s := range stacks {
-		if s.Destroyed {
-			names = append(names, s.ID.Name)
+		switch {
+		case s.TrialEnded:
+			givenBack = append(givenBack, s.ID.Name)
+		case s.Destroyed:
+			destroyed = append(destroyed, s.ID.Name)
 		}
 	}
-	w.para(0, faint, "Destroyed, with only their history left: "+words.Some(names, 10))
+	if len(destroyed) > 0 {
+		w.para(0, faint, "Destroyed, with only their history left: "+words.Some(destroyed, 10))
+	}
+	if len(givenBack) > 0 {
+		w.para(0, faint, "Left to CloudFormation after a trial: "+words.Some(givenBack, 10))
+	}
 	return strings.Join(append(lists.Map(standing, pg.stack), w.String()), "\n")
 }
 
