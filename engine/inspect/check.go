@@ -38,7 +38,7 @@ type Resource struct {
 	Opened   []exposure.Change     `json:"-"` // the access that its drift has opened
 	// Closed is the access that undoing the drift would open again.
 	Closed   []exposure.Change `json:"-"`
-	Blockers []string          `json:"-"` // what would keep it from being deleted, where that was asked
+	Blockers []Blocker         `json:"-"` // what would keep it from being deleted, where that was asked
 
 	sides    sides // what the object was compared with
 	notFound bool  // the search found nothing, but that does not prove that it is gone

@@ -198,3 +198,10 @@ func TestCauseAndCommandTakeAtMostTenRoundTrips(t *testing.T) {
 		w.commands(in, "continue-update-rollback --stack-name shop", "continue-update-rollback --stack-name shop --resources-to-skip G198")
 	})
 }
+
+func TestAStackThatAwaitsItsFirstChangeSetSaysSo(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.do("CreateChangeSet", "StackName", "shop", "ChangeSetName", "first", "ChangeSetType", "CREATE", "TemplateBody", resources(group("A")))
+		w.commands(w.diagnose("shop"), "list-change-sets --stack-name shop")
+	})
+}

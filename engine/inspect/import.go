@@ -29,7 +29,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 		}
 		allRead = allRead && s.Resources != nil && len(s.Template) > 0
 		if s.unbound != nil && len(s.Template) > 0 {
-			refuse(words.InspectUnbound, s.Name, firstProblem(s.unbound))
+			refuse(words.InspectImportUnbound, s.Name)
 		}
 		for _, r := range s.declared() {
 			attributes := func(attr string) bool { return attr != resource.CustomRef }

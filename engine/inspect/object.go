@@ -167,8 +167,8 @@ func (r *Resource) explainSkip() {
 
 // explainDelete says whether a delete would still fail.
 func (r *Resource) explainDelete() {
-	for _, why := range r.Blockers {
-		r.say(words.InspectBlocked, why)
+	for _, b := range r.Blockers {
+		r.say(words.InspectBlocked, b.Why)
 	}
 	switch {
 	case r.State == Gone:
@@ -178,12 +178,21 @@ func (r *Resource) explainDelete() {
 	}
 }
 
+// A Blocker keeps an object from being deleted.
+type Blocker struct {
+	Why        string
+	Holder     string // the type of the other object that is in the way, if it is one
+	IsContents bool
+}
+
 // blockersOf makes the checks that Reclaim makes before a delete of its own (S42).
-func blockersOf(p resource.Provider, obs *resource.Observation) []string {
-	blockers := lists.Map(obs.Obstacles, func(o resource.Obstacle) error { return o.Err })
+func blockersOf(p resource.Provider, obs *resource.Observation) []Blocker {
+	blockers := lists.Map(obs.Obstacles, func(o resource.Obstacle) Blocker {
+		return Blocker{Why: o.Err.Error(), Holder: o.Type, IsContents: o.Type == ""}
+	})
 	// Unmake only plans calls, and sends none.
 	if _, err := p.Unmake(resource.Delete{Key: obs.Key, Expect: obs.Identity, Recorded: obs.Params, Consent: true}, obs); err != nil {
-		blockers = append(blockers, err)
+		blockers = append(blockers, Blocker{Why: err.Error()})
 	}
-	return slices.Compact(lists.Map(blockers, error.Error))
+	return slices.CompactFunc(blockers, func(a, b Blocker) bool { return a.Why == b.Why })
 }

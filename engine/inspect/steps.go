@@ -27,6 +27,8 @@ func (in *Inspection) steps() []Step {
 	switch top.Status {
 	case "UPDATE_ROLLBACK_FAILED":
 		return in.continueRollback()
+	case "REVIEW_IN_PROGRESS":
+		return []Step{{Remark: remark(words.InspectAwaitsSet, top.Name), Command: in.aws("list-change-sets", top.Name)}}
 	case "UPDATE_FAILED":
 		return []Step{{Remark: remark(words.InspectRollBack), Command: in.aws("rollback-stack", top.Name)}}
 	case "CREATE_FAILED":

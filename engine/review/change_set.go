@@ -60,6 +60,16 @@ func (f *forecaster) overrule(r *row) {
 		return
 	case c.Action == "Modify" && r.Action != action.Create && !r.Removal:
 		f.modify(r, c)
+	case c.Action == "Import" && r.Action == action.Create:
+		r.Act(action.Adopt, plan.GrantChange, words.ChangeSetImports.With())
+		return
+	case c.Action == "Add" && r.Action == action.Create, c.Action == "Remove" && r.Removal:
+	case listed:
+		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ChangeSetOtherAction.With(c.Action))
+		if r.Action == action.Noop {
+			r.Action = action.Update
+		}
+		return
 	}
 	r.obeyPolicy(c.PolicyAction)
 	switch {

@@ -24,6 +24,8 @@ type edit struct {
 	sure       bool     // the value changes for certain
 	follows    []string // the resources whose changes reach it
 	mangled    bool     // the only difference is in characters that GetTemplate cannot show, so it is no edit
+	reread     bool     // the template is the same, but reads an SSM parameter again
+	hidden     bool     // its values may not be shown
 
 	// before and after are what people read. unmoved is the new template's value if nothing that it uses changed.
 	before, after, unmoved value.Value
@@ -86,7 +88,7 @@ func (f *forecaster) oddsOf(use template.Use) odds {
 	switch {
 	case r == nil, r.Action == action.Noop:
 		return stays
-	case r.Action == action.Create:
+	case r.isNewToStack():
 		return changes
 	case r.Action == action.Replace && identifies(use.Attr) && !r.keepsName():
 		return changes
@@ -199,7 +201,7 @@ func (e edit) getsSecret() bool {
 	return hidden < len(template.WithheldIn(e.before)) && e.after.HasSensitive()
 }
 
-func (e edit) isChange() bool { return e.own || len(e.follows) > 0 }
+func (e edit) isChange() bool { return e.own || e.reread || len(e.follows) > 0 }
 
 // update gives an existing resource its edits, and the action that they call for.
 func (f *forecaster) update(r *row, edits []edit) {
@@ -213,13 +215,13 @@ func (f *forecaster) update(r *row, edits []edit) {
 	}
 	r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Count(len(r.edits), "setting")))
 	r.Desired = f.sealer.SealMap(f.paramsAfter(r))
-	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.own }) {
+	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.own || e.reread }) {
 		for _, e := range r.edits {
 			r.Follows = append(r.Follows, e.follows...)
 		}
 		r.Follows = slices.Compact(slices.Sorted(slices.Values(r.Follows)))
 	}
-	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.sure }) {
+	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.sure || e.reread }) {
 		r.Also(words.ForecastMayChange.With())
 	} else if slices.ContainsFunc(r.edits, edit.getsSecret) {
 		r.Also(words.ForecastSecretMayStay.With())
@@ -229,12 +231,13 @@ func (f *forecaster) update(r *row, edits []edit) {
 	} else {
 		f.judgeReplacement(r)
 	}
+	r.explainRereads()
 }
 
 // field describes an edit as a plan does one that no read shows: against what was deployed.
 func (f *forecaster) field(e edit) diff.Field {
 	before, after := withMasks(e.before), withMasks(e.after)
-	if isHidden(before) || isHidden(after) { // One side would give the other away.
+	if e.hidden || isHidden(before) || isHidden(after) { // One side would give the other away.
 		before, after = before.AsSensitive(), after.AsSensitive()
 	}
 	field := diff.Field{Path: e.path(), Verdict: diff.Changed, By: diff.ByConfig, Edited: e.own,

@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -22,7 +24,7 @@ func (r *row) fail(why words.Fact) { r.Outlook.Fails = append(r.Outlook.Fails, w
 
 // LacksValue reports whether a forecast fails for want of something outside the stack, such as an export.
 func LacksValue(p *plan.Plan) bool {
-	return slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Outlook.Fails.Has(words.FailsLacksValue) })
+	return slices.ContainsFunc(slices.Concat(p.Forecast.Obstacles, p.Items), func(it plan.Item) bool { return it.Outlook.Fails.Has(words.FailsLacksValue) })
 }
 
 // findFailures gives each change the reasons for which CloudFormation would refuse it.
@@ -44,6 +46,9 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	}
 	f.findTwins(rows)
 	f.noteFreed(changing)
+	if f.Exists() && f.top.PolicyErr != nil && slices.ContainsFunc(changing, func(r *row) bool { return !r.isNewToStack() }) {
+		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
+	}
 	if f.Exists() && !f.top.Stable() {
 		f.addOwnRow(obstacle(f.Name(), stackType, words.FailsStatus.With(f.top.Status, f.Name())))
 	}
@@ -51,6 +56,12 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 
 func obstacle(name, typ string, why words.Fact) plan.Item {
 	outlook := &plan.Outlook{Risks: []plan.Risk{plan.RiskFailure}, Fails: words.Facts{why}}
+	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
+}
+
+// doubt is the row of something that may be an obstacle.
+func doubt(name, typ string, why words.Fact) plan.Item {
+	outlook := &plan.Outlook{Risks: []plan.Risk{plan.RiskFailure}, Unchecked: words.Facts{why}}
 	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
 }
 
@@ -79,12 +90,21 @@ func (f *forecaster) checkGone(r *row) {
 		return
 	}
 	if r.Action == action.Update && f.isGone(r.ID) {
-		r.fail(words.FailsGone.With(r.Physical))
+		r.fail(f.whyGoneFails(r))
 	}
 	isLacking := func(use template.Use) bool { return use.Attr != "" && f.isGone(use.ID) && !f.rows[use.ID].BringsNew() }
 	if uses := lists.Filter(r.next.Uses(), isLacking); len(uses) > 0 {
 		r.fail(words.FailsUsesGone.With(uses[0].ID, uses[0].Attr))
 	}
+}
+
+// whyGoneFails advises another logical ID only where that makes an object which the clean-up can tell from the old one.
+func (f *forecaster) whyGoneFails(r *row) words.Fact {
+	params := textsOf(f.paramsAfter(r))
+	if key := r.sharedAddress(params, params); key != "" {
+		return words.FailsGoneNamed.With(r.Physical, key)
+	}
+	return words.FailsGone.With(r.Physical)
 }
 
 // checkName reads whether the name of a new object is free. CloudFormation creates before it deletes, so a removal frees none.
@@ -100,14 +120,29 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 	case occupant == "", f.isFreed(r, occupant):
 	case r.Order == plan.DeleteFirst && f.goesBy(r.ID, occupant):
 	default:
-		why := words.FailsNameTaken.With(r.fixedName())
-		for id, other := range f.rows {
-			if other.Type == r.Type && f.goesBy(id, occupant) {
-				why = words.FailsNameHeld.With(r.fixedName(), id)
-			}
-		}
-		r.fail(why)
+		r.fail(f.whyNameIsTaken(r, occupant))
 	}
+}
+
+// whyNameIsTaken names the resource of the stack that has the name, if one does. Its declaration tells where its read has failed.
+func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Fact {
+	for _, id := range lists.SortedKeys(f.rows) {
+		other := f.rows[id]
+		if other.Type != r.Type || other.isNewToStack() || f.isGone(id) {
+			continue
+		}
+		declaresIt := other != r && other.old != nil && other.sharedAddress(textsOf(f.paramsBefore(other)), textsOf(f.paramsAfter(r))) != ""
+		switch {
+		case !declaresIt && !f.goesBy(id, occupant):
+		case other == r:
+			return words.FailsOwnName.With(r.fixedName())
+		case other.Removal:
+			return words.FailsNameHeld.With(r.fixedName(), id)
+		default:
+			return words.FailsNameInUse.With(r.fixedName(), id)
+		}
+	}
+	return words.FailsNameTaken.With(r.fixedName())
 }
 
 // checkPlace finds a new object that cannot exist beside one which only the clean-up deletes, such as a second policy of a bucket.
@@ -118,13 +153,20 @@ func (f *forecaster) checkPlace(r *row, changing []*row) {
 	}
 	for _, other := range changing {
 		leavesLater := other.Removal || (other.Action == action.Replace && other.Order == plan.CreateFirst)
-		isRival := leavesLater && other.Type == r.Type && other.old != nil && !f.isGone(other.ID)
+		isRival := leavesLater && other.Type == r.Type && other.old != nil
 		if !isRival {
 			continue
 		}
-		switch param := contested(r.schema, textsOf(f.paramsBefore(other)), textsOf(f.paramsAfter(r))); {
-		case param == "":
+		old, next := textsOf(f.paramsBefore(other)), textsOf(f.paramsAfter(r))
+		if f.isGone(other.ID) {
+			other.deleteByKey(r, other.sharedAddress(old, next))
 			continue
+		}
+		switch param := contested(r.schema, old, next); {
+		case param == "", other == r && r.rereadsOneOf(slices.Concat(r.schema.Key, r.schema.Natural, []string{param})):
+			continue
+		case other == r && !value.Equal(old[param], next[param]):
+			r.fail(words.FailsOverlap.With(param))
 		case other == r:
 			r.fail(words.FailsFixedValue.With(param))
 		default:
@@ -134,11 +176,39 @@ func (f *forecaster) checkPlace(r *row, changing []*row) {
 	}
 }
 
+// deleteByKey marks the clean-up of an object that is gone, if a new one has its key, which may be "". That one is deleted in its place.
+func (r *row) deleteByKey(successor *row, key string) {
+	isDeleted := r.Action == action.Delete || (r.Action == action.Replace && !state.Keeps(r.PolicyReplace))
+	if key == "" || !isDeleted {
+		return
+	}
+	r.Need(plan.GrantDataLoss)
+	r.Explain(append(r.Why.Without(words.ForecastGoneAlready, words.ForecastRenamedTo), words.ForecastDeletesNew.With(successor.ID, key))...)
+}
+
 func textsOf(params value.Map) value.Map { return inspect.AsTexts(value.OfMap(params)).Fields() }
 
 // contested returns the params in which two declarations have one key, or share something else that only one object can have. It is ""
 // if both can exist. Scalars must be texts.
 func contested(schema *resource.Schema, old, next value.Map) string {
+	return cmp.Or(sharedKey(schema, old, next), schema.Contested(old, next))
+}
+
+// sharedAddress returns the params by which a new object would get the physical ID of the row's, or "". A queue's URL ends in its name.
+func (r *row) sharedAddress(old, next value.Map) string {
+	if key := sharedKey(r.schema, old, next); key != "" || r.schema.Name == nil {
+		return key
+	}
+	param := r.schema.Name.Param
+	name := next.Text(param)
+	if name != "" && name == old.Text(param) && strings.HasSuffix(r.Physical, name) {
+		return param
+	}
+	return ""
+}
+
+// sharedKey returns the params by which two declarations mean the very same object, or "".
+func sharedKey(schema *resource.Schema, old, next value.Map) string {
 	isNamed := schema.Name == nil || next[schema.Name.Param].IsSet()
 	differs := func(param string) bool { return next[param].HasUnknown() || !value.Equal(old[param], next[param]) }
 	given := lists.Filter(schema.Key, func(param string) bool { return next[param].IsSet() })
@@ -146,7 +216,7 @@ func contested(schema *resource.Schema, old, next value.Map) string {
 	if hasSameKey {
 		return strings.Join(given, " and ")
 	}
-	return schema.Contested(old, next)
+	return ""
 }
 
 // goesBy reports whether the object of one of the stack's resources has a physical ID, as Reclaim writes it.

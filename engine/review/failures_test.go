@@ -42,8 +42,11 @@ func TestEachCauseOfAFailureIsForeseen(t *testing.T) {
 		words.FailsNameTaken: {one, resources(jobs(""), logs("Logs", "/theirs", 7)), "Logs", func(w *world) {
 			w.do("CreateLogGroup", "logGroupName", "/theirs")
 		}},
-		words.FailsNameHeld:      {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},
-		words.FailsGone:          {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", deleteJobs},
+		words.FailsNameHeld:  {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},
+		words.FailsGoneNamed: {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", deleteJobs},
+		words.FailsGone: {resources(queue("Jobs", "")), resources(queue("Jobs", `"DelaySeconds": 1`)), "Jobs", func(w *world) {
+			w.do("DeleteQueue", "QueueUrl", w.forecast("").Item("Jobs", 0).Physical)
+		}},
 		words.FailsUsesGone:      {one, resources(jobs(""), parameter("Arn", att("Jobs", "Arn"))), "Arn", deleteJobs},
 		words.FailsExportGoes:    {exporting(one, ref("Jobs")), one, "shared", importIt},
 		words.FailsExportChanges: {exporting(one, ref("Jobs")), exporting(resources(queue("Jobs", `"QueueName": "work"`)), ref("Jobs")), "shared", importIt},

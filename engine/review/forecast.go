@@ -36,7 +36,10 @@ type row struct {
 	old, next *template.Resource // nil where a template lacks it
 	schema    *resource.Schema   // nil for a type that Reclaim does not know
 	edits     []edit
+	floats    bool // it reads SSM parameters, so a read may yet show that it is replaced
 }
+
+func (r *row) isNewToStack() bool { return r.Action == action.Create || r.Action == action.Adopt }
 
 // Forecast says what CloudFormation would do. before are the app's stacks that go first, which have their forecasts. others are the
 // forecasts that may bring the values which this stack imports.
@@ -68,7 +71,10 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	f.compareOutputs(ctx)
 	f.compareTags()
 	f.findExposedParameters()
+	f.findProblems(rows)
+	f.leaving = map[string]bool{}
 	for _, r := range rows {
+		f.leaving[r.ID] = r.Action == action.Delete || r.Action == action.Replace || r.floats
 		f.weigh(r)
 		f.plan.Items = append(f.plan.Items, r.Item)
 	}
@@ -115,14 +121,14 @@ func (f *forecaster) item(next *template.Resource) *row {
 		r.Action = action.Update
 		r.Outlook.Unchecked = words.Facts{words.ForecastNoOld.With()}
 	default:
-		f.update(r, f.compareRow(r))
+		f.update(r, f.withRereads(r, f.compareRow(r)))
 	}
 	f.overrule(r)
 	if r.Action != action.Noop {
 		f.addFate(r)
-		f.noteUnchecked(r)
 		f.annotate(r)
 	}
+	f.noteProblem(r)
 	return r
 }
 
@@ -186,7 +192,6 @@ func valuesOf(written map[string]template.Written) value.Map {
 
 // removals returns a row for each resource that the new template no longer has.
 func (f *forecaster) removals() (rows []*row) {
-	f.leaving = map[string]bool{}
 	for _, id := range lists.SortedKeys(f.believed) {
 		if f.rows[id] != nil || isUnread(f.next, id) {
 			continue
@@ -199,9 +204,8 @@ func (f *forecaster) removals() (rows []*row) {
 		r.Superseded = f.isSuperseded(r)
 		if r.Action != action.Noop {
 			f.addFate(r)
-			f.noteUnchecked(r)
 		}
-		f.leaving[id] = r.Action == action.Delete
+		f.noteProblem(r)
 		f.rows[id] = r
 		rows = append(rows, r)
 	}
@@ -217,19 +221,6 @@ func (f *forecaster) unreadStacks() []*row {
 		}
 		return &row{Item: plan.Item{ID: id, Type: cfn.NestedType, Gen: 1, Action: action.Update, Outlook: &plan.Outlook{Unchecked: words.Facts{why}}}}
 	})
-}
-
-// noteUnchecked marks a change of which Reclaim knows too little. A value that is not there at all would stop CloudFormation too.
-func (f *forecaster) noteUnchecked(r *row) {
-	problem, refused := f.next.Refused[r.ID]
-	switch {
-	case refused && problem.Kind == template.MissingOutsideValue:
-		r.fail(words.FailsLacksValue.With(problem.Text))
-	case r.schema == nil:
-		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastUnknownType.With(r.Type))
-	case refused:
-		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastRefused.With(problem.Text))
-	}
 }
 
 // annotate adds where the first edit is written, and which of the awaited values are those of new objects.
@@ -263,14 +254,8 @@ func (f *forecaster) finishPlan() {
 	if p.Forecast.OnlyOutputs && len(p.Outputs) > 0 { // No row says what changes.
 		p.Note(words.ForecastOutputsChange.With(words.Some(lists.Map(p.Outputs, func(o plan.Output) string { return o.Name }), maxNamed)))
 	}
-	if problem, refused := f.next.Refused[""]; refused {
-		p.Note(words.ForecastRestUnchecked.With(problem.Message()))
-	}
 	if len(f.next.Lookups) > 0 {
 		p.Note(words.ForecastNotAnswered.With(words.Some(lists.Map(f.next.Lookups, resource.Lookup.String), maxNamed)))
-	}
-	if f.Exists() && f.top.PolicyErr != nil {
-		p.Note(words.ForecastNoPolicy.With(f.top.PolicyErr))
 	}
 	if unread := f.unreadResources(); len(unread) > 0 {
 		p.Note(words.ForecastNoDrift.With(words.Some(table.OfEach(unread), maxNamed), f.Name()))

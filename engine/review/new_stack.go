@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"reclaim/engine/input/template"
-	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -37,13 +36,18 @@ func (f *forecaster) noteNewStack() {
 		return
 	}
 	f.plan.Note(words.ForecastNewStack.With(f.Name(), f.Scope().Account, f.Scope().Region))
-	if f.neighboursErr != nil {
-		f.plan.Note(words.ForecastStacksUnread.With(f.neighboursErr))
-	}
 	nearest := template.Nearest(f.Name(), f.neighbours)
-	if nearest != "" && f.request.NameIsTyped {
-		outlook := &plan.Outlook{Risks: plan.Risks(), Unchecked: words.Facts{words.ForecastOtherStack.With(f.Name(), nearest)}}
-		f.addOwnRow(plan.Item{ID: f.Name(), Type: stackType, Action: action.Noop, Outlook: outlook})
+	mayBeOther := func(why words.Fact) {
+		it := doubt(f.Name(), stackType, why)
+		it.Outlook.Risks = plan.Risks()
+		f.addOwnRow(it)
+	}
+	switch {
+	case !f.request.NameIsTyped:
+	case nearest != "":
+		mayBeOther(words.ForecastOtherStack.With(f.Name(), nearest))
+	case f.neighboursErr != nil:
+		mayBeOther(words.ForecastStacksUnread.With(f.neighboursErr, f.Name()))
 	}
 	name := strings.ToLower(f.Name())
 	similar := lists.Filter(f.neighbours, func(other string) bool {

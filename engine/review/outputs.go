@@ -60,11 +60,19 @@ func (f *forecaster) export(name string) string {
 	return f.Scope().Account + "/" + f.Scope().Region + "/" + name
 }
 
-// failExport adds an export's row. The CDK begins an export's name with its stack's, which the row and --allow put in front anyway.
-func (f *forecaster) failExport(name string, why words.Fact) {
-	it := obstacle(strings.TrimPrefix(name, plan.Qualified(f.Name(), "")), exportType, why)
-	it.Physical = name
+// addExportRow adds an export's row. The CDK begins an export's name with its stack's, which the row and --allow put in front anyway.
+func (f *forecaster) addExportRow(it plan.Item) {
+	it.Physical = it.ID
+	it.ID = strings.TrimPrefix(it.ID, plan.Qualified(f.Name(), ""))
 	f.addOwnRow(it)
+}
+
+func (f *forecaster) failExport(name string, why words.Fact) {
+	f.addExportRow(obstacle(name, exportType, why))
+}
+
+func (f *forecaster) doubtExport(name string, why words.Fact) {
+	f.addExportRow(doubt(name, exportType, why))
 }
 
 // checkExportNames finds the new exports whose names another stack has, or will have by then.
@@ -82,7 +90,7 @@ func (f *forecaster) checkExportNames(ctx context.Context, added []string) {
 		case owner != "" && !isOwn:
 			f.failExport(name, words.FailsExportTaken.With(owner, name))
 		case f.live != nil && !isRead:
-			f.plan.Note(words.ForecastExportUnread.With(name))
+			f.doubtExport(name, words.ForecastExportUnread.With(name))
 		}
 	}
 }
@@ -125,7 +133,7 @@ func (f *forecaster) checkExports(ctx context.Context, edits []edit) {
 	})
 	for i, e := range edits {
 		if errs[i] != nil {
-			f.plan.Note(words.ForecastImportersUnread.With(e.name, errs[i]))
+			f.doubtExport(e.name, words.ForecastImportersUnread.With(e.name, errs[i]))
 			continue
 		}
 		f.importers[e.name] = importers[i]
@@ -136,7 +144,7 @@ func (f *forecaster) checkExports(ctx context.Context, edits []edit) {
 		case e.sure:
 			f.failExport(e.name, words.FailsExportChanges.With(users))
 		default:
-			f.plan.Note(words.ForecastExportMayChange.With(e.name, users))
+			f.doubtExport(e.name, words.ForecastExportMayChange.With(e.name, users))
 		}
 	}
 }

@@ -146,10 +146,7 @@ func (f *forecaster) addFate(r *row) {
 		f.destroy(r)
 	case r.Action == action.Replace && state.Keeps(r.PolicyReplace):
 		r.OldFate = words.ForecastOldRetained.With(r.Old).String()
-		if r.holdsAppData() {
-			r.LeavesData = true
-			r.Lose(words.StartsEmpty.With(r.Old, r.schema.Data))
-		}
+		r.startEmpty()
 	case r.Action == action.Replace && r.Order == plan.DeleteFirst:
 		r.OldFate = words.DeletedFirst.With(r.Old).String()
 		f.destroy(r)
@@ -161,6 +158,14 @@ func (f *forecaster) addFate(r *row) {
 	}
 }
 
+// startEmpty notes that a replacement leaves the data in the old object.
+func (r *row) startEmpty() {
+	if r.holdsAppData() {
+		r.LeavesData = true
+		r.Lose(words.StartsEmpty.With(r.Old, r.schema.Data))
+	}
+}
+
 func (r *row) holdsData() bool { return r.schema != nil && r.schema.DataBearing && !r.Superseded }
 
 func (r *row) holdsAppData() bool { return r.holdsData() && !r.schema.Auxiliary && !r.schema.Revision }
@@ -168,8 +173,15 @@ func (r *row) holdsAppData() bool { return r.holdsData() && !r.schema.Auxiliary 
 // destroy notes what is lost with the object.
 func (f *forecaster) destroy(r *row) {
 	live := f.live[r.ID]
+	blocker := f.blockerOf(r)
+	if blocker != "" && r.Order == plan.DeleteFirst {
+		r.fail(words.FailsBlocked.With(blocker))
+	}
 	switch {
 	case r.schema == nil, f.isGone(r.ID):
+	case blocker != "":
+		r.leaveBehind(blocker)
+		return
 	case r.holdsData() && live != nil:
 		r.lose(decide.DataLoss(r.schema, live.Object))
 	case r.holdsData():
@@ -180,13 +192,43 @@ func (f *forecaster) destroy(r *row) {
 	if f.isSavedByDefault(r) {
 		r.PolicyDelete = record.PolicySnapshot
 	}
-	isUsedByRemoval := func(other *template.Resource) bool {
-		return f.next.Resource(other.ID) == nil && slices.Contains(other.DependsOn, r.ID)
+}
+
+// leaveBehind is for an object whose delete would fail. Its data stays at risk, since the delete goes through once the blocker is gone.
+func (r *row) leaveBehind(blocker string) {
+	if r.holdsData() {
+		r.Need(plan.GrantDataLoss)
 	}
-	// What stands in the way may be another removal's, and gone by then.
-	if r.Removal && live != nil && len(live.Blockers) > 0 && !slices.ContainsFunc(f.old.Resources, isUsedByRemoval) {
-		r.Also(words.ForecastLeftBehind.With(live.Blockers[0]))
+	if r.Order == plan.DeleteFirst {
+		return
 	}
+	r.OldFate = ""
+	r.Also(words.ForecastLeftBehind.With(blocker, r.Physical))
+	if r.Action == action.Replace {
+		r.startEmpty()
+	}
+}
+
+// blockerOf says why the delete of a row's object would fail, or returns "". A user that leaves the object first may clear the way: by
+// letting go of it, or as a custom resource that empties it.
+func (f *forecaster) blockerOf(r *row) string {
+	live := f.live[r.ID]
+	if live == nil || f.old == nil {
+		return ""
+	}
+	leavers := lists.Filter(f.old.Resources, func(user *template.Resource) bool {
+		leaves := r.Action == action.Replace || f.next.Resource(user.ID) == nil
+		return leaves && slices.Contains(user.DependsOn, r.ID)
+	})
+	for _, b := range live.Blockers {
+		clears := func(user *template.Resource) bool {
+			return user.Type == b.Holder || (b.IsContents && resource.IsCustom(user.Type))
+		}
+		if !slices.ContainsFunc(leavers, clears) {
+			return b.Why
+		}
+	}
+	return ""
 }
 
 // isSavedByDefault reports whether CloudFormation takes a snapshot of a removed resource that has no DeletionPolicy, as of a database.
@@ -204,8 +246,8 @@ func (r *row) lose(lost ...words.Fact) {
 func (f *forecaster) addUpdateLosses(r *row) {
 	var lost words.Facts
 	for _, e := range r.edits {
-		if e.isProperty && !e.after.HasUnknown() {
-			lost = append(lost, decide.UpdateLosses(r.schema, e.name, e.before, e.after)...)
+		if before, after := f.resolvedSides(r, e); e.isProperty && !after.HasUnknown() {
+			lost = append(lost, decide.UpdateLosses(r.schema, e.name, before, after)...)
 		}
 	}
 	if len(lost) > 0 {

@@ -20,7 +20,7 @@ import (
 func (f *forecaster) findAccess(rows []*row) {
 	var all []*exposure.Change
 	for _, r := range rows {
-		if r.Action == action.Noop || r.Action == action.Retain {
+		if r.Action == action.Noop || r.Action == action.Retain || r.Action == action.Adopt {
 			continue
 		}
 		r.Access = f.weakenedPolicies(r)
@@ -107,22 +107,23 @@ func (f *forecaster) mentioning(r *template.Resource) value.Map {
 // weigh gives a row its risks. A change that was not checked has all that such a change could have.
 func (f *forecaster) weigh(r *row) {
 	o := r.Outlook
-	if o.WouldFail() { // The update would be rolled back before it deletes anything.
+	losesData := r.LeavesData || slices.Contains(r.Needs, plan.GrantDataLoss)
+	if o.WouldFail() { // The update would be rolled back before it deletes anything. The risk stays, for when the failure is mended.
 		r.Lose()
 		r.LeavesData = false
 		r.OldFate = ""
 		r.Needs = slices.DeleteFunc(r.Needs, func(g plan.Grant) bool { return g == plan.GrantDataLoss })
 	}
 	unchecked := len(o.Unchecked) > 0
-	mayDestroy := unchecked && r.Action != action.Create && r.Action != action.Retain
+	mayDestroy := unchecked && !r.isNewToStack() && r.Action != action.Retain
 	destroys := (r.Action == action.Delete || r.Action == action.Replace) && !r.Superseded
 	mayBeReplaced := r.MayBeReplaced() && !resource.IsCustom(r.Type)
 	has := map[plan.Risk]bool{
 		plan.RiskFailure: o.WouldFail() || (unchecked && !r.Removal),
-		plan.RiskLoss:    r.LeavesData || slices.Contains(r.Needs, plan.GrantDataLoss) || r.mayLoseData() || mayDestroy,
+		plan.RiskLoss:    losesData || r.mayLoseData() || mayDestroy,
 		plan.RiskDelete:  destroys || mayBeReplaced || mayDestroy,
 		plan.RiskAccess:  r.OpensAccess() || unchecked,
-		plan.RiskDrift:   o.HasDrift() || (r.Action != action.Noop && !r.Removal && f.isUnreadable(r.ID)),
+		plan.RiskDrift:   o.HasDrift() || (!r.Removal && f.isUnreadable(r.ID)),
 	}
 	o.Risks = lists.Filter(plan.Risks(), func(risk plan.Risk) bool { return has[risk] })
 }

@@ -19,10 +19,21 @@ const (
 	stackType     = "Stack"
 	exportType    = "Export"
 	parameterType = "Parameter"
+	templateType  = "Template"
 )
 
-// addOwnRow adds a row that is no resource.
+// addOwnRow adds a row that is no resource, or adds to the one of that name.
 func (f *forecaster) addOwnRow(it plan.Item) {
+	for _, other := range f.plan.Forecast.Obstacles {
+		if other.ID != it.ID || other.Type != it.Type {
+			continue
+		}
+		o := other.Outlook
+		o.Fails = append(o.Fails, it.Outlook.Fails...)
+		o.Unchecked = append(o.Unchecked, it.Outlook.Unchecked...)
+		o.Risks = lists.Filter(plan.Risks(), func(risk plan.Risk) bool { return o.Has(risk) || it.Outlook.Has(risk) })
+		return
+	}
 	f.plan.Forecast.Obstacles = append(f.plan.Forecast.Obstacles, it)
 }
 

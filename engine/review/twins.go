@@ -96,7 +96,7 @@ func (f *forecaster) noteFreed(rows []*row) {
 			continue
 		}
 		isRenamed := r.Action == action.Replace && !r.keepsName() && !state.Keeps(r.PolicyReplace)
-		isLeftBehind := len(live.Blockers) > 0
+		isLeftBehind := r.Why.Has(words.ForecastLeftBehind)
 		if isDeleted := r.Action == action.Delete || isRenamed; isDeleted && !isLeftBehind {
 			f.after.freed[f.object(r, r.schema.Physical(live.Object.Key))] = true
 		}

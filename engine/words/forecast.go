@@ -7,6 +7,18 @@ var (
 		"CloudFormation creates the new one first, and the old one still has the name %1. Give it another name, or undo the edit.")
 	FailsFixedValue = defineRow("fails.fixed-value", "its %1 is fixed",
 		"CloudFormation creates the new one first, and two cannot have the same %1. Change that too, or undo the edit.")
+	FailsOverlap = defineRow("fails.overlap", "its %1 overlaps",
+		"CloudFormation creates the new one first, and its %1 overlaps the old one's. Choose one that does not, or remove the old one in a "+
+			"deploy of its own.")
+	FailsOwnName = defineRow("fails.own-name", "it has that name already",
+		"It has the name %1 already, but writing that out makes CloudFormation create a new one first. Undo the edit, or choose another name.")
+	FailsNameInUse = defineRow("fails.name-in-use", "%2 has that name",
+		"%2 has the name %1 until this update is over. Choose another, or free it in a deploy of its own.")
+	FailsGoneNamed = defineRow("fails.gone-named", "it is gone",
+		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next, or change both its logical ID and its "+
+			"%2. With only another ID, the clean-up would delete the new one.")
+	FailsBlocked   = defineRow("fails.blocked", "its delete is blocked", "CloudFormation deletes the old one first, but %1.")
+	FailsTemplate  = defineRow("fails.template", "%1", "CloudFormation refuses this: %2.")
 	FailsTwin      = defineRow("fails.twin", "same %2 as %1", "%1 has the same %2, and only one of them can. Change one, or remove it.")
 	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken", "Something outside the stack has the name %1. Choose another, or import that one.")
 	FailsNameHeld  = defineRow("fails.name-held", "%2 still has its name",
@@ -36,7 +48,17 @@ var (
 	ForecastNoOld        = defineRow("forecast.no-old", "not checked", "The deployed template does not say what it was.")
 	ForecastNestedUnread = defineRow("forecast.nested-unread", "not checked", "Its new template cannot be read, so anything in it may change.")
 	ForecastNameUnread   = defineRow("forecast.name-unread", "not checked", "Whether its name is free is not known: %1")
-	ForecastOtherStack   = defineRow("forecast.other-stack", "did you mean %2?",
+	ForecastPartRefused  = defineRow("forecast.part-refused", "not checked", "CloudFormation may refuse this, as Reclaim does: %1.")
+	ForecastRuleOpen     = defineRow("forecast.rule-open", "not checked", "Whether it is met is not known here. If it is not, the update fails.")
+	ForecastValueUnread  = defineRow("forecast.value-unread", "a value is not read", "The %1 could not be read. If one is missing, the update fails.")
+	ForecastNoPolicy     = defineRow("forecast.no-policy", "its policy is not read", "The stack policy may deny the update, and could not be read: %1.")
+	ForecastStacksUnread = defineRow("forecast.stacks-unread", "is the name right?",
+		"The stacks with a similar name could not be listed: %1. If you do mean a new stack, add --allow %2.")
+	ForecastExportUnread    = defineRow("forecast.export-unread", "not checked", "Whether another stack exports %1 could not be read. If one does, the update fails.")
+	ForecastImportersUnread = defineRow("forecast.importers-unread", "not checked", "If a stack imports %1, the update fails. That could not be read: %2.")
+	ForecastExportMayChange = defineRow("forecast.export-may-change", "may change; imported", "%1 may change. If it does, the update fails, because %2 imports it.")
+	ChangeSetOtherAction    = defineRow("change-set.other-action", "not checked", "The change set has the action %1, which the templates do not explain.")
+	ForecastOtherStack      = defineRow("forecast.other-stack", "did you mean %2?",
 		"CloudFormation has no stack %1, but it has %2. If you do mean a new stack, add --allow %1.")
 )
 
@@ -54,7 +76,16 @@ var (
 	ForecastRetained      = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
 	ForecastOldRetained   = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
 	ForecastLeftBehind    = defineRow("forecast.left-behind", "will be left behind",
-		"As it is now, its delete fails, and CloudFormation forgets it: %1")
+		"CloudFormation tries to delete %2, fails, and forgets it. As it is now, %1.")
+	ForecastDeletesNew = defineRow("forecast.deletes-new", "deletes the new %1",
+		"It is gone, but %1 gets its %2, by which the clean-up deletes. So the update succeeds, and %1 is gone too. "+
+			"Remove this one in a deploy of its own first.")
+	ForecastResolvedAgain = defineRow("forecast.resolved-again", "an SSM value differs",
+		"SSM has another value for %1 than the resource, and an update reads it again.")
+	ForecastMayResolveAgain = defineRow("forecast.may-resolve-again", "an SSM value differs",
+		"SSM has another value for %1 than the resource. Nobody has edited this one, but any update of the stack may read that again.")
+	ForecastUncompared = defineRow("forecast.uncompared", "an SSM value may differ",
+		"An update reads %1 from SSM again, and no read tells whether the resource has that value.")
 	ForecastGoneAlready  = defineRow("forecast.gone-already", "gone already", "It is gone already.")
 	ForecastRenamedTo    = defineRow("forecast.renamed-to", "seems renamed to %1", "It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one.")
 	ForecastRenamedFrom  = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. CloudFormation knows no rename, and creates a new one.")
@@ -65,26 +96,22 @@ var (
 	ChangeSetUnsure    = defineRow("change-set.unsure", "the change set is unsure",
 		"The change set cannot tell whether a value of it changes. By the templates and the reads, all stay.")
 	ChangeSetInPlace = define("change-set.in-place", "The change set calls a replacement conditional, but the type's handler makes this edit in place.")
+	ChangeSetImports = defineRow("change-set.imports", "imported", "The change set imports it as it is. CloudFormation compares no values then.")
 	ChangeSetLists   = defineRow("change-set.lists", "by the change set", "The change set lists a change of its %1.")
 )
 
 // The notes and errors of a forecast.
 var (
-	ChangeSetLacks          = define("change-set.lacks", "the templates suggest %2 of %1, but the change set has none")
-	ForecastRetags          = define("forecast.retags", "the stack's tags change, and with them those of its resources: %1")
-	ForecastOutputsChange   = define("forecast.outputs-change", "outputs that are new or change: %1")
-	ForecastOutputsGo       = define("forecast.outputs-go", "outputs that go: %1")
-	ForecastExportsGo       = define("forecast.exports-go", "exports that go: %1")
-	ForecastExportUnread    = define("forecast.export-unread", "could not read whether another stack exports %1. If one does, the update fails")
-	ForecastNewStack        = define("forecast.new-stack", "CloudFormation has no stack %1 in %2/%3, so all of it would be new. If it should exist, check the name, the account and the region")
-	ForecastSimilarStacks   = define("forecast.similar-stacks", "stacks with a similar name: %1")
-	ForecastStacksUnread    = define("forecast.stacks-unread", "could not list the stacks with a similar name: %1")
-	ForecastRestUnchecked   = define("forecast.rest-unchecked", "a part of the template was not checked: %1")
-	ForecastNotAnswered     = define("forecast.not-answered", "could not read the %1, so what uses that may change")
-	ForecastNoPolicy        = define("forecast.no-policy", "could not read the stack policy, which may deny the update: %1")
-	ForecastNoDrift         = define("forecast.no-drift", "could not check %1 for drift. reclaim inspect %2 says why")
-	ForecastImportersUnread = define("forecast.importers-unread", "could not read who imports %1. If a stack does, the update fails: %2")
-	ForecastExportMayChange = define("forecast.export-may-change", "the export %1 may change. If it does, the update fails, because %2 imports it")
+	ChangeSetLacks        = define("change-set.lacks", "the templates suggest %2 of %1, but the change set has none")
+	ForecastRetags        = define("forecast.retags", "the stack's tags change, and with them those of its resources: %1")
+	ForecastOutputsChange = define("forecast.outputs-change", "outputs that are new or change: %1")
+	ForecastOutputsGo     = define("forecast.outputs-go", "outputs that go: %1")
+	ForecastExportsGo     = define("forecast.exports-go", "exports that go: %1")
+	ForecastNewStack      = define("forecast.new-stack", "CloudFormation has no stack %1 in %2/%3, so all of it would be new. If it should exist, check the name, the account and the region")
+	ForecastSimilarStacks = define("forecast.similar-stacks", "stacks with a similar name: %1")
+	ForecastRestUnchecked = define("forecast.rest-unchecked", "a part of the template was not checked: %1")
+	ForecastNotAnswered   = define("forecast.not-answered", "could not read the %1, so what uses that may change")
+	ForecastNoDrift       = define("forecast.no-drift", "could not check %1 for drift. reclaim inspect %2 says why")
 
 	ReviewMacros = define("review.macros", "%1 has macros, such as SAM, and to expand them is a write. "+
 		"Create a change set, as sam deploy --no-execute-changeset does, and give it: reclaim review %2 --change-set NAME")

@@ -271,7 +271,7 @@ func (r *stackRun) provide(id string, made map[string]any) {
 	case r.work != nil && isCustom(typ):
 		r.createCustom(id, made)
 	default:
-		own := merged(asObject(r.eval(made["Properties"])), nil) // a copy, because create edits it
+		own := merged(asObject(r.resolveSSM(r.eval(made["Properties"]))), nil) // a copy, because create edits it
 		made["Ref"], made["Attributes"] = r.create(id, typ, own)
 	}
 	// A stack that fails to be created stays, and its delete removes what was half made. An update rolls back instead.

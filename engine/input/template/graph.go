@@ -81,7 +81,8 @@ type Graph struct {
 	// Unread names the templates and nested stacks of which parts are missing. Such a graph is not to be planned.
 	Unread []string
 	Assets []asset.Asset // to publish before the first change
-	// Refused has the first problem of each resource and nested stack, and under "" that of the rest. See Binding.Lenient.
+	// Refused has one problem of each resource and nested stack, of each other entry such as "Outputs.Url", and under "" of the rest.
+	// See Binding.Lenient.
 	Refused map[string]Problem
 
 	bound  *bound

@@ -16,6 +16,17 @@ var refusedByAll = []words.Code{
 	words.UnknownRef, words.UnknownResource, words.UnknownDependency, words.UnknownCondition,
 }
 
+// failsAnyDeploy are the problems that no limit of Reclaim's causes.
+var failsAnyDeploy = []words.Code{
+	words.RuleBroken, words.NoSuchMapping, words.UnknownMapping, words.NoSuchItem, words.LeftOutByCondition, words.ExportTwice,
+	words.UnknownParameter, words.NoValue, words.BadValue, words.NestedNoOutput,
+}
+
+// StopsCloudFormation reports whether a deploy of CloudFormation's surely fails for the problem too.
+func (p Problem) StopsCloudFormation() bool {
+	return p.Kind == MissingOutsideValue || slices.Contains(failsAnyDeploy, p.Code)
+}
+
 // setAside turns the problems of a lenient binding into the graph's Refused, by resource. Those of the parameters stay, since the user's
 // own values may be their cause, and so do those that no deploy would get past.
 func (b *binder) setAside() {
@@ -30,10 +41,14 @@ func (b *binder) setAside() {
 			return false
 		}
 		id := strings.TrimSuffix(b.prefix, "/")
-		if len(steps) > 1 && steps[0].Name == "Resources" {
+		switch {
+		case len(steps) > 1 && steps[0].Name == "Resources":
 			id = b.prefix + steps[1].Name
+		case len(steps) > 1:
+			id = b.prefix + steps[0].Name + "." + steps[1].Name
 		}
-		if _, known := b.refused[id]; !known {
+		first, known := b.refused[id]
+		if isGraver := p.StopsCloudFormation() && !first.StopsCloudFormation(); !known || isGraver {
 			b.refused[id] = p
 		}
 		return true

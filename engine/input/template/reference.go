@@ -13,6 +13,8 @@ import (
 // plainReference is a reference to an SSM parameter that is no secret: {{resolve:ssm:NAME}} or {{resolve:ssm:NAME:VERSION}}.
 var plainReference = regexp.MustCompile(`\{\{resolve:ssm:([^{}]+)\}\}`)
 
+var pinnedVersion = regexp.MustCompile(`:\d+$`)
+
 // resolved replaces {{resolve:ssm:…}} in r. References to secrets stay until the call is sent.
 func (e *evaluation) resolved(r result) result {
 	for i, branch := range r.either {

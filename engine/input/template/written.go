@@ -19,6 +19,16 @@ type Written struct {
 	Uses []Use
 }
 
+// ReadsParameter reports whether the value has a {{resolve:ssm:…}}.
+func (w Written) ReadsParameter() bool { return plainReference.MatchString(w.Form) }
+
+// Floats reports whether the value has a {{resolve:ssm:…}} without a version, and so may change without an edit.
+func (w Written) Floats() bool {
+	return slices.ContainsFunc(plainReference.FindAllStringSubmatch(w.Form, -1), func(match []string) bool {
+		return !pinnedVersion.MatchString(match[1])
+	})
+}
+
 // WrittenProperties returns the properties that are set. Dynamic references stay as text.
 func (r *Resource) WrittenProperties(f Facts) map[string]Written {
 	written := map[string]Written{}

@@ -50,7 +50,7 @@ func (r *Review) remarks() (entries []*Entry) {
 			entries = append(entries, s.Entry(&s.Plan.Forecast.Obstacles[i]))
 		}
 	}
-	return append(entries, r.Resources(func(it *plan.Item) bool { return !changes(it) && it.Outlook.HasDrift() })...)
+	return append(entries, r.Resources(func(it *plan.Item) bool { return !changes(it) && hasForecastNews(it) })...)
 }
 
 // Verdict counts what a forecast has found: "1 would fail, 1 opens access".

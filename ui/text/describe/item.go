@@ -202,7 +202,7 @@ func Reasons(it *plan.Item, omit ...words.Code) []string {
 // deed is the sentence for an item's action. It is "" where the item's reasons say that better.
 func deed(it *plan.Item) string {
 	switch {
-	case it.Outlook.WouldFail():
+	case it.Outlook.WouldFail(), it.Why.Has(words.ForecastLeftBehind):
 		return ""
 	case it.Action == action.Create:
 		return "Creates " + subject(it) + "."

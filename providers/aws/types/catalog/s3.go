@@ -129,7 +129,7 @@ func notEmpty(_ context.Context, err error, key resource.Key) error {
 }
 
 func hasObjects(bucket string) error {
-	return fmt.Errorf("the bucket has objects, and Reclaim deletes none. Empty it (aws s3 rm --recursive s3://%s, then any old versions), "+
+	return fmt.Errorf("the bucket has objects. Empty it (aws s3 rm --recursive s3://%s, then any old versions), "+
 		"or keep it with a Retain policy", bucket)
 }
 

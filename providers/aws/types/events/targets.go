@@ -113,7 +113,7 @@ func (p *rule) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Ca
 		return p.Sync(c)
 	}
 	e := session.NotSent(resource.InUse, "DeleteRule",
-		"the rule has targets that this stack did not add, so nothing is sent; remove them, or keep the rule with a Retain policy")
+		"the rule has targets that this stack did not add; remove them, or keep the rule with a Retain policy")
 	if !native.MapItems(d.Recorded["Targets"], targetID).HasSensitive() { // otherwise one of these IDs may be a secret
 		for _, id := range others.Keys() {
 			e.Blockers = append(e.Blockers, "target "+id)
