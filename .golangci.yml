@@ -124,7 +124,7 @@ linters:
             - reclaim/engine/words$
           deny: [{pkg: reclaim/, desc: "imports run app, deploy, planner, decide, plan"}]
         planner-inspect-and-review:
-          files: ["${base-path}/engine/{planner,inspect,review}/**", "!$test"]
+          files: ["${base-path}/engine/{planner,inspect,review,leave}/**", "!$test"]
           deny: [{pkg: reclaim/engine/deploy, desc: "these packages only read, so they cannot reach the code that sends changes"}]
         below-the-application:
           files: ["${base-path}/engine/**", "!${base-path}/engine/{app,enginetest}/**", "!$test"]

@@ -114,9 +114,19 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	}
 	e.request.LastRun = runs[len(runs)-1].ID
 	if e.Cancels {
-		return e, nil
+		return e, a.checkCanCancel(ctx, e)
 	}
 	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
+}
+
+// checkCanCancel refuses an export that was killed between its last commit and the end of its run.
+func (a *App) checkCanCancel(ctx context.Context, e *Export) error {
+	id := e.Member.ID
+	state, err := a.Records(ctx, id)
+	if err == nil && len(state.Records)+len(state.Unreadable) == 0 {
+		return words.LeaveTooLate.With(e.Member.Path, a.Line(new(record.Leave).Args(a.ShortName(ctx, id), false)...)).AsRefusal()
+	}
+	return err
 }
 
 // Export carries out a review without obstacles.

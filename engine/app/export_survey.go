@@ -73,6 +73,9 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
+	if shown := w.graph.ImpliedSecrets; len(shown) > 0 {
+		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(ShortList(shown)).String())
+	}
 	if v.source.isSAM() {
 		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
 	}

@@ -25,7 +25,8 @@ func CancelExport(ctx context.Context, env Env, l Leaving) (Outcome, error) {
 		s, err := x.awaitStack(ctx, anyStack)
 		if errors.Is(err, errStranger) {
 			x.warn(words.LeaveNotOurs.With(x.stack.Name))
-			s, err = nil, nil
+			s = nil
+			err = nil
 		}
 		if err == nil {
 			err = x.putPoliciesBack(ctx)

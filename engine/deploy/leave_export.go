@@ -104,6 +104,7 @@ func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage
 	if stage.Kind != leave.Import && cfn.ChangesNothing(set.Reason) { // Outputs alone may not count, and then come with the next stage.
 		return s, x.discard(ctx, &set)
 	}
+	set.Reason = r.Route.Mask(set.Reason)
 	if err := stage.Check(set, s); err != nil {
 		return nil, errors.Join(err, x.discard(ctx, &set))
 	}
@@ -115,7 +116,7 @@ func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage
 			return nil, err
 		}
 	}
-	return x.execute(ctx, stage, set)
+	return x.execute(ctx, r.Route, stage, set)
 }
 
 // propose returns the stage's change set that an earlier run has left, or else a new one.
@@ -149,7 +150,7 @@ func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *leave.St
 }
 
 // execute returns the stack once it has reached the stage.
-func (x *exporter) execute(ctx context.Context, stage *leave.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
+func (x *exporter) execute(ctx context.Context, route *leave.Route, stage *leave.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
 	err := x.change(ctx, "ExecuteChangeSet", &cfn.Stack{Name: x.stack.Name, ID: set.ID}, func(ctx context.Context) error {
 		err := x.service.ExecuteChangeSet(ctx, set.ID)
 		x.executing = err == nil || !resource.DefinitelyNotExecuted(err)
@@ -168,7 +169,7 @@ func (x *exporter) execute(ctx context.Context, stage *leave.Stage, set cfn.Chan
 	}
 	x.rolledBack = true
 	s = cmp.Or(s, &cfn.Stack{ID: x.noted[notedStack], Status: "deleted"})
-	return nil, words.LeaveUndone.With(stage.Name, s.Status, x.causeOf(ctx, s))
+	return nil, words.LeaveUndone.With(stage.Name, s.Status, route.Mask(x.causeOf(ctx, s)))
 }
 
 // causeOf says why a stack's last operation has failed.

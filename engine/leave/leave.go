@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -94,6 +95,11 @@ func (r *Route) Blocks(id string) bool {
 // Taking returns the resources that take one of some ways.
 func (r *Route) Taking(ways ...cfn.Way) []*Resource {
 	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(ways, res.Way) })
+}
+
+// Mask takes the values of secret parameters out of a text of CloudFormation's, which is then shown and stored (S32).
+func (r *Route) Mask(text string) string {
+	return value.OfMap(r.graph.Parameters).Mask(text, "(sensitive)")
 }
 
 func idsOf(resources []*Resource) []string {

@@ -1,9 +1,12 @@
 package planner
 
 import (
+	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -25,4 +28,15 @@ func CheckNotHandedOver(runs []record.Execution) error {
 		return words.LeaveSince.With(runs[0].ID).AsRefusal()
 	}
 	return nil
+}
+
+// checkMadeSinceHandover refuses a saved plan that is older than the stack's export. That of a first deploy would fit the empty stack again.
+func checkMadeSinceHandover(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	return env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(p.Stack)
+		if slices.ContainsFunc(runs, func(e record.Execution) bool { return e.HandsOver() && e.Ended.After(p.MadeAt) }) {
+			return words.LeaveSincePlan.With(p.Stack.Name).AsRefusal()
+		}
+		return err
+	})
 }

@@ -61,10 +61,11 @@ var (
 
 // What else an export changes.
 var (
-	LeaveStackIDUsed = define("leave.stack-id-used", "AWS::StackId changes. These keep the old one until their next update: %1")
-	LeaveProtection  = define("leave.protection", "CloudFormation's stack gets termination protection.")
-	LeaveGuardsEnd   = define("leave.guards-end", "These guards end: %1. CloudFormation has a stack policy and rollback triggers in their place.")
-	LeaveUsersStay   = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
+	LeaveStackIDUsed  = define("leave.stack-id-used", "AWS::StackId changes. These keep the old one until their next update: %1")
+	LeaveShownSecrets = define("leave.shown-secrets", "CloudFormation will show the values of these secret parameters, since they lack NoEcho: %1")
+	LeaveProtection   = define("leave.protection", "CloudFormation's stack gets termination protection.")
+	LeaveGuardsEnd    = define("leave.guards-end", "These guards end: %1. CloudFormation has a stack policy and rollback triggers in their place.")
+	LeaveUsersStay    = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
 )
 
 // An export under way.
@@ -74,6 +75,8 @@ var (
 	LeaveNotBegun   = define("leave.not-begun", "%1 has no unfinished export, so there is nothing to cancel")
 	LeaveAlready    = define("leave.already", "%1 has been handed to CloudFormation already")
 	LeaveSince      = define("leave.since", "the stack was handed to CloudFormation after run %1, so that run cannot be gone back to")
+	LeaveSincePlan  = define("leave.since-plan", "%1 was handed to CloudFormation after this plan was made. Plan again")
+	LeaveTooLate    = define("leave.too-late", "CloudFormation has all of %1, and the records are dropped. Only the end of the run is missing: %2")
 	LeaveStale      = define("leave.stale", "another run has worked on %1 since the review. Nothing was changed. Run the command again")
 	LeaveNotOurs    = define("leave.stranger", "CloudFormation has a stack named %1 that this export did not create. It was left alone")
 	LeaveUnstable   = define("leave.unstable", "CloudFormation's stack is %1, and takes no change set")

@@ -22,6 +22,8 @@ import (
 func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.write("reclaim.yaml", "stacks: {shop: {template: shop.yaml, protect: true, tags: {team: web}}}")
+		saved, err := w.plan("shop", shop)
+		w.must(err)
 		first := w.deploy("shop", shop)
 		before := w.records("shop")
 		types := lists.Map(before, func(r record.Record) string { return r.Type })
@@ -48,8 +50,10 @@ func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 			}
 		}
 
-		_, err := w.plan("shop", shop)
+		_, err = w.plan("shop", shop)
 		w.wantRefusal(err, words.ImportFirst)
+		_, err = rig.Reopen(w.Context(), w.App, saved.Plan)
+		w.wantRefusal(err, words.LeaveSincePlan)
 		_, err = rig.Plan(w.Context(), w.App, rig.Request{AsOf: first})
 		w.wantRefusal(err, words.LeaveSince)
 		_, err = rig.PlanRollback(w.Context(), w.App, first, true)
@@ -231,6 +235,43 @@ func TestANewValueOfASecretStopsTheExportOnce(t *testing.T) {
 		w.Cloud.AddFault(awssim.Fault{Operation: "ExecuteChangeSet", Skip: 1, Then: []awssim.Action{rotate}})
 		w.ends(w.run(exportOf("shop")), deploy.ExitBlocked, "Key has a new value")
 		w.ends(w.run(exportOf("shop")), deploy.ExitDone)
+	})
+}
+
+func TestASecretParameterIsSentButNeverShown(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deploy("shop", `
+Parameters: {Token: {Type: String}}
+Resources: {Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: !Ref Token}}}
+`, "Token=hunter22")
+		if notes := w.review(exportOf("shop"))[0].Notes; !slices.Contains(notes, words.LeaveShownSecrets.With("Token").String()) {
+			t.Errorf("the notes are %q", notes)
+		}
+		w.Cloud.AddFault(awssim.Fault{Operation: "ExecuteChangeSet", Kind: awssim.HandlerFails, Message: "hunter22 is too short"})
+		w.ends(w.run(exportOf("shop")), deploy.ExitError, "(sensitive) is too short")
+		w.ends(w.run(exportOf("shop")), deploy.ExitDone)
+		if sent := w.stack("shop").Parameters["Token"]; sent != "hunter22" {
+			t.Errorf("CloudFormation has %q", sent)
+		}
+	})
+}
+
+func TestLocalCodeIsExportedAsItsUpload(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.write("index.py", "pass")
+		w.deploy("shop", strings.Replace(shop, "{ZipFile: pass}", "index.py", 1))
+		w.ends(w.run(exportOf("shop")), deploy.ExitDone)
+		if template := string(w.stack("shop").Template); strings.Contains(template, "index.py") || !strings.Contains(template, `"S3Bucket":"reclaim-assets-`) {
+			t.Errorf("the template is %s", template)
+		}
+	})
+}
+
+func TestANestedStackIsAnObstacle(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.write("inner.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup}}")
+		w.deploy("shop", with("  Inner: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: inner.yaml}}"))
+		w.wantObstacles(exportOf("shop"), "Inner leave.nested")
 	})
 }
 
