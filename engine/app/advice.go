@@ -63,6 +63,9 @@ func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.
 
 // AdviseOnRollout is AdviseOnPlan for all stacks of an app.
 func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) command.Advice {
+	if r.awaitsMending.Load() {
+		return command.Advice{}
+	}
 	p := a.prospectOfRollout(r)
 	if r.Err() != nil {
 		return command.Advice{Next: a.preparations(ctx, p)}

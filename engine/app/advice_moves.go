@@ -23,7 +23,7 @@ func (p prospect) looksMoved() bool {
 const maxMoveRounds = 3
 
 // addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
-// cannot be made here, the command has none. There is none if only the user can choose.
+// cannot be made here, the command has none. There is none if only the user can choose, or if a guard forbids the move.
 func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect) {
 	asked := len(p.inv.Moves)
 	for range maxMoveRounds {
@@ -35,6 +35,9 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		if err := p.planAgain(ctx); err != nil {
 			break
 		}
+		if slices.ContainsFunc(p.plans(), forbidsAMove) {
+			return
+		}
 		if !p.looksMoved() {
 			a.addNewWay(advice, p.inv, p.parts.Merged())
 			return
@@ -43,6 +46,14 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 	if len(p.inv.Moves) > asked {
 		advice.Add(a.Command(p.inv.As(command.Plan)))
 	}
+}
+
+// forbidsAMove reports whether a guard blocks one end of a plan's moves.
+func forbidsAMove(p *plan.Plan) bool {
+	return p.Any(func(it *plan.Item) bool {
+		at := record.Address{Stack: p.Stack.Name, ID: it.ID}
+		return it.Forbidden() && slices.ContainsFunc(p.Moves, func(m record.Move) bool { return m.From == at || m.To == at })
+	})
 }
 
 // planAgain replaces the parts by those of new plans with the invocation's moves. It saves nothing.
@@ -118,13 +129,18 @@ func withLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 
 // withoutAnswered returns a plan without the suggestions that the user has turned down, by allowing the removal by name.
 func withoutAnswered(p *plan.Plan, given plan.Grants) *plan.Plan {
-	answered := map[record.Move]bool{}
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return isTurnedDown(it, given) }) {
+	return withoutSuggestionsOf(p, func(it *plan.Item) bool { return isTurnedDown(it, given) })
+}
+
+// withoutSuggestionsOf drops the suggestions of some items, at both their ends.
+func withoutSuggestionsOf(p *plan.Plan, fits func(*plan.Item) bool) *plan.Plan {
+	dropped := map[record.Move]bool{}
+	for _, it := range lists.Where(p.Items, fits) {
 		for _, s := range it.LooksMoved {
-			answered[s.Move] = true
+			dropped[s.Move] = true
 		}
 	}
-	return withoutSuggestions(p, answered)
+	return withoutSuggestions(p, dropped)
 }
 
 func isTurnedDown(it *plan.Item, given plan.Grants) bool {
@@ -142,9 +158,9 @@ func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {
 }
 
 // MissingFlags returns the flags to name for the rest of a plan. While the user has not allowed the delete of what looks moved, those
-// are the moves alone, since only their plan knows the other approvals.
+// are the moves alone, since only their plan knows the other approvals. No flag moves what a guard keeps.
 func MissingFlags(given plan.Grants, p *plan.Plan) string {
-	open := withoutAnswered(p, given)
+	open := withoutSuggestionsOf(withoutAnswered(p, given), func(it *plan.Item) bool { return it.Removal && it.Forbidden() })
 	if !open.Any(func(it *plan.Item) bool { return it.Removal && len(it.LooksMoved) > 0 }) {
 		return given.MissingFlags(p)
 	}

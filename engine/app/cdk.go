@@ -32,7 +32,7 @@ func (a *App) cdkStacks(ctx context.Context, dir string, patterns []string, in c
 	if !in.Exclusively && !use.Alone {
 		selected = all.WithDependencies(selected)
 	}
-	notes := all.Notes
+	notes := slices.Concat(all.Notes, a.strayGuardsOfApp(ctx, all, use))
 	for _, s := range selected {
 		notes = append(notes, s.Notes...)
 		if use.Offline { // no plan follows, which would have them among its notes

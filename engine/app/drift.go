@@ -26,7 +26,7 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, id)))
 	}
-	if !d.Drifted() {
+	if !d.Drifted() && !d.OwesWork() {
 		return d, next, nil
 	}
 	status, err := a.Status(ctx, id)

@@ -285,7 +285,9 @@ func (a *App) storedRequest(c *Change) *command.Invocation {
 		inv.Targets = a.withAppFolder(inv)
 		return &inv
 	case c.Plan.Verb == plan.VerbDeploy:
-		return &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
+		rest := &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
+		rest.ConfigEnv = c.Plan.Template.ConfigEnv // The guards of that environment outlast the plan; see findOwnEnvs.
+		return rest
 	}
 	return nil
 }

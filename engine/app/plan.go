@@ -80,6 +80,9 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	if t.cdk == nil { // The run of a CDK app has warned already.
+		a.warnOfStrayGuards(ctx, w.stack)
+	}
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err

@@ -137,7 +137,7 @@ func (a *App) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Ma
 	if listed.Template == t.file {
 		t.params.Listed = listed.Parameters // may have the secrets
 	}
-	return t, cmp.Or(err, t.giveTags(p.Template.Tags), a.rejoinSAMConfig(t, p.Template))
+	return t, cmp.Or(err, t.giveTags(p.Template.Tags), a.rejoinSAMConfig(ctx, t, p.Template))
 }
 
 // stalePlan refuses a saved plan, and names the command that makes it again.

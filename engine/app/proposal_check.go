@@ -121,7 +121,8 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	if isMove && p.Rollout.selection.IsSaved() {
 		return words.MoveAndPlan.With(missing).String()
 	}
-	if merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) }) {
+	lacksRevisions := merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) })
+	if lacksRevisions && merged.Verb == plan.VerbDeploy { // reclaim.yaml approves nothing for other verbs.
 		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
 	}
 	return missing

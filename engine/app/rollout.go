@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -25,6 +26,9 @@ type Rollout struct {
 
 	selection *Selection
 	left      sync.Map // by stack: the *plan.Plan that its run has left to do
+
+	// awaitsMending is set once an alarm that is missing or cannot be read has stopped a stack. No command gets past that.
+	awaitsMending atomic.Bool
 }
 
 // Plan plans the selected stacks as their verb says, and saves the plans. Saved plans are only checked.

@@ -57,8 +57,8 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		part.reviewed = cmp.Or(part.reviewed, part.Plan)
 		runs[part.Step].Part = part
 	}
-	for _, part := range lists.Filter(p.Parts, (*Part).isWatchedAfterOthers) {
-		if held := a.heldByAlarm(ctx, part); held != nil {
+	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
+		if held := a.heldByAlarm(ctx, p, part); held != nil {
 			runs[part.Step].Result = held
 			h.report(runs[part.Step])
 			return p.Rollout.rest(without(p.steps, part.Step)), nil

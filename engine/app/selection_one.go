@@ -127,6 +127,7 @@ func (a *App) selectToDestroy(ctx context.Context, s *Selection) error {
 	if len(inv.Context) > 0 {
 		a.notify(words.ContextUnused.With(id.Name))
 	}
+	a.warnOfStrayGuards(ctx, id)
 	s.selectRecorded(id)
 	return nil
 }

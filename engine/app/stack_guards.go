@@ -154,6 +154,9 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 		}
 	}
 	if len(e.AlarmStop.Passable) == 0 {
+		if c.rollout != nil {
+			c.rollout.awaitsMending.Store(true)
+		}
 		return advice
 	}
 	alarms := slices.Concat(at.passedAlarms, e.AlarmStop.Passable)

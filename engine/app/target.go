@@ -74,8 +74,9 @@ type target struct {
 	listedTags map[string]string // of reclaim.yaml
 	keptTags   map[string]string // of the last deploy
 
-	sam   *samconfig.Config // nil unless one is used
-	notes words.Facts       // for the plan
+	sam      *samconfig.Config // nil unless one is used
+	usedEnvs []string          // of that file, by the stack's runs; set only if it is not used now
+	notes    words.Facts       // for the plan
 
 	cdk         *assembly.Stack    // nil for a plain template
 	cdkSettings *assembly.Settings // nil without a cdk.json

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -55,13 +56,17 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 	case path == "" || t.cdk != nil:
 		return nil
 	case env == "" && (named || listsTemplate):
-		t.notes = append(t.notes, words.ConfigStackNamed.With(relative(path)))
+		a.findOwnEnvs(ctx, t)
+		t.notes = append(t.notes, words.ConfigStackNamed.With(relative(path), t.envToSuggest()))
 		return nil
 	}
 	c, err := samconfig.Read(path, cmp.Or(env, samconfig.DefaultEnv))
 	if env == "" {
 		if known := a.stacksOfTemplate(ctx, t); len(known) > 0 {
-			t.stayWith(known, c, path)
+			t.stayWith(known, c)
+			a.findOwnEnvs(ctx, t)
+			names := lists.Map(known, func(s Status) string { return s.ID.Name })
+			t.notes = append(t.notes, words.ConfigStackKnown.With(relative(path), ShortList(names), t.envToSuggest()))
 			return nil
 		}
 		if _, lacksEnv := errors.AsType[samconfig.NoEnvError](err); lacksEnv {
@@ -105,21 +110,75 @@ func (a *App) givenBySAM(t *target, listed project.Stack) (given []string) {
 	return given
 }
 
-// samGuards returns the settings whose guards hold for a target, or nil. Those of [default] hold for the stack that it names even if
-// the file is not used, or they would lapse with the second deploy.
-func (t *target) samGuards() *samconfig.Config {
-	if t.sam != nil || t.cdk != nil || t.file == "" {
-		return t.sam
+// findOwnEnvs notes which environments a stack's runs have used, for a target that does not use the file now.
+func (a *App) findOwnEnvs(ctx context.Context, t *target) {
+	if samconfig.Beside(absolute(t.file)) == "" {
+		return
+	}
+	for _, id := range a.named(ctx, t.name) {
+		if !t.recorded.IsZero() && id != t.recorded {
+			continue
+		}
+		runs, _ := a.runs(ctx, id) // the plan reports an unreadable store
+		for i := range runs {
+			if asked := runs[i].Request; asked != nil && asked.ConfigEnv != "" {
+				t.usedEnvs = append(t.usedEnvs, asked.ConfigEnv)
+			}
+		}
+	}
+}
+
+// unusedConfigs returns the environments of the file beside a target's template.
+func (t *target) unusedConfigs() []*samconfig.Config {
+	if t.cdk != nil || t.file == "" {
+		return nil
 	}
 	path := samconfig.Beside(absolute(t.file))
 	if path == "" {
 		return nil
 	}
-	c, err := samconfig.Read(path, samconfig.DefaultEnv)
-	if err != nil || c.Stack != t.name { // A file that is not used may be broken.
+	return samconfig.ReadAll(path)
+}
+
+// ownConfigs returns the environments that are meant for a target which does not use the file: those that name its stack, or else
+// those that it was deployed with. Several name the same stack if each is for another account, and then its deploys tell them apart.
+func (t *target) ownConfigs(all []*samconfig.Config) []*samconfig.Config {
+	wasUsed := func(c *samconfig.Config) bool { return slices.Contains(t.usedEnvs, c.Env) }
+	naming := lists.Filter(all, func(c *samconfig.Config) bool { return c.Stack == t.name })
+	switch {
+	case len(naming) == 0:
+		return lists.Filter(all, wasUsed)
+	case slices.ContainsFunc(naming, wasUsed):
+		return lists.Filter(naming, wasUsed)
+	}
+	return naming
+}
+
+// envToSuggest is the value of --config-env for a note. It guesses none, since another stack's environment has other parameters.
+func (t *target) envToSuggest() string {
+	envs := lists.Map(t.ownConfigs(t.unusedConfigs()), func(c *samconfig.Config) string { return command.Shell(c.Env) })
+	return cmp.Or(strings.Join(envs, " or "), "ENV")
+}
+
+// samGuards returns the settings whose guards hold for a target, or nil. Some hold even if the file is not used, or they would lapse
+// with the second deploy: those of its own environments, and those of [default] if that names it, as sam would have it without the flag.
+func (t *target) samGuards() *samconfig.Config {
+	if t.sam != nil {
+		return t.sam
+	}
+	all := t.unusedConfigs()
+	isDefault := func(c *samconfig.Config) bool { return c.Env == samconfig.DefaultEnv && c.Stack == t.name }
+	holding := slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault))
+	if len(holding) == 0 {
 		return nil
 	}
-	return c
+	guards := &samconfig.Config{Path: holding[0].Path}
+	for _, c := range holding {
+		guards.OnlyPlans = guards.OnlyPlans || c.OnlyPlans
+		guards.Code.Encrypts = guards.Code.Encrypts || c.Code.Encrypts
+		guards.Code.Signed = append(guards.Code.Signed, c.Code.Signed...)
+	}
+	return guards
 }
 
 // deploysOnlySaved reports whether samconfig.toml keeps a review apart from its deploy. A saved plan is the change set that sam would leave.
@@ -139,11 +198,10 @@ func (a *App) stacksOfTemplate(ctx context.Context, t *target) []Status {
 	})
 }
 
-// stayWith notes that a samconfig.toml is not used. If the file once named the template's only stack, t goes on meaning that stack.
+// stayWith is for a samconfig.toml that is not used. If the file once named the template's only stack, t goes on meaning that stack.
 // c is nil if the file cannot be read.
-func (t *target) stayWith(known []Status, c *samconfig.Config, path string) {
+func (t *target) stayWith(known []Status, c *samconfig.Config) {
 	names := lists.Map(known, func(s Status) string { return s.ID.Name })
-	t.notes = append(t.notes, words.ConfigStackKnown.With(relative(path), ShortList(names)))
 	isNamed := func(s Status) bool { return c != nil && s.ID.Name == c.Stack }
 	if i := slices.IndexFunc(known, isNamed); i >= 0 && (len(known) == 1 || !slices.Contains(names, t.name)) {
 		t.recorded = known[i].ID
@@ -165,9 +223,13 @@ func (a *App) useSAMConfig(t *target, c *samconfig.Config) {
 }
 
 // rejoinSAMConfig reads the file that an earlier plan used, which has its secrets and its region. The plan has the rest if the file is gone.
-func (a *App) rejoinSAMConfig(t *target, ref plan.TemplateRef) error {
+func (a *App) rejoinSAMConfig(ctx context.Context, t *target, ref plan.TemplateRef) error {
+	if ref.ConfigEnv == "" {
+		a.findOwnEnvs(ctx, t)
+		return nil
+	}
 	path := cmp.Or(samconfig.Beside(t.file), samconfig.In(absolute(".")))
-	if ref.ConfigEnv == "" || path == "" {
+	if path == "" {
 		return nil
 	}
 	c, err := samconfig.Read(path, ref.ConfigEnv)

@@ -67,6 +67,8 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 		it.Set(verdict.InvalidRead, words.DriftImpossible.With())
 	case n > 0:
 		it.Set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
+	case r.Follow != nil: // The read hides what the work has changed, such as a weight on a version that has failed.
+		it.Set(verdict.DriftOwesWork, words.DriftOwesWork.With(NameOfWork(r.Follow.Kind)))
 	case len(plan.Outside(it.Fields)) > 0:
 		it.State = verdict.DriftOutside
 	default:
@@ -74,6 +76,9 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	}
 	if r.Pending != nil && (res.Invalid || n > 0) {
 		it.Also(words.DriftHalfUpdated.With())
+	}
+	if r.Follow != nil && n > 0 {
+		it.Also(words.DriftOwesWork.With(NameOfWork(r.Follow.Kind)))
 	}
 	if b := count(it.Fields, diff.Blocked); b > 0 {
 		it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))

@@ -49,6 +49,8 @@ func TestDriftStates(t *testing.T) {
 		"S2: a denied read is not gone": {of: removed(named, failing(resource.AccessDenied)), state: verdict.Denied},
 		"an invalid answer":             {of: removed(named, failing(resource.ReadInvalid)), state: verdict.InvalidRead},
 		"a read that failed":            {of: removed(named, failing(resource.Throttled)), state: verdict.ReadFailed},
+		"S79: work that is owed is not as recorded": {of: removed(named, rec(func(r *record.Record) { r.Follow = &record.Follow{} })),
+			state: verdict.DriftOwesWork},
 		"an unfinished update is named as a cause": {of: removed(named, there(read("Size", 9)),
 			rec(func(r *record.Record) { r.Pending = fakes.Params() })), state: verdict.DriftDiffers,
 			says: words.DriftHalfUpdated.With(), differs: []string{"Size"}},

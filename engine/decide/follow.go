@@ -162,7 +162,9 @@ func (s *Subject) noteWork(it *plan.Item) {
 	var w Work
 	reusesObject := it.TakesBack || it.ReturnsTo > 0
 	switch obs := s.objectToUpdate(); {
-	case !s.Wanted || !it.CanRun() || it.Action == action.Wait:
+	case !s.Wanted || !it.CanRun():
+	case it.Action == action.Wait:
+		s.noteWorkAfterWait(it)
 	case it.Action == action.Create, it.Action == action.Replace:
 		if !reusesObject {
 			w = s.WorkAfterCreate(it.Action == action.Replace)
@@ -170,6 +172,9 @@ func (s *Subject) noteWork(it *plan.Item) {
 	case obs != nil:
 		w = s.Work(obs, it.Fields)
 		it.Then = s.describeBeforeWrite(w, obs, it.Fields)
+		if s.owed() != nil && w.Next != nil && !w.Resumes {
+			s.requireConsentToStart(it, w.Next)
+		}
 		if edits := s.swapEdits(it); len(edits) > 0 && it.Action == action.Update { // Only the run can tell, so the plan shows the swap.
 			it.Then = append(it.Then, s.whyNotInPlace(edits))
 			w = s.WorkAfterCreate(true)
@@ -185,6 +190,20 @@ func (s *Subject) noteWork(it *plan.Item) {
 		s.goWithout(it, w.unmet)
 	}
 	s.orderAfterPolicy(it, w)
+}
+
+// noteWorkAfterWait says what follows an update that first waits for a late read. Only edits count, since other differences may be
+// that read's own.
+func (s *Subject) noteWorkAfterWait(it *plan.Item) {
+	obs := s.Look.Object()
+	if s.Finding != nil || obs == nil {
+		return
+	}
+	edits := lists.Filter(it.Fields, func(f diff.Field) bool { return f.Edited })
+	if w := s.Work(obs, edits); w.Next != nil && !w.Resumes {
+		it.Then = append(it.Then, thenDoes[w.Next.Kind].With(w.Next.Settings))
+		s.requireConsentToStart(it, w.Next)
+	}
 }
 
 // orderAfterPolicy lets an item wait for the resources that its policy names. That holds for any existing object, since a run may find

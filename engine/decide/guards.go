@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -43,10 +44,17 @@ func (s *Subject) concerns(u template.Unmet, it *plan.Item) bool {
 	case s.Record != nil && s.Record.Status == record.Creating: // The calls that complete a create are no update.
 		return false
 	}
-	triggers := func(f diff.Field) bool {
-		return f.Changes() && (u.Params == nil || slices.Contains(u.Params, f.Path.Top()))
+	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && u.ConcernsEdit(f.Path.Top()) })
+}
+
+// requireConsentToStart is requireGuardConsent for work that is about to start. If that is owed from an earlier run, no field differs
+// any more. But a second refresh starts machines just as the first did, and the consent was for one run.
+func (s *Subject) requireConsentToStart(it *plan.Item, work *resource.FollowUp) {
+	for _, u := range s.unmet {
+		if slices.ContainsFunc(work.Triggers, u.ConcernsEdit) && !s.concerns(u, it) {
+			s.goWithout(it, u.Why)
+		}
 	}
-	return u.OfEdits && slices.ContainsFunc(it.Fields, triggers)
 }
 
 // replacesUnguarded reports whether a replacement of the object would need that consent.

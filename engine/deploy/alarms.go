@@ -95,16 +95,18 @@ func (w *alarmWatch) begin(ctx context.Context) bool {
 	if len(stopping) == 0 {
 		return true
 	}
-	stop := &AlarmStop{Early: true}
-	why := words.Facts{stopping[0].why}
-	if slices.ContainsFunc(stopping, func(t trouble) bool { return !t.firing && !t.alarm.Lifted }) {
-		why = append(why, words.AlarmNeedsMending.With())
-	} else {
-		stop.Passable = lists.Map(stopping, func(t trouble) string { return t.alarm.Name })
-		why = append(why, words.AlarmBeforeStart.With())
-	}
-	w.fail(stop, why)
+	w.fail(earlyStop(stopping))
 	return false
+}
+
+// earlyStop says how troubles stop a deploy before its first write.
+func earlyStop(troubles []trouble) (*AlarmStop, words.Facts) {
+	stop := &AlarmStop{Early: true}
+	if i := slices.IndexFunc(troubles, func(t trouble) bool { return !t.firing && !t.alarm.Lifted }); i >= 0 {
+		return stop, words.Facts{troubles[i].why, words.AlarmNeedsMending.With()}
+	}
+	stop.Passable = lists.Map(troubles, func(t trouble) string { return t.alarm.Name })
+	return stop, words.Facts{troubles[0].why, words.AlarmBeforeStart.With()}
 }
 
 // check reads the alarms once, and reports whether the watch goes on.
@@ -169,7 +171,7 @@ func (w *alarmWatch) read(ctx context.Context) (troubles []trouble, answered boo
 			return troubles, true
 		case ctx.Err() != nil:
 		case isFinal:
-			return lists.Map(w.alarms, func(a plan.Alarm) trouble { return trouble{alarm: a, why: words.AlarmsUnread.With(err)} }), true
+			return unread(w.alarms, err), true
 		case w.sleepUntilInterrupt(ctx, crash.Scale(alarmInterval)):
 			continue
 		}

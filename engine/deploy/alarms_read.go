@@ -58,20 +58,31 @@ func readAlarms(ctx context.Context, cloud resource.Cloud, scope resource.Scope,
 	return troubles, nil
 }
 
-// FiringAlarms names the alarms of a plan that fire before its run, except those that the user has passed, and says why they do.
-// It leaves an alarm that is missing or cannot be read to the run's own watch.
-func FiringAlarms(ctx context.Context, cloud resource.Cloud, p *plan.Plan, passed []string) (names []string, why words.Facts) {
-	counted := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool { return !slices.Contains(passed, a.Name) })
+// unread returns the troubles of alarms that cannot be read.
+func unread(alarms []plan.Alarm, err error) []trouble {
+	return lists.Map(alarms, func(a plan.Alarm) trouble { return trouble{alarm: a, why: words.AlarmsUnread.With(err)} })
+}
+
+// ForeseeAlarmStop says how a plan's alarms would stop its run before the first write, or returns nil. passed are as in Request.
+// It leaves two things to the run's own watch: an alarm that a plan of the same deploy may bring, and a failed read that is no denial.
+func ForeseeAlarmStop(ctx context.Context, cloud resource.Cloud, p *plan.Plan, passed []string, together plan.Earlier) (*AlarmStop, words.Facts) {
+	isPassed := func(a plan.Alarm) bool { return slices.Contains(passed, a.Name) }
+	counted := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool { return !(a.Lifted && isPassed(a)) })
 	targets := lists.Map(counted, func(a plan.Alarm) alarmTarget {
-		if a.ID == "" {
-			return outsideTarget(a)
+		if a.ID != "" { // The plan brings its own alarm if that is missing.
+			return alarmTarget{alarm: a, name: p.Item(a.ID, 0).Physical, mayLack: true}
 		}
-		return alarmTarget{alarm: a, name: p.Item(a.ID, 0).Physical}
+		t := outsideTarget(a)
+		t.mayLack = together.MayBringAlarm(p.Stack.Scope, t.name)
+		return t
 	})
-	troubles, _ := readAlarms(ctx, cloud, p.Stack.Scope, targets)
-	for _, t := range lists.Filter(troubles, func(t trouble) bool { return t.firing }) {
-		names = append(names, t.alarm.Name)
-		why = append(why, t.why)
+	troubles, err := readAlarms(ctx, cloud, p.Stack.Scope, targets)
+	if resource.Is(err, resource.AccessDenied) {
+		troubles = unread(counted, err)
 	}
-	return names, why
+	troubles = lists.Filter(troubles, func(t trouble) bool { return !t.firing || !isPassed(t.alarm) })
+	if len(troubles) == 0 {
+		return nil, nil
+	}
+	return earlyStop(troubles)
 }

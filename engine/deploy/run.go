@@ -284,9 +284,9 @@ func (d *deployment) ownObstacle(t *task) ending {
 	case slices.Contains(t.lacking(it.Needs), plan.GrantOverwrite): // Only a plan asks for this one, so no round would miss it.
 		return d.leaveOut(it, t.lacking(it.Needs))
 	case it.Removal && d.unfinished != "":
-		return ends(event.Skipped, it.WhyHeld(d.unfinished))
+		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.unfinished))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
-		return ends(event.Skipped, it.WhyHeld(d.held[it]))
+		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.held[it]))
 	}
 	return d.keptForOther(it)
 }

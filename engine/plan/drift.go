@@ -16,7 +16,7 @@ import (
 // DriftStates returns all states in display order.
 func DriftStates() []verdict.Kind {
 	return []verdict.Kind{verdict.DriftUnfinished, verdict.Denied, verdict.InvalidRead, verdict.ReadFailed, verdict.DriftGone,
-		verdict.DriftAnother, verdict.DriftDiffers, verdict.DriftOutside, verdict.NotVisible, verdict.DriftNone}
+		verdict.DriftAnother, verdict.DriftDiffers, verdict.DriftOwesWork, verdict.DriftOutside, verdict.NotVisible, verdict.DriftNone}
 }
 
 // DriftItem is one record compared with its object.
@@ -60,6 +60,11 @@ type Drift struct {
 // Drifted reports whether any object differs from its record.
 func (d *Drift) Drifted() bool {
 	return slices.ContainsFunc(d.Items, func(it DriftItem) bool { return it.Drifted() })
+}
+
+// OwesWork reports whether a rollout has not succeeded. That is nobody's drift, but the stack is not as recorded either.
+func (d *Drift) OwesWork() bool {
+	return slices.ContainsFunc(d.Items, func(it DriftItem) bool { return it.State == verdict.DriftOwesWork })
 }
 
 // NoteCustom notes that custom resources were not compared, since nothing can read them.

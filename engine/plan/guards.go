@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
@@ -96,3 +97,12 @@ func (i *Item) PassesLifted() bool {
 
 // WhyForbidden explains a guard under never.
 func WhyForbidden(guard record.Guard) words.Fact { return words.Forbidden.With(guard.Key, guard.Value) }
+
+// MayBringAlarm reports whether one of the plans may create an alarm. Nobody knows what a custom resource's handler creates.
+func (e Earlier) MayBringAlarm(sc resource.Scope, name string) bool {
+	mayBring := func(it *Item) bool {
+		mayBeIt := resource.IsAlarm(it.Type) && (it.Physical == name || it.Physical == "")
+		return it.BringsNew() && (mayBeIt || resource.IsCustom(it.Type))
+	}
+	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack.Scope == sc && p.Any(mayBring) })
+}

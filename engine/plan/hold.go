@@ -156,11 +156,14 @@ func (p *Plan) SplitBy(approved func(*Item) bool) bool {
 func NoneChosen(*Item) bool { return false }
 
 // WhyHeld explains why an item waits for the resource that HeldBack names.
-func (i *Item) WhyHeld(by string) words.Fact {
+func (p *Plan) WhyHeld(i *Item, by string) words.Fact {
+	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {
 	case i.Removal:
 		return words.RunDeletesComeLast.With(by)
-	case slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by }):
+	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Forbidden() }):
+		return words.RunAwaitsGuarded.With(by)
+	case succeeds:
 		return words.RunAwaitsData.With(by)
 	case i.Serves == by:
 		return words.RunOnlyServes.With(by)

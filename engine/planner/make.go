@@ -197,6 +197,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if err := m.obeyNeverOfMoves(ctx, items); err != nil {
 		return nil, err
 	}
+	m.noteForbiddenMoves(items)
 	blockDependents(items)
 
 	// These only say how the items belong together.
@@ -246,6 +247,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteMoves(p)
 	m.noteGuards(p)
+	m.noteMissingAlarms(ctx, p)
 	m.search.addNotes(p)
 	m.noteLost(p)
 	noteGroups(p)

@@ -41,6 +41,21 @@ func (m *maker) obeyNeverOfMoves(ctx context.Context, items []plan.Item) error {
 	return nil
 }
 
+// noteForbiddenMoves tells both ends of a suggested move that it is no way around the guard which has blocked the removal.
+func (m *maker) noteForbiddenMoves(items []plan.Item) {
+	kept := map[record.Address]bool{}
+	for _, it := range lists.Where(items, (*plan.Item).Forbidden) {
+		if it.Removal && len(it.Never.Under(record.NeverDelete)) > 0 {
+			kept[m.address(it.ID)] = true
+		}
+	}
+	for i := range items {
+		if slices.ContainsFunc(items[i].LooksMoved, func(s plan.Suggestion) bool { return kept[s.Move.From] }) {
+			items[i].Also(words.MoveNeedsLift.With())
+		}
+	}
+}
+
 // guardsAroundMoves finds the guards of the stacks that the moves concern: by the names before the moves, and by those of the templates.
 func (m *maker) guardsAroundMoves(ctx context.Context) (before, after map[string]never, _ error) {
 	before = map[string]never{}

@@ -198,6 +198,32 @@ func (m *maker) noteWatch(p *plan.Plan) {
 	}
 }
 
+// noteMissingAlarms names the alarms that a plan adds to the guards, and that do not exist. A deploy without other changes would
+// store a typo unread.
+func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
+	reader, hasAlarms := m.env.Cloud.(resource.AlarmReader)
+	var added []string
+	for _, a := range p.Watch.Alarms {
+		name, _ := resource.AlarmName(a.Name)
+		isStored := slices.Contains(m.guards.stored, record.Guard{Key: record.GuardAlarms, Value: a.Name})
+		if a.ID == "" && !isStored && !m.env.Earlier.MayBringAlarm(m.stack.Scope, name) {
+			added = append(added, name)
+		}
+	}
+	if !hasAlarms || len(added) == 0 {
+		return
+	}
+	found, err := reader.Alarms(ctx, added)
+	if err != nil { // The deploy's own watch reports that.
+		return
+	}
+	for _, name := range added {
+		if !slices.ContainsFunc(found, func(a resource.Alarm) bool { return a.Name == name }) {
+			p.Note(words.AlarmFitsNothing.With(name, m.stack.Scope))
+		}
+	}
+}
+
 // ownAlarm returns the ID of the stack's alarm that an entry means: by the resource's name, or by the alarm's own name or ARN.
 // It is "" for an alarm from elsewhere.
 func (m *maker) ownAlarm(p *plan.Plan, table *names.Table, entry string) string {

@@ -12,6 +12,7 @@ var (
 	DriftImpossible  = define("drift.impossible", "AWS returned a value that is not possible. That is not drift.")
 	DriftChanged     = define("drift.changed", "%1 changed since the last deploy.")
 	DriftHalfUpdated = define("drift.half-updated", "An interrupted update may be the cause.")
+	DriftOwesWork    = define("drift.owes-work", "No run has finished %1, so two releases may be in service. A plan shows what is left to do.")
 	Moved            = define("drift.moved", "%1 was %2, is %3")
 	SecretMoved      = define("drift.secret-moved", "%1 (sensitive) has another value now")
 )

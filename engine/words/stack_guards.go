@@ -11,22 +11,28 @@ var (
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it all the same, add --ignore-protection.")
 	StillForbidden = defineRow("guard.still-forbidden", "its lifted guard",
 		"The guard %1: %2 is lifted in reclaim.yaml, but counts until a whole deploy has ended well.")
-	MoveForbidden     = define("guard.move-forbidden", "the move %1 counts as a delete. %2 Nothing was changed")
-	GuardIsNew        = define("guard.is-new", "%1 has a guard under %2 that this plan does not know")
-	PlanAgainForGuard = define("guard.plan-again", "%1. Nothing was changed; plan again")
-	GuardFitsNothing  = define("guard.fits-nothing", "%1: %2 in reclaim.yaml fits no resource, so it guards nothing")
-	LiftQuestion      = define("guard.lift-question", "Lift these guards?")
+	MoveForbidden       = define("guard.move-forbidden", "the move %1 counts as a delete. %2 Nothing was changed")
+	GuardIsNew          = define("guard.is-new", "%1 has a guard under %2 that this plan does not know")
+	PlanAgainForGuard   = define("guard.plan-again", "%1. Nothing was changed; plan again")
+	GuardFitsNothing    = define("guard.fits-nothing", "%1: %2 in reclaim.yaml fits no resource, so it guards nothing")
+	MoveNeedsLift       = define("guard.move-needs-lift", "A rename or a move counts as a delete, so it too needs never.delete lifted first.")
+	RunAwaitsGuarded    = define("guard.awaits-guarded", "It would take the place of %1, which a guard keeps")
+	GuardsFitNoStack    = define("guard.fit-no-stack", "warning: the guards of %1 in reclaim.yaml fit no stack of this app, so they guard nothing here")
+	GuardsMeantForStack = define("guard.meant-for-stack", "warning: the guards of %1 in reclaim.yaml fit no stack, so they guard nothing. Did you mean %2?")
+	LiftQuestion        = define("guard.lift-question", "Lift these guards?")
 )
 
 // The watch of a stack's alarms.
 var (
-	Watches      = define("alarm.watches", "The deploy fails if one of these alarms fires: %1")
-	WatchesAfter = define("alarm.watches-after", "The deploy fails if one of these alarms fires, until %2 after its last create or update: %1")
-	WatchOwed    = define("alarm.watch-owed", "Run %1 has not passed the watch of its alarms, so a deploy watches them again")
-	Watching     = define("alarm.watching", "watching %1")
+	Watches      = define("alarm.watches", "The deploy fails if one of these alarms fires: %1. --allow-unguarded passes one that fires already")
+	WatchesAfter = define("alarm.watches-after",
+		"The deploy fails if one of these alarms fires, until %2 after its last create or update: %1. --allow-unguarded passes one that fires already")
+	WatchOwed = define("alarm.watch-owed", "Run %1 has not passed the watch of its alarms, so a deploy watches them again")
+	Watching  = define("alarm.watching", "watching %1")
 
 	AlarmFires        = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")
+	AlarmFitsNothing  = define("alarm.fits-nothing", "alarms: %1 in reclaim.yaml fits no alarm in %2, so every deploy with changes fails")
 	AlarmsUnread      = define("alarm.unread", "The alarms cannot be read: %1.")
 	AlarmBeforeStart  = define("alarm.before-start", "The deploy did not begin. To deploy all the same, name it in --allow-unguarded.")
 	AlarmNeedsMending = define("alarm.needs-mending", "The deploy did not begin. Mend that, or correct the list under alarms in reclaim.yaml.")

@@ -23,7 +23,7 @@ reported again only when they change. What the template sets stays drift.
 
 Exits 3 if resources are uncertain, and 4 if one could not be read.` + inferredHelp + deployedAppHelp,
 	flags:    "detailed-exitcode all accept parallel context",
-	flagHelp: flagHelp{"detailed-exitcode": "exit 2 if there is drift"},
+	flagHelp: flagHelp{"detailed-exitcode": "exit 2 if there is drift or an unfinished rollout"},
 	anyArgs:  true,
 	run:      onStackOrApp(1, (*session).drift),
 }
@@ -53,7 +53,7 @@ func (s *session) drift(ctx context.Context, id record.StackID) error {
 			s.rep.shown(deploy.ExitBlocked, it.ID, message)
 		}
 	}
-	if s.opt.detailedExit && d.Drifted() {
+	if s.opt.detailedExit && (d.Drifted() || d.OwesWork()) {
 		s.rep.codes = []int{deploy.ExitChanges}
 	}
 	s.rep.result = driftJSON{d, orEmpty(next)}

@@ -44,7 +44,7 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 	return w.String()
 }
 
-var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn}
+var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn, verdict.DriftOwesWork: warn}
 
 func (w *page) drifted(it *plan.DriftItem, table *names.Table) {
 	if (it.State == verdict.DriftNone || it.State == verdict.DriftOutside) && !w.All {

@@ -277,7 +277,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 
 // whyWaits says why a ticked item would not be sent, and how to send it.
 func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
-	why := r.names.In(it.WhyHeld(wait.For).String())
+	why := r.names.In(r.plan.WhyHeld(it, wait.For).String())
 	if wait.LeftOut != wait.For {
 		why += " That waits for " + r.names.Of(wait.LeftOut) + "."
 	}

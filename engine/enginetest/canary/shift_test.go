@@ -132,6 +132,11 @@ func TestTheWeightsOfAFailedShiftAreRemoved(t *testing.T) {
 				failed := w.run(w.plan(w.release(2)), deploy.ExitError)
 				w.wantReason(failed, words.WorkFailed, "10% of the traffic is on version 2")
 				w.wantTraffic("1+")
+				drift, _, err := w.App.Drift(w.Context(), w.plan(w.first).Plan.Stack)
+				w.must(err)
+				if !drift.OwesWork() {
+					w.Errorf("a check for drift finds all as recorded: %+v", drift.Items)
+				}
 				next(w, failed)
 			}, noAutomaticRollback...)
 		})

@@ -24,7 +24,7 @@ var keys = settings.Table[Config]{
 	"tags":                {Take: (*Config).takeTags},
 	"parameter_overrides": {Take: (*Config).takeParameters},
 
-	"no_execute_changeset": {Named: true, Take: func(c *Config, v value.Value) error { return settings.Switch(&c.OnlyPlans, v) }},
+	"no_execute_changeset": {Take: func(c *Config, v value.Value) error { return settings.Switch(&c.OnlyPlans, v) }},
 	"signing_profiles":     {Named: true, Take: (*Config).takeSigned},
 	"kms_key_id":           {Named: true, Take: (*Config).takeEncryption},
 

@@ -74,6 +74,24 @@ func Read(path, env string) (*Config, error) {
 	if err != nil {
 		return nil, err
 	}
+	return readEnv(file, path, env)
+}
+
+// ReadAll returns the environments that can be read, by their names' order. It is for a file that is not used, and so may be broken.
+func ReadAll(path string) (all []*Config) {
+	file, err := decode(path)
+	if err != nil {
+		return nil
+	}
+	for _, env := range environments(file) {
+		if c, err := readEnv(file, path, env); err == nil {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func readEnv(file value.Value, path, env string) (_ *Config, err error) {
 	if file.Get(env).Kind() != value.Object {
 		return nil, NoEnvError{words.ConfigEnvMissing.With(path, env, cmp.Or(words.Some(environments(file), 10), "none"))}
 	}

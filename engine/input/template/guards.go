@@ -31,6 +31,11 @@ type Unmet struct {
 	at *node
 }
 
+// ConcernsEdit reports whether it concerns an update of a param.
+func (u Unmet) ConcernsEdit(param string) bool {
+	return u.OfEdits && (u.Params == nil || slices.Contains(u.Params, param))
+}
+
 // guardPolicy compiles a CreationPolicy or an UpdatePolicy. It returns nil if there is none.
 func (p *parser) guardPolicy(n *node) *node {
 	if n == nil || (n.op == opLiteral && n.tag == "" && n.kind == value.Null) {

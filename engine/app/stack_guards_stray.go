@@ -1,0 +1,60 @@
+package app
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An entry of reclaim.yaml without a template applies to the stack of its name, so under a wrong name it guards nothing. That is only a
+// warning, because the entry may be for another app, or for a stage that this run of the app does not have.
+
+// strayGuards returns the names of such entries that have guards, and fit neither one of the known stacks nor one in the store.
+func (a *App) strayGuards(ctx context.Context, known []string, use Use) []string {
+	file, _ := a.Project() // the plan reports its problems
+	return lists.Filter(lists.SortedKeys(file.AppStacks), func(name string) bool {
+		if len(file.AppStacks[name].Guards.Guards) == 0 || slices.Contains(known, name) {
+			return false
+		}
+		return use.Offline || len(a.named(ctx, name)) == 0
+	})
+}
+
+// strayGuardsOfApp warns of the guards that fit no stack of a CDK app.
+func (a *App) strayGuardsOfApp(ctx context.Context, all *assembly.Assembly, use Use) []words.Fact {
+	known := lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name })
+	return lists.Map(a.strayGuards(ctx, known, use), func(entry string) words.Fact { return whyStray(entry, meantStacks(entry, known)) })
+}
+
+// warnOfStrayGuards is for a stack that is named without its app. It warns only of the guards that seem to be meant for that stack.
+func (a *App) warnOfStrayGuards(ctx context.Context, id record.StackID) {
+	for _, entry := range a.strayGuards(ctx, []string{id.Name}, Use{}) {
+		last, _ := a.lastDeploy(ctx, id) // the plan reports an unreadable store
+		meant := meantStacks(entry, []string{id.Name})
+		if len(meant) > 0 && !slices.Contains(last.Basis.AppStacks, entry) {
+			a.notify(whyStray(entry, meant))
+		}
+	}
+}
+
+// meantStacks returns the stacks whose names are an entry's with a stage before it, or else the nearest one.
+func meantStacks(entry string, stacks []string) []string {
+	inStages := lists.Filter(stacks, func(name string) bool { return strings.HasSuffix(strings.ToLower(name), "-"+strings.ToLower(entry)) })
+	if near := template.Nearest(entry, stacks); len(inStages) == 0 && near != "" {
+		return []string{near}
+	}
+	return inStages
+}
+
+func whyStray(entry string, meant []string) words.Fact {
+	if len(meant) == 0 {
+		return words.GuardsFitNoStack.With(entry)
+	}
+	return words.GuardsMeantForStack.With(entry, strings.Join(meant, " or "))
+}
