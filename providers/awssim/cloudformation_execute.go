@@ -72,6 +72,8 @@ func (s *Server) startExecution(c *call, r *Resource, set map[string]any) {
 	r.Parts["RoleARN"] = cmp.Or(set["RoleARN"], r.Parts["RoleARN"])
 	r.Parts["Original"] = set["Original"]
 	r.Model["TemplateBody"] = set["Processed"]
+	delete(set, "Original") // Each save of the state would write them again.
+	delete(set, "Processed")
 	run := s.newStackRun(c, r, stackTemplate(r), asObject(set["Parameters"]))
 	r.Parts["Parameters"] = run.parameters
 	run.tell("", models.Text(set, "Type")+"_IN_PROGRESS", "User Initiated")

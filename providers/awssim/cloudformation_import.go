@@ -33,6 +33,9 @@ func (s *Server) planImport(c *call, stack *Resource, template map[string]any) (
 	if f := run.refuseBesideImport(identifiers); f != nil {
 		return nil, f
 	}
+	for name := range run.section("Parameters") { // One of an SSM type must exist even if nothing uses it.
+		run.reference(name)
+	}
 	p := &importPlan{identifiers: identifiers, changes: map[string]any{}}
 	for _, id := range sortedKeys(identifiers) {
 		typ := models.Text(asObject(run.section("Resources")[id]), "Type")

@@ -126,6 +126,8 @@ func TestAnImportIsRefused(t *testing.T) {
 		plain + roleToImport + "&Tags.member.1.Key=a&Tags.member.1.Value=b": "[Tags]",
 		plain + roleToImport + "&IncludeNestedStacks=true":                  "IncludeNestedStacks",
 		plain + roleToImport + "&Parameters.member.1.ParameterKey=Size":     "[Size]",
+		changeSetForm("shop", "IMPORT", retainedRole, `, "Parameters": {"V": {"Type": "AWS::SSM::Parameter::Value<String>", "Default": "/none"}}`) +
+			roleToImport: "unable to fetch",
 		role(""): "DeletionPolicy",
 		role(`, "DeletionPolicy": "Retain", "DependsOn": "Policy"`):                                        "unresolved",
 		role(`, "DeletionPolicy": "Retain", "Properties": {"RoleName": "other"}`):                          "does not match",

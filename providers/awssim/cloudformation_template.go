@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/big"
+	"net/netip"
 	"strings"
 
 	"reclaim/providers/awssim/models"
@@ -170,6 +172,10 @@ func (r *stackRun) function(name string, arg any) any {
 		}
 	case name == "Fn::GetAZs":
 		return []any{r.c.region + "a", r.c.region + "b", r.c.region + "c"}
+	case name == "Fn::Cidr" && len(list) == 3:
+		if ranges := splitRange(fmt.Sprint(list[0]), number(list[1]), number(list[2])); ranges != nil {
+			return ranges
+		}
 	case name == "Fn::Base64":
 		return base64.StdEncoding.EncodeToString([]byte(text))
 	case name == "Fn::ImportValue":
@@ -181,6 +187,25 @@ func (r *stackRun) function(name string, arg any) any {
 		}
 	}
 	return r.fail("the simulated cloud cannot evaluate %s of %v", name, arg)
+}
+
+// splitRange is Fn::Cidr. It returns nil unless the whole range has room for count parts with that many host bits.
+func splitRange(text string, count, hostBits int) (parts []any) {
+	const mostParts = 256
+	whole, err := netip.ParsePrefix(text)
+	if err != nil || count > mostParts || hostBits < 0 || hostBits > whole.Addr().BitLen()-whole.Bits() {
+		return nil
+	}
+	first := whole.Masked().Addr().AsSlice()
+	for i := range count {
+		offset := new(big.Int).Lsh(big.NewInt(int64(i)), uint(hostBits))
+		if offset.BitLen() > whole.Addr().BitLen()-whole.Bits() {
+			return nil
+		}
+		start, _ := netip.AddrFromSlice(offset.Add(offset, new(big.Int).SetBytes(first)).FillBytes(make([]byte, len(first)))) // it has the same length
+		parts = append(parts, netip.PrefixFrom(start, start.BitLen()-hostBits).String())
+	}
+	return parts
 }
 
 // substitute is Fn::Sub.

@@ -113,3 +113,23 @@ Outputs:
 		}
 	}
 }
+
+func TestStacksEvaluateFunctions(t *testing.T) {
+	_, at := newCloud(t, Config{})
+	for i, c := range []struct{ expression, shows string }{
+		{`!Select [2, !Cidr [10.20.0.0/16, 4, 8]]`, ">10.20.2.0/24<"},
+		{`!Select [1, !Cidr ["2001:db8::/56", 2, 64]]`, ">2001:db8:0:1::/64<"},
+		{`!Select [0, !Cidr [10.0.0.0/24, 3, 7]]`, "CREATE_FAILED"},
+		{`!Select [1, !Split [",", "a,b"]]`, ">b<"},
+		{`!Select [1, !GetAZs ""]`, ">eu-west-1b<"},
+		{`!Sub ["${Own}-${AWS::Partition}", {Own: !FindInMap [Sizes, dev, Queue]}]`, ">small-aws<"},
+		{`!Base64 hello`, ">aGVsbG8=<"},
+	} {
+		stack := fmt.Sprint("StackName=s", i)
+		template := "Mappings: {Sizes: {dev: {Queue: small}}}\nOutputs:\n  O:\n    Value: " + c.expression
+		say(t, at, step{service: "cloudformation", ask: "CreateStack", body: stack + "&TemplateBody=" + url.QueryEscape(template)})
+		if _, answer := say(t, at, step{service: "cloudformation", ask: "DescribeStacks", body: stack}); !strings.Contains(answer, c.shows) {
+			t.Errorf("%s: %s", c.expression, answer)
+		}
+	}
+}
