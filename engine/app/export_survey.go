@@ -1,9 +1,11 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -69,7 +71,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	for _, name := range v.lacking {
 		v.Block("", words.LeaveNoSecret.With(name), "--parameters", command.Secret(name))
 	}
-	if err := errors.Join(v.checkDeployed(ctx), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
+	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
@@ -190,6 +192,36 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
 			v.Block(it.ID, words.LeaveDiffers.With())
+		}
+	}
+	return nil
+}
+
+// checkSSMParameters refuses a parameter of an SSM type that names nothing. A deploy reads only those that it uses, but CloudFormation
+// reads all. For example, every CDK template has one for the bootstrap's version.
+func (v *exportSurvey) checkSSMParameters(ctx context.Context) error {
+	questions := map[string]resource.Lookup{}
+	for _, p := range v.source.template.Parameters() {
+		if p.FromSSM() && !p.NoEcho { // An obstacle must not show a secret.
+			name := cmp.Or(v.request.Parameters[p.Name], p.Default.Reveal())
+			questions[p.Name] = resource.Lookup{Kind: resource.LookupParameter, Name: name}
+		}
+	}
+	cloud, canAnswer := v.planEnv(v.workspace).Cloud.(resource.Answerer)
+	if len(questions) == 0 || !canAnswer {
+		return nil
+	}
+	answers, err := cloud.Answer(ctx, slices.Collect(maps.Values(questions)))
+	if err != nil {
+		return fmt.Errorf("read the SSM parameters of %s: %w", v.workspace.stack, err)
+	}
+	for _, name := range lists.SortedKeys(questions) {
+		switch q := questions[name]; {
+		case answers[q].Found():
+		case name == bootstrapParameter:
+			v.Block("", words.LeaveNoBootstrap.With())
+		default:
+			v.Block("", words.LeaveNoSSM.With(name, q.Name))
 		}
 	}
 	return nil

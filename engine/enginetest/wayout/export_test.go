@@ -205,6 +205,26 @@ Resources:
 	})
 }
 
+func TestAnUnusedSSMParameterMustExist(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deploy("web", `
+Parameters:
+  BootstrapVersion: {Type: "AWS::SSM::Parameter::Value<String>", Default: /version}
+  Size: {Type: "AWS::SSM::Parameter::Value<String>", Default: /version}
+Resources:
+  Logs: {Type: AWS::Logs::LogGroup}
+`, "Size=/size")
+		put := func(name string) {
+			w.must(w.Cloud.Do(awssim.Action{Op: "PutParameter", Params: map[string]any{"Name": name, "Type": "String", "Value": "30"}}))
+		}
+		w.wantObstacles(exportOf("web"), "leave.no-bootstrap", "leave.no-ssm")
+		put("/version")
+		w.wantObstacles(exportOf("web"), "leave.no-ssm")
+		put("/size")
+		w.ends(w.run(exportOf("web")), deploy.ExitDone)
+	})
+}
+
 func TestACustomResourceGetsASecondCreateAndNoDelete(t *testing.T) {
 	inWorld(t, func(w world) {
 		requests := make(chan string, 10)

@@ -37,7 +37,7 @@ func (g *Graph) AccountUse() AccountUse {
 	}
 	for b := range stacks {
 		visit(b.root)
-		uses.Parameters = uses.Parameters || slices.ContainsFunc(b.parameters, func(p *parameter) bool { return p.fromSSM() })
+		uses.Parameters = uses.Parameters || slices.ContainsFunc(b.parameters, func(p *parameter) bool { return p.FromSSM() })
 		for _, given := range b.params {
 			consider(given.Reveal())
 		}

@@ -179,7 +179,7 @@ func (b *binder) parameters() (out value.Map, missing []*parameter) {
 			continue
 		}
 		v := p.value(text)
-		if p.fromSSM() { // the text is the name in SSM, and the type applies to what is stored there
+		if p.FromSSM() { // the text is the name in SSM, and the type applies to what is stored there
 			v = value.Of(text)
 		}
 		b.params[p.Name] = v

@@ -145,7 +145,7 @@ func (e *evaluation) ref(n *node) result {
 // parameter gives a parameter's value; that of an SSM type is read from SSM under the name that was given.
 func (e *evaluation) parameter(n *node, v value.Value) result {
 	p := e.paramByName[n.text]
-	if !p.fromSSM() || v.Kind() != value.String {
+	if !p.FromSSM() || v.Kind() != value.String {
 		return result{v: v, at: n}
 	}
 	q := resource.Lookup{Kind: resource.LookupParameter, Name: v.Reveal()}

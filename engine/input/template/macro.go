@@ -137,7 +137,7 @@ func (p *parser) macroParameters(t *Template, x *Expansion, lenient bool) (late 
 			v = v.AsSensitive()
 		}
 		x.Parameters[d.Name] = v
-		x.Repeatable = x.Repeatable && !d.fromSSM()
+		x.Repeatable = x.Repeatable && !d.FromSSM()
 	}
 	return late
 }

@@ -36,17 +36,17 @@ func (e *evaluation) argument(n *node) result {
 	r := e.argumentText(p)
 	r.at = n
 	if r.v.Kind() == value.Unknown {
-		neededToPlan := (n.constant && !e.lenient) || p.fromSSM()
+		neededToPlan := (n.constant && !e.lenient) || p.FromSSM()
 		if neededToPlan && e.tooLate(n, p.Name, r.v) {
 			r.v = value.Wait()
 		}
-		if p.NoEcho || p.IsList() || p.fromSSM() { // the text is a secret, or not what Ref gives
+		if p.NoEcho || p.IsList() || p.FromSSM() { // the text is a secret, or not what Ref gives
 			r.v = r.v.WithoutParts()
 		}
 		return r
 	}
 	secret := r.v.Sensitive()
-	if p.fromSSM() {
+	if p.FromSSM() {
 		r = e.parameter(n, r.v)
 	} else {
 		r.v = p.value(r.v.Reveal())

@@ -35,12 +35,12 @@ func (p *Parameter) IsList() bool {
 
 const ssmValue = "AWS::SSM::Parameter::Value<"
 
-// fromSSM reports whether the value is the name of an SSM parameter that has the real one.
-func (p *Parameter) fromSSM() bool { return strings.HasPrefix(p.Type, ssmValue) }
+// FromSSM reports whether the value is the name of an SSM parameter that has the real one.
+func (p *Parameter) FromSSM() bool { return strings.HasPrefix(p.Type, ssmValue) }
 
 // valueType is the type of what Ref gives.
 func (p *Parameter) valueType() string {
-	if !p.fromSSM() {
+	if !p.FromSSM() {
 		return p.Type
 	}
 	return strings.TrimSuffix(strings.TrimPrefix(p.Type, ssmValue), ">")
@@ -206,7 +206,7 @@ func decimal(text string) (float64, bool) {
 // check returns what is wrong with a value, and the next step. It never quotes a NoEcho value.
 func (p *parameter) check(text string) (wrong, hint string) {
 	items := []string{text}
-	if !p.fromSSM() { // the constraints apply to the name
+	if !p.FromSSM() { // the constraints apply to the name
 		items = p.split(text)
 	}
 	for _, item := range items {

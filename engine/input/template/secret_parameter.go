@@ -43,7 +43,7 @@ func (b *bound) sensitiveNodes() map[*node]bool {
 
 // impliesSecret reports whether a parameter without NoEcho is used, and only in the hidden nodes.
 func (b *bound) impliesSecret(p *parameter, hidden map[*node]bool) bool {
-	if p.NoEcho || p.fromSSM() {
+	if p.NoEcho || p.FromSSM() {
 		return false
 	}
 	uses := func(n *node) bool { return n.op == opRef && n.text == p.Name && !n.constant }
