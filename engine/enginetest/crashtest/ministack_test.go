@@ -69,4 +69,9 @@ func TestOnMinistack(t *testing.T) {
 		}
 		w.exits(0, "plan", stack+".json", "--detailed-exitcode")
 	})
+	t.Run("an app comes in and goes out", func(t *testing.T) {
+		tr := newTrip(open(t))
+		tr.exits(0, tr.exportArgs()...)
+		tr.wantHandedOver()
+	})
 }
