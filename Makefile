@@ -132,7 +132,8 @@ crash:
 	$(GO) test -tags crash -vet=off -count=1 -timeout 25m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
 
 # Puts each template or CDK assembly of FOLDER through its whole life: deployed, killed in the middle, recovered, deployed to the end, updated,
-# destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION; SEED kills where an earlier run did.
+# exported to CloudFormation, imported, destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION.
+# SEED kills where an earlier run did.
 # On AWS it takes only stacks that have no price by the hour and no name of their own.
 CHEAP := $(addprefix testdata/stacks/,native/uploads.yaml typical/invoice-run.yaml typical/parcel-events.json typical/weather-api.json typical/web-api.yaml)
 stacks: CLOUD ?= sim

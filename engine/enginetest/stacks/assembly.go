@@ -80,15 +80,6 @@ func (l *cdkLife) args(verb string, more ...string) []string {
 	return slices.Concat([]string{verb, sourceDir}, assembly.Paths(l.stacks), more)
 }
 
-// must runs a command that has to exit with 0.
-func (l *cdkLife) must(ctx context.Context, args []string) (*answer, error) {
-	a, err := l.reclaim(ctx, args...)
-	if err == nil && a.Exit != 0 {
-		return a, a
-	}
-	return a, err
-}
-
 // refusal checks that a faulty assembly is refused by name and that nothing is sent. The life goes on with the sound stacks.
 func (l *cdkLife) refusal(ctx context.Context) error {
 	all, err := assembly.Read(filepath.Join(l.dir, sourceDir))

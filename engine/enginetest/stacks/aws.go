@@ -60,6 +60,7 @@ func (a *account) ask(files []string, in io.Reader, out io.Writer) error {
 		}
 		fmt.Fprintf(out, "  stack %s-%d from %s:\n    %s\n", a.prefix, i+1, filepath.Base(file), strings.Join(t.Types(), ", "))
 	}
+	fmt.Fprintln(out, "Each stack that can be exported also becomes a CloudFormation stack of that name for a while.")
 	fmt.Fprintf(out, "A function that runs leaves its log group, and local code leaves the bucket reclaim-assets-%s-%s.\n", a.id, a.region)
 	fmt.Fprintf(out, "Type %s to go on: ", scope)
 	typed, _ := bufio.NewReader(in).ReadString('\n') // no answer is not the scope either
@@ -85,9 +86,12 @@ func (l *life) tidyUp(ctx context.Context, broken bool) {
 		return
 	}
 	if broken && ctx.Err() == nil {
-		if err := errors.Join(l.recover(ctx), l.destroy(ctx)); err != nil {
+		if err := errors.Join(l.recover(ctx), l.bringHome(ctx), l.destroy(ctx)); err != nil {
 			l.notes = append(l.notes, "could not be destroyed: "+err.Error())
 		}
+	}
+	if l.away {
+		l.left = append(l.left, "perhaps CloudFormation's stack "+l.at.stack+", with its resources")
 	}
 	ctx = context.WithoutCancel(ctx)
 	if err := errors.Join(l.noteRecords(ctx), l.noteTagged(ctx)); err != nil {

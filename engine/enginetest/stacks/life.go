@@ -24,6 +24,7 @@ type life struct {
 	program  string
 	template string // its file's name
 	given    []string
+	secrets  []string // the part of given that the store does not keep
 	at       *place
 	log      io.Writer
 	dice     *rand.Rand
@@ -32,6 +33,7 @@ type life struct {
 	step  string // that is under way
 	stack string // as the program names it: orders@123456789012/eu-west-1
 	cut   *cut
+	away  bool // CloudFormation may have the stack
 }
 
 func (l *life) live(ctx context.Context) error {
@@ -52,6 +54,9 @@ func (l *life) live(ctx context.Context) error {
 		}
 		if v, ok := plausible(&p); ok {
 			l.given = append(l.given, "--parameters", p.Name+"="+v)
+			if p.NoEcho {
+				l.secrets = append(l.secrets, "--parameters", p.Name+"="+v)
+			}
 		}
 	}
 	l.cut = &cut{}
@@ -76,6 +81,8 @@ func (l *life) live(ctx context.Context) error {
 		step{"plan without changes", l.unchanged},
 		step{"update", l.update},
 		step{"plan after the update", l.unchanged},
+		step{"round trip", l.roundTrip},
+		l.restrict(l.with("policy")),
 		step{"destroy", l.destroy},
 	)
 }

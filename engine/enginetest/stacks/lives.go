@@ -33,6 +33,7 @@ type result struct {
 	updated   int      // resources that the update changed
 	killed    string   // where the deploy was: "CreateRole, executed and not answered"; "" where it ended before
 	asked     []string // uncertain creates that needed a user's decision
+	travelled bool     // to CloudFormation and back
 	step      string   // that broke, "" for none
 	why       string
 	notes     []string

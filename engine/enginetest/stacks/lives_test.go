@@ -65,8 +65,10 @@ func TestTheWayToARealAccountOnThisMachine(t *testing.T) {
 		says        []string
 		empty       bool // the cloud at the end
 	}{
-		{"all goes well", "123456789012/eu-west-1", nil, []string{"1 of 1 lived", ", answered", " 2 updated"}, true},
+		{"all goes well", "123456789012/eu-west-1", nil, []string{"1 of 1 lived", ", answered", " 2 updated", "1 went to CloudFormation"}, true},
 		{"another account", "999999999999/eu-west-1", nil, []string{"but calls go to 123456789012/eu-west-1"}, true},
+		{"the export rolls back", "123456789012/eu-west-1", &awssim.Fault{Operation: "ExecuteChangeSet", Kind: awssim.HalfMade, Skip: 1},
+			[]string{"BROKEN", exportStep}, true},
 		{"a delete is denied", "123456789012/eu-west-1", &awssim.Fault{Operation: "DeleteRole", Kind: awssim.Denied, Times: -1},
 			[]string{"BROKEN", traceName, "DeleteRole: 403", "left: AWS::IAM::Role", "to go on: reclaim status"}, false},
 	} {

@@ -1,5 +1,6 @@
 // Command stacks tests each template of a folder with the real program: plan, deploy, kill, recover, deploy, update, and destroy, with a plan
-// without changes after each deploy. Then it checks for leftovers. The simulated cloud allows only what "reclaim policy" prints.
+// without changes after each deploy. Before the destroy, a template's stack goes to CloudFormation and back, unless it has an obstacle.
+// Then it checks for leftovers. Except for that import, the simulated cloud allows only what "reclaim policy" prints.
 // A folder with CDK assemblies in or below it stands for those.
 //
 //	go run ./engine/enginetest/stacks [-cloud sim|ministack] [-seed N] FOLDER|FILE ...

@@ -32,11 +32,12 @@ type answer struct {
 			ID, Type, Action, Result, Reason, Detail, Physical string
 			Calls, Needs                                       []string
 		}
-		Records  []struct{ ID, Type, Physical, Status string }
-		Policy   json.RawMessage
-		Stacks   []answer                    // of an assembly
-		Lock     *struct{ Execution string } `json:"hold"`
-		Findings []struct {
+		Records   []struct{ ID, Type, Physical, Status string }
+		Obstacles []struct{ Message string } // of an export
+		Policy    json.RawMessage
+		Stacks    []answer                    // of an assembly
+		Lock      *struct{ Execution string } `json:"hold"`
+		Findings  []struct {
 			ID, Type, Row, Verdict, Summary string
 			Auto                            bool
 		}
@@ -123,6 +124,15 @@ func (l *life) reclaim(ctx context.Context, args ...string) (*answer, error) {
 		return nil, err
 	}
 	return c.wait()
+}
+
+// must runs a command that has to exit with 0.
+func (l *life) must(ctx context.Context, args []string) (*answer, error) {
+	a, err := l.reclaim(ctx, args...)
+	if err == nil && a.Exit != 0 {
+		return a, a
+	}
+	return a, err
 }
 
 func tail(text string) string { return text[max(0, len(text)-300):] }

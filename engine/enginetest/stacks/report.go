@@ -18,6 +18,7 @@ func report(w io.Writer, results []*result) (broken int) {
 	typical := 0
 	killed := 0
 	asked := 0
+	travelled := 0
 	classes := map[string][]string{}
 	for _, r := range results {
 		name := filepath.Base(r.file)
@@ -45,13 +46,16 @@ func report(w io.Writer, results []*result) (broken int) {
 		if r.killed != "" {
 			killed++
 		}
+		if r.travelled {
+			travelled++
+		}
 		if len(r.asked) > 0 {
 			asked++
 			fmt.Fprintf(w, "%8sonly a person could decide about %s: the call was lost without a trace\n", "", strings.Join(r.asked, ", "))
 		}
 	}
-	fmt.Fprintf(w, "\n%d of %d lived, %d of them with four types or more; %d were killed, %d of these asked a person\n",
-		lived, len(results), typical, killed, asked)
+	fmt.Fprintf(w, "\n%d of %d lived, %d of them with four types or more; %d were killed, %d of these asked a person; %d went to CloudFormation and back\n",
+		lived, len(results), typical, killed, asked, travelled)
 	reportClasses(w, classes)
 	return broken
 }
