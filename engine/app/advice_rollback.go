@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
-	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -59,7 +58,7 @@ func (a *App) leadsNowhere(ctx context.Context, c *Change, back command.Invocati
 	return a.getsNowhere(back, p)
 }
 
-// followedExporter returns the first stack of the deploy whose changed exports this one has set out to follow, or nil.
+// followedExporter returns the first stack of the deploy whose changed exports this one has yet to follow, or nil.
 // The store knows that also when the exporter has changed in an earlier try of the release.
 func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) {
 	if c.rollout == nil {
@@ -67,14 +66,11 @@ func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) 
 	}
 	importer := c.Plan.Stack
 	for _, s := range slices.Backward(c.rollout.Planned()) {
-		uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the importer's own rollback serves if the store cannot tell
-			return state.UsesOf(v, s.plannedStack())
+		behind, _ := read(ctx, a, func(v record.View) ([]record.StackID, error) { // the importer's own rollback serves if the store cannot tell
+			return planner.ImportersBehind(v, s.plannedStack())
 		})
-		isBehind := func(u state.Use) bool {
-			return u.By == importer && u.Of == s.plannedStack() && !u.IsWeak() && u.Standing == state.Ended
-		}
 		hasFollowed := func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }
-		if slices.ContainsFunc(uses, isBehind) || slices.ContainsFunc(s.Change.impacts, hasFollowed) {
+		if slices.Contains(behind, importer) || slices.ContainsFunc(s.Change.impacts, hasFollowed) {
 			exporter = s
 			importer = s.plannedStack()
 		}
@@ -82,19 +78,15 @@ func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) 
 	return exporter
 }
 
-// runThatTakesAlong returns the deploy with which an exporter, which may be nil, got its present template, if its rollback can run and
-// takes an importer back too.
+// runThatTakesAlong returns the deploy of an exporter, which may be nil, with which an importer's unfinished release began.
+// It is "" unless that deploy can be rolled back.
 func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer record.StackID) string {
 	if exporter == nil {
 		return ""
 	}
 	run, _ := read(ctx, a, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
-		runs, err := v.Executions(exporter.plannedStack())
-		if err != nil {
-			return "", err
-		}
-		run, err := planner.RunThatTakesAlong(v, exporter.plannedStack(), importer)
-		if !hasPresentSource(runs, run) {
+		run, err := planner.UnfinishedRelease(v, exporter.plannedStack(), importer)
+		if run == "" {
 			return "", err
 		}
 		strands, err := planner.StrandsImporter(v, exporter.plannedStack(), run)
@@ -104,14 +96,4 @@ func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer re
 		return run, nil
 	})
 	return run
-}
-
-// hasPresentSource reports whether a run is a stack's last deploy, or an earlier try of the same templates and parameters.
-func hasPresentSource(runs []record.Execution, run string) bool {
-	last := record.LastDeploy(runs)
-	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
-	if last == nil || i < 0 {
-		return false
-	}
-	return last.ID == run || (last.Basis.Source != "" && last.Basis.Source == runs[i].Basis.Source)
 }

@@ -150,6 +150,12 @@ func (a *App) openMoves(ctx context.Context, c *Change) []string {
 
 // addRestOfRollback finishes a rollback, by hand or automatic.
 func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e deploy.Ending, c *Change) {
+	isTakenAlong := c.Plan.Verb == plan.VerbRollback && c.rollout != nil && c.rollout.Steps[0].Change.Plan.Stack != c.Plan.Stack
+	if isTakenAlong { // Its own rollback would forget the other stacks.
+		p := a.prospectOfRollout(c.rollout)
+		advice.Join(a.adviseOn(ctx, p, p.inv))
+		return
+	}
 	left := remaining(e.Plan, &e.Outcome)
 	inv := a.invocationOf(left)
 	inv.Only = stillNamed(e.Run.Only, left)

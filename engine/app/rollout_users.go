@@ -41,6 +41,11 @@ func (r *Rollout) checkImporters() {
 	}
 }
 
+// IsRefused reports whether an importer keeps the whole rollout from starting, whatever is approved.
+func (r *Rollout) IsRefused() bool {
+	return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.lacksImporter() || s.Change.hasBlockedImporter() })
+}
+
 func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importerStays }
 
 // hasBlockedImporter reports whether a change would be refused because an importer has a resource that no approval lets follow.
@@ -56,6 +61,8 @@ func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 		importer := r.stepOf(i.Use)
 		goesBefore := slices.Contains(exporter.predecessors(), importer)
 		switch {
+		case importer.keepsImporting(i):
+			return words.ImporterStays.With(i.Lookup.Name, importer.Path, words.ImporterKeepsIt.With()).AsRefusal()
 		case !i.NeedsFollower() && !i.Breaks():
 			continue
 		case importer == nil, i.Breaks() && !goesBefore:
@@ -66,6 +73,12 @@ func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 		}
 	}
 	return nil
+}
+
+// keepsImporting reports whether a step, which may be nil, goes on using an object that an earlier deploy has left to be removed.
+func (s *Step) keepsImporting(i planner.Impact) bool {
+	isLeftOver := i.Removes && i.Standing == state.Ended && !i.IsWeak()
+	return isLeftOver && s != nil && s.Change != nil && i.IsAmong(s.Change.Plan.Basis.Answers)
 }
 
 // whyNotFollow says why an importer would still have the old value after its run. runs tells which of its changes are approved.
@@ -82,7 +95,11 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	}
 	for _, it := range lists.Where(p.Items, isChange) {
 		mayStay := it.Removal && p.Verb == plan.VerbRollback // Going back must not cost what the importer has created since.
-		if !runs(s, it) && !mayStay {
+		switch {
+		case runs(s, it), mayStay:
+		case it.Reason == verdict.NotRolledBack:
+			return words.ImporterStuck.With(p.Names().Typed(it.ID)), true
+		default:
 			return words.ImporterUnapproved.With(p.Names().Typed(it.ID)), true
 		}
 	}

@@ -201,6 +201,7 @@ func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *rec
 	t, err := d.oldVersionTask(it, old)
 	next := d.records.Current(it.ID)
 	kept := d.keptForOther(t.planned)
+	isRetained := state.Keeps(it.PolicyReplace) || state.Keeps(old.UpdateReplacePolicy)
 	switch waits := cmp.Or(d.journal.user(old.ID, old.Gen), d.failedDependency(t.planned)); {
 	case err != nil:
 		d.addResult(t.planned, t.end(failed(err)))
@@ -211,6 +212,8 @@ func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *rec
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
 	case d.unfinished != "":
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.unfinished))))
+	case kept.ended() && isRetained:
+		d.addResult(t.planned, t.end(ends(kept.result, words.RetainedAfterwards.With(kept.why))))
 	case kept.ended():
 		d.addResult(t.planned, t.end(kept))
 	default:

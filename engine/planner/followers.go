@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -66,6 +67,54 @@ func RunThatTakesAlong(v record.View, exporter, importer record.StackID) (string
 		}
 	}
 	return "", err
+}
+
+// ImportersBehind returns the stacks that still have a value which an exporter no longer offers.
+func ImportersBehind(v record.View, exporter record.StackID) (behind []record.StackID, _ error) {
+	uses, err := state.UsesOf(v, exporter)
+	for _, u := range uses {
+		isOutdated := u.Of == exporter && !u.IsWeak() && u.Standing == state.Ended
+		if isOutdated && !slices.Contains(behind, u.By) {
+			behind = append(behind, u.By)
+		}
+	}
+	return behind, err
+}
+
+// UnfinishedRelease is RunThatTakesAlong if the importer has completed no deploy since it set out to follow, or else "".
+// However often the app was tried since, that run's rollback is the way back to the last release that all of it had.
+func UnfinishedRelease(v record.View, exporter, importer record.StackID) (string, error) {
+	run, err := RunThatTakesAlong(v, exporter, importer)
+	if run == "" {
+		return "", err
+	}
+	together, err := RunsToRollBack(v, exporter, run)
+	if err != nil {
+		return "", err
+	}
+	theirs, err := v.Executions(importer)
+	began := slices.IndexFunc(theirs, func(e record.Execution) bool { return e.ID == together[importer] })
+	if err != nil || record.CompleteBefore(theirs, len(theirs)) >= began {
+		return "", err
+	}
+	return run, nil
+}
+
+// noteUnfinishedRelease points further back if the deploy that a rollback returns to has never reached all importers.
+func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		behind, err := ImportersBehind(v, m.stack)
+		for _, importer := range behind {
+			run, err := UnfinishedRelease(v, m.stack, importer)
+			if err != nil {
+				return err
+			}
+			if run != "" && !slices.Contains(p.Undone, run) {
+				noteOnce(p, words.BackToUnfinished.With(importer.Name, m.rollbackLine(run)))
+			}
+		}
+		return err
+	})
 }
 
 // refuseGoingBack names the rollback that takes an importer off an export: together with this stack, or else alone.

@@ -113,6 +113,9 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	p.RolledBackRun = way.Run
 	p.Undone = undone
 	m.noteWayBack(p)
+	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
+		return nil, err
+	}
 	return finish(p)
 }
 

@@ -7,6 +7,7 @@ var (
 	ImporterKeepsIt    = define("export.importer-keeps-it", "its template still imports it")
 	ImporterUnplanned  = define("export.importer-unplanned", "it has no plan yet")
 	ImporterUnselected = define("export.importer-unselected", "--only leaves out some of its changes")
+	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. Deploy the earlier templates of the whole app")
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
@@ -16,8 +17,11 @@ var (
 	ExportNeedsTemplates = define("export.needs-earlier-templates",
 		"stack %2 imports the export %1, whose earlier object is gone. Deploy the earlier templates of both")
 	ImportGoesBack = define("export.import-goes-back",
-		"the earlier deploy needs a value that stack %1 no longer exports. This takes both stacks back: %2")
-	ExportStaysGone = define("export.stays-gone",
+		"the earlier deploy needs a value that stack %1 no longer exports. This takes both stacks back, unless the old resource is deleted: %2")
+	BackToUnfinished = define("export.back-to-unfinished",
+		"this goes back only to a release that stack %1 has never completed. To go back before it: %2")
+	RetainedAfterwards = define("export.retained-afterwards", "%1 Then it is retained, not deleted.")
+	ExportStaysGone    = define("export.stays-gone",
 		"%1 cannot go back, so neither can the stacks that import it. %2 Deploy the earlier templates of the whole app")
 	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
 	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
@@ -33,6 +37,6 @@ var (
 	UsedByFormerStack = defineRow("export.former-stack-uses", "%1 still uses it",
 		"Stack %1 still uses it, as before the move between the two stacks. Deploy %1 first.")
 	RunAwaitsStacks = define("run.awaits-stacks", "until %1 has moved on")
-	RunIsLive       = define("run.is-live", "%1. The release is live. Left to delete: %2")
+	RunIsLive       = define("run.is-live", "%1. The release is live. Left to clean up: %2")
 	StacksBrought   = define("project.stacks-brought", "%1 is not deployed yet, and has what %2 imports, so it is included")
 )

@@ -177,6 +177,9 @@ func (r review) sends() string {
 
 // startedByYes leaves out the stacks that come after one whose creates and updates --yes would not finish.
 func (r review) startedByYes() (started []*describe.Stack) {
+	if r.Refused {
+		return nil
+	}
 	var unfinished []string
 	for i, s := range r.Stacks {
 		after := r.Plans[i].After

@@ -15,11 +15,12 @@ type Rollout struct {
 	OnlyOutputs map[string]bool // by path: no resource changes, but an output does
 	Deferred    []string        // stacks that can be planned only once the others are deployed
 	Failed      []string        // stacks that could not be planned
+	Refused     bool            // no stack would start, because an importer cannot follow
 }
 
 // RolloutOf describes a rollout with the given parts of its plans.
 func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
-	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}}
+	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused()}
 	for _, step := range r.Steps {
 		switch {
 		case step.Deferred:
