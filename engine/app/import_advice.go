@@ -109,7 +109,10 @@ func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []*Import)
 	ids := lists.Postorder(lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack }), func(id record.StackID) []record.StackID {
 		return lists.Map(a.trialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
 	})
-	if set.namesApp && set.isWhole && len(onTrial) == len(set.Stacks) && len(ids) == len(onTrial) {
+	isWholeApp := set.namesApp && set.isWhole
+	allAreOnTrial := len(onTrial) == len(set.Stacks)
+	hasOutsideImporter := len(ids) != len(onTrial)
+	if isWholeApp && allAreOnTrial && !hasOutsideImporter {
 		return a.Line(slices.Concat([]string{command.Destroy}, set.request.Targets, set.contextArgs())...)
 	}
 	return strings.Join(lists.Map(ids, func(id record.StackID) string { return a.Line(command.Destroy, a.ShortName(ctx, id)) }), " && ")

@@ -255,8 +255,10 @@ func (set *ImportSet) Open() []*Import {
 // IsRefused reports whether nothing may be recorded. An import that is to go all the way does not begin while a stack outside it
 // imports an export. The other reasons to stay let it record first, since that stores the guards which the user is about to lift.
 func (set *ImportSet) IsRefused() bool {
+	goesAllTheWay := !set.request.KeepStack && !set.request.DryRun
 	return slices.ContainsFunc(set.Stacks, func(im *Import) bool {
-		return im.Err != nil || (len(im.importers) > 0 && !set.request.KeepStack && !set.request.DryRun)
+		isHeldByImporter := goesAllTheWay && len(im.importers) > 0
+		return im.Err != nil || isHeldByImporter
 	})
 }
 

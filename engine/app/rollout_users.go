@@ -78,7 +78,8 @@ func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 // keepsImporting reports whether a step, which may be nil, goes on using an object that an earlier deploy has left to be removed.
 func (s *Step) keepsImporting(i planner.Impact) bool {
 	isLeftOver := i.Removes && i.Standing == state.Ended && !i.IsWeak()
-	return isLeftOver && s != nil && s.Change != nil && i.IsAmong(s.Change.Plan.Basis.Answers)
+	isPlanned := s != nil && s.Change != nil
+	return isLeftOver && isPlanned && i.IsAmong(s.Change.Plan.Basis.Answers)
 }
 
 // whyNotFollow says why an importer would still have the old value after its run. runs tells which of its changes are approved.

@@ -48,7 +48,9 @@ func (f *forecaster) withRereads(r *row, edits []edit) []edit {
 // oddsAgainstObject says whether today's params change one of the object's. What is known to be drift does not count.
 func (f *forecaster) oddsAgainstObject(r *row, name string, today value.Map) (most odds) {
 	live := f.live[r.ID]
-	if live == nil || live.Object == nil || r.Type != r.old.Type || !today[name].IsSet() {
+	wasRead := live != nil && live.Object != nil
+	isComparable := wasRead && r.Type == r.old.Type && today[name].IsSet()
+	if !isComparable {
 		return mayChange
 	}
 	in := diff.Input{Schema: r.schema, Desired: today, Recorded: f.sealer.SealMap(today), Observed: live.Object, Sealer: f.sealer}

@@ -193,7 +193,8 @@ func (r *stackRun) function(name string, arg any) any {
 func splitRange(text string, count, hostBits int) (parts []any) {
 	const mostParts = 256
 	whole, err := netip.ParsePrefix(text)
-	if err != nil || count > mostParts || hostBits < 0 || hostBits > whole.Addr().BitLen()-whole.Bits() {
+	partFits := hostBits >= 0 && hostBits <= whole.Addr().BitLen()-whole.Bits()
+	if err != nil || count > mostParts || !partFits {
 		return nil
 	}
 	first := whole.Masked().Addr().AsSlice()

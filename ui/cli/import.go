@@ -139,7 +139,8 @@ func (s *session) reportImport(set *app.ImportSet, results app.ImportResults, ad
 			r.Join(advice)
 		}
 	}
-	if s.opt.keepStack && len(results) > 0 && results.Succeeded() && len(advice.Next) > 0 {
+	trialHasBegun := s.opt.keepStack && len(results) > 0 && results.Succeeded()
+	if trialHasBegun && len(advice.Next) > 0 {
 		s.rep.text += s.page().Trial()
 	}
 	s.rep.text += s.page().Advice(advice)

@@ -81,7 +81,8 @@ func (s *Stack) NeverMade() bool { return s.Status == "ROLLBACK_COMPLETE" }
 func (s *Stack) Has(id string) bool {
 	status := s.Resources[id].Status
 	isUndone := strings.HasPrefix(status, "DELETE_") || strings.HasPrefix(status, "IMPORT_ROLLBACK_")
-	return status != "" && !isUndone && status != "IMPORT_FAILED" && status != "CREATE_FAILED"
+	neverJoined := status == "IMPORT_FAILED" || status == "CREATE_FAILED"
+	return status != "" && !isUndone && !neverJoined
 }
 
 // HasPoliciesOf reports whether the stack's template gives each resource the same two policies as another one.

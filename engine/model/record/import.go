@@ -21,7 +21,8 @@ func Imported(runs []Execution) []ImportedStack {
 			return e.Basis.Imported
 		}
 		destroyed := e.Verb == VerbDestroy && !e.Refused
-		if e.Verb == VerbImport || e.Verb == VerbForget || destroyed || e.HandsOver() {
+		mayHaveDropped := e.Verb == VerbForget || destroyed || e.HandsOver()
+		if e.Verb == VerbImport || mayHaveDropped {
 			break
 		}
 	}
