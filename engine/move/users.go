@@ -65,7 +65,8 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 			maps.Copy(unpaired, endsOf([]Match{m}))
 		}
 	}
-	for _, pairs := range [][]record.Move{f.matched(matches), f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()} {
+	f.addLeftOver(f.matched(matches), unpaired)
+	for _, pairs := range f.traces() {
 		f.addLeftOver(pairs, unpaired)
 	}
 	// Likeness may have given a new resource to another old one. What the users or the ID say of this one still holds.
@@ -83,24 +84,43 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	return f.found
 }
 
-// withRivals adds to each likeness the new resources that all the old one's users go to instead. Then only the user can choose (S67).
+// traces returns the pairs that users and IDs show, whatever the settings are. The strongest kind of evidence comes first.
+func (f *switchFinder) traces() [][]record.Move {
+	return [][]record.Move{f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()}
+}
+
+// tracedTo returns where the strongest evidence about a resource leads.
+func tracedTo(traces [][]record.Move, old record.Address) []record.Address {
+	for _, pairs := range traces {
+		its := lists.Filter(pairs, func(pair record.Move) bool { return pair.From == old })
+		if len(its) > 0 {
+			return lists.Map(its, func(pair record.Move) record.Address { return pair.To })
+		}
+	}
+	return nil
+}
+
+// withRivals adds to each likeness the new resources that the old one's users or ID go to instead. Then only the user can choose (S67).
 func withRivals(env Env, stacks []Stack, matches []Match) []Match {
-	isLikeness := func(m Match) bool { return m.Evidence == SameSettings && m.Certain() }
-	if !slices.ContainsFunc(matches, isLikeness) {
+	alike := lists.Where(matches, func(m *Match) bool { return m.Evidence == SameSettings })
+	if len(alike) == 0 {
 		return matches
 	}
 	f := &switchFinder{env: env, stacks: lists.Map(stacks, newUsedStack)}
-	byUsers := slices.Concat(f.bySameUser(), f.byUserElsewhere())
+	traces := f.traces()
 	matched := endsOf(matches)
-	for _, m := range lists.Where(matches, func(m *Match) bool { return isLikeness(*m) }) {
-		usersAgree := slices.Contains(byUsers, record.Move{From: m.Old[0], To: m.New[0]})
-		if usersAgree {
-			continue
-		}
-		for _, pair := range byUsers {
-			if pair.From == m.Old[0] && !matched[pair.To] {
-				m.New = append(m.New, pair.To)
-				matched[pair.To] = true
+	for _, m := range alike {
+		for _, old := range m.Old {
+			rivals := tracedTo(traces, old)
+			traceAgrees := slices.ContainsFunc(rivals, func(at record.Address) bool { return slices.Contains(m.New, at) })
+			if traceAgrees {
+				continue
+			}
+			for _, at := range rivals {
+				if !matched[at] && f.stack(at.Stack).isNew(at.ID) {
+					m.New = append(m.New, at)
+					matched[at] = true
+				}
 			}
 		}
 	}

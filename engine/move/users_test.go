@@ -354,3 +354,34 @@ func TestALookAlikeIsNotChosenIfTheUsersGoElsewhere(t *testing.T) {
 		})
 	}
 }
+
+// S67, S74
+func TestALookAlikeIsNotChosenIfTheResourceGoesToAnotherStack(t *testing.T) {
+	twin := retainedTable("Twin", "id", standard)
+	baskets := retainedTable("Baskets", "id", infrequent)
+	for name, c := range map[string]struct {
+		api, data []string
+		successor string
+	}{
+		"under its ID": {
+			[]string{twin, parameter("Other", "!Ref Twin")},
+			[]string{retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts")}, "Carts",
+		},
+		"behind an import": {
+			[]string{twin, parameter("Name", "!ImportValue table")},
+			[]string{baskets + "\nOutputs: {Table: {Value: !Ref Baskets, Export: {Name: table}}}"}, "Baskets",
+		},
+		"with its user": {[]string{twin}, []string{baskets, parameter("Name", "!Ref Baskets")}, "Baskets"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.release("Carts", "id", standard)
+				w.write("api", c.api...)
+				w.write("data", c.data...)
+				change := w.plan("data")
+				w.wantSuggested(change, "api:Carts=data:"+c.successor+"?")
+				w.wantItem(change, c.successor, action.Blocked, words.NotAMove)
+			})
+		})
+	}
+}
