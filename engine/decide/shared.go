@@ -208,7 +208,7 @@ func (s *Subject) undoesShare(obs *resource.Observation) bool {
 		return false
 	}
 	madeBySameRun := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
-	return madeBySameRun || len(s.Sharers()) > 0
+	return madeBySameRun || len(s.Sharers()) > 0 || s.returnsToList(obs.Params)
 }
 
 // noteSharing says with whom a create shares its object, or for whom a delete leaves it. A run decides that again, since the others may

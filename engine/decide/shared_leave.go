@@ -67,14 +67,18 @@ func (s *Subject) Keepers(m plan.Member) []record.Record {
 	return s.findInAnyStack(func(r *record.Record) bool { return !s.isOwn(r) && s.declaresMember(r, schema, m.Params) })
 }
 
-// withoutSharedMembers returns recorded params without the members that the template has dropped, but that a resource of their own has.
-// They are that resource's alone now, so no update removes them.
+// withoutSharedMembers returns recorded params without the members that the template has dropped, but that a resource of their own has
+// or is about to get. They are that resource's, so no update removes them.
 func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
 	for _, typ := range s.Provider.Schema().SharesWith {
 		schema := s.schemaOf(typ)
 		list := schema.MemberOf.Param
 		staysForOther := func(listed value.Value) bool {
-			return !s.listHas(s.Desired, schema, listed.Fields()) && len(s.Keepers(s.asMember(schema, listed))) > 0
+			if s.listHas(s.Desired, schema, listed.Fields()) {
+				return false
+			}
+			m := s.asMember(schema, listed)
+			return s.isHeldForHeir(m) || len(s.Keepers(m)) > 0
 		}
 		if members := recorded[list].Items(); slices.ContainsFunc(members, staysForOther) {
 			recorded = recorded.With(list, value.ListOf(slices.DeleteFunc(slices.Clone(members), staysForOther)...))
@@ -107,13 +111,18 @@ func (s *Subject) Stays(m plan.Member, itemsOf func(record.StackID) []plan.Item)
 
 // plansToLeave reports whether a record gives a member up in these items of its stack.
 func (s *Subject) plansToLeave(r *record.Record, m plan.Member, items []plan.Item) bool {
+	isIt := func(other plan.Member) bool { return s.isSameMember(m, other) }
+	return slices.ContainsFunc(items, func(it plan.Item) bool { return it.ID == r.ID && slices.ContainsFunc(it.Leaves, isIt) })
+}
+
+// isSameMember reports whether other, which may be of any type, is the member m of the same owner.
+func (s *Subject) isSameMember(m, other plan.Member) bool {
+	if other.Type != m.Type {
+		return false
+	}
 	schema := s.schemaOf(m.Type)
 	owner := schema.MemberOf.Owner
-	isIt := func(other plan.Member) bool {
-		sameList := other.Type == m.Type && other.Params.Text(owner) == m.Params.Text(owner)
-		return sameList && SameMember(schema, s.Sealer, other.Params, m.Params)
-	}
-	return slices.ContainsFunc(items, func(it plan.Item) bool { return it.ID == r.ID && slices.ContainsFunc(it.Leaves, isIt) })
+	return other.Params.Text(owner) == m.Params.Text(owner) && SameMember(schema, s.Sealer, other.Params, m.Params)
 }
 
 // Declaring returns params of the subject's type that declare only a member.

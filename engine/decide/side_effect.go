@@ -106,7 +106,8 @@ func (s *Subject) findHost(ctx context.Context, host *resource.Host) (hostState,
 	r, err := s.claimantOf(ctx, host.Object)
 	if r != nil {
 		declared := r.Stack == s.Stack && s.declares(r.ID, host)
-		return hostState{ours: true, isNew: s.createdByThisRun(r), declares: declared || hasItems(r.Params[host.Unless])}, nil
+		listed := hasItems(r.Params[host.Unless]) || hasItems(r.Pending[host.Unless])
+		return hostState{ours: true, isNew: s.createdByThisRun(r), declares: declared || listed}, nil
 	}
 	if err != nil || host.Within == nil {
 		return hostState{}, err

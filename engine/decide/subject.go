@@ -61,6 +61,8 @@ type Subject struct {
 
 	withheld []template.Withheld // the secrets that a stored source lacks; see keepDeployedSecrets
 
+	heldForHeirs []plan.Member // see HoldForHeirs
+
 	current bool            // Record is the current generation of its ID; see Shared.staysCurrent
 	retired []record.Record // generations that were replaced and are not removed yet
 }

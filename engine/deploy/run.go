@@ -146,6 +146,7 @@ type deployment struct {
 	results map[string]event.Result // by ID, without removals: those are tracked by their records
 	moved   map[string]bool         // IDs that got another object or other values, which the plan did not show
 	items   []ItemResult
+	holders []*decide.Subject // see awaitHeirs
 }
 
 func newDeployment(sh *activeRun, r Request) *deployment {
@@ -180,6 +181,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.emitBegan()
 	d.watching(ctx, func() { d.runNodes(ctx, d.changeNodes()) })
 	d.stopUnattendedWork(ctx)
+	d.leaveToHeirs(ctx)
 	d.unfinished = d.deletesWaitFor()
 	d.live = d.isLive()
 	d.awaitUsers(ctx)

@@ -177,3 +177,39 @@ func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
 	t.acted = true
 	return ends(event.Done, why)
 }
+
+// spareInherited returns an update without the removal of the members that other items of the plan ask for.
+func (t *task) spareInherited(s *decide.Subject, it *plan.Item) *plan.Item {
+	if t.deployment == nil {
+		return it
+	}
+	holds := s.HoldForHeirs(t.deployment.req.Plan.Items)
+	if !holds {
+		return it
+	}
+	return new(decide.Decide(s))
+}
+
+// awaitHeirs notes a finished update whose record has nothing pending but the members that it holds for their heirs.
+func (t *task) awaitHeirs(s *decide.Subject) {
+	d := t.deployment
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.holders = append(d.holders, s)
+}
+
+// leaveToHeirs takes the held members out of their lists' records. A run that has stopped leaves that to the next one, so that a rollback
+// can still drop an heir without closing its port.
+func (d *deployment) leaveToHeirs(ctx context.Context) {
+	if d.halt.draining() != "" {
+		return
+	}
+	for _, s := range d.holders {
+		rec := d.records.Current(s.ID)
+		if rec == nil || !s.HeirsHaveAll() {
+			continue
+		}
+		rec.Pending = nil
+		_ = d.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunInSync.With().String()) // A failure halts the run.
+	}
+}

@@ -25,6 +25,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if end := t.announceUnlisting(ctx, s); end != proceed {
 		return end
 	}
+	it = t.spareInherited(s, it)
 	rec := s.Record
 	u, err := t.prepareUpdate(ctx, s, it)
 	if err != nil {
@@ -135,6 +136,9 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
+	if rec.Pending != nil && len(u.Unmoved(diff.Lost)) == 0 {
+		t.awaitHeirs(s)
+	}
 	t.publish(s.Desired, output)
 	return ends(event.Done, note)
 }
@@ -151,7 +155,7 @@ func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
 	rec.Params = params
 	rec.Resolved = t.secretHashes(s.Desired, u.resolved, u.written, rec.Resolved)
 	if len(notApplied) == 0 { // Otherwise the write may still arrive, and what it adds is ours.
-		rec.Pending = nil
+		rec.Pending = s.PendingForHeirs(params)
 	}
 	if rec.Echo == nil || len(rec.Echo.Lacks) == 0 || u.After == nil {
 		rec.Filled = nil // The echo has taken its place, or the service may have filled in other values.

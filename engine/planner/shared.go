@@ -2,10 +2,12 @@ package planner
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // settleShared corrects what an item is said to take away, if another resource or list keeps that (S81). Of several stacks that give it
@@ -21,8 +23,11 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 		}
 		return m.env.Earlier.ItemsOf(stack)
 	}
+	var heirs []string
 	for _, member := range it.Leaves {
-		if !s.Stays(member, itemsOf) {
+		if heir := s.HeirOf(member, items); heir != "" {
+			heirs = append(heirs, heir)
+		} else if !s.Stays(member, itemsOf) {
 			continue
 		}
 		for _, keeper := range s.Keepers(member) {
@@ -35,5 +40,8 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 				it.Access[i].Effect = exposure.Same
 			}
 		}
+	}
+	if len(heirs) > 0 {
+		it.Also(words.StaysForHeirs.With(strings.Join(heirs, ", ")))
 	}
 }

@@ -16,6 +16,7 @@ var (
 	SharesWith      = define("network.shares-with", "%1 has the same one already, so they share it.")
 	GoesWithLast    = define("network.goes-with-last", "It stays for as long as another resource has it too: %1.")
 	OldGoesWithLast = define("network.old-goes-with-last", "%1 stays for as long as another resource has it too: %2.")
+	StaysForHeirs   = define("network.stays-for-heirs", "What moves from its list to %1 is not revoked, and stays in force.")
 	RunLeaves       = define("network.leaves", "about to leave what another stack has too")
 	RunShares       = define("network.shares", "shares it with %1")
 	RunLeftToThem   = define("network.left-to-them", "it stays for %1")
@@ -32,5 +33,7 @@ var (
 var (
 	InStackNameless = defineRow("network.in-stack", "in stack %3", "%1 belongs to %2 of stack %3. Change or remove one of the two resources.")
 	RemoveOrChange  = define("network.remove-or-change", "Remove it first, or change the template so that it asks for another.")
-	LeftApart       = defineRow("network.left-apart", "update not finished", "An update took it apart and did not finish. It is created again.")
+	CutsTraffic     = defineRow("network.cuts-traffic", "interrupts traffic",
+		"It is disconnected first, so no traffic passes until it and what depends on it are updated. If that fails, only a deploy connects it again.")
+	LeftApart = defineRow("network.left-apart", "update not finished", "An update took it apart and did not finish. It is created again.")
 )

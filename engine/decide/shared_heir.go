@@ -1,0 +1,86 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+)
+
+// A member can leave a list in the deploy that makes it a resource of its own, its heir. The heir depends on the list's owner, and so
+// runs after it. The owner therefore removes nothing, and keeps the member among its pending params until the heir has a record (S81).
+
+// HeirOf returns the ID of an item that asks for a member which only the subject's list has so far, or "".
+func (s *Subject) HeirOf(m plan.Member, items []plan.Item) string {
+	if m.Type == s.Record.Type || len(s.Keepers(m)) > 0 {
+		return ""
+	}
+	for i := range items {
+		it := &items[i]
+		mayInherit := it.Type == m.Type && !it.Removal && it.CanRun()
+		if mayInherit && s.isSameMember(m, askedFor(it)) {
+			return it.ID
+		}
+	}
+	return ""
+}
+
+// askedFor returns the member that an item is to have. A plan keeps the params only of a create, and the fields of any other item.
+func askedFor(it *plan.Item) plan.Member {
+	params := it.Desired
+	for _, f := range it.Fields {
+		if !f.Desired.IsNil() {
+			params = params.With(string(f.Path), f.Desired)
+		}
+	}
+	return plan.Member{Type: it.Type, Params: params}
+}
+
+// HoldForHeirs keeps an update from removing the members that have an heir among the items. It reports whether there are any.
+func (s *Subject) HoldForHeirs(items []plan.Item) bool {
+	s.heldForHeirs = slices.DeleteFunc(s.DroppedMembers(), func(m plan.Member) bool { return s.HeirOf(m, items) == "" })
+	return len(s.heldForHeirs) > 0
+}
+
+func (s *Subject) isHeldForHeir(m plan.Member) bool {
+	return slices.ContainsFunc(s.heldForHeirs, func(held plan.Member) bool { return s.isSameMember(m, held) })
+}
+
+// PendingForHeirs returns what stays pending after an update that has deployed params. It is nil if no member is held.
+func (s *Subject) PendingForHeirs(params value.Map) value.Map {
+	if len(s.heldForHeirs) == 0 {
+		return nil
+	}
+	for _, m := range s.heldForHeirs {
+		m.Params = m.Params.Without(s.schemaOf(m.Type).MemberOf.Owner)
+		params = state.JoinMembers(params, s.Declaring(m))
+	}
+	return params
+}
+
+// HeirsHaveAll reports whether each held member has another record by now.
+func (s *Subject) HeirsHaveAll() bool {
+	return !slices.ContainsFunc(s.heldForHeirs, func(m plan.Member) bool { return len(s.Keepers(m)) == 0 })
+}
+
+// returnsToList reports whether the template that is being planned lists an heir's member again. A run goes by the records instead,
+// since it updates the list before it removes anything.
+func (s *Subject) returnsToList(member value.Map) bool {
+	if s.run != nil {
+		return false
+	}
+	sh := s.shared
+	schema := s.recordedSchema()
+	owners := sh.records.Find(func(r *record.Record) bool {
+		return r.Physical == member.Text(schema.MemberOf.Owner) && s.templateHas(r.ID, schema.MemberOf.Type)
+	})
+	recorded := func(id, attribute string) (value.Value, bool) {
+		return RecordedFact(sh.env.Cloud, sh.records.Peek(id), attribute)
+	}
+	return slices.ContainsFunc(owners, func(r record.Record) bool {
+		params, _ := sh.graph.Resource(r.ID).Resolve(recorded) // That resource's own item reports an error.
+		return s.listHas(params, schema, member)
+	})
+}
