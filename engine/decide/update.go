@@ -60,6 +60,17 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	s.requireDataLossApproval(it, obs, write)
 }
 
+// noteReconnect warns of an update that leaves a gap. As in CloudFormation it needs no approval, so nothing else would point it out.
+func (s *Subject) noteReconnect(it *plan.Item) {
+	reconnects := func(f diff.Field) bool {
+		return slices.Contains(s.Provider.Schema().Reconnects, f.Path.Top()) && (f.Changes() || f.Verdict == diff.Unknown)
+	}
+	keepsObject := it.Action != action.Create && it.Action != action.Replace && !it.Removal
+	if keepsObject && it.CanRun() && slices.ContainsFunc(it.Fields, reconnects) {
+		it.Also(words.CutsTraffic.With())
+	}
+}
+
 // blockedEdits returns the edited fields that cannot be read. Passing over them would call the resource deployed (S30).
 func blockedEdits(fields []diff.Field) (paths []string) {
 	for _, f := range fields {

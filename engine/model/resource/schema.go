@@ -86,6 +86,8 @@ type Schema struct {
 	Natural []string
 	// Locators names params outside Key whose plain values it takes to find or delete the object, such as a route's destination.
 	Locators []string `json:"-"`
+	// Reconnects names the params whose update takes a link apart before it makes the new one, such as the gateway of an attachment.
+	Reconnects []string `json:"-"`
 	// Exclusive lists what else only one object can have, so that a successor must wait for it to be free.
 	Exclusive []Exclusive `json:",omitempty"`
 	// RefusesRepeat is set if the service refuses the same create a second time whatever its params are, because the provider names the

@@ -71,6 +71,8 @@ func plannedClass(it *plan.Item, changes []Change) Class {
 		return routineClass(it, changes)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
+	case slices.Contains(it.Needs, plan.GrantDeleteFirst): // A create that needs the place of a removed resource.
+		return Deletes
 	case slices.Contains(it.Needs, plan.GrantUnguarded):
 		return Unguarded
 	case slices.Contains(it.Needs, plan.GrantOverwrite):

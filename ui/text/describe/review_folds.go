@@ -43,7 +43,7 @@ func (e *Entry) standsAlone() bool {
 		return true
 	}
 	it := e.Item()
-	return hasForecastNews(it) || it.MayBeReplaced() || len(it.Then) > 0 || len(it.Unguarded) > 0 || len(sideEffects(it)) > 0
+	return hasForecastNews(it) || it.MayBeReplaced() || len(it.Unguarded) > 0 || reachesFurther(it)
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.

@@ -127,7 +127,7 @@ func mayBeFolded(e *Entry) bool {
 	it := e.Item()
 	mayDestroy := it.Loss != "" || it.MayBeReplaced()
 	switch {
-	case e.broad || mayDestroy || hasForecastNews(it) || e.Unreadable > 0 || len(it.Then) > 0:
+	case e.broad || mayDestroy || hasForecastNews(it) || e.Unreadable > 0 || reachesFurther(it):
 		return false
 	case e.Class == Blocked:
 		return it.Reason == verdict.DependencyBlocked && it.Intended() != action.Replace

@@ -35,6 +35,7 @@ func attachmentSchema(s *resource.Schema) {
 	s.Identity = resource.Named
 	s.Natural = []string{"VpcId", internetKind.param}
 	s.Locators = []string{internetKind.param, vpnKind.param}
+	s.Reconnects = []string{internetKind.param, vpnKind.param}
 	s.Param(internetKind.param).Mode = resource.Mutable
 	s.Param(vpnKind.param).Mode = resource.Mutable
 	s.Replaces = func(have, want value.Map) []value.Path {
