@@ -74,7 +74,8 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 		request.NameIsTyped = r.Stack != ""
 		request.Template = t.template
 		request.Origins = t.origins()
-		request.Given = template.Binding{Parameters: t.params.Values, Tags: t.tags(), Assets: a.offlineBinding(t).Assets}
+		offline := a.offlineBinding(t)
+		request.Given = template.Binding{Parameters: t.params.Values, Tags: t.tags(), Assets: offline.Assets, MayBeEmpty: offline.MayBeEmpty}
 	}
 	listed, err := a.listed(t.name)
 	if err != nil {

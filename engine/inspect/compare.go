@@ -2,12 +2,14 @@ package inspect
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -39,6 +41,21 @@ type Field struct {
 
 // IsDrift reports whether the read shows something else than what CloudFormation believes.
 func (f Field) IsDrift() bool { return f.notBefore || f.Added }
+
+// AgreesWith reports whether a field of a resource that was read would be no drift if the template had these params.
+// It never tells whether they have guessed a secret (S32).
+func (r *Resource) AgreesWith(params value.Map, drifted Field) bool {
+	param := drifted.Path.Top()
+	if r.Object == nil || r.sides.hides(param) || params[param].HasUnknown() {
+		return false
+	}
+	next := r.sides
+	next.before = params
+	isThere := func(f diff.Field) bool { return f.Path.Overlaps(drifted.Path) }
+	declared := lists.Filter(slices.Collect(maps.Values(next.fields(params, r.Object))), isThere)
+	mayDiffer := slices.ContainsFunc(declared, func(f diff.Field) bool { return f.Verdict != diff.Match })
+	return len(declared) > 0 && !mayDiffer && !slices.ContainsFunc(next.additions(r.Object), isThere)
+}
 
 // Gap is a setting that could not be compared.
 type Gap struct {

@@ -27,6 +27,7 @@ type Forecast struct {
 type Outlook struct {
 	Risks     []Risk      `json:"risks,omitempty"`
 	Fails     words.Facts `json:"fails,omitempty"`     // why the update would fail
+	MayFail   words.Facts `json:"mayFail,omitempty"`   // why it may fail, where only the deploy can tell
 	Unchecked words.Facts `json:"unchecked,omitempty"` // why only the two templates could be compared
 	Gone      bool        `json:"gone,omitempty"`      // the object no longer exists
 	Drift     []Drifted   `json:"drift,omitempty"`

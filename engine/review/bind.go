@@ -47,6 +47,7 @@ func (s *Stack) bindNew(ctx context.Context, earlier plan.Earlier) (*template.Gr
 	}
 	in := s.binding(t, &present)
 	in.MayLackParameters = s.proposal != nil
+	in.MayBeEmpty = given.MayBeEmpty || s.proposal != nil
 	in.Assets = given.Assets
 	for name, text := range given.Parameters {
 		in.Parameters[name] = text

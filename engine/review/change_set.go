@@ -64,6 +64,9 @@ func (f *forecaster) overrule(r *row) {
 		r.Act(action.Adopt, plan.GrantChange, words.ChangeSetImports.With())
 		return
 	case c.Action == "Add" && r.Action == action.Create, c.Action == "Remove" && r.Removal:
+	case c.Action == "Add" && f.reverts(r) && f.isGone(r.ID): // addDrift makes a create of it.
+	case c.Action == "SyncWithActual" && r.Action == action.Update: // The object has the edit already.
+		f.modify(r, c)
 	case listed:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ChangeSetOtherAction.With(c.Action))
 		if r.Action == action.Noop {
@@ -103,7 +106,10 @@ func (f *forecaster) modify(r *row, c cfn.Change) {
 		return
 	}
 	unsure := slices.Concat(r.Cause, r.MaybeReplace)
-	if r.Action != action.Update {
+	switch r.Action {
+	case action.Replace:
+		r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Count(len(r.edits), "setting")))
+	case action.Noop:
 		r.Act(action.Update, plan.GrantChange, words.ChangeSetLists.With(strings.Join(slices.Compact(slices.Clone(c.Scope)), ", ")))
 	}
 	r.Cause = nil

@@ -18,6 +18,15 @@ func (f *forecaster) isGone(id string) bool {
 	return f.live[id] != nil && f.live[id].State == inspect.Gone
 }
 
+// reverts reports whether the deploy puts a resource's drift back. A drift-aware change set does so only for what it would change.
+func (f *forecaster) reverts(r *row) bool {
+	if f.proposal == nil || !f.proposal.RevertsDrift {
+		return f.request.RevertDrift
+	}
+	c, listed := f.changes[r.ID]
+	return !f.isCovered(r.ID) || (listed && c.Action != "SyncWithActual")
+}
+
 // addDrift says what the update does to the resource's drift. That of a removed resource goes with it.
 func (f *forecaster) addDrift(r *row) {
 	live := f.live[r.ID]
@@ -31,12 +40,19 @@ func (f *forecaster) addDrift(r *row) {
 		return
 	}
 	r.Outlook.Gone = f.isGone(r.ID)
-	r.Outlook.Opened = live.Opened
 	for _, field := range lists.Filter(live.Fields, inspect.Field.IsDrift) {
+		if r.editsProperty(field.Path.Top()) && live.AgreesWith(r.next.Sketch(f.factsAfter), field) {
+			r.Also(words.ForecastHasAlready.With(field.Path))
+			continue
+		}
 		drifted := plan.Drifted{Path: field.Path, Template: f.sealer.Seal(field.Before), Now: f.sealer.Seal(field.Now), Fate: f.fateOf(r, field)}
 		r.Outlook.Drift = append(r.Outlook.Drift, drifted)
 	}
-	if f.request.RevertDrift && r.Outlook.HasDrift() {
+	if !r.Outlook.HasDrift() {
+		return
+	}
+	r.Outlook.Opened = live.Opened
+	if f.reverts(r) {
 		f.revert(r)
 	}
 	f.weighOverwrites(r, live)
@@ -47,7 +63,7 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 	if live.Object == nil || r.Action != action.Update {
 		return
 	}
-	if f.request.RevertDrift {
+	if f.reverts(r) {
 		r.Access = append(r.Access, live.Closed...)
 	}
 	wanted := f.paramsAfter(r)
@@ -66,9 +82,9 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 // fateOf does not know what an update does to a property that it does not edit. Each type's handler decides that.
 func (f *forecaster) fateOf(r *row, field inspect.Field) plan.DriftFate {
 	editsProperties := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
-	editsIt := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty && e.name == field.Path.Top() })
+	editsIt := r.editsProperty(field.Path.Top())
 	switch {
-	case f.request.RevertDrift, r.Action == action.Replace:
+	case f.reverts(r), r.Action == action.Replace:
 		return plan.DriftOverwritten
 	case editsIt && !field.Added: // A handler may remove only those members of a list that the old template had.
 		return plan.DriftOverwritten

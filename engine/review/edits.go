@@ -203,6 +203,10 @@ func (e edit) getsSecret() bool {
 
 func (e edit) isChange() bool { return e.own || e.reread || len(e.follows) > 0 }
 
+func (r *row) editsProperty(name string) bool {
+	return slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty && e.name == name })
+}
+
 // update gives an existing resource its edits, and the action that they call for.
 func (f *forecaster) update(r *row, edits []edit) {
 	r.Fields = lists.Map(edits, f.field)

@@ -77,7 +77,7 @@ func TestTheTemplatesAreComparedAsCloudFormationDoes(t *testing.T) {
 		"what only Reclaim would replace may be replaced": {
 			[]string{logs("Logs", "/shop", 7)},
 			[]string{strings.Replace(logs("Logs", "/shop", 7), `"Retention`, `"LogGroupClass": "INFREQUENT_ACCESS", "Retention`, 1)},
-			[]string{"Logs update? [loss delete]"},
+			[]string{"Logs update? [failure loss delete]"},
 		},
 		"a handler decides, and its users may change": {
 			[]string{custom(1), parameter("P", att("Hook", "N"))}, []string{custom(2), parameter("P", att("Hook", "N"))},

@@ -67,22 +67,23 @@ func doubt(name, typ string, why words.Fact) plan.Item {
 
 // checkPolicy goes by the guards that the stack policy stands for.
 func (f *forecaster) checkPolicy(r *row, denied record.Guards) {
-	denies := func(key record.GuardKey) bool { return slices.Contains(denied, record.Guard{Key: key, Value: r.ID}) }
 	switch {
-	case r.Removal && denies(record.NeverDelete):
+	case r.Removal && r.isDenied(denied, record.NeverDelete):
 		r.fail(words.FailsPolicy.With("Update:Delete"))
-	case r.Action == action.Replace && denies(record.NeverReplace):
+	case r.Action == action.Replace && r.isDenied(denied, record.NeverReplace):
 		r.fail(words.FailsPolicy.With("Update:Replace"))
-	case r.Action == action.Update && denies(record.NeverUpdate):
+	case r.Action == action.Update && r.isDenied(denied, record.NeverUpdate):
 		r.fail(words.FailsPolicy.With("Update:Modify"))
-	case r.MayBeReplaced() && denies(record.NeverReplace):
-		r.Also(words.ForecastMayBeDenied.With())
 	}
+}
+
+func (r *row) isDenied(denied record.Guards, key record.GuardKey) bool {
+	return slices.Contains(denied, record.Guard{Key: key, Value: r.ID})
 }
 
 // checkGone finds a change that needs an object which no longer exists: its own, or one of which it uses an attribute.
 func (f *forecaster) checkGone(r *row) {
-	if r.next == nil || f.request.RevertDrift {
+	if r.next == nil || f.reverts(r) {
 		return
 	}
 	editsProperties := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
@@ -134,6 +135,8 @@ func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Fact {
 		declaresIt := other != r && other.old != nil && other.sharedAddress(textsOf(f.paramsBefore(other)), textsOf(f.paramsAfter(r))) != ""
 		switch {
 		case !declaresIt && !f.goesBy(id, occupant):
+		case other == r && !r.editsProperty(r.schema.Name.Param):
+			return words.FailsFixedName.With(r.fixedName())
 		case other == r:
 			return words.FailsOwnName.With(r.fixedName())
 		case other.Removal:

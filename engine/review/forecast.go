@@ -72,6 +72,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	f.compareTags()
 	f.findExposedParameters()
 	f.findProblems(rows)
+	f.findDoubts(rows)
 	f.leaving = map[string]bool{}
 	for _, r := range rows {
 		f.leaving[r.ID] = r.Action == action.Delete || r.Action == action.Replace || r.floats

@@ -256,17 +256,16 @@ func (f *forecaster) addUpdateLosses(r *row) {
 	if r.mayLoseData() {
 		r.Also(words.ForecastMayLose.With(r.schema.Data))
 	}
-	if r.MayBeReplaced() && r.keepsName() && !f.env.Stacks.Replacing(r.Type).DeleteFirst {
-		r.Also(words.ForecastMayFail.With())
-	}
-	if r.MayBeReplaced() && !resource.IsCustom(r.Type) {
+	if r.mayBeReplacedByAWS() {
 		r.Also(words.ForecastMayBeInPlace.With(r.Type, r.ID))
 	}
 }
 
-// mayLoseData is false for a custom resource: every edit of one is its handler's to judge, so a gate would stop most releases.
+// mayBeReplacedByAWS is false for a custom resource: every edit of one is its handler's to judge, so a gate would stop most releases.
+func (r *row) mayBeReplacedByAWS() bool { return r.MayBeReplaced() && !resource.IsCustom(r.Type) }
+
 func (r *row) mayLoseData() bool {
-	return r.MayBeReplaced() && !resource.IsCustom(r.Type) && r.holdsData() && !r.schema.Revision
+	return r.mayBeReplacedByAWS() && r.holdsData() && !r.schema.Revision
 }
 
 // pairRemovals finds the new resource that takes the place of a removed one: the next revision, or the same under another ID.

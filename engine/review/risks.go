@@ -9,11 +9,11 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // findAccess applies the types' rules to the two templates. Both name a resource by its ID, so a replacement alone changes no access.
@@ -109,6 +109,9 @@ func (f *forecaster) weigh(r *row) {
 	o := r.Outlook
 	losesData := r.LeavesData || slices.Contains(r.Needs, plan.GrantDataLoss)
 	if o.WouldFail() { // The update would be rolled back before it deletes anything. The risk stays, for when the failure is mended.
+		if r.Loss != "" && slices.Contains(r.Needs, plan.GrantDataLoss) && !r.LeavesData {
+			r.Also(words.ForecastLosesLater.With(r.Loss))
+		}
 		r.Lose()
 		r.LeavesData = false
 		r.OldFate = ""
@@ -117,11 +120,10 @@ func (f *forecaster) weigh(r *row) {
 	unchecked := len(o.Unchecked) > 0
 	mayDestroy := unchecked && !r.isNewToStack() && r.Action != action.Retain
 	destroys := (r.Action == action.Delete || r.Action == action.Replace) && !r.Superseded
-	mayBeReplaced := r.MayBeReplaced() && !resource.IsCustom(r.Type)
 	has := map[plan.Risk]bool{
-		plan.RiskFailure: o.WouldFail() || (unchecked && !r.Removal),
+		plan.RiskFailure: o.WouldFail() || len(o.MayFail) > 0 || (unchecked && !r.Removal),
 		plan.RiskLoss:    losesData || r.mayLoseData() || mayDestroy,
-		plan.RiskDelete:  destroys || mayBeReplaced || mayDestroy,
+		plan.RiskDelete:  destroys || r.mayBeReplacedByAWS() || mayDestroy,
 		plan.RiskAccess:  r.OpensAccess() || unchecked,
 		plan.RiskDrift:   o.HasDrift() || (!r.Removal && f.isUnreadable(r.ID)),
 	}

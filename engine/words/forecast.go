@@ -41,6 +41,15 @@ var (
 	FailsLacksValue = defineRow("fails.lacks-value", "%1", "It uses a value from outside the template, but %1.")
 )
 
+// Why CloudFormation may refuse an update.
+var (
+	ForecastMayFail     = defineRow("forecast.may-fail", "FAILS if replaced", "If it is replaced, the update fails, because its name is fixed.")
+	ForecastMayBeDenied = defineRow("forecast.may-be-denied", "FAILS if replaced", "If it is replaced, the update fails, because the stack policy denies that.")
+	ForecastTagsGone    = defineRow("forecast.tags-gone", "tagging it may FAIL", "The stack's new tags update it too. That may fail, because it is gone.")
+	ForecastTagsDenied  = defineRow("forecast.tags-denied", "tagging it may FAIL",
+		"The stack's new tags update it too. That may fail, because the stack policy denies Update:Modify on it.")
+)
+
 // Why a change was not checked.
 var (
 	ForecastUnknownType  = defineRow("forecast.unknown-type", "not checked", "Reclaim does not know the type %1, so only the two templates were compared.")
@@ -71,8 +80,8 @@ var (
 		"CloudFormation's reference of %1 says which edits replace it. If this one does not, --allow %2 excuses it.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay", "The NoEcho value that you give may be the deployed one, which CloudFormation hides.")
 	ForecastEchoes        = define("forecast.echoes", "CloudFormation will show its value to all who may describe the stack.")
-	ForecastMayFail       = define("forecast.may-fail", "If it is replaced, the update fails, because its name is fixed.")
-	ForecastMayBeDenied   = define("forecast.may-be-denied", "If it is replaced, the update fails, because the stack policy denies that.")
+	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
+	ForecastHasAlready    = define("forecast.has-already", "Somebody has given it the new %1 already.")
 	ForecastRetained      = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
 	ForecastOldRetained   = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
 	ForecastLeftBehind    = defineRow("forecast.left-behind", "will be left behind",

@@ -165,19 +165,25 @@ type markdown struct {
 
 func (m *markdown) linef(format string, a ...any) { fmt.Fprintf(&m.b, format+"\n", a...) }
 
-// markdownCounts summarizes the plan, dangers first.
-func markdownCounts(r review) string {
-	var counts []string
+// dangerCounts counts the rows that can hurt most.
+func dangerCounts(r review) (counts []string) {
+	if r.IsForecast() {
+		return r.VerdictCounts()
+	}
 	for _, s := range r.Sections {
 		switch s.Class {
-		case describe.WouldFail:
-			counts = append(counts, strong(fmt.Sprint(s.Count, " would fail")))
 		case describe.LosesData:
-			counts = append(counts, strong(words.Plural(s.Count, "loses", "lose")+" data"))
+			counts = append(counts, words.Plural(s.Count, "loses", "lose")+" data")
 		case describe.OpensAccess:
-			counts = append(counts, strong(words.Plural(s.Count, "opens", "open")+" access"))
+			counts = append(counts, words.Plural(s.Count, "opens", "open")+" access")
 		}
 	}
+	return counts
+}
+
+// markdownCounts summarizes the plan, dangers first.
+func markdownCounts(r review) string {
+	counts := lists.Map(dangerCounts(r), strong)
 	actions := countActions(r.Review, func(a action.Kind, count string) string {
 		if a == action.Noop {
 			return count

@@ -19,7 +19,7 @@ var refusedByAll = []words.Code{
 // failsAnyDeploy are the problems that no limit of Reclaim's causes.
 var failsAnyDeploy = []words.Code{
 	words.RuleBroken, words.NoSuchMapping, words.UnknownMapping, words.NoSuchItem, words.LeftOutByCondition, words.ExportTwice,
-	words.UnknownParameter, words.NoValue, words.BadValue, words.NestedNoOutput,
+	words.UnknownParameter, words.NoValue, words.BadValue, words.NestedNoOutput, words.NoResources,
 }
 
 // StopsCloudFormation reports whether a deploy of CloudFormation's surely fails for the problem too.

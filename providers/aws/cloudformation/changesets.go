@@ -88,15 +88,16 @@ var inPlace = map[string][]string{
 func (c *Client) describeChangeSet(ctx context.Context, request map[string]any) (cfn.ChangeSet, error) {
 	changes, page, err := c.list(ctx, "DescribeChangeSet", "Changes", request)
 	set := cfn.ChangeSet{
-		Status:     page.Text("Status"),
-		Reason:     page.Text("StatusReason"),
-		ID:         page.Text("ChangeSetId"),
-		Stack:      page.Text("StackName"),
-		Obsolete:   page.Text("ExecutionStatus") == "OBSOLETE",
-		Available:  page.Text("ExecutionStatus") == "AVAILABLE",
-		Executing:  page.Text("ExecutionStatus") == "EXECUTE_IN_PROGRESS",
-		Parameters: pairs(page["Parameters"], "ParameterKey", "ParameterValue"),
-		Resolved:   pairs(page["Parameters"], "ParameterKey", "ResolvedValue"),
+		Status:       page.Text("Status"),
+		Reason:       page.Text("StatusReason"),
+		ID:           page.Text("ChangeSetId"),
+		Stack:        page.Text("StackName"),
+		Obsolete:     page.Text("ExecutionStatus") == "OBSOLETE",
+		RevertsDrift: page.Text("DeploymentMode") == "REVERT_DRIFT",
+		Available:    page.Text("ExecutionStatus") == "AVAILABLE",
+		Executing:    page.Text("ExecutionStatus") == "EXECUTE_IN_PROGRESS",
+		Parameters:   pairs(page["Parameters"], "ParameterKey", "ParameterValue"),
+		Resolved:     pairs(page["Parameters"], "ParameterKey", "ResolvedValue"),
 	}
 	if err != nil || set.Pending() {
 		return set, err

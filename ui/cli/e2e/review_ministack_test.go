@@ -88,6 +88,11 @@ func TestAForecastComesTrueOnMinistack(t *testing.T) {
 			deploy(s, of(queue("Jobs", "")))
 			s.refuses(of(queue("Jobs", `"DelaySeconds": {"Fn::ImportValue": "nowhere"}`)), words.FailsLacksValue)
 		},
+		"rule": func(s cfnStack) {
+			deploy(s, of(queue("Jobs", "")))
+			const unmet = `{"Rules": {"Never": {"Assertions": [{"Assert": {"Fn::Equals": ["a", "b"]}}]}}, `
+			s.refuses(unmet+of(queue("Jobs", `"DelaySeconds": 1`))[1:], words.FailsTemplate)
+		},
 		"status": func(s cfnStack) {
 			s.send("create-stack", s.template(`"FailOn": "Create"`), "")
 			s.reaches(s.name, "ROLLBACK_COMPLETE")

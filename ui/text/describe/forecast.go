@@ -54,12 +54,17 @@ func (r *Review) remarks() (entries []*Entry) {
 }
 
 // Verdict counts what a forecast has found: "1 would fail, 1 opens access".
-func (r *Review) Verdict() string {
-	var counts []string
+func (r *Review) Verdict() string { return strings.Join(r.VerdictCounts(), ", ") }
+
+// VerdictCounts are the parts of the verdict, failures first.
+func (r *Review) VerdictCounts() (counts []string) {
+	if doubted := r.Resources(mayFail); len(doubted) > 0 {
+		counts = append(counts, strconv.Itoa(len(doubted))+" may fail")
+	}
 	for _, s := range r.Sections {
 		switch s.Class {
 		case WouldFail:
-			counts = append(counts, strconv.Itoa(s.Count)+" would fail")
+			counts = slices.Insert(counts, 0, strconv.Itoa(s.Count)+" would fail")
 		case LosesData:
 			counts = append(counts, lossCount(s))
 		case OpensAccess:
@@ -70,8 +75,10 @@ func (r *Review) Verdict() string {
 			counts = append(counts, words.Plural(s.Count, "keeps its", "keep their")+" drift")
 		}
 	}
-	return strings.Join(counts, ", ")
+	return counts
 }
+
+func mayFail(it *plan.Item) bool { return it.Outlook != nil && len(it.Outlook.MayFail) > 0 }
 
 func lossCount(s Section) string {
 	if slices.ContainsFunc(s.Entries, func(e *Entry) bool { return e.Item().Loss != "" }) {
@@ -94,6 +101,8 @@ func forecastClass(it *plan.Item, usual Class) Class {
 		return min(usual, Deletes)
 	case o.HasDrift() && it.Action == action.Noop:
 		return DriftStays
+	case mayFail(it):
+		return min(usual, NotChecked)
 	case o.HasDrift() && slices.ContainsFunc(o.Drift, func(d plan.Drifted) bool { return d.Fate != plan.DriftStays }):
 		return min(usual, UndoesDrift)
 	}
@@ -102,7 +111,7 @@ func forecastClass(it *plan.Item, usual Class) Class {
 
 // hasForecastNews reports whether an item has more to say than a plan's would.
 func hasForecastNews(it *plan.Item) bool {
-	return it.Outlook != nil && (it.Outlook.WouldFail() || it.Outlook.HasDrift() || len(it.Outlook.Unchecked) > 0)
+	return it.Outlook != nil && (it.Outlook.WouldFail() || mayFail(it) || it.Outlook.HasDrift() || len(it.Outlook.Unchecked) > 0)
 }
 
 // forecastRow puts a failure before what a row says of the change, and the drift after it.
@@ -117,7 +126,7 @@ func forecastRow(it *plan.Item, change string) string {
 	if change == o.Unchecked.Row() || change == it.Detail {
 		change = ""
 	}
-	return words.Join("; ", o.Fails.Row(), change, o.Unchecked.Row(), forecastDriftRow(it))
+	return words.Join("; ", o.Fails.Row(), o.MayFail.Row(), change, o.Unchecked.Row(), forecastDriftRow(it))
 }
 
 var driftFates = map[plan.DriftFate]string{
@@ -158,12 +167,12 @@ func DriftChange(path value.Path, template, now value.Value) Change {
 	return ChangeOf(&diff.Field{Path: path, Verdict: diff.Changed, Recorded: template, Desired: now})
 }
 
-// forecastSentences say why an update would fail, or what was not checked.
+// forecastSentences say why an update would or may fail, or what was not checked.
 func forecastSentences(it *plan.Item) []string {
 	if it.Outlook == nil {
 		return nil
 	}
-	return []string{it.Outlook.Fails.String(), it.Outlook.Unchecked.String()}
+	return []string{it.Outlook.Fails.String(), it.Outlook.MayFail.String(), it.Outlook.Unchecked.String()}
 }
 
 // A DriftPart is an item's drift of one fate.
