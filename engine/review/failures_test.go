@@ -6,7 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/inspect"
 	"reclaim/engine/plan"
+	"reclaim/engine/review"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -42,6 +46,7 @@ func TestEachCauseOfAFailureIsForeseen(t *testing.T) {
 		words.FailsNameTaken: {one, resources(jobs(""), logs("Logs", "/theirs", 7)), "Logs", func(w *world) {
 			w.do("CreateLogGroup", "logGroupName", "/theirs")
 		}},
+		words.FailsNameInUse: {resources(logs("Logs", "/shop", 7)), resources(logs("Logs", "/new", 7), logs("Audit", "/shop", 7)), "Audit", nil},
 		words.FailsNameHeld:  {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},
 		words.FailsGoneNamed: {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", deleteJobs},
 		words.FailsGone: {resources(queue("Jobs", "")), resources(queue("Jobs", `"DelaySeconds": 1`)), "Jobs", func(w *world) {
@@ -127,6 +132,37 @@ func TestADeleteThatWouldFailLeavesItsResourceBehind(t *testing.T) {
 		p := w.forecast(resources(jobs("")))
 		w.rows(p, "Role delete [delete]")
 		w.says(p, "Role", words.ForecastLeftBehind)
+	})
+}
+
+// deletingFirst is a CloudFormation that deletes every type before it replaces it.
+type deletingFirst struct{ cfn.Reader }
+
+func (d deletingFirst) Replacing(typ string) cfn.Replacing {
+	rules := d.Reader.Replacing(typ)
+	rules.DeleteFirst = true
+	return rules
+}
+
+func TestABlockedDeleteFailsIfItComesFirst(t *testing.T) {
+	protected := func(key string) string { return resources(table("Carts", key, `"DeletionProtectionEnabled": true,`)) }
+	inWorld(t, func(w *world) {
+		w.build(protected("id"))
+		a := rig.NewApp(w.dir, w.cloud)
+		defer a.Close()
+		env, err := a.Inspector(w.Context())
+		w.must(err)
+		env.Stacks = deletingFirst{env.Stacks}
+		next, err := inspect.Parse("shop", []byte(protected("pk")))
+		w.must(err)
+		stack, err := review.Open(w.Context(), env, review.Request{Stack: "shop", Template: next})
+		w.must(err)
+		_, err = stack.Forecast(w.Context(), nil, nil) // This tells Compare what would be deleted.
+		w.must(err)
+		w.must(stack.Compare(w.Context()))
+		p, err := stack.Forecast(w.Context(), nil, nil)
+		w.must(err)
+		w.says(p, "Carts", words.FailsBlocked)
 	})
 }
 
