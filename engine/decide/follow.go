@@ -181,8 +181,8 @@ func (s *Subject) noteWork(it *plan.Item) {
 		}
 	}
 	if w.Next != nil && !w.Resumes {
-		it.Then = append(it.Then, thenDoes[w.Next.Kind].With(w.Next.Settings))
-		if w.Next.Call != "" {
+		announceWork(it, w.Next)
+		if it.StartsWork {
 			it.Calls = append(it.Calls, w.Next.Call)
 		}
 	}
@@ -190,6 +190,12 @@ func (s *Subject) noteWork(it *plan.Item) {
 		s.goWithout(it, w.unmet)
 	}
 	s.orderAfterPolicy(it, w)
+}
+
+// announceWork puts new work into an item.
+func announceWork(it *plan.Item, work *resource.FollowUp) {
+	it.Then = append(it.Then, thenDoes[work.Kind].With(work.Settings))
+	it.StartsWork = work.Call != ""
 }
 
 // noteWorkAfterWait says what follows an update that first waits for a late read. Only edits count, since other differences may be
@@ -201,7 +207,7 @@ func (s *Subject) noteWorkAfterWait(it *plan.Item) {
 	}
 	edits := lists.Filter(it.Fields, func(f diff.Field) bool { return f.Edited })
 	if w := s.Work(obs, edits); w.Next != nil && !w.Resumes {
-		it.Then = append(it.Then, thenDoes[w.Next.Kind].With(w.Next.Settings))
+		announceWork(it, w.Next)
 		s.requireConsentToStart(it, w.Next)
 	}
 }

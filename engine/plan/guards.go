@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -76,16 +77,14 @@ func (p *Plan) LoosensGuards() bool {
 // Forbidden reports whether one of the stack's guards blocks the item.
 func (i *Item) Forbidden() bool { return i.Action == action.Blocked && i.Reason == verdict.Forbidden }
 
-// Writes reports whether the item changes an existing object in place, and not only its record.
+// Writes reports whether the item changes an existing object in place, and not only its record. Work that an earlier write has left
+// owed does so too, although no field differs any more.
 func (i *Item) Writes() bool {
-	inPlace := i.Action == action.Update || i.Action == action.Adopt
-	if !inPlace {
-		return false
-	}
-	for j := range i.Fields {
-		if i.Fields[j].Changes() {
-			return true
-		}
+	switch i.Action {
+	case action.Update, action.Adopt:
+		return i.StartsWork || slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Changes() })
+	case action.Wait: // Only edits count, since other differences may be the late read's own.
+		return i.StartsWork || slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Edited && f.Changes() })
 	}
 	return false
 }

@@ -83,6 +83,8 @@ type Item struct {
 
 	// Then says what the service does around the item's write, such as a shift of traffic. The run waits for all of it.
 	Then words.Facts `json:"then,omitempty"`
+	// StartsWork is set if some of that takes a changing call. A run decides afresh, so a saved plan does without it.
+	StartsWork bool `json:"-"`
 
 	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
 	Follows []string `json:"follows,omitempty"`
@@ -202,6 +204,7 @@ func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	i.SideEffects = nil
 	i.Unguarded = nil
 	i.Then = nil
+	i.StartsWork = false
 	i.Explain(why...)
 }
 
