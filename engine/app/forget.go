@@ -64,6 +64,9 @@ func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, 
 	stack := r.Stack.String()
 	switch {
 	case len(found) == 1:
+		if err := a.checkMayForget(ctx, found[0], state.Records); err != nil {
+			return nil, err
+		}
 		found[0].Names = table
 		found[0].request.Why = cmp.Or(r.Why, "no reason given")
 		return found[0], a.CheckUnlocked(ctx, r.Stack)

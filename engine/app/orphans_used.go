@@ -3,7 +3,6 @@ package app
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -37,10 +36,7 @@ func (a *App) guardsOfOrphan(ctx context.Context, o *recovery.Orphan) (record.Gu
 	given, listErr := a.listedGuards(o.Stack)
 	runs, runsErr := a.runs(ctx, o.Stack)
 	found, err := a.Records(ctx, o.Stack)
-	key := record.NeverDelete
-	if slices.ContainsFunc(found.Records, func(r record.Record) bool { return r.ID == o.ID && r.Gen != o.Gen }) {
-		key = record.NeverReplace
-	}
+	key := guardOfRemoval(found.Records, o.ID, o.Gen)
 	guards := record.StoredGuards(runs).And(given.Guards...).Under(key)
 	return guards.Fitting(record.Names(found.Records))(o.ID, o.Type), cmp.Or(listErr, runsErr, err)
 }

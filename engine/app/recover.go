@@ -77,6 +77,11 @@ func (a *App) Recover(ctx context.Context, r deploy.RecoverRequest, ctl Control)
 	if err := a.limitOlderCopy(ctx, w, &r); err != nil {
 		return Result{}, err
 	}
+	for _, d := range r.Decide {
+		if err := a.checkMayDecide(ctx, d); err != nil {
+			return Result{}, err
+		}
+	}
 	a.cleanUpMacros(ctx, w)
 	r.Parallel = a.Parallel
 	for _, d := range r.Decide {

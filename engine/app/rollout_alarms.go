@@ -1,29 +1,44 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // A stack reads its alarms before its own first write. In an app that is too late, since the stacks before it have changed by then (S80).
 
-// heldByAlarm returns how a stack ends if its alarms would stop it, or nil. No stack has begun yet.
-func (a *App) heldByAlarm(ctx context.Context, p *Proposal, part *Part) *Result {
+// foreseeAlarmStop says how a stack's alarms would stop its run before the first write, or returns nil.
+func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.AlarmStop, words.Facts) {
 	plans := lists.Map(p.Parts, func(other *Part) *plan.Plan { return other.Plan })
 	stop, why := deploy.ForeseeAlarmStop(ctx, part.Change.workspace.cloud, part.Change.Plan, part.alarms, plans)
+	fires := stop != nil && len(stop.Passable) > 0
+	if !fires && slices.ContainsFunc(p.steps, func(s *Step) bool { return s.Deferred }) { // A stack without a plan may bring the alarm.
+		return nil, nil
+	}
+	return stop, why
+}
+
+// heldByAlarm returns how a stack ends if its alarms would stop it, or nil. No stack has begun yet.
+func (a *App) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl Control) *Result {
+	stop, why := p.foreseeAlarmStop(ctx, part)
 	if stop == nil {
 		return nil
 	}
-	fires := len(stop.Passable) > 0
-	if fires && part.Plan.Watch.Owed != "" { // Only its own run can stop the rollouts that the earlier one has left running.
-		return nil
-	}
-	if !fires && slices.ContainsFunc(p.steps, func(s *Step) bool { return s.Deferred }) { // A stack without a plan may bring the alarm.
-		return nil
+	summary := []string{why.String()}
+	for _, other := range p.Parts {
+		ends, err := a.stopAlarmedWork(ctx, p, other, ctl)
+		summary = append(summary, ends...)
+		if err != nil {
+			summary = append(summary, words.RolloutsNotStopped.With(other.Plan.Stack.Name, err).String())
+		}
 	}
 	ending := deploy.Ending{AlarmStop: stop}
 	at := &attempt{change: part.Change, part: part.Plan, only: part.only, grants: plan.GrantsOf(part.approvals), passedAlarms: part.alarms}
@@ -31,15 +46,46 @@ func (a *App) heldByAlarm(ctx context.Context, p *Proposal, part *Part) *Result 
 		Items:   []deploy.ItemResult{},
 		Exit:    deploy.ExitError,
 		Exits:   []int{deploy.ExitError},
-		Summary: why.String(),
+		Summary: words.Join(" ", summary...),
 		Advice:  a.adviseOnEarlyAlarm(ctx, ending, at),
 	}}
 }
 
-// readsAlarmsFirst reports whether a stack has alarms and changes, and others must not change unless it can start: those that it waits
+// stopAlarmedWork stops the rollouts that an earlier deploy has left running in a stack, if the stack's alarms fail the watch that it owes.
+// Its own run would do that, but no stack of a held app runs. It returns how each rollout has ended.
+func (a *App) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl Control) (ends []string, _ error) {
+	if part.Plan.Watch.Owed == "" {
+		return nil, nil
+	}
+	found, err := a.Records(ctx, part.Plan.Stack)
+	working := lists.Filter(found.Records, func(r record.Record) bool {
+		return r.Follow.Started() && r.Current() && part.Plan.Item(r.ID, 0) != nil
+	})
+	if len(working) == 0 || err != nil {
+		return nil, err
+	}
+	stop, why := p.foreseeAlarmStop(ctx, part)
+	if stop == nil {
+		return nil, nil
+	}
+	request := deploy.StopRequest{Stack: part.Plan.Stack, Why: why[0], Parallel: a.Parallel}
+	for _, r := range working {
+		a.notify(words.WorkStopping.With(decide.NameOfJob(r.Follow.Job)))
+		request.IDs = append(request.IDs, r.ID)
+	}
+	result, err := execute(ctx, a, part.Change.workspace, ctl, deploy.StopWork, request)
+	for _, it := range result.Items {
+		if it.Reason != "" {
+			ends = append(ends, plan.Qualified(part.Step.Path, cmp.Or(it.Name, it.ID))+": "+it.Reason)
+		}
+	}
+	return ends, err
+}
+
+// readsAlarmsFirst reports whether a stack's run watches alarms, and others must not change unless it can start: those that it waits
 // for, or under all or nothing any.
 func (p *Proposal) readsAlarmsFirst(part *Part) bool {
-	isWatched := len(part.Plan.Watch.Alarms) > 0 && part.Plan.HasChanges()
+	isWatched := len(part.Plan.Watch.Alarms) > 0 && (part.Plan.HasChanges() || part.Plan.Watch.Owed != "")
 	goesWithOthers := p.whole && len(p.Parts) > 1
 	return isWatched && (part.followsChanges() || goesWithOthers)
 }

@@ -58,7 +58,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		runs[part.Step].Part = part
 	}
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
-		if held := a.heldByAlarm(ctx, p, part); held != nil {
+		if held := a.heldByAlarm(ctx, p, part, Control{Stop: h.Stop}); held != nil {
 			runs[part.Step].Result = held
 			h.report(runs[part.Step])
 			return p.Rollout.rest(without(p.steps, part.Step)), nil

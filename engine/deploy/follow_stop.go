@@ -3,6 +3,7 @@ package deploy
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"reclaim/engine/decide"
@@ -11,6 +12,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
+	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
 
@@ -125,4 +127,31 @@ func (t *task) reportWork(ctx context.Context, rec *record.Record) ending {
 	report := words.WorkLeftOpen.With(status)
 	t.phase("follow", report.String(), time.Time{})
 	return ends(event.Done, report)
+}
+
+// A StopRequest names the resources whose started work must stop.
+type StopRequest struct {
+	Stack    record.StackID
+	IDs      []string
+	Why      error
+	Parallel int
+}
+
+// StopWork stops work that an earlier run has left running, for a deploy that cannot begin. It needs no plan, so history lists it as
+// a recovery. It returns an error only if the run did not start.
+func StopWork(ctx context.Context, env Env, r StopRequest) (Outcome, error) {
+	lock, err := env.Store.Acquire(ctx, env.newLock(r.Stack, RecoverVerb))
+	if err != nil {
+		return Outcome{}, err
+	}
+	ctx = trace.WithRun(ctx, lock.Execution)
+	sh, err := begin(ctx, env, lock, nil, r.Parallel)
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
+	sh.halt.cancelWork(r.Why)
+	working := sh.records.Find(func(rec *record.Record) bool {
+		return rec.Follow.Started() && rec.Current() && slices.Contains(r.IDs, rec.ID)
+	})
+	return (&recoveryRun{activeRun: sh}).run(ctx, working), nil
 }

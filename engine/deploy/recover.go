@@ -48,7 +48,8 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
-	return (&recoveryRun{activeRun: sh, req: r, items: moves}).run(ctx), nil
+	c := &recoveryRun{activeRun: sh, req: r, items: moves}
+	return c.run(ctx, c.inDoubt()), nil
 }
 
 // recoveryRun is one run of recover.
@@ -60,9 +61,8 @@ type recoveryRun struct {
 	items []ItemResult
 }
 
-func (c *recoveryRun) run(ctx context.Context) Outcome {
+func (c *recoveryRun) run(ctx context.Context, records []record.Record) Outcome {
 	defer c.watchDrain(ctx)()
-	records := c.inDoubt()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
 	began := event.Began{Stack: c.stack, Verb: RecoverVerb, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
 	var nodes []schedule.Node
@@ -146,6 +146,9 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	}
 	t.provider = p
 	t.gen = rec.Gen
+	if rec.Follow.Started() && c.halt.workCancelled() != nil {
+		return t.end(cmp.Or(t.awaitSuccess(ctx, rec), done))
+	}
 	if rec.Follow.Started() {
 		return t.end(t.reportWork(ctx, rec))
 	}

@@ -5,7 +5,9 @@ var (
 	Forbidden = defineRow("guard.forbidden", "forbidden by a guard", "The guard %1: %2 forbids this.")
 	LiftFirst = define("guard.lift-first",
 		"Undo the edit, or lift the guard in reclaim.yaml: an empty list lifts all that a key had.")
-	LiftAndDeploy    = define("guard.lift-and-deploy", "Lift it in reclaim.yaml, and deploy the stack first.")
+	LiftAndDeploy   = define("guard.lift-and-deploy", "Lift it in reclaim.yaml, and deploy the stack first.")
+	RepairForbidden = define("guard.repair-forbidden",
+		"%1 was left as it is. %2 To go on, lift that in reclaim.yaml and run this command again: an empty list lifts all that a key had")
 	MoveEscapesGuard = defineRow("guard.move-escapes", "would leave its guard",
 		"The move would take it out of the reach of the guard %1: %2. Give %3 that guard too, or lift it first.")
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it all the same, add --ignore-protection.")
@@ -29,6 +31,8 @@ var (
 		"The deploy fails if one of these alarms fires, until %2 after its last create or update: %1. --allow-unguarded passes one that fires already")
 	WatchOwed = define("alarm.watch-owed", "Run %1 has not passed the watch of its alarms, so a deploy watches them again")
 	Watching  = define("alarm.watching", "watching %1")
+
+	RolloutsNotStopped = define("alarm.rollouts-not-stopped", "The rollouts of %1 could not be stopped: %2.")
 
 	AlarmFires        = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")

@@ -11,7 +11,10 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -142,6 +145,23 @@ func TestAPlanInHandDoesNotPassAGuardThatAnotherRunHasStored(t *testing.T) {
 		_, err := rig.Apply(w.Context(), w.App, early, rig.Approved(early), app.Control{})
 		if !words.IsRefusal(err) || len(w.timesOf("SetTopicAttributes")) > 0 {
 			w.Errorf("it ran: %v", err)
+		}
+	})
+}
+
+func TestRepairsObeyNeverUntilTheFileLiftsIt(t *testing.T) { // S80
+	inWorld(t, func(w world) {
+		w.guard("never: {delete: [News]}")
+		w.deploy(titled("a"))
+		stack := w.plan(titled("a")).Plan.Stack
+		deleteOlder := record.Decision{Stack: stack, ID: "News", Gen: 1, Verdict: verdict.OtherAttempt, Choice: action.Delete}
+		for keys, isRefused := range map[string]bool{"never: {delete: [News]}": true, "protect: false": true, "never: {delete: []}": false} {
+			w.guard(keys)
+			_, forgetErr := w.App.PrepareForget(w.Context(), app.ForgetRequest{Stack: stack, ID: "News"})
+			_, recoverErr := w.App.Recover(w.Context(), deploy.RecoverRequest{Stack: stack, Decide: []record.Decision{deleteOlder}}, app.Control{})
+			if words.IsRefusal(forgetErr) != isRefused || words.IsRefusal(recoverErr) != isRefused {
+				w.Errorf("with %s, forget says %v, and recover says %v", keys, forgetErr, recoverErr)
+			}
 		}
 	})
 }
