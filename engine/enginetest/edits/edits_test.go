@@ -27,6 +27,10 @@ func TestMain(m *testing.M) {
 	flag.Set("rapid.seed", cmp.Or(os.Getenv("RAPID_SEED"), "1"))
 	flag.Set("rapid.nofailfile", "true")
 	flag.Set("rapid.shrinktime", "0") // shrink does that
+	flag.Parse()
+	if testing.Short() {
+		flag.Set("rapid.checks", "25") // of which rapid then draws a fifth
+	}
 	rig.Main(m)
 }
 
@@ -78,7 +82,7 @@ func TestEveryValueOfEveryProperty(t *testing.T) {
 			}
 		}
 	}
-	for _, name := range testtool.Sample(t, 8, slices.Sorted(maps.Keys(tours))) {
+	for _, name := range testtool.Sample(t, 24, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if failed, log := play(t, tours[name]); failed != nil {

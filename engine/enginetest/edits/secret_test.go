@@ -28,7 +28,7 @@ func TestEveryValueOfEveryPropertyAsASecret(t *testing.T) {
 			}
 		}
 	}
-	for _, name := range testtool.Sample(t, 16, slices.Sorted(maps.Keys(tours))) {
+	for _, name := range testtool.Sample(t, 40, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			mustPlay(t, tours[name])

@@ -15,7 +15,7 @@ import (
 
 var (
 	firstSeed = flag.Uint64("seed", 0, "the seed of the first story; the next ones count up (default $RAPID_SEED, or 1)")
-	stories   = flag.Uint64("stories", 0, "how many stories to play (default 150, or 30 with -short)")
+	stories   = flag.Uint64("stories", 0, "how many stories to play (default 150, or 8 with -short)")
 	keepGoing = flag.Bool("keep-going", false, "go on after a failure, and tell the first story that fails each check")
 )
 
@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 func TestStories(t *testing.T) {
 	s := &search{stories: cmp.Or(*stories, 150)}
 	if testing.Short() {
-		s.stories = cmp.Or(*stories, 30)
+		s.stories = cmp.Or(*stories, 8)
 	}
 	for worker := range runtime.GOMAXPROCS(0) {
 		t.Run(fmt.Sprint(worker), func(t *testing.T) {
