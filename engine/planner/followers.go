@@ -53,20 +53,23 @@ func StrandsImporter(v record.View, stack record.StackID, run string) (bool, err
 
 // RunThatTakesAlong returns the newest deploy of an exporter whose rollback would take an importer back too, or "".
 func RunThatTakesAlong(v record.View, exporter, importer record.StackID) (string, error) {
+	together, err := lastJointRelease(v, exporter, importer)
+	return together[exporter], err
+}
+
+// lastJointRelease returns, by stack, the runs of the newest release in which an importer has followed an exporter, or nil.
+func lastJointRelease(v record.View, exporter, importer record.StackID) (map[record.StackID]string, error) {
 	runs, err := v.Executions(exporter)
 	for _, e := range slices.Backward(runs) {
 		if e.Verb != record.VerbDeploy || e.Refused {
 			continue
 		}
 		together, err := RunsToRollBack(v, exporter, e.ID)
-		if err != nil {
-			return "", err
-		}
-		if together[importer] != "" {
-			return e.ID, nil
+		if err != nil || together[importer] != "" {
+			return together, err
 		}
 	}
-	return "", err
+	return nil, err
 }
 
 // ImportersBehind returns the stacks that still have a value which an exporter no longer offers.
@@ -84,12 +87,8 @@ func ImportersBehind(v record.View, exporter record.StackID) (behind []record.St
 // UnfinishedRelease is RunThatTakesAlong if the importer has completed no deploy since it set out to follow, or else "".
 // However often the app was tried since, that run's rollback is the way back to the last release that all of it had.
 func UnfinishedRelease(v record.View, exporter, importer record.StackID) (string, error) {
-	run, err := RunThatTakesAlong(v, exporter, importer)
-	if run == "" {
-		return "", err
-	}
-	together, err := RunsToRollBack(v, exporter, run)
-	if err != nil {
+	together, err := lastJointRelease(v, exporter, importer)
+	if together == nil {
 		return "", err
 	}
 	theirs, err := v.Executions(importer)
@@ -97,7 +96,7 @@ func UnfinishedRelease(v record.View, exporter, importer record.StackID) (string
 	if err != nil || record.CompleteBefore(theirs, len(theirs)) >= began {
 		return "", err
 	}
-	return run, nil
+	return together[exporter], nil
 }
 
 // noteUnfinishedRelease points further back if the deploy that a rollback returns to has never reached all importers.
