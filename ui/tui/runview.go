@@ -251,7 +251,7 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 	case r.keptForOthers():
 		d.Lead.Say(theme.Plain, "Its changes are done. Kept until the other stacks have moved on: "+some(r.outcome.LeftToDelete)+".")
 	case len(r.outcome.LeftToDelete) > 0:
-		d.Lead.Say(theme.Plain, "The release is live. Only its clean-up has failed. Left to delete: "+some(r.outcome.LeftToDelete)+".")
+		d.Lead.Say(theme.Plain, "The release is live. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
 	case t != nil && t == r.story.Cause: // it stands on top
 		if t.Answer != "" {
 			d.Facts.Say(theme.Dim, t.Reason)

@@ -111,7 +111,7 @@ func Option(f *recovery.Finding, o recovery.Option) Text {
 
 var orphanRows = map[recovery.OrphanKind]string{
 	recovery.OrphanUnfinished: "uncertain",
-	recovery.OrphanDeleting:   "half deleted",
+	recovery.OrphanDeleting:   "delete not finished",
 	recovery.OrphanReplaced:   "replaced, not deleted",
 	recovery.OrphanUnnamed:    "not in the template",
 	recovery.OrphanLeft:       "left by a destroy",

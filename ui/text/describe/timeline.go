@@ -44,9 +44,10 @@ func (s *Story) Rows(room int) []TimelineRow {
 	for _, stage := range []Stage{StageQueued, StageLeftOut, StageUnchanged} {
 		tasks := s.In(stage)
 		fewToCome := s.Live && stage == StageQueued && s.UpTo(StageDone) < room-2
+		isUncounted := s.Live && stage == StageUnchanged // A run reports most of these only at its end.
 		if room == 0 || fewToCome {
 			rest = append(rest, lists.Map(tasks, rowOf)...)
-		} else if len(tasks) > 0 {
+		} else if len(tasks) > 0 && !isUncounted {
 			rest = append(rest, TimelineRow{Stage: stage, Folded: tasks, Name: s.foldName(stage, len(tasks))})
 		}
 	}
