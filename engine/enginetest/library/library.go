@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"reclaim/engine/app"
@@ -104,6 +105,12 @@ func New(t *testing.T) *World {
 	return w
 }
 
+// In runs a parallel test in a new world, on the clock of testing/synctest.
+func In(t *testing.T, test func(*World)) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) { test(New(t)) })
+}
+
 // Plan checks out a release and plans one of its stacks.
 func (w *World) Plan(r Release, stack string) *app.Change {
 	w.Helper()
@@ -116,13 +123,34 @@ func (w *World) Plan(r Release, stack string) *app.Change {
 func (w *World) Deploy(r Release, stack string) *app.Change {
 	w.Helper()
 	change := w.Plan(r, stack)
-	result, err := rig.Apply(w.Context(), w.App, change, rig.Approved(change), app.Control{})
-	must(w, err)
-	if result.Exit != deploy.ExitDone {
-		w.Fatalf("deploy of %s: exit %d: %s\n%+v", r, result.Exit, result.Summary, result.Items)
+	w.Apply(change, rig.Approved(change), deploy.ExitDone)
+	return change
+}
+
+// Apply runs a plan, wants an exit code, and lets the cloud come to rest.
+func (w *World) Apply(change *app.Change, consent rig.Consent, exit int) app.Result {
+	w.Helper()
+	result, err := rig.Apply(w.Context(), w.App, change, consent, app.Control{})
+	w.Must(err)
+	if result.Exit != exit {
+		w.Fatalf("exit %d, want %d: %s\n%+v", result.Exit, exit, result.Summary, result.Items)
 	}
 	time.Sleep(time.Hour)
-	return change
+	return result
+}
+
+// WriteFile puts a file into the world's folder, and returns its path.
+func (w *World) WriteFile(name, text string) string {
+	w.Helper()
+	path := filepath.Join(w.Dir, name)
+	w.Must(os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
+// Must ends the test at an error.
+func (w *World) Must(err error) {
+	w.Helper()
+	must(w, err)
 }
 
 func must(t testing.TB, err error) {

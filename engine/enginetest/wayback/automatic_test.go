@@ -25,7 +25,7 @@ func (w world) deployOnly(change *app.Change, id string) {
 	w.Helper()
 	r := rig.Approved(change)
 	r.Only = []string{id}
-	w.run(change, r, deploy.ExitDone)
+	w.Apply(change, r, deploy.ExitDone)
 }
 
 // failAndRollBack runs a plan as --on-failure rollback --undo-updates does, with --allow-data-loss for some resources.
@@ -35,13 +35,13 @@ func (w world) failAndRollBack(change *app.Change, exit int, losses ...string) a
 	r.OnFailure = command.Rollback
 	r.UndoUpdates = true
 	r.AllowDataLoss = losses
-	return w.run(change, r, exit)
+	return w.Apply(change, r, exit)
 }
 
 func (w world) planMoving(template string, moves ...string) *app.Change {
 	w.Helper()
-	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("web.yaml", template), Moves: moves})
-	w.must(err)
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Moves: moves})
+	w.Must(err)
 	return change
 }
 
@@ -49,9 +49,9 @@ func (w world) planMoving(template string, moves ...string) *app.Change {
 func (w world) wantRecords(run string, want ...string) {
 	w.Helper()
 	stack, err := w.App.FindRun(w.Context(), run)
-	w.must(err)
+	w.Must(err)
 	found, err := w.App.Records(w.Context(), stack)
-	w.must(err)
+	w.Must(err)
 	var ids []string
 	for _, r := range found.Records {
 		ids = append(ids, r.ID)
@@ -144,7 +144,7 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 		grants := plan.GrantsOf(rig.Approved(change).Approvals)
 		grants.Give("Alarm", plan.GrantReplace)
 		r := rig.Consent{Approvals: grants.Approvals(change.Plan), Run: command.Run{OnFailure: command.Rollback, UndoUpdates: true}}
-		w.wantRecords(w.run(change, r, deploy.ExitBlocked).Execution, "Alarm", "Alarm")
+		w.wantRecords(w.Apply(change, r, deploy.ExitBlocked).Execution, "Alarm", "Alarm")
 	})
 }
 

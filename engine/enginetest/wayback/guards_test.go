@@ -27,11 +27,11 @@ func titled(title string) string {
 }
 
 // guard gives the stack web its keys in reclaim.yaml.
-func (w world) guard(keys string) { w.write("reclaim.yaml", "stacks: {web: {"+keys+"}}") }
+func (w world) guard(keys string) { w.WriteFile("reclaim.yaml", "stacks: {web: {"+keys+"}}") }
 
 // watched deploys a first release, and returns the plan of a second one that updates a topic and deletes another.
 func (w world) watched() *app.Change {
-	w.must(w.Cloud.Do(awssim.Action{Op: "PutMetricAlarm", Params: map[string]any{"AlarmName": "errors"}}))
+	w.Must(w.Cloud.Do(awssim.Action{Op: "PutMetricAlarm", Params: map[string]any{"AlarmName": "errors"}}))
 	w.deploy(titled("a") + oldTopic)
 	w.guard("alarms: [errors], alarm-time: 10m")
 	return w.plan(titled("b"))
@@ -39,7 +39,7 @@ func (w world) watched() *app.Change {
 
 func (w world) fireAfter(d time.Duration) {
 	time.AfterFunc(d, func() {
-		w.must(w.Cloud.Do(awssim.Action{Op: "SetAlarmState", Params: map[string]any{"AlarmName": "errors", "StateValue": "ALARM", "StateReason": "x"}}))
+		w.Must(w.Cloud.Do(awssim.Action{Op: "SetAlarmState", Params: map[string]any{"AlarmName": "errors", "StateValue": "ALARM", "StateReason": "x"}}))
 	})
 }
 
@@ -67,7 +67,7 @@ func TestAnAlarmDuringASlowChangeKeepsTheNextFromStarting(t *testing.T) {
 		change := w.plan(titled("b") + oldTopic + "\n  Later: {Type: AWS::SQS::Queue, DependsOn: News}")
 		w.Cloud.AddFault(awssim.Fault{Operation: "SetTopicAttributes", Kind: awssim.AnsweredLate, Delay: 20 * time.Second})
 		w.fireAfter(10 * time.Second)
-		result := w.run(change, rig.Approved(change), deploy.ExitError)
+		result := w.Apply(change, rig.Approved(change), deploy.ExitError)
 		if result.Cause.ID != event.WatchID || len(w.timesOf("CreateQueue")) > 0 {
 			w.Errorf("%+v", result.Items)
 		}
@@ -81,7 +81,7 @@ func TestALateAlarmRollsTheReleaseBack(t *testing.T) {
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
 		consent.UndoUpdates = true
-		w.run(change, consent, deploy.ExitError)
+		w.Apply(change, consent, deploy.ExitError)
 		if back := w.plan(titled("a") + oldTopic).Plan; !back.Unchanged() || back.Watch.Owed != "" {
 			w.Errorf("%+v, owed: %q", back.Counts(), back.Watch.Owed)
 		}
@@ -92,7 +92,7 @@ func TestAlarmsThatStayUnreadableFailTheDeploy(t *testing.T) {
 	inWorld(t, func(w world) {
 		change := w.watched()
 		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeAlarms", Kind: awssim.Refused, Skip: 2, Times: -1})
-		result := w.run(change, rig.Approved(change), deploy.ExitError)
+		result := w.Apply(change, rig.Approved(change), deploy.ExitError)
 		if result.Cause.ID != event.WatchID || len(w.timesOf("DeleteTopic")) > 0 {
 			w.Errorf("%+v", result.Items)
 		}
@@ -105,7 +105,7 @@ func TestAWatchThatIsCutShortIsOwed(t *testing.T) {
 		ctx, cancel := context.WithTimeout(w.Context(), 5*time.Minute)
 		defer cancel()
 		result, err := rig.Apply(ctx, w.App, change, rig.Approved(change), app.Control{})
-		w.must(err)
+		w.Must(err)
 		again := w.plan(titled("b") + oldTopic)
 		if result.Exit != deploy.ExitInterrupted || !again.Plan.Unchanged() || again.Plan.Watch.Owed != result.Execution {
 			w.Fatalf("exit %d, then %+v, owed: %q", result.Exit, again.Plan.Counts(), again.Plan.Watch.Owed)
@@ -126,7 +126,7 @@ func TestAnUpdateThatTurnsIntoAReplacementMeetsItsGuard(t *testing.T) {
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotUpdatable"})
 		consent := rig.Approved(change)
 		consent.Approvals[0].Grants = append(consent.Approvals[0].Grants, "replace", "delete-first", "data-loss", "unguarded")
-		result := w.run(change, consent, deploy.ExitBlocked)
+		result := w.Apply(change, consent, deploy.ExitBlocked)
 		forbidden := func(it deploy.ItemResult) bool {
 			return it.Result == event.Blocked && testtool.Says(it.Reason, words.Forbidden.With("never.replace", "Key"))
 		}

@@ -44,7 +44,7 @@ func TestAllRunsSinceTheLastCompleteDeployAreUndone(t *testing.T) { // S24
 		part := w.plan(queue(3, 20) + topic)
 		only := rig.Approved(part)
 		only.Only = []string{"Queue"}
-		third := w.run(part, only, deploy.ExitDone).Execution
+		third := w.Apply(part, only, deploy.ExitDone).Execution
 
 		back := w.planRollback(second)
 		if p := back.Plan; p.Basis.AsOf != good || !says(p.Notes, words.BackUndoesMore.With(first+", "+third)) {
@@ -66,7 +66,7 @@ func TestAValueThatSomebodyHasSetGoesBackOnlyByName(t *testing.T) { // S24
 		w.wantItem(back, "Queue", action.Update, words.BackThirdValue)
 		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
-		w.run(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
+		w.Apply(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
 		w.wantQueue(7, 10)
 
 		w.rollBack(run)
@@ -118,7 +118,7 @@ func TestGoingBackToAShorterRetentionLosesData(t *testing.T) { // S25
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
 		r.UndoUpdates = true
-		run := w.run(change, r, deploy.ExitBlocked).Execution
+		run := w.Apply(change, r, deploy.ExitBlocked).Execution
 		if it := w.wantItem(w.planRollback(run), "Logs", action.Update); !slices.Contains(it.Needs, plan.GrantDataLoss) {
 			w.Errorf("it needs only %v", it.Needs)
 		}
@@ -151,7 +151,7 @@ func TestADeployReturnsToAVersionThatWasRolledBackAndKept(t *testing.T) { // S23
 		back := w.planRollback(w.fail(replaced("b") + failsAfter("Url")))
 		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
-		w.run(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
+		w.Apply(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
 
 		again := w.plan(replaced("b"))
 		w.wantItem(again, "Queue", action.Replace, words.ReturnsToOld)
@@ -194,7 +194,7 @@ func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
 		w.wantItem(back, "Url", action.Blocked)
 
 		again, err := rig.Plan(w.Context(), w.App, rig.Request{AsOf: good})
-		w.must(err)
+		w.Must(err)
 		w.apply(again, deploy.ExitDone)
 		w.wantNothingToDo(w.plan(replaced("a")))
 	})
@@ -203,10 +203,10 @@ func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
 func TestWhatWasTakenOverStays(t *testing.T) { // S4
 	inWorld(t, func(w world) {
 		w.deploy(queue(1, 10))
-		w.must(w.Cloud.Do(awssim.Action{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": "/theirs"}}))
-		file := w.write("web.yaml", queue(2, 10)+"\n  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: /theirs}}")
+		w.Must(w.Cloud.Do(awssim.Action{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": "/theirs"}}))
+		file := w.WriteFile("web.yaml", queue(2, 10)+"\n  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: /theirs}}")
 		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file, TakeOver: []string{"Logs"}})
-		w.must(err)
+		w.Must(err)
 		back := w.planRollback(w.apply(change, deploy.ExitDone))
 		if back.Plan.Item("Logs", 0) != nil || !says(back.Plan.Notes, words.BackNotCreated.With("Logs")) {
 			w.Errorf("%+v, with the notes %q", back.Plan.Items, back.Plan.Notes)
@@ -218,9 +218,9 @@ func TestAnExportThatAnotherStackHasImportedStays(t *testing.T) { // S62
 	inWorld(t, func(w world) {
 		w.deploy(queue(1, 10))
 		run := w.fail(queue(2, 10) + failsAfter("Queue") + "\nOutputs: {Url: {Value: !Ref Queue, Export: {Name: url}}}")
-		file := w.write("user.yaml", "Resources: {P: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue url}}}")
+		file := w.WriteFile("user.yaml", "Resources: {P: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue url}}}")
 		user, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file})
-		w.must(err)
+		w.Must(err)
 		w.apply(user, deploy.ExitDone)
 		if _, err := w.tryRollback(run); err == nil || !testtool.Says(err.Error(), words.ExportGoesBack.With("url", "user", "reclaim rollback e-*")) {
 			w.Errorf("got %v", err)
@@ -236,8 +236,8 @@ Resources:
   Queue: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: !Ref Delay, VisibilityTimeout: !Ref Timeout}}`
 		publish := func(latest string) {
 			text := "Resources: {P: {Type: AWS::SSM::Parameter, Properties: {Name: /latest, Type: String, Value: '" + latest + "'}}}"
-			change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("vendor.yaml", text)})
-			w.must(err)
+			change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("vendor.yaml", text)})
+			w.Must(err)
 			w.apply(change, deploy.ExitDone)
 		}
 		publish("10")
@@ -272,10 +272,10 @@ func TestAHandlerGetsItsOldCodeAndThenItsOldProperties(t *testing.T) { // S48
 		}
 		w.deploy(custom("a"))
 		change := w.plan(custom("b") + failsAfter("Thing"))
-		back := w.planRollback(w.run(change, mayReplace(change), deploy.ExitError).Execution)
+		back := w.planRollback(w.Apply(change, mayReplace(change), deploy.ExitError).Execution)
 		before := len(w.Cloud.Log())
 		requests = nil
-		w.run(back, mayReplace(back), deploy.ExitDone)
+		w.Apply(back, mayReplace(back), deploy.ExitDone)
 		if want := []string{"Update b a", "Delete b b"}; !slices.Equal(requests, want) || w.sentSince(before)[0] != "UpdateFunctionCode" {
 			w.Errorf("the handler got %q, want %q; the calls were %v", requests, want, w.sentSince(before))
 		}
@@ -306,9 +306,9 @@ func TestAMoveIsReversedAndItsObjectStays(t *testing.T) { // S24
 			inWorld(t, func(w world) {
 				good := fmt.Sprintf(two, "A", "B", 1)
 				w.deploy(good)
-				file := w.write("web.yaml", fmt.Sprintf(two, c.first, c.second, 2)+failsAfter(c.first+", "+c.second))
+				file := w.WriteFile("web.yaml", fmt.Sprintf(two, c.first, c.second, 2)+failsAfter(c.first+", "+c.second))
 				change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file, Moves: c.moves})
-				w.must(err)
+				w.Must(err)
 				run := w.apply(change, deploy.ExitError)
 				before := len(w.Cloud.Log())
 				w.rollBack(run)
@@ -326,8 +326,8 @@ func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
 	inWorld(t, func(w world) {
 		const moved = "Resources:\n  Moved: {Type: AWS::SQS::Queue}"
 		w.deploy("Resources:\n  Jobs: {Type: AWS::SQS::Queue}")
-		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("web.yaml", moved), Moves: []string{"Jobs=Moved"}})
-		w.must(err)
+		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", moved), Moves: []string{"Jobs=Moved"}})
+		w.Must(err)
 		run := w.apply(change, deploy.ExitDone)
 		w.deploy(moved + "\n  Jobs: {Type: AWS::SQS::Queue}")
 		back := w.planRollback(run)

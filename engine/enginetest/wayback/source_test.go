@@ -28,7 +28,7 @@ func withSecret(level, code string) string {
 func (w world) wantInCloud(texts ...string) {
 	w.Helper()
 	state, err := json.Marshal(w.Cloud.State().Functions)
-	w.must(err)
+	w.Must(err)
 	for _, text := range texts {
 		if !bytes.Contains(state, []byte(text)) {
 			w.Errorf("the cloud lacks %s: %s", text, state)
@@ -64,7 +64,7 @@ func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
 		r.UndoUpdates = true
-		run := w.run(change, r, deploy.ExitBlocked).Execution
+		run := w.Apply(change, r, deploy.ExitBlocked).Execution
 		w.wantInCloud(`"KEY":"rotated-key"`)
 
 		wrong := w.planRollback(run, "Key=rotated-key")
@@ -84,7 +84,7 @@ func TestARollbackAfterAFailureHasTheRunsSecrets(t *testing.T) {
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
 		r.UndoUpdates = true
-		w.run(change, r, deploy.ExitError)
+		w.Apply(change, r, deploy.ExitError)
 		w.wantInCloud(`"KEY":"swordfish"`, `"LEVEL":"one"`)
 	})
 }
@@ -106,16 +106,16 @@ func TestAPasswordInTheTemplateBlocksOnlyACallThatNeedsIt(t *testing.T) { // S32
 func TestOldCodeGoesBackWhileItsUploadExists(t *testing.T) { // S51
 	inWorld(t, func(w world) {
 		template := function("Code: index.py")
-		w.write("index.py", "old")
+		w.WriteFile("index.py", "old")
 		first := w.plan(template)
 		w.apply(first, deploy.ExitDone)
-		w.write("index.py", "new")
+		w.WriteFile("index.py", "new")
 		run := w.fail(template + failsAfter("Fn"))
-		w.must(os.Remove(filepath.Join(w.Dir, "index.py")))
+		w.Must(os.Remove(filepath.Join(w.Dir, "index.py")))
 		w.wantItem(w.planRollback(run), "Fn", action.Update)
 
 		code := first.Plan.Item("Fn", 0).Desired["Code"].Fields()
-		w.must(w.Cloud.Do(awssim.Action{Op: "DeleteObject", Params: map[string]any{"Bucket": code.Text("S3Bucket"), "Key": code.Text("S3Key")}}))
+		w.Must(w.Cloud.Do(awssim.Action{Op: "DeleteObject", Params: map[string]any{"Bucket": code.Text("S3Bucket"), "Key": code.Text("S3Key")}}))
 		w.wantItem(w.planRollback(run), "Fn", action.Blocked, words.AssetGone)
 	})
 }
@@ -124,7 +124,7 @@ func TestAnAppGoesBackWithoutItsAssembly(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.Deploy(library.First, library.Stack)
 		run := w.apply(w.Plan(library.NewCode, library.Stack), deploy.ExitDone)
-		w.must(os.RemoveAll(filepath.Join(w.Dir, library.Assembly)))
+		w.Must(os.RemoveAll(filepath.Join(w.Dir, library.Assembly)))
 		w.rollBack(run)
 		w.wantNothingToDo(w.Plan(library.First, library.Stack))
 	})

@@ -2,11 +2,8 @@ package wayback
 
 import (
 	"encoding/json"
-	"os"
-	"path/filepath"
 	"slices"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"reclaim/engine/app"
@@ -24,15 +21,7 @@ func TestMain(m *testing.M) { rig.Main(m) }
 type world struct{ *library.World }
 
 func inWorld(t *testing.T, test func(w world)) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) { test(world{library.New(t)}) })
-}
-
-func (w world) must(err error) {
-	w.Helper()
-	if err != nil {
-		w.Fatal(err)
-	}
+	library.In(t, func(w *library.World) { test(world{w}) })
 }
 
 // failsAfter is a resource that AWS refuses once the others have changed.
@@ -40,36 +29,17 @@ func failsAfter(ids string) string {
 	return "\n  Bad: {Type: AWS::Logs::LogGroup, DependsOn: [" + ids + "], Properties: {KmsKeyId: nonsense}}"
 }
 
-func (w world) write(name, text string) string {
-	w.Helper()
-	path := filepath.Join(w.Dir, name)
-	w.must(os.WriteFile(path, []byte(text), 0o600))
-	return path
-}
-
 func (w world) plan(template string, parameters ...string) *app.Change {
 	w.Helper()
-	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.write("web.yaml", template), Parameters: parameters})
-	w.must(err)
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Parameters: parameters})
+	w.Must(err)
 	return change
-}
-
-// run runs a request, lets the cloud come to rest, and wants an exit code.
-func (w world) run(change *app.Change, r rig.Consent, exit int) app.Result {
-	w.Helper()
-	result, err := rig.Apply(w.Context(), w.App, change, r, app.Control{})
-	w.must(err)
-	if result.Exit != exit {
-		w.Fatalf("exit %d, want %d: %s\n%+v", result.Exit, exit, result.Summary, result.Items)
-	}
-	time.Sleep(time.Hour)
-	return result
 }
 
 // apply runs a plan with its own approvals, and returns the run.
 func (w world) apply(change *app.Change, exit int) string {
 	w.Helper()
-	return w.run(change, rig.Approved(change), exit).Execution
+	return w.Apply(change, rig.Approved(change), exit).Execution
 }
 
 func (w world) deploy(template string, parameters ...string) string {
@@ -90,7 +60,7 @@ func (w world) tryRollback(run string, secrets ...string) (*app.Change, error) {
 func (w world) planRollback(run string, secrets ...string) *app.Change {
 	w.Helper()
 	change, err := w.tryRollback(run, secrets...)
-	w.must(err)
+	w.Must(err)
 	return change
 }
 
@@ -140,8 +110,8 @@ func (w world) objects(typ string) (found []*awssim.Resource) {
 func (w world) setOutside(typ, property string, to any) {
 	w.Helper()
 	patch, err := json.Marshal([]any{map[string]any{"op": "add", "path": "/" + property, "value": to}})
-	w.must(err)
-	w.must(w.Cloud.Do(awssim.Action{Op: "UpdateResource",
+	w.Must(err)
+	w.Must(w.Cloud.Do(awssim.Action{Op: "UpdateResource",
 		Params: map[string]any{"TypeName": typ, "Identifier": w.objects(typ)[0].ID, "PatchDocument": string(patch)}}))
 	time.Sleep(time.Hour)
 }

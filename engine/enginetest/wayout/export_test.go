@@ -21,9 +21,9 @@ import (
 
 func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 	inWorld(t, func(w world) {
-		w.write("reclaim.yaml", "stacks: {shop: {template: shop.yaml, protect: true, tags: {team: web}}}")
+		w.WriteFile("reclaim.yaml", "stacks: {shop: {template: shop.yaml, protect: true, tags: {team: web}}}")
 		saved, err := w.plan("shop", shop)
-		w.must(err)
+		w.Must(err)
 		first := w.deploy("shop", shop)
 		before := w.records("shop")
 		types := lists.Map(before, func(r record.Record) string { return r.Type })
@@ -137,7 +137,7 @@ func TestNothingElseChangesAStackThatIsLeaving(t *testing.T) {
 	inWorld(t, func(w world) {
 		first := w.deploy("shop", shop)
 		edit, err := w.plan("shop", with("  More: {Type: AWS::SQS::Queue}"))
-		w.must(err)
+		w.Must(err)
 		w.failsStage(1, awssim.HandlerFails)
 		w.run(exportOf("shop"))
 
@@ -167,12 +167,12 @@ func TestAStrangersStackIsLeftAlone(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.deploy("shop", shop)
 		reviewed := w.review(exportOf("shop"))[0]
-		w.must(w.Cloud.BuildStack("shop", nil, `{"Resources": {"Theirs": {"Type": "AWS::Logs::LogGroup"}}}`))
+		w.Must(w.Cloud.BuildStack("shop", nil, `{"Resources": {"Theirs": {"Type": "AWS::Logs::LogGroup"}}}`))
 		time.Sleep(time.Hour)
 		w.wantObstacles(exportOf("shop"), "leave.namesake")
 
 		result, err := w.App.Export(w.Context(), reviewed, app.Control{})
-		w.must(err)
+		w.Must(err)
 		w.ends(result, deploy.ExitBlocked, "did not create")
 		w.ends(w.run(cancelOf("shop")), deploy.ExitDone)
 		if len(w.sent("CreateChangeSet"))+len(w.sent("DeleteStack")) > 0 || w.stack("shop") == nil {
@@ -190,7 +190,7 @@ Resources:
   Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: web, RetentionInDays: 7}}
   Code: {Type: AWS::CodeCommit::Repository, Properties: {RepositoryName: web, RepositoryDescription: !ImportValue jobs}}
 `, "Token=hunter22")
-		w.must(w.Cloud.Do(awssim.Action{Op: "PutRetentionPolicy", Params: map[string]any{"logGroupName": "web", "retentionInDays": 1}}))
+		w.Must(w.Cloud.Do(awssim.Action{Op: "PutRetentionPolicy", Params: map[string]any{"logGroupName": "web", "retentionInDays": 1}}))
 		time.Sleep(time.Hour)
 		calls := len(w.Cloud.Log())
 
@@ -215,7 +215,7 @@ Resources:
   Logs: {Type: AWS::Logs::LogGroup}
 `, "Size=/size")
 		put := func(name string) {
-			w.must(w.Cloud.Do(awssim.Action{Op: "PutParameter", Params: map[string]any{"Name": name, "Type": "String", "Value": "30"}}))
+			w.Must(w.Cloud.Do(awssim.Action{Op: "PutParameter", Params: map[string]any{"Name": name, "Type": "String", "Value": "30"}}))
 		}
 		w.wantObstacles(exportOf("web"), "leave.no-bootstrap", "leave.no-ssm")
 		put("/version")
@@ -278,7 +278,7 @@ Resources: {Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: 
 
 func TestLocalCodeIsExportedAsItsUpload(t *testing.T) {
 	inWorld(t, func(w world) {
-		w.write("index.py", "pass")
+		w.WriteFile("index.py", "pass")
 		w.deploy("shop", strings.Replace(shop, "{ZipFile: pass}", "index.py", 1))
 		w.ends(w.run(exportOf("shop")), deploy.ExitDone)
 		if template := string(w.stack("shop").Template); strings.Contains(template, "index.py") || !strings.Contains(template, `"S3Bucket":"reclaim-assets-`) {
@@ -289,7 +289,7 @@ func TestLocalCodeIsExportedAsItsUpload(t *testing.T) {
 
 func TestANestedStackIsAnObstacle(t *testing.T) {
 	inWorld(t, func(w world) {
-		w.write("inner.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup}}")
+		w.WriteFile("inner.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup}}")
 		w.deploy("shop", with("  Inner: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: inner.yaml}}"))
 		w.wantObstacles(exportOf("shop"), "Inner leave.nested")
 	})
@@ -298,7 +298,7 @@ func TestANestedStackIsAnObstacle(t *testing.T) {
 func TestProducersGoFirst(t *testing.T) {
 	inWorld(t, func(w world) {
 		const api = "Resources: {Url: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}}"
-		w.write("reclaim.yaml", "stacks: {api: {template: api.yaml}, shop: {template: shop.yaml}}")
+		w.WriteFile("reclaim.yaml", "stacks: {api: {template: api.yaml}, shop: {template: shop.yaml}}")
 		w.deploy("shop", shop)
 		w.deploy("api", api)
 		w.deploy("stays", api)
@@ -311,7 +311,7 @@ func TestProducersGoFirst(t *testing.T) {
 		w.ends(w.run(exportOf("api", "shop")), deploy.ExitDone)
 		w.wantHandedOver("api", before)
 		change, err := w.plan("stays", api)
-		w.must(err)
+		w.Must(err)
 		if !change.Plan.Unchanged() {
 			t.Errorf("the stack that stays would change: %v", change.Plan.Counts())
 		}

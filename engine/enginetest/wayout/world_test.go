@@ -3,12 +3,9 @@ package wayout
 import (
 	"errors"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"reclaim/engine/app"
@@ -64,37 +61,18 @@ func with(resources string) string {
 type world struct{ *library.World }
 
 func inWorld(t *testing.T, test func(w world)) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) { test(world{library.New(t)}) })
-}
-
-func (w world) must(err error) {
-	w.Helper()
-	if err != nil {
-		w.Fatal(err)
-	}
-}
-
-func (w world) write(name, text string) string {
-	w.Helper()
-	path := filepath.Join(w.Dir, name)
-	w.must(os.WriteFile(path, []byte(text), 0o600))
-	return path
+	library.In(t, func(w *library.World) { test(world{w}) })
 }
 
 func (w world) plan(stack, template string, parameters ...string) (*app.Change, error) {
-	return rig.Plan(w.Context(), w.App, rig.Request{Target: w.write(stack+".yaml", template), Parameters: parameters})
+	return rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile(stack+".yaml", template), Parameters: parameters})
 }
 
 func (w world) deploy(stack, template string, parameters ...string) (run string) {
 	w.Helper()
 	change, err := w.plan(stack, template, parameters...)
-	w.must(err)
-	result, err := rig.Apply(w.Context(), w.App, change, rig.Approved(change), app.Control{})
-	w.must(err)
-	w.ends(result, deploy.ExitDone)
-	time.Sleep(time.Hour)
-	return result.Execution
+	w.Must(err)
+	return w.Apply(change, rig.Approved(change), deploy.ExitDone).Execution
 }
 
 func exportOf(targets ...string) command.Invocation {
@@ -111,11 +89,11 @@ func cancelOf(targets ...string) command.Invocation {
 func (w world) review(inv command.Invocation) (exports []*app.Export) {
 	w.Helper()
 	stacks, err := w.App.Select(w.Context(), inv, app.Use{})
-	w.must(err)
-	w.must(w.App.OrderExports(w.Context(), stacks))
+	w.Must(err)
+	w.Must(w.App.OrderExports(w.Context(), stacks))
 	for _, m := range stacks.Members {
 		e, err := w.App.PlanExport(w.Context(), stacks, m, true)
-		w.must(err)
+		w.Must(err)
 		exports = append(exports, e)
 	}
 	return exports
@@ -162,14 +140,14 @@ func (w world) wantRefusal(err error, code words.Code) {
 func (w world) id(stack string) record.StackID {
 	w.Helper()
 	id, err := w.App.FindStack(w.Context(), stack)
-	w.must(err)
+	w.Must(err)
 	return id
 }
 
 func (w world) records(stack string) []record.Record {
 	w.Helper()
 	state, err := w.App.Records(w.Context(), w.id(stack))
-	w.must(err)
+	w.Must(err)
 	return state.Records
 }
 
@@ -177,11 +155,11 @@ func (w world) records(stack string) []record.Record {
 func (w world) stack(name string) *cfn.Stack {
 	w.Helper()
 	cloud, err := providers.Open(w.Context(), providers.Config{Transport: w.Cloud}, []string{cfn.NestedType})
-	w.must(err)
+	w.Must(err)
 	s, err := cloud.CloudFormation().Describe(w.Context(), name)
-	w.must(err)
+	w.Must(err)
 	if s != nil && !s.InReview() {
-		w.must(cloud.CloudFormation().Inspect(w.Context(), s))
+		w.Must(cloud.CloudFormation().Inspect(w.Context(), s))
 	}
 	return s
 }
@@ -214,7 +192,7 @@ func (w world) wantHandedOver(stack string, before []record.Record) {
 func (w world) wantKept() {
 	w.Helper()
 	change, err := w.plan("shop", shop)
-	w.must(err)
+	w.Must(err)
 	if !change.Plan.Unchanged() || w.stack("shop") != nil || w.role().Tags["reclaim:nonce"] == "" {
 		w.Errorf("the stack is not as before: %v, %+v, %v", change.Plan.Counts(), w.stack("shop"), w.role().Tags)
 	}
