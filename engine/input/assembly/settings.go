@@ -30,6 +30,7 @@ type Settings struct {
 
 	app, build, output                 string
 	lookups, staging, assetMetadata    bool
+	versionReporting                   bool
 	watch                              Watched
 	userContext, projectContext        map[string]json.RawMessage
 	needsProxy, needsBundle, hasPlugin bool
@@ -51,6 +52,8 @@ var keys = settings.Table[Settings]{
 	"assetMetadata": {Take: func(s *Settings, v value.Value) error { return settings.Switch(&s.assetMetadata, v) }},
 	"outputsFile":   {Take: func(s *Settings, v value.Value) error { return settings.Text(&s.OutputsFile, v) }},
 
+	"versionReporting": {Take: func(s *Settings, v value.Value) error { return settings.Switch(&s.versionReporting, v) }},
+
 	"proxy":        {Named: true, Take: func(s *Settings, v value.Value) error { return isGiven(&s.needsProxy, v) }},
 	"caBundlePath": {Named: true, Take: func(s *Settings, v value.Value) error { return isGiven(&s.needsBundle, v) }},
 	"plugin":       {Named: true, Take: func(s *Settings, v value.Value) error { return isGiven(&s.hasPlugin, v) }},
@@ -62,12 +65,11 @@ var keys = settings.Table[Settings]{
 
 	"requireApproval": {Silent: true}, "progress": {Silent: true}, "quiet": {Silent: true}, "notices": {Silent: true},
 	"debug": {Silent: true}, "browser": {Silent: true}, "language": {Silent: true}, "unstable": {Silent: true},
-	"versionReporting": {Silent: true},
 }
 
 // ReadSettings reads the settings of the app in an absolute folder. home may be "". Beside an error it returns what it has read so far.
 func ReadSettings(dir, home string) (*Settings, error) {
-	s := &Settings{lookups: true, staging: true, assetMetadata: true, from: map[string]string{}}
+	s := &Settings{lookups: true, staging: true, assetMetadata: true, versionReporting: true, from: map[string]string{}}
 	var err error
 	if path := filepath.Join(home, "."+projectFile); home != "" && exists(path) {
 		s.userContext, err = s.read(path, userFile)
@@ -185,6 +187,12 @@ func (s *Settings) switches() map[string]json.RawMessage {
 	all := map[string]json.RawMessage{"aws:cdk:enable-path-metadata": []byte("true"), "aws:cdk:bundling-stacks": []byte(`["**"]`)}
 	if s.assetMetadata {
 		all["aws:cdk:enable-asset-metadata"] = []byte("true")
+	}
+	// CDKMetadata creates nothing here. But an export and a review need the very template that cdk would send to CloudFormation.
+	if s.versionReporting {
+		all["aws:cdk:version-reporting"] = []byte("true")
+	} else {
+		all["aws:cdk:disable-version-reporting"] = []byte("true")
 	}
 	if !s.staging {
 		all["aws:cdk:disable-asset-staging"] = []byte("true")

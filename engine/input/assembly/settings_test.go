@@ -70,13 +70,24 @@ func TestSwitchesReachTheApp(t *testing.T) {
 	}
 	app := &App{Dir: t.TempDir(), Settings: s}
 	got, err := app.context(nil)
-	want := `{"a":1,"aws:cdk:bundling-stacks":["**"],"aws:cdk:disable-asset-staging":true,"aws:cdk:enable-path-metadata":true,"b":3}`
+	want := `{"a":1,"aws:cdk:bundling-stacks":["**"],"aws:cdk:disable-asset-staging":true,"aws:cdk:enable-path-metadata":true,` +
+		`"aws:cdk:version-reporting":true,"b":3}`
 	if err != nil || string(got) != want {
 		t.Errorf("got %s, %v", got, err)
 	}
 	app.Lookup = func(context.Context, Lookup) (any, error) { return "an answer", nil }
 	if progress, err := app.answer(t.Context(), []Lookup{{Key: "zones"}}, map[string]json.RawMessage{}); progress || err != nil {
 		t.Errorf("a lookup was answered: %v", err)
+	}
+}
+
+func TestVersionReportingCanBeTurnedOff(t *testing.T) {
+	s, err := readBoth(t, `{}`, `{"versionReporting": false}`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := s.switches(); got["aws:cdk:version-reporting"] != nil || got["aws:cdk:disable-version-reporting"] == nil {
+		t.Errorf("got %s", got)
 	}
 }
 
