@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -83,6 +84,13 @@ func (a *App) openImport(ctx context.Context, im *Import, typed string) (err err
 	im.Stack = w.stack
 	im.service = inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
 	if err := cmp.Or(im.member.checkScope(w.stack.Scope), a.CheckUnlocked(ctx, w.stack)); err != nil {
+		return err
+	}
+	records, err := state.Read(ctx, w.store, w.stack, a.Now())
+	if err != nil {
+		return err
+	}
+	if err := planner.CheckNotLeaving(a.flags(), records); err != nil {
 		return err
 	}
 	recorded, err := a.alreadyImported(ctx, im, typed)
