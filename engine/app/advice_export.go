@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -15,10 +16,12 @@ import (
 )
 
 // adviseOnLeaving offers both ways out of an export that has stopped.
-func (a *App) adviseOnLeaving(ctx context.Context, run *record.Execution) (advice command.Advice) {
+func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending) (advice command.Advice) {
+	run := &e.Run
 	stack := a.ShortName(ctx, run.Stack)
 	isCancel := run.Verb == record.VerbCancel
-	advice.Add(a.Line(run.Basis.Leave.Args(stack, isCancel)...), a.Line(run.Basis.Leave.Args(stack, !isCancel)...))
+	again := slices.Concat(run.Basis.Leave.Args(stack, isCancel), command.Optional(leave.GapFlag, e.NeededGap))
+	advice.Add(a.Line(again...), a.Line(run.Basis.Leave.Args(stack, !isCancel)...))
 	return advice
 }
 
@@ -37,6 +40,9 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 		}
 		add("--parameters", lists.Map(e.request.Leave.Secrets, command.Secret)...)
 		add(leave.GapFlag, e.Member.request.Gaps...)
+		if e.neededGap != "" {
+			add(leave.GapFlag, e.neededGap)
+		}
 		add(leave.RecreateFlag, e.Member.request.Recreates...)
 		for _, o := range e.Obstacles {
 			switch {

@@ -20,7 +20,7 @@ func (a *App) addResumption(ctx context.Context, advice *command.Advice, e deplo
 		rest.Add(a.Line(e.Run.ResumeArgs(stack)...))
 	}
 	if e.Run.Basis.Leave != nil && e.Exit != deploy.ExitDone {
-		rest = a.adviseOnLeaving(ctx, &e.Run)
+		rest = a.adviseOnLeaving(ctx, e)
 	}
 	if dead := e.Interrupted; dead != nil {
 		advice.Add(a.recoveriesOfSame(ctx, dead)...)

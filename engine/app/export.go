@@ -26,6 +26,7 @@ type Export struct {
 	workspace *workspace
 	request   deploy.ExportRequest
 	source    *stored // nil without a route
+	neededGap string  // of its run; see deploy.Outcome
 }
 
 // Refusal says why the export cannot run, or is nil.
@@ -140,5 +141,7 @@ func (a *App) Export(ctx context.Context, e *Export, ctl Control) (Result, error
 	if err := a.backUp(ctx, e.workspace, record.VerbExport); err != nil {
 		return Result{}, err
 	}
-	return execute(ctx, a, e.workspace, ctl, deploy.Export, e.request)
+	result, err := execute(ctx, a, e.workspace, ctl, deploy.Export, e.request)
+	e.neededGap = result.NeededGap
+	return result, err
 }

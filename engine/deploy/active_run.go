@@ -48,6 +48,7 @@ type activeRun struct {
 	watchPassed   bool
 
 	alarmStop *AlarmStop // nil unless the alarms have failed the deploy
+	neededGap string     // see Outcome
 
 	leftOut      atomic.Int64 // see record.Execution
 	problems     problems

@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -64,10 +65,11 @@ func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.
 		err := x.putPolicy(ctx, p, p.copied, p.Params)
 		switch {
 		case err == nil:
-		case !resource.DefinitelyNotExecuted(err):
+		case !lacksRoom(err):
 			return err
 		case !mayLack(p):
-			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(leave.GapFlag, x.names.Typed(p.ID)))
+			x.neededGap = x.names.Typed(p.ID)
+			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(leave.GapFlag, x.neededGap))
 		}
 	}
 	if err := x.awaitIAM(ctx, policies); err != nil {
@@ -79,6 +81,13 @@ func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.
 		}
 	}
 	return x.awaitRemoved(ctx, policies)
+}
+
+// lacksRoom reports whether IAM has refused a copy as it does at a quota. Deleting the original helps with nothing else.
+// For example, a caller who may not write the copy could not put the original back, and nor could CloudFormation.
+func lacksRoom(err error) bool {
+	e, ok := errors.AsType[*resource.Error](err)
+	return ok && e.Kind == resource.Rejected && e.Final && e.Executed == resource.No
 }
 
 // awaitRemoved waits a little until no read shows the originals, since CloudFormation would fail on one that it still sees.

@@ -160,4 +160,6 @@ type Outcome struct {
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure
+	// NeededGap names the inline policy at which an export has stopped, because IAM has no room for its copy.
+	NeededGap string `json:"-"`
 }

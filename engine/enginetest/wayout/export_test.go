@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers"
@@ -87,7 +88,15 @@ func TestARefusedCopyNeedsConsentToAGap(t *testing.T) {
 		before := w.records("shop")
 		full := awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.Refused, Code: "LimitExceeded", Status: 409}
 		w.Cloud.AddFault(full)
-		w.ends(w.run(exportOf("shop")), deploy.ExitBlocked, "--allow-gap Rights")
+		stacks, exports := w.reviewSelection(exportOf("shop"))
+		stopped, err := w.App.Export(w.Context(), exports[0], app.Control{})
+		w.Must(err)
+		w.ends(stopped, deploy.ExitBlocked, "--allow-gap Rights")
+		for _, advice := range []command.Advice{stopped.Advice, w.App.AdviseOnExports(stacks, exports)} {
+			if !strings.Contains(advice.Next[0], "--allow-gap Rights") {
+				t.Errorf("next: %q", advice.Next)
+			}
+		}
 		if len(w.sent("DeleteRolePolicy")) > 0 {
 			t.Error("the policy was deleted without consent")
 		}
@@ -102,6 +111,23 @@ func TestARefusedCopyNeedsConsentToAGap(t *testing.T) {
 		w.Cloud.AddFault(full)
 		w.ends(w.run(exportOf("shop")), deploy.ExitDone) // The export keeps its consent.
 		w.wantHandedOver("shop", before)
+	})
+}
+
+// S83
+func TestAGapDoesNotCoverADeniedCopy(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deploy("shop", shop)
+		w.Cloud.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.Denied, Times: -1})
+		if result := w.run(exportOf("shop")); strings.Contains(fmt.Sprint(result), "--allow-gap") {
+			t.Errorf("a gap is suggested: %+v", result)
+		}
+		w.failsStage(0, awssim.HandlerFails) // CloudFormation acts with the same rights.
+		inv := exportOf("shop")
+		inv.Gaps = []string{"Rights"}
+		result := w.run(inv)
+		w.wantOnlyTheOriginalPolicy()
+		w.ends(result, deploy.ExitError, "PutRolePolicy")
 	})
 }
 

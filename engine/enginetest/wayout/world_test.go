@@ -86,7 +86,13 @@ func cancelOf(targets ...string) command.Invocation {
 }
 
 // review is a dry run.
-func (w world) review(inv command.Invocation) (exports []*app.Export) {
+func (w world) review(inv command.Invocation) []*app.Export {
+	w.Helper()
+	_, exports := w.reviewSelection(inv)
+	return exports
+}
+
+func (w world) reviewSelection(inv command.Invocation) (stacks *app.Selection, exports []*app.Export) {
 	w.Helper()
 	stacks, err := w.App.Select(w.Context(), inv, app.Use{})
 	w.Must(err)
@@ -96,7 +102,7 @@ func (w world) review(inv command.Invocation) (exports []*app.Export) {
 		w.Must(err)
 		exports = append(exports, e)
 	}
-	return exports
+	return stacks, exports
 }
 
 // run returns the result of the last stack.
