@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"reclaim/engine/deploy"
@@ -28,7 +29,7 @@ func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt
 	if exporter != nil && movesBetweenStacks(exporter.Change.Plan) { // No rollback reverses that.
 		return nil
 	}
-	if run := a.runThatTakesAlong(ctx, exporter, e.Run.Stack); run != "" { // Alone, this stack would part from the other importers.
+	if run := a.runThatTakesAlong(ctx, exporter, at); run != "" { // Alone, this stack would part from the other importers.
 		back.Targets = []string{run}
 		back.UndoUpdates = true
 	} else if a.leadsNowhere(ctx, at.change, back) {
@@ -80,20 +81,65 @@ func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) 
 
 // runThatTakesAlong returns the deploy of an exporter, which may be nil, with which an importer's unfinished release began.
 // It is "" unless that deploy can be rolled back.
-func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer record.StackID) string {
-	if exporter == nil {
+func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer *attempt) string {
+	if exporter == nil || importer.outlast == nil {
 		return ""
 	}
+	importer.outlast()                                           // Another importer may yet delete what the rollback would need.
 	run, _ := read(ctx, a, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
-		run, err := planner.UnfinishedRelease(v, exporter.plannedStack(), importer)
-		if run == "" {
-			return "", err
-		}
-		strands, err := planner.StrandsImporter(v, exporter.plannedStack(), run)
-		if strands || err != nil {
-			return "", err
-		}
-		return run, nil
+		return planner.UnfinishedRelease(v, exporter.plannedStack(), importer.part.Stack)
 	})
+	if !a.goesBackWhole(ctx, run, importer.change.rollout.Planned()) {
+		return ""
+	}
 	return run
+}
+
+// goesBackWhole reports whether the rollback of a run, which may be "", would undo its updates in all the stacks that it takes along.
+// It makes that command's plans, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
+func (a *App) goesBackWhole(ctx context.Context, run string, deployed []*Step) bool {
+	back := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
+	back.UndoUpdates = true
+	s := &Selection{asked: back, clouds: newSharedClouds()}
+	if run == "" || a.selectRun(ctx, s) != nil {
+		return false
+	}
+	known := map[record.StackID]secrets{}
+	for _, step := range deployed {
+		known[step.plannedStack()] = secrets{inMemory: step.Change.params}
+	}
+	r := s.rollout()
+	err := r.planInTurn(ctx, func(ctx context.Context, stack record.StackID, request request) (*Change, error) {
+		w, err := a.connectForRollback(ctx, stack, request)
+		if err != nil {
+			return nil, err
+		}
+		return a.planRollback(ctx, w, request.Targets[0], true, known[stack])
+	})
+	if err != nil {
+		return !words.IsRefusal(err) // After another error, the command itself says what it lacks.
+	}
+	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(cannotGoBack)
+}
+
+func cannotGoBack(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }
+
+// withWayBack adds to the refusal of going back the other stack's rollback that ends it, if there is one that gets through.
+func (a *App) withWayBack(ctx context.Context, stack record.StackID, refusal error) error {
+	line := func(run string) string { return a.Line("rollback", run, "--undo-updates") }
+	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
+	if isHeld && a.goesBackWhole(ctx, held.Run, nil) {
+		return words.ExportGoesBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
+	}
+	stale, lacksImport := errors.AsType[planner.StaleImportError](refusal)
+	if !lacksImport {
+		return refusal
+	}
+	exporter := record.StackID{Name: stale.Import.From, Scope: stack.Scope}
+	runs, _ := a.runs(ctx, exporter) // the refusal stands if the store cannot say more
+	run := planner.RunThatWithdrew(runs, stale.Import)
+	if !a.goesBackWhole(ctx, run, nil) {
+		return refusal
+	}
+	return words.ImportGoesBack.With(exporter.Name, line(run)).AsRefusal()
 }

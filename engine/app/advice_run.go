@@ -25,6 +25,7 @@ type attempt struct {
 	grants plan.Grants
 
 	passedAlarms []string
+	outlast      func() // waits for the other stacks of the deploy; nil if the run must not wait
 }
 
 // adviseOnRun returns the commands to suggest after a run, in the order in which to run them.

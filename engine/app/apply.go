@@ -70,7 +70,9 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		Others:      approved.others,
 		AwaitOthers: approved.awaitOthers,
 	}
+	at := &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms, outlast: approved.outlast}
 	if r.RollsBack() {
+		at.outlast = nil // That would delay the rollback.
 		request.OnFailure = &deploy.OnFailure{
 			AllowDataLoss: approved.AllowDataLoss,
 			UndoUpdates:   r.UndoUpdates,
@@ -79,9 +81,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		}
 	}
 	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
-		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
-			return a.adviseOnRun(ctx, e, &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms})
-		}
+		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice { return a.adviseOnRun(ctx, e, at) }
 		return deploy.Run(ctx, env, request)
 	}
 	return execute(ctx, a, w, ctl, run, request)

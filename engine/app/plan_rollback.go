@@ -10,9 +10,7 @@ import (
 
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
@@ -20,36 +18,31 @@ import (
 	"reclaim/engine/words"
 )
 
-// planRollbacks plans each selected stack's way back, with the exports that those before it will have again.
-func (a *App) planRollbacks(ctx context.Context, s *Selection) (_ *Rollout, err error) {
+// planRollbacks plans each selected stack's way back.
+func (a *App) planRollbacks(ctx context.Context, s *Selection) (*Rollout, error) {
 	r := s.rollout()
+	if err := r.planInTurn(ctx, a.planRollbackOf); err != nil {
+		return nil, a.withWayBack(ctx, r.Steps[0].ID, err)
+	}
+	return r, nil
+}
+
+// planInTurn plans the rollback of each stack with the exports that those before it will have again.
+func (r *Rollout) planInTurn(ctx context.Context, planOne func(context.Context, record.StackID, request) (*Change, error)) (err error) {
 	for i, step := range r.Steps {
 		request := step.request
 		request.earlier = plansOf(r.Steps[:i])
 		request.others = r.othersOf(step)
-		step.Change, err = a.planRollbackOf(ctx, step.ID, request)
+		step.Change, err = planOne(ctx, step.ID, request)
 		if _, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport {
-			err = cmp.Or(whyNoExportReturns(r.Steps[:i]), a.whichExporterGoesFirst(ctx, step.ID), err)
+			err = cmp.Or(whyNoExportReturns(r.Steps[:i]), err)
 		}
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
 	r.adopt()
 	r.checkImporters()
-	return r, nil
-}
-
-// whichExporterGoesFirst names the rollback that would give an importer its earlier value again, or is nil.
-func (a *App) whichExporterGoesFirst(ctx context.Context, importer record.StackID) error {
-	runs, _ := a.runs(ctx, importer) // the plan's own refusal stands if the store cannot say more
-	for _, answer := range lists.Filter(record.Used(runs), resource.Answered.IsFromStack) {
-		exporter := record.StackID{Name: answer.From, Scope: importer.Scope}
-		run, _ := read(ctx, a, func(v record.View) (string, error) { return planner.RunThatTakesAlong(v, exporter, importer) })
-		if run != "" {
-			return words.ImportGoesBack.With(exporter.Name, a.Line("rollback", run, "--undo-updates")).AsRefusal()
-		}
-	}
 	return nil
 }
 
@@ -57,7 +50,7 @@ func (a *App) whichExporterGoesFirst(ctx context.Context, importer record.StackI
 func whyNoExportReturns(exporters []*Step) error {
 	for _, s := range exporters {
 		p := s.Change.Plan
-		if blocked := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }); len(blocked) > 0 {
+		if blocked := lists.Where(p.Items, cannotGoBack); len(blocked) > 0 {
 			return words.ExportStaysGone.With(plan.Qualified(s.Path, p.Names().Typed(blocked[0].ID)), blocked[0].Why[0]).AsRefusal()
 		}
 	}
@@ -73,13 +66,11 @@ func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, r reques
 	if err := a.CheckUnlocked(ctx, stack); err != nil {
 		return nil, err
 	}
-	w, err := a.connect(ctx, stack)
+	w, err := a.connectForRollback(ctx, stack, r)
 	if err != nil {
 		return nil, err
 	}
 	a.cleanUpMacros(ctx, w)
-	w.earlier = r.earlier
-	w.others = r.others
 	c, err := a.planRollback(ctx, w, r.Targets[0], r.UndoUpdates, secrets{typed: given})
 	if err == nil && !c.Plan.HasTemplate() {
 		a.warnIfHalfImported(ctx, stack)
@@ -88,6 +79,16 @@ func (a *App) planRollbackOf(ctx context.Context, stack record.StackID, r reques
 		return c, err
 	}
 	return c, a.save(ctx, c)
+}
+
+func (a *App) connectForRollback(ctx context.Context, stack record.StackID, r request) (*workspace, error) {
+	w, err := a.connect(ctx, stack)
+	if err != nil {
+		return nil, err
+	}
+	w.earlier = r.earlier
+	w.others = r.others
+	return w, nil
 }
 
 // planRollback binds w to the source that the rollback returns to, if it has one.

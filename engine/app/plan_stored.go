@@ -215,7 +215,7 @@ func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	a.addThrowawayOptions(&o, w.stack)
 	c := &Change{workspace: w, params: s.params.Values, takeOver: takeOver}
 	if err := a.makePlan(ctx, c, &s.target, r.Moves, o); err != nil {
-		return nil, err
+		return nil, a.withWayBack(ctx, w.stack, err)
 	}
 	c.asked = a.invocationOfTarget(&s.target, w, takeOver)
 	c.asked.AsOf = r.AsOf

@@ -37,6 +37,7 @@ type Part struct {
 	picked      bool            // see deploy.Request, also for the next two
 	others      []string
 	awaitOthers func(users []string)
+	outlast     func() // see dispatcher.outlast
 }
 
 // Flags say how the part is carried out.
@@ -145,7 +146,7 @@ func ProposeTicked(r *Rollout, stacks []Ticked) *Proposal {
 
 // Bundle returns the plans of the parts.
 func (p *Proposal) Bundle() plan.Bundle {
-	return lists.Map(p.Parts, func(part *Part) plan.Entry { return plan.Entry{Path: part.Path, Plan: part.Plan} })
+	return lists.Map(p.Parts, func(part *Part) plan.Entry { return part.entry(part.Plan) })
 }
 
 // Approvals returns what is approved of one part so far.

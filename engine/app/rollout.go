@@ -170,10 +170,13 @@ func (r *Rollout) Planned() []*Step {
 
 // Bundle returns the plans of the steps that have one.
 func (r *Rollout) Bundle() plan.Bundle {
-	return lists.Map(r.Planned(), func(s *Step) plan.Entry {
-		after := append([]string{}, Paths(membersOf(s.After))...) // never nil, which would mean all
-		return plan.Entry{Path: s.Path, Plan: s.Change.Plan, After: after}
-	})
+	return lists.Map(r.Planned(), func(s *Step) plan.Entry { return s.entry(s.Change.Plan) })
+}
+
+// entry puts the step's plan, or a part of it, in the step's place.
+func (s *Step) entry(p *plan.Plan) plan.Entry {
+	after := append([]string{}, Paths(membersOf(s.After))...) // never nil, which would mean all
+	return plan.Entry{Path: s.Path, Plan: p, After: after}
 }
 
 // rest selects the stacks of some steps, to plan them again now that the others are deployed.

@@ -24,9 +24,10 @@ type dispatcher struct {
 	paused map[*Step]pause
 }
 
-// A pause is that of a step which has made its changes, and lets other stacks go before its clean-up.
+// A pause is that of a step which lets other stacks go first.
 type pause struct {
 	step   *Step
+	state  stepState
 	users  []string // the stacks that it waits for
 	resume chan struct{}
 }
@@ -36,7 +37,8 @@ type stepState int
 const (
 	stepWaits stepState = iota
 	stepRuns
-	stepPaused // The steps that come after it may start.
+	stepPaused   // The steps that come after it may start.
+	stepOutlasts // It has failed, and waits for the others to end.
 	stepSucceeded
 	stepFailed  // No further step starts, while those under way go on.
 	stepPutBack // It needs a new plan. Only the steps that come after it are held up.
@@ -75,22 +77,32 @@ func (d *dispatcher) run(begin func(*Step) func(), end func(*Step) stepState) {
 		case s := <-ended:
 			d.states[s] = end(s)
 		case p := <-d.pauses:
-			d.states[p.step] = stepPaused
+			d.states[p.step] = p.state
 			d.paused[p.step] = p
 		}
 	}
 }
 
-// pause is called by a step's work. It returns when no other step can get any further without this one.
+// pause is called by a step's work before its clean-up. It returns when no other step can get any further without this one.
 func (d *dispatcher) pause(s *Step, users []string) {
-	p := pause{s, users, make(chan struct{})}
+	d.await(pause{step: s, state: stepPaused, users: users})
+}
+
+// outlast is called by the work of a step that has failed. It returns when no other step will change anything more.
+func (d *dispatcher) outlast(s *Step) { d.await(pause{step: s, state: stepOutlasts}) }
+
+func (d *dispatcher) await(p pause) {
+	p.resume = make(chan struct{})
 	d.pauses <- p
 	<-p.resume
 }
 
-// resumeOne lets a paused step clean up, and reports whether there was one. Users go first, since what they delete may use the rest.
+// resumeOne lets a paused step go on, and reports whether there was one. Users go first, since what they delete may use the rest.
 func (d *dispatcher) resumeOne() bool {
 	paused := d.in(stepPaused)
+	if len(paused) == 0 {
+		paused = d.in(stepOutlasts)
+	}
 	if len(paused) == 0 {
 		return false
 	}
@@ -108,7 +120,7 @@ func (d *dispatcher) resumeOne() bool {
 
 // next returns a step that may begin now, or nil.
 func (d *dispatcher) next() *Step {
-	if len(d.in(stepFailed)) > 0 || len(d.in(stepRuns)) == d.width {
+	if len(d.in(stepFailed, stepOutlasts)) > 0 || len(d.in(stepRuns)) == d.width {
 		return nil
 	}
 	unfinished := func(s *Step) bool { return d.states[s] != stepSucceeded && d.states[s] != stepPaused }

@@ -106,7 +106,10 @@ func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 }
 
 // StaleImportError means that an imported value has changed since the plan was made.
-type StaleImportError struct{ words.Fact }
+type StaleImportError struct {
+	words.Fact
+	Import resource.Answered
+}
 
 // Unwrap returns the sentence.
 func (e StaleImportError) Unwrap() error { return e.Fact }
@@ -128,7 +131,7 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 	for _, a := range imports {
 		isKept := slices.ContainsFunc(kept, func(u state.Use) bool { return u.IsAmong([]resource.Answered{a}) })
 		if err == nil && !isKept && !value.Equal(a.Value, now[a.Lookup].Value) {
-			return StaleImportError{words.ImportStale.With(a.Lookup).AsRefusal()}
+			return StaleImportError{words.ImportStale.With(a.Lookup).AsRefusal(), a}
 		}
 	}
 	return err

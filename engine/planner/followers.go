@@ -34,27 +34,19 @@ func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record
 	return found, nil
 }
 
-// StrandsImporter reports whether the rollback of a run would be refused for an importer that cannot be taken along, such as a new stack.
-func StrandsImporter(v record.View, stack record.StackID, run string) (bool, error) {
-	together, err := RunsToRollBack(v, stack, run)
-	for exporter, itsRun := range together {
-		followers, err := followersOf(v, exporter, itsRun)
-		if err != nil {
-			return false, err
+// RunThatWithdrew returns the newest of an exporter's deploys whose rollback would offer an imported value again, or "".
+func RunThatWithdrew(runs []record.Execution, imported resource.Answered) string {
+	for i, e := range slices.Backward(runs) {
+		if e.Verb != record.VerbDeploy || e.Refused {
+			continue
 		}
-		for follower := range followers {
-			if together[follower] == "" {
-				return true, nil
-			}
+		target := record.CompleteBefore(runs, i)
+		back := exportsOf{imported.From, record.LastOutputs(runs[:target+1])}
+		if back.has(imported.Lookup, imported.Value) {
+			return e.ID
 		}
 	}
-	return false, err
-}
-
-// RunThatTakesAlong returns the newest deploy of an exporter whose rollback would take an importer back too, or "".
-func RunThatTakesAlong(v record.View, exporter, importer record.StackID) (string, error) {
-	together, err := lastJointRelease(v, exporter, importer)
-	return together[exporter], err
+	return ""
 }
 
 // lastJointRelease returns, by stack, the runs of the newest release in which an importer has followed an exporter, or nil.
@@ -84,7 +76,7 @@ func ImportersBehind(v record.View, exporter record.StackID) (behind []record.St
 	return behind, err
 }
 
-// UnfinishedRelease is RunThatTakesAlong if the importer has completed no deploy since it set out to follow, or else "".
+// UnfinishedRelease returns the exporter's deploy that an importer last set out to follow, or "" if it has completed a deploy since.
 // However often the app was tried since, that run's rollback is the way back to the last release that all of it had.
 func UnfinishedRelease(v record.View, exporter, importer record.StackID) (string, error) {
 	together, err := lastJointRelease(v, exporter, importer)
@@ -116,19 +108,30 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 	})
 }
 
-// refuseGoingBack names the rollback that takes an importer off an export: together with this stack, or else alone.
+// ImporterAheadError means that a stack cannot go back, because another imports a value that would change or go.
+type ImporterAheadError struct {
+	words.Fact
+	Export, Importer string
+	// Run is the deploy whose rollback would take the importer off that value: together with the exporter, or else alone.
+	Run string
+}
+
+// Unwrap returns the sentence.
+func (e ImporterAheadError) Unwrap() error { return e.Fact }
+
 func (m *maker) refuseGoingBack(ctx context.Context, export string, importer record.StackID) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
-		run, err := RunThatTakesAlong(v, m.stack, importer)
+		together, err := lastJointRelease(v, m.stack, importer)
 		theirs, theirErr := v.Executions(importer)
 		if err := cmp.Or(err, theirErr); err != nil {
 			return err
 		}
-		run = cmp.Or(run, runThatBeganToImport(theirs, export))
+		run := cmp.Or(together[m.stack], runThatBeganToImport(theirs, export))
 		if run == "" { // The stack has had the import since it was taken over.
 			return words.ExportInUse.With(export, importer.Name).AsRefusal()
 		}
-		return words.ExportGoesBack.With(export, importer.Name, m.rollbackLine(run)).AsRefusal()
+		why := words.ExportNeedsTemplates.With(export, importer.Name).AsRefusal()
+		return ImporterAheadError{Fact: why, Export: export, Importer: importer.Name, Run: run}
 	})
 }
 

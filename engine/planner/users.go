@@ -198,8 +198,6 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
 		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
 		switch {
-		case goesBackAlone && createsValueAnew(p, i): // A rollback creates nothing, so it would get no further.
-			return words.ExportNeedsTemplates.With(i.Lookup.Name, i.By.Name).AsRefusal()
 		case goesBackAlone:
 			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
@@ -215,15 +213,6 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		}
 	}
 	return err
-}
-
-// createsValueAnew reports whether an output would be made of an object that the plan has yet to create.
-func createsValueAnew(p *plan.Plan, i Impact) bool {
-	planned, _ := i.In(p.Outputs)
-	return slices.ContainsFunc(plan.Awaited(planned.Value), func(id string) bool {
-		it := p.Item(id, 0)
-		return it != nil && it.MayCreate()
-	})
 }
 
 // causeOf names the edit that changes an output.

@@ -42,8 +42,8 @@ var (
 	SecretInLookup = define("template.secret-in-lookup", "%1 cannot take a NoEcho value, because the name that it asks for is stored")
 	OutputSecret   = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
-	ImportStale = define("export.import-stale", "the plan is stale: the %1 has changed or is gone. Make a new plan. "+
-		"A rollback needs the old value: roll back the stack that exported it, with --undo-updates, or deploy the earlier templates of both")
+	ImportStale = define("export.import-stale", "the %1 has changed or is gone. A saved plan is stale then, so make a new one. "+
+		"To go back to an earlier deploy, check out the app's earlier templates, and deploy them together")
 )
 
 // Nested stacks, macros and local code.

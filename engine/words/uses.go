@@ -1,5 +1,8 @@
 package words
 
+// deployEarlier is the way back that works where no rollback does.
+const deployEarlier = "Check out the app's earlier templates, and deploy them together"
+
 // What one stack has from another.
 var (
 	ImporterStays = define("export.importer-stays",
@@ -7,22 +10,22 @@ var (
 	ImporterKeepsIt    = define("export.importer-keeps-it", "its template still imports it")
 	ImporterUnplanned  = define("export.importer-unplanned", "it has no plan yet")
 	ImporterUnselected = define("export.importer-unselected", "--only leaves out some of its changes")
-	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. Deploy the earlier templates of the whole app")
+	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. "+deployEarlier)
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
 			"Give the new one another name, or take the import out of %2 and deploy that first")
 	ExportGoesBack = define("export.goes-back",
-		"stack %2 imports the export %1, which would change or go. Deploy the earlier templates of both, or roll back: %3")
+		"stack %2 imports the export %1, which would change or go. "+deployEarlier+", or roll back: %3")
 	ExportNeedsTemplates = define("export.needs-earlier-templates",
-		"stack %2 imports the export %1, whose earlier object is gone. Deploy the earlier templates of both")
+		"stack %2 imports the export %1, which would change or go. "+deployEarlier)
 	ImportGoesBack = define("export.import-goes-back",
-		"the earlier deploy needs a value that stack %1 no longer exports. This takes both stacks back, unless the old resource is deleted: %2")
+		"the earlier deploy needs a value that stack %1 no longer exports. Roll that stack back first, with those that have followed it: %2")
 	BackToUnfinished = define("export.back-to-unfinished",
 		"this goes back only to a release that stack %1 has never completed. To go back before it: %2")
 	RetainedAfterwards = define("export.retained-afterwards", "%1 Then it is retained, not deleted.")
 	ExportStaysGone    = define("export.stays-gone",
-		"%1 cannot go back, so neither can the stacks that import it. %2 Deploy the earlier templates of the whole app")
+		"%1 cannot go back, so neither can the stacks that import it. %2 "+deployEarlier)
 	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
 	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
 	WeakUserOutside = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
