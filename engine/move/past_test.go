@@ -453,3 +453,22 @@ func TestAsOfSaysThatItLetsGoOfATableFromAnotherStack(t *testing.T) {
 		}
 	})
 }
+
+// S67
+func TestAMoveBackThatWouldBeRefusedIsNotSuggested(t *testing.T) {
+	inWorld(t, func(w *world) {
+		api := func(id, protocol string) string {
+			return id + ": {Type: AWS::ApiGatewayV2::Api, Properties: {Name: web, ProtocolType: " + protocol + "}}"
+		}
+		w.write("api", api("Api", "WEBSOCKET, RouteSelectionExpression: $request.body.action"))
+		w.deploy("api")
+		first := w.lastRun("api")
+		w.write("api", api("Web", "HTTP"))
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
+		_, err := w.run(w.plan("api", "Api=Web"))
+		w.must(err)
+		back := w.planAsOf(first)
+		w.wantItem(back, "Api", action.Blocked, words.BackMoveUnfinished)
+		w.wantSuggested(back)
+	})
+}

@@ -70,6 +70,9 @@ func (m *maker) suggest(own ends, match move.Match) {
 
 // suggestTo gives an item the moves between two lists of addresses, of which one has only the item's own.
 func (m *maker) suggestTo(it *plan.Item, match move.Match, olds, news []record.Address) {
+	if _, isStuck := m.stuck[it.ID]; isStuck { // Its row says why that move would be refused.
+		return
+	}
 	var flags []string
 	for _, from := range olds[:min(len(olds), maxSuggestions)] {
 		for _, to := range news[:min(len(news), maxSuggestions)] {

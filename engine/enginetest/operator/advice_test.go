@@ -175,8 +175,9 @@ func (op *operator) checkPersonIsNeeded(c *course, end ending) {
 // needsPerson reports whether a template must change, or the operator must ask for more than a part of the app.
 func (op *operator) needsPerson(c *course) bool {
 	mustEdit := c.blind || c.source.find(strangersNumber) != nil || op.repo.head().hasOutdatedEntry() || op.wantsTakenName(c)
-	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
-	hasNoWayBack := c.isRollback() && op.deletedByHand
+	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0                        // A rollback cannot be told that nothing has moved.
+	cannotMoveBack := func(it item) bool { return it.says(words.BackMoveUnfinished) } // The operator has quit a killed deploy.
+	hasNoWayBack := (c.isRollback() && op.deletedByHand) || (c.goesBack() && slices.ContainsFunc(planIn(op.read(c.preview())).items, cannotMoveBack))
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
 	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // movesMeant returns a move for each recorded resource that a source has at another address, unless that address has a record too.
@@ -81,7 +80,7 @@ func (op *operator) canAnswer(c *course) bool {
 	lastRead := planIn(op.latest)
 	again := planIn(op.read(c.preview())) // The result of a run has no suggestions.
 	seemsMoved := slices.ContainsFunc(slices.Concat(planIn(c.last).items, lastRead.items, again.items), func(it item) bool {
-		return len(it.LooksMoved) > 0 && !it.says(words.BackMoveUnfinished)
+		return len(it.LooksMoved) > 0
 	})
 	namesMove := slices.ContainsFunc(c.last.advice().suggestions(), func(s suggestion) bool { return len(s.moves(c.stack)) > len(c.moves) })
 	return hasForgotten || seemsMoved || namesMove
