@@ -3,6 +3,7 @@ package decide
 import (
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -13,13 +14,14 @@ import (
 // runs after it. The owner therefore removes nothing, and keeps the member among its pending params until the heir has a record (S81).
 
 // HeirOf returns the ID of an item that asks for a member which only the subject's list has so far, or "".
+// A blocked item counts too, since the template still wants the member. In a rollback, every create is blocked.
 func (s *Subject) HeirOf(m plan.Member, items []plan.Item) string {
 	if m.Type == s.Record.Type || len(s.Keepers(m)) > 0 {
 		return ""
 	}
 	for i := range items {
 		it := &items[i]
-		mayInherit := it.Type == m.Type && !it.Removal && it.CanRun()
+		mayInherit := it.Type == m.Type && !it.Removal && it.Action != action.Noop
 		if mayInherit && s.isSameMember(m, askedFor(it)) {
 			return it.ID
 		}
@@ -27,7 +29,7 @@ func (s *Subject) HeirOf(m plan.Member, items []plan.Item) string {
 	return ""
 }
 
-// askedFor returns the member that an item is to have. A plan keeps the params only of a create, and the fields of any other item.
+// askedFor returns the member that an item is to have. A plan keeps the params of a create or a blocked item, and otherwise the fields.
 func askedFor(it *plan.Item) plan.Member {
 	params := it.Desired
 	for _, f := range it.Fields {

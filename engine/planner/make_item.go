@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
@@ -214,9 +215,12 @@ func blockDependents(items []plan.Item) {
 }
 
 // trim keeps plans small. A create keeps Desired, other items keep Fields, and unchanged items only the notable ones.
-func trim(it *plan.Item) {
+func trim(it *plan.Item, schema *resource.Schema) {
 	if it.Action == action.Create {
 		it.Fields = nil
+		return
+	}
+	if it.Action == action.Blocked && schema.Sharing != nil { // A list must know what the item asks for, to hold that for it (S81).
 		return
 	}
 	it.Desired = nil
@@ -266,7 +270,7 @@ func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 		m.desired[it.ID] = desired
 		m.mu.Unlock()
 	}
-	trim(it)
+	trim(it, s.Provider.Schema())
 }
 
 // factsFor returns the facts for a resource's params or, if user is nil, for the stack's outputs.
