@@ -4,9 +4,13 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -41,7 +45,25 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 			}
 		}
 	}
+	if m.undo != nil && onlyHoldsForBlocked(*s, it, items) { // Otherwise the rollback would seem to have work left, however often it ran.
+		it.Action = action.Noop
+		it.Calls = nil
+		it.Fields = nil
+		it.Leaves = nil
+		it.Explain()
+	}
 	if len(heirs) > 0 {
 		it.Also(words.StaysForHeirs.With(strings.Join(heirs, ", ")))
 	}
+}
+
+// onlyHoldsForBlocked reports whether an update is done already, but for members whose heirs are blocked. It changes its copy of the subject.
+func onlyHoldsForBlocked(s decide.Subject, it *plan.Item, items []plan.Item) bool {
+	if it.Action != action.Update || len(it.Leaves) == 0 || s.Record.Status != record.Created {
+		return false
+	}
+	isDeployed := value.Equal(value.OfMap(s.Record.Params), value.OfMap(s.Sealer.SealMap(s.Desired)))
+	blocked := lists.Filter(items, func(other plan.Item) bool { return other.Action == action.Blocked })
+	holds := s.HoldForHeirs(blocked)
+	return isDeployed && holds && len(decide.Decide(&s).Calls) == 0
 }
