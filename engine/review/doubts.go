@@ -32,7 +32,42 @@ func (f *forecaster) findDoubts(rows []*row) {
 		if f.isRetagged(r) && r.isDenied(denied, record.NeverUpdate) {
 			r.mayFail(words.ForecastTagsDenied.With())
 		}
+		f.checkRevision(r, rows)
 	}
+}
+
+// checkRevision doubts a further version of a function that stays as it is. Only a function that has changed since its last version
+// gets another, and an earlier deploy may have changed it.
+func (f *forecaster) checkRevision(r *row, rows []*row) {
+	if !r.makesObject() || r.schema == nil || r.next == nil {
+		return
+	}
+	rules := f.env.Stacks.Replacing(r.Type)
+	if !rules.NeedsEdit {
+		return
+	}
+	of := r.next.WrittenProperties(f.factsBefore)[r.schema.RevisionOf]
+	if len(of.Uses) != 1 || !f.staysExceptFor(of.Uses[0].ID, rules.Unversioned) {
+		return
+	}
+	for _, other := range rows {
+		isDeployed := other.Type == r.Type && other.old != nil && !other.isNewToStack() && !f.isGone(other.ID)
+		if isDeployed && other.old.WrittenProperties(f.factsBefore)[r.schema.RevisionOf].Form == of.Form {
+			r.mayFail(words.ForecastSameVersion.With(of.Uses[0].ID, other.Physical))
+			return
+		}
+	}
+}
+
+// staysExceptFor reports whether the update changes no properties of a resource but these.
+func (f *forecaster) staysExceptFor(id string, properties []string) bool {
+	r := f.rows[id]
+	if r == nil {
+		return false
+	}
+	isOther := func(e edit) bool { return e.isProperty && !slices.Contains(properties, e.name) }
+	editsOnlyThose := r.Action == action.Update && len(r.edits) > 0 && !slices.ContainsFunc(r.edits, isOther)
+	return r.Action == action.Noop || editsOnlyThose
 }
 
 // isRetagged reports whether other tags of the stack reach an object that stays. That updates it without any edit.

@@ -137,3 +137,26 @@ func TestATemplateWithoutResourcesFails(t *testing.T) {
 		w.rows(w.forecast(resources()), "Jobs delete [loss delete]", "shop noop [failure]")
 	})
 }
+
+func worker(more string) string {
+	role := declare("Role", "AWS::IAM::Role", `"AssumeRolePolicyDocument": {"Version": "2012-10-17", "Statement": [
+		{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`)
+	return role + "," + declare("Worker", "AWS::Lambda::Function",
+		more+`"Runtime": "python3.12", "Handler": "index.run", "Code": {"ZipFile": "pass"}, "Role": `+att("Role", "Arn"))
+}
+
+func TestAnotherVersionOfAnUnchangedFunctionMayFail(t *testing.T) {
+	version := func(id string) string { return declare(id, "AWS::Lambda::Version", `"FunctionName": `+ref("Worker")) }
+	inWorld(t, func(w *world) {
+		w.build(resources(worker(""), version("V1")))
+		w.rows(w.forecast(resources(worker(""), version("V1"))))
+		w.says(w.forecast(resources(worker(""), version("V2"))), "V2", words.ForecastSameVersion)
+		w.rows(w.forecast(resources(worker(`"ReservedConcurrentExecutions": 5,`), version("V2"))),
+			"V1 delete", "V2 create after V1 [failure]", "Worker update")
+		w.rows(w.forecast(resources(worker(`"MemorySize": 256,`), version("V2"))), "V1 delete", "V2 create after V1", "Worker update")
+	})
+	inWorld(t, func(w *world) {
+		w.build(resources(worker("")))
+		w.rows(w.forecast(resources(worker(""), version("V1"))), "V1 create")
+	})
+}

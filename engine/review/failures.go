@@ -37,6 +37,7 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 		}
 		f.checkPolicy(r, denied)
 		f.checkGone(r)
+		f.checkSnapshot(r)
 	}
 	if f.live != nil {
 		schedule.Each(ctx, len(changing), f.env.Parallel, func(i int) { f.checkName(ctx, changing[i]) })
@@ -79,6 +80,19 @@ func (f *forecaster) checkPolicy(r *row, denied record.Guards) {
 
 func (r *row) isDenied(denied record.Guards, key record.GuardKey) bool {
 	return slices.Contains(denied, record.Guard{Key: key, Value: r.ID})
+}
+
+// checkSnapshot finds a DeletionPolicy that the type cannot have, unless CloudFormation has accepted it in a deploy or a change set.
+func (f *forecaster) checkSnapshot(r *row) {
+	asks := func(declared *template.Resource) bool {
+		return declared != nil && declared.DeletionPolicy == record.PolicySnapshot
+	}
+	if !asks(r.next) || asks(r.old) || f.proposal != nil {
+		return
+	}
+	if rules := f.env.Stacks.Replacing(r.Type); rules.Known && !rules.Snapshots {
+		r.fail(words.FailsNoSnapshot.With(r.Type))
+	}
 }
 
 // checkGone finds a change that needs an object which no longer exists: its own, or one of which it uses an attribute.

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
@@ -25,6 +26,9 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 	isCertain := func(e edit) bool { return e.isChange() && (e.after.IsSet() || !isUnread(f.next, e.name)) }
 	for _, e := range lists.Filter(f.compare(outputsBefore, f.next.WrittenOutputs), isCertain) {
 		f.plan.Forecast.OnlyOutputs = true
+		if hasNoEcho(e.after) && !hasNoEcho(e.before) { // CloudFormation masks no output.
+			f.addExposed("Outputs."+e.name, templateType)
+		}
 		if e.after.IsSet() {
 			f.plan.Outputs = append(f.plan.Outputs, plan.Output{Name: e.name, Value: f.sealer.Seal(e.after.WithoutParts()), Export: exportNames[e.name]})
 		} else {
@@ -54,6 +58,9 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 	f.checkExportNames(ctx, added)
 	f.checkExports(ctx, lists.Filter(edits, func(e edit) bool { return e.before.IsSet() && (e.after.IsSet() || len(f.next.Unread) == 0) }))
 }
+
+// hasNoEcho reports whether a value has a NoEcho parameter in it, given or as deployed.
+func hasNoEcho(v value.Value) bool { return v.HasSensitive() || len(template.WithheldIn(v)) > 0 }
 
 // export names an export in a way that holds for every stack.
 func (f *forecaster) export(name string) string {

@@ -70,14 +70,18 @@ func (f *forecaster) compareTags() {
 // findExposedParameters gives a row to each parameter that is no longer NoEcho. Whoever may describe the stack can then read it.
 func (f *forecaster) findExposedParameters() {
 	for _, p := range f.request.Template.Parameters() {
-		if p.NoEcho || !slices.Contains(f.secrets, p.Name) {
-			continue
+		if !p.NoEcho && slices.Contains(f.secrets, p.Name) {
+			f.addExposed(p.Name, parameterType)
 		}
-		it := plan.Item{ID: p.Name, Type: parameterType, Outlook: &plan.Outlook{Risks: []plan.Risk{plan.RiskAccess}}}
-		it.Action = action.Update
-		it.Access = []exposure.Change{droppedProtection(p.Name, "NoEcho", "on", "off")}
-		it.Explain(words.ForecastEchoes.With())
-		f.addOwnRow(it)
-		f.plan.Forecast.OnlyOutputs = true
 	}
+}
+
+// addExposed adds the row of a parameter or an output that begins to show a secret.
+func (f *forecaster) addExposed(name, typ string) {
+	it := plan.Item{ID: name, Type: typ, Outlook: &plan.Outlook{Risks: []plan.Risk{plan.RiskAccess}}}
+	it.Action = action.Update
+	it.Access = []exposure.Change{droppedProtection(name, "NoEcho", "on", "off")}
+	it.Explain(words.ForecastEchoes.With())
+	f.addOwnRow(it)
+	f.plan.Forecast.OnlyOutputs = true
 }

@@ -140,3 +140,18 @@ func TestARoutineEditOfADatabaseLosesNothing(t *testing.T) {
 		w.says(p, "Db", words.ChangeSetInPlace)
 	})
 }
+
+func TestASecretInAnOutputOpensAccess(t *testing.T) {
+	showing := func(value string) string {
+		outputs := `"Old": {"Value": {"Ref": "Key"}}, "Url": {"Value": ` + value + `}`
+		return with(with(resources(queue("Jobs", "")), "Outputs", outputs), "Parameters", `"Key": {"Type": "String", "NoEcho": true}`)
+	}
+	inWorld(t, func(w *world) {
+		w.must(w.cloud.BuildStack("shop", map[string]string{"Key": "secret"}, showing(`"db"`)))
+		for _, given := range [][]string{nil, {"Key=another"}} {
+			w.request.Parameters = given
+			w.rows(w.forecast(showing(ref("Jobs"))))
+			w.rows(w.forecast(showing(`{"Fn::Sub": "admin:${Key}@db"}`)), "Outputs.Url update [access]")
+		}
+	})
+}

@@ -38,6 +38,7 @@ var (
 	FailsPolicy     = defineRow("fails.policy", "the policy denies it", "The stack policy denies %1 on it. A deploy would have to override that policy.")
 	FailsOtherType  = defineRow("fails.other-type", "it changes its type", "It is a %1, and CloudFormation changes no type. Give it another logical ID.")
 	FailsOtherToken = defineRow("fails.other-token", "its handler changes", "CloudFormation does not change a ServiceToken. Give it another logical ID.")
+	FailsNoSnapshot = defineRow("fails.no-snapshot", "it has no snapshots", "CloudFormation refuses the DeletionPolicy Snapshot for %1. Use Retain or Delete.")
 	FailsLacksValue = defineRow("fails.lacks-value", "%1", "It uses a value from outside the template, but %1.")
 )
 
@@ -48,6 +49,9 @@ var (
 	ForecastTagsGone    = defineRow("forecast.tags-gone", "tagging it may FAIL", "The stack's new tags update it too. That may fail, because it is gone.")
 	ForecastTagsDenied  = defineRow("forecast.tags-denied", "tagging it may FAIL",
 		"The stack's new tags update it too. That may fail, because the stack policy denies Update:Modify on it.")
+	ForecastSameVersion = defineRow("forecast.same-version", "publishing may FAIL",
+		"%1 keeps its code and configuration. If %2 has those already, Lambda publishes no other version, and the update fails. "+
+			"Edit the function too, such as its Description.")
 )
 
 // Why a change was not checked.

@@ -62,4 +62,10 @@ type Replacing struct {
 	Always, Maybe []string
 	InPlace       []string // the registry and a change set call these conditional, but the type's handler never replaces for them
 	DeleteFirst   bool
+	Snapshots     bool // CloudFormation can take one before it deletes
+
+	// NeedsEdit is set for a revision that cannot be made twice of the same state. Unversioned has the properties of its subject that
+	// are no part of that state.
+	NeedsEdit   bool
+	Unversioned []string
 }

@@ -74,8 +74,20 @@ func (c *Client) Replacing(typ string) cfn.Replacing {
 		return cfn.Replacing{}
 	}
 	maybe := slices.DeleteFunc(slices.Clone(t.MaybeCreateOnly), func(path string) bool { return slices.Contains(inPlace[typ], path) })
-	return cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: maybe, InPlace: inPlace[typ], DeleteFirst: t.DeleteFirst}
+	rules := cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: maybe, InPlace: inPlace[typ], DeleteFirst: t.DeleteFirst}
+	rules.Snapshots = slices.Contains(snapshotTypes, typ)
+	rules.Unversioned, rules.NeedsEdit = unversioned[typ]
+	return rules
 }
+
+// snapshotTypes are those that CloudFormation's reference lists for the DeletionPolicy Snapshot.
+var snapshotTypes = []string{
+	"AWS::DocDB::DBCluster", "AWS::EC2::Volume", "AWS::ElastiCache::CacheCluster", "AWS::ElastiCache::ReplicationGroup",
+	"AWS::Neptune::DBCluster", "AWS::RDS::DBCluster", "AWS::RDS::DBInstance", "AWS::Redshift::Cluster",
+}
+
+// unversioned has the edits after which a new version still fails with "A version for this Lambda function exists".
+var unversioned = map[string][]string{"AWS::Lambda::Version": {"ReservedConcurrentExecutions", "Tags"}}
 
 // inPlace has the properties that the registry calls conditional although they never replace. CloudFormation replaces for such a
 // property only if the type's handler refuses the update, and the published handler of RDS (ImmutabilityHelper) refuses none of these.
