@@ -195,3 +195,12 @@ func TestAFailingReplacementKeepsItsRiskAndGetsAdviceThatFits(t *testing.T) {
 		w.says(p, "Net", words.FailsOverlap)
 	})
 }
+
+func TestThePermissionOfANewStackIsNotGone(t *testing.T) {
+	template := resources(worker(""), declare("Call", "AWS::Lambda::Permission",
+		`"Action": "lambda:InvokeFunction", "Principal": "s3.amazonaws.com", "FunctionName": `+att("Worker", "Arn")))
+	inWorld(t, func(w *world) {
+		w.build(template)
+		w.rows(w.forecast(template))
+	})
+}

@@ -46,6 +46,9 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case typ == "AWS::IAM::Policy":
 		r.createInlinePolicy(p)
 		return name, nil
+	case typ == "AWS::Lambda::Permission":
+		r.createPermission(id, name, p)
+		return name, map[string]any{"Id": name}
 	case policyHolders[typ].typ != "":
 		r.setHeldPolicy(typ, p, string(mustJSON(p["PolicyDocument"])))
 		return name, nil
@@ -128,6 +131,21 @@ func (r *stackRun) createRole(name string, p map[string]any, tags map[string]str
 	if role := r.s.findRole(r.c.account, name); role != nil { // CloudFormation would wait until Lambda knows the role
 		role.CreatedAt = role.CreatedAt.AddDate(0, 0, -1)
 	}
+}
+
+// createPermission adds a statement to a function's policy. Its Ref lacks the function, so the stack keeps the whole identifier too.
+func (r *stackRun) createPermission(id, sid string, p map[string]any) {
+	function := models.Text(p, "FunctionName")
+	name, _, _ := strings.Cut(nameOf(function), ":")
+	fn := r.s.findFunction(r.c.account, r.c.region, name)
+	if fn != nil && r.c.now.Before(fn.ActiveAt) { // CloudFormation would wait until the function is active
+		fn.ActiveAt = r.c.now
+		fn.UpdatedAt = r.c.now
+	}
+	p["StatementId"] = sid
+	r.do("lambda", "AddPermission", p, nil)
+	made := asObject(asObject(r.stack.Parts["Resources"])[id])
+	made["Identifier"] = function + "|" + sid
 }
 
 // createInlinePolicy refuses to overwrite a policy, although IAM itself would.
