@@ -35,7 +35,7 @@ var sections = map[string]func(parsed, *File, value.Value) error{
 	"StackPolicy": func(parsed, *File, value.Value) error { return words.FileStackPolicy.With() },
 }
 
-const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "ParameterValue": "value"}], or the same in YAML`
+const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "ParameterValue": "value"}], or the same in YAML in a .yaml file`
 
 // addFile reads names and values, one of the lists that the aws CLI takes, or a file with sections.
 func (s parsed) addFile(path string) (File, error) {
