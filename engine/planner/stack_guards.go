@@ -182,7 +182,11 @@ func (m *maker) noteWatch(p *plan.Plan) {
 	}
 	table := p.Names()
 	for _, g := range alarms {
-		p.Watch.Alarms = append(p.Watch.Alarms, plan.Alarm{Name: g.Value, ID: m.ownAlarm(p, table, g.Value), Lifted: slices.Contains(p.Basis.Lifts, g)})
+		a := plan.Alarm{Name: g.Value, ID: m.ownAlarm(p, table, g.Value), Lifted: slices.Contains(p.Basis.Lifts, g)}
+		p.Watch.Alarms = append(p.Watch.Alarms, a)
+		if !a.Lifted && m.losesAlarm(p, table, a) {
+			p.Note(words.AlarmLeaves.With(a.Name))
+		}
 	}
 	if e := m.guards.unwatched; e != nil {
 		p.Watch.Owed = e.ID
@@ -198,26 +202,46 @@ func (m *maker) noteWatch(p *plan.Plan) {
 	}
 }
 
-// noteMissingAlarms names the alarms that a plan adds to the guards, and that do not exist. A deploy without other changes would
-// store a typo unread.
+// losesAlarm says whether the plan renames or removes the stack's own alarm that an entry means.
+func (m *maker) losesAlarm(p *plan.Plan, table *names.Table, a plan.Alarm) bool {
+	versions := lists.Where(p.Items, func(it *plan.Item) bool { return it.ID == a.ID })
+	for _, it := range versions {
+		if m.isAlarmsOwnName(it, a.Name) { // That outlasts a rename and a retain.
+			return it.Action == action.Delete
+		}
+	}
+	stays := slices.ContainsFunc(versions, func(it *plan.Item) bool { return !it.Removal })
+	keepsName := slices.Contains(table.Lookup(a.Name), a.ID)
+	return len(versions) > 0 && (!stays || !keepsName)
+}
+
+// isAlarmsOwnName says whether an entry is the name or the ARN that an alarm has in CloudWatch.
+func (m *maker) isAlarmsOwnName(it *plan.Item, entry string) bool {
+	return it.Physical != "" && (entry == it.Physical || entry == m.stack.Scope.AlarmARN(it.Physical))
+}
+
+// noteMissingAlarms names the missing alarms that would stop this deploy, and those that it adds to the guards. A deploy without
+// other changes would store a typo unread.
 func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 	reader, hasAlarms := m.env.Cloud.(resource.AlarmReader)
-	var added []string
+	watches := p.HasChanges() || p.Watch.Owed != ""
+	var needed []string
 	for _, a := range p.Watch.Alarms {
 		name, _ := resource.AlarmName(a.Name)
 		isStored := slices.Contains(m.guards.stored, record.Guard{Key: record.GuardAlarms, Value: a.Name})
-		if a.ID == "" && !isStored && !m.env.Earlier.MayBringAlarm(m.stack.Scope, name) {
-			added = append(added, name)
+		counts := !a.Lifted && (watches || !isStored)
+		if a.ID == "" && counts && !m.env.Earlier.MayBringAlarm(m.stack.Scope, name) {
+			needed = append(needed, name)
 		}
 	}
-	if !hasAlarms || len(added) == 0 {
+	if !hasAlarms || len(needed) == 0 {
 		return
 	}
-	found, err := reader.Alarms(ctx, added)
+	found, err := reader.Alarms(ctx, needed)
 	if err != nil { // The deploy's own watch reports that.
 		return
 	}
-	for _, name := range added {
+	for _, name := range needed {
 		if !slices.ContainsFunc(found, func(a resource.Alarm) bool { return a.Name == name }) {
 			p.Note(words.AlarmFitsNothing.With(name, m.stack.Scope))
 		}
@@ -240,7 +264,7 @@ func (m *maker) ownAlarm(p *plan.Plan, table *names.Table, entry string) string 
 		}
 	}
 	for _, it := range alarms {
-		if it.Physical != "" && (entry == it.Physical || entry == m.stack.Scope.AlarmARN(it.Physical)) {
+		if m.isAlarmsOwnName(it, entry) {
 			return it.ID
 		}
 	}
