@@ -145,7 +145,7 @@ func (a *App) addImporters(advice *command.Advice, p prospect) bool {
 		}
 	}
 	inv := p.inv
-	isOfOneStack := inv.AsOf != "" || inv.Stack != "" || len(inv.Only) > 0
+	isOfOneStack := inv.AsOf != "" || inv.Stack != ""
 	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
 		advice.Add(a.planAlso(inv, missing))
 	}
@@ -159,6 +159,10 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 		if !p.parts[i].Plan.Any(isStillUsed) {
 			continue
 		}
+		if p.inv.Verb == command.Destroy {
+			a.addDestroyAfterUsers(ctx, advice, p.inv, c.Plan.Stack)
+			return
+		}
 		planning := a.planWithStacksBehind(ctx, p.inv, c)
 		if planning != "" {
 			advice.Add(planning)
@@ -167,8 +171,21 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 	}
 }
 
+// addDestroyAfterUsers plans the first stack that still has an old value, by its last deploy, since a destroy has no templates.
+func (a *App) addDestroyAfterUsers(ctx context.Context, advice *command.Advice, destroy command.Invocation, stack record.StackID) {
+	behind, _ := read(ctx, a, func(v record.View) ([]record.StackID, error) { // the next command reports an unreadable store
+		return planner.ImportersBehind(v, stack)
+	})
+	for _, user := range behind {
+		status, err := a.Status(ctx, user)
+		if err == nil && status.PlanArgs != nil {
+			advice.Add(a.Line(status.PlanArgs...), a.Command(destroy))
+			return
+		}
+	}
+}
+
 // planWithStacksBehind returns the command that also plans the stacks for which a change keeps an old object, or "" if its app has none.
-// It drops --only, since those stacks move on only with a whole deploy.
 func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *Change) string {
 	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
 		return ""
@@ -187,14 +204,20 @@ func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, 
 	if len(behind) == 0 {
 		return ""
 	}
-	inv.Only = nil
 	return a.planAlso(inv, behind)
 }
 
-// planAlso returns the command that plans more stacks than an invocation does.
+// planAlso returns the command that plans more stacks than an invocation does. It drops --only, since those stacks move on only
+// with a whole deploy.
 func (a *App) planAlso(inv command.Invocation, stacks []string) string {
+	file, _ := a.Project() // the plan has read it
+	_, chosen, isCDK := file.FindCDK(inv.Targets)
+	namesAll := isCDK && len(chosen) == 0
+	listed := file.Several(inv.Targets)
+	stacks = slices.DeleteFunc(stacks, func(stack string) bool { return namesAll || slices.Contains(listed, stack) })
 	slices.Sort(stacks)
 	inv.Targets = slices.Concat(inv.Targets, slices.Compact(stacks))
+	inv.Only = nil
 	return a.Command(inv.As(command.Plan))
 }
 

@@ -20,6 +20,8 @@ type otherStacks struct {
 	// loose are the weak references that do not keep their objects, because the plan has named them and their stacks stay as they are.
 	loose state.Uses
 	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
+	// mayKeep also counts the versions that would be kept if the new outputs ended a use.
+	mayKeep bool
 }
 
 func (d *deployment) isInDeploy(stack record.StackID) bool {
@@ -42,8 +44,7 @@ func (d *deployment) awaitUsers(ctx context.Context) {
 		return
 	}
 	err := d.findKept(ctx)
-	isUsed := err == nil && len(d.others.kept) > 0
-	if isUsed && d.hasNewOutputs() {
+	if err == nil && d.others.mayKeep && d.hasNewOutputs() {
 		err = d.handOver(ctx)
 	}
 	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
@@ -96,6 +97,7 @@ func (d *deployment) findKept(ctx context.Context) error {
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return slices.ContainsFunc(d.others.loose, u.Same) })
 	d.others.kept = uses.Keep(leaving)
+	d.others.mayKeep = len(state.Uses(lists.Map(uses, state.AsEnded)).Keep(leaving)) > 0
 	return err
 }
 

@@ -85,6 +85,9 @@ func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts 
 	leaving := leavingVersions(p, records)
 	for _, u := range uses {
 		i := Impact{Use: u, Changes: changesOutput(p, &u), Returns: returns(p, u.Value)}
+		if i.Changes {
+			u = state.AsEnded(u)
+		}
 		for _, l := range lists.Filter(leaving, func(l leavingVersion) bool { return u.Names(l.record) }) {
 			i.Removes = true
 			if l.item.Order == plan.DeleteFirst {
@@ -139,7 +142,7 @@ func returns(p *plan.Plan, was value.Value) bool {
 		if it == nil || it.Physical == "" {
 			return false
 		}
-		name := it.Physical[strings.LastIndexAny(it.Physical, "|/:")+1:]
+		name := state.OwnName(it.Physical)
 		return name != "" && strings.HasSuffix(text, name)
 	}
 	return slices.ContainsFunc(p.Outputs, func(o plan.Output) bool {

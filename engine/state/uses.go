@@ -98,10 +98,16 @@ func (u *Use) Same(other Use) bool {
 // Names reports whether the value is made of a record's object, wherever the record has moved since.
 func (u *Use) Names(r *record.Record) bool {
 	inScope := r.Stack.Scope == u.Of.Scope
-	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r) })
+	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r, u.Standing) })
 }
 
-func (o origin) names(r *record.Record) bool {
+// AsEnded returns a use as it will be once its output has gone, or has another value.
+func AsEnded(u Use) Use {
+	u.Standing = Ended
+	return u
+}
+
+func (o origin) names(r *record.Record, standing Standing) bool {
 	if slices.Contains(o.later, r.CreatedBy) { // It only has the address of the object that was meant.
 		return false
 	}
@@ -123,8 +129,16 @@ func (o origin) names(r *record.Record) bool {
 	if o.guessed {
 		return Mentions(o.text, r)
 	}
+	if len(o.sources) == 0 {
+		// The output may spell a name out, as "!Sub arn:…:${Name}" does. A likeness can be chance, so it counts only where the
+		// user's next deploy ends it.
+		return standing == Ended && (Mentions(o.text, r) || o.text == OwnName(r.Physical))
+	}
 	return slices.Contains(o.sources, record.Ref{ID: at.ID, Gen: r.Gen})
 }
+
+// OwnName returns the last part of a physical ID, such as a queue's name in its URL.
+func OwnName(physical string) string { return physical[strings.LastIndexAny(physical, "|/:")+1:] }
 
 // Mentions reports whether a text names a record's object.
 func Mentions(text string, r *record.Record) bool {

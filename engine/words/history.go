@@ -45,7 +45,7 @@ var (
 	LeavesReplaced = defineRow("data.leaves-replaced", "leaves the replaced one",
 		"It stops using %1, which was replaced. What is in that one (%2) stays behind.")
 	ReturnsToReplaced = defineRow("data.returns-to-replaced", "back to the replaced one",
-		"It goes back to %1, which was replaced. What is in the newer one (%2) stays behind.")
+		"It goes back to %1, which was replaced or rolled back. What is in the one that it uses now (%2) does not come along.")
 	LeavesRetained = defineRow("data.leaves-retained", "leaves a retained one",
 		"It stops using %1, which was retained and is no longer managed. What is in that one (%2) stays behind.")
 	EarlierOneStays = define("data.earlier-one-stays", "%1 had the object %2 then, which run %3 retained. This plan keeps the newer one")
