@@ -64,7 +64,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 
 	switch {
 	case record.HalfImported(v.runs):
-		v.Block("", words.LeaveOnTrial.With(v.Line("destroy", v.ShortName(ctx, w.stack))))
+		v.Block("", words.LeaveOnTrial.With(v.destroyEach(ctx, v.withTrialImporters(ctx, w.stack))))
 	case namesake != nil && !v.Resumes:
 		v.Block("", words.LeaveNamesake.With(w.stack.Name))
 	}

@@ -106,15 +106,24 @@ func (a *App) inRegion(scope resource.Scope, args []string) []string {
 
 // endOfTrial names the app only if that has nothing but stacks on trial, since a destroy would delete the resources of any other.
 func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []*Import) string {
-	ids := lists.Postorder(lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack }), func(id record.StackID) []record.StackID {
-		return lists.Map(a.trialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
-	})
+	ids := a.withTrialImporters(ctx, lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack })...)
 	isWholeApp := set.namesApp && set.isWhole
 	allAreOnTrial := len(onTrial) == len(set.Stacks)
 	hasOutsideImporter := len(ids) != len(onTrial)
 	if isWholeApp && allAreOnTrial && !hasOutsideImporter {
 		return a.Line(slices.Concat([]string{command.Destroy}, set.request.Targets, set.contextArgs())...)
 	}
+	return a.destroyEach(ctx, ids)
+}
+
+// withTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.
+func (a *App) withTrialImporters(ctx context.Context, ids ...record.StackID) []record.StackID {
+	return lists.Postorder(ids, func(id record.StackID) []record.StackID {
+		return lists.Map(a.trialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
+	})
+}
+
+func (a *App) destroyEach(ctx context.Context, ids []record.StackID) string {
 	return strings.Join(lists.Map(ids, func(id record.StackID) string { return a.Line(command.Destroy, a.ShortName(ctx, id)) }), " && ")
 }
 

@@ -151,6 +151,9 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		if !r.Refused || s.Template == "" {
 			use(r.Template, r.Plan)
 		}
+		if r.Verb == record.VerbImport && !r.Refused { // An earlier plan's parameters would undo what CloudFormation has deployed since.
+			s.fingerprint = ""
+		}
 		if r.Of != "" { // or the next plan would repeat what was rolled back
 			if last := record.LastWithParameters(runs[:i+1]); last != nil && last.Template != "" {
 				s.Template = last.Template

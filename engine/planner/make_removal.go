@@ -53,8 +53,12 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	}
 	blockDependents(items)
 	p := m.newPlan(plan.VerbDestroy, items)
-	m.noteGuards(p)
 	p.Removes = only
+	if m.state.HandedOver && len(items) == 0 { // Its guards and exports are CloudFormation's, and this plan ends none of them.
+		p.Note(words.LeaveAlready.With(stack.Name))
+		return finish(p)
+	}
+	m.noteGuards(p)
 	m.noteInCloudFormation(p)
 	if len(only) == 0 {
 		m.noteLost(p)

@@ -32,6 +32,8 @@ type Stack struct {
 	Moving []record.Move
 	// Leaving is the last run of an unfinished export, or nil.
 	Leaving *record.Execution
+	// HandedOver says that an export has finished, and that the stack has not come back since.
+	HandedOver bool
 	// Removes has the generations that the user removes by name; see plan.Plan.
 	Removes []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
