@@ -39,7 +39,12 @@ func (s *Server) adminHandler() http.Handler {
 		writeAdmin(w, http.StatusOK, log)
 	})
 	mux.HandleFunc("GET /_sim/state", func(w http.ResponseWriter, r *http.Request) {
-		writeAdmin(w, http.StatusOK, s.State())
+		state := s.State()
+		// A group has a fleet only once a call has looked at it, so two clouds with the same stacks would differ by what was read.
+		for _, r := range state.Resources {
+			r.Fleet = nil
+		}
+		writeAdmin(w, http.StatusOK, state)
 	})
 	mux.HandleFunc("POST /_sim/faults", func(w http.ResponseWriter, r *http.Request) {
 		adminEach(w, r, func(f Fault) error {
