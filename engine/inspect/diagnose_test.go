@@ -109,6 +109,16 @@ func TestEachStatusGetsItsOwnCommand(t *testing.T) {
 	}
 }
 
+func TestARetryWithoutARollbackNamesItsFlag(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(group("A")))
+		w.happens(". UPDATE_IN_PROGRESS", "A UPDATE_FAILED bad", ". UPDATE_FAILED")
+		if advice := fmt.Sprint(w.diagnose("shop").Steps[0].Remark); !strings.Contains(advice, "--disable-rollback") {
+			w.Errorf("CloudFormation would refuse this deploy: %s", advice)
+		}
+	})
+}
+
 func TestARetainAddressesTheNestedStackThatFailed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.build(resources(nested("Data", 1)), resources(group("A")))

@@ -165,6 +165,27 @@ func (o overtaken) Proposal(ctx context.Context, stack, name string) (cfn.Propos
 	return p, err
 }
 
+func TestAnExecutedChangeSetIsRefused(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(queue("Jobs", "")))
+		w.do("CreateChangeSet", "StackName", "shop", "ChangeSetName", "next", "TemplateBody", resources(queue("Jobs", ""), queue("Mail", "")))
+		a := rig.NewApp(w.dir, w.cloud)
+		defer a.Close()
+		env, err := a.Inspector(w.Context())
+		w.must(err)
+		set, err := env.Stacks.Proposal(w.Context(), "shop", "next")
+		w.must(err)
+		request := review.Request{Stack: "shop", ChangeSet: set.ID} // An executed one is found only by its ID.
+		_, err = review.Open(w.Context(), env, request)
+		w.must(err)
+		w.do("ExecuteChangeSet", "StackName", "shop", "ChangeSetName", "next")
+		_, err = review.Open(w.Context(), env, request)
+		if want := words.ChangeSetExecuted.With(set.ID, "shop"); err == nil || err.Error() != want.Error() {
+			w.Errorf("got %v, want %v", err, want)
+		}
+	})
+}
+
 func TestAnObsoleteChangeSetIsRefused(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.build(resources(queue("Jobs", "")))

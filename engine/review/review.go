@@ -107,6 +107,8 @@ func (s *Stack) readProposal(ctx context.Context) error {
 			return fmt.Errorf("read the change set %s: %w", name, err)
 		case p.Obsolete:
 			return words.ChangeSetObsolete.With(name)
+		case p.Spent: // Its verdicts are about a template that the stack may no longer have.
+			return words.ChangeSetExecuted.With(name, p.Stack)
 		case p.Usable():
 			s.proposal = &p
 			s.request.Stack = p.Stack

@@ -2,7 +2,7 @@ package words
 
 // Why CloudFormation would refuse an update.
 var (
-	FailsStatus    = defineRow("fails.status", "it is %1", "CloudFormation does not update a stack that is %1. To see why it is: reclaim inspect %2")
+	FailsStatus    = defineRow("fails.status", "it is %1", "CloudFormation refuses an ordinary update of a stack that is %1. To see why, and what it accepts: reclaim inspect %2")
 	FailsFixedName = defineRow("fails.fixed-name", "its name %1 is fixed",
 		"CloudFormation creates the new one first, and the old one still has the name %1. Give it another name, or undo the edit.")
 	FailsFixedValue = defineRow("fails.fixed-value", "its %1 is fixed",
@@ -131,5 +131,6 @@ var (
 	ReviewNested      = define("review.nested", "%1 is nested in %2. Review that one, with its template")
 	ReviewOwnStack    = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
 	ChangeSetObsolete = define("change-set.obsolete", "the stack has been updated since the change set %1 was made. Create another")
+	ChangeSetExecuted = define("change-set.executed", "the change set %1 has been executed already. Create another, or see how the stack is now: reclaim inspect %2")
 	ChangeSetUnusable = define("change-set.unusable", "the change set %1 says nothing yet of what an update would do. It is %2")
 )

@@ -8,7 +8,7 @@ var (
 	InspectSkipMarks = define("inspect.skip-marks", "CloudFormation marks a skipped resource complete, whatever its state. Repair it before the next update")
 	InspectSkipRead  = define("inspect.skip-read", "The list is what the events show as failed during the rollback")
 	InspectSkipLater = define("inspect.skip-later", "Left out, since they depend on a skipped one: %1. A second round may need them")
-	InspectRollBack  = define("inspect.roll-back", "Deploy a corrected template, or roll the stack back")
+	InspectRollBack  = define("inspect.roll-back", "Deploy a corrected template with --disable-rollback (CDK: --no-rollback), or roll the stack back")
 	InspectNeverGood = define("inspect.never-stable", "This stack was never stable, so a rollback deletes its resources and may delete the stack")
 	InspectDelete    = define("inspect.delete", "Remove what blocks the delete, then delete the stack")
 	InspectDeleteNew = define("inspect.delete-first", "The stack cannot be updated. Delete it before you create it again")

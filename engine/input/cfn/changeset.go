@@ -15,6 +15,7 @@ type ChangeSet struct {
 
 	ID, Stack            string
 	Obsolete             bool              // the stack has been updated since
+	Spent                bool              // its execution has begun, whatever became of it
 	RevertsDrift         bool              // it is drift-aware
 	Available, Executing bool              // it can be executed; it is being executed
 	Parameters, Resolved map[string]string // as of a Stack

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/value"
@@ -105,6 +106,7 @@ func (c *Client) describeChangeSet(ctx context.Context, request map[string]any) 
 		ID:           page.Text("ChangeSetId"),
 		Stack:        page.Text("StackName"),
 		Obsolete:     page.Text("ExecutionStatus") == "OBSOLETE",
+		Spent:        strings.HasPrefix(page.Text("ExecutionStatus"), "EXECUTE_"),
 		RevertsDrift: page.Text("DeploymentMode") == "REVERT_DRIFT",
 		Available:    page.Text("ExecutionStatus") == "AVAILABLE",
 		Executing:    page.Text("ExecutionStatus") == "EXECUTE_IN_PROGRESS",
