@@ -26,7 +26,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 		return s, err
 	}
 	s.splitListsHashedWhole()
-	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate)
+	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate, s.goesWithEarlierStack)
 	s.remake = s.mayRemake()
 	if s.Wanted {
 		s.managed = s.findManaged()

@@ -74,6 +74,13 @@ func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
 	return l
 }
 
+// goesWithEarlierStack reports whether the plan of a stack that runs first deletes a record's object. A run goes only by the store,
+// since that delete may have failed or been left out.
+func (s *Subject) goesWithEarlierStack(r record.Record) bool {
+	deletes := func(it plan.Item) bool { return it.Action == action.Delete && it.ID == r.ID && it.Gen == r.Gen }
+	return s.run == nil && slices.ContainsFunc(s.shared.env.Earlier.ItemsOf(r.Stack), deletes)
+}
+
 // Label is a record's ID, with its stack if that is another.
 func (s *Subject) Label(r *record.Record) string {
 	if r.Stack == s.Stack {

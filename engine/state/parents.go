@@ -26,7 +26,7 @@ func NewParentIndex(provider func(typ string) (resource.Provider, bool), s *Stac
 	for r := range s.All {
 		n.addType(r.Type)
 	}
-	for _, t := range s.Tombstones() {
+	for _, t := range slices.Concat(s.Tombstones(), s.OthersRetained) {
 		n.addType(t.Type)
 	}
 	return n
@@ -47,8 +47,9 @@ func (n *ParentIndex) addType(typ string) {
 
 // KeptChildren names the children of r that a policy keeps or another stack owns, but that AWS deletes with their parent.
 // For example, deleting an API deletes its stages, even those with DeletionPolicy: Retain (S25).
-// now has the present records, and wanted reports whether the template still has a resource.
-func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id string) bool) []string {
+// now has the present records, and wanted reports whether the template still has a resource. goesFirst reports whether another
+// stack will have deleted its child by then.
+func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id string) bool, goesFirst func(record.Record) bool) []string {
 	if r == nil || len(r.Key) != 1 || !n.mayBeParent(r.Key) {
 		return nil
 	}
@@ -66,7 +67,7 @@ func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id 
 		}
 	}
 	for _, c := range n.state.Others {
-		if within(c.Type, c.Key) {
+		if within(c.Type, c.Key) && !goesFirst(c) {
 			out = append(out, words.InsideOfStack.With(c.ID, c.Physical, c.Stack.Name).String())
 		}
 	}
@@ -75,8 +76,23 @@ func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id 
 			out = append(out, words.InsideKept.With(t.ID).String())
 		}
 	}
+	for _, t := range n.state.OthersRetained {
+		if within(t.Type, t.Key) && !n.isRecorded(t.Type, t.Key) {
+			out = append(out, words.InsideKept.With(words.OfOtherStack.With(t.ID, t.Stack.Name).String()).String())
+		}
+	}
 	slices.Sort(out)
 	return slices.Compact(out)
+}
+
+// isRecorded reports whether any stack has the object. If one has taken a retained object over, its record counts and not the note.
+func (n *ParentIndex) isRecorded(typ string, key resource.Key) bool {
+	for r := range n.state.All {
+		if r.Type == typ && r.Key.Equal(key) {
+			return true
+		}
+	}
+	return false
 }
 
 // mayBeParent reports whether the key may be a parent's.
