@@ -58,9 +58,7 @@ func (a *App) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl 
 		return nil, nil
 	}
 	found, err := a.Records(ctx, part.Plan.Stack)
-	working := lists.Filter(found.Records, func(r record.Record) bool {
-		return r.Follow.Started() && r.Current() && part.Plan.Item(r.ID, 0) != nil
-	})
+	working := lists.Filter(found.Records, func(r record.Record) bool { return r.Follow.Started() && r.Current() })
 	if len(working) == 0 || err != nil {
 		return nil, err
 	}
@@ -70,8 +68,15 @@ func (a *App) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl 
 	}
 	request := deploy.StopRequest{Stack: part.Plan.Stack, Why: why[0], Parallel: a.Parallel}
 	for _, r := range working {
+		if part.Plan.Item(r.ID, 0) == nil {
+			ends = append(ends, plan.Qualified(part.Step.Path, r.ID)+": "+words.RolloutLeftOut.With(decide.NameOfJob(r.Follow.Job)).String())
+			continue
+		}
 		a.notify(words.WorkStopping.With(decide.NameOfJob(r.Follow.Job)))
 		request.IDs = append(request.IDs, r.ID)
+	}
+	if len(request.IDs) == 0 {
+		return ends, nil
 	}
 	result, err := execute(ctx, a, part.Change.workspace, ctl, deploy.StopWork, request)
 	for _, it := range result.Items {

@@ -140,7 +140,8 @@ func (w *alarmWatch) linger(ctx context.Context) {
 	result := ItemResult{ID: event.WatchID, Action: action.Watch, Result: event.Done}
 	switch {
 	case passed:
-		w.watchPassed = true
+		// A rollout that is blocked or not selected goes on in AWS, and may set off an alarm yet.
+		w.watchPassed = len(w.startedWork()) == 0
 		if isShown {
 			w.settle(result, true)
 		}

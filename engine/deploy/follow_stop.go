@@ -80,15 +80,24 @@ func (t *task) stopWork(ctx context.Context, rec *record.Record) ending {
 
 const maxStopTries = 6
 
+// startedWork returns the records whose work may be running in AWS.
+func (d *deployment) startedWork() []record.Record {
+	return d.records.Find(func(r *record.Record) bool { return r.Follow.Started() && r.Current() })
+}
+
 // stopUnattendedWork stops the work that no task is waiting for, if the run has cancelled its work. An earlier run may have started
 // that, and this one has not got to its resource, or its wait has timed out.
 func (d *deployment) stopUnattendedWork(ctx context.Context) {
 	if d.halt.workCancelled() == nil || d.halt.stopped() != nil {
 		return
 	}
-	for _, rec := range d.records.Find(func(r *record.Record) bool { return r.Follow.Started() && r.Current() }) {
+	for _, rec := range d.startedWork() {
+		if d.remover(rec.Ref()) == nil { // --only leaves it out.
+			d.out.emit(event.Warning{ID: rec.ID, Text: words.RolloutLeftOut.With(decide.NameOfJob(rec.Follow.Job)).String()})
+			continue
+		}
 		p, supported := d.env.Cloud.Provider(rec.Type)
-		if !supported || d.remover(rec.Ref()) == nil { // --only leaves it out.
+		if !supported {
 			continue
 		}
 		t := &task{activeRun: d.activeRun, provider: p, planned: &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen}}

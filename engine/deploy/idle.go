@@ -21,11 +21,15 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if p.Verb == plan.VerbDeploy && p.TightensGuards() {
 		return true, nil
 	}
+	// The earlier release is in service, even if this plan's changes are all blocked or not selected.
+	if owed, err := owesWatch(v, p, ""); owed || err != nil {
+		return true, err
+	}
 	if !p.Unchanged() {
 		return false, nil
 	}
-	if owed, err := owesWatch(v, p, ""); owed || err != nil || p.LoosensGuards() {
-		return true, err
+	if p.LoosensGuards() {
+		return true, nil
 	}
 	if p.Verb == plan.VerbRollback {
 		return endsRollback(v, p)

@@ -33,6 +33,7 @@ var (
 	Watching  = define("alarm.watching", "watching %1")
 
 	RolloutsNotStopped = define("alarm.rollouts-not-stopped", "The rollouts of %1 could not be stopped: %2.")
+	RolloutLeftOut     = define("alarm.rollout-left-out", "%1 was not stopped, since --only leaves it out. A rollback or a full deploy stops it.")
 
 	AlarmFires        = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")
