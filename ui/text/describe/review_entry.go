@@ -93,12 +93,14 @@ func (e *Entry) Item() *plan.Item { return e.Items[0] }
 func (e *Entry) path() string { return e.Stack.Names.Path(e.Item().ID) }
 
 // Resources returns the entry itself, or all the resources in a fold.
-func (e *Entry) Resources() (out []*Entry) {
+func (e *Entry) Resources() []*Entry { return e.appendResources(make([]*Entry, 0, len(e.Items))) }
+
+func (e *Entry) appendResources(out []*Entry) []*Entry {
 	if e.Kind == OneResource {
-		return []*Entry{e}
+		return append(out, e)
 	}
 	for _, part := range e.Entries {
-		out = append(out, part.Resources()...)
+		out = part.appendResources(out)
 	}
 	return out
 }
