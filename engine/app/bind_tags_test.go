@@ -1,0 +1,23 @@
+package app
+
+import (
+	"testing"
+
+	"reclaim/engine/model/record"
+)
+
+func TestTagsStayImportedAfterGoingBack(t *testing.T) {
+	t.Parallel()
+	runs := []record.Execution{
+		{ID: "import", Verb: record.VerbImport},
+		{ID: "deploy", Verb: record.VerbDeploy},
+		{ID: "rollback", Verb: record.VerbRollback, Basis: record.Basis{AsOf: "import"}},
+		{ID: "as of the deploy", Verb: record.VerbDeploy, Basis: record.Basis{AsOf: "deploy"}},
+		{ID: "as of the rollback", Verb: record.VerbDeploy, Basis: record.Basis{AsOf: "rollback"}},
+	}
+	for i, want := range []bool{true, false, true, false, true} {
+		if got := hasImportedTags(&runs[i], runs); got != want {
+			t.Errorf("%s: got %v, want %v", runs[i].ID, got, want)
+		}
+	}
+}
