@@ -346,3 +346,12 @@ func TestAMovedResourceIsNeverCountedAsMissing(t *testing.T) {
 		wantNoneMissing("after")
 	})
 }
+
+func TestAWrittenMoveIsReadBackDespiteColons(t *testing.T) {
+	written := record.Move{From: record.Address{Stack: "Work", ID: "Fn/Source:Old"}, To: record.Address{Stack: "Work", ID: "Fn/Source:New"}}
+	want := move.Pair{Old: move.Name{Stack: "Work", Resource: "Fn/Source:Old"}, New: move.Name{Stack: "Work", Resource: "Fn/Source:New"}}
+	got, err := move.ParsePair(written.String())
+	if err != nil || got != want {
+		t.Errorf("%s is read as %#v: %v", written, got, err)
+	}
+}

@@ -1,6 +1,9 @@
 package record
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Address is where a resource is recorded, within one scope.
 type Address struct {
@@ -32,10 +35,16 @@ type Move struct {
 
 // String is OLD=NEW, as --move takes it.
 func (m Move) String() string {
-	if m.BetweenStacks() {
+	if m.NamesStacks() {
 		return m.From.String() + "=" + m.To.String()
 	}
 	return m.From.ID + "=" + m.To.ID
+}
+
+// NamesStacks reports whether the written form needs the stacks. Without them, the part of a construct's name before a colon,
+// as in Fn/SqsEventSource:Jobs, would be read as one.
+func (m Move) NamesStacks() bool {
+	return m.BetweenStacks() || strings.Contains(m.From.ID+m.To.ID, ":")
 }
 
 // BetweenStacks reports whether the resource changes its stack.
