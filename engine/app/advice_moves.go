@@ -102,7 +102,7 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 	}
 	for _, m := range slices.Concat(alike, guessed) {
 		value := m.String()
-		if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; !stackIsClear && !m.BetweenStacks() {
+		if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; !stackIsClear && !m.NamesStacks() {
 			value = m.From.Stack + ":" + value
 		}
 		values = append(values, value)
@@ -149,6 +149,9 @@ func isTurnedDown(it *plan.Item, given plan.Grants) bool {
 }
 
 func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {
+	if len(dropped) == 0 {
+		return p
+	}
 	kept := p.Filter(func(*plan.Item) bool { return true })
 	for i := range kept.Items {
 		it := &kept.Items[i]

@@ -68,7 +68,10 @@ func (a *App) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) 
 	used := usedGrants(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
-		it := p.Item(id, 0)
+		var it *plan.Item
+		if given[id][plan.GrantAdopt] { // A search for each resource that --yes approves would take quadratic time.
+			it = p.Item(id, 0)
+		}
 		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
 		for _, grant := range lists.SortedKeys(given[id]) {
 			switch {

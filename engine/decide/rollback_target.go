@@ -49,7 +49,7 @@ func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 }
 
 // otherDrift returns the paths that have drifted although the undone runs did not edit them. A rollback leaves those alone.
-func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
+func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
 	wasRead := s.Record != nil && s.Look.Obs != nil
 	if !s.shared.goesBack() || !wasRead {
 		return nil
@@ -60,8 +60,9 @@ func (s Subject) otherDrift(managed []resource.Managed) (drifted []resource.Mana
 	if s.mayBeStrippedByUs() {
 		return nil
 	}
-	s.managed = managed
-	for _, f := range s.compare(s.Look.Obs).Fields {
+	withManaged := *s
+	withManaged.managed = managed
+	for _, f := range withManaged.compare(s.Look.Obs).Fields {
 		if f.Verdict == diff.Differs && !f.Edited && value.Equal(f.Desired, f.Recorded) {
 			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
 		}

@@ -30,7 +30,7 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 		return command.Advice{}
 	}
 	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny(), AlarmStop: s.alarmStop}
-	e.Uncertain = len(s.records.Find((*record.Record).Uncertain)) > 0
+	e.Uncertain = s.records.Any((*record.Record).Uncertain)
 	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy) && !s.live
 	e.CanRollBack = isUndoable && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack()
 	if s.lock.Taken != nil {

@@ -165,8 +165,8 @@ func (j *journal) addTombstone(ctx context.Context, tomb record.Tombstone, step 
 
 // createdAny reports whether this run created something that is still recorded.
 func (j *journal) createdAny() bool {
-	return len(j.records.Find(func(r *record.Record) bool {
+	return j.records.Any(func(r *record.Record) bool {
 		in := r.Made()
 		return in != nil && in.Maker() == j.fence.Execution
-	})) > 0
+	})
 }

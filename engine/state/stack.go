@@ -149,6 +149,18 @@ func (s *Stack) Peek(id string) *record.Record {
 	return s.current(id)
 }
 
+// Any reports whether a record matches. Unlike Find, it copies none.
+func (s *Stack) Any(match func(*record.Record) bool) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, versions := range s.byID {
+		if slices.ContainsFunc(versions, match) {
+			return true
+		}
+	}
+	return false
+}
+
 // IsCurrent reports whether a generation is the one that Current returns.
 func (s *Stack) IsCurrent(ref record.Ref) bool {
 	s.mu.Lock()
