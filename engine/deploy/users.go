@@ -33,6 +33,9 @@ func (d *deployment) findLooseUses(ctx context.Context) error {
 	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
 		return nil
 	}
+	if d.req.Plan.Basis.AsOf != "" { // No stack can be added to a way back, so nobody has chosen to leave one out.
+		return nil
+	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	d.others.loose = lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Offered && !d.isInDeploy(u.By) })
 	return err

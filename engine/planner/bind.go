@@ -71,7 +71,8 @@ func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error 
 }
 
 // WithPresentOutputs returns an earlier deploy's basis with what other stacks put out now. A rollback does not take those stacks back,
-// so an old value may name an object that is gone or unused. An output that has ended keeps its old value.
+// so an old value may name an object that is gone or unused. An output that has ended keeps its old value. So does one
+// whose old object has stayed for this stack, since going back must not finish the release that it undoes.
 func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	outputs := lists.Where(basis.Answers, func(a *resource.Answered) bool { return a.Kind == resource.LookupOutput })
@@ -79,8 +80,14 @@ func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackI
 		return basis, nil
 	}
 	now, err := answer(ctx, env, stack, lists.Map(outputs, func(a *resource.Answered) resource.Lookup { return a.Lookup }))
+	if err != nil {
+		return basis, err
+	}
+	kept, err := keptImports(ctx, env, stack)
 	for _, a := range outputs {
-		if present := now[a.Lookup]; present.Found() {
+		_, isComing := env.Earlier.Answer(stack.Scope, a.Lookup)
+		hasStayed := !isComing && kept.Has(*a)
+		if present := now[a.Lookup]; present.Found() && !hasStayed {
 			a.Answer = present
 		}
 	}

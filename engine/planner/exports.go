@@ -129,8 +129,7 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 		kept, err = keptImports(ctx, env, p.Stack)
 	}
 	for _, a := range imports {
-		isKept := slices.ContainsFunc(kept, func(u state.Use) bool { return u.IsAmong([]resource.Answered{a}) })
-		if err == nil && !isKept && !value.Equal(a.Value, now[a.Lookup].Value) {
+		if err == nil && !kept.Has(a) && !value.Equal(a.Value, now[a.Lookup].Value) {
 			return StaleImportError{words.ImportStale.With(a.Lookup).AsRefusal(), a}
 		}
 	}

@@ -200,6 +200,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
 		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
+		losesObject := i.Removes && isOutside && m.opts.Stored == nil
 		switch {
 		case goesBackAlone:
 			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
@@ -209,7 +210,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 			noteOnce(p, i.Interruption(i.GoesFirst))
 		case i.NeedsFollower() && isOutside:
 			noteOnce(p, words.ExportCause.With(i.Lookup, m.causeOf(p, i), i.By.Name))
-		case i.Changes && i.Removes && isOutside:
+		case i.Changes && losesObject:
 			noteOnce(p, words.WeakUserLoses.With(i.Lookup, i.By.Name))
 		case i.Changes && isOutside:
 			noteOnce(p, words.WeakUserOutside.With(i.Lookup, i.By.Name))

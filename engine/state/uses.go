@@ -162,6 +162,11 @@ func hasWhole(text, name string) bool {
 // Uses are what stacks have from each other.
 type Uses []Use
 
+// Has reports whether one of the uses is of this very value.
+func (all Uses) Has(a resource.Answered) bool {
+	return slices.ContainsFunc(all, func(u Use) bool { return u.IsAmong([]resource.Answered{a}) })
+}
+
 // Importers returns the stacks that import the present value of an export.
 func (all Uses) Importers(of record.StackID, o record.Output) (stacks []record.StackID) {
 	for _, u := range all {
