@@ -112,6 +112,17 @@ func (r *Resource) noteOpened() {
 	r.Closed = r.opens(now, r.sides.before)
 }
 
+// ReopenedBy returns the access that a new value opens in a param where drift had closed some. A value that cannot be compared counts
+// as the template's old one.
+func (r *Resource) ReopenedBy(param string, next value.Value) []exposure.Change {
+	closed := lists.Filter(r.Closed, func(c exposure.Change) bool { return c.Path.Top() == param })
+	if len(closed) == 0 || next.HasUnknown() {
+		return closed
+	}
+	now := r.paramsWith(lists.Filter(r.Fields, Field.IsDrift))
+	return r.opens(now, now.With(param, next))
+}
+
 // paramsWith returns what CloudFormation believes, but with some fields as they were read.
 func (r *Resource) paramsWith(fields []Field) value.Map {
 	now := r.sides.before

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -65,6 +66,8 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 	}
 	if f.reverts(r) {
 		r.Access = append(r.Access, live.Closed...)
+	} else {
+		f.addReopened(r, live)
 	}
 	wanted := f.paramsAfter(r)
 	for _, d := range r.Outlook.Drift {
@@ -77,6 +80,29 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 			r.lose(lost...)
 		}
 	}
+}
+
+// addReopened adds the access that drift had closed, and that an edit of the same property brings back.
+func (f *forecaster) addReopened(r *row, live *inspect.Resource) {
+	next := r.next.Sketch(f.factsAfter)
+	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
+		for _, c := range live.ReopenedBy(e.name, next[e.name]) {
+			if !slices.ContainsFunc(r.Access, c.SameAs) {
+				r.Access = append(r.Access, c)
+			}
+		}
+	}
+}
+
+// setOutside returns what the object has for a property that an update begins to declare. That is no drift, but it is overwritten too.
+func (f *forecaster) setOutside(r *row, e edit) value.Value {
+	live := f.live[r.ID]
+	wasRead := live != nil && live.Object != nil
+	isNewProperty := e.isProperty && !e.before.IsSet()
+	if !wasRead || !isNewProperty {
+		return value.Value{}
+	}
+	return live.Object.Params[e.name]
 }
 
 // fateOf does not know what an update does to a property that it does not edit. Each type's handler decides that.

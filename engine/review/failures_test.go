@@ -262,3 +262,31 @@ func TestASecretVariableHidesNoOtherAndDoesNotChange(t *testing.T) {
 		}
 	})
 }
+
+func TestANewlyDeclaredPropertyIsWeighedAgainstTheObject(t *testing.T) {
+	group := func(more string) string {
+		return resources(declare("Logs", "AWS::Logs::LogGroup", `"LogGroupName": "/shop"`+more))
+	}
+	inWorld(t, func(w *world) {
+		w.build(group(""))
+		w.do("PutRetentionPolicy", "logGroupName", "/shop", "retentionInDays", 30)
+		w.do("PutLogGroupDeletionProtection", "logGroupIdentifier", "/shop", "deletionProtectionEnabled", true)
+		w.rows(w.forecast(group(`, "RetentionInDays": 30`)), "Logs update")
+		w.rows(w.forecast(group(`, "RetentionInDays": 7`)), "Logs update [loss]")
+		w.rows(w.forecast(group(`, "DeletionProtectionEnabled": false`)), "Logs update [access]")
+	})
+}
+
+func TestAnEditRestoresAccessThatDriftHadClosed(t *testing.T) {
+	const admin, viewer = "arn:aws:iam::aws:policy/AdministratorAccess", "arn:aws:iam::aws:policy/ReadOnlyAccess"
+	role := func(policies string) string {
+		return resources(declare("Role", "AWS::IAM::Role", `"RoleName": "worker", "ManagedPolicyArns": ["`+policies+`"],
+			"AssumeRolePolicyDocument": {"Statement": [{"Effect": "Allow", "Principal": {"Service": "ec2.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`))
+	}
+	inWorld(t, func(w *world) {
+		w.build(role(admin + `", "` + viewer))
+		w.do("DetachRolePolicy", "RoleName", "worker", "PolicyArn", admin)
+		w.rows(w.forecast(role(admin)), "Role update [access drift]")
+		w.rows(w.forecast(role(viewer)), "Role update [drift]")
+	})
+}

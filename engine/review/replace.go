@@ -246,7 +246,11 @@ func (r *row) lose(lost ...words.Fact) {
 func (f *forecaster) addUpdateLosses(r *row) {
 	var lost words.Facts
 	for _, e := range r.edits {
-		if before, after := f.resolvedSides(r, e); e.isProperty && !after.HasUnknown() {
+		before, after := f.resolvedSides(r, e)
+		if now := f.setOutside(r, e); now.IsSet() {
+			before = now
+		}
+		if e.isProperty && !after.HasUnknown() {
 			lost = append(lost, decide.UpdateLosses(r.schema, e.name, before, after)...)
 		}
 	}

@@ -29,7 +29,7 @@ func (f *forecaster) findAccess(rows []*row) {
 		}
 		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next), MayUnset: r.Action == action.Update}
 		if r.Action != action.Create {
-			compared.Old = f.mentioning(r.old)
+			compared.Old = f.withSwitchesSetOutside(r, f.mentioning(r.old))
 		}
 		r.Access = slices.DeleteFunc(append(exposure.Compare(r.schema.Exposure, compared), r.Access...), func(c exposure.Change) bool {
 			return c.Deny && c.Removed && f.actionOn(c.Subject) == action.Delete // Nothing is left to reach.
@@ -41,6 +41,18 @@ func (f *forecaster) findAccess(rows []*row) {
 		}
 	}
 	exposure.SettleMoves(all)
+}
+
+// withSwitchesSetOutside adds the object's own switches, such as a deletion protection, where the update begins to declare them.
+// Other values could not be compared, since an object names by an ID what a template names by a reference.
+func (f *forecaster) withSwitchesSetOutside(r *row, old value.Map) value.Map {
+	for _, e := range r.edits {
+		now := f.setOutside(r, e)
+		if now.IsTrue() || now.IsFalse() {
+			old = old.With(e.name, now)
+		}
+	}
+	return old
 }
 
 // weakenedPolicies finds a DeletionPolicy or UpdateReplacePolicy that keeps less than before. Nothing is lost yet, but it is like a
