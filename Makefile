@@ -56,7 +56,7 @@ PYTHON   := Moto|Ministack|AWSCommandLine
 EMULATED := $(PYTHON)|MinIO
 # lint runs vet. Many tests wait, so more of them run at once than there are cores.
 # The parsing of certificates would only cost time.
-TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8
+TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8 -timeout 20m
 
 # With -short, searches and property tests run a sample. The slowest packages go first, so that no core idles at the end.
 test:
@@ -66,10 +66,10 @@ test:
 SAMPLED = $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid' --include '*_test.go' .)
 test-full:
 	@names=$$(grep -hoE '^func Test[A-Za-z0-9_]+' $(SAMPLED) | cut -c6- | paste -sd '|' -); \
-		$(TEST) -timeout 20m -skip '$(EMULATED)' -run "^($$names)$$" $(sort $(dir $(SAMPLED)))
+		$(TEST) -skip '$(EMULATED)' -run "^($$names)$$" $(sort $(dir $(SAMPLED)))
 
 emulators:
-	$(TEST) -timeout 20m -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
+	$(TEST) -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
 RACING  := ./engine/deploy ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
