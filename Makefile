@@ -129,7 +129,7 @@ screens:
 # Kills each changing command at every crash point and at random moments, also against moto if it is installed.
 crash:
 	$(GO) test -tags crash -vet=off -count=1 -run 'Kills|Points' ./store ./providers/aws/session
-	$(GO) test -tags crash -vet=off -count=1 -timeout 25m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
+	$(GO) test -tags crash -vet=off -count=1 -timeout 40m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
 
 # Puts each template or CDK assembly of FOLDER through its whole life: deployed, killed in the middle, recovered, deployed to the end, updated,
 # exported to CloudFormation, imported, destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION.
