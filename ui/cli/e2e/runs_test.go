@@ -5,6 +5,9 @@ import (
 	"testing"
 )
 
+// watching stays on the screen for as long as another process runs. The title and the marks change once a call has waited five seconds.
+const watching = "you are watching"
+
 func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -12,9 +15,9 @@ func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
 	p, release := w.waiting()
 	s.command("reclaim")
 	s.shows("DEPLOYING NOW")
-	s.key("Enter", "* +  CheckoutRole")
+	s.key("Enter", watching, "+  CheckoutRole")
 	s.key("q", "DEPLOYING NOW")
-	s.key("w", "* +  CheckoutRole")
+	s.key("w", watching, "+  CheckoutRole")
 	release()
 	s.shows("deployed: 4 of 4")
 	if code := p.wait(); code != 0 {
@@ -32,7 +35,7 @@ func TestAWatchedDeployThatIsKilledLeadsToItsRecovery(t *testing.T) {
 	p, _ := w.waiting()
 	s.command("reclaim")
 	s.shows("DEPLOYING NOW")
-	s.key("Enter", "* +  CheckoutRole")
+	s.key("Enter", watching, "+  CheckoutRole")
 	p.kill()
 	s.shows("died", "was under way", "R recover")
 	s.key("R", "CheckoutRole", "reclaim it")

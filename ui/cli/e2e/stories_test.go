@@ -186,7 +186,7 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		s.shows("is deploying")
 
 		s.key("D", "Not now", " of 2 ticked")
-		s.key("w", "is deploying", "changing")
+		s.key("w", watching, "0 of 1")
 		release()
 		s.shows("deployed: 1 of 1")
 		s.key("Escape", "[?]", "1 of 2 ticked", "shop.yaml")
