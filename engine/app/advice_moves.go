@@ -144,7 +144,7 @@ func withoutSuggestionsOf(p *plan.Plan, fits func(*plan.Item) bool) *plan.Plan {
 }
 
 func isTurnedDown(it *plan.Item, given plan.Grants) bool {
-	isNamed := given[it.ID][plan.GrantDelete] || given[it.ID][plan.GrantDataLoss]
+	isNamed := given.Has(it.ID, plan.GrantDelete) || given.Has(it.ID, plan.GrantDataLoss)
 	return it.Removal && it.CanRun() && isNamed
 }
 

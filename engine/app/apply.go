@@ -100,7 +100,7 @@ func (a *App) Refuse(ctx context.Context, c *Change, why error) error {
 // takeOvers are those that the request named, and those of a saved plan that the user approved when asked.
 func (c *Change) takeOvers(grants plan.Grants) map[string]string {
 	approved := c.Plan.TakeOvers()
-	maps.DeleteFunc(approved, func(id, _ string) bool { return !grants[id][plan.GrantAdopt] })
+	maps.DeleteFunc(approved, func(id, _ string) bool { return !grants.Has(id, plan.GrantAdopt) })
 	maps.Copy(approved, c.takeOver)
 	return approved
 }

@@ -69,20 +69,20 @@ func (a *App) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) 
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
 		var it *plan.Item
-		if given[id][plan.GrantAdopt] { // A search for each resource that --yes approves would take quadratic time.
+		if given.Has(id, plan.GrantAdopt) { // A search for each resource that --yes approves would take quadratic time.
 			it = p.Item(id, 0)
 		}
 		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
-		for _, grant := range lists.SortedKeys(given[id]) {
+		for _, grant := range given[id] {
 			switch {
-			case grant == plan.GrantChange, used[id][grant]:
+			case grant == plan.GrantChange, used.Has(id, grant):
 			case grantEffects[grant] != "" && p.Any(isBlocked):
 				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
 			case grant == plan.GrantAdopt && hasAnother:
 				notes = append(notes, words.NeedlessTakeOver.With(id, it.Physical, a.Line("state", "forget", p.Stack.Name, id)))
 			case grantEffects[grant] != "":
 				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
-			case grant == plan.GrantDeleteFirst && used[id][plan.GrantReplace]:
+			case grant == plan.GrantDeleteFirst && used.Has(id, plan.GrantReplace):
 				notes = append(notes, words.NeedlessDeleteFirst.With(id, a.Line("destroy", p.Stack.String(), "--only", id)))
 			}
 		}
@@ -95,9 +95,9 @@ func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
 	used := plan.Grants{}
 	for i := range p.Items {
 		it := &p.Items[i]
-		for grant := range given[it.ID] {
+		for _, grant := range given[it.ID] {
 			// --allow-replace also finishes a replacement, and is how delete-first is given.
-			viaReplace := (it.MayUse(plan.GrantDelete) && given[it.ID][plan.GrantDelete]) || it.MayUse(plan.GrantDeleteFirst)
+			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
 			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace)
 			if hasUse && grant != plan.GrantChange {
 				used.Give(it.ID, grant)

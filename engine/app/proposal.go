@@ -171,9 +171,9 @@ func (p *Proposal) CoveredByYes() plan.Grants {
 	covered := plan.Grants{}
 	for i := range p.Plan.Items {
 		it := &p.Plan.Items[i]
-		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given[it.ID][need] })
+		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) })
 		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
-			return need != plan.GrantChange && !revisions[it.ID][need] && !p.standing[it.ID][need]
+			return need != plan.GrantChange && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)
 		})
 		switch {
 		case !it.CanRun() || len(open) == 0:

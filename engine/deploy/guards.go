@@ -48,7 +48,7 @@ func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
 		isPassed := func(it *plan.Item) bool {
 			return it.ID == id && it.PassesLifted() && len(guards.Without(it.Lifted)) == 0
 		}
-		if len(guards) > 0 && !(r.Plan.Any(isPassed) && grants[id][plan.GrantUnguarded]) {
+		if len(guards) > 0 && !(r.Plan.Any(isPassed) && grants.Has(id, plan.GrantUnguarded)) {
 			return words.MoveForbidden.With(m, plan.WhyForbidden(guards[0])).AsRefusal()
 		}
 	}

@@ -3,7 +3,6 @@ package deploy
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -22,7 +21,7 @@ func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move,
 	grants := plan.GrantsOf(r.Approvals)
 	starting := map[string]bool{}
 	part := r.part()
-	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, slices.Collect(maps.Keys(grants[it.ID]))) }
+	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, grants[it.ID]) }
 	held := part.HeldBack(approved, func(*plan.Item) bool { return r.splits() })
 	for _, it := range lists.Where(part.Items, approved) {
 		isWaiting := held[it] != "" && r.skips.why == nil // What an automatic rollback skips may still let its dependents run.

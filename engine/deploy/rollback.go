@@ -105,7 +105,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 	passed := map[string]bool{}
 	granted := plan.GrantsOf(r.Approvals)
 	for _, it := range lists.Where(r.Plan.Items, (*plan.Item).PassesLifted) {
-		passed[it.ID] = granted[it.ID][plan.GrantUnguarded]
+		passed[it.ID] = granted.Has(it.ID, plan.GrantUnguarded)
 	}
 	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
 		allowed := []plan.Grant{plan.GrantChange, plan.GrantDelete}

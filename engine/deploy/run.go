@@ -150,7 +150,7 @@ type deployment struct {
 }
 
 func newDeployment(sh *activeRun, r Request) *deployment {
-	d := &deployment{activeRun: sh, req: r, part: r.part(), approvals: map[string][]plan.Approval{}, users: users(r.Plan),
+	d := &deployment{activeRun: sh, req: r, part: r.part(), approvals: make(map[string][]plan.Approval, len(r.Approvals)), users: users(r.Plan),
 		fillable: fillables(r.Graph), finished: map[string]chan struct{}{}, early: earlyDeletes(r.Plan), results: map[string]event.Result{}, moved: map[string]bool{}}
 	d.items = make([]ItemResult, 0, len(d.part.Items))
 	d.foundGone = goneInPlan(r.Plan, sh.atStart)

@@ -116,7 +116,7 @@ func (g Grants) Allow(p *Plan, a Allowance) {
 func (g Grants) GiveEveryDelete(p *Plan) {
 	inDoubt := map[string]bool{}
 	for _, it := range lists.Where(p.Items, (*Item).InDoubt) {
-		inDoubt[it.ID] = !g[it.ID][GrantDataLoss]
+		inDoubt[it.ID] = !g.Has(it.ID, GrantDataLoss)
 	}
 	g.GiveAll(p.Filter(func(it *Item) bool { return !inDoubt[it.ID] }), GrantDelete)
 }

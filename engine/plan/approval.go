@@ -63,11 +63,11 @@ func (i *Item) Approval(g Grant) []string {
 }
 
 // Approvals returns the flags and values that the item needs besides --yes and the given approvals.
-func (i *Item) Approvals(given map[Grant]bool) []string {
+func (i *Item) Approvals(given []Grant) []string {
 	var args []string
 	for _, g := range i.Needs {
-		implied := g == GrantReplace && slices.Contains(i.Needs, GrantDeleteFirst) && !given[GrantDeleteFirst]
-		if !given[g] && !implied {
+		implied := g == GrantReplace && slices.Contains(i.Needs, GrantDeleteFirst) && !slices.Contains(given, GrantDeleteFirst)
+		if !slices.Contains(given, g) && !implied {
 			args = append(args, i.Approval(g)...)
 		}
 	}

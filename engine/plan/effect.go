@@ -117,8 +117,8 @@ func (g Grants) WithdrawOutdated(reviewed, p *Plan) (flags []string) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		for _, grant := range []Grant{GrantDataLoss, GrantPresumed} {
-			if g[it.ID][grant] && it.Asks(grant) && reviewed.AskedForOther(it, grant) {
-				delete(g[it.ID], grant)
+			if g.Has(it.ID, grant) && it.Asks(grant) && reviewed.AskedForOther(it, grant) {
+				g[it.ID] = slices.DeleteFunc(slices.Clone(g[it.ID]), func(other Grant) bool { return other == grant })
 				flags = append(flags, command.Shell(it.Approval(grant)...))
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/lists"
 )
 
 // Approval gives one item of one plan its grants. IDs and generation must exist in the plan.
@@ -19,8 +18,8 @@ type Approval struct {
 	Grants []Grant
 }
 
-// Grants holds what the user has allowed, by logical ID.
-type Grants map[string]map[Grant]bool
+// Grants holds what the user has allowed, by logical ID. Each list is sorted and never changed in place, so it can be shared.
+type Grants map[string][]Grant
 
 // GrantsOf is the reverse of Grants.Approvals.
 func GrantsOf(approvals []Approval) Grants {
@@ -33,13 +32,16 @@ func GrantsOf(approvals []Approval) Grants {
 
 // Give adds grants for one resource.
 func (g Grants) Give(id string, grants ...Grant) {
-	if g[id] == nil {
-		g[id] = map[Grant]bool{}
+	if len(grants) == 0 {
+		return
 	}
-	for _, grant := range grants {
-		g[id][grant] = true
-	}
+	all := slices.Concat(g[id], grants)
+	slices.Sort(all)
+	g[id] = slices.Compact(all)
 }
+
+// Has reports whether a resource has a grant.
+func (g Grants) Has(id string, grant Grant) bool { return slices.Contains(g[id], grant) }
 
 // GiveAll adds a grant for every item that can use it.
 func (g Grants) GiveAll(p *Plan, grant Grant) {
@@ -54,7 +56,7 @@ func (g Grants) GiveAll(p *Plan, grant Grant) {
 func (g Grants) Lacking(p *Plan, grant Grant) []*Item {
 	var out []*Item
 	for i := range p.Items {
-		if it := &p.Items[i]; it.CanRun() && slices.Contains(it.Needs, grant) && !g[it.ID][grant] {
+		if it := &p.Items[i]; it.CanRun() && slices.Contains(it.Needs, grant) && !g.Has(it.ID, grant) {
 			out = append(out, it)
 		}
 	}
@@ -63,7 +65,7 @@ func (g Grants) Lacking(p *Plan, grant Grant) []*Item {
 
 // Covers reports whether an item can run and has every grant it needs.
 func (g Grants) Covers(it *Item) bool {
-	return it.CanRun() && !slices.ContainsFunc(it.Needs, func(need Grant) bool { return !g[it.ID][need] })
+	return it.CanRun() && !slices.ContainsFunc(it.Needs, func(need Grant) bool { return !g.Has(it.ID, need) })
 }
 
 // CoversAny reports whether any item would run.
@@ -84,7 +86,7 @@ func (g Grants) Approvals(p *Plan) []Approval {
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() || (it.Action == action.Noop && len(g[it.ID]) > 0) {
 			//seed:pass-approvals
-			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: lists.SortedKeys(g[it.ID])})
+			out = append(out, Approval{ID: it.ID, Gen: it.Gen, Grants: g[it.ID]})
 		}
 	}
 	return out
@@ -94,7 +96,7 @@ func (g Grants) Approvals(p *Plan) []Approval {
 func (g Grants) FinishReplacements(p *Plan) {
 	remover := sync.OnceValue(p.Remover)
 	for _, it := range g.Lacking(p, GrantDelete) {
-		if hasSuccessor := remover()(record.Ref{ID: it.ID}) != nil; hasSuccessor && g[it.ID][GrantReplace] {
+		if hasSuccessor := remover()(record.Ref{ID: it.ID}) != nil; hasSuccessor && g.Has(it.ID, GrantReplace) {
 			//seed:finish-replacement
 			g.Give(it.ID, GrantDelete)
 		}

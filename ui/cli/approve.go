@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -99,7 +98,7 @@ func (s *session) askGrants(ctx context.Context, shown proposal) error {
 	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim,
 		plan.GrantPresumed, plan.GrantOverwrite, plan.GrantUnguarded, plan.GrantDataLoss} {
 		open := lists.Filter(g.Lacking(p, grant), func(it *plan.Item) bool {
-			refused := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g[it.ID][need] })
+			refused := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g.Has(it.ID, need) })
 			return !refused
 		})
 		for len(open) > 0 {
@@ -127,7 +126,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	g := shown.Given
 	covered := shown.CoveredByYes()
 	items := lists.Where(p.Items, func(it *plan.Item) bool {
-		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered[it.ID][need] })
+		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered.Has(it.ID, need) })
 	})
 	if len(items) == 0 {
 		return nil
@@ -135,7 +134,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	changes := shown.count(items)
 	listed := app.ShortList(s.typedNames(items))
 	risky := func(it *plan.Item) bool {
-		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g[it.ID][need] && !covered[it.ID][need] })
+		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g.Has(it.ID, need) && !covered.Has(it.ID, need) })
 	}
 	question := fmt.Sprintf("Apply %s?", changes)
 	switch {
@@ -150,7 +149,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	}
 	picked, err := s.pickItems(ctx, question, all, items)
 	for _, it := range picked {
-		g.Give(it.ID, slices.Collect(maps.Keys(covered[it.ID]))...)
+		g.Give(it.ID, covered[it.ID]...)
 	}
 	return err
 }

@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"reclaim/engine/app"
@@ -48,7 +46,7 @@ type planJSON struct {
 	Next        []string          `json:"next"`
 	Loses       map[string]string `json:"loses,omitempty"` // see command.Advice
 	// Allowed has the approvals that reclaim.yaml adds to --yes, by logical ID.
-	Allowed map[string][]plan.Grant `json:"allowed,omitempty"`
+	Allowed plan.Grants `json:"allowed,omitempty"`
 }
 
 func (s *session) plan(ctx context.Context) error {
@@ -175,7 +173,7 @@ func (s *session) replyWithPlan(c *app.Change, next command.Advice) (*plan.Plan,
 		return nil, err
 	}
 	s.rep.stack = p.Stack.String()
-	s.rep.result = planJSON{p, c.OnlyOutputs, orEmpty(next.Next), next.Loses, listGrants(s.standingGrants(p))}
+	s.rep.result = planJSON{p, c.OnlyOutputs, orEmpty(next.Next), next.Loses, s.standingGrants(p)}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Action == action.Blocked {
 			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))
@@ -218,15 +216,4 @@ func (s *session) standingGrants(p *plan.Plan) plan.Grants {
 	grants := plan.Grants{}
 	grants.Allow(p, standing)
 	return grants
-}
-
-// listGrants returns the grants of each logical ID in order.
-func listGrants(grants plan.Grants) map[string][]plan.Grant {
-	listed := map[string][]plan.Grant{}
-	for id, given := range grants {
-		if len(given) > 0 {
-			listed[id] = slices.Sorted(maps.Keys(given))
-		}
-	}
-	return listed
 }

@@ -125,7 +125,7 @@ func (r review) fingerprint() string {
 
 // coveredByYes reports whether --yes and reclaim.yaml together approve an item.
 func (r review) coveredByYes(s *describe.Stack, it *plan.Item) bool {
-	lacking := func(need plan.Grant) bool { return need != plan.GrantChange && !r.standing[s][it.ID][need] }
+	lacking := func(need plan.Grant) bool { return need != plan.GrantChange && !r.standing[s].Has(it.ID, need) }
 	return it.CanRun() && !slices.ContainsFunc(it.Needs, lacking)
 }
 

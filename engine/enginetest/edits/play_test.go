@@ -188,7 +188,7 @@ func withhold(m mishap, change *app.Change, grants plan.Grants) (given plan.Gran
 	}
 	held = replacements[m.after%len(replacements)].ID
 	given = maps.Clone(grants)
-	given[held] = map[plan.Grant]bool{plan.GrantChange: true}
+	given[held] = []plan.Grant{plan.GrantChange}
 	return given, held
 }
 
