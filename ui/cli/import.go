@@ -157,7 +157,7 @@ func (s *session) replyWithImport(im *app.Import, r *app.Result, needsHeading bo
 		s.rep.text += s.page().StackHeading(im.Path)
 	}
 	if r != nil {
-		s.reportResult(r)
+		s.reportResult(s.page(), r)
 	}
 	if !s.opt.dryRun && !s.opt.keepStack {
 		for _, why := range im.Stranded {

@@ -171,7 +171,7 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 		return err
 	}
 	if r.Exit != deploy.ExitDone || len(r.Items) == 0 {
-		s.reportResult(&r)
+		s.reportResult(s.page(), &r)
 		return nil
 	}
 	s.nextStep()

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
+	"reclaim/ui/text"
 )
 
 // execute runs what has no plan with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
@@ -18,7 +19,7 @@ func (s *session) execute(run func(app.Control) (app.Result, error)) (app.Result
 	r, err := run(app.Control{Sink: output.sink(""), Stop: s.interrupt.graceful()})
 	s.interrupt.reset()
 	if err == nil {
-		s.reportResult(&r)
+		s.reportResult(s.page(), &r)
 	}
 	s.fail(output.close())
 	return r, err
@@ -29,7 +30,7 @@ var exitOfResult = map[event.Result]int{
 }
 
 // reportResult makes the outcome of a run, and of its rollback, the reply.
-func (s *session) reportResult(r *app.Result) {
+func (s *session) reportResult(pg text.Page, r *app.Result) {
 	for o := &r.Outcome; o != nil; o = o.Rollback {
 		s.useSignalCode(o)
 		for _, it := range o.Items {
@@ -44,7 +45,6 @@ func (s *session) reportResult(r *app.Result) {
 	if r.Backup != "" {
 		s.printf("backup %s", r.Backup)
 	}
-	pg := s.page()
 	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
 	pg.KnownOutputs = s.watching != nil && s.watching.knows(s.rep.stack, r.Outputs)
 	s.rep.text += pg.Outcome(&r.Outcome)

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
@@ -40,10 +41,12 @@ func (s *session) run(ctx context.Context, sel *selection, p proposal) (*app.Sel
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
+		report.printAdvice()
 		return rest, err
 	}
-	report.adviseOnApp(ctx, p.Rollout)
 	report.noteDeployedStacks(steps)
+	report.adviseOnApp(ctx, p.Rollout)
+	report.printAdvice()
 	if rest != nil {
 		err = errors.Join(notStarted(exit, rest.Members), err)
 	}
@@ -60,8 +63,8 @@ type runReport struct {
 	ended      map[*app.Step]*app.StackRun
 	running    int
 	exits      []int
-	heldUp     bool           // a stack has kept the later ones from starting
-	advice     command.Advice // of the latest run that has any
+	heldUp     bool             // a stack has kept the later ones from starting
+	advice     []command.Advice // of the runs that have any, the latest last
 }
 
 // begin returns the name that a stack has in its lines of progress.
@@ -78,7 +81,8 @@ func (r *runReport) end(run *app.StackRun) {
 	r.ended[run.Step] = run
 	r.heldUp = r.heldUp || !run.Succeeded()
 	if run.Result != nil && len(run.Result.Next) > 0 {
-		r.advice = run.Result.Advice
+		isSame := func(other command.Advice) bool { return slices.Equal(other.Next, run.Result.Next) }
+		r.advice = append(slices.DeleteFunc(r.advice, isSame), run.Result.Advice)
 	}
 	if r.running == 0 {
 		r.printDue()
@@ -164,46 +168,59 @@ type doneItem struct {
 }
 
 // reportIdle makes the reply of a stack that had nothing to do, without its text.
-func (s *session) reportIdle(run *app.StackRun) error {
-	before := s.rep.text
-	err := s.reportStack(run, false)
-	s.rep.text = before
+func (r *runReport) reportIdle(run *app.StackRun) error {
+	before := r.rep.text
+	err := r.reportStack(run, false)
+	r.rep.text = before
 	return err
 }
 
 // reportStack makes the reply of one stack from how its run has ended.
-func (s *session) reportStack(run *app.StackRun, needsHeading bool) error {
+func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
 	if run.Part == nil { // it had no plan yet
 		return run.Err
 	}
-	s.rep.stack = run.Part.Plan.Stack.String()
-	s.names = run.Part.Change.Plan.Names()
+	r.rep.stack = run.Part.Plan.Stack.String()
+	r.names = run.Part.Change.Plan.Names()
 	switch {
 	case run.Step.OnlyPlanned, run.Part.Spent:
 	case !run.Part.Plan.HasChanges() && !run.Part.Plan.ChangesGuards():
-		s.rep.text += s.page().NotBegun(run.Part.Plan)
+		r.rep.text += r.page().NotBegun(run.Part.Plan)
 	case run.LeftOut():
-		s.rep.result = run.Part.Change.Plan
-		if s.watching != nil { // Nobody has chosen that, so the app is not up to date.
-			s.rep.codes = append(s.rep.codes, deploy.ExitBlocked)
+		r.rep.result = run.Part.Change.Plan
+		if r.watching != nil { // Nobody has chosen that, so the app is not up to date.
+			r.rep.codes = append(r.rep.codes, deploy.ExitBlocked)
 		}
 		if run.Err == nil {
-			s.note("%s is left out: none of its changes is approved", run.Step.Path)
+			r.note("%s is left out: none of its changes is approved", run.Step.Path)
 		}
 	case needsHeading && run.Result != nil:
-		s.rep.text += s.page().StackHeading(run.Step.Path)
+		r.rep.text += r.page().StackHeading(run.Step.Path)
 	}
 	if run.Result != nil {
-		s.reportResult(run.Result)
+		pg := r.page()
+		pg.AdviceFollows = r.several
+		r.reportResult(pg, run.Result)
 	}
 	return run.Err
 }
 
-// adviseOnApp gives the app the advice of its last run, which is for all stacks. If no run has any, it prints that of the plans.
+// adviseOnApp gives the app the advice of its last run, which is for all stacks. If no run has any, it takes that of the plans.
 func (r *runReport) adviseOnApp(ctx context.Context, rollout *app.Rollout) {
-	if len(r.advice.Next) == 0 && r.several {
-		r.advice = r.app.AdviseOnRollout(ctx, rollout, "")
-		r.rep.text += r.page().Advice(r.advice)
+	if len(r.advice) == 0 && r.several {
+		r.advice = append(r.advice, r.app.AdviseOnRollout(ctx, rollout, ""))
 	}
-	r.sel.result.Advice = r.advice
+	if len(r.advice) > 0 {
+		r.sel.result.Advice = r.advice[len(r.advice)-1]
+	}
+}
+
+// printAdvice ends the report on several stacks, where the outcomes of the others cannot bury it.
+func (r *runReport) printAdvice() {
+	if !r.several {
+		return
+	}
+	for _, advice := range r.advice {
+		r.rep.text += r.page().Advice(advice)
+	}
 }

@@ -23,7 +23,9 @@ func (pg Page) Outcome(o *deploy.Outcome) string {
 		w.section(bold, "rollback of "+o.Execution)
 		w.outcome(o.Rollback)
 	}
-	w.advice(o.Advice)
+	if !pg.AdviceFollows {
+		w.advice(o.Advice)
+	}
 	if o.Emergency != "" {
 		w.line(bad, "EMERGENCY", "  the store could not be written; the evidence is in this file, keep it:")
 		w.line(plain, o.Emergency)

@@ -23,14 +23,16 @@ import (
 
 // Page says how text is laid out. The zero Page is plain, 80 columns wide and folds noise.
 type Page struct {
-	Width         int          // columns; 0 means 80
-	Color         bool         // SGR colours; every colour also has its word or symbol
-	Words         bool         // for screen readers: words instead of signs
-	All           bool         // unfold what is unchanged or filled in by the cloud
-	Brief         bool         // it is the preview of a run, which leaves the settings of many new resources to "show"
-	Redraws       bool         // it is on a terminal, where progress may be drawn over
-	AfterProgress bool         // progress on the same terminal has listed what was done
-	KnownOutputs  bool         // the outputs of a run are those that were shown last
+	Width         int  // columns; 0 means 80
+	Color         bool // SGR colours; every colour also has its word or symbol
+	Words         bool // for screen readers: words instead of signs
+	All           bool // unfold what is unchanged or filled in by the cloud
+	Brief         bool // it is the preview of a run, which leaves the settings of many new resources to "show"
+	Redraws       bool // it is on a terminal, where progress may be drawn over
+	AfterProgress bool // progress on the same terminal has listed what was done
+	KnownOutputs  bool // the outputs of a run are those that were shown last
+	// AdviceFollows leaves the next commands out of an outcome, since they come after those of all stacks.
+	AdviceFollows bool
 	Names         *names.Table // for the reasons that a run gives; may be nil
 	Now           time.Time    // for ages; zero leaves ages out
 	// Standing returns what reclaim.yaml approves of a plan. It may be nil.
