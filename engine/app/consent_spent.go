@@ -33,7 +33,7 @@ func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv comma
 			alarms, _ := splitAlarms(p, []string{id})
 			spent := absent && len(alarms) == 0 && (a.DestroysThrowaway() || removed().Lookup(id) != nil)
 			if spent {
-				a.passOn(p.NoSuchItem("skipping the approval of", id).Error())
+				a.notify(words.ApprovalSpent.With(id))
 			}
 			return !spent
 		})

@@ -15,12 +15,12 @@ import (
 // ErrNotApproved means that nothing which is worth a run is approved.
 var ErrNotApproved = sentinel(words.NotApproved)
 
-// Check fails if nothing would run, only a part where all must, or an exporter without its importers. Run calls it too.
+// Check fails if nothing would run, only a part where all must, or one side of an export without the other. Run calls it too.
 func (p *Proposal) Check() error {
 	if err := p.checkEnoughApproved(); err != nil {
 		return err
 	}
-	return p.checkImportersFollow()
+	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow())
 }
 
 func (p *Proposal) checkEnoughApproved() error {

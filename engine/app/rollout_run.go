@@ -150,7 +150,10 @@ func (r *StackRun) Succeeded() bool {
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)
-	isUndone := func(it deploy.ItemResult) bool { return ticked[it.ID] != nil && !it.Result.Succeeded() }
+	isUndone := func(it deploy.ItemResult) bool {
+		isCleanUpPutOff := it.Action == action.Delete && it.Result == event.Skipped && r.Part.Plan.HasTemplate()
+		return ticked[it.ID] != nil && !it.Result.Succeeded() && !isCleanUpPutOff
+	}
 	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -124,6 +125,42 @@ func (p *Proposal) checkImportersFollow() error {
 	return nil
 }
 
+// checkValuesTicked refuses ticks that would run an importer without the changes that make its new values.
+func (p *Proposal) checkValuesTicked() error {
+	if !p.picked {
+		return nil
+	}
+	for _, importer := range p.Parts {
+		for _, answer := range importer.Plan.Basis.Answers {
+			if source := p.untickedSource(answer); source != "" {
+				return words.ImportUnticked.With(importer.Path, source).AsRefusal()
+			}
+		}
+	}
+	return nil
+}
+
+// untickedSource names the stack or the resource for whose run an imported value would wait in vain, or is "".
+func (p *Proposal) untickedSource(answer resource.Answered) string {
+	if !answer.Value.HasUnknown() {
+		return ""
+	}
+	i := slices.IndexFunc(p.Parts, func(part *Part) bool { return part.Plan.Stack.Name == answer.From })
+	if i < 0 {
+		return answer.From
+	}
+	exporter := p.Parts[i]
+	ticked := plan.GrantsOf(exporter.approvals)
+	use := state.Use{Lookup: answer.Lookup}
+	output, _ := use.In(exporter.Plan.Outputs)
+	for _, id := range plan.Awaited(output.Value) {
+		if it := exporter.Plan.Item(id, 0); it != nil && isChange(it) && !ticked.Covers(it) {
+			return plan.Qualified(exporter.Path, exporter.Plan.Names().Typed(id))
+		}
+	}
+	return ""
+}
+
 // awaitsOthers reports whether a step's clean-up may have to wait for one of some steps.
 func (s *Step) awaitsOthers(steps []*Step) bool {
 	return s.Change != nil && slices.ContainsFunc(s.Change.impacts, func(i planner.Impact) bool {
@@ -137,7 +174,9 @@ func (a *App) addImporters(advice *command.Advice, p prospect) bool {
 	refused := lists.Filter(p.changes, func(c *Change) bool { return c.importerStays })
 	var missing []string
 	for _, c := range refused {
-		for _, i := range lists.Filter(c.impacts, planner.Impact.NeedsFollower) {
+		// A stack to which an importer passes the value on must follow too.
+		mustFollow := func(i planner.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
+		for _, i := range lists.Filter(c.impacts, mustFollow) {
 			isInDeploy := c.rollout != nil && c.rollout.stepOf(i.Use) != nil
 			if !isInDeploy && !i.Breaks() {
 				missing = append(missing, a.pathInApp(c, i.By.Name))

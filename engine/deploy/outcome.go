@@ -81,7 +81,11 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	onlyFailed := !slices.ContainsFunc(o.Exits, func(exit int) bool { return exit != ExitError })
 	if left := s.leftToDelete(items); onlyFailed && len(left) > 0 {
 		o.LeftToDelete = left
-		o.Summary = words.RunIsLive.With(o.Summary, words.Some(left, 5)).String()
+		sentence := words.RunIsLive
+		if len(o.Exits) == 0 { // Nothing has failed here, so it is the importers that lack the release.
+			sentence = words.RunKeepsForOthers
+		}
+		o.Summary = sentence.With(o.Summary, words.Some(left, 5)).String()
 	}
 	if ids := s.unfinishedDeletes(); s.lock.Verb == RecoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
 		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()

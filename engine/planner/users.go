@@ -204,6 +204,8 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		switch {
 		case goesBackAlone:
 			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
+		case p.Verb == plan.VerbDestroy && i.NeedsFollower() && m.importsFrom(ctx, i.By):
+			return words.ImportCycle.With(i.Lookup.Name, i.By.Name, m.stack.Name).AsRefusal()
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
 			return i.Refusal(p)
 		case i.GoesFirst != "":
@@ -217,6 +219,20 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		}
 	}
 	return err
+}
+
+// importsFrom reports whether the stack imports from another, however indirectly.
+func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
+	reached := []record.StackID{exporter}
+	for i := 0; i < len(reached); i++ {
+		uses, _ := state.ReadUses(ctx, m.env.Store, reached[i]) // it only chooses the words of a refusal
+		for _, u := range uses {
+			if !u.IsWeak() && !slices.Contains(reached, u.By) {
+				reached = append(reached, u.By)
+			}
+		}
+	}
+	return slices.Contains(reached, m.stack)
 }
 
 // causeOf names the edit that changes an output.

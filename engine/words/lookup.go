@@ -16,5 +16,6 @@ var (
 	AnswerMoved = define("lookup.moved",
 		"the %1 has changed since the plan was made: the deploy goes by the plan. Make a new plan to take the new value")
 	StackImported = define("export.stack-in-use",
-		"stack %2 imports the export %1: destroy it first, or take the import out of its template and deploy it")
+		"stack %2 imports the export %1: destroy it first, or take the import out of its template and deploy it. "+
+			"A destroy ends all exports, even with --only. To remove single resources, take them out of the template")
 )

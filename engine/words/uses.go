@@ -12,6 +12,9 @@ var (
 	ImporterUnselected = define("export.importer-unselected", "--only leaves out some of its changes")
 	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. "+deployEarlier)
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
+	ImportUnticked     = define("export.source-unticked", "%1 needs values from %2. Tick that too, or untick all of %1")
+	ImportCycle        = define("export.cycle",
+		"stack %2 imports the export %1, and %3 in turn depends on %2, so neither can go first: take one import out of its template and deploy that")
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
 			"Give the new one another name, or take the import out of %2 and deploy that first")
@@ -39,7 +42,8 @@ var (
 		"It stays until a deploy of stack %2 is complete, which may still have the old value of the %1. Deploy %2 first, or roll it back if this stack goes back.")
 	UsedByFormerStack = defineRow("export.former-stack-uses", "%1 still uses it",
 		"Stack %1 still uses it, as before the move between the two stacks. Deploy %1 first.")
-	RunAwaitsStacks = define("run.awaits-stacks", "until %1 has moved on")
-	RunIsLive       = define("run.is-live", "%1. The release is live. Left to clean up: %2")
-	StacksBrought   = define("project.stacks-brought", "%1 is not deployed yet, and has what %2 imports, so it is included")
+	RunAwaitsStacks   = define("run.awaits-stacks", "until %1 has moved on")
+	RunKeepsForOthers = define("run.keeps-for-others", "%1. Kept until the other stacks have moved on: %2")
+	RunIsLive         = define("run.is-live", "%1. The release is live. Left to clean up: %2")
+	StacksBrought     = define("project.stacks-brought", "%1 is not deployed yet, and has what %2 imports, so it is included")
 )

@@ -70,7 +70,62 @@ func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
 func TestAnImporterIsNotSentWithoutItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
-		w.openApp().on("Logs").press("space").on("Events").press("space D").sees("needs values from data").sent()
+		w.openApp().on("Logs").press("space").on("Events").press("space D").settle().sees("api needs values from data.").press("Y").sent()
+	})
+}
+
+func (w *world) edit(file, old, replacement string) {
+	text, err := os.ReadFile(file)
+	w.must(err)
+	w.must(os.WriteFile(file, []byte(strings.ReplaceAll(string(text), old, replacement)), 0o600))
+}
+
+func TestAnExporterIsRefusedBeforeTheQuestionIfItsImporterIsUnticked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().press("D").settle().press("Y").finish()
+		w.edit("data.yaml", "!Ref Events", "other")
+		w.edit("reclaim.yaml", "7", "14")
+		w.openApp().on("Logs").press("space D").settle().sees("would not follow").press("Y").sees("Nothing can be sent")
+	})
+}
+
+func TestAnImporterIsNotSentWithoutTheResourceThatItImports(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().on("Events").press("space D").settle().sees("api needs values from data:Events").press("Y").sent()
+	})
+}
+
+// replaceExported deploys twoStacks, and opens a plan with a ticked replacement of the topic and a new queue beside it.
+func (w *world) replaceExported() *user {
+	w.twoStacks()
+	w.openApp().press("D").settle().press("Y").finish()
+	w.edit("data.yaml", "Topic}", "Topic, Properties: {TopicName: news}}\n  Spare: {Type: AWS::SQS::Queue}")
+	return w.openApp().on("Events").press("space")
+}
+
+func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("api deployed")
+	})
+}
+
+func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.replaceExported()
+		w.fault(awssim.Denied, "TagResource", 1)
+		u.press("D").settle().press("Y").finish().sees("stack 2 of 2").press("Z").settle().sees("data Events")
+	})
+}
+
+func TestKeepingARenamedResourceKeepsTheTicksOfItsImporters(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().press("D").settle().press("Y").finish()
+		w.edit("data.yaml", "Events", "News")
+		w.edit("reclaim.yaml", "7", "14")
+		w.openApp().on("Events").press("1").settle().sees("was Events", "[x] ~ api Logs")
 	})
 }
 
@@ -79,7 +134,7 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
 		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("stack 1 of 2", "not started", "api")
-		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("stack 2 of 2", "All done")
+		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("stack 2 of 2", "Done: ")
 	})
 }
 

@@ -56,21 +56,11 @@ func (s *planScreen) whyNoDeploy() string {
 		return "Nothing in this plan can run. r plans again."
 	}
 	for _, st := range sending {
-		if why := cmp.Or(st.whyOutdated(), st.whyLacksValues(sending)); why != "" {
+		if why := st.whyOutdated(); why != "" {
 			return st.path() + ": " + why
 		}
 	}
 	return ""
-}
-
-// whyLacksValues refuses a stack that imports new values from one that would not run.
-func (s *stackPlan) whyLacksValues(sending []*stackPlan) string {
-	from := s.plan.Awaits()
-	exporterRuns := slices.ContainsFunc(sending, func(other *stackPlan) bool { return other.plan.Stack.Name == from })
-	if from == "" || exporterRuns {
-		return ""
-	}
-	return "It needs values from " + from + ". Tick that too, or untick this stack."
 }
 
 // whyOutdated says what has happened since the plan that keeps it from running.
@@ -107,11 +97,14 @@ func (s *planScreen) askDeploy() {
 		case s.staleCount() != stale:
 			return deployedMeanwhile
 		case q.err != nil:
-			return "Nothing can be sent until that is mended."
+			return "Nothing can be sent: " + q.err.Error()
 		}
 		return ""
 	}
 	load(&q.view, "checking your credentials", func(ctx context.Context) (warning string, _ error) {
+		if err := proposal.Check(); err != nil {
+			return "", err
+		}
 		for _, part := range proposal.Parts {
 			warning = cmp.Or(warning, s.app.CredentialsWarning(ctx, part.Change, proposal.Approvals(part)))
 		}

@@ -119,12 +119,20 @@ func (s *planScreen) show(plans reviewed) {
 		s.command = s.app.ReplanCommand(r)
 	}
 	s.arrange()
+	moved := !slices.Equal(movesOf(old), movesOf(s.stacks))
 	for _, st := range s.stacks {
 		if i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); i >= 0 {
-			st.carryTicks(old[i].review)
+			st.carryTicks(old[i].review, moved)
 		}
 	}
 	s.home.refresh()
+}
+
+func movesOf(stacks []*stackPlan) (values []string) {
+	for _, st := range stacks {
+		values = append(values, st.plan.MoveValues()...)
+	}
+	return values
 }
 
 func (s *planScreen) askParameter(missing app.ParameterError) {

@@ -179,10 +179,10 @@ func (s *stackPlan) saveTicks() {
 }
 
 // carryTicks keeps a tick only where the change is still the same, and never that of a loss.
-func (s *stackPlan) carryTicks(old *review) {
+// moved says that the user has chosen other moves, in whichever stack.
+func (s *stackPlan) carryTicks(old *review, moved bool) {
 	find := old.plan.Finder()
 	edited := old.plan.Template.SHA256 != s.plan.Template.SHA256
-	moved := !slices.Equal(old.plan.MoveValues(), s.plan.MoveValues())
 	var lost []*plan.Item
 	for _, it := range s.itemsWhere((*plan.Item).CanRun) {
 		before := find(it.ID, it.Gen)

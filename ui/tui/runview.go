@@ -268,7 +268,7 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 		d.Title = "Result"
 		lead := "All done."
 		if r.series != nil && r.series.complete() && r.plan.Plan.HasChanges() {
-			lead = "All done: " + r.series.size + "."
+			lead = "Done: " + r.series.size + "."
 		}
 		if len(r.leftOut) > 0 {
 			lead += " The next plan lists what you left out."
@@ -335,13 +335,21 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 		again = "plan the rest"
 	}
 	add("D", again, "shows what is left, and asks before it sends anything", r.planAgain)
+	if run := r.runToRollBack(); run != "" {
+		add("Z", "roll back", "plans the way back to the last complete deploy", func() { r.openRollback(r.stack, run) })
+	}
+	return keys, offers
+}
+
+// runToRollBack returns the run that the advice names, or else this one if it has created something. It may be "".
+func (r *runScreen) runToRollBack() string {
 	created := func(t *follow.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
 	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers() // What it has replaced is being deleted.
-	if r.outcome.Execution != "" && slices.ContainsFunc(tried, created) && !isLive {
-		add("Z", "roll back", "plans the way back to the last complete deploy", func() { r.openRollback(r.stack, r.outcome.Execution) })
+	if isLive || !slices.ContainsFunc(tried, created) {
+		return r.outcome.RollsBack
 	}
-	return keys, offers
+	return cmp.Or(r.outcome.RollsBack, r.outcome.Execution)
 }
 
 // planAgain opens the plan of what the run has left to do.

@@ -5,6 +5,8 @@ type Advice struct {
 	Next []string `json:"next,omitempty"` // commands, the best first
 	// Loses says, by the command, which data or guards it would give up. Most commands lose none.
 	Loses map[string]string `json:"loses,omitempty"`
+	// RollsBack is the run whose rollback is among the commands, for a screen that offers it as a key. It may be another stack's.
+	RollsBack string `json:"-"`
 }
 
 // Add appends commands that lose no data.
