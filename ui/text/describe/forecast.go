@@ -111,7 +111,13 @@ func forecastClass(it *plan.Item, usual Class) Class {
 
 // hasForecastNews reports whether an item has more to say than a plan's would.
 func hasForecastNews(it *plan.Item) bool {
-	return it.Outlook != nil && (it.Outlook.WouldFail() || mayFail(it) || it.Outlook.HasDrift() || len(it.Outlook.Unchecked) > 0)
+	o := it.Outlook
+	if o == nil {
+		return false
+	}
+	risksFailure := o.WouldFail() || mayFail(it)
+	isUnchecked := len(o.Unchecked) > 0
+	return risksFailure || isUnchecked || o.HasDrift()
 }
 
 // forecastRow puts a failure before what a row says of the change, and the drift after it.

@@ -39,11 +39,14 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 
 // standsAlone reports whether an entry has something to say that a fold's row would hide.
 func (e *Entry) standsAlone() bool {
-	if e.Kind != OneResource || len(e.Causes) > 0 {
+	followsOthers := len(e.Causes) > 0
+	if e.Kind != OneResource || followsOthers {
 		return true
 	}
 	it := e.Item()
-	return hasForecastNews(it) || it.MayBeReplaced() || len(it.Unguarded) > 0 || reachesFurther(it)
+	lacksGuard := len(it.Unguarded) > 0
+	mayExceedEdits := it.MayBeReplaced() || reachesFurther(it)
+	return lacksGuard || mayExceedEdits || hasForecastNews(it)
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.

@@ -126,11 +126,14 @@ func (s *Stack) cause(id string) *plan.Item {
 func mayBeFolded(e *Entry) bool {
 	it := e.Item()
 	mayDestroy := it.Loss != "" || it.MayBeReplaced()
+	hasOwnRisk := e.broad || mayDestroy || reachesFurther(it)
+	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0
 	switch {
-	case e.broad || mayDestroy || hasForecastNews(it) || e.Unreadable > 0 || reachesFurther(it):
+	case hasOwnRisk, hasOwnNews:
 		return false
 	case e.Class == Blocked:
-		return it.Reason == verdict.DependencyBlocked && it.Intended() != action.Replace
+		onlyWaits := it.Reason == verdict.DependencyBlocked
+		return onlyWaits && it.Intended() != action.Replace
 	}
 	return e.Class == Ordinary || e.Class == OpensAccess
 }
