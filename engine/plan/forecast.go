@@ -15,9 +15,9 @@ const VerbForecast Verb = "forecast"
 type Forecast struct {
 	Status    string `json:"status,omitempty"`    // of the stack in CloudFormation; "" if it would be created
 	ChangeSet string `json:"changeSet,omitempty"` // the ARN of the one that has the new template
-	// Obstacles are the rows that have a risk and are no resources: the stack itself, its exports and its parameters.
+	// Obstacles are the rows that have a risk and are no resources: the stack itself, its nested stacks, exports and parameters.
 	Obstacles []Item `json:"obstacles,omitempty"`
-	// OnlyOutputs is set if no resource has an edit, but the stack's outputs, tags or parameters do.
+	// OnlyOutputs is set if no resource has an edit, but the stack's outputs, tags or parameters do, or a nested stack's policy.
 	OnlyOutputs    bool     `json:"onlyOutputs,omitempty"`
 	RemovedOutputs []string `json:"removedOutputs,omitempty"`
 	Tags           []string `json:"tags,omitempty"` // the keys of the stack's tags that come, change or go

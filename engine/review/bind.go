@@ -23,8 +23,10 @@ func (s *Stack) bindOld(ctx context.Context) (*template.Graph, error) {
 	if t == nil {
 		return nil, err
 	}
-	secrets := lists.Filter(t.Parameters(), func(p template.Parameter) bool { return p.NoEcho })
-	s.secrets = lists.Map(secrets, func(p template.Parameter) string { return p.Name })
+	s.oldParameters = map[string]template.Parameter{}
+	for _, p := range t.Parameters() {
+		s.oldParameters[p.Name] = p
+	}
 	in := s.binding(t, s.top)
 	in.Deployed = map[string][]byte{}
 	for _, nested := range s.deployed.Stacks() {
@@ -36,7 +38,7 @@ func (s *Stack) bindOld(ctx context.Context) (*template.Graph, error) {
 
 // bindNew binds the new template as the user's deploy would: with the given parameters, else the stack's present ones, else the
 // defaults. A parameter of an SSM type is read again, unless a change set has done that.
-func (s *Stack) bindNew(ctx context.Context, earlier plan.Earlier) (*template.Graph, error) {
+func (s *Stack) bindNew(ctx context.Context, before []*Stack, earlier plan.Earlier) (*template.Graph, error) {
 	t := s.request.Template
 	given := s.request.Given
 	present := *cmp.Or(s.top, &cfn.Stack{Name: s.Name()})
@@ -54,6 +56,7 @@ func (s *Stack) bindNew(ctx context.Context, earlier plan.Earlier) (*template.Gr
 		delete(in.Withheld, name)
 	}
 	maps.Copy(in.Answers, s.answers)
+	maps.Copy(in.Answers, s.publishedBy(before))
 	g, err := s.bindAsking(ctx, t, in, earlier)
 	if err == nil && slices.Contains(g.Unread, g.Path) {
 		return nil, words.ReviewMacros.With(g.Path, s.Name())

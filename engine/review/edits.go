@@ -175,7 +175,8 @@ func (f *forecaster) compare(old, next side) (edits []edit) {
 // the other side writes out, or another name for the attribute that it uses. Those of two resources are taken to differ.
 func mayBeRespelled(a, b value.Value) bool {
 	ofOtherResources := a.HasUnknown() && b.HasUnknown() && !slices.Equal(plan.Awaited(a), plan.Awaited(b))
-	return !slices.Equal(a.Waits(), b.Waits()) && !ofOtherResources
+	differInUnknowns := a.HasUnknown() != b.HasUnknown() || !slices.Equal(a.Waits(), b.Waits()) // A missing value waits for nothing.
+	return differInUnknowns && !ofOtherResources
 }
 
 // differsWhereKnown reports whether two values differ whatever their unknown parts turn out to be, as when a variable is edited beside

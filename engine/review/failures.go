@@ -53,6 +53,9 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	if f.Exists() && !f.top.Stable() {
 		f.addOwnRow(obstacle(f.Name(), stackType, words.FailsStatus.With(f.top.Status, f.Name())))
 	}
+	if f.Exists() && f.top.Status == "UPDATE_FAILED" { // An edit that the failed update never made may look deployed.
+		f.doubtWholeForecast(words.ForecastHalfUpdated.With())
+	}
 }
 
 func obstacle(name, typ string, why words.Fact) plan.Item {
@@ -64,6 +67,13 @@ func obstacle(name, typ string, why words.Fact) plan.Item {
 func doubt(name, typ string, why words.Fact) plan.Item {
 	outlook := &plan.Outlook{Risks: []plan.Risk{plan.RiskFailure}, Unchecked: words.Facts{why}}
 	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
+}
+
+// doubtWholeForecast gives the stack's row every risk, since any row may be missing.
+func (f *forecaster) doubtWholeForecast(why words.Fact) {
+	it := doubt(f.Name(), stackType, why)
+	it.Outlook.Risks = plan.Risks()
+	f.addOwnRow(it)
 }
 
 // checkPolicy goes by the guards that the stack policy stands for.
@@ -85,7 +95,7 @@ func (r *row) isDenied(denied record.Guards, key record.GuardKey) bool {
 // checkSnapshot finds a DeletionPolicy that the type cannot have, unless CloudFormation has accepted it in a deploy or a change set.
 func (f *forecaster) checkSnapshot(r *row) {
 	asks := func(declared *template.Resource) bool {
-		return declared != nil && declared.DeletionPolicy == record.PolicySnapshot
+		return declared != nil && declared.WrittenDeletionPolicy() == record.PolicySnapshot
 	}
 	if !asks(r.next) || asks(r.old) || f.proposal != nil {
 		return

@@ -27,6 +27,7 @@ type forecaster struct {
 	sealer  value.Sealer // its key lasts for this forecast only, so no hash tells anything
 	plan    *plan.Plan
 	rows    map[string]*row
+	nested  nestedStacks
 	changes map[string]cfn.Change // of the change set, by the IDs of the rows
 }
 
@@ -45,7 +46,7 @@ func (r *row) isNewToStack() bool { return r.Action == action.Create || r.Action
 // forecasts that may bring the values which this stack imports.
 func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earlier) (*plan.Plan, error) {
 	s.after = newAftermath()
-	next, err := s.bindBoth(ctx, others)
+	next, err := s.bindBoth(ctx, before, others)
 	if err != nil {
 		return nil, err
 	}
@@ -53,6 +54,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	f.beginPlan()
 	f.noteNewStack()
 	f.indexChangeSet()
+	f.indexNestedStacks()
 	var rows []*row
 	for _, r := range next.Resources {
 		if made := f.item(r); made != nil {
@@ -70,9 +72,12 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	f.findFailures(ctx, rows)
 	f.compareOutputs(ctx)
 	f.compareTags()
+	f.compareNestedPolicies()
+	f.noteUnusedDefaults()
 	f.findExposedParameters()
 	f.findProblems(rows)
 	f.findDoubts(rows)
+	f.notePublished(rows)
 	f.leaving = map[string]bool{}
 	for _, r := range rows {
 		f.leaving[r.ID] = r.Action == action.Delete || r.Action == action.Replace || r.floats
@@ -152,7 +157,7 @@ func (f *forecaster) newRow(id string, next *template.Resource) *row {
 		r.Type = declared.Type
 		r.Construct = declared.Construct()
 		r.DependsOn = declared.DependsOn
-		r.PolicyDelete = declared.DeletionPolicy
+		r.PolicyDelete = declared.WrittenDeletionPolicy()
 		r.PolicyReplace = declared.UpdateReplacePolicy
 	}
 	r.schema, _ = f.env.Schemas(r.Type)
@@ -200,6 +205,7 @@ func (f *forecaster) removals() (rows []*row) {
 		r := f.newRow(id, nil)
 		r.Removal = true
 		r.DependsOn = nil
+		r.PolicyDelete = cmp.Or(f.inheritedPolicy(id), r.PolicyDelete)
 		r.Act(action.Delete, plan.GrantDelete)
 		f.overrule(r)
 		r.Superseded = f.isSuperseded(r)
@@ -211,17 +217,6 @@ func (f *forecaster) removals() (rows []*row) {
 		rows = append(rows, r)
 	}
 	return rows
-}
-
-// unreadStacks returns a row for each nested stack whose new template cannot be read. Nothing is known of what becomes of its resources.
-func (f *forecaster) unreadStacks() []*row {
-	return lists.Map(f.next.Unread, func(id string) *row {
-		why := words.ForecastNestedUnread.With()
-		if problem, refused := f.next.Refused[id]; refused {
-			why = words.ForecastRefused.With(problem.Text)
-		}
-		return &row{Item: plan.Item{ID: id, Type: cfn.NestedType, Gen: 1, Action: action.Update, Outlook: &plan.Outlook{Unchecked: words.Facts{why}}}}
-	})
 }
 
 // annotate adds where the first edit is written, and which of the awaited values are those of new objects.

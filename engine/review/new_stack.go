@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"reclaim/engine/input/template"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -37,17 +36,12 @@ func (f *forecaster) noteNewStack() {
 	}
 	f.plan.Note(words.ForecastNewStack.With(f.Name(), f.Scope().Account, f.Scope().Region))
 	nearest := template.Nearest(f.Name(), f.neighbours)
-	mayBeOther := func(why words.Fact) {
-		it := doubt(f.Name(), stackType, why)
-		it.Outlook.Risks = plan.Risks()
-		f.addOwnRow(it)
-	}
 	switch {
 	case !f.request.NameIsTyped:
 	case nearest != "":
-		mayBeOther(words.ForecastOtherStack.With(f.Name(), nearest))
+		f.doubtWholeForecast(words.ForecastOtherStack.With(f.Name(), nearest))
 	case f.neighboursErr != nil:
-		mayBeOther(words.ForecastStacksUnread.With(f.neighboursErr, f.Name()))
+		f.doubtWholeForecast(words.ForecastStacksUnread.With(f.neighboursErr, f.Name()))
 	}
 	name := strings.ToLower(f.Name())
 	similar := lists.Filter(f.neighbours, func(other string) bool {

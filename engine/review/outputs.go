@@ -23,7 +23,12 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 		outputsBefore, exportsBefore = f.old.WrittenOutputs, f.old.WrittenExports
 	}
 	exportNames := f.next.ExportNames()
-	isCertain := func(e edit) bool { return e.isChange() && (e.after.IsSet() || !isUnread(f.next, e.name)) }
+	oldOutputs := outputsByExport(f.old)
+	isRetained := func(output string) bool { return f.inheritedPolicy(output) != "" }
+	isCertain := func(e edit) bool {
+		mayStay := isUnread(f.next, e.name) || isRetained(e.name)
+		return e.isChange() && (e.after.IsSet() || !mayStay)
+	}
 	for _, e := range lists.Filter(f.compare(outputsBefore, f.next.WrittenOutputs), isCertain) {
 		f.plan.Forecast.OnlyOutputs = true
 		if hasNoEcho(e.after) && !hasNoEcho(e.before) { // CloudFormation masks no output.
@@ -35,7 +40,7 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 			f.plan.Forecast.RemovedOutputs = append(f.plan.Forecast.RemovedOutputs, e.name)
 		}
 	}
-	edits := lists.Filter(f.compare(exportsBefore, f.next.WrittenExports), edit.isChange)
+	edits := lists.Filter(f.compare(exportsBefore, f.next.WrittenExports), func(e edit) bool { return e.isChange() && !isRetained(oldOutputs[e.name]) })
 	var added, removed []string
 	for _, e := range edits {
 		f.plan.Forecast.OnlyOutputs = true
@@ -56,7 +61,20 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 		f.plan.Note(words.ForecastExportsGo.With(strings.Join(removed, ", ")))
 	}
 	f.checkExportNames(ctx, added)
+	f.findMovedExports(oldOutputs)
 	f.checkExports(ctx, lists.Filter(edits, func(e edit) bool { return e.before.IsSet() && (e.after.IsSet() || len(f.next.Unread) == 0) }))
+}
+
+// outputsByExport returns the names of the exported outputs of a graph, which may be nil.
+func outputsByExport(g *template.Graph) map[string]string {
+	if g == nil {
+		return nil
+	}
+	outputs := map[string]string{}
+	for output, export := range g.ExportNames() {
+		outputs[export] = output
+	}
+	return outputs
 }
 
 // hasNoEcho reports whether a value has a NoEcho parameter in it, given or as deployed.

@@ -36,6 +36,7 @@ func (f *forecaster) withRereads(r *row, edits []edit) []edit {
 			e.before = f.live[r.ID].Object.Params[name]
 			e.after = today[name]
 			e.hidden = !r.mayShow(name, e.after)
+		case f.awaitsPublished(today[name]):
 		case odds == stays, !isUpdated:
 			continue
 		}

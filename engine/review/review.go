@@ -52,13 +52,13 @@ type Stack struct {
 	proposal *cfn.Proposal           // nil without a change set
 
 	// These keep what was read from one forecast to the next.
-	old       *template.Graph // nil until the first forecast
-	secrets   []string        // its NoEcho parameters
-	answers   map[resource.Lookup]resource.Answer
-	importers map[string][]string
-	live      map[string]*inspect.Resource // nil until Compare
-	leaving   map[string]bool              // the resources that the last forecast deletes
-	after     aftermath                    // of the last forecast
+	old           *template.Graph // nil until the first forecast
+	oldParameters map[string]template.Parameter
+	answers       map[resource.Lookup]resource.Answer
+	importers     map[string][]string
+	live          map[string]*inspect.Resource // nil until Compare
+	leaving       map[string]bool              // the resources that the last forecast deletes
+	after         aftermath                    // of the last forecast
 
 	neighbours    []string // the region's other stacks, if this one does not exist
 	neighboursErr error
@@ -143,13 +143,13 @@ func (s *Stack) Compare(ctx context.Context) error {
 }
 
 // bindBoth binds the deployed and the new template side by side, since each may have to ask for values.
-func (s *Stack) bindBoth(ctx context.Context, earlier plan.Earlier) (next *template.Graph, err error) {
+func (s *Stack) bindBoth(ctx context.Context, before []*Stack, earlier plan.Earlier) (next *template.Graph, err error) {
 	var binding sync.WaitGroup
 	var oldErr error
 	if s.old == nil && s.Exists() {
 		binding.Go(func() { s.old, oldErr = s.bindOld(ctx) })
 	}
-	next, err = s.bindNew(ctx, earlier)
+	next, err = s.bindNew(ctx, before, earlier)
 	binding.Wait()
 	if oldErr != nil {
 		return nil, fmt.Errorf("read the deployed template of %s: %w", s.Name(), oldErr)

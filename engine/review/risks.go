@@ -72,7 +72,7 @@ func (f *forecaster) weakenedPolicies(r *row) (dropped []exposure.Change) {
 	if r.schema != nil && r.schema.SnapshotByDefault != nil && r.schema.SnapshotByDefault(f.paramsAfter(r)) {
 		onRemoval = record.PolicySnapshot
 	}
-	check("DeletionPolicy", r.old.DeletionPolicy, r.next.DeletionPolicy, onRemoval)
+	check("DeletionPolicy", r.old.WrittenDeletionPolicy(), r.next.WrittenDeletionPolicy(), onRemoval)
 	check("UpdateReplacePolicy", r.old.UpdateReplacePolicy, r.next.UpdateReplacePolicy, "Delete")
 	return dropped
 }

@@ -2,9 +2,9 @@ package review
 
 import (
 	"maps"
-	"slices"
 	"strings"
 
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/plan"
@@ -67,10 +67,35 @@ func (f *forecaster) compareTags() {
 	}
 }
 
+// noteUnusedDefaults names each parameter whose edited Default has no effect. It shows no values, since they may be secrets.
+func (f *forecaster) noteUnusedDefaults() {
+	for _, p := range f.request.Template.Parameters() {
+		old, wasDeclared := f.oldParameters[p.Name]
+		if !wasDeclared || !p.Default.IsSet() {
+			continue
+		}
+		isEdited := !old.Default.IsSet() || cfn.Mangle(old.Default.Reveal()) != cfn.Mangle(p.Default.Reveal())
+		isInEffect := f.top.Parameters[p.Name] == p.Default.Reveal()
+		if isEdited && !isInEffect && f.keepsValue(p.Name) {
+			f.plan.Note(words.ForecastDefaultUnused.With(p.Name))
+		}
+	}
+}
+
+// keepsValue reports whether a parameter is known to keep its deployed value. A change set masks a NoEcho one.
+func (f *forecaster) keepsValue(name string) bool {
+	deployed, hasValue := f.top.Parameters[name]
+	if f.proposal != nil {
+		return hasValue && !f.oldParameters[name].NoEcho && f.proposal.Parameters[name] == deployed
+	}
+	_, isGiven := f.request.Given.Parameters[name]
+	return hasValue && !isGiven
+}
+
 // findExposedParameters gives a row to each parameter that is no longer NoEcho. Whoever may describe the stack can then read it.
 func (f *forecaster) findExposedParameters() {
 	for _, p := range f.request.Template.Parameters() {
-		if !p.NoEcho && slices.Contains(f.secrets, p.Name) {
+		if !p.NoEcho && f.oldParameters[p.Name].NoEcho {
 			f.addExposed(p.Name, parameterType)
 		}
 	}

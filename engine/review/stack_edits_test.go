@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/review"
 	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 )
 
 func (w *world) notes(p *plan.Plan, want words.Fact) {
@@ -152,6 +153,34 @@ func TestASecretInAnOutputOpensAccess(t *testing.T) {
 			w.request.Parameters = given
 			w.rows(w.forecast(showing(ref("Jobs"))))
 			w.rows(w.forecast(showing(`{"Fn::Sub": "admin:${Key}@db"}`)), "Outputs.Url update [access]")
+		}
+	})
+}
+
+func TestAHalfUpdatedStackPassesNoGate(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs("")))
+		w.must(w.cloud.Narrate("shop", awssim.StackEvent{Status: "UPDATE_FAILED"}))
+		p := w.forecast(resources(jobs("")))
+		w.rows(p, "shop noop [failure loss delete access drift]")
+		w.says(p, "shop", words.ForecastHalfUpdated)
+	})
+}
+
+func TestAnEditedDefaultWithoutEffectIsNamed(t *testing.T) {
+	template := func(seconds int) string {
+		declared := fmt.Sprintf(`"Delay": {"Type": "Number", "Default": %d}`, seconds)
+		return with(resources(queue("Jobs", `"DelaySeconds": `+ref("Delay"))), "Parameters", declared)
+	}
+	inWorld(t, func(w *world) {
+		w.must(w.cloud.BuildStack("shop", map[string]string{"Delay": "2"}, template(1)))
+		w.notes(w.forecast(template(3)), words.ForecastDefaultUnused.With("Delay"))
+		unedited := w.forecast(template(1))
+		asDeployed := w.forecast(template(2))
+		w.request.Parameters = []string{"Delay=2"}
+		given := w.forecast(template(3))
+		if notes := slices.Concat(unedited.Notes, asDeployed.Notes, given.Notes); len(notes) > 0 {
+			w.Errorf("needless notes: %q", notes)
 		}
 	})
 }

@@ -23,10 +23,12 @@ type aftermath struct {
 	claims  map[string][]claim // by the type and the space in which its names are unique
 	freed   map[string]bool    // the objects that it deletes, as row.object names them
 	exports map[string]bool    // true for one that it adds, and false for one that goes
+
+	published map[string]value.Value // the SSM parameters that it writes, by name; Absent for one that it deletes
 }
 
 func newAftermath() aftermath {
-	return aftermath{claims: map[string][]claim{}, freed: map[string]bool{}, exports: map[string]bool{}}
+	return aftermath{claims: map[string][]claim{}, freed: map[string]bool{}, exports: map[string]bool{}, published: map[string]value.Value{}}
 }
 
 func (r *row) makesObject() bool { return r.Action == action.Create || r.Action == action.Replace }

@@ -35,6 +35,9 @@ var (
 		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that.")
 	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
 		"The stack %1 exports %2, and a region has each name once. Choose another, or first deploy %1 without it.")
+	FailsExportHeld = defineRow("fails.export-held", "%1 still exports it",
+		"It moves from the output %1 to %2, but the old one keeps the name until the update ends. "+
+			"Choose another name, or remove the export in a deploy of its own.")
 	FailsPolicy     = defineRow("fails.policy", "the policy denies it", "The stack policy denies %1 on it. A deploy would have to override that policy.")
 	FailsOtherType  = defineRow("fails.other-type", "it changes its type", "It is a %1, and CloudFormation changes no type. Give it another logical ID.")
 	FailsOtherToken = defineRow("fails.other-token", "its handler changes", "CloudFormation does not change a ServiceToken. Give it another logical ID.")
@@ -71,7 +74,12 @@ var (
 	ForecastImportersUnread = defineRow("forecast.importers-unread", "not checked", "If a stack imports %1, the update fails. That could not be read: %2.")
 	ForecastExportMayChange = defineRow("forecast.export-may-change", "may change; imported", "%1 may change. If it does, the update fails, because %2 imports it.")
 	ChangeSetOtherAction    = defineRow("change-set.other-action", "not checked", "The change set has the action %1, which the templates do not explain.")
-	ForecastOtherStack      = defineRow("forecast.other-stack", "did you mean %2?",
+	ForecastExportMoves     = defineRow("forecast.export-moves", "moves to another stack",
+		"It moves from the output %1 to %2. That fails if it is imported, or if the old stack has not given it up by then.")
+	ForecastHalfUpdated = defineRow("forecast.half-updated", "rows may be wrong",
+		"CloudFormation may show the failed template as the deployed one, so rows may be wrong or missing, even a loss of data. "+
+			"For a forecast to rely on, roll the stack back first.")
+	ForecastOtherStack = defineRow("forecast.other-stack", "did you mean %2?",
 		"CloudFormation has no stack %1, but it has %2. If you do mean a new stack, add --allow %1.")
 )
 
@@ -84,6 +92,7 @@ var (
 		"CloudFormation's reference of %1 says which edits replace it. If this one does not, --allow %2 excuses it.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay", "The NoEcho value that you give may be the deployed one, which CloudFormation hides.")
 	ForecastEchoes        = define("forecast.echoes", "CloudFormation will show its value to all who may describe the stack.")
+	ForecastNestedUnkept  = define("forecast.nested-unkept", "If this nested stack is removed later, CloudFormation deletes it with its resources.")
 	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
 	ForecastHasAlready    = define("forecast.has-already", "Somebody has given it the new %1 already.")
 	ForecastRetained      = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
@@ -120,6 +129,8 @@ var (
 	ForecastOutputsChange = define("forecast.outputs-change", "outputs that are new or change: %1")
 	ForecastOutputsGo     = define("forecast.outputs-go", "outputs that go: %1")
 	ForecastExportsGo     = define("forecast.exports-go", "exports that go: %1")
+	ForecastNestedPolicy  = define("forecast.nested-policy", "the nested stack %1 gets the DeletionPolicy %2")
+	ForecastDefaultUnused = define("forecast.default-unused", "the Default of %1 is edited, but the stack keeps its deployed value. To change that, give the deploy a value for %1")
 	ForecastNewStack      = define("forecast.new-stack", "CloudFormation has no stack %1 in %2/%3, so all of it would be new. If it should exist, check the name, the account and the region")
 	ForecastSimilarStacks = define("forecast.similar-stacks", "stacks with a similar name: %1")
 	ForecastRestUnchecked = define("forecast.rest-unchecked", "a part of the template was not checked: %1")

@@ -68,4 +68,7 @@ type Replacing struct {
 	// are no part of that state.
 	NeedsEdit   bool
 	Unversioned []string
+
+	// Published is set for an SSM parameter. It names the property that other templates read under the object's name.
+	Published string
 }

@@ -28,7 +28,7 @@ func (p Problem) StopsCloudFormation() bool {
 }
 
 // setAside turns the problems of a lenient binding into the graph's Refused, by resource. Those of the parameters stay, since the user's
-// own values may be their cause, and so do those that no deploy would get past.
+// own values may be their cause, and so do those that no deploy would get past. A parameter that SSM lacks is set aside like an export.
 func (b *binder) setAside() {
 	if !b.Lenient {
 		return
@@ -37,7 +37,8 @@ func (b *binder) setAside() {
 		steps := value.Path(p.Where).Steps()
 		ofParameter := len(steps) > 0 && steps[0].Name == "Parameters" && b.parent == nil
 		isDeployed := b.Deployed != nil
-		if ofParameter || (!isDeployed && slices.Contains(refusedByAll, p.Code)) {
+		isBadInput := ofParameter && p.Kind != MissingOutsideValue
+		if isBadInput || (!isDeployed && slices.Contains(refusedByAll, p.Code)) {
 			return false
 		}
 		id := strings.TrimSuffix(b.prefix, "/")

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -68,6 +69,23 @@ func (r *Resource) WrittenAttributes(f Facts) map[string]Written {
 		}
 	}
 	return written
+}
+
+// WrittenDeletionPolicy is the resource's own, without what DeletionPolicy inherits from the nested stacks around it.
+func (r *Resource) WrittenDeletionPolicy() string { return r.declared.deletionPolicy }
+
+// NestedPolicies returns the DeletionPolicy of each nested stack, read or not, by IDs such as Network/Subnets. It is "" if none is written.
+func (g *Graph) NestedPolicies() map[string]string {
+	policies := map[string]string{}
+	for _, d := range g.bound.resources {
+		if d.typ == stackType && g.bound.excluded[d.id] == "" {
+			policies[g.bound.prefix+d.id] = d.deletionPolicy
+		}
+	}
+	for _, child := range g.bound.children {
+		maps.Copy(policies, child.NestedPolicies())
+	}
+	return policies
 }
 
 // WrittenOutputs returns the outputs by their names.

@@ -78,6 +78,9 @@ func (c *Client) Replacing(typ string) cfn.Replacing {
 	rules := cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: maybe, InPlace: inPlace[typ], DeleteFirst: t.DeleteFirst}
 	rules.Snapshots = slices.Contains(snapshotTypes, typ)
 	rules.Unversioned, rules.NeedsEdit = unversioned[typ]
+	if typ == "AWS::SSM::Parameter" {
+		rules.Published = "Value"
+	}
 	return rules
 }
 
