@@ -82,7 +82,7 @@ func (g Grants) OnlyLetsGo(p *Plan) bool {
 
 // Approvals converts the grants for a run. It passes on those that the plan does not need too, since the run may turn out to.
 func (g Grants) Approvals(p *Plan) []Approval {
-	var out []Approval
+	out := make([]Approval, 0, len(g))
 	for i := range p.Items {
 		if it := &p.Items[i]; it.CanRun() || (it.Action == action.Noop && len(g[it.ID]) > 0) {
 			//seed:pass-approvals

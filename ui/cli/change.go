@@ -64,7 +64,7 @@ func (s *session) apply(ctx context.Context, sel *selection, r *app.Rollout, rev
 	if err := s.approve(ctx, shown); err != nil {
 		return nil, s.reportRefusal(ctx, sel, r, p, err)
 	}
-	return s.run(ctx, sel, shown)
+	return s.run(ctx, sel, p, shown.review.Tally())
 }
 
 // applyAlone is apply for plans that no command line has selected.

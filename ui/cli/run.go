@@ -18,7 +18,7 @@ import (
 
 // run carries out an approved proposal. It returns the stacks that need a new plan first, or nil.
 // It prints on stdout only while no stack is under way.
-func (s *session) run(ctx context.Context, sel *selection, p proposal) (*app.Selection, error) {
+func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tally describe.Tally) (*app.Selection, error) {
 	output, err := s.openRunOutput()
 	if err != nil {
 		return nil, err
@@ -26,7 +26,7 @@ func (s *session) run(ctx context.Context, sel *selection, p proposal) (*app.Sel
 	steps := p.Rollout.Steps
 	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*app.Step]*app.StackRun{},
 		several: len(steps) > 1, overlaps: s.app.Overlap(steps)}
-	rest, err := s.app.Run(ctx, p.Proposal, app.Hooks{
+	rest, err := s.app.Run(ctx, p, app.Hooks{
 		Began: func(step *app.Step) event.Sink { return output.sink(report.begin(step)) },
 		Ended: report.end,
 		Stop:  s.interrupt.graceful(),
@@ -37,7 +37,7 @@ func (s *session) run(ctx context.Context, sel *selection, p proposal) (*app.Sel
 	err = errors.Join(err, output.close())
 	exit := deploy.FirstExit(append(report.exits, s.interrupt.Code()))
 	if exit == deploy.ExitDone {
-		report.printResult(p)
+		report.printResult(p, tally)
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
@@ -119,7 +119,7 @@ func (r *runReport) printRest() {
 }
 
 // printResult counts what the runs have done in the words of the review.
-func (r *runReport) printResult(p proposal) {
+func (r *runReport) printResult(p *app.Proposal, tally describe.Tally) {
 	done := map[doneItem]bool{}
 	ranAny := false
 	for step, run := range r.ended {
@@ -134,11 +134,10 @@ func (r *runReport) printResult(p proposal) {
 	switch {
 	case r.watching != nil: // It has a last line of its own.
 	case !ranAny && r.several && !p.Plan.HasChanges():
-		r.rep.text += r.page().Idle(p.review)
+		r.rep.text += r.page().Idle(withReview(p).review)
 	case ranAny && p.Plan.HasChanges():
-		r.rep.text += r.page().Result(p.review, func(e *describe.Entry) bool {
-			return done[doneItem{e.Stack.Path, record.Ref{ID: e.Item().ID, Gen: e.Item().Gen}}]
-		})
+		isDone := func(s describe.StackItem) bool { return done[doneItem{s.Stack, s.Item.Ref()}] }
+		r.rep.text += r.page().Result(tally.Result(isDone))
 	}
 }
 

@@ -2,13 +2,11 @@ package text
 
 import (
 	"cmp"
-	"slices"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -131,15 +129,9 @@ func tried(what action.Kind, moved bool, r event.Result) string {
 	return fit(describe.Action(what), width)
 }
 
-// Result is the last line of a command whose runs have all succeeded. done says which resources of the review they have changed.
-func (pg Page) Result(r *describe.Review, done func(*describe.Entry) bool) string {
+// Result is the last line of a command whose runs have all succeeded.
+func (pg Page) Result(summary string) string {
 	w := pg.open()
-	ending := describe.Ending(string(r.Verb()), deploy.ExitDone)
-	removes := func(e *describe.Entry) bool { return done(e) && e.Item().Action != action.Retain }
-	removesAny := slices.ContainsFunc(r.Edits(), func(e *describe.Entry) bool { return slices.ContainsFunc(e.All(), removes) })
-	if r.Verb() == plan.VerbDestroy && !removesAny {
-		ending = "given up, and nothing deleted" // as at the end of a trial
-	}
-	w.para(0, good, words.Join(" ", r.App, ending)+": "+r.Part(done))
+	w.para(0, good, summary)
 	return w.String()
 }

@@ -2,10 +2,10 @@ package describe
 
 import (
 	"fmt"
-	"slices"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -54,13 +54,17 @@ func (s Size) String() string { return s.part(s.Edits, s.Resources) }
 
 // Part is Size for some of the resources: "5 of 6 edits, 10 of 14 resources". An edit counts if any of its resources does.
 func (r *Review) Part(among func(*Entry) bool) string {
+	return partOf(r.Size, lists.Map(r.Edits(), (*Entry).All), among)
+}
+
+func partOf[T any](whole Size, rows [][]T, among func(T) bool) string {
 	var edits, resources int
-	for _, e := range r.Edits() {
-		included := slices.DeleteFunc(e.All(), func(part *Entry) bool { return !among(part) })
-		resources += len(included)
-		edits += min(len(included), 1)
+	for _, row := range rows {
+		included := len(lists.Filter(row, among))
+		resources += included
+		edits += min(included, 1)
 	}
-	return r.Size.part(edits, resources)
+	return whole.part(edits, resources)
 }
 
 func (s Size) part(edits, resources int) string {

@@ -1,0 +1,42 @@
+package describe
+
+import (
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Tally is what the result of a run needs of its review. The rows of a large one take too much memory to be kept for so long.
+type Tally struct {
+	app   string
+	verb  plan.Verb
+	size  Size
+	edits [][]StackItem
+}
+
+// A StackItem is an item with the path of its stack.
+type StackItem struct {
+	Stack string
+	Item  *plan.Item
+}
+
+// Tally returns what the review counts.
+func (r *Review) Tally() Tally {
+	itemOf := func(e *Entry) StackItem { return StackItem{e.Stack.Path, e.Item()} }
+	edits := lists.Map(r.Edits(), func(e *Entry) []StackItem { return lists.Map(e.All(), itemOf) })
+	return Tally{app: r.App, verb: r.Verb(), size: r.Size, edits: edits}
+}
+
+// Result sums up runs that have all succeeded. done says which resources they have changed.
+func (t Tally) Result(done func(StackItem) bool) string {
+	ending := Ending(string(t.verb), deploy.ExitDone)
+	isRemoved := func(s StackItem) bool { return done(s) && s.Item.Action != action.Retain }
+	if t.verb == plan.VerbDestroy && !slices.ContainsFunc(slices.Concat(t.edits...), isRemoved) {
+		ending = "given up, and nothing deleted" // as at the end of a trial
+	}
+	return words.Join(" ", t.app, ending) + ": " + partOf(t.size, t.edits, done)
+}
