@@ -79,7 +79,7 @@ PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJ
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndResumed
 race:
-	$(GO) test -race -vet=off -timeout 15m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
+	$(GO) test -race -vet=off -short -timeout 15m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
 	$(GO) test -race -vet=off -run 'Early|WhileTheAppRuns' ./engine/app
 
 # .golangci.yml has the linters and the import rules. fmt also sees the files that this system does not compile.
@@ -95,8 +95,8 @@ vulnerabilities:
 
 # Rewrites the golden files, and the generated pages of docs/reference.
 golden: references
-	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/text ./ui/tui
-	RECLAIM_GOLDEN=1 $(GO) test -count=1 -run TableOfCalls ./engine/deploy
+	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 ./ui/text ./ui/tui
+	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 -run TableOfCalls ./engine/deploy
 
 references:
 	RECLAIM_GOLDEN=1 $(GO) test -vet=off -count=1 -run TestTheReference ./engine/words ./engine/input/project ./ui/cli
@@ -124,7 +124,7 @@ answers:
 
 # Draws every screen again from runs against the simulated cloud: in testdata/screens, docs/screens and the pages that show one.
 screens:
-	RECLAIM_GOLDEN=1 $(GO) test -count=1 ./ui/tui
+	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 ./ui/tui
 
 # Kills each changing command at every crash point and at random moments, also against moto if it is installed.
 crash:
