@@ -87,7 +87,12 @@ func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.
 // For example, a caller who may not write the copy could not put the original back, and nor could CloudFormation.
 func lacksRoom(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
-	return ok && e.Kind == resource.Rejected && e.Final && e.Executed == resource.No
+	if !ok {
+		return false
+	}
+	refusedForGood := e.Kind == resource.Rejected && e.Final
+	wroteNothing := e.Executed == resource.No
+	return refusedForGood && wroteNothing
 }
 
 // awaitRemoved waits a little until no read shows the originals, since CloudFormation would fail on one that it still sees.
