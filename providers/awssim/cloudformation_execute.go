@@ -130,7 +130,7 @@ func (r *stackRun) execute(set map[string]any) {
 		r.rollBack(kind, changes)
 		return
 	}
-	r.setStackTags(asObject(set["Tags"]))
+	r.setStackTags(asObject(set["Tags"]), changes)
 	for _, id := range sortedKeys(changes) {
 		switch asObject(changes[id])["Action"] {
 		case "Add":

@@ -175,7 +175,12 @@ func TestAnImportedStackIsCompletedByUpdates(t *testing.T) {
 	}
 
 	unretained := strings.ReplaceAll(whole, "Retain", "Delete")
+	w.expect("DescribeStacks", "StackName=shop", ">web<")
+	say(t, w.at, step{service: "iam", ask: "TagRole", body: "RoleName=worker&Tags.member.1.Key=team&Tags.member.1.Value=data"})
 	w.finish(w.propose(unretained, "<Attribute>DeletionPolicy<"), "UPDATE_COMPLETE")
+	if team := w.State().Roles[0].Tags["team"]; team != "data" {
+		t.Errorf("an update with the same stack tags has set the role's to %q", team)
+	}
 	w.propose(unretained, "contain changes")
 	w.expect("DeleteStack", "StackName=shop")
 	w.ahead.Add(int64(stackWork))

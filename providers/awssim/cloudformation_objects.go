@@ -159,13 +159,20 @@ func (r *stackRun) ownerTags(id string) map[string]string {
 }
 
 // setStackTags gives the stack its tags, and passes them on to its resources. A resource's own tag of the same key wins.
-func (r *stackRun) setStackTags(tags map[string]any) {
-	all := merged(asObject(r.stack.Parts["Tags"]), tags)
+// If the tags stay the same, only the resources that changes adds or imports get them: an update repairs no drift.
+func (r *stackRun) setStackTags(tags, changes map[string]any) {
+	before := asObject(r.stack.Parts["Tags"])
+	all := merged(before, tags)
 	if len(all) == 0 {
 		return
 	}
 	r.stack.Parts["Tags"] = tags
-	for _, item := range asObject(r.stack.Parts["Resources"]) {
+	for id, item := range asObject(r.stack.Parts["Resources"]) {
+		action := models.Text(asObject(changes[id]), "Action")
+		isNew := action == "Add" || action == "Import"
+		if !isNew && maps.Equal(before, tags) {
+			continue
+		}
 		made := asObject(item)
 		own := tagsOf(&Resource{Model: asObject(made["Properties"])})
 		add := merged(tags, nil)

@@ -50,7 +50,7 @@ func (s *Server) fillStack(c *call, r *Resource, original string, parameters map
 	r.Parts = properties{"Original": original, "Parameters": run.parameters, "Resources": map[string]any{}}
 	run.addResources()
 	run.setOutputs()
-	run.setStackTags(stackTagsOf(c, r))
+	run.setStackTags(stackTagsOf(c, r), nil)
 	r.Model["StackStatus"] = "CREATE_COMPLETE"
 	if run.err != nil {
 		r.Model["StackStatus"] = "CREATE_FAILED"
