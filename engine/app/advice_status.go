@@ -98,6 +98,9 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 		advice.Add(a.Line("recover", name))
 	case s.ResumeArgs != nil:
 		advice.AddLosing(a.Line(s.ResumeArgs...), s.resumeLoses)
+	case s.TrialEnded && s.Notes > 0:
+		advice.Add(a.Line("orphans", "--stack", name))
+	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
 	case s.destroyArgs != nil:
 		advice.Add(a.Line(s.destroyArgs...))
 	case s.retryArgs != nil && !s.Removed:

@@ -41,7 +41,7 @@ type Status struct {
 	Leaving      bool // its export to CloudFormation is unfinished
 	HandedOver   bool // that export has finished
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
-	TrialEnded   bool // it is Destroyed, but that only gave it back to CloudFormation
+	TrialEnded   bool // a destroy has given it back to CloudFormation, and it has not been planned again
 	Removed      bool // its app no longer has it
 
 	Template   string
@@ -188,7 +188,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.PlanArgs = a.replanArgs(v, s)
 	s.retryArgs = a.retryArgs(v, asked)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
-	s.TrialEnded = s.Destroyed && record.HalfImported(runs[:len(runs)-1])
+	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
 	return nil

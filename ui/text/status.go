@@ -25,7 +25,7 @@ func (pg Page) Stacks(stacks []app.Status) string {
 	var destroyed, givenBack []string
 	for _, s := range stacks {
 		switch {
-		case s.TrialEnded:
+		case s.Destroyed && s.TrialEnded:
 			givenBack = append(givenBack, s.ID.Name)
 		case s.Destroyed:
 			destroyed = append(destroyed, s.ID.Name)
@@ -84,6 +84,9 @@ func (pg Page) stack(s app.Status) string {
 	}
 	if s.HalfImported {
 		f.toned(warn, "import", "unfinished: CloudFormation still manages this stack too")
+	}
+	if s.TrialEnded {
+		f.add("import", "left to CloudFormation after a trial")
 	}
 	if s.Leaving {
 		f.toned(warn, "export", "unfinished: nothing else may change this stack")

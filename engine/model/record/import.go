@@ -39,6 +39,19 @@ func HalfImported(runs []Execution) bool {
 	return false
 }
 
+// TrialEnded reports whether a destroy has left the stack to CloudFormation, and it has not come back since.
+func TrialEnded(runs []Execution) bool {
+	for i, e := range slices.Backward(runs) {
+		if e.bringsRecords() {
+			return false
+		}
+		if e.completed(VerbDestroy) && HalfImported(runs[:i]) {
+			return true
+		}
+	}
+	return false
+}
+
 // EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
 

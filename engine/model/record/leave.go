@@ -32,12 +32,16 @@ func Leaving(runs []Execution) *Execution {
 // HandedOver reports whether an export has finished, and the stack has not come back since.
 func HandedOver(runs []Execution) bool {
 	for _, e := range slices.Backward(runs) {
-		bringsRecords := e.Verb == VerbDeploy || e.Verb == VerbImport || e.Verb == VerbRebuild
-		if e.HandsOver() || (bringsRecords && !e.Refused) {
+		if e.HandsOver() || e.bringsRecords() {
 			return e.HandsOver()
 		}
 	}
 	return false
+}
+
+func (e *Execution) bringsRecords() bool {
+	writesRecords := e.Verb == VerbDeploy || e.Verb == VerbImport || e.Verb == VerbRebuild
+	return writesRecords && !e.Refused
 }
 
 // HandsOver reports whether a run has finished an export.
