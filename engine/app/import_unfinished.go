@@ -29,7 +29,8 @@ func (a *App) finishImportCommand(ctx context.Context, id record.StackID) string
 // warnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
 func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
 	if a.halfImported(ctx, id) {
-		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id)))
+		lettingGo, _ := read(ctx, a, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil })
+		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id), lettingGo))
 	}
 }
 

@@ -38,6 +38,7 @@ type Status struct {
 	Moving      []record.Move // to and from other stacks, unfinished
 
 	HalfImported bool // CloudFormation has not let go yet
+	LettingGo    bool // it is HalfImported, but CloudFormation may have deleted its stack
 	Leaving      bool // its export to CloudFormation is unfinished
 	HandedOver   bool // that export has finished
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
@@ -174,6 +175,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		use(s.Lock.Template, s.Lock.Plan)
 	}
 	s.HalfImported = record.HalfImported(runs)
+	s.LettingGo = s.HalfImported && record.LettingGo(v, s.ID)
 	if s.HalfImported && s.ResumeArgs == nil {
 		s.ResumeArgs = a.inRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
 	}

@@ -114,7 +114,8 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 	if !s.Retained() || !settled {
 		return words.LetGoNotRetained.With(s.Name, s.Status)
 	}
-	if err := h.change(ctx, "DeleteStack", s, func(ctx context.Context) error { return h.service.DeleteStack(ctx, s.ID) }); err != nil {
+	err = h.change(ctx, record.CallDeleteStack, s, func(ctx context.Context) error { return h.service.DeleteStack(ctx, s.ID) })
+	if err != nil {
 		return err
 	}
 	s, err = h.awaitIdle(ctx, imported, func(*cfn.Stack) bool { return false })

@@ -14,12 +14,17 @@ import (
 )
 
 // UnfinishedImport says that CloudFormation still has a stack, and names the two ways to end that.
-func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string) words.Fact {
+// If that stack may be deleted already, only finishing is sure to work.
+func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, lettingGo bool) words.Fact {
+	finish := decide.ImportCommand(flags, stack, importers...)
+	if lettingGo {
+		return words.ImportLettingGo.With(finish)
+	}
 	var destroys []string
 	for _, name := range append(slices.Clip(importers), stack.Name) {
 		destroys = append(destroys, flags.Line("destroy", record.StackID{Name: name, Scope: stack.Scope}.String()))
 	}
-	return words.ImportUnfinished.With(decide.ImportCommand(flags, stack, importers...), strings.Join(destroys, " && "))
+	return words.ImportUnfinished.With(finish, strings.Join(destroys, " && "))
 }
 
 // endsTrial reports whether this is a destroy that only drops the records, because CloudFormation still has the stack.
@@ -35,7 +40,7 @@ func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	case m.endsTrial():
 		p.Note(words.TrialEnds.With(decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)))
 	default:
-		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters))
+		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.LettingGo))
 	}
 }
 

@@ -34,7 +34,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
 	if halfImported {
-		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters))
+		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.LettingGo))
 	}
 	p.Basis.AppStacks = m.opts.AppStacks
 	m.checkSource(p, last)

@@ -38,6 +38,8 @@ type Stack struct {
 	Removes []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
 	TrialImporters []string
+	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
+	LettingGo bool
 
 	templateDirs map[string]string // by execution
 	openImports  map[string]bool   // by execution
@@ -79,7 +81,8 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 // Snapshot returns the stack as it is now. Later changes do not reach it.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
-		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, templateDirs: s.templateDirs, openImports: s.openImports}
+		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, LettingGo: s.LettingGo,
+		templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }

@@ -34,6 +34,7 @@ var (
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished",
 		"CloudFormation still manages this stack too. To finish the import: %1. To leave the stack to CloudFormation, which deletes nothing: %2")
+	ImportLettingGo   = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted its stack already. To finish it: %1")
 	ImportStackTags   = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
 	ImportLacksTags   = define("import.lacks-tags", "CloudFormation has not put all of the stack's tags on %1. The next deploy adds them.")
 	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so it is left out")

@@ -82,10 +82,12 @@ func (pg Page) stack(s app.Status) string {
 	if len(s.Refused) > 0 {
 		f.toned(warn, "refused", strings.Join(s.Names.OfEach(s.Refused), ", ")+": not created; the next deploy tries again")
 	}
-	if s.HalfImported {
+	switch {
+	case s.LettingGo:
+		f.toned(warn, "import", "unfinished: CloudFormation may have deleted its stack already")
+	case s.HalfImported:
 		f.toned(warn, "import", "unfinished: CloudFormation still manages this stack too")
-	}
-	if s.TrialEnded {
+	case s.TrialEnded:
 		f.add("import", "left to CloudFormation after a trial")
 	}
 	if s.Leaving {

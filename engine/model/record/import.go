@@ -39,6 +39,30 @@ func HalfImported(runs []Execution) bool {
 	return false
 }
 
+// CallDeleteStack is the journal's name for the call that deletes CloudFormation's stack.
+const CallDeleteStack = "DeleteStack"
+
+// LettingGo reports whether an unfinished import may have deleted CloudFormation's stack.
+// It serves only advice, so it passes over what cannot be read.
+func LettingGo(v View, id StackID) bool {
+	runs, _ := v.Executions(id)
+	var attempts []string
+	for _, e := range runs {
+		switch {
+		case e.Verb == VerbImport, e.EndsImport():
+			attempts = nil
+		case e.Verb == VerbLetGo:
+			attempts = append(attempts, e.ID)
+		}
+	}
+	if len(attempts) == 0 {
+		return false
+	}
+	steps, _ := v.Steps(id, 0, 0)
+	deletion := StepCall(id.Name, CallDeleteStack, "before")
+	return slices.ContainsFunc(steps, func(s Step) bool { return s.Name == deletion && slices.Contains(attempts, s.Execution) })
+}
+
 // TrialEnded reports whether a destroy has left the stack to CloudFormation, and it has not come back since.
 func TrialEnded(runs []Execution) bool {
 	for i, e := range slices.Backward(runs) {
