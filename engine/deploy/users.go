@@ -94,7 +94,8 @@ func (d *deployment) publishOutputs(ctx context.Context) error {
 
 func (d *deployment) findKept(ctx context.Context) error {
 	leaving := d.leaving()
-	if len(leaving) == 0 {
+	endsTrial := d.req.Plan.DestroysStack() && d.atStart.InCloudFormation() // That takes no object away.
+	if len(leaving) == 0 || endsTrial {
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)

@@ -28,6 +28,9 @@ func (p *Plan) Select(ids []string) (*Plan, error) {
 // HasChanges reports whether any item can run.
 func (p *Plan) HasChanges() bool { return p.Any((*Item).CanRun) }
 
+// DestroysStack reports whether the plan is a destroy of the stack, rather than of some of its orphans.
+func (p *Plan) DestroysStack() bool { return p.Verb == VerbDestroy && len(p.Removes) == 0 }
+
 // Unchanged reports whether no item can run and none is blocked.
 func (p *Plan) Unchanged() bool {
 	return !p.Any(func(it *Item) bool { return it.Action != action.Noop })

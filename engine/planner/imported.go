@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -31,6 +32,11 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 func (m *maker) endsTrial() bool {
 	destroys := m.graph == nil && m.undo == nil && len(m.state.Removes) == 0
 	return destroys && m.state.InCloudFormation()
+}
+
+// GivesBack reports whether a plan ends a trial after which another stack still gets a value, from CloudFormation.
+func GivesBack(p *plan.Plan, u state.Use) bool {
+	return p.DestroysStack() && u.Of == p.Stack && u.OutlastsTrial
 }
 
 // noteInCloudFormation adds to a plan of removals that CloudFormation still has the stack, if it does.

@@ -26,6 +26,7 @@ type Impact struct {
 	Removes   bool   // an object that the value is made of leaves the stack
 	GoesFirst string // the name of such an object, if it is deleted before its successor is made
 	Returns   bool   // an output will have the same value afterwards
+	GivenBack bool   // the plan ends a trial, and CloudFormation goes on putting out the value
 }
 
 // NeedsFollower reports whether the plan may run only in a deploy that also moves the importer on.
@@ -84,6 +85,10 @@ func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []I
 func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts []Impact) {
 	leaving := leavingVersions(p, records)
 	for _, u := range uses {
+		if GivesBack(p, u) {
+			impacts = append(impacts, Impact{Use: u, GivenBack: true})
+			continue
+		}
 		i := Impact{Use: u, Changes: changesOutput(p, &u), Returns: returns(p, u.Value)}
 		if i.Changes {
 			u = state.AsEnded(u)
@@ -125,7 +130,7 @@ func leavingVersions(p *plan.Plan, records []record.Record) (all []leavingVersio
 }
 
 func changesOutput(p *plan.Plan, u *state.Use) bool {
-	setsOutputs := p.HasTemplate() || (p.Verb == plan.VerbDestroy && len(p.Removes) == 0)
+	setsOutputs := p.HasTemplate() || p.DestroysStack()
 	if !setsOutputs || u.Of != p.Stack || u.Standing == state.Ended {
 		return false
 	}
@@ -171,7 +176,7 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 		letsGo := it.Action == action.Retain && it.MovesTo.ID == ""
 		return it.Removal && (it.Action == action.Delete || letsGo) && it.Order != plan.DeleteFirst
 	})
-	if len(removals) == 0 {
+	if len(removals) == 0 || m.endsTrial() { // The end of a trial takes no object away.
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
@@ -202,6 +207,11 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
 		losesObject := i.Removes && isOutside && m.opts.Stored == nil
 		switch {
+		case i.GivenBack:
+			noteOnce(p, words.LeaveUsersStay.With(i.By.Name))
+		case m.endsTrial() && i.NeedsFollower():
+			finish := decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)
+			return words.TrialExportUsed.With(i.Lookup.Name, i.By.Name, finish).AsRefusal()
 		case goesBackAlone:
 			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
 		case p.Verb == plan.VerbDestroy && i.NeedsFollower() && m.importsFrom(ctx, i.By):

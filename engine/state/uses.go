@@ -23,6 +23,8 @@ type Use struct {
 	Lookup   resource.Lookup // empty if a move has parted them
 	Value    value.Value
 	Standing Standing
+	// OutlastsTrial says that Of is on trial, and that CloudFormation's stack puts out the same value.
+	OutlastsTrial bool
 
 	origins []origin // several if Of has only passed the value on
 }
@@ -76,6 +78,12 @@ func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 		}
 	}
 	return record.Output{}, false
+}
+
+// isInCloudFormation reports whether u.Of is on trial after some runs, and CloudFormation's stack has the value.
+func (u *Use) isInCloudFormation(runs []record.Execution) bool {
+	o, has := u.In(record.TrialOutputs(runs))
+	return has && value.Equal(o.Value, u.Value)
 }
 
 func (u *Use) refersTo(o record.Output) bool {
@@ -371,12 +379,16 @@ func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, 
 	u := Use{By: by, Of: record.StackID{Name: a.From, Scope: by.Scope}, Lookup: a.Lookup, Value: a.Value}
 	u.Of.Scope.Region = cmp.Or(a.Region, by.Scope.Region)
 	runs := l.runsOf(u.Of)
+	u.OutlastsTrial = u.isInCloudFormation(runs)
 	var stale, later, unseen []string
 	for i := range slices.Backward(runs) {
 		e := &runs[i]
 		o, has := u.In(e.Outputs)
 		switch {
 		case record.DestroyedLast(runs[:i+1]):
+			if record.TrialEnded(runs) && u.isInCloudFormation(runs[:i]) { // The value is CloudFormation's again.
+				return Use{}, false
+			}
 			u.Standing = Ended
 		case e.Outputs == nil:
 			stale = append(stale, e.StaleOutputs...)

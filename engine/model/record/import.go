@@ -39,6 +39,19 @@ func HalfImported(runs []Execution) bool {
 	return false
 }
 
+// TrialOutputs returns the outputs that CloudFormation's stack had at the import, as long as it has not let go.
+func TrialOutputs(runs []Execution) []Output {
+	for _, e := range slices.Backward(runs) {
+		if e.EndsImport() {
+			break
+		}
+		if e.Verb == VerbImport && e.Outputs != nil {
+			return e.Outputs
+		}
+	}
+	return nil
+}
+
 // CallDeleteStack is the journal's name for the call that deletes CloudFormation's stack.
 const CallDeleteStack = "DeleteStack"
 
@@ -80,7 +93,7 @@ func TrialEnded(runs []Execution) bool {
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
 
 // TrialImporters names the stacks that import a stack's exports, however indirectly, and that CloudFormation has not let go of either.
-// Each comes before those that it imports from. Whichever way its import ends, theirs must end first.
+// Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.
 // It serves only advice, so it passes over what cannot be read.
 func TrialImporters(v View, id StackID) (names []string) {
 	importers := map[string][]string{} // by exporter
