@@ -71,7 +71,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet, erro
 	}
 	set.order()
 	for _, im := range set.readable() {
-		im.Err = set.saveTemplates(im)
+		im.Err = a.saveTemplates(set, im)
 	}
 	if err := a.distributeImportFlags(ctx, set); err != nil {
 		return nil, err
@@ -170,7 +170,7 @@ func (set *ImportSet) readable() []*Import {
 }
 
 // saveTemplates gives stacks of one name a folder each. An app may have such stacks in several regions.
-func (set *ImportSet) saveTemplates(im *Import) (err error) {
+func (a *App) saveTemplates(set *ImportSet, im *Import) (err error) {
 	if im.survey == nil {
 		return nil
 	}
@@ -179,6 +179,19 @@ func (set *ImportSet) saveTemplates(im *Import) (err error) {
 		folder = filepath.Join(folder, im.Stack.Scope.Account+"-"+im.Stack.Scope.Region)
 	}
 	im.Files, err = cfn.SaveTemplates(folder, im.stacks)
+	inTheWay, isTaken := errors.AsType[cfn.FileTakenError](err)
+	if !isTaken || set.request.Folder != "" {
+		return err
+	}
+	// The file may be an earlier import's, but the user may also have written or edited it, so it stays.
+	for n := 2; isTaken; n++ {
+		aside := filepath.Join(folder, fmt.Sprintf("%s-%d", im.Stack.Name, n))
+		im.Files, err = cfn.SaveTemplates(aside, im.stacks)
+		_, isTaken = errors.AsType[cfn.FileTakenError](err)
+	}
+	if err == nil {
+		a.notify(words.ImportSavedAside.With(inTheWay.File, filepath.Dir(im.Files[0])))
+	}
 	return err
 }
 

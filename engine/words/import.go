@@ -30,6 +30,7 @@ var (
 		"If you want that, add --ignore-cloudformation. To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
+	ImportSavedAside = define("import.saved-aside", "%1 is not the template that CloudFormation has now, so that is saved in the folder %2")
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished",

@@ -132,7 +132,7 @@ func TestImportRefuses(t *testing.T) {
 		t.Run(code, func(t *testing.T) {
 			w := newShop(t)
 			spoil(w)
-			a := w.reclaim(nil, w.importArgs()...)
+			a := w.reclaim(nil, w.importArgs("--out", ".")...)
 			changed := slices.ContainsFunc(w.sim.Log(), func(r awssim.Request) bool { return r.Changing })
 			if a.Exit == 0 || !strings.Contains(string(a.Problems), code) || changed || len(w.records()) > 0 {
 				t.Fatalf("changed: %v\n%s", changed, a.text)

@@ -21,6 +21,7 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 		}
 		return filepath.Base(stem + "yaml")
 	}
+	unsaved := map[string][]byte{}
 	for _, s := range stacks {
 		nested := map[string]string{}
 		for _, child := range stacks[1:] {
@@ -29,10 +30,21 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 			}
 		}
 		text, err := s.WithTemplateURLs(nested)
-		files = append(files, filepath.Join(folder, name(s)))
-		if err == nil {
-			err = saveTemplate(files[len(files)-1], text)
+		if err != nil {
+			return nil, err
 		}
+		file := filepath.Join(folder, name(s))
+		files = append(files, file)
+		saved, err := isSaved(file, text)
+		if err != nil {
+			return nil, err
+		}
+		if !saved {
+			unsaved[file] = text
+		}
+	}
+	for file, text := range unsaved {
+		err = saveTemplate(file, text)
 		if err != nil {
 			return nil, err
 		}
@@ -40,16 +52,30 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 	return files, nil
 }
 
-// saveTemplate overwrites only what a killed import left: the beginning of the same text.
-func saveTemplate(file string, text []byte) error {
-	switch old, err := os.ReadFile(file); {
+// FileTakenError means that a file has the name of a stack's template, but other content. No file has been written.
+type FileTakenError struct {
+	words.Fact
+	File string
+}
+
+// Unwrap returns the sentence.
+func (e FileTakenError) Unwrap() error { return e.Fact }
+
+// isSaved reports whether a file has a template already. Only what a killed import left may be overwritten: the beginning of the same text.
+func isSaved(file string, text []byte) (bool, error) {
+	old, err := os.ReadFile(file)
+	switch {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		return err
+		return false, err
+	case SameTemplate(old, text):
+		return true, nil
 	case !bytes.HasPrefix(text, old):
-		return words.ImportFileExists.With(file)
-	case len(old) == len(text):
-		return nil
+		return false, FileTakenError{words.ImportFileExists.With(file), file}
 	}
+	return false, nil
+}
+
+func saveTemplate(file string, text []byte) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 		return err
 	}
