@@ -36,7 +36,13 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 	w := c.workspace
 	grants := plan.GrantsOf(approved.approvals)
 	if !part.HasChanges() {
-		needed, err := read(ctx, a, func(v record.View) (bool, error) { return deploy.NeedsRun(v, w.cloud, c.Plan, a.Now()) })
+		needed, err := read(ctx, a, func(v record.View) (bool, error) {
+			needed, err := deploy.NeedsRun(v, w.cloud, c.Plan, a.Now())
+			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
+				return needed, err
+			}
+			return deploy.HasUnstoredTemplate(v, c.Plan, w.graph, w.sealer)
+		})
 		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)

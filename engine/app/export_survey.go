@@ -188,7 +188,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		switch {
 		case it.Action == action.Noop, named[it.ID]:
 		case it.Action == action.Blocked && len(v.lacking) > 0: // The secret may be all that it lacks.
-		case it.Action == action.Blocked:
+		case it.Action == action.Blocked && v.records.Current(it.ID) != nil: // One that has left the stack needs only a deploy.
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
 			v.Block(it.ID, words.LeaveDiffers.With())

@@ -6,10 +6,13 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -45,6 +48,27 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 		return true, nil
 	}
 	return p.OutputsDiffer(v)
+}
+
+// HasUnstoredTemplate reports whether a deploy without changes must run to store its templates, because an export and a rollback
+// go by those of the last complete deploy. For example, another stack's deploy may have moved a resource out of this one.
+func HasUnstoredTemplate(v record.View, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
+	isIdleDeploy := p.Verb == plan.VerbDeploy && p.Unchanged()
+	canStore := g != nil && sealer.HasKey()
+	if !isIdleDeploy || !canStore {
+		return false, nil
+	}
+	runs, err := v.Executions(p.Stack)
+	if err != nil {
+		return false, err
+	}
+	last := record.CompleteBefore(runs, len(runs))
+	if last < 0 {
+		return len(p.Items) > 0, nil
+	}
+	packed, _ := v.Source(p.Stack, runs[last].Basis.Source) // One that is damaged is as good as none.
+	stored, _ := template.Unpack(packed, sealer)
+	return stored == nil || !stored.EqualFunc(g.Source(sealer), cfn.SameTemplate), nil
 }
 
 // hasNewSource reports whether the template has moved since the last deploy. Unless that is stored now, a later edit would look like

@@ -41,7 +41,7 @@ var (
 		"export takes --to-cloudformation, which hands a stack to CloudFormation. To write the store as JSON: %1")
 	LeaveLocal       = define("leave.local", "%1 has only local files, which CloudFormation cannot manage")
 	LeaveNotDeployed = define("leave.not-deployed", "%1 has no complete deploy whose template could be exported. Deploy it first")
-	LeaveNoSource    = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy a change first")
+	LeaveNoSource    = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
 	LeaveNamesake    = define("leave.namesake", "CloudFormation has a stack named %1 already, and an export keeps the stack's name")
 	LeaveOnTrial     = define("leave.on-trial", "CloudFormation still manages this stack. To leave it there, which deletes nothing: %1")
 	LeaveUnfinished  = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
 	"strings"
 
@@ -78,6 +79,14 @@ func (g *Graph) Source(sealer value.Sealer) *Source {
 			ExternalID: a.ExternalID, Image: a.Image != nil})
 	}
 	return s
+}
+
+// EqualFunc reports whether two sources describe the same stack, wherever their files were. same compares two files.
+func (s *Source) EqualFunc(other *Source, same func(x, y []byte) bool) bool {
+	sameText := func(x, y string) bool { return same([]byte(x), []byte(y)) }
+	sameFile := func(x, y sourceFile) bool { return sameText(x.Text, y.Text) }
+	sameFiles := maps.EqualFunc(s.Templates, other.Templates, sameFile) && maps.EqualFunc(s.Includes, other.Includes, sameText)
+	return sameFiles && maps.Equal(s.Code, other.Code) && maps.Equal(s.Tags, other.Tags)
 }
 
 // Parse returns the top template, as if it were at path. Bind it with the Source in its Binding.
