@@ -54,7 +54,7 @@ func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.
 		fresh.Out = file
 	}
 	run := fresh
-	isSaved := file != "" || c.asked.Verb == "" || c.target.deploysOnlySaved()
+	isSaved := file != "" || c.asked.Verb == "" || c.onlySaved
 	if isSaved && part.Verb == plan.VerbDeploy {
 		run = a.invocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
 	}
@@ -292,7 +292,7 @@ func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advi
 	}
 	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // The flags of a rollback do not fit a deploy.
 	isBackAlready := !c.Plan.HasChanges() && c.Plan.CountBlocked() == 0
-	if isBackAlready { // Another way has led there since, and this plan shows it.
+	if isBackAlready || c.onlySaved { // The plan shows that another way has led there since, or is the one to deploy.
 		return command.Advice{Next: []string{a.Command(inv.As(command.Plan))}}
 	}
 	return a.adviseOn(ctx, prospectOf(inv, c, c.Plan), inv)

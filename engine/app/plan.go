@@ -58,6 +58,7 @@ type Change struct {
 	rollout       *Rollout           // nil unless it is one of several stacks
 	orphanArgs    []string           // repeat the removal of one orphan
 	importerStays bool               // it is refused, because an importer would not follow
+	onlySaved     bool               // see target.deploysOnlySaved
 	lacksBucket   bool               // for its assets
 	// withMoves plans the same with other values of --move, and saves nothing. It is nil for a saved plan.
 	withMoves func(context.Context, []string) (*plan.Plan, error)
@@ -87,11 +88,8 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	if deploys(r.Invocation) && t.deploysOnlySaved() {
-		inv := a.invocationOfTarget(t, w, takeOver).As(command.Plan)
-		inv.Only = r.Only
-		inv.Moves = r.Moves
-		return nil, blockedBy(words.ConfigOnlyPlans.With(relative(t.samGuards().Path), a.Command(inv)))
+	if err := a.checkMayDeployUnsaved(t, r, a.invocationOfTarget(t, w, takeOver)); err != nil {
+		return nil, err
 	}
 	if deploys(r.Invocation) {
 		r.Only = a.withoutRemoved(ctx, w, r.Only)
@@ -188,6 +186,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 // makePlan gives a change its plan.
 func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) error {
 	w := c.workspace
+	c.onlySaved = t.deploysOnlySaved()
 	c.withMoves = func(ctx context.Context, moves []string) (*plan.Plan, error) {
 		o := o
 		if err := a.addMoveOptions(&o, w, t, moves); err != nil {

@@ -205,6 +205,12 @@ func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
+	asked := a.invocationOfTarget(&s.target, w, takeOver)
+	asked.AsOf = r.AsOf
+	a.findOwnEnvs(ctx, &s.target)
+	if err := a.checkMayDeployUnsaved(&s.target, r, asked); err != nil {
+		return nil, err
+	}
 	o := s.options(w)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {
@@ -217,8 +223,7 @@ func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	if err := a.makePlan(ctx, c, &s.target, r.Moves, o); err != nil {
 		return nil, a.withWayBack(ctx, w.stack, err)
 	}
-	c.asked = a.invocationOfTarget(&s.target, w, takeOver)
-	c.asked.AsOf = r.AsOf
+	c.asked = asked
 	c.asked.Only = r.Only
 	c.asked.Moves = r.Moves
 	return c, nil

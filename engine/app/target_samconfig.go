@@ -183,11 +183,19 @@ func (t *target) samGuards() *samconfig.Config {
 
 // deploysOnlySaved reports whether samconfig.toml keeps a review apart from its deploy. A saved plan is the change set that sam would leave.
 func (t *target) deploysOnlySaved() bool {
-	if t == nil {
-		return false
-	}
 	c := t.samGuards()
 	return c != nil && c.OnlyPlans
+}
+
+// checkMayDeployUnsaved refuses a request to plan and deploy at once if only saved plans may be deployed. same repeats its source.
+func (a *App) checkMayDeployUnsaved(t *target, r request, same command.Invocation) error {
+	if !deploys(r.Invocation) || !t.deploysOnlySaved() {
+		return nil
+	}
+	inv := same.As(command.Plan)
+	inv.Only = r.Only
+	inv.Moves = r.Moves
+	return blockedBy(words.ConfigOnlyPlans.With(relative(t.samGuards().Path), a.Command(inv)))
 }
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
