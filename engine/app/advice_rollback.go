@@ -50,13 +50,13 @@ func movesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
 
-// leadsNowhere reports whether a rollback would be refused, or is wholly blocked. After another error, the command itself says what it lacks.
+// leadsNowhere reports whether a rollback would be refused, empty or wholly blocked. After another error, the command itself says what it lacks.
 func (a *App) leadsNowhere(ctx context.Context, c *Change, back command.Invocation) bool {
 	p, _, err := a.rollbackAfter(c, back.UndoUpdates)(ctx, back.Targets[0])
 	if err != nil {
 		return words.IsRefusal(err)
 	}
-	return a.getsNowhere(back, p)
+	return len(p.Items) == 0 || a.getsNowhere(back, p)
 }
 
 // followedExporter returns the first stack of the deploy whose changed exports this one has yet to follow, or nil.
