@@ -95,6 +95,10 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 			why = s.whereIsOldOne(words.BackOldOneGone.With())
 		}
 		it.Block(verdict.NotRolledBack, why, instead)
+	case it.Action == action.Update && len(s.swapEdits(it)) > 0: // A launch template gets a new version number even by going back.
+		it.MaybeReplace = nil
+		it.MayNeed = nil
+		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackOldOneGone.With()), instead)
 	case it.Action == action.Create, it.Action == action.Adopt:
 		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackGone.With()), instead)
 	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):
