@@ -194,7 +194,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.blockDoubleMembers(items)
 	m.questionMoves(items)
 	m.obeyNever(items)
-	if err := m.obeyNeverOfMoves(ctx, items); err != nil {
+	if err := m.obeyGuardsOfMoves(ctx, items); err != nil {
 		return nil, err
 	}
 	m.noteForbiddenMoves(items)

@@ -2,7 +2,9 @@ package planner
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -14,12 +16,24 @@ import (
 	"reclaim/engine/words"
 )
 
-// obeyNeverOfMoves counts a move as a delete in the stack that loses the name, and lets it take no resource out of another guard's
-// reach (S80). Either stack's deploy may carry it out, so both plans ask.
-func (m *maker) obeyNeverOfMoves(ctx context.Context, items []plan.Item) error {
-	before, after, err := m.guardsAroundMoves(ctx)
+// obeyGuardsOfMoves lets no move get around a guard (S80). Either stack's deploy may carry it out, so both plans ask.
+func (m *maker) obeyGuardsOfMoves(ctx context.Context, items []plan.Item) error {
+	guards, err := m.guardsAroundMoves(ctx)
 	if err != nil {
 		return err
+	}
+	m.obeyNeverOfMoves(items, guards)
+	m.keepGuardsOfRenamedStacks(items, guards)
+	return nil
+}
+
+// obeyNeverOfMoves counts a move as a delete in the stack that loses the name, and lets it take no resource out of another guard's reach.
+func (m *maker) obeyNeverOfMoves(items []plan.Item, guards map[string]*stackGuards) {
+	before := map[string]never{} // by the names before the moves
+	after := map[string]never{}  // by those of the templates too
+	for stack, g := range guards {
+		before[stack] = g.never()
+		after[stack] = g.never(m.declaredNames(stack)...)
 	}
 	for _, mv := range m.moves.Moves {
 		for _, it := range m.itemsOfMove(items, mv) {
@@ -38,7 +52,52 @@ func (m *maker) obeyNeverOfMoves(ctx context.Context, items []plan.Item) error {
 			}
 		}
 	}
-	return nil
+}
+
+// keepGuardsOfRenamedStacks blocks the moves that rename a stack, until the new name has the guards which concern the stack as a whole.
+// A run cannot just take them along: it moves before it stores its guards, so a kill would lose them.
+func (m *maker) keepGuardsOfRenamedStacks(items []plan.Item, guards map[string]*stackGuards) {
+	routes := map[move.Pair][]record.Move{}
+	for _, mv := range lists.Filter(m.moves.Moves, record.Move.BetweenStacks) {
+		route := move.WholeStack(mv.From.Stack, mv.To.Stack)
+		routes[route] = append(routes[route], mv)
+	}
+	for route, moves := range routes {
+		from, to := guards[route.Old.Stack], guards[route.New.Stack]
+		lacking := lackingSettings(from.stored.And(from.wanted...), to.wanted)
+		if lacking == "" || !m.renamesStack(route, len(moves), from.records) {
+			continue
+		}
+		for _, mv := range moves {
+			for _, it := range lists.Filter(m.itemsOfMove(items, mv), (*plan.Item).CanRun) {
+				it.Block(verdict.Forbidden, words.GuardsStayBehind.With(mv.From.Stack, mv.To.Stack, lacking))
+			}
+		}
+	}
+}
+
+// renamesStack reports whether the user has asked for the move of a whole stack, or moves most of its resources by their names,
+// as --move detected and a repeated plan do.
+func (m *maker) renamesStack(whole move.Pair, moved int, source []record.Record) bool {
+	isAsked := slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return p.Old == whole.Old && p.New == whole.New })
+	resources := lists.Filter(source, func(r record.Record) bool { return r.Current() })
+	return isAsked || 2*moved > len(resources)
+}
+
+// lackingSettings words the protection and the watch that one stack has and another lacks, as reclaim.yaml takes them. It may be "".
+func lackingSettings(from, to record.Guards) string {
+	var settings []string
+	lacking := from.Without(to)
+	if lacking.Protect() {
+		settings = append(settings, fmt.Sprintf("%s: true", record.GuardProtect))
+	}
+	if alarms := lacking.Values(record.GuardAlarms); len(alarms) > 0 {
+		settings = append(settings, fmt.Sprintf("%s: [%s]", record.GuardAlarms, strings.Join(alarms, ", ")))
+	}
+	if from.AlarmTime() > to.AlarmTime() {
+		settings = append(settings, fmt.Sprintf("%s: %s", record.GuardAlarmTime, from.AlarmTime()))
+	}
+	return strings.Join(settings, ", ")
 }
 
 // noteForbiddenMoves tells both ends of a suggested move that it is no way around the guard which has blocked the removal.
@@ -56,10 +115,9 @@ func (m *maker) noteForbiddenMoves(items []plan.Item) {
 	}
 }
 
-// guardsAroundMoves finds the guards of the stacks that the moves concern: by the names before the moves, and by those of the templates.
-func (m *maker) guardsAroundMoves(ctx context.Context) (before, after map[string]never, _ error) {
-	before = map[string]never{}
-	after = map[string]never{}
+// guardsAroundMoves finds the guards of the stacks that the moves concern, by their names.
+func (m *maker) guardsAroundMoves(ctx context.Context) (map[string]*stackGuards, error) {
+	all := map[string]*stackGuards{}
 	for _, stack := range move.Stacks(m.stack.Scope, m.moves.Moves) {
 		guards := m.guards
 		if stack != m.stack {
@@ -68,13 +126,12 @@ func (m *maker) guardsAroundMoves(ctx context.Context) (before, after map[string
 				guards, err = m.readGuards(ctx, stack, other.Records())
 			}
 			if err != nil {
-				return nil, nil, err
+				return nil, err
 			}
 		}
-		before[stack.Name] = guards.never()
-		after[stack.Name] = guards.never(m.declaredNames(stack.Name)...)
+		all[stack.Name] = guards
 	}
-	return before, after, nil
+	return all, nil
 }
 
 // declaredNames returns the names in a stack's template, or none if that is not at hand.

@@ -10,6 +10,9 @@ var (
 		"%1 was left as it is. %2 To go on, lift that in reclaim.yaml and run this command again: an empty list lifts all that a key had")
 	MoveEscapesGuard = defineRow("guard.move-escapes", "would leave its guard",
 		"The move would take it out of the reach of the guard %1: %2. Give %3 that guard too, or lift it first.")
+	GuardsStayBehind = defineRow("guard.stays-behind", "would leave its guards",
+		"The move counts as renaming the stack %1 to %2, which lacks its guards: %3. "+
+			"List them under %2 in reclaim.yaml, or lift them in a deploy of %1 before the move.")
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it all the same, add --ignore-protection.")
 	StillForbidden = defineRow("guard.still-forbidden", "its lifted guard",
 		"The guard %1: %2 is lifted in reclaim.yaml, but counts until a whole deploy has ended well.")
