@@ -27,7 +27,9 @@ type Work struct {
 	// Supersedes is set if an earlier run has started work that the template no longer asks for. That must end first.
 	Supersedes bool
 
-	unmet words.Fact // why the work that the template asks for cannot be carried out
+	unmet       words.Fact // why the work that the template asks for cannot be carried out
+	policy      value.Map  // the UpdatePolicy that calls for Next
+	isInherited bool       // that policy is an earlier run's
 }
 
 // Work returns the work around an update with these fields. A recovery has no template, so it leaves all that to a deploy.
@@ -36,7 +38,7 @@ func (s *Subject) Work(obs *resource.Observation, fields []diff.Field) Work {
 	if !follows || s.shared.graph == nil {
 		return Work{}
 	}
-	w := s.askFollower(follower, s.changeToFollow(obs, fields))
+	w := s.workFor(follower, s.changeToFollow(obs, fields))
 	if owed := s.owed(); owed.Started() {
 		w.Resumes = w.Next != nil && s.isSameWork(owed, w.Next)
 		w.Supersedes = !w.Resumes
@@ -67,7 +69,7 @@ func (s *Subject) askFollower(follower resource.Follower, c resource.Change) Wor
 	if err != nil {
 		return Work{unmet: words.CannotFollow.With(err)}
 	}
-	return Work{Next: next, New: c.Policy.New}
+	return Work{Next: next, New: c.Policy.New, policy: c.Policy.Update}
 }
 
 // owed returns the record's work, or nil.
@@ -120,6 +122,7 @@ func (w Work) ToRecord(s *Subject) *record.Follow {
 	}
 	owed := &record.Follow{Job: resource.Job{FollowUp: *w.Next}, Target: s.Sealer.SealMap(only(s.Desired, w.Next.Triggers...)), New: w.New}
 	owed.Request = s.Sealer.SealMap(owed.Request)
+	owed.Policy = s.Sealer.SealMap(w.policy)
 	return owed
 }
 
@@ -172,8 +175,8 @@ func (s *Subject) noteWork(it *plan.Item) {
 	case obs != nil:
 		w = s.Work(obs, it.Fields)
 		it.Then = s.describeBeforeWrite(w, obs, it.Fields)
-		if s.owed() != nil && w.Next != nil && !w.Resumes {
-			s.requireConsentToStart(it, w.Next)
+		if (s.owed() != nil || w.isInherited) && w.Next != nil && !w.Resumes {
+			s.requireConsentToStart(it, w)
 		}
 		if edits := s.swapEdits(it); len(edits) > 0 && it.Action == action.Update { // Only the run can tell, so the plan shows the swap.
 			it.Then = append(it.Then, s.whyNotInPlace(edits))
@@ -181,7 +184,7 @@ func (s *Subject) noteWork(it *plan.Item) {
 		}
 	}
 	if w.Next != nil && !w.Resumes {
-		announceWork(it, w.Next)
+		announceWork(it, w)
 		if it.StartsWork {
 			it.Calls = append(it.Calls, w.Next.Call)
 		}
@@ -193,9 +196,12 @@ func (s *Subject) noteWork(it *plan.Item) {
 }
 
 // announceWork puts new work into an item.
-func announceWork(it *plan.Item, work *resource.FollowUp) {
-	it.Then = append(it.Then, thenDoes[work.Kind].With(work.Settings))
-	it.StartsWork = work.Call != ""
+func announceWork(it *plan.Item, w Work) {
+	it.Then = append(it.Then, thenDoes[w.Next.Kind].With(w.Next.Settings))
+	if w.isInherited {
+		it.Then = append(it.Then, words.ByEarlierPolicy.With())
+	}
+	it.StartsWork = w.starts()
 }
 
 // noteWorkAfterWait says what follows an update that first waits for a late read. Only edits count, since other differences may be
@@ -207,8 +213,8 @@ func (s *Subject) noteWorkAfterWait(it *plan.Item) {
 	}
 	edits := lists.Filter(it.Fields, func(f diff.Field) bool { return f.Edited })
 	if w := s.Work(obs, edits); w.Next != nil && !w.Resumes {
-		announceWork(it, w.Next)
-		s.requireConsentToStart(it, w.Next)
+		announceWork(it, w)
+		s.requireConsentToStart(it, w)
 	}
 }
 
@@ -247,6 +253,8 @@ func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields 
 		facts = append(facts, words.OutwaitsWork.With(NameOfJob(owed.Job)))
 	case w.Supersedes:
 		facts = append(facts, words.StopsWork.With(NameOfJob(owed.Job)))
+	case s.dropsOwedWork(w):
+		facts = append(facts, words.DropsWork.With(NameOfWork(owed.Kind)))
 	}
 	follower, follows := s.Provider.(resource.Follower)
 	if !follows || !s.policy.Back || w.Next != nil {
@@ -258,6 +266,13 @@ func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields 
 		facts = append(facts, words.BackAtOnce.With(NameOfWork(skipped.Kind)))
 	}
 	return facts
+}
+
+// dropsOwedWork reports whether a deploy leaves owed work undone. If that was to set params, the write does so in its place.
+func (s *Subject) dropsOwedWork(w Work) bool {
+	owed := s.owed()
+	asksForNothing := w.Next == nil && w.unmet.IsZero()
+	return owed != nil && len(owed.Carries) == 0 && asksForNothing && !s.policy.Back
 }
 
 var thenDoes = map[resource.Rollout]words.Code{

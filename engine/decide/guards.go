@@ -7,7 +7,6 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -49,9 +48,14 @@ func (s *Subject) concerns(u template.Unmet, it *plan.Item) bool {
 
 // requireConsentToStart is requireGuardConsent for work that is about to start. If that is owed from an earlier run, no field differs
 // any more. But a second refresh starts machines just as the first did, and the consent was for one run.
-func (s *Subject) requireConsentToStart(it *plan.Item, work *resource.FollowUp) {
-	for _, u := range s.unmet {
-		if slices.ContainsFunc(work.Triggers, u.ConcernsEdit) && !s.concerns(u, it) {
+func (s *Subject) requireConsentToStart(it *plan.Item, w Work) {
+	unmet := s.unmet
+	if g := s.shared.graph; w.isInherited {
+		unmet = slices.Concat(unmet, g.UnmetUnder(g.Resource(s.ID), w.policy))
+	}
+	for _, u := range unmet {
+		isListed := slices.ContainsFunc(it.Unguarded, func(why words.Fact) bool { return why.String() == u.Why.String() })
+		if slices.ContainsFunc(w.Next.Triggers, u.ConcernsEdit) && !isListed {
 			s.goWithout(it, u.Why)
 		}
 	}

@@ -154,6 +154,10 @@ func (t *task) awaitWork(ctx context.Context, rec *record.Record, stop bool) (re
 // pollWork reads how the record's work stands. If that finds the work of a start whose answer was lost, it commits the ID.
 func (t *task) pollWork(ctx context.Context, rec *record.Record) (p resource.Progress, _ ending, err error) {
 	t.withSlot(func() { p, err = t.follower().Poll(ctx, rec.Follow.Job) })
+	hasBegun := err == nil && p.State != resource.JobAbsent && p.State != resource.JobBusy
+	if hasBegun && len(rec.Follow.Policy) > 0 { // The commit that ends the work stores this at the latest.
+		rec.RolledOut = &record.RolledOut{Run: rec.Follow.Execution, Policy: rec.Follow.Policy}
+	}
 	if err != nil || p.ID == "" || rec.Follow.ID != "" {
 		return p, proceed, err
 	}

@@ -10,8 +10,10 @@ var (
 	StopsWork    = defineRow("follow.stops", "stops its rollout", "An earlier run has started %1. If that still runs, this one stops it first.")
 	OutwaitsWork = defineRow("follow.outwaits", "waits for a rollout",
 		"An earlier run has probably started %1. It may be somebody else's, so this one does not stop it, and waits for its end first.")
-	BackAtOnce = defineRow("follow.back-at-once", "goes back at once", "It goes back at once, without %1, which would prolong an outage.")
-	WorkIsOwed = define("follow.owed", "An earlier run has not finished %1.")
+	BackAtOnce      = defineRow("follow.back-at-once", "goes back at once", "It goes back at once, without %1, which would prolong an outage.")
+	DropsWork       = defineRow("follow.drops", "gives up its rollout", "It gives up %1, which the template no longer asks for.")
+	ByEarlierPolicy = defineRow("follow.by-earlier-policy", "by an earlier policy", "The UpdatePolicy of an earlier run calls for that.")
+	WorkIsOwed      = define("follow.owed", "An earlier run has not finished %1.")
 
 	CannotFollow   = defineRow("follow.cannot", "its rollout", "Reclaim cannot carry out its policy: %1.")
 	PolicyInCircle = defineRow("follow.policy-in-circle", "its rollout",

@@ -1,17 +1,13 @@
 package canary
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/app"
 	"reclaim/engine/deploy"
-	"reclaim/engine/enginetest/library"
-	"reclaim/providers/awssim"
 )
 
 // S80
@@ -20,23 +16,18 @@ func TestNeverUpdateBlocksAnOwedRefresh(t *testing.T) {
 	for name, pause := range map[string]time.Duration{"after a wait for a late read": 0, "at once": time.Hour} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				w := world{World: library.New(t)}
-				in := func(placement string) *app.Change { return w.plan(fmt.Sprintf(groupWithSignals, placement)) }
-				w.run(in("a"), deploy.ExitDone)
-				w.run(in("b"), deploy.ExitDone)
-				w.Cloud.AddFault(awssim.Fault{Operation: "StartInstanceRefresh", Kind: awssim.NeverReady})
-				w.run(in("a"), deploy.ExitError)
+				w, _ := afterFailedRefresh(t)
 				time.Sleep(pause)
 
 				w.never("update: [Web]")
-				if it := in("a").Plan.Item("Web", 0); !it.Forbidden() {
+				if it := w.planPlacement("a").Plan.Item("Web", 0); !it.Forbidden() {
 					t.Fatalf("the plan says %s: %s", it.Action, it.Then)
 				}
-				w.run(in("a"), deploy.ExitBlocked)
+				w.run(w.planPlacement("a"), deploy.ExitBlocked)
 				w.wantSent("StartInstanceRefresh", 2)
 
 				w.never("update: []")
-				w.run(in("a"), deploy.ExitDone)
+				w.run(w.planPlacement("a"), deploy.ExitDone)
 				w.wantSent("StartInstanceRefresh", 3)
 			})
 		})

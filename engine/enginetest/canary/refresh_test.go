@@ -23,18 +23,28 @@ const groupWithSignals = `Resources:
       {PlacementGroup: %s, MinSize: "1", MaxSize: "2", AvailabilityZones: [eu-west-1a], LaunchTemplate: {LaunchTemplateId: !Ref Launch, Version: "1"}}
 `
 
+func (w world) planPlacement(name string) *app.Change {
+	w.Helper()
+	return w.plan(fmt.Sprintf(groupWithSignals, name))
+}
+
+// afterFailedRefresh takes a group from the placement "a" to "b" and back. It returns that last run, whose refresh has failed.
+func afterFailedRefresh(t *testing.T) (world, app.Result) {
+	t.Helper()
+	w := world{World: library.New(t)}
+	w.run(w.planPlacement("a"), deploy.ExitDone)
+	w.run(w.planPlacement("b"), deploy.ExitDone)
+	w.onRefresh(awssim.NeverReady)
+	return w, w.run(w.planPlacement("a"), deploy.ExitError)
+}
+
 // After a write back to the value before the last one, a read looks late. The row of that wait must not hide what follows it (S78).
 func TestAWaitShowsTheRefreshThatFollowsIt(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := world{World: library.New(t)}
-		in := func(placement string) *app.Change { return w.plan(fmt.Sprintf(groupWithSignals, placement)) }
-		w.run(in("a"), deploy.ExitDone)
-		w.run(in("b"), deploy.ExitDone)
-		w.Cloud.AddFault(awssim.Fault{Operation: "StartInstanceRefresh", Kind: awssim.NeverReady})
-		failed := w.run(in("a"), deploy.ExitError)
+		w, failed := afterFailedRefresh(t)
 
-		again := in("a")
+		again := w.planPlacement("a")
 		for _, p := range []*plan.Plan{w.planRollback(failed).Plan, again.Plan} {
 			it := p.Item("Web", 0)
 			if it.Action != action.Wait || !it.Then.Has(words.ThenRefreshes) || !it.Unguarded.Has(words.NoSignals) {

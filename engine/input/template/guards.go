@@ -143,9 +143,21 @@ func (r *Resource) Triggers(kind resource.Rollout) (params []string) {
 	return params
 }
 
+// AsksForRollout reports whether the UpdatePolicy asks for a rollout of any kind.
+func (r *Resource) AsksForRollout() bool {
+	return slices.ContainsFunc(r.updateRequests(), func(request resource.UpdateGuard) bool { return request.Rollout != resource.NoRollout })
+}
+
 // Unmet lists what a resource of the graph asks for and cannot get.
 func (g *Graph) Unmet(r *Resource) []Unmet {
 	return slices.Concat(r.unmetOfCreation(), r.unmetOfUpdate(), g.unmetInit(r), g.unmetOfCode(r))
+}
+
+// UnmetUnder is Unmet as if the resource had another UpdatePolicy.
+func (g *Graph) UnmetUnder(r *Resource, updatePolicy value.Map) []Unmet {
+	other := *r
+	other.updatePolicy = updatePolicy
+	return g.Unmet(&other)
 }
 
 func (r *Resource) unmetOfCreation() (unmet []Unmet) {

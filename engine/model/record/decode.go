@@ -166,6 +166,10 @@ func (s *scanner) record(r *Record) {
 		r.Follow = new(Follow)
 		s.unmarshal(r.Follow)
 	}
+	if s.has("rolledOut") {
+		r.RolledOut = new(RolledOut)
+		s.unmarshal(r.RolledOut)
+	}
 	s.want("}")
 }
 

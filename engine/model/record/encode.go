@@ -101,6 +101,10 @@ func (p *printer) record(r *Record) {
 		p.name("follow")
 		p.marshal(r.Follow)
 	}
+	if r.RolledOut != nil {
+		p.name("rolledOut")
+		p.marshal(r.RolledOut)
+	}
 	p.end()
 }
 

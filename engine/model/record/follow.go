@@ -18,6 +18,15 @@ type Follow struct {
 	New bool `json:"new,omitempty"`
 	// Execution is the run that sent the start.
 	Execution string `json:"execution,omitempty"`
+	// Policy is the UpdatePolicy that called for the work. Records of earlier versions lack it.
+	Policy value.Map `json:"policy,omitempty"`
+}
+
+// RolledOut says that a run's work has reached an object, wholly or in part. A rollback of that run needs its policy, since the earlier
+// template may have none. It is never changed in place.
+type RolledOut struct {
+	Run    string    `json:"run"`
+	Policy value.Map `json:"policy"` // as in Follow
 }
 
 // Started reports whether a start may have been sent, and no run has recorded the end of that work. f may be nil.
@@ -25,7 +34,7 @@ func (f *Follow) Started() bool { return f != nil && f.Call != "" && !f.SentAt.I
 
 // Owed returns the work without its try.
 func (f *Follow) Owed() *Follow {
-	return &Follow{Job: resource.Job{FollowUp: f.FollowUp}, Target: f.Target, New: f.New}
+	return &Follow{Job: resource.Job{FollowUp: f.FollowUp}, Target: f.Target, New: f.New, Policy: f.Policy}
 }
 
 // Changes returns the params that the service changes while it works. f may be nil.

@@ -166,6 +166,8 @@ type Record struct {
 	Custom *Custom `json:"custom,omitempty"`
 	// Follow is work that must succeed before the last write counts as deployed, or nil.
 	Follow *Follow `json:"follow,omitempty"`
+	// RolledOut is of the latest such work that has begun under an UpdatePolicy, or nil.
+	RolledOut *RolledOut `json:"rolledOut,omitempty"`
 }
 
 // DeleteBegun reports whether a delete may have been sent, and was not refused.

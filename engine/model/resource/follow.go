@@ -39,9 +39,10 @@ type Policy struct {
 	// New is set until an object that we have created has passed the work of its CreationPolicy. The calls that complete a create
 	// are no update, so Change.Write then names only what the template has edited since.
 	New bool
-	// Replaces is set with New if that object takes the place of another.
+	// Replaces is set with New if that object takes the place of another. With Back, it is set for such an object of the undone runs.
 	Replaces bool
-	// Back is set in a rollback, whose work must not prolong an outage. Update is then that of the earlier template.
+	// Back is set in a rollback, whose work must not prolong an outage. Update is then that of the earlier template,
+	// or that of the undone runs if the former calls for no work.
 	Back bool
 }
 

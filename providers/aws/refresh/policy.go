@@ -37,6 +37,9 @@ func (*follower) FollowUp(c resource.Change) (*resource.FollowUp, error) {
 // refreshAfter returns the refresh that a change calls for, or nil. Its Request has the members of StartInstanceRefresh that the template
 // decides. That of a rolling update also has Batches and Pause, from which the group's size and warm-up make further preferences.
 func refreshAfter(c resource.Change) (work *resource.FollowUp, err error) {
+	if c.Policy.Back && c.Policy.Replaces && guards.WillReplace(c.Policy.Update) { // The old group is gone, and a rollback creates none.
+		c.Policy.Update = value.Map{guards.InstanceRefresh: value.OfMap(value.Map{"Strategy": value.Of(rolling)})}
+	}
 	update := c.Policy.Update
 	triggers := lists.Filter(c.Write, func(param string) bool { return slices.Contains(guards.LaunchParams, param) })
 	rolls := !update[guards.RollingUpdate].IsNil()
