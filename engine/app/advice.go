@@ -101,7 +101,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		a.addMoving(ctx, &advice, p)
 		return advice
 	}
-	if a.addImporters(&advice, p) {
+	if a.addImporters(ctx, &advice, p) {
 		return advice
 	}
 	merged := p.parts.Merged()

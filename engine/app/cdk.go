@@ -54,16 +54,25 @@ func (a *App) cdkStacks(ctx context.Context, dir string, patterns []string, in c
 // removedStacks names the stacks that were deployed from an assembly and have left it.
 func (a *App) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
 	ids, _ := a.StackIDs(ctx) // the plan reports an unreadable store
-	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return !all.Has(id.Name) }) {
-		if last, _ := a.lastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
-			continue
-		}
-		needed, _ := read(ctx, a, func(v record.View) (bool, error) { return stillNeeded(ctx, v, id, all), nil })
-		if state, _ := a.Records(ctx, id); len(state.Records) > 0 && !needed {
+	for _, id := range ids {
+		if a.isDroppedFrom(ctx, all, id) {
 			notes = append(notes, words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
 		}
 	}
 	return notes
+}
+
+// isDroppedFrom reports whether a stack has left an assembly with resources that no other stack wants.
+func (a *App) isDroppedFrom(ctx context.Context, all *assembly.Assembly, id record.StackID) bool {
+	if all.Has(id.Name) {
+		return false
+	}
+	if last, _ := a.lastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
+		return false
+	}
+	needed, _ := read(ctx, a, func(v record.View) (bool, error) { return stillNeeded(ctx, v, id, all), nil })
+	state, _ := a.Records(ctx, id)
+	return len(state.Records) > 0 && !needed
 }
 
 // markRemoved offers a destroy in place of a plan, if the stack has left its CDK app.

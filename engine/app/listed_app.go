@@ -146,14 +146,19 @@ func (a *App) noteUnlisted(ctx context.Context, r *Rollout) {
 	}
 	ids, _ := a.StackIDs(ctx) // the plans have reported an unreadable store
 	for _, id := range ids {
-		isRemoved, _ := read(ctx, a, func(v record.View) (bool, error) {
-			_, isObsolete := a.hasLeftList(ctx, v, id)
-			return isObsolete, nil
-		})
-		if isRemoved {
+		if a.isUnlisted(ctx, id) {
 			a.notify(words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
 		}
 	}
+}
+
+// isUnlisted is isDroppedFrom for a reclaim.yaml.
+func (a *App) isUnlisted(ctx context.Context, id record.StackID) bool {
+	unlisted, _ := read(ctx, a, func(v record.View) (bool, error) { // the plans have reported an unreadable store
+		_, isObsolete := a.hasLeftList(ctx, v, id)
+		return isObsolete, nil
+	})
+	return unlisted
 }
 
 // markUnlisted is markRemoved for a stack that has left a reclaim.yaml.

@@ -36,7 +36,7 @@ type Part struct {
 	approvals   []plan.Approval // set by ticks, or else when it runs
 	picked      bool            // see deploy.Request, also for the next two
 	others      []string
-	awaitOthers func(users []string)
+	awaitOthers func(users []string) (behind string)
 	outlast     func() // see dispatcher.outlast
 }
 

@@ -69,6 +69,10 @@ func (p *Proposal) checkAllApproved() error {
 	if missing := p.HowToAllow(); missing != "" {
 		why = words.WholeNeedsFlags.With(why, missing)
 	}
+	needsMoreThanMove := slices.ContainsFunc(left, func(it *plan.Item) bool { return len(it.LooksMoved) == 0 && !it.NeedsOnlyYes() })
+	if p.needsMove(p.Plan) && needsMoreThanMove {
+		why = words.WholeNeedsMore.With(why)
+	}
 	return nothingSent(why)
 }
 
@@ -117,8 +121,7 @@ func (p *Proposal) HowToAllow() string {
 // howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
 func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	missing := MissingFlags(p.Given, merged)
-	isMove := missing != p.Given.MissingFlags(merged)
-	if isMove && p.Rollout.selection.IsSaved() {
+	if p.needsMove(merged) && p.Rollout.selection.IsSaved() {
 		return words.MoveAndPlan.With(missing).String()
 	}
 	lacksRevisions := merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) })
@@ -126,6 +129,11 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
 	}
 	return missing
+}
+
+// needsMove reports whether the flags to name are moves, and no approvals.
+func (p *Proposal) needsMove(merged *plan.Plan) bool {
+	return MissingFlags(p.Given, merged) != p.Given.MissingFlags(merged)
 }
 
 // checkAllPlanned is all or nothing for stacks that have no plan yet, or a saved one.

@@ -28,8 +28,8 @@ type dispatcher struct {
 type pause struct {
 	step   *Step
 	state  stepState
-	users  []string // the stacks that it waits for
-	resume chan struct{}
+	users  []string    // the stacks that it waits for
+	resume chan string // gets the name of a user that has failed or could not start, or ""
 }
 
 type stepState int
@@ -84,17 +84,17 @@ func (d *dispatcher) run(begin func(*Step) func(), end func(*Step) stepState) {
 }
 
 // pause is called by a step's work before its clean-up. It returns when no other step can get any further without this one.
-func (d *dispatcher) pause(s *Step, users []string) {
-	d.await(pause{step: s, state: stepPaused, users: users})
+func (d *dispatcher) pause(s *Step, users []string) (behind string) {
+	return d.await(pause{step: s, state: stepPaused, users: users})
 }
 
 // outlast is called by the work of a step that has failed. It returns when no other step will change anything more.
 func (d *dispatcher) outlast(s *Step) { d.await(pause{step: s, state: stepOutlasts}) }
 
-func (d *dispatcher) await(p pause) {
-	p.resume = make(chan struct{})
+func (d *dispatcher) await(p pause) (behind string) {
+	p.resume = make(chan string)
 	d.pauses <- p
-	<-p.resume
+	return <-p.resume
 }
 
 // resumeOne lets a paused step go on, and reports whether there was one. Users go first, since what they delete may use the rest.
@@ -114,8 +114,18 @@ func (d *dispatcher) resumeOne() bool {
 		next = free[len(free)-1]
 	}
 	d.states[next] = stepRuns
-	close(d.paused[next].resume)
+	d.paused[next].resume <- d.firstBehind(d.paused[next].users)
 	return true
+}
+
+// firstBehind names one of some stacks that has failed or could not start, or is "".
+func (d *dispatcher) firstBehind(stacks []string) string {
+	for _, s := range d.in(stepFailed, stepOutlasts, stepWaits) {
+		if slices.Contains(stacks, s.Name) {
+			return s.Name
+		}
+	}
+	return ""
 }
 
 // next returns a step that may begin now, or nil.

@@ -75,7 +75,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		}
 		if part := runs[step].Part; part != nil {
 			part.others = p.Rollout.othersOf(step)
-			part.awaitOthers = func(users []string) { stacks.pause(step, users) }
+			part.awaitOthers = func(users []string) string { return stacks.pause(step, users) }
 			part.outlast = func() { stacks.outlast(step) }
 		}
 		return func() { a.runStack(ctx, runs[step], ctl) }

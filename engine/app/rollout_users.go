@@ -47,7 +47,22 @@ func (r *Rollout) IsRefused() bool {
 	return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.lacksImporter() || s.Change.hasBlockedImporter() })
 }
 
+// Followers returns the paths of the stacks that a deploy must run whole, or else it sends nothing.
+func (r *Rollout) Followers() (paths []string) {
+	for _, s := range r.Planned() {
+		for _, i := range lists.Filter(s.Change.impacts, planner.Impact.NeedsFollower) {
+			if importer := r.stepOf(i.Use); importer != nil && s.Change.Plan.Verb == plan.VerbDeploy {
+				paths = append(paths, importer.Path)
+			}
+		}
+	}
+	return paths
+}
+
 func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importerStays }
+
+// LacksImporter reports whether a change is refused because one of its importers would stay as it is.
+func (c *Change) LacksImporter() bool { return c.importerStays }
 
 // hasBlockedImporter reports whether a change would be refused because an importer has a resource that no approval lets follow.
 func (c *Change) hasBlockedImporter() bool {
@@ -169,10 +184,10 @@ func (s *Step) awaitsOthers(steps []*Step) bool {
 }
 
 // addImporters reports whether a prospect is refused for the sake of an importer. If it only lacks some stacks of its own app, it
-// suggests the plan that has them. Otherwise a template must change.
-func (a *App) addImporters(advice *command.Advice, p prospect) bool {
+// suggests the plan that has them, or the destroy of those that have left the app. Otherwise a template must change.
+func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospect) bool {
 	refused := lists.Filter(p.changes, func(c *Change) bool { return c.importerStays })
-	var missing []string
+	var missing, obsolete []string
 	for _, c := range refused {
 		// A stack to which an importer passes the value on must follow too.
 		mustFollow := func(i planner.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
@@ -181,14 +196,27 @@ func (a *App) addImporters(advice *command.Advice, p prospect) bool {
 			if !isInDeploy && !i.Breaks() {
 				missing = append(missing, a.pathInApp(c, i.By.Name))
 			}
+			if !isInDeploy && a.isObsolete(ctx, c, i.By) {
+				obsolete = append(obsolete, a.Line("destroy", a.ShortName(ctx, i.By)))
+			}
 		}
 	}
+	slices.Sort(obsolete)
+	advice.Add(slices.Compact(obsolete)...)
 	inv := p.inv
 	isOfOneStack := inv.AsOf != "" || inv.Stack != ""
 	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
 		advice.Add(a.planAlso(inv, missing))
 	}
 	return len(refused) > 0
+}
+
+// isObsolete reports whether a stack has left the app of a change, which wants none of its resources.
+func (a *App) isObsolete(ctx context.Context, c *Change, stack record.StackID) bool {
+	if c.target != nil && c.target.cdk != nil {
+		return a.isDroppedFrom(ctx, c.target.cdk.Assembly, stack)
+	}
+	return a.isUnlisted(ctx, stack)
 }
 
 // addStacksBehind leads on from plans that are left with the removal of what other stacks still use.

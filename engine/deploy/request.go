@@ -77,9 +77,9 @@ type Request struct {
 	FullWait bool
 
 	// Others names the stacks that are deployed together with this one. AwaitOthers must be set with it. It lets them run, and returns
-	// once the given ones have ended or cannot begin.
+	// once the given ones have ended or cannot begin. It names one of those that has not got the release, or none.
 	Others      []string
-	AwaitOthers func(users []string)
+	AwaitOthers func(users []string) (behind string)
 
 	// PassedAlarms are the entries under alarms that --allow-unguarded names.
 	PassedAlarms []string

@@ -22,6 +22,8 @@ type otherStacks struct {
 	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
 	// mayKeep also counts the versions that would be kept if the new outputs ended a use.
 	mayKeep bool
+	// behind names an awaited stack that has not got the release. Then the whole clean-up waits, since the app may yet go back.
+	behind string
 }
 
 func (d *deployment) isInDeploy(stack record.StackID) bool {
@@ -76,7 +78,7 @@ func (d *deployment) handOver(ctx context.Context) error {
 	if len(awaited) == 0 {
 		return nil
 	}
-	d.req.AwaitOthers(awaited)
+	d.others.behind = d.req.AwaitOthers(awaited)
 	d.awaitedOthers = true
 	return d.findKept(ctx)
 }
@@ -121,11 +123,15 @@ func (d *deployment) leaving() (records []*record.Record) {
 	return records
 }
 
-// keptForOther ends the removal of a version that another stack still uses, or lets it proceed.
+// keptForOther ends the removal of a version that another stack still uses or may go back to, or lets it proceed.
 func (d *deployment) keptForOther(it *plan.Item) ending {
 	u, isKept := d.others.kept[it.Ref()]
-	if !isKept || !it.Removal {
+	mayGoBack := d.others.behind != "" && d.req.Plan.Verb == plan.VerbDeploy && it.MovesTo.ID == ""
+	switch {
+	case !it.Removal, !isKept && !mayGoBack:
 		return proceed
+	case !isKept:
+		return ends(event.Skipped, words.RunKeepsWayBack.With(d.others.behind))
 	}
 	why := u.WhyKept()
 	if d.isInDeploy(u.By) { // That stack's own result says why it has not moved on.

@@ -37,6 +37,9 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.LettingGo))
 	}
 	p.Basis.AppStacks = m.opts.AppStacks
+	if m.opts.Stored != nil && last != nil { // Going back reads no app, and takes the stack out of none.
+		p.Basis.AppStacks = last.Basis.AppStacks
+	}
 	m.checkSource(p, last)
 	m.noteParameters(p, previous)
 	m.noteLostPolicies(p, source)

@@ -22,6 +22,7 @@ var (
 
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
+	WholeNeedsMore  = define("approval.whole-more", "%1, and the approvals that its plan then needs")
 	WholeNeedsFlags = define("approval.whole-flags", "%1; to go on, add %2")
 	WholeDeferred   = define("approval.whole-deferred", "%1 can be planned only after the stacks before it. Deploy those first, by their names")
 	WholeOvertaken  = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Next: %2")

@@ -159,6 +159,7 @@ func (s *session) reportPlan(c *app.Change, next command.Advice) error {
 		return err
 	}
 	shown := describe.Alone(p)
+	shown.Refused = c.LacksImporter()
 	if c.OnlyOutputs {
 		shown.OnlyOutputs = map[string]bool{p.Stack.Name: true}
 	}

@@ -177,7 +177,10 @@ func (r review) sends() string {
 
 // startedByYes leaves out the stacks that come after one whose creates and updates --yes would not finish.
 func (r review) startedByYes() (started []*describe.Stack) {
-	if r.Refused {
+	staysBehind := func(s *describe.Stack) bool {
+		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
+	}
+	if r.Refused || slices.ContainsFunc(r.Stacks, staysBehind) {
 		return nil
 	}
 	var unfinished []string

@@ -121,8 +121,17 @@ func (s *planScreen) resourceRows() []widget.Row {
 	return rows
 }
 
+// needsNoName reports whether a row can be ticked without typing a name, as one can that only leaves data behind.
+func needsNoName(row widget.Row) bool {
+	r, isResource := row.Data.(*planRow)
+	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !needsName(r.Item())
+}
+
 func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
 	hint := classStyles[c].hint
+	if c == describe.LosesData && slices.ContainsFunc(rows, needsNoName) {
+		hint = "check each: not all ask for a name"
+	}
 	switch {
 	case s.whole.IsForecast(): // The hints are about ticks.
 		hint = ""

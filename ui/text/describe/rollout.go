@@ -16,11 +16,12 @@ type Rollout struct {
 	Deferred    []string        // stacks that can be planned only once the others are deployed
 	Failed      []string        // stacks that could not be planned
 	Refused     bool            // no stack would start, because an importer cannot follow
+	Followers   []string        // stacks without all of whose changes none would start
 }
 
 // RolloutOf describes a rollout with the given parts of its plans.
 func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
-	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused()}
+	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	for _, step := range r.Steps {
 		switch {
 		case step.Deferred:
