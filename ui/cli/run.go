@@ -136,9 +136,23 @@ func (r *runReport) printResult(p *app.Proposal, tally describe.Tally) {
 	case !ranAny && r.several && !p.Plan.HasChanges():
 		r.rep.text += r.page().Idle(withReview(p).review)
 	case ranAny && p.Plan.HasChanges():
-		isDone := func(s describe.StackItem) bool { return done[doneItem{s.Stack, s.Item.Ref()}] }
-		r.rep.text += r.page().Result(tally.Result(isDone))
+		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
+		r.rep.text += r.page().Result(tally.Result(counts))
 	}
+}
+
+// isDone looks up a planned item. A run that finds its object gone and creates it again reports it under a later generation.
+func isDone(done map[doneItem]bool, path string, it *plan.Item) bool {
+	succeeded, reported := done[doneItem{path, it.Ref()}]
+	if reported || it.Removal {
+		return succeeded
+	}
+	for other, succeeded := range done {
+		if other.stack == path && other.ID == it.ID && other.Gen > it.Gen {
+			return succeeded
+		}
+	}
+	return false
 }
 
 // noteDeployedStacks names the stacks that have the new release although another one has failed.
