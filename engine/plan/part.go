@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/words"
 )
 
@@ -20,9 +21,29 @@ func (p *Plan) Select(ids []string) (*Plan, error) {
 		if len(unknown) > 0 {
 			return nil, p.NoSuchItem("--only", unknown[0])
 		}
-		p = p.Filter(func(it *Item) bool { return selected[it.ID] })
+		p = p.partWith(selected)
 	}
 	return p, nil
+}
+
+// partWith returns a copy of the plan with only the selected IDs, which says what these alone do to access.
+func (p *Plan) partWith(selected map[string]bool) *Plan {
+	part := p.Filter(func(it *Item) bool { return selected[it.ID] })
+	rest := p.Filter(func(it *Item) bool { return !selected[it.ID] && len(it.Access) > 0 })
+	for i := range part.Items {
+		part.Items[i].Access = slices.Clone(part.Items[i].Access) // The whole plan must keep its fingerprint.
+	}
+	exposure.SettlePart(part.accessChanges(), rest.accessChanges())
+	return part
+}
+
+func (p *Plan) accessChanges() (all []*exposure.Change) {
+	for i := range p.Items {
+		for j := range p.Items[i].Access {
+			all = append(all, &p.Items[i].Access[j])
+		}
+	}
+	return all
 }
 
 // HasChanges reports whether any item can run.

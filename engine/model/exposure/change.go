@@ -60,6 +60,9 @@ type Change struct {
 	Broad bool `json:"broad,omitempty"`
 	// Initial is set if the plan creates the subject, so that there was no access to compare with.
 	Initial bool `json:"initial,omitempty"`
+	// EffectAlone and BroadAlone are set on a removal that another resource's change makes up for. They apply if that is left out.
+	EffectAlone Effect `json:"effectAlone,omitempty"`
+	BroadAlone  bool   `json:"broadAlone,omitempty"`
 
 	Principals []string `json:"principals,omitempty"` // empty if the statement is about the subject's own permissions
 	Actions    []string `json:"actions,omitempty"`
@@ -112,15 +115,45 @@ func (c Change) SameAs(o Change) bool { return c.Removed == o.Removed && c.key()
 // SettleMoves finds what one resource gives up and another declares, as when a policy is renamed. That leaves access the same.
 func SettleMoves(changes []*Change) {
 	for _, alike := range lists.GroupBy(changes, (*Change).key) {
-		goes := slices.ContainsFunc(alike, func(c *Change) bool { return c.Removed })
-		comes := slices.ContainsFunc(alike, func(c *Change) bool { return !c.Removed })
-		mayDiffer := strings.Contains(alike[0].key(), secret)
-		if !goes || !comes || mayDiffer {
+		moves := slices.ContainsFunc(alike, goes) && slices.ContainsFunc(alike, comes)
+		if !moves || alike[0].mayDiffer() {
 			continue
 		}
 		for _, c := range alike {
+			if c.Removed && c.Effect != Same {
+				c.EffectAlone = c.Effect
+				c.BroadAlone = c.Broad
+			}
 			c.Effect = Same
 			c.Broad = false
 		}
 	}
 }
+
+// SettlePart corrects the removals in a part of a plan for the changes that are left out of it.
+func SettlePart(part, leftOut []*Change) {
+	stillDeclared := map[string]bool{}
+	for _, c := range lists.Filter(leftOut, goes) {
+		stillDeclared[c.key()] = !c.mayDiffer()
+	}
+	for _, alike := range lists.GroupBy(part, (*Change).key) {
+		for _, c := range lists.Filter(alike, goes) {
+			switch {
+			case stillDeclared[c.key()]:
+				c.Effect = Same
+				c.Broad = false
+				c.EffectAlone = ""
+				c.BroadAlone = false
+			case c.EffectAlone != "" && !slices.ContainsFunc(alike, comes):
+				c.Effect = c.EffectAlone
+				c.Broad = c.BroadAlone
+			}
+		}
+	}
+}
+
+func goes(c *Change) bool  { return c.Removed }
+func comes(c *Change) bool { return !c.Removed }
+
+// mayDiffer reports whether a change with the same key can be about other access, because all secrets read alike.
+func (c Change) mayDiffer() bool { return strings.Contains(c.key(), secret) }
