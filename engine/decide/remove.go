@@ -148,7 +148,21 @@ func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 // deleteCalls names the calls that delete the record's object.
 func (s *Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
 	calls, err := s.CallsBeforeDelete(s.DeleteOf(obs, false), obs)
-	return append(callNames(calls), s.recordedSchema().DeleteCall()), err
+	return append(callNames(calls), s.deleteCall()), err
+}
+
+// deleteCall names the last of those calls.
+func (s *Subject) deleteCall() string {
+	var params value.Map
+	switch r := s.Record; {
+	case s.Look.Obs != nil:
+		params = s.Look.Obs.Params
+	case r != nil && r.Intent != nil:
+		params = r.Intent.Params
+	case r != nil:
+		params = r.Params
+	}
+	return s.recordedSchema().DeleteCall(params)
 }
 
 // removeUnfinished removes a record whose create is uncertain. Its object is deleted only if the finding says that it is ours.
@@ -170,7 +184,7 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 	case verdict.Ours, verdict.Presumed:
 		it.Action = action.Delete
 		it.Needs = []plan.Grant{plan.GrantDelete}
-		it.Calls = []string{s.recordedSchema().DeleteCall()}
+		it.Calls = []string{s.deleteCall()}
 		it.Explain(f.Why...)
 		it.Also(words.ReclaimedThenDeleted.With())
 		if f.Verdict == verdict.Presumed {

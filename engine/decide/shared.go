@@ -225,6 +225,10 @@ func (s *Subject) noteSharing(it *plan.Item) {
 	if len(sharers) > 0 {
 		it.Also(words.SharesWith.With(s.Label(&sharers[0])))
 	}
+	isAnother := func(r record.Record) bool { return r.Stack != s.Stack || r.ID != s.ID }
+	if slices.ContainsFunc(sharers, isAnother) {
+		it.SpareCall(s.Provider.Schema().CreateCall(s.Desired))
+	}
 	if len(it.Leaves) == 0 {
 		return
 	}

@@ -109,6 +109,21 @@ func (s *Subject) Stays(m plan.Member, itemsOf func(record.StackID) []plan.Item)
 	return slices.ContainsFunc(s.Keepers(m), keepsIt) || len(s.retainedFor()) > 0
 }
 
+// SpareRemovals notes which of an item's calls are needless, because others keep or inherit what it gives up.
+func (s *Subject) SpareRemovals(it *plan.Item, itemsOf func(record.StackID) []plan.Item) {
+	if len(it.Leaves) == 0 || len(it.Calls) == 0 {
+		return
+	}
+	if len(s.KeptFor()) > 0 && s.Stays(it.Leaves[0], itemsOf) {
+		it.SpareCall(s.deleteCall())
+	}
+	holder := *s
+	holds := it.Action == action.Update && holder.HoldForHeirs(itemsOf(s.Stack))
+	if holds {
+		it.CallsIfShared = append([]string{}, Decide(&holder).Calls...)
+	}
+}
+
 // plansToLeave reports whether a record gives a member up in these items of its stack.
 func (s *Subject) plansToLeave(r *record.Record, m plan.Member, items []plan.Item) bool {
 	isIt := func(other plan.Member) bool { return s.isSameMember(m, other) }

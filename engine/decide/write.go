@@ -67,7 +67,7 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 // createCalls names the create and the calls that complete it. For a param that is not known yet, it names the param instead.
 func (s *Subject) createCalls(desired value.Map) []string {
 	schema := s.Provider.Schema()
-	out := []string{schema.CreateCall()}
+	out := []string{schema.CreateCall(desired)}
 	if schema.Unsent == nil {
 		return out
 	}

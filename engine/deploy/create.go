@@ -149,7 +149,7 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 		}
 		var created resource.Created
 		var committed error
-		err := t.journalAndSend(ctx, t.provider.Schema().CreateCall(), func() (time.Time, bool) {
+		err := t.journalAndSend(ctx, t.provider.Schema().CreateCall(s.Desired), func() (time.Time, bool) {
 			at := t.addAttempt(rec)
 			//seed:record-create
 			committed = t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepCreating(rec.ID, rec.Gen)})...)
@@ -211,7 +211,7 @@ func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Re
 	//seed:token
 	c.Accepted = t.onAccepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)
-	t.emitCall(t.provider.Schema().CreateCall(), "", began, err)
+	t.emitCall(t.provider.Schema().CreateCall(s.Desired), "", began, err)
 	return created, err
 }
 

@@ -27,7 +27,8 @@ func (t *task) recordAnswer(ctx context.Context, s *decide.Subject, rec *record.
 			return t.acknowledge(ctx, s, rec, created), false
 		}
 		// A success without an ID is uncertain (S8).
-		err = &resource.Error{Kind: resource.Uncertain, Op: t.provider.Schema().CreateCall(), Executed: resource.Perhaps, Err: words.RunNoID.With()}
+		call := t.provider.Schema().CreateCall(s.Desired)
+		err = &resource.Error{Kind: resource.Uncertain, Op: call, Executed: resource.Perhaps, Err: words.RunNoID.With()}
 	}
 	last := rec.Intent.Last()
 	last.Outcome = outcomeOf(err)

@@ -2,6 +2,7 @@ package deploy_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"reclaim/engine/model/action"
@@ -45,6 +46,21 @@ func TestAnotherGatewayIsAnUpdateUnlessItsKindDiffers(t *testing.T) {
 			w.wantOnlyGateway(after, "gw-second", "gw-first")
 		})
 	}
+}
+
+func TestAPlanNamesTheCallsOfTheGatewaysKind(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	wantCalls := func(text string, want ...string) {
+		t.Helper()
+		if got := w.plan(w.graph(text)).Item("Link", 0).Calls; !slices.Equal(got, want) {
+			t.Errorf("planned %v, want %v", got, want)
+		}
+	}
+	vpn := attachedTo("VpnGatewayId: !Ref Vpn") + "  Vpn: {Type: AWS::EC2::VPNGateway, Properties: {Type: ipsec.1}}\n"
+	wantCalls(vpn, "AttachVpnGateway")
+	wantDone(t, w.deploy(vpn))
+	wantCalls(attachedTo("InternetGatewayId: gw-second"), "DetachVpnGateway", "AttachInternetGateway")
 }
 
 func TestANewGatewayTakesThePlaceOfOneThatIsDeleted(t *testing.T) {

@@ -204,7 +204,7 @@ func (x *exporter) putPolicy(ctx context.Context, p *inlinePolicy, params, other
 		return err
 	}
 	var made resource.Created
-	err = x.call(ctx, p.ID, resource.Call{Name: schema.CreateCall(), Detail: schema.Physical(key), Run: func(ctx context.Context) (err error) {
+	err = x.call(ctx, p.ID, resource.Call{Name: schema.CreateCall(params), Detail: schema.Physical(key), Run: func(ctx context.Context) (err error) {
 		made, err = p.provider.Create(ctx, resource.Create{Key: key, Params: params})
 		return err
 	}})
@@ -233,7 +233,7 @@ func (x *exporter) removePolicy(ctx context.Context, p *inlinePolicy, params val
 	if err != nil {
 		return err
 	}
-	last := resource.Call{Name: schema.DeleteCall(), Detail: schema.Physical(d.Key), Run: func(ctx context.Context) error {
+	last := resource.Call{Name: schema.DeleteCall(d.Recorded), Detail: schema.Physical(d.Key), Run: func(ctx context.Context) error {
 		if err := p.provider.Delete(ctx, d); !resource.Is(err, resource.NotFound) {
 			return err
 		}

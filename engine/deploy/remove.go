@@ -144,7 +144,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 		return nil, end
 	}
 	sent := &sentDelete{}
-	sent.call = resource.Call{Name: t.provider.Schema().DeleteCall(), Run: func(ctx context.Context) error {
+	sent.call = resource.Call{Name: t.provider.Schema().DeleteCall(d.Recorded), Run: func(ctx context.Context) error {
 		err := t.provider.Delete(ctx, d)
 		t.expiring = resource.Is(err, resource.Expiring)
 		sent.notFound = nil

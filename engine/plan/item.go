@@ -61,6 +61,10 @@ type Item struct {
 	Desired value.Map     `json:"desired,omitempty"` // the template's params, with secrets as hashes; parts may be unknown
 	Calls   []string      `json:"calls,omitempty"`   // changing calls in order, if known
 
+	// CallsIfShared is what is left of Calls while other resources have the same object. It is nil if none does. It is only shown,
+	// because the others may have left by the time of the run (S81).
+	CallsIfShared []string `json:"callsIfShared,omitzero"`
+
 	// SideEffects are what those calls change beside the resource, and what they leave as it is.
 	SideEffects []SideEffect `json:"sideEffects,omitempty"`
 
@@ -170,6 +174,22 @@ func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 // DropsOnlyRecord reports whether the item removes a record whose object is gone, or was never made.
 func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(i.Calls) == 0 }
 
+// ExpectedCalls returns the calls that a run sends if nothing changes before it.
+func (i *Item) ExpectedCalls() []string {
+	if i.CallsIfShared != nil {
+		return i.CallsIfShared
+	}
+	return i.Calls
+}
+
+// SpareCall notes that sharing makes one of the item's calls needless.
+func (i *Item) SpareCall(name string) {
+	calls := i.ExpectedCalls()
+	if slices.Contains(calls, name) {
+		i.CallsIfShared = slices.DeleteFunc(slices.Clone(calls), func(call string) bool { return call == name })
+	}
+}
+
 // InDoubt reports whether the item removes what may only have moved. Only an approval by name covers that (S25).
 func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || len(i.LooksMoved) > 0) }
 
@@ -201,6 +221,7 @@ func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
 	i.Reason = r
 	i.Needs = nil
 	i.Calls = nil
+	i.CallsIfShared = nil
 	i.SideEffects = nil
 	i.Unguarded = nil
 	i.Then = nil

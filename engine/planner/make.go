@@ -321,7 +321,11 @@ func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Re
 // newPlan returns a plan of the items, with the notes that every kind of plan has.
 func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 	for i := range items {
-		m.label(&items[i])
+		it := &items[i]
+		m.label(it)
+		if s := m.subjects[it.Ref()]; s != nil {
+			s.SpareRemovals(it, m.itemsByStack(items))
+		}
 	}
 	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
 	if m.throwaway() {

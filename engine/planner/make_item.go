@@ -147,9 +147,10 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	return it, nil
 }
 
-// keepSubject keeps what a deploy's item was decided on, for the checks that compare items.
+// keepSubject keeps what an item was decided on, for the checks that compare items.
 func (m *maker) keepSubject(it *plan.Item, s *decide.Subject) {
-	if m.graph == nil || s.Record == nil || it.Action == action.Noop {
+	isCompared := m.graph != nil || len(it.Leaves) > 0
+	if !isCompared || s.Record == nil || it.Action == action.Noop {
 		return
 	}
 	m.mu.Lock()

@@ -21,12 +21,7 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 	if s == nil {
 		return
 	}
-	itemsOf := func(stack record.StackID) []plan.Item {
-		if stack == m.stack {
-			return items
-		}
-		return m.env.Earlier.ItemsOf(stack)
-	}
+	itemsOf := m.itemsByStack(items)
 	var heirs []string
 	for _, member := range it.Leaves {
 		if heir := s.HeirOf(member, items); heir != "" {
@@ -54,6 +49,16 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 	}
 	if len(heirs) > 0 {
 		it.Also(words.StaysForHeirs.With(strings.Join(heirs, ", ")))
+	}
+}
+
+// itemsByStack returns a lookup of what is planned so far for any stack. items are those of this one.
+func (m *maker) itemsByStack(items []plan.Item) func(record.StackID) []plan.Item {
+	return func(stack record.StackID) []plan.Item {
+		if stack == m.stack {
+			return items
+		}
+		return m.env.Earlier.ItemsOf(stack)
 	}
 }
 

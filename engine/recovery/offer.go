@@ -44,7 +44,7 @@ func (q *inquiry) offerReplace(f *Finding, o *object, typed string) {
 		f.NoReplace = words.NoReplaceDelete.With().String()
 	default:
 		deletion := q.deleteOption(o, typed)
-		replace := Option{Choice: action.Replace, Physical: o.physical, Call: deletion.Call + ", then " + q.schema.CreateCall(),
+		replace := Option{Choice: action.Replace, Physical: o.physical, Call: deletion.Call + ", then " + q.schema.CreateCall(q.intent.Params),
 			Loss: deletion.Loss, Typed: deletion.Typed, Data: deletion.Data}
 		f.Offered = append(f.Offered, replace.then(words.ReplacesIt.With(replace.Loss)))
 	}
@@ -161,7 +161,7 @@ func (q *inquiry) tagCall() string {
 // deleteOption offers to delete an object. typed is the text that the user must type to confirm: callers pass the object's ID if it is
 // not proven to be ours, and "" if it is. For a type that holds data, such as a bucket, the ID must always be typed (S25).
 func (q *inquiry) deleteOption(o *object, typed string) Option {
-	option := Option{Choice: action.Delete, Physical: o.physical, Call: q.schema.DeleteCall(), Loss: q.loss(o), Typed: typed}
+	option := Option{Choice: action.Delete, Physical: o.physical, Call: q.schema.DeleteCall(q.intent.Params), Loss: q.loss(o), Typed: typed}
 	if q.schema.DataBearing {
 		option.Typed = o.physical
 		option.Data = q.schema.Data
@@ -177,7 +177,7 @@ func (q *inquiry) loss(o *object) string {
 }
 
 func (q *inquiry) retryOption(effect words.Code) Option {
-	option := Option{Choice: action.Retry, Call: q.schema.CreateCall(), Loss: NoLoss}.then(effect.With())
+	option := Option{Choice: action.Retry, Call: q.schema.CreateCall(q.intent.Params), Loss: NoLoss}.then(effect.With())
 	if value.OfMap(q.intent.Params).HasHash() {
 		return option.then(words.NeedsSecrets.With())
 	}

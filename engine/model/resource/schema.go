@@ -64,6 +64,8 @@ type Schema struct {
 	Space    NameSpace
 	// Create and Delete name the service's operations, "CreateRole"; empty for local types.
 	Create, Delete string
+	// Operations takes their place for a type whose params choose them, as a gateway's kind does. It may be nil.
+	Operations func(params value.Map) (creates, deletes string) `json:"-"`
 	// Unsent names the params that the create call cannot carry and Sync must add (see Created.Unsent). It may be nil.
 	Unsent func(params value.Map) []string `json:"-"`
 	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
@@ -285,11 +287,24 @@ func (s *Schema) concealDerived(read value.Map, known []value.Map) value.Map {
 	return read
 }
 
-// CreateCall names the call that makes an object.
-func (s *Schema) CreateCall() string { return cmp.Or(s.Create, "create") }
+// CreateCall names the call that makes an object with these params.
+func (s *Schema) CreateCall(params value.Map) string {
+	creates, _ := s.operations(params)
+	return creates
+}
 
 // DeleteCall names the call that deletes one.
-func (s *Schema) DeleteCall() string { return cmp.Or(s.Delete, "delete") }
+func (s *Schema) DeleteCall(params value.Map) string {
+	_, deletes := s.operations(params)
+	return deletes
+}
+
+func (s *Schema) operations(params value.Map) (creates, deletes string) {
+	if s.Operations != nil {
+		return s.Operations(params)
+	}
+	return cmp.Or(s.Create, "create"), cmp.Or(s.Delete, "delete")
+}
 
 // IdentifiedOnlyByParams reports whether only params tell the type's objects apart: the service assigns the ID, and there are no tags.
 func (s *Schema) IdentifiedOnlyByParams() bool { return s.Identity == Assigned && !s.Taggable() }

@@ -11,7 +11,7 @@ import (
 // Where they depend on a value that is not known yet, the plan has "later PROPERTY" in their place.
 func Calls(it *plan.Item) string {
 	var calls []string
-	for _, call := range it.Calls {
+	for _, call := range it.ExpectedCalls() {
 		switch property, later := strings.CutPrefix(call, "later "); {
 		case later && len(calls) == 0:
 			call = "those that set its " + property
@@ -19,6 +19,9 @@ func Calls(it *plan.Item) string {
 			call = "then calls to set its " + property
 		}
 		calls = append(calls, call)
+	}
+	if len(calls) == 0 && len(it.Calls) > 0 {
+		calls = []string{"none, as long as the rule is shared"}
 	}
 	parts := []string{strings.Join(calls, ", ")}
 	for _, e := range it.SideEffects {

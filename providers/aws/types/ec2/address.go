@@ -26,6 +26,12 @@ func addressSchema(s *resource.Schema) {
 		s.Param(name).Mode = resource.Immutable // the registry lets them change, but no operation does
 		s.Param(name).Default = value.Of(initial)
 	}
+	s.Operations = func(params value.Map) (creates, deletes string) {
+		if wire.Empty(params["TransferAddress"]) {
+			return "AllocateAddress", "ReleaseAddress"
+		}
+		return acceptTransfer, "ReleaseAddress"
+	}
 }
 
 func addressTable(c *api.Client) native.Type {

@@ -38,6 +38,10 @@ func attachmentSchema(s *resource.Schema) {
 	s.Reconnects = []string{internetKind.param, vpnKind.param}
 	s.Param(internetKind.param).Mode = resource.Mutable
 	s.Param(vpnKind.param).Mode = resource.Mutable
+	s.Operations = func(params value.Map) (creates, deletes string) {
+		kind := kindOf(params)
+		return kind.attach, kind.detach
+	}
 	s.Replaces = func(have, want value.Map) []value.Path {
 		if kindOf(have) == kindOf(want) {
 			return nil
