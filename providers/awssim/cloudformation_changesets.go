@@ -47,7 +47,8 @@ func (s *Server) changeSet(c *call) (*Resource, map[string]any, *failure) {
 		for _, part := range r.Parts {
 			set := asObject(part)
 			byName := r == named && set["ChangeSetName"] == any(name) && set["Execution"] == nil
-			if byName || set["ChangeSetId"] == any(name) {
+			byID := set["ChangeSetId"] == any(name) && set["Status"] != nil // The work of its execution has the ID too.
+			if byName || byID {
 				return r, set, nil
 			}
 		}
