@@ -24,6 +24,8 @@ type prospect struct {
 	changes []*Change
 	parts   plan.Bundle
 	begun   bool // a part of it has run since it was planned
+
+	takesBack map[*Change]map[string]string // the retained objects that it is to take over, by logical ID
 }
 
 func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
@@ -108,7 +110,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	if merged.Any(func(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }) {
 		return advice // Only a person may approve that, and its row says why.
 	}
-	a.addTakingBack(&advice, p)
+	a.addTakingBack(ctx, &advice, p)
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
@@ -204,20 +206,23 @@ func allWaitsForBlocked(p *plan.Plan) bool {
 }
 
 // addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
-func (a *App) addTakingBack(advice *command.Advice, p prospect) {
-	inv := p.inv
-	for _, e := range p.parts {
-		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.BesideRetained }) {
-			inv.TakeOver = append(slices.Clip(inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+it.Old)
-		}
-	}
-	if len(inv.TakeOver) == len(p.inv.TakeOver) {
+// Its approvals come from the plan that it would make (S63), or, where that cannot be made, from the rest of the plan at hand.
+func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prospect) {
+	isBesideRetained := func(it *plan.Item) bool { return it.BesideRetained }
+	if merged := p.parts.Merged(); !merged.Any(isBesideRetained) || a.getsNowhere(p.inv, merged) {
 		return
 	}
-	merged := p.parts.Merged()
-	if !a.getsNowhere(inv, merged) {
-		a.addNewWay(advice, inv, merged.Filter(func(it *plan.Item) bool { return !it.BesideRetained }))
+	p.takesBack = map[*Change]map[string]string{}
+	for i, e := range p.parts {
+		objects := map[string]string{}
+		for _, it := range lists.Where(e.Plan.Items, isBesideRetained) {
+			objects[it.ID] = it.Old
+			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+it.Old)
+		}
+		p.takesBack[p.changes[i]] = objects
 	}
+	_ = p.planAgain(ctx) // it keeps the old plans after an error
+	a.addNewWay(advice, p.inv, p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained }))
 }
 
 // addNewWay adds a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.
@@ -231,16 +236,22 @@ func (a *App) addNewWay(advice *command.Advice, inv command.Invocation, p *plan.
 
 // addAllowing adds a command with the approvals that a plan needs, and says what those give up.
 func (a *App) addAllowing(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
-	advice.AddLosing(words.Join(" ", a.Command(inv), a.approvalFlags(p)), words.Join(", ", lostData(p), lostGuards(p)))
+	advice.AddLosing(words.Join(" ", a.Command(inv), a.approvalFlags(inv, p)), words.Join(", ", lostData(p), lostGuards(p)))
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.
 const maxNamedRevisions = 3
 
 // approvalFlags returns the flags that a plan needs beside those of an invocation.
-func (a *App) approvalFlags(p *plan.Plan) string {
+func (a *App) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	given := plan.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
+	for _, it := range given.Lacking(p, plan.GrantReclaim) {
+		namesObject := func(value string) bool { return strings.HasSuffix(value, "="+it.Physical) }
+		if slices.ContainsFunc(inv.TakeOver, namesObject) { // See grantsByName.
+			given.Give(it.ID, plan.GrantReclaim)
+		}
+	}
 	if a.DestroysThrowaway() {
 		given.GiveThrowaway(p)
 	}

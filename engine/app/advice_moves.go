@@ -56,14 +56,14 @@ func forbidsAMove(p *plan.Plan) bool {
 	})
 }
 
-// planAgain replaces the parts by those of new plans with the invocation's moves. It saves nothing.
+// planAgain replaces the parts by those of new plans with the invocation's moves, and with takesBack. It saves nothing.
 func (p *prospect) planAgain(ctx context.Context) error {
 	parts := slices.Clone(p.parts)
 	for i, c := range p.changes {
-		if c.withMoves == nil {
+		if c.planWith == nil {
 			return errSavedPlan
 		}
-		again, err := c.withMoves(ctx, p.inv.Moves)
+		again, err := c.planWith(ctx, p.inv.Moves, p.takesBack[c])
 		if err == nil {
 			parts[i].Plan, err = again.Select(nil)
 		}

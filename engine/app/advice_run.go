@@ -98,6 +98,7 @@ func wasKept(it deploy.ItemResult) bool { return it.Result == event.Kept }
 func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, o *deploy.Outcome, retained bool) {
 	c := at.change
 	p := prospectOf(a.invocationOf(left), c, left)
+	p.inv.TakeOver = takeOverValues(c.takeOversIn(left))
 	if p.looksMoved() && c.asked.Verb != "" { // It is the command that the plan has suggested, too.
 		p.inv = c.asked
 	}

@@ -189,7 +189,7 @@ func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
 	inv.Context = printableContext(inv.Context, r.conceals)
 	inv.Parameters = r.each(func(s *Step) []string { return s.Change.Plan.Template.Given })
 	inv.Reset = r.each(func(s *Step) []string { return r.leftOf(s.Change.Plan).Template.Reset })
-	inv.TakeOver = r.each(func(s *Step) []string { return takeOverValues(r.leftOf(s.Change.Plan).TakeOvers()) })
+	inv.TakeOver = r.each(func(s *Step) []string { return takeOverValues(s.Change.takeOversIn(r.leftOf(s.Change.Plan))) })
 	inv.Only = r.each(func(s *Step) []string { return firstGiven(s.request.Only, s.Change.Plan.Selected) })
 	return inv
 }
@@ -336,6 +336,17 @@ func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 		return nil
 	}
 	return withItsApp(p)
+}
+
+// takeOversIn returns the take-overs that a part of the change's plan needs. One may name an object that has turned out to be ours.
+func (c *Change) takeOversIn(part *plan.Plan) map[string]string {
+	needed := part.TakeOvers()
+	for id, physical := range c.takeOver {
+		if it := part.Item(id, 0); it != nil && it.Action == action.Reclaim {
+			needed[id] = physical
+		}
+	}
+	return needed
 }
 
 func takeOverValues(takeOver map[string]string) (values []string) {

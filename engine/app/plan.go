@@ -60,8 +60,8 @@ type Change struct {
 	importerStays bool               // it is refused, because an importer would not follow
 	onlySaved     bool               // see target.deploysOnlySaved
 	lacksBucket   bool               // for its assets
-	// withMoves plans the same with other values of --move, and saves nothing. It is nil for a saved plan.
-	withMoves func(context.Context, []string) (*plan.Plan, error)
+	// planWith plans the same with other values of --move and further take-overs, and saves nothing. It is nil for a saved plan.
+	planWith func(ctx context.Context, moves []string, takeOver map[string]string) (*plan.Plan, error)
 }
 
 // planDeploy plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
@@ -187,8 +187,12 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) error {
 	w := c.workspace
 	c.onlySaved = t.deploysOnlySaved()
-	c.withMoves = func(ctx context.Context, moves []string) (*plan.Plan, error) {
+	c.planWith = func(ctx context.Context, moves []string, takeOver map[string]string) (*plan.Plan, error) {
 		o := o
+		if len(takeOver) > 0 {
+			o.Adopt = maps.Clone(takeOver)
+			maps.Copy(o.Adopt, c.takeOver)
+		}
 		if err := a.addMoveOptions(&o, w, t, moves); err != nil {
 			return nil, err
 		}
@@ -199,7 +203,7 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 		return p, nil
 	}
 	var err error
-	c.Plan, err = c.withMoves(ctx, moves)
+	c.Plan, err = c.planWith(ctx, moves, nil)
 	o.Uploads = nil // Further plans only serve the advice, and may be made while other stacks run.
 	o.Early = nil
 	if err == nil {

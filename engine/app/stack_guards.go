@@ -169,7 +169,7 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 		flags = c.rollout.alarmValues(c, alarms)
 	}
 	merged := p.parts.Merged()
-	line := words.Join(" ", a.Command(p.inv), a.approvalFlags(merged), command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
+	line := words.Join(" ", a.Command(p.inv), a.approvalFlags(p.inv, merged), command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
 	advice.AddLosing(line, words.Join(", ", lostData(merged), lostGuards(merged), "the watch of "+ShortList(alarms)))
 	return advice
 }
