@@ -13,6 +13,7 @@ import (
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/guards"
 	"reclaim/providers/aws/handover"
+	"reclaim/providers/aws/lossy"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/snapshot"
@@ -98,6 +99,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Exclusive = exclusivesOf(t, s)
 	s.HeldBy = heldBy[t.Name]
 	s.Data = dataOf(t.Name)
+	s.Losses = lossy.Of(t.Name)
 	s.Address = addresses[t.Name]
 	s.DataBearing = s.Data != ""
 	s.RefOf = q.refOf

@@ -1,0 +1,54 @@
+// Package lossy lists the updates that destroy data, for the types that go through Cloud Control. The registry does not tell them, and
+// they need the user's consent (S25). A native type has its own in its schema.
+package lossy
+
+import (
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// Of returns a type's updates that destroy data.
+func Of(typ string) []resource.Loss { return byType[typ] }
+
+var byType = map[string][]resource.Loss{
+	"AWS::CloudTrail::EventDataStore":    {period("RetentionPeriod", "older events", 366)},
+	"AWS::DocDBElastic::Cluster":         {backups},
+	"AWS::DynamoDB::GlobalTable":         {TimeToLive, {Param: "Replicas", What: RestorePoints.What, When: replicaRestoresLess}},
+	"AWS::ECR::Repository":               {{Param: "LifecyclePolicy", What: "images that the new lifecycle rules expire", When: expiresMoreImages}},
+	"AWS::ElastiCache::CacheCluster":     {snapshots},
+	"AWS::ElastiCache::ReplicationGroup": {snapshots},
+	"AWS::ElastiCache::ServerlessCache":  {snapshots},
+	"AWS::Events::Archive":               {{Param: "RetentionDays", What: "older events", When: resource.Shorter}},
+	"AWS::MemoryDB::Cluster":             {snapshots},
+	"AWS::Neptune::DBCluster":            {backups},
+	"AWS::RDS::DBCluster":                {backups},
+	"AWS::RDS::DBInstance":               {backups},
+	"AWS::Redshift::Cluster":             {period("AutomatedSnapshotRetentionPeriod", "older snapshots", 1)},
+	"AWS::Timestream::Table":             {{Param: "RetentionProperties", What: "older rows", When: storesShorter}},
+}
+
+var (
+	backups   = period("BackupRetentionPeriod", "older backups", 1)
+	snapshots = period("SnapshotRetentionLimit", "older snapshots", 0)
+)
+
+// period is a retention in which 0 keeps nothing, unlike that of resource.Shorter.
+func period(param, what string, byDefault int64) resource.Loss {
+	days := func(v value.Value) (int64, bool) {
+		if v.IsNil() {
+			return byDefault, true
+		}
+		return v.Int()
+	}
+	return resource.Loss{Param: param, What: what, When: func(have, want value.Value) bool {
+		from, _ := days(have)
+		to, isKnown := days(want)
+		return isKnown && to < from
+	}}
+}
+
+// storesShorter ignores the memory store, whose rows only move on to the magnetic one.
+func storesShorter(have, want value.Value) bool {
+	const days = "MagneticStoreRetentionPeriodInDays"
+	return resource.Shorter(have.Get(days), want.Get(days))
+}
