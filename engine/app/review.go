@@ -74,6 +74,9 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 		request.NameIsTyped = r.Stack != ""
 		request.Template = t.template
 		request.Origins = t.origins()
+		if t.cdk != nil {
+			request.Protected = &t.cdk.Protected
+		}
 		offline := a.offlineBinding(t)
 		request.Given = template.Binding{Parameters: t.params.Values, Tags: t.tags(), Assets: offline.Assets, MayBeEmpty: offline.MayBeEmpty}
 	}

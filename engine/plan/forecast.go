@@ -17,7 +17,7 @@ type Forecast struct {
 	ChangeSet string `json:"changeSet,omitempty"` // the ARN of the one that has the new template
 	// Obstacles are the rows that have a risk and are no resources: the stack itself, its nested stacks, exports and parameters.
 	Obstacles []Item `json:"obstacles,omitempty"`
-	// OnlyOutputs is set if no resource has an edit, but the stack's outputs, tags or parameters do, or a nested stack's policy.
+	// OnlyOutputs is set if no resource has an edit, but the stack's outputs, tags, parameters or protection do, or a nested stack's policy.
 	OnlyOutputs    bool     `json:"onlyOutputs,omitempty"`
 	RemovedOutputs []string `json:"removedOutputs,omitempty"`
 	Tags           []string `json:"tags,omitempty"` // the keys of the stack's tags that come, change or go

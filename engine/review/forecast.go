@@ -53,6 +53,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	f := &forecaster{Stack: s, before: before, next: next, sealer: inspect.NewSealer(), rows: map[string]*row{}}
 	f.beginPlan()
 	f.noteNewStack()
+	f.compareProtection() // It comes before the failures, which may add to the stack's row.
 	f.indexChangeSet()
 	f.indexNestedStacks()
 	var rows []*row

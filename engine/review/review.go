@@ -38,6 +38,8 @@ type Request struct {
 	// Given has what the user's files and flags add to the template: parameters, tags and assets.
 	Given   template.Binding
 	Origins map[string]plan.Origin // of the parameters
+	// Protected is the termination protection that the deploy sets, as the CDK's always does. It is nil if the deploy leaves that alone.
+	Protected *bool
 	// RevertDrift forecasts a deploy that puts drift back.
 	RevertDrift bool
 }

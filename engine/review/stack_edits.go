@@ -67,6 +67,19 @@ func (f *forecaster) compareTags() {
 	}
 }
 
+// compareProtection finds a change of the stack's termination protection, which no template shows.
+func (f *forecaster) compareProtection() {
+	wanted := f.request.Protected
+	switch {
+	case !f.Exists(), wanted == nil, *wanted == f.top.Protected:
+	case *wanted:
+		f.plan.Note(words.ForecastProtects.With())
+		f.plan.Forecast.OnlyOutputs = true
+	default:
+		f.addSwitchedOff(f.Name(), stackType, "termination protection", words.ForecastUnprotects.With())
+	}
+}
+
 // noteUnusedDefaults names each parameter whose edited Default has no effect. It shows no values, since they may be secrets.
 func (f *forecaster) noteUnusedDefaults() {
 	for _, p := range f.request.Template.Parameters() {
@@ -103,10 +116,15 @@ func (f *forecaster) findExposedParameters() {
 
 // addExposed adds the row of a parameter or an output that begins to show a secret.
 func (f *forecaster) addExposed(name, typ string) {
+	f.addSwitchedOff(name, typ, "NoEcho", words.ForecastEchoes.With())
+}
+
+// addSwitchedOff adds the row of something that is no resource, and loses a protection.
+func (f *forecaster) addSwitchedOff(name, typ, setting string, why words.Fact) {
 	it := plan.Item{ID: name, Type: typ, Outlook: &plan.Outlook{Risks: []plan.Risk{plan.RiskAccess}}}
 	it.Action = action.Update
-	it.Access = []exposure.Change{droppedProtection(name, "NoEcho", "on", "off")}
-	it.Explain(words.ForecastEchoes.With())
+	it.Access = []exposure.Change{droppedProtection(name, setting, "on", "off")}
+	it.Explain(why)
 	f.addOwnRow(it)
 	f.plan.Forecast.OnlyOutputs = true
 }

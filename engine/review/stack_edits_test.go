@@ -184,3 +184,27 @@ func TestAnEditedDefaultWithoutEffectIsNamed(t *testing.T) {
 		}
 	})
 }
+
+func TestACDKAppSetsTheTerminationProtection(t *testing.T) {
+	inWorld(t, func(w *world) {
+		one := resources(jobs(""))
+		w.build(one)
+		forecastCDK := func(more string) *plan.Plan {
+			w.write("shop.json", one)
+			w.write("manifest.json", `{"version": "36.0.0", "artifacts": {"shop": {"type": "aws:cloudformation:stack",
+				"environment": "aws://123456789012/eu-west-1", "properties": {"templateFile": "shop.json"`+more+`}}}}`)
+			w.request.Stack = ""
+			w.request.Targets = []string{w.dir}
+			return w.forecast("")
+		}
+		const protected = `, "terminationProtection": true`
+		w.do("UpdateTerminationProtection", "StackName", "shop", "EnableTerminationProtection", "true")
+		w.rows(w.forecast(one))
+		w.rows(forecastCDK(protected))
+		w.rows(forecastCDK(""), "shop update [access]")
+
+		w.do("UpdateTerminationProtection", "StackName", "shop", "EnableTerminationProtection", "false")
+		w.rows(forecastCDK(""))
+		w.notes(forecastCDK(protected), words.ForecastProtects.With())
+	})
+}

@@ -92,6 +92,7 @@ var (
 		"CloudFormation's reference of %1 says which edits replace it. If this one does not, --allow %2 excuses it.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay", "The NoEcho value that you give may be the deployed one, which CloudFormation hides.")
 	ForecastEchoes        = define("forecast.echoes", "CloudFormation will show its value to all who may describe the stack.")
+	ForecastUnprotects    = define("forecast.unprotects", "cdk deploy turns the protection off, because the app does not set terminationProtection to true.")
 	ForecastNestedUnkept  = define("forecast.nested-unkept", "If this nested stack is removed later, CloudFormation deletes it with its resources.")
 	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
 	ForecastHasAlready    = define("forecast.has-already", "Somebody has given it the new %1 already.")
@@ -126,6 +127,7 @@ var (
 var (
 	ChangeSetLacks        = define("change-set.lacks", "the templates suggest %2 of %1, but the change set has none")
 	ForecastRetags        = define("forecast.retags", "the stack's tags change, and with them those of its resources: %1")
+	ForecastProtects      = define("forecast.protects", "the stack gets termination protection")
 	ForecastOutputsChange = define("forecast.outputs-change", "outputs that are new or change: %1")
 	ForecastOutputsGo     = define("forecast.outputs-go", "outputs that go: %1")
 	ForecastExportsGo     = define("forecast.exports-go", "exports that go: %1")
