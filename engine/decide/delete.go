@@ -14,13 +14,41 @@ import (
 )
 
 // CallsBeforeDelete returns the calls that come before a delete, or an error where a stranger's member would make the delete fail (S42).
-func (s *Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
+// It is for the moment of sending, when another stack's member counts as gone only if that stack's records say so.
+func (s *Subject) CallsBeforeDelete(ctx context.Context, d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
+	return s.callsBeforeDelete(d, obs, func(_ record.Record, isInTheWay matcher) bool {
+		now, err := state.ReadOthers(ctx, s.shared.env.Store, s.Stack)
+		return err == nil && !now.OthersBad && !slices.ContainsFunc(now.Others, isInTheWay)
+	})
+}
+
+// A matcher reports whether a record stands for one thing that is in the way of a delete.
+type matcher = func(record.Record) bool
+
+// givesWay reports whether another stack's record, which was in the way when the plan or run began, no longer is at the delete.
+type givesWay func(other record.Record, isInTheWay matcher) bool
+
+// expectedToGiveWay is givesWay for a decision. A delete that comes last waits for the object's users (S60). A run has to trust its
+// plan in that, until it sends the delete.
+func (s *Subject) expectedToGiveWay(comesLast bool) givesWay {
+	return func(other record.Record, _ matcher) bool {
+		isAwaited := s.run != nil || (s.shared.awaits != nil && s.shared.awaits(other.Stack, s.Record))
+		return s.goesWithEarlierStack(other) || (comesLast && isAwaited)
+	}
+}
+
+// AwaitUsers tells the decisions of a plan for which other stacks the delete of a record will wait.
+func (sh *Shared) AwaitUsers(awaits func(user record.StackID, r *record.Record) bool) {
+	sh.awaits = awaits
+}
+
+func (s *Subject) callsBeforeDelete(d resource.Delete, obs *resource.Observation, others givesWay) ([]resource.Call, error) {
 	if obs != nil {
 		d.Recorded = diff.RecognizeMembers(d.Recorded, obs.Params, s.Sealer)
 	}
 	var inTheWay []string
 	for _, param := range s.recordedSchema().Detaches {
-		if names := s.strangers(s.recordedSchema().Param(param), d.Recorded[param], obs); len(names) > 0 {
+		if names := s.strangers(s.recordedSchema().Param(param), d.Recorded[param], obs, others); len(names) > 0 {
 			inTheWay = append(inTheWay, param+": "+strings.Join(names, ", "))
 		}
 	}
@@ -31,7 +59,7 @@ func (s *Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation
 	if obs != nil {
 		for _, o := range obs.Obstacles {
 			goesWithIt := d.Throwaway && o.Type == "" // It is content, and no other object.
-			if !goesWithIt && !s.goesFirst(func(by record.Record) bool { return s.clears(&by, o) }) {
+			if !goesWithIt && !s.goesFirst(others, func(by record.Record) bool { return s.clears(&by, o) }) {
 				return nil, o.Err
 			}
 		}
@@ -39,10 +67,13 @@ func (s *Subject) CallsBeforeDelete(d resource.Delete, obs *resource.Observation
 	return s.Provider.Unmake(d, obs)
 }
 
-// goesFirst reports whether this stack has a matching record that will be out of the way before the subject's object is deleted, so that
+// goesFirst reports whether a stack has a matching record that will be out of the way before the subject's object is deleted, so that
 // it need not block the plan. That is so if the record's object is deleted too. In a replacement it is so even for one that a policy
 // retains, because it moves on to the new object.
-func (s *Subject) goesFirst(match func(record.Record) bool) bool {
+func (s *Subject) goesFirst(others givesWay, match matcher) bool {
+	if slices.ContainsFunc(s.shared.atStart.Others, func(r record.Record) bool { return match(r) && others(r, match) }) {
+		return true
+	}
 	isReplacement := s.Wanted || s.replaced()
 	return slices.ContainsFunc(s.shared.atStart.Records(), func(r record.Record) bool {
 		deleted := !state.Keeps(r.DeletionPolicy) || s.shared.atStart.OverridesPolicy(&r)
@@ -62,13 +93,13 @@ func (s *Subject) clears(by *record.Record, o resource.Obstacle) bool {
 	}
 	p, _ := s.shared.env.Cloud.Provider(by.Type)
 	handler, ok := p.(resource.Handler)
-	dependsOnUs := state.RefersTo(by, s.Record) || slices.Contains(by.DependsOn, s.Record.Ref())
+	dependsOnUs := state.RefersTo(by, s.Record) || (by.Stack == s.Stack && slices.Contains(by.DependsOn, s.Record.Ref()))
 	return ok && dependsOnUs && handler.MayDeleteContent(by.Params)
 }
 
 // strangers names the members of a shared list that would still be there at the delete, and that are not ours to remove. An example is a
 // policy that somebody has attached to our role in the console.
-func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation) (names []string) {
+func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation, others givesWay) (names []string) {
 	if obs == nil {
 		return nil
 	}
@@ -84,7 +115,7 @@ func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *res
 		ours := func(m value.Value) bool { return value.Equal(id(m), name) }
 		adds := func(by record.Record) bool { return state.AddsMember(&by, s.Record, name) }
 		switch {
-		case slices.ContainsFunc(recorded.Items(), ours), s.goesFirst(adds):
+		case slices.ContainsFunc(recorded.Items(), ours), s.goesFirst(others, adds):
 		// It is removed before the delete.
 		case secret: // This may be the member with the secret name.
 			names = append(names, name.AsSensitive().String())

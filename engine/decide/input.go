@@ -55,6 +55,8 @@ type Shared struct {
 	withOthers  bool               // see GoBack
 	undone      []string
 	history     *state.History // see UseHistory
+
+	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.

@@ -136,7 +136,7 @@ func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 	if s.replaced() && !s.Record.ToDelete { // A note's object is retired only because the ID has another record.
 		it.Explain(words.OldOneDeleted.With())
 	}
-	calls, err := s.deleteCalls(obs)
+	calls, err := s.deleteCalls(obs, it.Order)
 	it.Calls = calls
 	if err != nil {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
@@ -146,8 +146,8 @@ func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 }
 
 // deleteCalls names the calls that delete the record's object.
-func (s *Subject) deleteCalls(obs *resource.Observation) ([]string, error) {
-	calls, err := s.CallsBeforeDelete(s.DeleteOf(obs, false), obs)
+func (s *Subject) deleteCalls(obs *resource.Observation, order plan.Order) ([]string, error) {
+	calls, err := s.callsBeforeDelete(s.DeleteOf(obs, false), obs, s.expectedToGiveWay(order != plan.DeleteFirst))
 	return append(callNames(calls), s.deleteCall()), err
 }
 

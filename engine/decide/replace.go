@@ -127,7 +127,7 @@ func (s *Subject) keepOld(it *plan.Item, contested string) {
 
 // deleteOld adds the calls and approvals that delete the replaced object.
 func (s *Subject) deleteOld(it *plan.Item, contested string) {
-	deletes, err := s.deleteCalls(s.Look.Obs)
+	deletes, err := s.deleteCalls(s.Look.Obs, it.Order)
 	if it.Order == plan.DeleteFirst {
 		it.Needs = append(it.Needs, plan.GrantDeleteFirst)
 		it.Calls = append(deletes, it.Calls...)

@@ -136,7 +136,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	if rec.Identity.IsZero() { // its params identified it so far, and the calls before the delete change those
 		rec.Identity = d.Expect
 	}
-	before, err := s.CallsBeforeDelete(d, obs)
+	before, err := s.CallsBeforeDelete(ctx, d, obs)
 	if err != nil {
 		return nil, failed(err)
 	}

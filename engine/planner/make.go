@@ -174,6 +174,7 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 
 // deployItems decides about each resource alone, and then makes the checks that compare items. Their order matters.
 func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
+	m.decisions.AwaitUsers(m.awaitedUsers(ctx))
 	if err := m.readHistory(ctx); err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
@@ -168,6 +169,16 @@ func isRecreated(p *plan.Plan, planned value.Value) bool {
 		})
 	}
 	return len(ids) > 0 && !slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) })
+}
+
+// awaitedUsers returns a test of whether a stack is in this deploy and uses a record's object.
+func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.Record) bool {
+	readUses := sync.OnceValues(func() (state.Uses, error) { return state.ReadUses(ctx, m.env.Store, m.stack) })
+	return func(user record.StackID, r *record.Record) bool {
+		uses, _ := readUses() // without them, the delete stays blocked
+		isUser := slices.ContainsFunc(uses, func(u state.Use) bool { return u.By == user && u.Names(r) })
+		return isUser && slices.Contains(m.opts.Others, user.Name)
+	}
 }
 
 // keepForOthers blocks the removals of what an earlier deploy has left for a stack that has not moved on, and is not in this deploy.
