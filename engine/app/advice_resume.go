@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 )
@@ -24,19 +25,47 @@ func (a *App) addResumption(ctx context.Context, advice *command.Advice, e deplo
 	}
 	if dead := e.Interrupted; dead != nil {
 		advice.Add(a.recoveriesOfSame(ctx, dead)...)
-		resuming, _ := read(ctx, a, func(v record.View) (resuming command.Advice, _ error) { // the recovery counts even if this read fails
-			if args, loses := a.resumption(v, dead, stack); args != nil {
-				resuming.AddLosing(a.Line(args...), loses)
-			}
-			return resuming, nil
-		})
-		rest.Join(resuming)
+		rest.Join(a.adviseOnDeadRun(ctx, dead))
 	}
 	if e.Run.Verb == deploy.RecoverVerb && len(rest.Next) == 0 && !waitsForOther {
 		status, _ := a.Status(ctx, e.Run.Stack) // likewise
 		rest = status.Advice
 	}
 	advice.Join(rest)
+}
+
+// adviseOnDeadRun resumes a run, unless it is a rollback that has done all that it can.
+func (a *App) adviseOnDeadRun(ctx context.Context, dead *record.Execution) command.Advice {
+	if stuck := a.stuckRollback(ctx, dead); stuck != nil {
+		if recreating := a.adviseOnRecreating(ctx, stuck); len(recreating.Next) > 0 {
+			return recreating
+		}
+	}
+	advice, _ := read(ctx, a, func(v record.View) (resuming command.Advice, _ error) { // the recovery counts even if this read fails
+		if args, loses := a.resumption(v, dead, dead.Stack.String()); args != nil {
+			resuming.AddLosing(a.Line(args...), loses)
+		}
+		return resuming, nil
+	})
+	return advice
+}
+
+// stuckRollback returns the plan of the rest of a rollback, if that only has what cannot be rolled back. After an error it is nil,
+// and the rollback itself says what it lacks.
+func (a *App) stuckRollback(ctx context.Context, run *record.Execution) *plan.Plan {
+	if run.Of == "" || run.Basis.AsOf == "" {
+		return nil
+	}
+	w, err := a.connect(ctx, run.Stack)
+	if err != nil {
+		return nil
+	}
+	c, err := a.planRollback(ctx, w, run.Of, true, secrets{})
+	isGone := func(it *plan.Item) bool { return cannotGoBack(it) && it.Reason == verdict.NotRolledBack }
+	if err != nil || !allWaitsForBlocked(c.Plan) || !c.Plan.Any(isGone) {
+		return nil
+	}
+	return c.Plan
 }
 
 // recoveriesOfSame take the other locks of a dead run's process, which has worked on several stacks of an app.
