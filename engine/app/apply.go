@@ -75,6 +75,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 
 		Others:      approved.others,
 		AwaitOthers: approved.awaitOthers,
+		Fellows:     approved.fellows,
 	}
 	at := &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms, outlast: approved.outlast}
 	if r.RollsBack() {

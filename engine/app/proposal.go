@@ -34,8 +34,9 @@ type Part struct {
 	only        []string
 	alarms      []string        // see deploy.Request.PassedAlarms
 	approvals   []plan.Approval // set by ticks, or else when it runs
-	picked      bool            // see deploy.Request, also for the next two
+	picked      bool            // see deploy.Request, also for the next three
 	others      []string
+	fellows     []string
 	awaitOthers func(users []string) (behind string)
 	outlast     func() // see dispatcher.outlast
 }

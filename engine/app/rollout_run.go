@@ -75,6 +75,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		}
 		if part := runs[step].Part; part != nil {
 			part.others = p.Rollout.othersOf(step)
+			part.fellows = p.Rollout.fellowsOf(step)
 			part.awaitOthers = func(users []string) string { return stacks.pause(step, users) }
 			part.outlast = func() { stacks.outlast(step) }
 		}

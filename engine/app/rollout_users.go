@@ -23,6 +23,26 @@ func (r *Rollout) othersOf(s *Step) []string {
 	return lists.Map(without(r.Steps, s), func(other *Step) string { return other.Name })
 }
 
+// fellowsOf names the other stacks for which the clean-up of an earlier stack waits, if it waits for this step too.
+// They can only go back together, so none may delete anything before all have the release (S60).
+func (r *Rollout) fellowsOf(s *Step) (fellows []string) {
+	for _, exporter := range s.predecessors() {
+		if exporter.Change == nil || exporter.Change.Plan.Verb != plan.VerbDeploy {
+			continue
+		}
+		var awaited []*Step
+		for _, i := range exporter.Change.impacts {
+			if user := r.stepOf(i.Use); user != nil && i.Removes {
+				awaited = append(awaited, user)
+			}
+		}
+		if slices.Contains(awaited, s) {
+			fellows = append(fellows, lists.Map(without(awaited, s), func(other *Step) string { return other.Name })...)
+		}
+	}
+	return fellows
+}
+
 // stepOf returns the step of a stack that uses another, or nil.
 func (r *Rollout) stepOf(u state.Use) *Step {
 	for _, s := range r.Steps {

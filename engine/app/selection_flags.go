@@ -26,7 +26,9 @@ func (a *App) distributeFlags(ctx context.Context, s *Selection) error {
 	if err := cmp.Or(givenErr, resetErr, onlyErr); err != nil {
 		return err
 	}
-	if len(inv.Only) > 0 {
+	skipped := lists.Filter(s.Members, func(m *Member) bool { return len(inv.Only) > 0 && only[m] == nil })
+	if len(skipped) > 0 {
+		a.notify(words.OnlySkipsStacks.With(ShortList(lists.Map(skipped, func(m *Member) string { return m.Path }))))
 		s.Members = lists.Filter(s.Members, func(m *Member) bool { return only[m] != nil })
 	}
 	for _, m := range s.Members {

@@ -80,6 +80,8 @@ type Request struct {
 	// once the given ones have ended or cannot begin. It names one of those that has not got the release, or none.
 	Others      []string
 	AwaitOthers func(users []string) (behind string)
+	// Fellows are those of them that leave an exporter's old objects together with this stack. Its clean-up waits for them too.
+	Fellows []string
 
 	// PassedAlarms are the entries under alarms that --allow-unguarded names.
 	PassedAlarms []string

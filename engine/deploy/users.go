@@ -49,7 +49,8 @@ func (d *deployment) awaitUsers(ctx context.Context) {
 		return
 	}
 	err := d.findKept(ctx)
-	if err == nil && d.others.mayKeep && d.hasNewOutputs() {
+	mayWait := d.others.mayKeep || (len(d.req.Fellows) > 0 && len(d.leaving()) > 0)
+	if err == nil && mayWait && d.hasNewOutputs() {
 		err = d.handOver(ctx)
 	}
 	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
@@ -68,7 +69,7 @@ func (d *deployment) handOver(ctx context.Context) error {
 	if err := d.findKept(ctx); err != nil { // A value that has stayed is now made of the successor.
 		return err
 	}
-	var awaited []string
+	awaited := slices.Clone(d.req.Fellows)
 	for ref, u := range d.others.kept {
 		if d.isInDeploy(u.By) {
 			awaited = append(awaited, u.By.Name)

@@ -32,6 +32,7 @@ var (
 	DecideOnlyReclaim   = define("approval.decide-choice", "--decide %1: deploy only takes reclaim. Use recover for the other answers")
 	DecideOtherObject   = define("approval.decide-object", "--decide %1: the plan would reclaim %2, not %3")
 	ApprovalSpent       = define("approval.spent", "skipping the approval of %1: nothing is left of it")
+	OnlySkipsStacks     = define("approval.only-skips-stacks", "--only leaves out %1, and all changes that would follow from new outputs there")
 	OnlySpent           = define("approval.only-spent", "--only %1: it is removed already")
 	NeedlessIfBlocked   = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
 	NeedlessTakeOver    = define("approval.needless-take-over", "--take-over %1 has no effect, because %1 is %2. To use another, let go of this one first: %3")

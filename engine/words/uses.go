@@ -9,7 +9,7 @@ var (
 		"the export %1 would change or go, and stack %2 would not follow: %3")
 	ImporterKeepsIt    = define("export.importer-keeps-it", "its template still imports it")
 	ImporterUnplanned  = define("export.importer-unplanned", "it has no plan yet")
-	ImporterUnselected = define("export.importer-unselected", "--only leaves out some of its changes")
+	ImporterUnselected = define("export.importer-unselected", "only a deploy of all of it takes the new value, so leave out --only")
 	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. "+deployEarlier)
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
 	ImportUnticked     = define("export.source-unticked", "%1 needs values from %2. Tick that too, or untick all of %1")

@@ -336,7 +336,12 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	}
 	add("D", again, "shows what is left, and asks before it sends anything", r.planAgain)
 	if run := r.runToRollBack(); run != "" {
-		add("Z", "roll back", "plans the way back to the last complete deploy", func() { r.openRollback(r.stack, run) })
+		effect := "plans the way back to the last complete deploy"
+		deployed := r.series.paths((*seriesRun).done)
+		if run == r.outcome.Execution && !r.succeeded() && len(deployed) > 0 {
+			effect = "plans this stack's way back; the release stays in " + some(deployed)
+		}
+		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })
 	}
 	return keys, offers
 }
