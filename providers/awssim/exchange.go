@@ -52,7 +52,7 @@ func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange 
 	x.call.requestID = x.entry.RequestID
 	body, tooLarge := readBody(w, r)
 	key, auth := s.authenticate(r, x.call)
-	x.wire = services[x.call.service].wire
+	x.wire = services[x.call.service].wireOf(r)
 	op, params, f := x.wire.decode(r, body)
 	x.op = op
 	x.call.params = params

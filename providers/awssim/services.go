@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"net/http"
 	"unicode"
 	"unicode/utf8"
 )
@@ -8,11 +9,20 @@ import (
 // service is all that the server needs to know to serve one of AWS's services.
 type service struct {
 	wire       wire
+	alsoJSON   wire // for requests with a target header, if the service speaks that beside its first protocol
 	operations map[string]operation
 	common     map[string]failure // errors that any operation can return
 	invalid    string             // the code for a value that breaks a constraint, if not ValidationException
 	lowerCase  bool               // member names begin in lower case
 	tagList    bool               // an Action's tags go as a list of Key and Value
+}
+
+// wireOf returns the protocol in which a request is read and answered.
+func (s service) wireOf(r *http.Request) wire {
+	if s.alsoJSON != nil && r.Header.Get("X-Amz-Target") != "" {
+		return s.alsoJSON
+	}
+	return s.wire
 }
 
 // services has every service, by its name in signatures.
@@ -192,6 +202,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 				namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/",
 				version:   "2010-08-01",
 			},
+			alsoJSON:   jsonWire{service: "monitoring", prefix: "GraniteServiceVersion20100801.", version: "1.0"},
 			operations: table(detectorOperations(), alarmOperations()),
 		},
 		"rds": {
