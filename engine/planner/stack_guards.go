@@ -89,7 +89,16 @@ func (m *maker) obeyNever(items []plan.Item) {
 		if step := m.guardOfStep(it); step != "" {
 			m.forbid(it, it.Never.Under(step), it.Lifted.Under(step))
 		}
+		if m.expectsReplacement(it) {
+			m.forbid(it, it.Never.Under(record.NeverReplace), it.Lifted.Under(record.NeverReplace))
+		}
 	}
+}
+
+// expectsReplacement reports whether an update needs the approval of a replacement in advance (see foreseeNewValue). Then it meets
+// that guard in advance too, or the run would stop half way. A rollback replaces nothing, so the doubt must not hold it up.
+func (m *maker) expectsReplacement(it *plan.Item) bool {
+	return m.undo == nil && it.Action == action.Update && slices.Contains(it.Needs, plan.GrantReplace)
 }
 
 // guardOfStep returns the key that can forbid what an item does, or "".
