@@ -99,7 +99,7 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 	for _, fact := range changed {
 		a.notify(fact)
 	}
-	c := &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver}
+	c := &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver, onlySaved: t.deploysOnlySaved()}
 	if err == nil {
 		c.impacts, err = planner.Impacts(ctx, w.store, p)
 	}

@@ -291,7 +291,8 @@ func (a *App) reopenStored(ctx context.Context, p *plan.Plan, r request) (*Chang
 		return nil, err
 	}
 	_, err = planner.Overtaken(ctx, a.planEnv(w), p) // the answers are meant to be old
-	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: takeOver}, err
+	a.findOwnEnvs(ctx, &s.target)
+	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: takeOver, onlySaved: s.deploysOnlySaved()}, err
 }
 
 // replanAsOf makes a deploy of a stored source again.

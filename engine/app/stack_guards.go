@@ -168,10 +168,26 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 		p = a.prospectOfRollout(c.rollout)
 		flags = c.rollout.alarmValues(c, alarms)
 	}
+	canNamePlans := c.rollout == nil || c.rollout.selection.File != ""
+	if p.deploysOnlySaved() && canNamePlans {
+		p.inv = a.invocationOfSamePlans(c)
+	}
 	merged := p.parts.Merged()
 	line := words.Join(" ", a.Command(p.inv), a.approvalFlags(p.inv, merged), command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
 	advice.AddLosing(line, words.Join(", ", lostData(merged), lostGuards(merged), "the watch of "+ShortList(alarms)))
 	return advice
+}
+
+// invocationOfSamePlans deploys a saved plan again, with the others in its file.
+func (a *App) invocationOfSamePlans(c *Change) command.Invocation {
+	inv := a.invocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
+	inv.Only = a.Asked.Only
+	if r := c.rollout; r != nil {
+		inv.SavedPlan = r.selection.File
+		inv.TakeOver = a.invocationOfRollout(r).TakeOver
+		inv.Parameters = r.each(func(s *Step) []string { return a.invocationOfSaved(s.Change.Plan, inv.SavedPlan).Parameters })
+	}
+	return inv
 }
 
 // alarmValues returns the values of --allow-unguarded that pass some alarms of one stack, and those that were passed for the others.

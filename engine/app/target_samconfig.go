@@ -187,6 +187,11 @@ func (t *target) deploysOnlySaved() bool {
 	return c != nil && c.OnlyPlans
 }
 
+// deploysOnlySaved reports whether one of the stacks would refuse a deploy that makes its own plan.
+func (p prospect) deploysOnlySaved() bool {
+	return slices.ContainsFunc(p.changes, func(c *Change) bool { return c.onlySaved })
+}
+
 // checkMayDeployUnsaved refuses a request to plan and deploy at once if only saved plans may be deployed. same repeats its source.
 func (a *App) checkMayDeployUnsaved(t *target, r request, same command.Invocation) error {
 	if !deploys(r.Invocation) || !t.deploysOnlySaved() {
