@@ -33,6 +33,20 @@ func (f *forecaster) findDoubts(rows []*row) {
 			r.mayFail(words.ForecastTagsDenied.With())
 		}
 		f.checkRevision(r, rows)
+		f.checkDependencies(r)
+	}
+}
+
+// checkDependencies doubts a DependsOn on a resource that a condition leaves out, unless CloudFormation has accepted it.
+func (f *forecaster) checkDependencies(r *row) {
+	if r.next == nil || f.proposal != nil {
+		return
+	}
+	for _, id := range r.next.LeftOutDependencies() {
+		if r.old == nil || !slices.Contains(r.old.LeftOutDependencies(), id) {
+			r.mayFail(words.ForecastAwaitsLeftOut.With(id))
+			f.plan.Forecast.OnlyOutputs = true // The page must not end with "No changes".
+		}
 	}
 }
 

@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -46,6 +45,7 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 		f.checkPlace(r, changing)
 	}
 	f.findTwins(rows)
+	f.findHandovers(rows)
 	f.noteFreed(changing)
 	if f.Exists() && f.top.PolicyErr != nil && slices.ContainsFunc(changing, func(r *row) bool { return !r.isNewToStack() }) {
 		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
@@ -205,8 +205,7 @@ func (f *forecaster) checkPlace(r *row, changing []*row) {
 
 // deleteByKey marks the clean-up of an object that is gone, if a new one has its key, which may be "". That one is deleted in its place.
 func (r *row) deleteByKey(successor *row, key string) {
-	isDeleted := r.Action == action.Delete || (r.Action == action.Replace && !state.Keeps(r.PolicyReplace))
-	if key == "" || !isDeleted {
+	if key == "" || !r.deletesOld() {
 		return
 	}
 	r.Need(plan.GrantDataLoss)

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -100,7 +101,9 @@ func (f *forecaster) doubtExport(name string, why words.Fact) {
 	f.addExportRow(doubt(name, exportType, why))
 }
 
-// checkExportNames finds the new exports whose names another stack has, or will have by then.
+var validExportName = lazy.Regexp(`^[A-Za-z0-9:-]+$`)
+
+// checkExportNames finds the new exports whose names are malformed, or that another stack has or will have by then.
 func (f *forecaster) checkExportNames(ctx context.Context, added []string) {
 	lookup := func(name string) resource.Lookup { return resource.Lookup{Kind: resource.LookupExport, Name: name} }
 	var answers map[resource.Lookup]resource.Answer
@@ -112,6 +115,8 @@ func (f *forecaster) checkExportNames(ctx context.Context, added []string) {
 		owner := f.ownerAfterEarlier(name, answer.From)
 		isOwn := slices.ContainsFunc(f.deployed.Stacks(), func(s *cfn.Stack) bool { return s.Name == owner })
 		switch {
+		case f.proposal == nil && !validExportName().MatchString(name):
+			f.failExport(name, words.FailsExportName.With())
 		case owner != "" && !isOwn:
 			f.failExport(name, words.FailsExportTaken.With(owner, name))
 		case f.live != nil && !isRead:

@@ -21,12 +21,30 @@ func (f *forecaster) noteProblem(r *row) {
 	switch {
 	case refused && problem.StopsCloudFormation() && !f.wasAccepted(r.ID):
 		r.fail(failureOf(problem))
+	case r.Action == action.Noop && refused && f.isHiddenEdit(r.ID):
+		f.addOwnRow(doubt("Resources."+r.ID, templateType, doubtOf(problem)))
 	case r.Action == action.Noop:
 	case r.schema == nil:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastUnknownType.With(r.Type))
 	case refused:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastRefused.With(problem.Text))
 	}
+}
+
+// isHiddenEdit reports whether a resource has a new problem outside its properties. The parser drops a misspelt attribute or policy, so
+// the two declarations look alike.
+func (f *forecaster) isHiddenEdit(id string) bool {
+	steps := value.Path(f.next.Refused[id].Where).Steps()
+	isInAttribute := len(steps) > 2 && steps[2].Name != "Properties"
+	return isInAttribute && f.proposal == nil && !f.wasAccepted(id)
+}
+
+func doubtOf(p template.Problem) words.Fact {
+	sentence := strings.TrimSuffix(p.Message(), ".")
+	if !strings.HasSuffix(sentence, "?") {
+		sentence += "."
+	}
+	return words.ForecastPartRefused.With(sentence)
 }
 
 func failureOf(p template.Problem) words.Fact {
@@ -58,7 +76,7 @@ func (f *forecaster) findProblems(rows []*row) {
 		case problem.StopsCloudFormation():
 			f.addOwnRow(obstacle(name, typ, failureOf(problem)))
 		default:
-			f.addOwnRow(doubt(name, typ, words.ForecastPartRefused.With(strings.TrimSuffix(problem.Message(), "."))))
+			f.addOwnRow(doubt(name, typ, doubtOf(problem)))
 		}
 	}
 	f.findUnreadValues()

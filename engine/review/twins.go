@@ -14,8 +14,12 @@ import (
 
 // A claim is what a resource of the new template takes for itself.
 type claim struct {
-	stack, id string
-	params    value.Map
+	stack    *Stack
+	id       string
+	params   value.Map // see claimedParams
+	written  value.Map // keeps the known items of a list that has unknown ones too
+	physical string    // of an object that stays
+	isComing bool      // it makes a new object, and its own stack has nothing against that
 }
 
 // aftermath is what a stack's deploy leaves to the app's later stacks.
@@ -52,42 +56,59 @@ func (f *forecaster) findTwins(rows []*row) {
 		}
 	}
 	for _, r := range slices.Concat(staying, coming) {
-		own := claim{stack: f.Name(), id: r.ID, params: f.claimedParams(r)}
+		claimed, written := f.claimedParams(r)
+		own := claim{stack: f.Stack, id: r.ID, params: claimed, written: written}
 		if r.makesObject() && !r.Outlook.WouldFail() {
 			f.checkTwin(r, own)
+			own.isComing = !r.Outlook.WouldFail()
+		}
+		if !r.makesObject() {
+			own.physical = r.Physical
 		}
 		f.after.claims[f.space(r)] = append(f.after.claims[f.space(r)], own)
 	}
 }
 
 func (f *forecaster) checkTwin(r *row, own claim) {
-	for _, s := range slices.Concat([]*Stack{f.Stack}, f.before) {
-		for _, other := range s.after.claims[f.space(r)] {
-			param := contested(r.schema, other.params, own.params)
-			if param == "" {
-				continue
-			}
-			name := other.id
-			if s != f.Stack {
-				name = plan.Qualified(other.stack, other.id)
-			}
-			r.fail(words.FailsTwin.With(name, param))
+	for _, other := range f.claimsSoFar(f.space(r)) {
+		if param := contested(r.schema, other.params, own.params); param != "" {
+			r.fail(words.FailsTwin.With(f.nameOf(other), param))
 			return
 		}
 	}
 }
 
+func claimsOf(stacks []*Stack, space string) (claims []claim) {
+	for _, s := range stacks {
+		claims = append(claims, s.after.claims[space]...)
+	}
+	return claims
+}
+
+// claimsSoFar returns those of this stack, and then those of the earlier ones.
+func (f *forecaster) claimsSoFar(space string) []claim {
+	return claimsOf(slices.Concat([]*Stack{f.Stack}, f.before), space)
+}
+
+func (f *forecaster) nameOf(c claim) string {
+	if c.stack == f.Stack {
+		return c.id
+	}
+	return plan.Qualified(c.stack.Name(), c.id)
+}
+
 // claimedParams puts a text in the place of each value that is not known yet. It is equal where the stack has one expression twice, as
-// for two security groups in one new VPC.
-func (f *forecaster) claimedParams(r *row) value.Map {
+// for two security groups in one new VPC. It also returns the values as they are.
+func (f *forecaster) claimedParams(r *row) (claimed, written value.Map) {
 	params := value.Map{}
-	for name, w := range r.next.WrittenProperties(f.factsAfter) {
+	properties := r.next.WrittenProperties(f.factsAfter)
+	for name, w := range properties {
 		params[name] = w.Value
 		if w.Value.HasUnknown() {
 			params[name] = value.Of(f.Scope().Region + f.Name() + w.Form)
 		}
 	}
-	return textsOf(params)
+	return textsOf(params), valuesOf(properties)
 }
 
 // noteFreed remembers the objects that the deploy deletes, so that a later stack may take their names.

@@ -26,6 +26,12 @@ var (
 	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
 		"It cannot exist beside the old %1, and CloudFormation creates before it deletes. So the create fails, or the clean-up takes away "+
 			"what both declare. Keep the logical ID, or remove the old one in a deploy of its own.")
+	FailsTakenEarlier = defineRow("fails.taken-earlier", "%1 comes too early",
+		"%1 has the same %2, and its stack is deployed first. So its create fails, or this stack then takes away what both declare. "+
+			"Deploy this stack's change by itself first.")
+	FailsListed = defineRow("fails.listed", "%1 loses it too",
+		"%1 has it in %2 too, and CloudFormation deletes last. So the update fails, or the clean-up takes away what both declare. "+
+			"Keep this resource, or remove it in one deploy and add it to the list in the next.")
 	FailsGone     = defineRow("fails.gone", "it is gone", "%1 no longer exists, so it cannot be updated. Give it another logical ID to create it again.")
 	FailsUsesGone = defineRow("fails.uses-gone", "it needs %1, gone",
 		"It needs the %2 of %1, which no longer exists. That this fails is not confirmed for every type.")
@@ -35,6 +41,8 @@ var (
 		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that.")
 	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
 		"The stack %1 exports %2, and a region has each name once. Choose another, or first deploy %1 without it.")
+	FailsExportName = defineRow("fails.export-name", "its name is not valid",
+		"An export's name may have only letters, digits, colons and hyphens. Choose another.")
 	FailsExportHeld = defineRow("fails.export-held", "%1 still exports it",
 		"It moves from the output %1 to %2, but the old one keeps the name until the update ends. "+
 			"Choose another name, or remove the export in a deploy of its own.")
@@ -52,6 +60,10 @@ var (
 	ForecastTagsGone    = defineRow("forecast.tags-gone", "tagging it may FAIL", "The stack's new tags update it too. That may fail, because it is gone.")
 	ForecastTagsDenied  = defineRow("forecast.tags-denied", "tagging it may FAIL",
 		"The stack's new tags update it too. That may fail, because the stack policy denies Update:Modify on it.")
+	ForecastStaysInTheWay = defineRow("forecast.stays-in-the-way", "creating %1 may FAIL",
+		"%1 has the same %2, and this one stays. So that create fails, unless the type overwrites what is there.")
+	ForecastAwaitsLeftOut = defineRow("forecast.awaits-left-out", "DependsOn may FAIL",
+		"It depends on %1, whose condition is false. CloudFormation may refuse that. Remove the DependsOn, or give both one condition.")
 	ForecastSameVersion = defineRow("forecast.same-version", "publishing may FAIL",
 		"%1 keeps its code and configuration. If %2 has those already, Lambda publishes no other version, and the update fails. "+
 			"Edit the function too, such as its Description.")
@@ -64,7 +76,7 @@ var (
 	ForecastNoOld        = defineRow("forecast.no-old", "not checked", "The deployed template does not say what it was.")
 	ForecastNestedUnread = defineRow("forecast.nested-unread", "not checked", "Its new template cannot be read, so anything in it may change.")
 	ForecastNameUnread   = defineRow("forecast.name-unread", "not checked", "Whether its name is free is not known: %1")
-	ForecastPartRefused  = defineRow("forecast.part-refused", "not checked", "CloudFormation may refuse this, as Reclaim does: %1.")
+	ForecastPartRefused  = defineRow("forecast.part-refused", "not checked", "CloudFormation may refuse this, as Reclaim does: %1")
 	ForecastRuleOpen     = defineRow("forecast.rule-open", "not checked", "Whether it is met is not known here. If it is not, the update fails.")
 	ForecastValueUnread  = defineRow("forecast.value-unread", "a value is not read", "The %1 could not be read. If one is missing, the update fails.")
 	ForecastNoPolicy     = defineRow("forecast.no-policy", "its policy is not read", "The stack policy may deny the update, and could not be read: %1.")

@@ -301,3 +301,13 @@ func withSecretsMarked(f *resource.Field, v value.Value) value.Value {
 	}
 	return value.OfMap(members)
 }
+
+// LeftOutDependencies returns the names in the resource's DependsOn whose conditions are false.
+func (r *Resource) LeftOutDependencies() (names []string) {
+	for _, n := range r.declared.dependsOn {
+		if r.bound.excluded[n.text] != "" {
+			names = append(names, n.text)
+		}
+	}
+	return names
+}
