@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -62,6 +63,7 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
 	}
 	o.Seen = &seen
+	a.checkTakenByCloudFormation(ctx, w, o)
 	if seen.Duplicate {
 		o.Physical = seen.Physical // the note may name the one that was deleted
 	}
@@ -80,6 +82,26 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 		o.Next[at] = a.finishImportCommand(ctx, o.Stack)
 	}
 	return nil
+}
+
+// checkTakenByCloudFormation corrects the check of a note whose object CloudFormation has imported since, which leaves our tags on it.
+// CloudFormation's own tag outlasts its stack, so it counts only while that stack exists. During a trial both tools have the object.
+func (a *App) checkTakenByCloudFormation(ctx context.Context, w *workspace, o *Orphan) {
+	seen := o.Seen
+	if o.Tombstone == nil || seen.Object == nil {
+		return
+	}
+	stack := seen.Object.Owner[cfn.StackTag]
+	if stack == "" || a.halfImported(ctx, o.Stack) {
+		return
+	}
+	found, err := w.cloud.InCloudFormation(ctx, stack)
+	if err != nil {
+		seen.Summary += " " + words.OrphanStackUnchecked.With(stack).String()
+	} else if found {
+		summary := words.OrphanInCloudFormation.With(seen.Physical, stack).String()
+		*seen = recovery.OrphanCheck{State: verdict.OrphanAnother, Physical: seen.Physical, Summary: summary, Looks: seen.Looks}
+	}
 }
 
 // neverClears reports a note that no check can ever resolve: that of a custom resource, or of a lost create whose name is unknown.

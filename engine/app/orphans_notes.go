@@ -43,7 +43,7 @@ func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c
 		if err := a.checkOrphan(ctx, w, note, &OrphanQuery{}); err != nil {
 			return c, err
 		}
-		if offered := note.Resolutions(note.Seen); slices.Contains(offered, action.Reclaim) {
+		if offered := note.Resolutions(note.Seen); slices.Contains(offered, action.Delete) {
 			c.Found = &note.Orphan
 		} else if slices.Contains(offered, action.Forget) {
 			gone = append(gone, *note.Tombstone)
@@ -61,6 +61,8 @@ func (a *App) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c
 		c.Drop.request.Why = why.With().String()
 	case c.Found == nil || to == action.Forget:
 		err = refuseAnswer(&notes[0], to)
+	case to == action.Reclaim && c.Found.StackLeft:
+		err = blockedBy(words.NoteStackLeft.With(c.Found.ID, a.finishImportCommand(ctx, w.stack)))
 	case to == action.Reclaim && notes[0].superseded:
 		err = blockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(a.wayBackTo(&notes[0]))))
 	}

@@ -238,7 +238,7 @@ func (a *App) explainStale(ctx context.Context, r *Rollout, refusal error) error
 	}
 	for _, s := range r.Steps {
 		runs, _ := a.runs(ctx, s.Saved.Stack) // the refusal stands if the store cannot say more
-		ranIt := func(e record.Execution) bool { return e.Plan == s.Saved.Fingerprint && !e.Refused }
+		ranIt := func(e record.Execution) bool { return isRunOf(&e, s.Saved) && !e.Refused }
 		if i := slices.IndexFunc(runs, ranIt); i >= 0 {
 			return blockedBy(words.SavedPlanStale.With(words.PlanHasRun.With(runs[i].ID), again))
 		}

@@ -77,9 +77,14 @@ func (a *App) RunOf(ctx context.Context, p *plan.Plan) (*record.Execution, error
 	return runOf(h.Runs, p), err
 }
 
+// isRunOf goes by the time too, because planning again can give the same fingerprint.
+func isRunOf(e *record.Execution, p *plan.Plan) bool {
+	return e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt)
+}
+
 func runOf(runs []record.Execution, p *plan.Plan) *record.Execution {
-	for i := range runs { // planning again can give the same fingerprint, so the time counts too
-		if e := &runs[i]; e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt) {
+	for i := range runs {
+		if e := &runs[i]; isRunOf(e, p) {
 			return e
 		}
 	}

@@ -28,12 +28,20 @@ func (s *Subject) inCloudFormation() bool {
 func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 	switch {
 	case s.inCloudFormation():
-		it.Act(action.Retain, plan.GrantChange, words.StaysInCloudFormation.With())
+		it.Act(action.Retain, plan.GrantChange, whyStays(s.Record))
 	case s.needsVerdict():
 		s.remove(it, record.PolicyRetain)
 	default:
 		it.Act(action.Retain, plan.GrantChange, words.AddedSinceImport.With())
 	}
+}
+
+// whyStays warns of a rename since the import. CloudFormation has not seen the move, and would take the new ID for another resource.
+func whyStays(r *record.Record) words.Fact {
+	if len(r.MovedFrom) > 0 && r.MovedFrom[0].From.ID != r.ID {
+		return words.StaysRenamed.With(r.MovedFrom[0].From.ID)
+	}
+	return words.StaysInCloudFormation.With()
 }
 
 // blockIfInCloudFormation blocks what would take an object away from under CloudFormation's stack (S50). Retaining it counts too,

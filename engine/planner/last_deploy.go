@@ -43,6 +43,9 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	m.checkSource(p, last)
 	m.noteParameters(p, previous)
 	m.noteLostPolicies(p, source)
+	if err := m.checkMovesIntoNamesakes(ctx, p); err != nil {
+		return err
+	}
 	return m.checkMovesOutOfImports(ctx)
 }
 

@@ -133,7 +133,7 @@ func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack r
 	if err := m.chooseMoves(ctx); err != nil {
 		return nil, err
 	}
-	if o.InCloudFormation != nil && !stack.Scope.IsLocal() && m.state.Empty() {
+	if m.mayHaveNamesake(m.state) {
 		return m.planFirstDeploy(ctx)
 	}
 	return m.planDeploy(ctx)

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -15,6 +16,42 @@ import (
 // namesakeGrace is how long a finished plan waits for CloudFormation, which a private network may not reach.
 // One lost packet costs a second, and must not switch the check off.
 const namesakeGrace = 5 * time.Second
+
+// mayHaveNamesake reports whether to ask CloudFormation before a stack gets resources. Records alone do not show that the stack is
+// Reclaim's: one that was left to CloudFormation gets a record when the delete of an orphan stops half way.
+func (m *maker) mayHaveNamesake(s *state.Stack) bool {
+	asks := m.opts.InCloudFormation != nil && !m.stack.Scope.IsLocal()
+	return asks && (s.Empty() || s.LeftToCloudFormation)
+}
+
+// checkMovesIntoNamesakes refuses to move a resource to a stack that only CloudFormation manages. With that record, the stack would
+// pass for Reclaim's, and could not be imported.
+func (m *maker) checkMovesIntoNamesakes(ctx context.Context, p *plan.Plan) error {
+	checked := map[string]bool{m.stack.Name: true}
+	for _, move := range m.moves.Moves {
+		to := record.StackID{Name: move.To.Stack, Scope: m.stack.Scope}
+		if checked[to.Name] {
+			continue
+		}
+		checked[to.Name] = true
+		target, err := state.Read(ctx, m.env.Store, to, m.env.Now())
+		if err != nil {
+			return err
+		}
+		if !m.mayHaveNamesake(target) {
+			continue
+		}
+		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
+		found, err := m.opts.InCloudFormation(asking, to.Name)
+		cancel()
+		if err != nil {
+			p.Note(words.NamesakeUnchecked.With(to.Name))
+		} else if found {
+			return words.MoveIntoNamesake.With(move.From, to.Name, decide.ImportCommand(m.env.Flags, to)).AsRefusal()
+		}
+	}
+	return nil
+}
 
 // planFirstDeploy is planDeploy, but refuses a stack that CloudFormation has deployed (S5). It asks beside the plan's other reads.
 func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {

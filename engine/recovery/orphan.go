@@ -41,6 +41,9 @@ type Orphan struct {
 	Since    time.Time      `json:"since"`              // the last write, local clock
 	Naming
 
+	// StackLeft says of a tombstone that its stack was left to CloudFormation, so there is none for its object to join.
+	StackLeft bool `json:"-"`
+
 	// Exactly one of these is set.
 	Record    *record.Record    `json:"-"`
 	Tombstone *record.Tombstone `json:"-"`
@@ -104,7 +107,12 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 		if onlyRetained(t) && (named.renamed(t.ID, t.Type, t.Key) || takenOver(t, records)) {
 			continue
 		}
-		out = append(out, OrphanOf(t))
+		o := OrphanOf(t)
+		o.StackLeft = record.LeftToCloudFormation(runs)
+		if t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy()) {
+			o.Why = words.OrphanAddedInTrial.With().String()
+		}
+		out = append(out, o)
 	}
 	slices.SortStableFunc(out, func(a, b Orphan) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
 	return out, nil

@@ -225,8 +225,14 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 }
 
 // unprovable reports that neither tags nor an identity could tell the object at the key from a later one.
+// An imported object never had a nonce, so lacking one says nothing against it as long as it has our store's tag.
 func unprovable(e *Evidence) bool {
-	return !e.Schema.Taggable() && !slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
+	hasOurTag := slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
+		store := c.Owner[resource.TagStore]
+		return c.Key.Equal(e.Record.Key) && (store == e.StoreID || slices.Contains(e.Ancestors, store))
+	})
+	tagsFit := !e.Schema.Taggable() || (e.Record.Nonce == "" && hasOurTag)
+	return tagsFit && !slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
 		_, known := e.Record.Identity.Same(c.Identity)
 		return known && c.Key.Equal(e.Record.Key)
 	})

@@ -25,6 +25,8 @@ func (o *Orphan) afterTombstone(seen *OrphanCheck) []action.Kind {
 	switch {
 	case seen == nil:
 		return nil
+	case seen.State == verdict.OrphanFound && o.StackLeft:
+		return []action.Kind{action.Delete}
 	case seen.State == verdict.OrphanFound:
 		return []action.Kind{action.Reclaim, action.Delete}
 	case seen.State == verdict.OrphanAbsent, seen.State == verdict.OrphanClaimed, seen.State == verdict.OrphanAnother:

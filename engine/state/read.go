@@ -62,6 +62,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	runs, _ := v.Executions(id) // A damaged run must not keep the stack from being repaired, and a plan reports it.
 	s.Leaving = record.Leaving(runs)
 	s.HandedOver = record.HandedOver(runs)
+	s.LeftToCloudFormation = record.LeftToCloudFormation(runs)
 	s.templateDirs, err = templateDirs(v, id, records)
 	if err != nil || id.Scope.IsLocal() {
 		return s, err

@@ -34,6 +34,8 @@ type Stack struct {
 	Leaving *record.Execution
 	// HandedOver says that an export has finished, and that the stack has not come back since.
 	HandedOver bool
+	// LeftToCloudFormation says the same of an export or of the end of a trial.
+	LeftToCloudFormation bool
 	// Removes has the generations that the user removes by name; see plan.Plan.
 	Removes []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.

@@ -38,6 +38,14 @@ var (
 	OrphanSecret        = define("orphan.secret-needed", "a condition may depend on the NoEcho parameter %1. Give its value with --parameters")
 )
 
+// Orphans that CloudFormation may have or use.
+var (
+	OrphanAddedInTrial     = define("orphan.added-in-trial", "It was added during a trial that has ended. CloudFormation's resources may still use it.")
+	OrphanInCloudFormation = define("orphan.in-cloudformation", "%1 exists, and its tags say that CloudFormation manages it now, in %2.")
+	OrphanStackUnchecked   = define("orphan.stack-unchecked", "CloudFormation may manage it: its tags name %1, which could not be read.")
+	NoteStackLeft          = define("orphan.stack-left", "cannot reclaim %1: its stack was left to CloudFormation. Nothing was changed. Take the stack over first: %2")
+)
+
 // Answers about orphans and unfinished work that cannot be applied.
 var (
 	NoteCheckedGone     = define("orphan.checked-gone", "checked: it is gone")

@@ -89,6 +89,15 @@ func TrialEnded(runs []Execution) bool {
 	return false
 }
 
+// LeftToCloudFormation reports whether an export or the end of a trial has made the stack CloudFormation's alone.
+func LeftToCloudFormation(runs []Execution) bool { return HandedOver(runs) || TrialEnded(runs) }
+
+// EndsTrial reports whether a run was a destroy of a stack on trial, which retains everything whatever its policy says.
+func EndsTrial(runs []Execution, run string) bool {
+	i := slices.IndexFunc(runs, func(e Execution) bool { return e.ID == run })
+	return i >= 0 && runs[i].Verb == VerbDestroy && HalfImported(runs[:i])
+}
+
 // EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
 

@@ -61,7 +61,8 @@ func stackOf(m value.Map) *cfn.Stack {
 	}
 }
 
-// Deployed reports whether a stack exists and keeps resources. It does not retry, since a deploy can go on without the answer.
+// Deployed reports whether a stack exists and keeps resources. It takes a name or an ID.
+// It does not retry, since a deploy can go on without the answer.
 func (c *Client) Deployed(ctx context.Context, stack string) (bool, error) {
 	out, err := c.send(ctx, api.Request{
 		Operation: "DescribeStacks",
@@ -69,6 +70,9 @@ func (c *Client) Deployed(ctx context.Context, stack string) (bool, error) {
 		Once:      true,
 	})
 	status, found := pairs(out["Stacks"], "StackName", "StackStatus")[stack]
+	if !found {
+		status, found = pairs(out["Stacks"], "StackId", "StackStatus")[stack]
+	}
 	empty := []string{"REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "DELETE_IN_PROGRESS", "DELETE_COMPLETE"}
 	return found && !slices.Contains(empty, status), session.SkipGone(err)
 }
