@@ -16,9 +16,13 @@ import (
 // CallsBeforeDelete returns the calls that come before a delete, or an error where a stranger's member would make the delete fail (S42).
 // It is for the moment of sending, when another stack's member counts as gone only if that stack's records say so.
 func (s *Subject) CallsBeforeDelete(ctx context.Context, d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
-	return s.callsBeforeDelete(d, obs, func(_ record.Record, isInTheWay matcher) bool {
+	return s.callsBeforeDelete(d, obs, func(other record.Record, isInTheWay matcher) bool {
 		now, err := state.ReadOthers(ctx, s.shared.env.Store, s.Stack)
-		return err == nil && !now.OthersBad && !slices.ContainsFunc(now.Others, isInTheWay)
+		if err != nil || now.OthersBad {
+			return false
+		}
+		isRetained := func(t record.Tombstone) bool { return t.Type == other.Type && t.Key.Equal(other.Key) }
+		return !slices.ContainsFunc(now.Others, isInTheWay) && !slices.ContainsFunc(now.OthersRetained, isRetained)
 	})
 }
 
