@@ -11,7 +11,9 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -60,7 +62,9 @@ func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
 // onlyWaitsFor reports whether a dependent's object is older than a version, and was not changed since. It cannot be using that version
 // then. A DependsOn on a nested stack makes such dependents for each resource that the stack gains.
 func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
-	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !state.RefersTo(user, r)
+	// The version may have been created again under a name that the dependent has had all along.
+	namesIt := state.RefersTo(user, r) || move.Mentions(value.OfMap(user.Params), r)
+	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !namesIt
 }
 
 // onlyNotedSince returns the IDs whose records a run has rewritten without any call, and that no later run has touched.
