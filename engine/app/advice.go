@@ -84,6 +84,9 @@ func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) comm
 	return a.adviseOn(ctx, p, run)
 }
 
+// suggestedPlanFile is for stacks that deploy only saved plans, where the user has named no file.
+const suggestedPlanFile = "reclaim.plan"
+
 // adviseOn orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
 func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Advice {
 	if a.awaitsUpgrade.Load() { // Every run would be refused, and no script should upgrade a team's store by following advice.
@@ -91,6 +94,10 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	}
 	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused, and a recovery says how to go on.
 		return command.Advice{Next: unlocking}
+	}
+	needsPlanFile := p.deploysOnlySaved() && p.inv.Verb == command.Deploy
+	if needsPlanFile {
+		p.inv.Out = cmp.Or(p.inv.Out, suggestedPlanFile)
 	}
 	advice := command.Advice{Next: a.preparations(ctx, p)}
 	if p.begun && p.looksMoved() { // The run may have overtaken a suggestion.
@@ -100,7 +107,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		}
 	}
 	if p.looksMoved() { // The missing approvals would delete it (S67).
-		a.addMoving(ctx, &advice, p)
+		a.addMovingOrImporters(ctx, &advice, p)
 		return advice
 	}
 	if a.addImporters(ctx, &advice, p) {
@@ -115,10 +122,13 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	isStuck := len(advice.Next) == 0 && p.isStuck() // A preparation may lift the block.
+	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
 	switch {
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
-	case hasWork && !a.getsNowhere(run, merged) && !isStuck:
+	case getsFurther && needsPlanFile && run.SavedPlan == "":
+		a.addNewWay(&advice, p.inv, merged)
+	case getsFurther:
 		a.addAllowing(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.addIgnoringProtection(&advice, run, merged)
@@ -277,6 +287,9 @@ func lostData(p *plan.Plan) string {
 		what := it.Loss
 		if it.LeavesData {
 			what = it.Lost[len(it.Lost)-1].Row()
+		}
+		if it.MovedFrom.ID != "" { // The plan that the user has just read may call it new.
+			what += "; it was " + it.MovedFrom.In(p.Stack.Name)
 		}
 		return table.Typed(it.ID) + " (" + what + ")"
 	})))

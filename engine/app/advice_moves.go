@@ -22,6 +22,17 @@ func (p prospect) looksMoved() bool {
 // maxMoveRounds limits how often a suggested move is planned, and found to suggest further ones.
 const maxMoveRounds = 3
 
+// addMovingOrImporters first brings in the importers of an export that goes, since no move would let the deploy run without them.
+func (a *App) addMovingOrImporters(ctx context.Context, advice *command.Advice, p prospect) {
+	before := len(advice.Next)
+	if slices.ContainsFunc(p.changes, (*Change).endsImportedExport) {
+		a.addImporters(ctx, advice, p)
+	}
+	if len(advice.Next) == before {
+		a.addMoving(ctx, advice, p)
+	}
+}
+
 // addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
 // cannot be made here, the command has none. There is none if only the user can choose, or if a guard forbids the move.
 func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect) {

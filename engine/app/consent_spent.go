@@ -31,11 +31,17 @@ func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv comma
 		*ids = lists.Filter(*ids, func(id string) bool {
 			absent := !isPattern(id) && present().Lookup(id) == nil
 			alarms, _ := splitAlarms(p, []string{id})
-			spent := absent && len(alarms) == 0 && (a.DestroysThrowaway() || removed().Lookup(id) != nil)
-			if spent {
+			switch {
+			case !absent, len(alarms) > 0:
+				return true
+			case removed().Lookup(id) != nil:
 				a.notify(words.ApprovalSpent.With(id))
+			case a.DestroysThrowaway():
+				a.passOn(p.NoSuchItem("skipping the approval of", id).Error())
+			default:
+				return true
 			}
-			return !spent
+			return false
 		})
 	}
 	return inv

@@ -34,8 +34,11 @@ func (a *App) CredentialsWarning(ctx context.Context, c *Change, approvals []pla
 	if !known {
 		return ""
 	}
-	approved := plan.GrantsOf(approvals)
-	part := c.Plan.Filter(func(it *plan.Item) bool { return approved[it.ID] != nil })
+	listed := map[string]bool{} // Before the questions, an item has no grant yet.
+	for _, approval := range approvals {
+		listed[approval.ID] = true
+	}
+	part := c.Plan.Filter(func(it *plan.Item) bool { return listed[it.ID] })
 	left := max(0, at.Sub(a.Now()))
 	span := plan.Estimate(part, a.Types.Lookup, cmp.Or(a.Parallel, plan.DefaultParallel))
 	expiry := words.CredentialsExpire.With(words.Stamp(at), words.Span(left))

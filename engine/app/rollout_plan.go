@@ -181,7 +181,7 @@ func (a *App) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (
 		s.Change = &Change{Plan: &plan.Plan{Stack: id, Verb: plan.VerbDestroy}}
 		return err
 	}
-	s.Change, err = a.planDestroy(ctx, id, plansOf(s.After))
+	s.Change, err = a.planDestroy(ctx, id, plansOf(s.predecessors()))
 	return err
 }
 

@@ -84,6 +84,13 @@ func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importe
 // LacksImporter reports whether a change is refused because one of its importers would stay as it is.
 func (c *Change) LacksImporter() bool { return c.importerStays }
 
+func (c *Change) endsImportedExport() bool {
+	return slices.ContainsFunc(c.impacts, func(i planner.Impact) bool {
+		_, stays := i.In(c.Plan.Outputs)
+		return i.NeedsFollower() && !stays
+	})
+}
+
 // hasBlockedImporter reports whether a change would be refused because an importer has a resource that no approval lets follow.
 func (c *Change) hasBlockedImporter() bool {
 	canRun := func(_ *Step, it *plan.Item) bool { return it.CanRun() }
@@ -216,7 +223,7 @@ func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospe
 			if !isInDeploy && !i.Breaks() {
 				missing = append(missing, a.pathInApp(c, i.By.Name))
 			}
-			if !isInDeploy && a.isObsolete(ctx, c, i.By) {
+			if !isInDeploy && !p.looksMoved() && a.isObsolete(ctx, c, i.By) {
 				obsolete = append(obsolete, a.Line("destroy", a.ShortName(ctx, i.By)))
 			}
 		}

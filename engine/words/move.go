@@ -4,8 +4,8 @@ package words
 var (
 	MovedHere        = defineRow("move.moved", "was %1", "It was %1, and is kept. Its record moves, and its tags follow.")
 	MovedAndReplaced = define("move.moved-and-replaced", "It was %1, and the move alone would have kept it.")
-	MaybeRenamedTo   = defineRow("move.maybe-to", "renamed to %1?", "%1 has the same type and settings. To keep this one as %1, deploy with %2")
-	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 has the same type and settings. To keep that one, deploy with %2")
+	MaybeRenamedTo   = defineRow("move.maybe-to", "renamed to %1?", "%1 seems to be the same resource. To keep this one as %1, deploy with %2")
+	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 seems to be the same resource. To keep that one, deploy with %2")
 	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")
 	MoveIfRenamed    = define("move.if-renamed", "If %1 is its new logical ID, keep it with %2")
 	KeepByMoving     = define("move.keep", "To keep it, deploy with %1")
@@ -27,8 +27,8 @@ var (
 
 	MovedBackTo      = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
 	MovedBackFrom    = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
-	RenamedIfTo      = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, keep it with %2")
-	RenamedIfFrom    = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, keep that one with %2")
+	RenamedIfTo      = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, a move keeps it, unless an edit replaces it: %2")
+	RenamedIfFrom    = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, a move keeps that one, unless an edit replaces it: %2")
 	NotMovedAtAll    = define("move.not-moved", "If it is another resource, say so with --move none.")
 	AsOfWithoutMoves = define("move.as-of-without-moves", "To deploy this resource under the IDs as they are now, add --move none.")
 	CameFromStack    = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")

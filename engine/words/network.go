@@ -14,8 +14,8 @@ var (
 // What is said of an object that several resources declare, such as a rule of a security group.
 var (
 	SharesWith      = define("network.shares-with", "%1 has the same one already, so they share it.")
-	GoesWithLast    = define("network.goes-with-last", "It stays for as long as another resource has it too: %1.")
-	OldGoesWithLast = define("network.old-goes-with-last", "%1 stays for as long as another resource has it too: %2.")
+	GoesWithLast    = define("network.goes-with-last", "It is shared with %1, and goes once all of them have given it up.")
+	OldGoesWithLast = define("network.old-goes-with-last", "%1 is shared with %2, and goes once all of them have given it up.")
 	StaysForHeirs   = define("network.stays-for-heirs", "What moves from its list to %1 is not revoked, and stays in force.")
 	RunLeaves       = define("network.leaves", "about to leave what another stack has too")
 	RunShares       = define("network.shares", "shares it with %1")
