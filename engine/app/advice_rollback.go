@@ -15,15 +15,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// wayBack returns the rollback to offer after a failure, or nil if it leads nowhere.
-func (a *App) wayBack(ctx context.Context, e deploy.Ending, at *attempt) *command.Invocation {
+// rollbackCommands offer the way back after a failure, unless it leads nowhere.
+func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt) []string {
 	if !e.CanRollBack {
 		return nil
 	}
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
 	back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
 	if at == nil {
-		return &back
+		return []string{a.Command(back)}
 	}
 	exporter := a.followedExporter(ctx, at.change)
 	if exporter != nil && movesBetweenStacks(exporter.Change.Plan) { // No rollback reverses that.
@@ -35,7 +35,7 @@ func (a *App) wayBack(ctx context.Context, e deploy.Ending, at *attempt) *comman
 	} else if a.leadsNowhere(ctx, at.change, back) {
 		return nil
 	}
-	return &back
+	return []string{a.Command(back)}
 }
 
 // mayHaveUpdated reports whether something may have begun to use what a run has created: an updated resource, or the outputs after a

@@ -49,11 +49,7 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 	if e.AlarmStop != nil && e.AlarmStop.Early && len(advice.Next) == 0 {
 		return a.adviseOnEarlyAlarm(ctx, e, at)
 	}
-	var back []string
-	if inv := a.wayBack(ctx, e, at); inv != nil {
-		back = []string{a.Command(*inv)}
-		advice.RollsBack = inv.Targets[0]
-	}
+	back := a.rollbackCommands(ctx, e, at)
 	if e.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
 		advice.Add(back...)
 		back = nil

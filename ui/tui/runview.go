@@ -352,9 +352,9 @@ func (r *runScreen) runToRollBack() string {
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
 	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers() // What it has replaced is being deleted.
 	if isLive || !slices.ContainsFunc(tried, created) {
-		return r.outcome.RollsBack
+		return r.outcome.RollsBack()
 	}
-	return cmp.Or(r.outcome.RollsBack, r.outcome.Execution)
+	return cmp.Or(r.outcome.RollsBack(), r.outcome.Execution)
 }
 
 // planAgain opens the plan of what the run has left to do.

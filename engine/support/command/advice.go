@@ -1,12 +1,22 @@
 package command
 
+import "strings"
+
 // Advice is what to do next. Text, JSON, events and screens all show the same one.
 type Advice struct {
 	Next []string `json:"next,omitempty"` // commands, the best first
 	// Loses says, by the command, which data or guards it would give up. Most commands lose none.
 	Loses map[string]string `json:"loses,omitempty"`
-	// RollsBack is the run whose rollback is among the commands, for a screen that offers it as a key. It may be another stack's.
-	RollsBack string `json:"-"`
+}
+
+// RollsBack returns the run whose rollback is among the commands, or "". A screen offers that as a key.
+func (a *Advice) RollsBack() string {
+	for _, line := range a.Next {
+		if args := strings.Fields(line); len(args) > 2 && args[1] == Rollback {
+			return args[2]
+		}
+	}
+	return ""
 }
 
 // Add appends commands that lose no data.
