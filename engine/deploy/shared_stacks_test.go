@@ -157,6 +157,18 @@ func TestOfTwoOverlappingRunsThatLeaveARuleOneRevokesIt(t *testing.T) {
 	}
 }
 
+func TestRevertingAnUnansweredRevokeOpensAccess(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(sshInline)))
+	w.sim.AddFault(awssim.Fault{Operation: "RevokeSecurityGroupIngress", Kind: awssim.ExecutedUnanswered, Times: -1})
+	w.exits(deploy.ExitError, w.deploy(stack(firewall())))
+	it := w.plan(w.graph(stack(sshInline))).Item("Firewall", 0)
+	if it.Action != action.Wait || !slices.ContainsFunc(it.Access, exposure.Change.Opens) {
+		t.Errorf("it would %s with %v, want a wait that opens the port", it.Action, it.Access)
+	}
+}
+
 func TestAccessIsNarrowerOnlyIfTheLastOfEqualRulesGoes(t *testing.T) {
 	moved := strings.ReplaceAll(sshAs("One"), "22", "23")
 	for name, c := range map[string]struct {

@@ -36,13 +36,16 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	}
 	it.Access = exposure.Compare(rules, r)
 	if live != nil && recorded {
-		it.Access = append(it.Access, reopened(rules, r, it, live)...)
+		it.Access = append(it.Access, reopened(rules, r, it, withLive(r.New, it.Fields, live))...)
+	}
+	if it.Action == action.Wait && recorded && s.Record.Pending != nil { // No read can tell yet what that write has closed.
+		it.Access = append(it.Access, reopened(rules, r, it, s.Record.Pending)...)
 	}
 }
 
-// reopened returns what somebody has closed by hand, and the item opens again.
-func reopened(rules []exposure.Rule, r exposure.Resource, it *plan.Item, live *resource.Observation) []exposure.Change {
-	r.Old = withLive(r.New, it.Fields, live)
+// reopened returns what the item opens again, if the object has other params than the recorded ones.
+func reopened(rules []exposure.Rule, r exposure.Resource, it *plan.Item, actual value.Map) []exposure.Change {
+	r.Old = actual
 	return slices.DeleteFunc(exposure.Compare(rules, r), func(c exposure.Change) bool {
 		// A read also shows what other resources have added, and the item removes none of that.
 		return c.Effect != exposure.Wider || c.Removed || slices.ContainsFunc(it.Access, c.SameAs)
