@@ -115,7 +115,7 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "TagResource", 1)
-		u.press("D").settle().press("Y").finish().sees("stack 2 of 2").press("Z").settle().sees("data Events")
+		u.press("D").settle().press("Y").finish().sees("stack 2 of 2", "deletes wait data").press("Z").settle().sees("data Events")
 	})
 }
 

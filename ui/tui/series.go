@@ -185,6 +185,7 @@ func (s *series) others(of *runScreen) (out widget.Text) {
 	if len(done) > 0 {
 		out.Fact("other stacks", some(done)+": done")
 	}
+	out.Fact("deletes wait", some(s.paths(func(r *seriesRun) bool { return r.keptForOthers() && r.runScreen != of })))
 	out.Fact("failed too", some(s.paths(func(r *seriesRun) bool { return r.failed() && r.runScreen != of })))
 	out.Fact("under way", some(s.running()))
 	out.Fact("not started", some(s.left()))
