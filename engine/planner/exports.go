@@ -147,7 +147,9 @@ func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource
 		return err
 	}
 	for _, q := range names {
-		if a := found[q]; a.Value.IsSet() {
+		a := found[q]
+		isOwnOnTrial := a.From == m.stack.Name && m.state.InCloudFormation()
+		if a.Value.IsSet() && !isOwnOnTrial {
 			return words.ExportTaken.With(q.Name, a.From).AsRefusal()
 		}
 	}

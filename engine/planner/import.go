@@ -36,7 +36,7 @@ type Import struct {
 
 // Make finds every resource, and plans as if they were recorded. It writes nothing.
 func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID) error {
-	if err := cmp.Or(CanImport(ctx, env.Store, stack, im.Stacks[0].ID), im.match()); err != nil {
+	if err := cmp.Or(im.checkCanRecord(ctx, env, stack), im.match()); err != nil {
 		return err
 	}
 	var err error

@@ -21,11 +21,16 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 	if lettingGo {
 		return words.ImportLettingGo.With(finish)
 	}
+	return words.ImportUnfinished.With(finish, endTrialCommand(flags, stack, importers))
+}
+
+// endTrialCommand ends the trials of a stack's importers, and then its own.
+func endTrialCommand(flags command.Flags, stack record.StackID, importers []string) string {
 	var destroys []string
 	for _, name := range append(slices.Clip(importers), stack.Name) {
 		destroys = append(destroys, flags.Line("destroy", record.StackID{Name: name, Scope: stack.Scope}.String()))
 	}
-	return words.ImportUnfinished.With(finish, strings.Join(destroys, " && "))
+	return strings.Join(destroys, " && ")
 }
 
 // endsTrial reports whether this is a destroy that only drops the records, because CloudFormation still has the stack.

@@ -165,6 +165,9 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 }
 
 func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
+	if err := m.checkTrialRecords(ctx); err != nil {
+		return nil, err
+	}
 	items, err := m.deployItems(ctx)
 	if err != nil {
 		return nil, err

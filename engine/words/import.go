@@ -65,6 +65,11 @@ var (
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
 	TrialIsOver = define("import.trial-is-over",
 		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
+	TrialLacksRecords = define("import.trial-lacks-records", "Reclaim has no record of what CloudFormation's stack has as %1. %2")
+	TrialOutdated     = define("import.trial-outdated", "the records may no longer match CloudFormation's stack. %1")
+	TrialRecordAgain  = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
+	TrialRestart      = define("import.trial-restart",
+		"An import cannot replace the records once you have deployed. End the trial, which deletes nothing: %1. Then import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",
 		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")

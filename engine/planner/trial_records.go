@@ -1,0 +1,113 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// checkTrialRecords refuses a stack on trial that has lost the record of an imported resource, as by a destroy that stopped half way.
+// CloudFormation still has the object, and a deploy would create a second one (S5).
+func (m *maker) checkTrialRecords(ctx context.Context) error {
+	mayAsk := m.opts.InCloudFormation != nil // It is nil for an import, for a stored source, and with --ignore-cloudformation.
+	goesBack := m.opts.Stored != nil && !m.opts.Exporting
+	applies := mayAsk || goesBack
+	if !applies || !m.state.InCloudFormation() {
+		return nil
+	}
+	stackID, dropped, err := droppedSinceImport(ctx, m.unmoved, m.stack)
+	if err != nil || len(dropped) == 0 {
+		return err
+	}
+	if mayAsk {
+		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
+		defer cancel()
+		found, err := m.opts.InCloudFormation(asking, m.stack.Name)
+		if err == nil && !found { // Both ways on need CloudFormation's stack.
+			return nil
+		}
+	}
+	wayOn := restartTrial(m.env, m.state)
+	if CanImport(ctx, m.unmoved, m.stack, stackID) == nil {
+		again := decide.ImportCommand(m.env.Flags, m.stack) + " --keep-stack"
+		wayOn = words.TrialRecordAgain.With(again, endTrialCommand(m.env.Flags, m.stack, m.state.TrialImporters))
+	}
+	return words.TrialLacksRecords.With(words.Some(dropped, 10), wayOn).AsRefusal()
+}
+
+// droppedSinceImport returns the ID of CloudFormation's stack, and the resources that were imported from it and have no record now.
+func droppedSinceImport(ctx context.Context, st record.Store, stack record.StackID) (stackID string, dropped []string, err error) {
+	err = st.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(stack)
+		if err != nil || record.Imported(runs) != nil {
+			return err
+		}
+		steps, err := v.Steps(stack, 0, 0)
+		if err != nil {
+			return err
+		}
+		var imported []string
+		for _, e := range slices.Backward(runs) {
+			if e.Verb != record.VerbImport || len(imported) > 0 { // The last import may have been killed before it recorded anything.
+				continue
+			}
+			stackID = e.Basis.StackID
+			for _, s := range steps {
+				if s.Execution == e.ID && s.Name == record.StepPersist(s.ID) {
+					imported = append(imported, s.ID)
+				}
+			}
+		}
+		records, _, err := v.Records(stack)
+		dropped = unrecorded(imported, records)
+		return err
+	})
+	if err != nil {
+		return "", nil, fmt.Errorf("read the import of %s: %w", stack, err)
+	}
+	return stackID, dropped, nil
+}
+
+// unrecorded returns the IDs that no record has, or has had before a rename.
+func unrecorded(ids []string, records []record.Record) []string {
+	recorded := map[string]bool{}
+	for _, r := range records {
+		recorded[r.ID] = true
+		for _, move := range r.MovedFrom {
+			recorded[move.From.ID] = true
+		}
+	}
+	missing := lists.Filter(ids, func(id string) bool { return !recorded[id] })
+	slices.Sort(missing)
+	return slices.Compact(missing)
+}
+
+// checkCanRecord is CanImport, but knows that a stack on trial is no copy of CloudFormation's.
+func (im *Import) checkCanRecord(ctx context.Context, env decide.Env, stack record.StackID) error {
+	refusal := CanImport(ctx, env.Store, stack, im.Stacks[0].ID)
+	if refusal == nil {
+		return nil
+	}
+	s, err := state.Read(ctx, env.Store, stack, env.Now())
+	if err != nil || !s.InCloudFormation() {
+		return refusal
+	}
+	imported := lists.Filter(s.Records(), func(r record.Record) bool { return s.CloudFormationHas(&r) })
+	missing := unrecorded(idsOf(im.Graph), imported)
+	if len(missing) == 0 {
+		return words.TrialOutdated.With(restartTrial(env, s)).AsRefusal()
+	}
+	return words.TrialLacksRecords.With(words.Some(missing, 10), restartTrial(env, s)).AsRefusal()
+}
+
+// restartTrial is the way on where another import would overwrite what a deploy has recorded.
+func restartTrial(env decide.Env, s *state.Stack) words.Fact {
+	again := decide.ImportCommand(env.Flags, s.ID, s.TrialImporters...) + " --keep-stack"
+	return words.TrialRestart.With(endTrialCommand(env.Flags, s.ID, s.TrialImporters), again)
+}
