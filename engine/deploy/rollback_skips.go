@@ -37,14 +37,15 @@ func (s skips) has(id string) bool {
 
 // failedRun tells a failed run's work from that of the runs before it.
 type failedRun struct {
-	listed         map[string]bool // the IDs for which its plan showed a new object
-	back           *plan.Plan      // the plan of its rollback
-	records        *state.Stack    // as it left them
-	changedEarlier map[string]bool // by the IDs in back
+	listed         map[string]bool   // the IDs for which its plan showed a new object
+	back           *plan.Plan        // the plan of its rollback
+	records        *state.Stack      // as it left them
+	changedEarlier map[string]bool   // by the IDs in back
+	takesFrom      map[string]string // for those that only count as changed, the resource whose value they wait for
 }
 
 func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Plan) (*failedRun, error) {
-	f := &failedRun{listed: map[string]bool{}, back: back}
+	f := &failedRun{listed: map[string]bool{}, back: back, takesFrom: map[string]string{}}
 	for _, it := range lists.Where(planned.Items, (*plan.Item).MayCreate) {
 		f.listed[it.ID] = true
 	}
@@ -67,7 +68,10 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 	if err != nil {
 		return nil, fmt.Errorf("read what earlier runs have changed: %w", err)
 	}
-	f.addEarlierMoves()
+	for again := true; again; {
+		f.addEarlierMoves()
+		again = f.addTakers()
+	}
 	return f, nil
 }
 
@@ -122,6 +126,23 @@ func (f *failedRun) addEarlierMoves() {
 	}
 }
 
+// addTakers counts as changed what waits for a value from a skipped resource, and reports whether it found more of those.
+// Such an item would get the present value, and so go forward: a group would roll out the very launch template that has just failed.
+func (f *failedRun) addTakers() (added bool) {
+	for _, it := range lists.Where(f.back.Items, (*plan.Item).CanRun) {
+		for _, field := range it.Fields {
+			for _, source := range plan.Awaited(field.Desired) {
+				if f.changedEarlier[source] && !f.changedEarlier[it.ID] {
+					f.changedEarlier[it.ID] = true
+					f.takesFrom[it.ID] = source
+					added = true
+				}
+			}
+		}
+	}
+	return added
+}
+
 // limit keeps the request for the rollback from undoing more than the failed run.
 func (f *failedRun) limit(r *Request) {
 	r.skips = f.skips()
@@ -154,6 +175,9 @@ func (f *failedRun) skips() skips {
 }
 
 func (f *failedRun) whySkipped(it *plan.Item) (why words.Fact, skipped bool) {
+	if source := f.takesFrom[it.ID]; source != "" {
+		return words.RunWaitsFor.With(source), true
+	}
 	if !it.Removal {
 		return words.BackChangedEarlier.With(), f.changedEarlier[it.ID]
 	}

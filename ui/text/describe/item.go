@@ -63,7 +63,12 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 	if hasForecastNews(it) {
 		return names.In(forecastRow(it, ownRow(it, changes, names)))
 	}
-	return words.Join("; ", ownRow(it, changes, names), thenRow(it), unguardedRow(it), sideEffects(it).Row())
+	own := ownRow(it, changes, names)
+	more := words.Join("; ", thenRow(it), unguardedRow(it), sideEffects(it).Row())
+	if more != "" && own == names.In(it.Detail) { // A sentence loses its full stop, but a value such as a DNS name keeps its dot.
+		own = strings.TrimSuffix(own, ".")
+	}
+	return words.Join("; ", own, more)
 }
 
 // thenRow says what AWS does around an item's write, or is "".
