@@ -40,7 +40,7 @@ func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 
 func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	leftOut := p.leftOut(approved)
-	s := Selection{Waits: map[*Item]Wait{}, LeftOut: leftOut}
+	s := Selection{Ready: make([]*Item, 0, len(p.Items)-len(leftOut)), Waits: map[*Item]Wait{}, LeftOut: leftOut}
 	held := p.heldBackBy(leftOut, approved, chosen)
 	missing := map[string]bool{}
 	next := map[string]string{} // by ID: what a resource waits for

@@ -18,7 +18,7 @@ const maxMarks = 4
 // other characters without a shape of their own (bidi overrides, zero width, C1 controls, separators) become <U+202E>.
 // Text that is harmless already comes back unchanged.
 func Clean(s string) string {
-	if harmless(s) {
+	if _, isPlain := PlainWidth(s); isPlain {
 		return s
 	}
 	var b strings.Builder
@@ -53,23 +53,26 @@ func Lines(s string) []string {
 	return lines
 }
 
-// harmless is the fast path: it reports whether s has only Plain characters.
-func harmless(s string) bool {
+// PlainWidth is the fast path: it returns the cells of a text that has only plain characters.
+func PlainWidth(s string) (cells int, isPlain bool) {
 	for _, r := range s {
-		if !Plain(r) {
-			return false
+		if !plain(r) {
+			return 0, false
 		}
+		cells++
 	}
-	return true
+	return cells, true
 }
 
-// Plain reports the characters that most text of a screen is made of: printable ASCII, lines and blocks, and a few signs.
+// plain reports the characters that most text of a screen is made of: printable ASCII, lines and blocks, and a few signs.
 // Each is harmless and takes one cell.
-func Plain(r rune) bool {
-	printableASCII := r >= 0x20 && r < 0x7f
+func plain(r rune) bool {
+	if r < 0x7f {
+		return r >= ' '
+	}
 	lineOrBlock := r >= 0x2500 && r < 0x25a0
-	sign := r == '…' || r == '›' || r == '·'
-	return printableASCII || lineOrBlock || sign
+	sign := r == '…' || r == '›' || r == '·' || r == '▸' || r == '▾' || r == '→'
+	return lineOrBlock || sign
 }
 
 func shown(r rune) string {

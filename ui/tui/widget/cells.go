@@ -13,6 +13,9 @@ import (
 
 // Width returns the most cells that s can take on a screen.
 func Width(s string) int {
+	if cells, isPlain := clean.PlainWidth(s); isPlain {
+		return cells
+	}
 	_, _, n := split(clean.Clean(s), 1<<30)
 	return n
 }
@@ -46,7 +49,7 @@ func Cut(text string, width int) string {
 		return ""
 	}
 	text = clean.Clean(text[:min(len(text), 32*width+64)]) // a megabyte costs no more than a line
-	if _, tail, _ := split(text, width); tail == "" {
+	if Width(text) <= width {
 		return text
 	}
 	head, _, _ := split(text, width-1)

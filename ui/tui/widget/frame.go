@@ -108,13 +108,26 @@ func (c Canvas) body(f Frame, height int) string {
 	if len(panes) == 0 {
 		return c.stacked(f, height)
 	}
-	border := lipgloss.NormalBorder()
-	divider := c.Theme.Style(theme.Rule, border.MiddleTop) + strings.Repeat("\n"+c.Theme.Style(theme.Rule, border.Left), height-1)
-	columns := []string{c.list(f, left, height)}
+	body := c.list(f, left, height)
+	used := left
 	for i, d := range panes {
-		columns = append(columns, divider, c.detail(d, (c.Width-left+i)/len(panes)-1, height))
+		width := (c.Width - left + i) / len(panes)
+		body = c.sideBySide(body, used, c.detail(d, width-1, height), height)
+		used += width
 	}
-	return lipgloss.JoinHorizontal(lipgloss.Top, columns...)
+	return body
+}
+
+// sideBySide puts a divider and a pane to the right of a block. lipgloss would measure each line of both twice, in a third of a frame's time.
+func (c Canvas) sideBySide(block string, width int, pane string, height int) string {
+	border := lipgloss.NormalBorder()
+	dividers := slices.Repeat([]string{c.Theme.Style(theme.Rule, border.Left)}, height)
+	dividers[0] = c.Theme.Style(theme.Rule, border.MiddleTop)
+	lines := linesOf(block, height)
+	for i, right := range linesOf(pane, height) {
+		lines[i] += spaces(width-lipgloss.Width(lines[i])) + dividers[i] + right
+	}
+	return strings.Join(lines, "\n")
 }
 
 // panes returns the width of the list, and the details beside it. There are none if the detail stands below.
@@ -236,10 +249,12 @@ func (c Canvas) rule(left Line, right string, width int) string {
 }
 
 // fill makes a block exactly height lines high.
-func fill(block string, height int) string {
+func fill(block string, height int) string { return strings.Join(linesOf(block, height), "\n") }
+
+func linesOf(block string, height int) []string {
 	lines := make([]string, height)
 	copy(lines, strings.Split(block, "\n"))
-	return strings.Join(lines, "\n")
+	return lines
 }
 
 // Bar draws how much of a run is done.

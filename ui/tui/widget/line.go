@@ -128,7 +128,7 @@ func (l *Line) write(r theme.Role, text string) {
 
 // Wrap breaks every line to fit width.
 func (t Text) Wrap(width int) Text {
-	var out Text
+	out := slices.Grow(Text(nil), len(t))
 	for _, l := range t {
 		out = append(out, l.wrap(width)...)
 	}
