@@ -82,7 +82,8 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
 		}
 	}
-	if _, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
+	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
+		s.PlanArgs = []string{command.Plan, relative(dir)} // A plan that names the stack would not find it.
 		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
 	}
 	if s.Removed && len(s.Counts) > 0 && !stillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {

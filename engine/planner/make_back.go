@@ -42,7 +42,7 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	case all[i].Verb == record.VerbDestroy:
 		return WayBack{}, refuseDestroy(env, stack, all[i:])
 	case all[i].Of != "":
-		return WayBack{}, words.RollbackOfRollback.With(execution, env.Flags.Line("rollback", all[i].Of))
+		return WayBack{}, words.RollbackOfRollback.With(execution, env.Flags.Line(all[i].ResumeArgs(stack.String())...))
 	}
 	if err := CheckNotHandedOver(all[i:]); err != nil {
 		return WayBack{}, err

@@ -74,6 +74,9 @@ func (q *question) keys() widget.Keys {
 	keys := append(widget.Keys{{Names: "Y", Word: q.verb, Help: "yes, do it", Effect: widget.Acts, Do: q.yes}}, q.other...)
 	for i, k := range keys {
 		keys[i].Do = func() { q.answer(k.Do) }
+		if q.refusal() != "" { // The footer does not offer what would be refused.
+			keys[i].Word = ""
+		}
 	}
 	for _, name := range []string{"w", "r", "R"} { // refusals name these keys of the screen below
 		if q.refusal() != "" {
