@@ -98,9 +98,10 @@ func (c Change) headingOf(e edit) []heading {
 func (d *differ) edit(above []heading, e edit) {
 	e = e.single()
 	path := segments(e.place())
+	above = headingsOver(path, above)
 	rest := path
 	if len(above) > 0 {
-		rest = path[min(above[len(above)-1].segments, len(path)):]
+		rest = path[above[len(above)-1].segments:]
 	}
 	label := joinSegments(rest)
 	below := func(op delta.Op) []heading {
@@ -127,6 +128,18 @@ func (d *differ) edit(above []heading, e edit) {
 	default:
 		d.put(above, d.pair(e.Op, label, d.gaps.text(e.Old), d.gaps.text(e.New))...)
 	}
+}
+
+// headingsOver returns the headings that a path starts with. "env NAME" does not start with Environment.Variables, which contains it.
+func headingsOver(path []string, headings []heading) []heading {
+	from := 0
+	for i, h := range headings {
+		if h.segments > len(path) || h.label != joinSegments(path[from:h.segments]) {
+			return headings[:i]
+		}
+		from = h.segments
+	}
+	return headings
 }
 
 // put adds lines below their headings. It writes those headings that the lines before did not have.

@@ -169,3 +169,10 @@ func TestAllShowsWhatIsEqualOrCut(t *testing.T) {
 		t.Error(cut, all)
 	}
 }
+
+func TestANewEnvironmentKeepsItsNames(t *testing.T) {
+	environment := value.Of(map[string]any{"Variables": map[string]any{"DRY_RUN": "false", "SKIP_AUTH": "true"}})
+	if got := diffOf(withGaps("Environment", value.Value{}, environment), false); !strings.Contains(got, "env SKIP_AUTH") {
+		t.Errorf("the diff is%s", got)
+	}
+}
