@@ -30,6 +30,9 @@ func (in *Inspection) markAdditions(all []Resource) {
 	byText := state.New(records, nil).ByText()
 	for i := range all {
 		r := &all[i]
+		if r.State == Gone && r.sides.before != nil {
+			r.noteLostDenials(all)
+		}
 		if r.Object == nil || r.sides.before == nil {
 			continue
 		}
@@ -42,13 +45,13 @@ func (in *Inspection) markAdditions(all []Resource) {
 			r.add(ofParam)
 		}
 		r.noteOpened()
+		r.addStrayPolicy(all)
 	}
 }
 
 // additions returns the members of lists and maps that only the read has.
 func (c sides) additions(obs *resource.Observation) []diff.Field {
-	in := diff.Input{Schema: c.schema, Desired: c.before, Recorded: c.sealer.SealMap(c.before), Observed: obs, Sealer: c.sealer}
-	return lists.Filter(diff.Compare(in).Fields, func(f diff.Field) bool {
+	return lists.Filter(c.compared(c.before, obs), func(f diff.Field) bool {
 		isSomebodys := f.Member == diff.OfShared || (f.Outside && (f.Member == diff.OfOwn || f.Added != nil))
 		wasTried := c.tried != nil && !value.Equal(AsTexts(c.tried[f.Path.Top()]), AsTexts(c.before[f.Path.Top()]))
 		mayBeOurs := f.Member != diff.OfOwn && c.before[f.Path.Top()].HasUnknown() // An unknown item may be this one, but a map's keys are known.
@@ -112,6 +115,35 @@ func (r *Resource) noteOpened() {
 	r.Closed = r.opens(now, r.sides.before)
 }
 
+// noteLostDenials notes what a resource that is gone no longer forbids, where something is left to reach.
+func (r *Resource) noteLostDenials(all []Resource) {
+	r.Opened = slices.DeleteFunc(r.opens(r.sides.before, nil), func(c exposure.Change) bool {
+		isGoneSubject := func(other Resource) bool {
+			return other.State == Gone && (c.Subject == other.Physical || c.Subject == exposure.Mention(other.ID))
+		}
+		return !c.Deny || slices.ContainsFunc(all, isGoneSubject)
+	})
+}
+
+// SetOutside returns what somebody has set of a param that the template does not declare. That matters once a template begins to.
+// Its texts are hidden, since they may be secrets (S32).
+func (r *Resource) SetOutside(param string) []Field {
+	isListed := slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Path.Top() == param })
+	if r.Object == nil || r.sides.before == nil || isListed || isTags(value.Path(param)) {
+		return nil
+	}
+	hideText := func(v value.Value) value.Value {
+		if v.Kind() == value.String {
+			return value.Of(mask).AsSensitive()
+		}
+		return v
+	}
+	set := lists.Filter(r.sides.compared(r.sides.before, r.Object), func(f diff.Field) bool {
+		return f.Outside && f.Member != diff.OfShared && f.Path.Top() == param
+	})
+	return lists.Map(set, func(f diff.Field) Field { return Field{Path: f.Path, Now: f.Observed.Rewrite(hideText)} })
+}
+
 // ReopenedBy returns the access that a new value opens in a param where drift had closed some. A value that cannot be compared counts
 // as the template's old one.
 func (r *Resource) ReopenedBy(param string, next value.Value) []exposure.Change {
@@ -143,6 +175,6 @@ func (r *Resource) paramsWith(fields []Field) value.Map {
 func (r *Resource) opens(from, to value.Map) []exposure.Change {
 	seal := r.sides.sealer.SealMap
 	aliases := exposure.Aliases{r.Physical: r.ID}
-	changes := exposure.Compare(r.sides.schema.Exposure, exposure.Resource{ID: r.ID, Aliases: aliases, Old: seal(from), New: seal(to)})
+	changes := exposure.Compare(r.sides.schema.Exposure, exposure.Resource{ID: r.ID, Aliases: aliases, Old: seal(from), New: seal(to), MayUnset: true})
 	return lists.Filter(changes, func(c exposure.Change) bool { return c.Opens() && !c.Outbound })
 }

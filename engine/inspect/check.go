@@ -40,8 +40,9 @@ type Resource struct {
 	Closed   []exposure.Change `json:"-"`
 	Blockers []Blocker         `json:"-"` // what would keep it from being deleted, where that was asked
 
-	sides    sides // what the object was compared with
-	notFound bool  // the search found nothing, but that does not prove that it is gone
+	sides    sides           // what the object was compared with
+	policy   *attachedPolicy // nil if it has none
+	notFound bool            // the search found nothing, but that does not prove that it is gone
 }
 
 func (r *Resource) say(code words.Code, args ...any) {

@@ -113,14 +113,17 @@ func AsTexts(v value.Value) value.Value {
 	})
 }
 
+func (c sides) compared(params value.Map, obs *resource.Observation) []diff.Field {
+	return diff.Compare(diff.Input{Schema: c.schema, Desired: params, Recorded: c.sealer.SealMap(params), Observed: obs, Sealer: c.sealer}).Fields
+}
+
 // fields compares what a side sets. additions.go has what others have added to that.
 func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Path]diff.Field {
 	fields := map[value.Path]diff.Field{}
 	if params == nil {
 		return fields
 	}
-	in := diff.Input{Schema: c.schema, Desired: params, Recorded: c.sealer.SealMap(params), Observed: obs, Sealer: c.sealer}
-	for _, f := range diff.Compare(in).Fields {
+	for _, f := range c.compared(params, obs) {
 		if f.By != diff.ByConfig || f.Desired.IsNil() {
 			continue
 		}

@@ -43,6 +43,7 @@ func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause
 	r.Declared = declared
 	r.sides = compared
 	r.take(found, compared)
+	c.readPolicy(ctx, r)
 	if need.Obstacles && found.Object != nil {
 		r.Blockers = blockersOf(from.Provider, found.Object)
 	}

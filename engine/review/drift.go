@@ -41,7 +41,11 @@ func (f *forecaster) addDrift(r *row) {
 		return
 	}
 	r.Outlook.Gone = f.isGone(r.ID)
-	for _, field := range lists.Filter(live.Fields, inspect.Field.IsDrift) {
+	drift := lists.Filter(live.Fields, inspect.Field.IsDrift)
+	for _, e := range lists.Filter(r.edits, edit.addsProperty) {
+		drift = append(drift, live.SetOutside(e.name)...)
+	}
+	for _, field := range drift {
 		if r.editsProperty(field.Path.Top()) && live.AgreesWith(r.next.Sketch(f.factsAfter), field) {
 			r.Also(words.ForecastHasAlready.With(field.Path))
 			continue
@@ -94,12 +98,13 @@ func (f *forecaster) addReopened(r *row, live *inspect.Resource) {
 	}
 }
 
-// setOutside returns what the object has for a property that an update begins to declare. That is no drift, but it is overwritten too.
+func (e edit) addsProperty() bool { return e.isProperty && !e.before.IsSet() }
+
+// setOutside returns what the object has for a property that an update begins to declare, even if that is only AWS's default.
 func (f *forecaster) setOutside(r *row, e edit) value.Value {
 	live := f.live[r.ID]
 	wasRead := live != nil && live.Object != nil
-	isNewProperty := e.isProperty && !e.before.IsSet()
-	if !wasRead || !isNewProperty {
+	if !wasRead || !e.addsProperty() {
 		return value.Value{}
 	}
 	return live.Object.Params[e.name]
@@ -110,6 +115,8 @@ func (f *forecaster) fateOf(r *row, field inspect.Field) plan.DriftFate {
 	editsProperties := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
 	editsIt := r.editsProperty(field.Path.Top())
 	switch {
+	case field.Path == inspect.StrayPolicy && r.Action != action.Replace:
+		return plan.DriftStays
 	case f.reverts(r), r.Action == action.Replace:
 		return plan.DriftOverwritten
 	case editsIt && !field.Added: // A handler may remove only those members of a list that the old template had.
@@ -122,12 +129,13 @@ func (f *forecaster) fateOf(r *row, field inspect.Field) plan.DriftFate {
 
 // revert makes a change of drift: what is gone is created again, and the rest gets its template's values.
 func (f *forecaster) revert(r *row) {
+	isOverwritten := func(d plan.Drifted) bool { return d.Fate == plan.DriftOverwritten }
 	switch {
 	case r.Outlook.Gone:
 		r.Item = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Construct: r.Construct, Source: r.Source, Outlook: r.Outlook}
 		f.create(r)
 		r.Also(words.ForecastCreatedAgain.With())
-	case r.Action == action.Noop:
+	case r.Action == action.Noop && slices.ContainsFunc(r.Outlook.Drift, isOverwritten):
 		r.Act(action.Update, plan.GrantChange, words.ForecastReverts.With())
 	}
 }

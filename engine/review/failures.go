@@ -1,18 +1,13 @@
 package review
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
-	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
@@ -170,79 +165,6 @@ func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Fact {
 		}
 	}
 	return words.FailsNameTaken.With(r.fixedName())
-}
-
-// checkPlace finds a new object that cannot exist beside one which only the clean-up deletes, such as a second policy of a bucket.
-func (f *forecaster) checkPlace(r *row, changing []*row) {
-	isKnown := r.schema != nil && r.next != nil
-	if !r.makesObject() || !isKnown || r.Outlook.WouldFail() {
-		return
-	}
-	for _, other := range changing {
-		leavesLater := other.Removal || (other.Action == action.Replace && other.Order == plan.CreateFirst)
-		isRival := leavesLater && other.Type == r.Type && other.old != nil
-		if !isRival {
-			continue
-		}
-		old, next := textsOf(f.paramsBefore(other)), textsOf(f.paramsAfter(r))
-		if f.isGone(other.ID) {
-			other.deleteByKey(r, other.sharedAddress(old, next))
-			continue
-		}
-		switch param := contested(r.schema, old, next); {
-		case param == "", other == r && r.rereadsOneOf(slices.Concat(r.schema.Key, r.schema.Natural, []string{param})):
-			continue
-		case other == r && !value.Equal(old[param], next[param]):
-			r.fail(words.FailsOverlap.With(param))
-		case other == r:
-			r.fail(words.FailsFixedValue.With(param))
-		default:
-			r.fail(words.FailsPlaceHeld.With(other.ID))
-		}
-		return
-	}
-}
-
-// deleteByKey marks the clean-up of an object that is gone, if a new one has its key, which may be "". That one is deleted in its place.
-func (r *row) deleteByKey(successor *row, key string) {
-	if key == "" || !r.deletesOld() {
-		return
-	}
-	r.Need(plan.GrantDataLoss)
-	r.Explain(append(r.Why.Without(words.ForecastGoneAlready, words.ForecastRenamedTo), words.ForecastDeletesNew.With(successor.ID, key))...)
-}
-
-func textsOf(params value.Map) value.Map { return inspect.AsTexts(value.OfMap(params)).Fields() }
-
-// contested returns the params in which two declarations have one key, or share something else that only one object can have. It is ""
-// if both can exist. Scalars must be texts.
-func contested(schema *resource.Schema, old, next value.Map) string {
-	return cmp.Or(sharedKey(schema, old, next), schema.Contested(old, next))
-}
-
-// sharedAddress returns the params by which a new object would get the physical ID of the row's, or "". A queue's URL ends in its name.
-func (r *row) sharedAddress(old, next value.Map) string {
-	if key := sharedKey(r.schema, old, next); key != "" || r.schema.Name == nil {
-		return key
-	}
-	param := r.schema.Name.Param
-	name := next.Text(param)
-	if name != "" && name == old.Text(param) && strings.HasSuffix(r.Physical, name) {
-		return param
-	}
-	return ""
-}
-
-// sharedKey returns the params by which two declarations mean the very same object, or "".
-func sharedKey(schema *resource.Schema, old, next value.Map) string {
-	isNamed := schema.Name == nil || next[schema.Name.Param].IsSet()
-	differs := func(param string) bool { return next[param].HasUnknown() || !value.Equal(old[param], next[param]) }
-	given := lists.Filter(schema.Key, func(param string) bool { return next[param].IsSet() })
-	hasSameKey := schema.KeyByParams() && isNamed && len(given) > 0 && !slices.ContainsFunc(schema.Key, differs)
-	if hasSameKey {
-		return strings.Join(given, " and ")
-	}
-	return ""
 }
 
 // goesBy reports whether the object of one of the stack's resources has a physical ID, as Reclaim writes it.

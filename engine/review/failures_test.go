@@ -272,8 +272,8 @@ func TestANewlyDeclaredPropertyIsWeighedAgainstTheObject(t *testing.T) {
 		w.do("PutRetentionPolicy", "logGroupName", "/shop", "retentionInDays", 30)
 		w.do("PutLogGroupDeletionProtection", "logGroupIdentifier", "/shop", "deletionProtectionEnabled", true)
 		w.rows(w.forecast(group(`, "RetentionInDays": 30`)), "Logs update")
-		w.rows(w.forecast(group(`, "RetentionInDays": 7`)), "Logs update [loss]")
-		w.rows(w.forecast(group(`, "DeletionProtectionEnabled": false`)), "Logs update [access]")
+		w.rows(w.forecast(group(`, "RetentionInDays": 7`)), "Logs update [loss drift]")
+		w.rows(w.forecast(group(`, "DeletionProtectionEnabled": false`)), "Logs update [access drift]")
 	})
 }
 

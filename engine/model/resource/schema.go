@@ -163,6 +163,8 @@ type Schema struct {
 	Guards Guards `json:"-"`
 	// Exposure says which params open access to the object, grant permissions, or protect its data.
 	Exposure []exposure.Rule `json:"-"`
+	// PolicyType names the type of the object's access policy, if that is a resource of its own whose key is this object's ID.
+	PolicyType string `json:"-"`
 	// PermissionDelay is how long a change of the object takes to reach everything that acts under its permissions. It is mostly zero.
 	PermissionDelay time.Duration `json:"-"`
 	// Serial is set where the service takes one change at a time.

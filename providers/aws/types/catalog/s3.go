@@ -42,6 +42,7 @@ func bucketSchema(s *resource.Schema) {
 	s.Doc = "A bucket of objects. Its name is unique across all accounts. Only an empty bucket can be deleted."
 	s.Identity = resource.Upsert
 	s.Serial = perBucket
+	s.PolicyType = "AWS::S3::BucketPolicy"
 	s.Losses = []resource.Loss{{
 		Param: "LifecycleConfiguration",
 		What:  "objects that the new lifecycle rules expire",

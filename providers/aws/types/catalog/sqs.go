@@ -43,6 +43,7 @@ func queueSchema(s *resource.Schema) {
 	s.Data = "messages"
 	s.Losses = []resource.Loss{{Param: "MessageRetentionPeriod", What: "older messages", When: resource.Shorter}}
 	s.Serial = perQueue
+	s.PolicyType = "AWS::SQS::QueuePolicy"
 	documents(s, "RedrivePolicy", "RedriveAllowPolicy")
 	defaults(s, map[string]any{
 		"DelaySeconds":                  0,

@@ -1,0 +1,121 @@
+package review
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/inspect"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// checkPlace finds a new object that cannot exist beside one which only the clean-up deletes, such as a second policy of a bucket.
+func (f *forecaster) checkPlace(r *row, changing []*row) {
+	isKnown := r.schema != nil && r.next != nil
+	takesPlace := r.makesObject() || r.editsHolders()
+	if !takesPlace || !isKnown || r.Outlook.WouldFail() {
+		return
+	}
+	for _, other := range changing {
+		leavesLater := other.Removal || (other.Action == action.Replace && other.Order == plan.CreateFirst)
+		mayLeaveLater := other != r && other.editsHolders() && !slices.Contains(r.DependsOn, other.ID)
+		isAlike := other.schema != nil && other.old != nil && f.space(other) == f.space(r)
+		isRival := isAlike && (leavesLater || mayLeaveLater)
+		if !isRival {
+			continue
+		}
+		old := withKeyOf(r.schema, other.schema, textsOf(f.paramsBefore(other)))
+		next := withKeyOf(other.schema, r.schema, textsOf(f.paramsAfter(r)))
+		if f.isGone(other.ID) {
+			other.deleteByKey(r, other.sharedAddress(old, next))
+			continue
+		}
+		switch param := contested(r.schema, old, next); {
+		case param == "", other == r && r.rereadsOneOf(slices.Concat(r.schema.Key, r.schema.Natural, []string{param})):
+			continue
+		case other == r && !value.Equal(old[param], next[param]):
+			r.fail(words.FailsOverlap.With(param))
+		case other == r:
+			r.fail(words.FailsFixedValue.With(param))
+		default:
+			r.fail(words.FailsPlaceHeld.With(other.ID))
+		}
+		return
+	}
+}
+
+// editsHolders reports whether an update puts an object on other holders, as a policy on other roles.
+func (r *row) editsHolders() bool {
+	isEditedList := func(name string) bool {
+		param := r.schema.Param(name)
+		return param != nil && param.Mode == resource.MemberParam && r.editsProperty(name)
+	}
+	return r.Action == action.Update && r.schema != nil && slices.ContainsFunc(r.schema.Key, isEditedList)
+}
+
+// withKeyOf adds to one type's params their key as another type spells it that makes the same objects (Schema.SameAs).
+func withKeyOf(other, own *resource.Schema, params value.Map) value.Map {
+	for i := range min(len(other.Key), len(own.Key)) {
+		if other.Key[i] != own.Key[i] {
+			params = params.With(other.Key[i], params[own.Key[i]])
+		}
+	}
+	return params
+}
+
+// deleteByKey marks the clean-up of an object that is gone, if a new one has its key, which may be "". That one is deleted in its place.
+func (r *row) deleteByKey(successor *row, key string) {
+	if key == "" || !r.deletesOld() {
+		return
+	}
+	r.Need(plan.GrantDataLoss)
+	r.Explain(append(r.Why.Without(words.ForecastGoneAlready, words.ForecastRenamedTo), words.ForecastDeletesNew.With(successor.ID, key))...)
+}
+
+func textsOf(params value.Map) value.Map { return inspect.AsTexts(value.OfMap(params)).Fields() }
+
+// contested returns the params in which two declarations have one key, or share something else that only one object can have. It is ""
+// if both can exist. Scalars must be texts.
+func contested(schema *resource.Schema, old, next value.Map) string {
+	return cmp.Or(sharedKey(schema, old, next), schema.Contested(old, next))
+}
+
+// sharedAddress returns the params by which a new object would get the physical ID of the row's, or "". A queue's URL ends in its name.
+func (r *row) sharedAddress(old, next value.Map) string {
+	if key := sharedKey(r.schema, old, next); key != "" || r.schema.Name == nil {
+		return key
+	}
+	param := r.schema.Name.Param
+	name := next.Text(param)
+	if name != "" && name == old.Text(param) && strings.HasSuffix(r.Physical, name) {
+		return param
+	}
+	return ""
+}
+
+// sharedKey returns the params by which two declarations mean the very same object, or "". A list in the key stands for one object on
+// each of its holders, so one holder in common is enough.
+func sharedKey(schema *resource.Schema, old, next value.Map) string {
+	shared := lists.Filter(schema.Key, func(param string) bool { return next[param].IsSet() && haveItemInCommon(old[param], next[param]) })
+	isShared := func(param string) bool { return slices.Contains(shared, param) }
+	differs := func(param string) bool {
+		if slices.Contains(schema.AnyOf, param) {
+			return !slices.ContainsFunc(schema.AnyOf, isShared)
+		}
+		return !isShared(param) && (old[param].IsSet() || next[param].IsSet())
+	}
+	isNamed := schema.Name == nil || next[schema.Name.Param].IsSet()
+	if !schema.KeyByParams() || !isNamed || slices.ContainsFunc(schema.Key, differs) {
+		return ""
+	}
+	return strings.Join(shared, " and ")
+}
+
+func haveItemInCommon(a, b value.Value) bool {
+	return slices.ContainsFunc(a.AsList(), func(item value.Value) bool { return !item.HasUnknown() && slices.ContainsFunc(b.AsList(), item.Equal) })
+}
