@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strings"
 
 	"reclaim/engine/input/project"
@@ -8,6 +9,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -20,26 +22,43 @@ func (a *App) Standing(p *plan.Plan) (plan.Allowance, error) {
 	if err != nil {
 		return plan.Allowance{}, err
 	}
-	var problems template.Problems
-	checked := func(patterns []project.Pattern, grant plan.Grant) (texts []string) {
-		for _, pattern := range patterns {
-			if err := a.Types.CheckPattern(pattern.Text, grant); err != nil {
-				pattern.At.Text = err.Error()
-				problems = append(problems, pattern.At)
-			}
-			texts = append(texts, pattern.Text)
-		}
-		return texts
-	}
 	allow := file.Allowed(p.Stack.Name)
-	standing := plan.Allowance{Revisions: allow.Revisions}
-	standing.Deletes = checked(allow.Deletes, plan.GrantDelete)
-	standing.Replaces = checked(allow.Replaces, plan.GrantReplace)
-	standing.Unguarded = checked(allow.Unguarded, plan.GrantUnguarded)
-	if len(problems) > 0 {
+	if problems := a.Types.allowProblems(allow); len(problems) > 0 {
 		return plan.Allowance{}, problems
 	}
-	return standing, nil
+	texts := func(patterns []project.Pattern) []string {
+		return lists.Map(patterns, func(pattern project.Pattern) string { return pattern.Text })
+	}
+	return plan.Allowance{Revisions: allow.Revisions, Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded)}, nil
+}
+
+// checkListedPatterns refuses the patterns of reclaim.yaml that a deploy of the stack would refuse.
+func (a *App) checkListedPatterns(stack string) error {
+	file, err := a.Project()
+	if err != nil {
+		return err
+	}
+	problems := slices.Concat(a.Types.allowProblems(file.Allowed(stack)), a.Types.patternProblems(file.Entry(stack).Never, plan.GrantDelete))
+	if len(problems) > 0 {
+		return problems
+	}
+	return nil
+}
+
+func (t Types) allowProblems(allow project.Allow) template.Problems {
+	return slices.Concat(t.patternProblems(allow.Deletes, plan.GrantDelete), t.patternProblems(allow.Replaces, plan.GrantReplace),
+		t.patternProblems(allow.Unguarded, plan.GrantUnguarded))
+}
+
+// patternProblems is CheckPattern for a list in reclaim.yaml.
+func (t Types) patternProblems(patterns []project.Pattern, grant plan.Grant) (problems template.Problems) {
+	for _, pattern := range patterns {
+		if err := t.CheckPattern(pattern.Text, grant); err != nil {
+			pattern.At.Text = err.Error()
+			problems = append(problems, pattern.At)
+		}
+	}
+	return problems
 }
 
 // CheckPattern refuses a pattern of an approval that can never fit. One that merely fits nothing today is fine.

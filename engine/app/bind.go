@@ -54,6 +54,8 @@ func (a *App) Validate(ctx context.Context, m *Member) (file string, g *template
 	g, err = a.bindOffline(t)
 	if err == nil {
 		a.checkMovedTargets(t)
+		a.warnOfIdleTypes(t.name, g)
+		err = a.checkListedPatterns(t.name)
 	}
 	problems, _ := errors.AsType[template.Problems](err)
 	for _, typ := range a.Types.outdated(err) {

@@ -84,6 +84,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	if t.cdk == nil { // The run of a CDK app has warned already.
 		a.warnOfStrayGuards(ctx, w.stack)
 	}
+	a.warnOfIdleTypes(w.stack.Name, w.graph)
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err

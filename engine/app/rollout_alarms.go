@@ -14,6 +14,7 @@ import (
 )
 
 // A stack reads its alarms before its own first write. In an app that is too late, since the stacks before it have changed by then (S80).
+// It is too late for its moves as well, which are made before its run reads the records.
 
 // foreseeAlarmStop says how a stack's alarms would stop its run before the first write, or returns nil.
 func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.AlarmStop, words.Facts) {
@@ -87,10 +88,10 @@ func (a *App) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl 
 	return ends, err
 }
 
-// readsAlarmsFirst reports whether a stack's run watches alarms, and others must not change unless it can start: those that it waits
-// for, or under all or nothing any.
+// readsAlarmsFirst reports whether a stack's run watches alarms, and something must not happen unless it can start: its moves, the changes
+// of the stacks that it waits for, or under all or nothing those of any.
 func (p *Proposal) readsAlarmsFirst(part *Part) bool {
 	isWatched := len(part.Plan.Watch.Alarms) > 0 && (part.Plan.HasChanges() || part.Plan.Watch.Owed != "")
 	goesWithOthers := p.whole && len(p.Parts) > 1
-	return isWatched && (part.followsChanges() || goesWithOthers)
+	return isWatched && (len(part.Plan.Moves) > 0 || part.followsChanges() || goesWithOthers)
 }

@@ -61,6 +61,9 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		if held := a.heldByAlarm(ctx, p, part, Control{Stop: h.Stop}); held != nil {
 			runs[part.Step].Result = held
 			h.report(runs[part.Step])
+			if len(p.steps) == 1 {
+				return nil, nil
+			}
 			return p.Rollout.rest(without(p.steps, part.Step)), nil
 		}
 	}

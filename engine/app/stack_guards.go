@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -23,13 +22,7 @@ func (a *App) listedGuards(id record.StackID) (none record.GivenGuards, _ error)
 	if err != nil || listed.CheckScope(id.Scope) != nil { // Then it describes another stack of this name.
 		return none, err
 	}
-	var problems template.Problems
-	for _, pattern := range listed.Never {
-		if err := a.Types.CheckPattern(pattern.Text, plan.GrantDelete); err != nil {
-			pattern.At.Text = err.Error()
-			problems = append(problems, pattern.At)
-		}
-	}
+	problems := a.Types.patternProblems(listed.Never, plan.GrantDelete)
 	switch {
 	case len(problems) > 0:
 		return none, problems

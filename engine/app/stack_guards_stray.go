@@ -6,8 +6,11 @@ import (
 	"strings"
 
 	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -41,6 +44,26 @@ func (a *App) warnOfStrayGuards(ctx context.Context, id record.StackID) {
 			a.notify(whyStray(entry, meant))
 		}
 	}
+}
+
+// warnOfIdleTypes warns of the types under never that no resource can have. One that the stack merely lacks today is fine.
+func (a *App) warnOfIdleTypes(stack string, g *template.Graph) {
+	listed, _ := a.listed(stack) // Resolving the target has reported the file's problems.
+	for _, guard := range listed.Guards.Guards.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete) {
+		isTypeGlob := names.IsType(guard.Value) && strings.Contains(guard.Value, "*")
+		switch {
+		case guard.Value == cfn.NestedType:
+			a.notify(words.GuardFitsNoNested.With(guard.Key, guard.Value, stack))
+		case isTypeGlob && !a.Types.anyFits(guard.Value, g):
+			a.notify(words.GuardFitsNoType.With(guard.Key, guard.Value, stack))
+		}
+	}
+}
+
+// anyFits reports whether a pattern fits some type. No list has the custom ones, and a template may have one that is newer than the list.
+func (t Types) anyFits(pattern string, g *template.Graph) bool {
+	used := lists.Map(g.Resources, func(r *template.Resource) string { return r.Type })
+	return resource.IsCustom(pattern) || slices.ContainsFunc(slices.Concat(used, t.Names()), names.Glob(pattern))
 }
 
 // meantStacks returns the stacks whose names are an entry's with a stage before it, or else the nearest one.

@@ -76,8 +76,8 @@ func hasAllParams(r *record.Record) bool {
 // that its one call could carry. For example, CreateLogGroup cannot set RetentionInDays, so that param is still to be written.
 func (s *Subject) addUnfinishedCreate(in *diff.Input) {
 	intent := s.Record.Intent
-	if nonce := in.Observed.Owner[resource.TagNonce]; nonce != "" && nonce != intent.Nonce {
-		return // Another request made the object.
+	if s.isOfAnotherRequest(in.Observed) {
+		return
 	}
 	if !intent.Confirmed() {
 		in.Recorded = intent.Params
@@ -91,6 +91,12 @@ func (s *Subject) addUnfinishedCreate(in *diff.Input) {
 	if intent.Confirmed() && intent.Maker() == s.runState().Execution {
 		in.Own = diff.OwnsAll
 	}
+}
+
+// isOfAnotherRequest reports whether an object's nonce shows that the record's create has not made it.
+func (s *Subject) isOfAnotherRequest(obs *resource.Observation) bool {
+	nonce := obs.Owner[resource.TagNonce]
+	return s.Record.Intent != nil && nonce != "" && nonce != s.Record.Intent.Nonce
 }
 
 // differingFrom lists the fields of obs that differ from params. The recorded params are compared by their echo (S20).

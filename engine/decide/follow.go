@@ -84,7 +84,8 @@ func (s *Subject) owed() *record.Follow {
 func (s *Subject) changeToFollow(obs *resource.Observation, fields []diff.Field) resource.Change {
 	c := s.Change(obs, nil)
 	c.Policy = s.policy
-	completesCreate := s.Record != nil && (s.Record.Status == record.Creating || s.Record.Status == record.Acknowledged)
+	isUnfinished := s.Record != nil && (s.Record.Status == record.Creating || s.Record.Status == record.Acknowledged)
+	completesCreate := isUnfinished && !s.isOfAnotherRequest(obs) // An object from before is in service with its old settings.
 	if owed := s.owed(); owed != nil {
 		c.Policy.New = owed.New
 		c.Policy.Replaces = owed.New && s.isSuccessor()

@@ -4,10 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -19,11 +21,12 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	it.OtherStore = s.otherStore(obs)
 	//seed:own-tags
 	ours := s.OwnTags(obs.Owner) || s.taggedByThisStack(obs)
+	missing := s.missingParents(obs)
 	switch {
 	case s.ownCopy(obs):
 		it.Act(action.Reclaim, plan.GrantChange, words.OwnCopy.With())
-	case len(s.absentDeps) > 0:
-		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(s.absentDeps, ", ")))
+	case len(missing) > 0:
+		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(missing, ", ")))
 	case ours:
 		it.Act(action.Reclaim, plan.GrantReclaim, words.YoursByTags.With())
 		if s.Gone != nil {
@@ -47,6 +50,20 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	if it.Action != action.Blocked {
 		s.planSync(it, obs)
 	}
+}
+
+// missingParents returns the absent dependencies without which an object cannot be what the template describes (S38). For an object
+// that the user has named, that is not so of a revision to which it can be switched in place, as an alias can to a new version.
+func (s *Subject) missingParents(obs *resource.Observation) []string {
+	isNamed := s.userAskedToTakeOver(s.Provider.Schema().Physical(obs.Key))
+	if !isNamed || len(s.absentDeps) == 0 || s.shared.graph == nil {
+		return s.absentDeps
+	}
+	fields := s.compare(obs).Fields
+	return lists.Filter(s.absentDeps, func(id string) bool {
+		isTiedTo := func(f diff.Field) bool { return f.Immutable && slices.Contains(plan.Awaited(f.Desired), id) }
+		return !s.shared.graph.Resource(id).Schema.Revision || slices.ContainsFunc(fields, isTiedTo)
+	})
 }
 
 func takeOver(id, physical string) words.Fact {

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -105,9 +106,16 @@ func (t *task) mayDoUnplanned(it *plan.Item) bool {
 	case action.Create:
 		return it.Finding != nil && !t.noRetry
 	case action.Update:
-		return !slices.Contains(it.Needs, plan.GrantPresumed) && it.Loss == ""
+		return !slices.Contains(it.Needs, plan.GrantPresumed) && it.Loss == "" && !t.mayCallForWork(it)
 	}
 	return false
+}
+
+// mayCallForWork reports whether an update changes an object that an UpdatePolicy can guard. Only the template tells whether one does,
+// so a recovery that gave an alias its version would move all traffic past the canary (S79).
+func (t *task) mayCallForWork(it *plan.Item) bool {
+	_, follows := t.provider.(resource.Follower)
+	return follows && len(decide.ClassifyChanges(it.Fields).Write) > 0
 }
 
 // withinPlan reports whether the run's first decision stays within the plan.

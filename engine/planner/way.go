@@ -135,7 +135,9 @@ func (w *way) contests() (out []contest) {
 		}
 		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // Then the template has it twice, which the service refuses.
 		if !keepsIt {
-			out = append(out, contest{holder: r, what: param, sameKey: by.Removal && slices.Contains(schema.Natural, param)})
+			// To its callers, an alias of the same name is the same alias. A delete and a create would update it past its policy (S79).
+			isSameObject := slices.Contains(schema.Natural, param) || w.graph.Resource(it.ID).HasUpdatePolicy()
+			out = append(out, contest{holder: r, what: param, sameKey: by.Removal && isSameObject})
 		}
 	}
 	return out

@@ -24,7 +24,10 @@ var (
 	RunAwaitsGuarded    = define("guard.awaits-guarded", "It would take the place of %1, which a guard keeps")
 	GuardsFitNoStack    = define("guard.fit-no-stack", "warning: the guards of %1 in reclaim.yaml fit no stack of this app, so they guard nothing here")
 	GuardsMeantForStack = define("guard.meant-for-stack", "warning: the guards of %1 in reclaim.yaml fit no stack, so they guard nothing. Did you mean %2?")
-	LiftQuestion        = define("guard.lift-question", "Lift these guards?")
+	GuardFitsNoType     = define("guard.fits-no-type", "warning: %1: %2 in reclaim.yaml fits no type, so it guards nothing in %3")
+	GuardFitsNoNested   = define("guard.fits-no-nested",
+		"warning: %1: %2 in reclaim.yaml guards nothing in %3, since a nested stack is no resource of its own. To guard its resources, write NAME/*")
+	LiftQuestion = define("guard.lift-question", "Lift these guards?")
 )
 
 // The watch of a stack's alarms.

@@ -148,6 +148,9 @@ func (r *Resource) AsksForRollout() bool {
 	return slices.ContainsFunc(r.updateRequests(), func(request resource.UpdateGuard) bool { return request.Rollout != resource.NoRollout })
 }
 
+// HasUpdatePolicy reports whether the resource has a key of UpdatePolicy that fits its type.
+func (r *Resource) HasUpdatePolicy() bool { return len(r.updateRequests()) > 0 }
+
 // Unmet lists what a resource of the graph asks for and cannot get.
 func (g *Graph) Unmet(r *Resource) []Unmet {
 	return slices.Concat(r.unmetOfCreation(), r.unmetOfUpdate(), g.unmetInit(r), g.unmetOfCode(r))
