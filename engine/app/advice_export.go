@@ -25,8 +25,19 @@ func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending) (advice comm
 	return advice
 }
 
+// cancelAndDeploy returns the commands after which an unfinished export can begin anew.
+func (a *App) cancelAndDeploy(ctx context.Context, e *Export) []string {
+	id := e.Member.ID
+	lines := []string{a.Line(e.request.Leave.Args(a.ShortName(ctx, id), true)...)}
+	status, err := a.Status(ctx, id)
+	if err != nil || status.PlanArgs == nil {
+		return lines
+	}
+	return append(lines, a.Line(slices.Concat([]string{command.Deploy}, status.PlanArgs[1:])...))
+}
+
 // AdviseOnExports returns the command that carries out some reviews, with the flags that their obstacles ask for.
-// It is empty if a flag is not enough.
+// It is left out if a flag is not enough, except after the commands that let an export begin anew.
 func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.Advice) {
 	inv := s.asked
 	inv.Parameters = nil
@@ -44,11 +55,12 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 			add(leave.GapFlag, e.neededGap)
 		}
 		add(leave.RecreateFlag, e.Member.request.Recreates...)
+		advice.Add(e.restart...)
 		for _, o := range e.Obstacles {
 			switch {
-			case o.Flag == nil:
+			case o.Flag == nil && e.restart == nil:
 				return advice
-			case o.ID != "":
+			case o.Flag != nil && o.ID != "":
 				add(o.Flag[0], o.Flag[1])
 			}
 		}

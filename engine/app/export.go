@@ -27,6 +27,8 @@ type Export struct {
 	request   deploy.ExportRequest
 	source    *stored // nil without a route
 	neededGap string  // of its run; see deploy.Outcome
+	// restart has the commands that cancel and deploy, if it has begun and only a deploy gets past an obstacle.
+	restart []string
 }
 
 // Refusal says why the export cannot run, or is nil.

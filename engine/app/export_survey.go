@@ -33,8 +33,9 @@ type exportSurvey struct {
 
 	records *state.Stack
 	// hasStack is set if CloudFormation has resources of an export that has begun. Policies may then be missing, so no plan is made.
-	hasStack bool
-	lacking  []string // the secret parameters that were not given
+	hasStack    bool
+	lacking     map[string]words.Fact // the secret parameters without their deployed values, and why
+	needsDeploy bool                  // only a deploy gets past some obstacle
 }
 
 func (v *exportSurvey) make(ctx context.Context) (err error) {
@@ -61,20 +62,28 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	}
 	v.Route = leave.Survey(w.graph, v.records.Records(), types, consent)
 	v.request.Route = v.Route
+	v.CheckParameters(v.request.Parameters)
+	v.needsDeploy = slices.ContainsFunc(v.Obstacles, func(o leave.Obstacle) bool { return o.Flag == nil }) // So far, all are in the source.
 
 	switch {
+	case record.HalfImported(v.runs) && v.lettingGo(ctx, w.stack):
+		v.Block("", words.ImportLettingGo.With(v.finishImportCommand(ctx, w.stack)))
 	case record.HalfImported(v.runs):
 		v.Block("", words.LeaveOnTrial.With(v.destroyEach(ctx, v.withTrialImporters(ctx, w.stack))))
 	case namesake != nil && !v.Resumes:
 		v.Block("", words.LeaveNamesake.With(w.stack.Name))
 	}
-	for _, name := range v.lacking {
-		v.Block("", words.LeaveNoSecret.With(name), "--parameters", command.Secret(name))
+	for _, name := range lists.SortedKeys(v.lacking) {
+		v.Block("", v.lacking[name], "--parameters", command.Secret(name))
 	}
 	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
+	if v.Resumes && v.needsDeploy {
+		v.Block("", words.LeaveCancelFirst.With())
+		v.restart = v.cancelAndDeploy(ctx, v.Export)
+	}
 	if shown := w.graph.ImpliedSecrets; len(shown) > 0 {
 		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(ShortList(shown)).String())
 	}
@@ -122,14 +131,22 @@ func (v *exportSurvey) takeSecrets() error {
 	}
 	v.giveSecrets(v.workspace, s, secrets{typed: given})
 	v.request.Leave.Secrets = s.withheld.Keys()
+	v.lacking = map[string]words.Fact{}
 	for _, p := range s.template.Parameters() {
 		if _, known := s.params.Values[p.Name]; known || !s.withholds(p.Name) {
 			continue
 		}
-		if !v.dryRun {
-			return ParameterError{words.LeaveAskSecret.With(p.Name, command.Secret(p.Name)), p, v.parameterKey(&s.target, p.Name)}
+		obstacle := words.LeaveNoSecret.With(p.Name)
+		question := words.LeaveAskSecret.With(p.Name, command.Secret(p.Name))
+		isWrong := given[p.Name] != "" || v.Getenv(params.Variable(p.Name)) != ""
+		if isWrong {
+			obstacle = words.LeaveWrongSecret.With(p.Name)
+			question = obstacle
 		}
-		v.lacking = append(v.lacking, p.Name)
+		if !v.dryRun {
+			return ParameterError{question, p, v.parameterKey(&s.target, p.Name)}
+		}
+		v.lacking[p.Name] = obstacle
 	}
 	return nil
 }
@@ -172,6 +189,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		if !isFinished && !named[r.ID] {
 			named[r.ID] = true
 			v.Block(r.ID, words.LeaveUnfinished.With())
+			v.needsDeploy = true
 		}
 	}
 	if v.hasStack {
@@ -192,7 +210,11 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
 			v.Block(it.ID, words.LeaveDiffers.With())
+			v.needsDeploy = true
 		}
+	}
+	if paths := p.LeftAlone(); len(paths) > 0 {
+		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
 	return nil
 }

@@ -22,6 +22,12 @@ func (a *App) trialImporters(ctx context.Context, id record.StackID) []string {
 	return names
 }
 
+// lettingGo is record.LettingGo.
+func (a *App) lettingGo(ctx context.Context, id record.StackID) bool {
+	begun, _ := read(ctx, a, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil })
+	return begun
+}
+
 func (a *App) finishImportCommand(ctx context.Context, id record.StackID) string {
 	return decide.ImportCommand(a.flags(), id, a.trialImporters(ctx, id)...)
 }
@@ -29,8 +35,7 @@ func (a *App) finishImportCommand(ctx context.Context, id record.StackID) string
 // warnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
 func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
 	if a.halfImported(ctx, id) {
-		lettingGo, _ := read(ctx, a, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil })
-		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id), lettingGo))
+		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id), a.lettingGo(ctx, id)))
 	}
 }
 

@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
@@ -11,6 +12,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
@@ -121,4 +123,38 @@ func (t *task) tagImported(ctx context.Context) ending {
 		return end
 	}
 	return ends(event.Done, note)
+}
+
+// noteAfterTrial keeps what a trial has deployed to an object, since CloudFormation's template no longer tells that.
+// It is nil if the trial has deployed nothing to it.
+func (t *task) noteAfterTrial(ctx context.Context, rec *record.Record) *record.Tombstone {
+	if rec.Custom != nil || !t.writtenSinceImport(ctx, rec) {
+		return nil
+	}
+	note := t.tombstone(rec, record.WhyHandedOver, "")
+	note.Params = state.SentParams(rec)
+	// A hash shows later whether the code is still the trial's. For code in S3, only a read has one.
+	schema := t.provider.Schema()
+	for name := range schema.Derived {
+		if note.Params[name].IsSet() {
+			continue
+		}
+		look := t.read(ctx, rec.Key)
+		if look.Obs != nil && look.Obs.Params[name].IsSet() {
+			shown := schema.Conceal(look.Obs.Params, note.Params)
+			note.Params = note.Params.With(name, t.env.Sealer.Seal(shown[name]))
+		}
+	}
+	return note
+}
+
+// writtenSinceImport reports whether a later run than the import may have changed a record's object.
+func (t *task) writtenSinceImport(ctx context.Context, rec *record.Record) bool {
+	var runs []record.Execution
+	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
+		runs, err = v.Executions(t.stack)
+		return err
+	})
+	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == rec.CreatedBy })
+	return err != nil || i < 0 || rec.TouchedAt.After(runs[i].Ended)
 }

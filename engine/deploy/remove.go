@@ -102,10 +102,12 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
+	note := t.stayingTombstone(s, record.WhyRetained, it.Detail)
 	if t.atStart.CloudFormationHas(s.Record) {
+		note = t.noteAfterTrial(ctx, s.Record)
 		t.untagAfterTrial(ctx, s.Record)
 	}
-	return t.dropRecord(ctx, s.Record, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Kept, t.restoreChange(s)...)
+	return t.dropRecord(ctx, s.Record, note, it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
 // sentDelete is a delete that the service has answered.

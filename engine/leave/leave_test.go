@@ -1,6 +1,7 @@
 package leave
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -27,6 +28,15 @@ func policy(id string, size int) string {
 
 func parameter(id, text string) string {
 	return "\n  " + id + ": {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + text + "}}"
+}
+
+// entries is a map with n keys.
+func entries(n int, each string) string {
+	var members []string
+	for i := range n {
+		members = append(members, fmt.Sprintf("Key%d: %s", i, each))
+	}
+	return "{" + strings.Join(members, ", ") + "}"
 }
 
 func survey(t *testing.T, resources string, consent Consent) *Route {
@@ -67,6 +77,13 @@ func TestObstacles(t *testing.T) {
 		{"another use of it", parameter("Id", "!Ref AWS::StackId"), Consent{}, ""},
 		{"no room for the second copy", role + policy("A", 3000) + policy("B", 3000), Consent{}, "B leave.gap --allow-gap B"},
 		{"a gap that makes room", role + policy("A", 3000) + policy("B", 3000), Consent{Gaps: []string{"A"}}, ""},
+		{"an export's name", logs + "\nOutputs: {A: {Value: a, Export: {Name: a_b}}, B: {Value: b, Export: {Name: 'a:b-1'}}}", Consent{}, "leave.export-name"},
+		{"as many outputs as fit", logs + "\nOutputs: " + entries(200, "{Value: a}"), Consent{}, ""},
+		{"too many outputs", logs + "\nOutputs: " + entries(201, "{Value: a}"), Consent{}, "leave.over-limit"},
+		{"too many parameters", logs + "\nParameters: " + entries(201, "{Type: String, Default: a}"), Consent{}, "leave.over-limit"},
+		{"too many mappings", logs + "\nMappings: " + entries(201, "{a: {b: c}}"), Consent{}, "leave.over-limit"},
+		{"a large mapping", logs + "\nMappings:\n  Large: " + entries(201, "{b: c}"), Consent{}, "leave.over-limit"},
+		{"a long description", logs + "\nDescription: " + strings.Repeat("a", 1025), Consent{}, "leave.over-limit"},
 		{"a transform", logs + "\nTransform: AWS::LanguageExtensions", Consent{}, "leave.transforms"},
 		{"a secret as text", "\n  Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: hunter22}}", Consent{}, "leave.secret-text"},
 		{"an API with a body", "\n  Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Body: {info: {title: a}, paths: {/a: {get: {}}}}}}",

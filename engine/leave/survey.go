@@ -13,12 +13,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// CloudFormation's limits for one stack.
-const (
-	maxResources = 500
-	maxBytes     = 1 << 20
-)
-
 // Survey finds each resource's way, and all obstacles that the template shows. records make the sizes of policies exact, and may be nil.
 func Survey(g *template.Graph, records []record.Record, types Types, consent Consent) *Route {
 	r := &Route{Resources: []Resource{}, Obstacles: []Obstacle{}, Unconfirmed: []string{},
@@ -95,12 +89,8 @@ func (r *Route) checkWhole() {
 	if r.portable.Secrets {
 		r.Block("", words.LeaveSecretText.With())
 	}
-	if n := len(r.portable.Declared); n > maxResources {
-		r.Block("", words.LeaveTooMany.With(n, maxResources))
-	}
-	if n := len(r.portable.JSON); n > maxBytes {
-		r.Block("", words.LeaveTooLong.With(n, maxBytes))
-	}
+	r.checkNames()
+	r.checkSizes()
 	if len(r.Taking(cfn.Imported, cfn.NoWay)) == 0 { // A resource without a way says more.
 		r.Block("", words.LeaveNothing.With())
 	}

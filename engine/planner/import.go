@@ -39,8 +39,11 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	if err := cmp.Or(im.checkCanRecord(ctx, env, stack), im.match()); err != nil {
 		return err
 	}
-	var err error
-	im.Records, err = (&importer{Import: im, env: env, stack: stack, known: plan.NewKnown()}).records(ctx)
+	notes, err := handoverNotes(ctx, env.Store, stack)
+	if err != nil {
+		return err
+	}
+	im.Records, err = (&importer{Import: im, env: env, stack: stack, known: plan.NewKnown(), handedOver: notes}).records(ctx)
 	if err != nil {
 		return err
 	}
@@ -143,7 +146,7 @@ func (im *Import) addNotes() {
 	for _, it := range p.Items {
 		for _, f := range it.Fields {
 			unread := f.Verdict == diff.Unverified || f.Verdict == diff.Blocked
-			if f.By == diff.ByConfig && f.Desired.IsSet() && unread {
+			if f.By == diff.ByConfig && f.Desired.IsSet() && unread && f.ManagedBy == "" {
 				unchecked = append(unchecked, it.ID+"."+f.Path.Top())
 			}
 		}
@@ -153,6 +156,9 @@ func (im *Import) addNotes() {
 	}
 	if len(unchecked) > 0 {
 		p.Note(words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")))
+	}
+	if paths := p.LeftAlone(); len(paths) > 0 {
+		p.Note(words.ImportLeftAlone.With(strings.Join(paths, ", ")))
 	}
 	for _, notice := range im.Graph.UnmetNotices() {
 		p.Note(notice.Fact)

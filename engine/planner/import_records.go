@@ -24,6 +24,8 @@ type importer struct {
 	env   decide.Env
 	stack record.StackID
 	known *plan.Known
+
+	handedOver []record.Tombstone // see handoverNotes
 }
 
 // records finds every resource after those that it refers to. It returns their records by ID, and the first error.
@@ -75,6 +77,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	rec.Params = im.env.Sealer.SealMap(params)
 	rec.Output = im.env.Sealer.SealMap(output)
 	rec.Echo = diff.FirstEcho(diff.Input{Schema: r.Schema, Desired: params, Recorded: rec.Params, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
+	im.recallTrial(&rec, r.Schema, params, obs)
 	return rec, im.checkOwner(ctx, &rec, obs)
 }
 

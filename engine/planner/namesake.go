@@ -44,9 +44,12 @@ func (m *maker) checkMovesIntoNamesakes(ctx context.Context, p *plan.Plan) error
 		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
 		found, err := m.opts.InCloudFormation(asking, to.Name)
 		cancel()
-		if err != nil {
+		switch {
+		case err != nil && target.LeftToCloudFormation:
+			return words.LeftUnchecked.With(to.Name, err).AsRefusal()
+		case err != nil:
 			p.Note(words.NamesakeUnchecked.With(to.Name))
-		} else if found {
+		case found:
 			return words.MoveIntoNamesake.With(move.From, to.Name, decide.ImportCommand(m.env.Flags, to)).AsRefusal()
 		}
 	}
@@ -69,9 +72,13 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 		return nil, err
 	}
 	defer time.AfterFunc(namesakeGrace, cancel).Stop()
-	if err := <-done; err != nil {
+	err = <-done
+	switch {
+	case err != nil && m.state.LeftToCloudFormation: // What the store knows holds until CloudFormation says otherwise.
+		return nil, words.LeftUnchecked.With(m.stack.Name, err).AsRefusal()
+	case err != nil:
 		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name).String())
-	} else if found {
+	case found:
 		return nil, words.ImportFirst.With(m.stack.Name, m.firstImportCommand()).AsRefusal()
 	}
 	return m.assemble(ctx, items)

@@ -30,16 +30,19 @@ var (
 		"If you want that, add --ignore-cloudformation. To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
+	LeftUnchecked = define("import.left-unchecked", "%1 was left to CloudFormation, which cannot be asked whether it still has the stack: %2. "+
+		"Try again with access to cloudformation:DescribeStacks. If that stack is gone, or you want a second copy, add --ignore-cloudformation")
 	ImportSavedAside = define("import.saved-aside", "%1 is not the template that CloudFormation has now, so that is saved in the folder %2")
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished",
 		"CloudFormation still manages this stack too. To finish the import: %1. To leave the stack to CloudFormation, which deletes nothing: %2")
-	ImportLettingGo   = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted its stack already. To finish it: %1")
+	ImportLettingGo   = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted this stack or an importer already. To finish it: %1")
 	ImportStackTags   = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
 	ImportLacksTags   = define("import.lacks-tags", "CloudFormation has not put all of the stack's tags on %1. The next deploy adds them.")
 	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so it is left out")
 	ImportMeansFolder = define("import.means-folder", "%1. For the app in that folder, write ./%2")
+	ImportLeftAlone   = define("import.left-alone", "These values may differ from the template, and a deploy leaves them alone: %1.")
 	ImportUnchecked   = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 )
 

@@ -19,8 +19,13 @@ var (
 		"The template uses AWS::LanguageExtensions or AWS::Include, which an import cannot expand. Write the result out")
 	LeaveSecretText = define("leave.secret-text",
 		"The template has a secret as text, and the store keeps only its hash. Use a dynamic reference, or a NoEcho parameter without a default")
-	LeaveNothing = define("leave.nothing", "The stack has no resource that CloudFormation could import")
-	LeaveTooMany = define("leave.too-many", "The template has %1 resources, and a stack of CloudFormation takes %2. Split the stack")
+	LeaveNothing   = define("leave.nothing", "The stack has no resource that CloudFormation could import")
+	LeaveTooMany   = define("leave.too-many", "The template has %1 resources, and a stack of CloudFormation takes %2. Split the stack")
+	LeaveOverLimit = define("leave.over-limit", "CloudFormation takes at most %1 %2, and there are %3. Reduce them, and deploy")
+	LeaveStackName = define("leave.stack-name", "CloudFormation takes only letters, digits and hyphens in a stack's name, and a letter first. "+
+		"List the stack as %1 in reclaim.yaml, in place of its present name, and deploy that with %2")
+	LeaveExportName = define("leave.export-name", "CloudFormation takes only letters, digits, colons and hyphens in an export's name, and at most %2. "+
+		"Rename the export of the output %1, also in its importers, and deploy")
 	LeaveTooLong = define("leave.too-long", "The template has %1 bytes, and CloudFormation takes %2. Split the stack")
 )
 
@@ -51,6 +56,8 @@ var (
 	LeaveNoBootstrap = define("leave.no-bootstrap", "CloudFormation takes a CDK template only in an account and region with a CDK bootstrap. Run cdk bootstrap")
 	LeaveNoSecret    = define("leave.no-secret", "The store has only a hash of the parameter %1. Give the value of the last deploy")
 	LeaveAskSecret   = define("leave.ask-secret", "the store has only a hash of the parameter %1. Give the value of the last deploy with --parameters %2")
+	LeaveWrongSecret = define("leave.wrong-secret", "The value given for the parameter %1 is not that of the last deploy. Give that one, or deploy this one first")
+	LeaveCancelFirst = define("leave.cancel-first", "It cannot be deployed while this export is unfinished. Cancel the export, deploy, and export again")
 	LeaveParameter   = define("leave.parameter", "an export keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
 	LeaveBlocked     = define("leave.blocked", "A plan cannot show that it is as deployed: %1")
 	LeaveProducer    = define("leave.producer", "The stack uses a value of %1, and CloudFormation cannot see the store. Export that stack first")
@@ -65,9 +72,11 @@ var (
 var (
 	LeaveStackIDUsed  = define("leave.stack-id-used", "AWS::StackId changes. These keep the old one until their next update: %1")
 	LeaveShownSecrets = define("leave.shown-secrets", "CloudFormation will show the values of these secret parameters, since they lack NoEcho: %1")
-	LeaveProtection   = define("leave.protection", "CloudFormation's stack gets termination protection.")
-	LeaveGuardsEnd    = define("leave.guards-end", "These guards end: %1. CloudFormation has a stack policy and rollback triggers in their place.")
-	LeaveUsersStay    = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
+	LeaveLeftAlone    = define("leave.left-alone",
+		"These values may differ from the template, since a deploy leaves them alone. An update by CloudFormation can set them back: %1")
+	LeaveProtection = define("leave.protection", "CloudFormation's stack gets termination protection.")
+	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. CloudFormation has a stack policy and rollback triggers in their place.")
+	LeaveUsersStay  = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
 )
 
 // An export under way.

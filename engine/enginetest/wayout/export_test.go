@@ -222,7 +222,7 @@ Resources:
 
 		inv := exportOf("web")
 		inv.Parameters = []string{"Token=wrong"}
-		w.wantObstacles(inv, "Code leave.type", "leave.no-secret", "Logs leave.differs", "leave.producer")
+		w.wantObstacles(inv, "Code leave.type", "leave.wrong-secret", "Logs leave.differs", "leave.producer")
 		inv.Parameters = []string{"Token=hunter22"}
 		w.wantObstacles(inv, "Code leave.type", "Logs leave.differs", "leave.producer")
 		if changing := lists.Filter(w.Cloud.LogAfter(calls), func(r awssim.Request) bool { return r.Changing }); len(changing) > 0 {

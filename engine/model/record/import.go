@@ -55,9 +55,15 @@ func TrialOutputs(runs []Execution) []Output {
 // CallDeleteStack is the journal's name for the call that deletes CloudFormation's stack.
 const CallDeleteStack = "DeleteStack"
 
-// LettingGo reports whether an unfinished import may have deleted CloudFormation's stack.
+// LettingGo reports whether an unfinished import may have deleted CloudFormation's stack, or that of an importer, whose trial would have
+// to end first. Only finishing the import is then sure to work.
 // It serves only advice, so it passes over what cannot be read.
 func LettingGo(v View, id StackID) bool {
+	names := append(TrialImporters(v, id), id.Name)
+	return slices.ContainsFunc(names, func(name string) bool { return deleteStackBegun(v, StackID{Name: name, Scope: id.Scope}) })
+}
+
+func deleteStackBegun(v View, id StackID) bool {
 	runs, _ := v.Executions(id)
 	var attempts []string
 	for _, e := range runs {

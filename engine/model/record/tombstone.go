@@ -31,6 +31,7 @@ type Tombstone struct {
 	Construct string `json:"construct,omitempty"`
 
 	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
+	// After a trial, Params tell the next import what the object has where no read shows it.
 	Params    value.Map `json:"params,omitempty"` // sealed
 	DependsOn []Ref     `json:"dependsOn,omitempty"`
 
@@ -58,7 +59,7 @@ const (
 	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
 	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
 	WhyMoving       = "moving between stacks"    // it has a Transit
-	WhyHandedOver   = "handed to CloudFormation" // by an export (S82)
+	WhyHandedOver   = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated it
 	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 

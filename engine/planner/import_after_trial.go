@@ -1,0 +1,64 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// handoverNotes returns the notes of the objects that a stack has left to CloudFormation, newest first.
+func handoverNotes(ctx context.Context, st record.Store, stack record.StackID) (notes []record.Tombstone, _ error) {
+	err := st.Read(ctx, func(v record.View) error {
+		all, err := v.Tombstones(stack)
+		notes = lists.Filter(all, func(t record.Tombstone) bool { return t.Why == record.WhyHandedOver })
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the notes of %s: %w", stack, err)
+	}
+	slices.SortFunc(notes, func(a, b record.Tombstone) int { return cmp.Compare(b.Seq, a.Seq) })
+	return notes, nil
+}
+
+// recallTrial records what an ended trial has deployed in place of the template's values, where no read can tell the two apart.
+// For example, a function keeps the trial's code, of which CloudFormation knows nothing. The plan then shows an update.
+func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, desired value.Map, obs *resource.Observation) {
+	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool {
+		return t.Type == rec.Type && t.Key.Equal(rec.Key) && !t.Identity.Differs(rec.Identity)
+	})
+	if i < 0 || len(im.handedOver[i].Params) == 0 { // An export leaves none, since CloudFormation takes the deployed template.
+		return
+	}
+	deployed := im.handedOver[i].Params
+	compared := diff.Compare(diff.Input{Schema: schema, Desired: desired, Recorded: deployed, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
+	for _, f := range compared.Fields {
+		name := f.Path.Top()
+		isUnseenUpdate := f.Verdict == diff.Changed && !f.Immutable
+		switch {
+		case !isUnseenUpdate, overwrittenSince(schema, name, deployed, obs):
+		case deployed[name].IsSet():
+			rec.Params = rec.Params.With(name, deployed[name])
+		default:
+			rec.Params = rec.Params.Without(name)
+		}
+	}
+}
+
+// overwrittenSince reports whether a hash proves that a param no longer has its deployed value, as after an update by CloudFormation.
+func overwrittenSince(schema *resource.Schema, param string, deployed value.Map, obs *resource.Observation) bool {
+	for hash, sources := range schema.Derived {
+		then, wasKnown := deployed[hash].Str()
+		now, isKnown := obs.Params[hash].Str()
+		if slices.Contains(sources, param) && wasKnown && isKnown && then != now {
+			return true
+		}
+	}
+	return false
+}
