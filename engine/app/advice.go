@@ -72,6 +72,9 @@ func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) comm
 	if r.Err() != nil {
 		return command.Advice{Next: a.preparations(ctx, p)}
 	}
+	if r.lacksApproval.Load() && !p.begun { // A saved plan still holds, and a new one would not be the reviewed one.
+		file = r.selection.File
+	}
 	run := p.inv
 	if r.selection.File == "" {
 		p.inv.Out = file

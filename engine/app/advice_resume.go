@@ -111,3 +111,23 @@ func (a *App) retryArgs(v record.View, last *record.Execution) []string {
 	inv.Reset = nil
 	return inv.As(command.Plan).Args()
 }
+
+// retryArgsOfApp are the retryArgs of another stack, if a deploy of both has stopped there since this one's last run, which may be nil.
+func (a *App) retryArgsOfApp(v record.View, own *record.Execution) []string {
+	if own == nil || own.Verb != record.VerbDeploy {
+		return nil
+	}
+	for _, name := range own.Basis.AppStacks {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: own.Stack.Scope}) // "state check" reports what cannot be read
+		if len(runs) == 0 {
+			continue
+		}
+		last := &runs[len(runs)-1]
+		isOfSeveral := last.Request != nil && len(last.Request.Targets) > 0
+		isSince := last.Owner == own.Owner || last.Began.After(own.Began)
+		if args := a.retryArgs(v, last); args != nil && isOfSeveral && isSince {
+			return args
+		}
+	}
+	return nil
+}

@@ -29,6 +29,8 @@ type Rollout struct {
 
 	// awaitsMending is set once an alarm that is missing or cannot be read has stopped a stack. No command gets past that.
 	awaitsMending atomic.Bool
+	// lacksApproval is set once a stack was left out because none of its changes is approved.
+	lacksApproval atomic.Bool
 }
 
 // Plan plans the selected stacks as their verb says, and saves the plans. Saved plans are only checked.

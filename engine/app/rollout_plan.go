@@ -96,30 +96,48 @@ func (o *ordering) makesWay(s *Step, wave []*Step) bool {
 	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
 	othersMayHelp := len(plansOf(planned)) > 0 || (progress && len(o.todo) > 1)
 	awaitsValue := lacksValue(s.Err) && othersMayHelp
-	cameTooEarly := progress && s.readsFromAny(slices.Concat(planned, o.todo))
+	sources := s.sourcesAmong(slices.Concat(planned, o.todo))
 	if awaitsValue {
-		o.dropPastTies(s)
+		dropPastTies(s, o.todo)
 	}
+	if progress {
+		dropPastTies(s, sources)
+	}
+	cameTooEarly := slices.ContainsFunc(sources, func(source *Step) bool {
+		if progress {
+			return !slices.Contains(source.predecessors(), s)
+		}
+		return source.Change != nil && !o.leadsTo(source, s)
+	})
 	if awaitsValue || cameTooEarly {
 		o.postpone(s)
 	}
 	return awaitsValue || cameTooEarly
 }
 
-// dropPastTies lets the stacks of a reclaim.yaml go before one that they imported from so far, since the reference may have turned round.
+// dropPastTies lets some stacks of a reclaim.yaml go before one that they imported from so far, since the reference may have turned round.
 // Their plans show whether they still need it.
-func (o *ordering) dropPastTies(s *Step) {
-	for _, other := range lists.Filter(o.todo, func(other *Step) bool { return other.request.cdk == nil }) {
+func dropPastTies(s *Step, others []*Step) {
+	for _, other := range lists.Filter(others, func(other *Step) bool { return other.request.cdk == nil }) {
 		other.After = without(other.After, s)
 	}
 }
 
-// readsFromAny reports whether the step's plan has a value from a stack that could go before it, without knowing that stack's plan.
-func (s *Step) readsFromAny(steps []*Step) bool {
-	return s.Change != nil && slices.ContainsFunc(steps, func(other *Step) bool {
-		canGoFirst := other != s && !slices.Contains(other.predecessors(), s)
-		return canGoFirst && importsFrom(s.Change.Plan.Basis.Answers, other.Name)
+// sourcesAmong returns the other steps from whose stacks the step's plan has a value.
+func (s *Step) sourcesAmong(steps []*Step) []*Step {
+	return lists.Filter(steps, func(other *Step) bool {
+		return other != s && s.Change != nil && importsFrom(s.Change.Plan.Basis.Answers, other.Name)
 	})
+}
+
+// leadsTo reports whether one step waits for another, however indirectly, by a tie or by what its last plan imports.
+func (o *ordering) leadsTo(from, to *Step) bool {
+	reached := []*Step{from}
+	for i := 0; i < len(reached); i++ {
+		awaited := slices.Concat(reached[i].After, reached[i].sourcesAmong(o.todo))
+		reached = append(reached, lists.Filter(awaited, func(s *Step) bool { return !slices.Contains(reached, s) })...)
+	}
+	return slices.Contains(reached, to)
 }
 
 // postpone moves a step to the end, together with those that depend on it.

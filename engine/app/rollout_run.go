@@ -88,6 +88,9 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		if h.Ended != nil {
 			h.Ended(runs[step])
 		}
+		if r := runs[step]; r.Part != nil && !r.Outdated && r.LeftOut() {
+			p.Rollout.lacksApproval.Store(true)
+		}
 		return runs[step].state()
 	}
 	stacks.run(begin, end)

@@ -108,11 +108,25 @@ func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 			return words.ImporterStays.With(i.Lookup.Name, importer.Path, words.ImporterKeepsIt.With()).AsRefusal()
 		case !i.NeedsFollower() && !i.Breaks():
 			continue
+		case importer == nil && r.heirOf(i.By) != nil:
+			return words.ImporterStays.With(i.Lookup.Name, i.By.Name, words.ImporterMoves.With(r.heirOf(i.By).Path)).AsRefusal()
 		case importer == nil, i.Breaks() && !goesBefore:
 			return i.Refusal(exporter.Change.Plan)
 		}
 		if why, stays := importer.whyNotFollow(i, runs); stays {
 			return words.ImporterStays.With(i.Lookup.Name, importer.Path, why).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// heirOf returns a step that takes resources from a stack which has left the app, or nil.
+func (r *Rollout) heirOf(stack record.StackID) *Step {
+	for _, s := range r.Planned() {
+		p := s.Change.Plan
+		takesFromIt := slices.ContainsFunc(p.Moves, func(m record.Move) bool { return m.From.Stack == stack.Name })
+		if takesFromIt && !slices.Contains(p.Basis.AppStacks, stack.Name) {
+			return s
 		}
 	}
 	return nil

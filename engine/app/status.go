@@ -80,7 +80,14 @@ func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 
 // Status returns the status of one stack. It reads only the store.
 func (a *App) Status(ctx context.Context, id record.StackID) (Status, error) {
-	s, err := read(ctx, a, func(v record.View) (Status, error) { return a.status(v, id, assembly.Cache{}) })
+	s, err := read(ctx, a, func(v record.View) (Status, error) {
+		s, err := a.status(v, id, assembly.Cache{})
+		if err == nil && s.retryArgs == nil { // A list of all stacks shows the failed one itself.
+			s.retryArgs = a.retryArgsOfApp(v, s.Last)
+			s.Advice = a.adviseOnStatus(shortName(v, id), &s)
+		}
+		return s, err
+	})
 	if err == nil {
 		err = a.addProgress(&s)
 	}

@@ -10,6 +10,7 @@ var (
 	ImporterKeepsIt    = define("export.importer-keeps-it", "its template still imports it")
 	ImporterUnplanned  = define("export.importer-unplanned", "it has no plan yet")
 	ImporterUnselected = define("export.importer-unselected", "only a deploy of all of it takes the new value, so leave out --only")
+	ImporterMoves      = define("export.importer-moves", "its resources move to %1. Release that move first, with the export as it was")
 	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. "+deployEarlier)
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
 	ImportUnticked     = define("export.source-unticked", "%1 needs values from %2. Tick that too, or untick all of %1")
