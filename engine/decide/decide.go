@@ -32,6 +32,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteMayFollow(&it)
 	s.noteKept(&it)
 	s.noteSharing(&it)
+	s.noteRetainedUser(&it)
 	s.noteReconnect(&it)
 	s.noteListsHashedWhole(&it)
 	s.noteRefusedCreate(&it)

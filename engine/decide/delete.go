@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
@@ -128,6 +130,25 @@ func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *res
 		}
 	}
 	return names
+}
+
+// noteRetainedUser warns of a delete that a retained object will keep from succeeding. It blocks nothing, since that may be gone by now.
+func (s *Subject) noteRetainedUser(it *plan.Item) {
+	if it.Action != action.Delete || len(it.Calls) == 0 || !s.recordedSchema().FreedLate {
+		return
+	}
+	records := s.shared.records
+	user := records.RetainedUser(s.Record)
+	for _, ref := range records.Users(s.Record.Ref()) {
+		r := records.Generation(ref)
+		isToBeRetained := r != nil && !s.shared.inTemplate(r.ID) && state.Keeps(r.DeletionPolicy) && !records.OverridesPolicy(r)
+		if isToBeRetained && state.ParamsName(r.Params, s.Record) {
+			user = r.ID
+		}
+	}
+	if user != "" {
+		it.Also(words.HeldByRetained.With(user))
+	}
 }
 
 // DeleteOf builds the request to delete the record's object as it was read. The request says how to recognize the object, so that the

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -211,10 +212,27 @@ func (s *Subject) undoesShare(obs *resource.Observation) bool {
 	return madeBySameRun || len(s.Sharers()) > 0 || s.returnsToList(obs.Params)
 }
 
+// takesInMember reports whether the template begins to list something that the object has, and no record (S26).
+func (s *Subject) takesInMember() bool {
+	if s.Record == nil || s.Look.Obs == nil {
+		return false
+	}
+	return slices.ContainsFunc(s.recordedSchema().SharesWith, func(typ string) bool {
+		schema := s.schemaOf(typ)
+		return slices.ContainsFunc(s.Look.Obs.Params[schema.MemberOf.Param].Items(), func(live value.Value) bool {
+			isNewlyListed := s.listHas(s.Desired, schema, live.Fields()) && !s.listHas(state.SentParams(s.Record), schema, live.Fields())
+			return isNewlyListed && !schema.Sharing.Yields(live.Fields()) && len(s.Keepers(s.asMember(schema, live))) == 0
+		})
+	})
+}
+
 // noteSharing says with whom a create shares its object, or for whom a delete leaves it. A run decides that again, since the others may
 // change first, so the item keeps its calls and approvals.
 func (s *Subject) noteSharing(it *plan.Item) {
 	it.Leaves = s.leaves(it)
+	if it.Action == action.Update && s.takesInMember() {
+		it.Also(words.TakesIn.With())
+	}
 	if len(it.Calls) == 0 || !it.CanRun() {
 		return
 	}

@@ -126,7 +126,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			return failed(words.RunUnanswered.With(err))
 		}
 		rec.InFlight = nil
-		if end := retries.await(ctx, err); end.ended() {
+		if end := retries.await(ctx, t.withRetainedUser(rec, err)); end.ended() {
 			return cmp.Or(t.recordRejection(ctx, rec, c, err.Error()), end)
 		}
 	}

@@ -66,6 +66,17 @@ func (r *retrier) shouldRetry(err error) bool {
 	return r.mayBeTooEarly(e)
 }
 
+// withRetainedUser turns a refusal for which the run would wait long into a final one, if the object's user is never going to leave.
+func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
+	if !resource.Is(refusal, resource.InUse) || !t.provider.Schema().FreedLate {
+		return refusal
+	}
+	if user := t.records.RetainedUser(rec); user != "" {
+		return words.HeldByRetained.With(user)
+	}
+	return refusal
+}
+
 // mayBeTooEarly reports whether the service may have refused the call because it does not see a new dependency yet (S14).
 // Services say so with the code of any bad value or denial, so no code is asked for. An error without one is Reclaim's own.
 func (r *retrier) mayBeTooEarly(e *resource.Error) bool {

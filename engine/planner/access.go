@@ -34,6 +34,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	case live != nil: // It is taken over, or its create was never answered.
 		r.Old = withLive(r.New, it.Fields, live)
 	}
+	r.Old = s.WithTakenAway(r.Old, it)
 	it.Access = exposure.Compare(rules, r)
 	if live != nil && recorded {
 		it.Access = append(it.Access, reopened(rules, r, it, withLive(r.New, it.Fields, live))...)

@@ -189,23 +189,29 @@ func renumbersOnly(it *plan.Item, s *decide.Subject) bool {
 // guardRepairs asks for an approval by name before a value goes back that the undone runs did not write.
 func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subject) {
 	for _, f := range s.ChangedSince(it) {
-		if !m.plannedEarlier(ctx, it.ID, f) {
+		// A record remembers only its last unfinished write, but several runs may have failed at it.
+		isExplained := func(p *plan.Plan, earlier *plan.Item) bool { return explains(p, earlier, f) }
+		if !m.plannedEarlier(ctx, it.ID, isExplained) {
 			it.Need(plan.GrantOverwrite)
 			it.Also(words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed)))
 		}
 	}
+	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
+	if len(it.Leaves) > 0 && m.plannedEarlier(ctx, it.ID, tookIn) {
+		it.Need(plan.GrantOverwrite)
+		it.Also(words.BackRevokesTakenIn.With())
+	}
 }
 
-// plannedEarlier reports whether the plan of an undone run explains a field's value. A record remembers only its last unfinished write,
-// but several runs may have failed at it. What an earlier rollback was to write back without asking counts too.
-func (m *maker) plannedEarlier(ctx context.Context, id string, now diff.Field) (found bool) {
+// plannedEarlier reports whether the plan of an undone run has a matching item for a resource.
+func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.Plan, *plan.Item) bool) (found bool) {
 	m.fail(m.env.Store.Read(ctx, func(v record.View) error {
 		for _, run := range m.back.Undone {
 			p, _ := plan.Load(v, run.Plan) // A plan that is pruned or unreadable explains nothing.
 			if p == nil {
 				continue
 			}
-			found = found || p.Any(func(it *plan.Item) bool { return it.ID == id && explains(p, it, now) })
+			found = found || p.Any(func(it *plan.Item) bool { return it.ID == id && match(p, it) })
 		}
 		return nil
 	}))

@@ -17,9 +17,12 @@ var (
 	GoesWithLast    = define("network.goes-with-last", "It is shared with %1, and goes once all of them have given it up.")
 	OldGoesWithLast = define("network.old-goes-with-last", "%1 is shared with %2, and goes once all of them have given it up.")
 	StaysForHeirs   = define("network.stays-for-heirs", "What moves from its list to %1 is not revoked, and stays in force.")
-	RunLeaves       = define("network.leaves", "about to leave what another stack has too")
-	RunShares       = define("network.shares", "shares it with %1")
-	RunLeftToThem   = define("network.left-to-them", "it stays for %1")
+	TakesIn         = defineRow("network.takes-in", "takes in somebody's rule",
+		"Somebody has added a rule that it now lists. That rule becomes yours, and is revoked when it leaves the list.")
+	BackRevokesTakenIn = define("network.back-revokes-taken-in", "This revokes a rule that somebody had added before the list took it in.")
+	RunLeaves          = define("network.leaves", "about to leave what another stack has too")
+	RunShares          = define("network.shares", "shares it with %1")
+	RunLeftToThem      = define("network.left-to-them", "it stays for %1")
 )
 
 // How a create ends that AWS has certainly refused with "exists".
@@ -35,5 +38,7 @@ var (
 	RemoveOrChange  = define("network.remove-or-change", "Remove it first, or change the template so that it asks for another.")
 	CutsTraffic     = defineRow("network.cuts-traffic", "interrupts traffic",
 		"It is disconnected first, so no traffic passes until it and what depends on it are updated. If that fails, only a deploy connects it again.")
+	HeldByRetained = defineRow("network.held-by-retained", "retained %1 uses it",
+		"%1 is retained, and AWS refuses this delete while that uses it. Retain this one too, or delete %1 first.")
 	LeftApart = defineRow("network.left-apart", "update not finished", "An update took it apart and did not finish. It is created again.")
 )

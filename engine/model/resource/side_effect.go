@@ -39,6 +39,8 @@ type SideEffect struct {
 	Stays string
 	// Routine is set if the effect is what the type is for, so that a plan lists it only with the calls.
 	Routine bool
+	// AsDeclared are the params by which the resource itself would declare what the effect takes away. They may be nil.
+	AsDeclared value.Map
 
 	// The engine withholds an effect by the next two: see Create.Spare.
 

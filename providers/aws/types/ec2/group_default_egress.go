@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
@@ -125,12 +126,14 @@ func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effec
 	group := w.Observed.Key["Id"]
 	lookAlikes, others, _ := outboundRules(ctx, p.Client, group) // The call reads them again, and reports a failure.
 	isStandalone := func(rule value.Map) bool { return egress.find(lookAlikes, rule) != nil }
-	if len(slices.DeleteFunc(defaults, isStandalone)) == 0 {
+	defaults = slices.DeleteFunc(defaults, isStandalone)
+	if len(defaults) == 0 {
 		return effects
 	}
 	update := revoking(value.Of(group), others)
 	update.With = resource.WithUpdate
 	update.Param = egress.param()
+	update.AsDeclared = value.Map{egress.param(): value.ListOf(lists.Map(defaults, value.OfMap)...)}
 	return append(effects, update)
 }
 
@@ -155,6 +158,9 @@ func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resou
 	}
 	effect := revoking(group, defaults)
 	effect.On = host
+	if len(defaults) > 0 {
+		effect.AsDeclared = defaults[0].With("GroupId", group)
+	}
 	return []resource.SideEffect{effect}
 }
 
