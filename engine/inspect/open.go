@@ -3,6 +3,7 @@ package inspect
 import (
 	"cmp"
 	"context"
+	"slices"
 	"errors"
 	"fmt"
 	"sync"
@@ -84,11 +85,24 @@ func (in *Inspection) Occupant(ctx context.Context, typ string, params value.Map
 	var read resource.ReadResult
 	if key, keyed := schema.KeyOf(params, ""); keyed {
 		read = from.Read(ctx, key)
-	} else if place := schema.Place(params); place[schema.Name.Param] != "" && !params[schema.Name.Param].HasUnknown() {
-		read = from.Find(ctx, resource.Query{Key: place, Like: params})
+	} else {
+		read = in.namesakes(ctx, from, params)
 	}
 	if read.Err != nil || len(read.Found) == 0 {
 		return "", read.Err
 	}
 	return schema.Physical(read.Found[0].Key), nil
+}
+
+// namesakes searches as a deploy does before a create, and returns the objects beside which a new one cannot exist.
+func (in *Inspection) namesakes(ctx context.Context, from resource.Reader, params value.Map) resource.ReadResult {
+	schema := from.Provider.Schema()
+	hasNewParent := slices.ContainsFunc(schema.Parent, func(name string) bool { return params[name].HasUnknown() })
+	if hasNewParent || schema.Contested(params, params) == "" {
+		return resource.ReadResult{}
+	}
+	// With a stack in the query, the search leaves other people's secrets unread.
+	read := from.Find(ctx, resource.Query{Stack: "none", Resource: "none", Key: schema.Place(params), Like: params, Memo: &resource.Memo{}})
+	read.Found = lists.Filter(read.Found, func(c resource.Candidate) bool { return c.ByKey || schema.Contested(c.Params, params) != "" })
+	return read
 }

@@ -130,15 +130,16 @@ func (f *forecaster) whyGoneFails(r *row) words.Fact {
 // checkName reads whether the name of a new object is free. CloudFormation creates before it deletes, so a removal frees none.
 func (f *forecaster) checkName(ctx context.Context, r *row) {
 	takesName := r.Action == action.Create || (r.Action == action.Replace && !r.keepsName())
-	if !takesName || r.fixedName() == "" {
+	if !takesName || r.uniqueName() == "" {
 		return
 	}
-	occupant, err := f.deployed.Occupant(ctx, r.Type, r.next.Sketch(f.factsAfter))
+	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.factsAfter)))
 	switch {
 	case err != nil:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastNameUnread.With(err))
 	case occupant == "", f.isFreed(r, occupant):
 	case r.Order == plan.DeleteFirst && f.goesBy(r.ID, occupant):
+	case r.schema.Name == nil && f.goesBy(r.ID, occupant): // checkPlace says what must change.
 	default:
 		r.fail(f.whyNameIsTaken(r, occupant))
 	}
@@ -155,16 +156,16 @@ func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Fact {
 		switch {
 		case !declaresIt && !f.goesBy(id, occupant):
 		case other == r && !r.editsProperty(r.schema.Name.Param):
-			return words.FailsFixedName.With(r.fixedName())
+			return words.FailsFixedName.With(r.uniqueName())
 		case other == r:
-			return words.FailsOwnName.With(r.fixedName())
+			return words.FailsOwnName.With(r.uniqueName())
 		case other.Removal:
-			return words.FailsNameHeld.With(r.fixedName(), id)
+			return words.FailsNameHeld.With(r.uniqueName(), id)
 		default:
-			return words.FailsNameInUse.With(r.fixedName(), id)
+			return words.FailsNameInUse.With(r.uniqueName(), id)
 		}
 	}
-	return words.FailsNameTaken.With(r.fixedName())
+	return words.FailsNameTaken.With(r.uniqueName())
 }
 
 // goesBy reports whether the object of one of the stack's resources has a physical ID, as Reclaim writes it.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"reclaim/engine/words"
 )
 
 func TestPoliciesThatShareAHolderAreOneObject(t *testing.T) {
@@ -74,5 +76,34 @@ func TestADenialThatIsGoneHasOpenedAccess(t *testing.T) {
 		if opened := w.forecast(template).Item("Policy", 0).Outlook.Opened; len(opened) != 1 {
 			w.Errorf("it opens %+v", opened)
 		}
+	})
+}
+
+func TestANameIsTakenWhateverIdentifiesItsObject(t *testing.T) {
+	for typ, properties := range map[string]string{
+		"AWS::IAM::ManagedPolicy":                  `"ManagedPolicyName": %q, ` + sending,
+		"AWS::ElasticLoadBalancingV2::TargetGroup": `"Name": %q, "TargetType": "lambda"`,
+	} {
+		t.Run(typ, func(t *testing.T) {
+			named := func(name string) string { return declare("It", typ, fmt.Sprintf(properties, name)) }
+			inWorld(t, func(w *world) {
+				w.must(w.cloud.BuildStack("other", nil, resources(named("taken"))))
+				w.build(resources(jobs("")))
+				w.says(w.forecast(resources(jobs(""), named("taken"))), "It", words.FailsNameTaken)
+				w.rows(w.forecast(resources(jobs(""), named("free"))), "It create")
+			})
+		})
+	}
+}
+
+func TestADNSRecordCannotBeDeclaredAnew(t *testing.T) {
+	template := func(id, name string) string {
+		return resources(declare("Zone", "AWS::Route53::HostedZone", `"Name": "shop.test"`), declare(id, "AWS::Route53::RecordSet",
+			fmt.Sprintf(`"HostedZoneId": {"Ref": "Zone"}, "Name": %q, "Type": "A", "TTL": "60", "ResourceRecords": ["10.0.0.1"]`, name)))
+	}
+	inWorld(t, func(w *world) {
+		w.build(template("Old", "a.shop.test."))
+		w.rows(w.forecast(template("New", "a.shop.test")), "New create [failure]", "Old delete [delete]")
+		w.rows(w.forecast(template("New", "b.shop.test")), "New create", "Old delete [delete]")
 	})
 }

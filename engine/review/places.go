@@ -82,7 +82,35 @@ func textsOf(params value.Map) value.Map { return inspect.AsTexts(value.OfMap(pa
 // contested returns the params in which two declarations have one key, or share something else that only one object can have. It is ""
 // if both can exist. Scalars must be texts.
 func contested(schema *resource.Schema, old, next value.Map) string {
+	old = withOwnKey(schema, old)
+	next = withOwnKey(schema, next)
 	return cmp.Or(sharedKey(schema, old, next), schema.Contested(old, next))
+}
+
+// withOwnKey adds the parts of the key that no template writes, as those of a DNS record.
+func withOwnKey(schema *resource.Schema, params value.Map) value.Map {
+	if schema.DeriveKey == nil {
+		return params
+	}
+	return schema.DeriveKey(params)
+}
+
+// uniqueName is the name that a new object is to have for itself, or "". A stage's counts too, which CloudFormation cannot make up.
+func (r *row) uniqueName() string {
+	if r.schema == nil || r.schema.Name != nil {
+		return r.fixedName()
+	}
+	if r.schema.Identity == resource.Upsert || r.schema.Sharing != nil { // Such a create succeeds on what is there.
+		return ""
+	}
+	exclusive := lists.Map(r.schema.Exclusive, func(e resource.Exclusive) string { return e.Param })
+	for _, param := range slices.Backward(slices.Concat(r.schema.Key, r.schema.Natural, exclusive)) {
+		noun, isName := strings.CutSuffix(param, "Name")
+		if isName && strings.HasSuffix(r.Type, noun) { // Otherwise it names a parent.
+			return r.Desired.Text(param)
+		}
+	}
+	return ""
 }
 
 // sharedAddress returns the params by which a new object would get the physical ID of the row's, or "". A queue's URL ends in its name.

@@ -49,6 +49,9 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case typ == "AWS::Lambda::Permission":
 		r.createPermission(id, name, p)
 		return name, map[string]any{"Id": name}
+	case typ == recordType:
+		r.changeRecord("CREATE", p)
+		return models.Text(p, "Name"), nil
 	case policyHolders[typ].typ != "":
 		r.setHeldPolicy(typ, p, string(mustJSON(p["PolicyDocument"])))
 		return name, nil
@@ -67,6 +70,28 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 // do runs an operation for the stack. The run keeps its first error.
 func (r *stackRun) do(service, op string, params map[string]any, tags map[string]string) {
 	r.err = cmp.Or(r.err, r.s.act(Action{Service: service, Op: op, Params: params, Tags: tags}, r.c))
+}
+
+// changeRecord creates or deletes a DNS record in the zone that its properties name.
+func (r *stackRun) changeRecord(action string, p map[string]any) {
+	zone := find(r.s.resources(r.c, zoneType), func(zone *Resource) bool {
+		return zone.ID == p["HostedZoneId"] || zone.Model["Name"] == dnsName(models.Text(p, "HostedZoneName"))
+	})
+	if zone == nil {
+		r.fail("no hosted zone has the record %s", p["Name"])
+		return
+	}
+	record := map[string]any(omit(p, "HostedZoneId", "HostedZoneName", "Comment"))
+	var values []any
+	for _, text := range texts(p["ResourceRecords"]) {
+		values = append(values, map[string]any{"Value": text})
+	}
+	if values != nil {
+		record["ResourceRecords"] = map[string]any{"ResourceRecord": values}
+	}
+	if _, f := r.s.applyBatch(r.c, zone, map[string]any{"Action": action, "ResourceRecordSet": record}); f != nil {
+		r.fail("%s", f.Message)
+	}
 }
 
 // createOwn creates a resource through its service's own operations, with the tags that CloudFormation adds.
@@ -255,6 +280,8 @@ func (r *stackRun) delete(id string, made map[string]any) {
 		r.askHandler("Delete", id, made)
 	case policyHolders[typ].typ != "":
 		r.setHeldPolicy(typ, asObject(made["Properties"]), "")
+	case typ == recordType:
+		r.changeRecord("DELETE", asObject(made["Properties"]))
 	case object.remove.Op != "":
 		r.do(object.remove.Service, object.remove.Op, object.remove.Params, nil)
 	case typ == "AWS::Events::Rule" && generic == nil:

@@ -147,13 +147,17 @@ func badBatch(format string, args ...any) *failure {
 	return reject("InvalidChangeBatch", "["+format+"]", args...)
 }
 
-// changeRecords carries out a batch atomically.
 func (s *Server) changeRecords(c *call, zone *Resource) (any, *failure) {
 	batch, _ := c.params["ChangeBatch"].(map[string]any)
 	changes := several(batch["Changes"], "Change")
 	if len(changes) == 0 {
 		return nil, reject("InvalidInput", "1 validation error detected: Value null at 'changeBatch.changes' failed to satisfy constraint")
 	}
+	return s.applyBatch(c, zone, changes...)
+}
+
+// applyBatch carries out changes atomically.
+func (s *Server) applyBatch(c *call, zone *Resource, changes ...any) (any, *failure) {
 	records := map[string]*Resource{}
 	for _, r := range s.resources(c, recordType) {
 		if r.Model["HostedZoneId"] == any(zone.ID) {

@@ -74,6 +74,7 @@ func schemaOf(name string) *resource.Schema {
 		"Zone":    {"HostedZoneId", "HostedZoneName"},
 		"Records": {"Name", "Type", "SetIdentifier"},
 	}
+	s.DeriveKey = (&provider{schema: &s}).withKey
 	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it"}
 	s.Doc = "A DNS record of a hosted zone."
 	s.Ref = "Name"
@@ -143,24 +144,29 @@ func (p *provider) Schema() *resource.Schema { return p.schema }
 
 // Expand implements resource.Expander. It derives the key, and normalizes names as a read does.
 func (p *provider) Expand(_ context.Context, params value.Map) (value.Map, error) {
+	params = p.withKey(params)
+	if !wire.Set(params["Zone"]) {
+		return nil, session.NotSent(resource.Rejected, "read "+p.schema.Type, "a record needs HostedZoneId or HostedZoneName")
+	}
+	return params, nil
+}
+
+func (p *provider) withKey(params value.Map) value.Map {
 	params = normalized(value.OfMap(params)).Fields()
 	zone := params["HostedZoneId"]
 	if !wire.Set(zone) {
 		zone = params["HostedZoneName"]
 	}
-	if !wire.Set(zone) {
-		return nil, session.NotSent(resource.Rejected, "read "+p.schema.Type, "a record needs HostedZoneId or HostedZoneName")
-	}
 	params = params.With("Zone", zone)
 	var ids []string
 	for _, r := range p.records(params) {
 		if waits := value.OfMap(wire.Pick(r, []string{"Name", "Type", "SetIdentifier"})).Waits(); len(waits) > 0 {
-			return params.With("Records", value.Wait(waits...)), nil
+			return params.With("Records", value.Wait(waits...))
 		}
 		ids = append(ids, idOf(r))
 	}
 	slices.Sort(ids)
-	return params.With("Records", value.Of(strings.Join(ids, " "))), nil
+	return params.With("Records", value.Of(strings.Join(ids, " ")))
 }
 
 // records returns the records of either type, without the params that only say where and why they are written.
