@@ -184,7 +184,10 @@ func (s *Subject) hideRemarks() {
 	}
 	joined := s.Record.Origin == record.ByShare
 	otherDecides := slices.ContainsFunc(s.Sharers(), func(r record.Record) bool { return joined || r.Type != s.Record.Type })
-	if !joined && !otherDecides {
+	setsOne := slices.ContainsFunc(sharing.Remarks, func(name string) bool {
+		return s.Record.Params[name].IsSet() || s.Record.Pending[name].IsSet()
+	})
+	if !joined && !otherDecides && setsOne { // Without any of its own, it may show those of a list that has left.
 		return
 	}
 	shown := s.Record.Params
@@ -202,14 +205,21 @@ func (s *Subject) hideRemarks() {
 	s.Look.Obs = &obs
 }
 
-// undoesShare reports whether a rollback may drop a record that only shares its object: others keep it, or the same run has made it.
+// undoesShare reports whether a rollback may drop a record that only shares its object: others keep it, the same run has made it,
+// or the earlier template does not have it.
 func (s *Subject) undoesShare(obs *resource.Observation) bool {
 	r := s.Record
 	if r.Origin != record.ByShare {
 		return false
 	}
 	madeBySameRun := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
-	return madeBySameRun || len(s.Sharers()) > 0 || s.returnsToList(obs.Params)
+	if madeBySameRun || len(s.Sharers()) > 0 {
+		return true
+	}
+	// A list leaves no tag on what it makes. In a run it has gone back by now, and if it still lacks a member that it should have,
+	// dropping this record would close a port that was open before.
+	hasTemplate := s.shared.graph != nil
+	return hasTemplate && (s.run == nil || !s.returnsToList(obs.Params))
 }
 
 // takesInMember reports whether the template begins to list something that the object has, and no record (S26).

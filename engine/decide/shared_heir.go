@@ -67,12 +67,8 @@ func (s *Subject) HeirsHaveAll() bool {
 	return !slices.ContainsFunc(s.heldForHeirs, func(m plan.Member) bool { return len(s.Keepers(m)) == 0 })
 }
 
-// returnsToList reports whether the template that is being planned lists an heir's member again. A run goes by the records instead,
-// since it updates the list before it removes anything.
+// returnsToList reports whether the template lists an heir's member again.
 func (s *Subject) returnsToList(member value.Map) bool {
-	if s.run != nil {
-		return false
-	}
 	sh := s.shared
 	schema := s.recordedSchema()
 	owners := sh.records.Find(func(r *record.Record) bool {

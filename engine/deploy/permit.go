@@ -135,10 +135,26 @@ func (t *task) withinPlan(it *plan.Item) bool {
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		return true
 	case it.Action == action.Replace && p.MayBeReplaced(), t.sparesReplacement(it):
-		return plan.SameFacts(p, it, t.env.Sealer)
+		return t.sameFacts(it)
 	default:
-		return it.Action == p.Action && plan.SameFacts(p, it, t.env.Sealer)
+		return it.Action == p.Action && t.sameFacts(it)
 	}
+}
+
+// sameFacts passes over the remarks of a shared object, which an earlier task of this very run may have joined or left (S81).
+func (t *task) sameFacts(it *plan.Item) bool {
+	if plan.SameFacts(t.planned, it, t.env.Sealer) {
+		return true
+	}
+	sharing := t.provider.Schema().Sharing
+	if sharing == nil || t.planned.Finding != nil || it.Finding != nil {
+		return false
+	}
+	withoutRemarks := func(it plan.Item) *plan.Item {
+		it.Fields = slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool { return slices.Contains(sharing.Remarks, f.Path.Top()) })
+		return &it
+	}
+	return len(plan.Moved(withoutRemarks(*t.planned), withoutRemarks(*it))) == 0
 }
 
 // movesRefusedCreate reports whether a create that the plan would try again has turned out to have another key, as a queue's policy

@@ -129,21 +129,23 @@ func (m *maker) flagsMakingRoom(mv record.Move) string {
 // holdBothEnds keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
 // look moved any more, and the next plan would offer to delete the old one.
 //
-// Likeness holds only what would lose data. A former address or an entry under moved: holds anything, since somebody has said
+// Likeness holds only what would lose data or an address. A former address or an entry under moved: holds anything, since somebody has said
 // that the two are one. Within a stack, the create waits until the removal is approved (S61). Two stacks have no run in common,
 // so there the user must say.
 func (m *maker) holdBothEnds(own ends, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
 	losesData := slices.ContainsFunc(match.Old, m.deletesData) || slices.ContainsFunc(match.Old, m.strandsData)
-	if !declared && !losesData {
-		return
-	}
 	ours := own.among(slices.Concat(match.Old, match.New)...)
 	withinStack := len(ours) == len(match.Old)+len(match.New)
+	losesAddress := withinStack && slices.ContainsFunc(match.Old, m.deletesAddress)
+	if !declared && !losesData && !losesAddress {
+		return
+	}
 	if withinStack {
 		joinGroup(ours)
 	}
-	if withinStack && match.Certain() && m.deletesData(match.Old[0]) { // A group alone could be split by --only.
+	isFinal := losesAddress || m.deletesData(match.Old[0])
+	if withinStack && match.Certain() && isFinal { // A group alone could be split by --only.
 		waitFor(own[match.Old[0]], lists.Filter(own.among(match.New...), func(it *plan.Item) bool { return it.Action == action.Create }))
 	}
 	for _, it := range ours {
@@ -200,6 +202,12 @@ func (m *maker) schemaOf(typ string) *resource.Schema {
 func (m *maker) deletesData(at record.Address) bool {
 	r := m.recordAt(at)
 	return r != nil && m.schemaOf(r.Type).DataBearing && !state.Keeps(r.DeletionPolicy)
+}
+
+// deletesAddress reports whether removing a resource would give up something that no new one gets, such as an IP address.
+func (m *maker) deletesAddress(at record.Address) bool {
+	r := m.recordAt(at)
+	return r != nil && m.schemaOf(r.Type).Address != "" && !state.Keeps(r.DeletionPolicy)
 }
 
 // recordAt returns a record of this stack or another, or nil.
