@@ -304,7 +304,6 @@ func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advi
 	needsNewOne := func(it *plan.Item) bool {
 		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
-	isElsewhere := func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice }
 	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) || p.Any(isElsewhere) {
 		return command.Advice{}
 	}

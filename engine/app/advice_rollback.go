@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
@@ -50,13 +51,18 @@ func movesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
 
-// leadsNowhere reports whether a rollback would be refused, empty or wholly blocked. After another error, the command itself says what it lacks.
+// leadsNowhere reports whether a rollback would be refused or empty, or could never finish. After another error, the command itself says what it lacks.
 func (a *App) leadsNowhere(ctx context.Context, c *Change, back command.Invocation) bool {
 	p, _, err := a.rollbackAfter(c, back.UndoUpdates)(ctx, back.Targets[0])
 	if err != nil {
 		return words.IsRefusal(err)
 	}
-	return len(p.Items) == 0 || a.getsNowhere(back, p)
+	return len(p.Items) == 0 || a.getsNowhere(back, p) || p.Any(isElsewhere)
+}
+
+// isElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.
+func isElsewhere(it *plan.Item) bool {
+	return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice
 }
 
 // followedExporter returns the first stack of the deploy whose changed exports this one has yet to follow, or nil.

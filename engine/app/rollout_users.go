@@ -281,11 +281,12 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 
 // addDestroyAfterUsers plans the first stack that still has an old value, by its last deploy, since a destroy has no templates.
 func (a *App) addDestroyAfterUsers(ctx context.Context, advice *command.Advice, destroy command.Invocation, stack record.StackID) {
-	behind, _ := read(ctx, a, func(v record.View) ([]record.StackID, error) { // the next command reports an unreadable store
-		return planner.ImportersBehind(v, stack)
+	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+		return state.UsesOf(v, stack)
 	})
-	for _, user := range behind {
-		status, err := a.Status(ctx, user)
+	isBehind := func(u state.Use) bool { return u.MovedOut || u.IsOutdatedImportFrom(stack) }
+	for _, u := range lists.Filter(uses, isBehind) {
+		status, err := a.Status(ctx, u.By)
 		if err == nil && status.PlanArgs != nil {
 			advice.Add(a.Line(status.PlanArgs...), a.Command(destroy))
 			return
@@ -305,8 +306,12 @@ func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, 
 	for _, u := range uses {
 		isInDeploy := c.rollout != nil && c.rollout.stepOf(u) != nil
 		path := a.pathInApp(c, u.By.Name)
-		if u.Standing == state.Ended && !isInDeploy && path != "" {
-			behind = append(behind, path)
+		if !u.HoldsObject() || isInDeploy || path == "" {
+			continue
+		}
+		behind = append(behind, path)
+		if former := a.pathInApp(c, u.Of.Name); u.MovedOut && u.Standing != state.Ended && former != "" {
+			behind = append(behind, former)
 		}
 	}
 	if len(behind) == 0 {

@@ -220,12 +220,21 @@ func (a *App) addRest(v record.View, s *Status, r *record.Execution) {
 	stoppedShort := r.Ended.IsZero() || r.Exit != deploy.ExitDone
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
 	leftWork := stoppedShort && len(s.Counts) > 0
-	if deletesAll && leftWork && !neverBegan {
+	if deletesAll && leftWork && !neverBegan && !stoppedAtMove(v, r) {
 		s.Unfinished = r
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {
 		s.ResumeArgs, s.resumeLoses = a.resumption(v, r, shortName(v, s.ID))
 	}
+}
+
+// stoppedAtMove reports whether a run is a rollback that only a move between stacks could finish.
+func stoppedAtMove(v record.View, r *record.Execution) bool {
+	if r.Of == "" || r.Exit != deploy.ExitBlocked {
+		return false
+	}
+	p, _ := plan.Load(v, r.Plan) // the store keeps only the newest plans
+	return p != nil && p.Any(isElsewhere)
 }
 
 // Revision changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll it however large the stacks are.

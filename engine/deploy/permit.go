@@ -203,6 +203,11 @@ func (t *task) shownParams(it *plan.Item) map[string]bool {
 	for _, param := range t.owedParams() {
 		shown[param] = true
 	}
+	if sharing := t.provider.Schema().Sharing; sharing != nil { // Whoever decided them at the time of the plan may have left in this run.
+		for _, param := range sharing.Remarks {
+			shown[param] = true
+		}
+	}
 	planned := map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
 		planned[f.Path] = f.Observed

@@ -68,8 +68,7 @@ func lastJointRelease(v record.View, exporter, importer record.StackID) (map[rec
 func ImportersBehind(v record.View, exporter record.StackID) (behind []record.StackID, _ error) {
 	uses, err := state.UsesOf(v, exporter)
 	for _, u := range uses {
-		isOutdated := u.Of == exporter && !u.IsWeak() && u.Standing == state.Ended
-		if isOutdated && !slices.Contains(behind, u.By) {
+		if u.IsOutdatedImportFrom(exporter) && !slices.Contains(behind, u.By) {
 			behind = append(behind, u.By)
 		}
 	}

@@ -194,7 +194,7 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	removesOrphans := len(m.state.Removes) > 0 // Then no output changes, so whatever one names is in use.
 	uses = lists.Filter(uses, func(u state.Use) bool {
 		movesOn := slices.Contains(m.opts.Others, u.By.Name) || m.env.Earlier.Releases(u.By, u.Lookup)
-		return (u.Standing == state.Ended || removesOrphans) && !movesOn
+		return (u.HoldsObject() || removesOrphans) && !movesOn
 	})
 	if len(uses) == 0 {
 		return err

@@ -25,6 +25,8 @@ type Use struct {
 	Standing Standing
 	// OutlastsTrial says that Of is on trial, and that CloudFormation's stack puts out the same value.
 	OutlastsTrial bool
+	// MovedOut says that the value is made of an object which has moved from Of to the stack that UsesOf was asked about.
+	MovedOut bool
 
 	origins []origin // several if Of has only passed the value on
 }
@@ -51,6 +53,14 @@ type origin struct {
 
 // IsWeak reports whether the value is had without an import, which leaves it free to change.
 func (u *Use) IsWeak() bool { return u.Lookup.Kind != resource.LookupExport }
+
+// IsOutdatedImportFrom reports whether the use is an import of a value that a stack no longer exports.
+func (u *Use) IsOutdatedImportFrom(exporter record.StackID) bool {
+	return u.Of == exporter && !u.IsWeak() && u.Standing == Ended
+}
+
+// HoldsObject reports whether only a deploy of the user frees the value's object, whatever that object's own stack puts out.
+func (u *Use) HoldsObject() bool { return u.Standing == Ended || u.MovedOut }
 
 func (u *Use) isPartedByMove() bool { return u.Lookup == resource.Lookup{} }
 
@@ -247,20 +257,28 @@ func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 			continue
 		}
 		uses := l.usesBy(id, l.runsOf(id))
-		all = append(all, uses...)
 		if exchanged && id.Scope == stack.Scope {
-			all = append(all, l.partedByMove(stack, id, uses)...)
+			l.markMovedOut(stack, uses)
+			uses = append(uses, l.partedByMove(stack, id, uses)...)
 		}
+		all = append(all, uses...)
 	}
 	return all, cmp.Or(err, l.err)
+}
+
+func (l *ledger) markMovedOut(stack record.StackID, uses Uses) {
+	for _, u := range lists.Where(uses, func(u *Use) bool { return u.Of != stack && !u.IsWeak() }) {
+		u.MovedOut = slices.ContainsFunc(l.recordsOf(stack), func(r record.Record) bool { return cameFrom(&r, u.Of) && u.Names(&r) })
+	}
+}
+
+func cameFrom(r *record.Record, former record.StackID) bool {
+	return slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return d.From.Stack == former.Name })
 }
 
 // partedByMove returns the uses of a stack's objects by records that a move has put into another stack than theirs. Until their next
 // deploy, those name the objects without an import.
 func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
-	cameFrom := func(r *record.Record, former record.StackID) bool {
-		return slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return d.From.Stack == former.Name })
-	}
 	theirs := l.recordsOf(other)
 	departed := lists.Filter(theirs, func(r record.Record) bool { return cameFrom(&r, stack) })
 	for _, r := range l.recordsOf(stack) {

@@ -224,7 +224,7 @@ func (r *runReport) adviseOnApp(ctx context.Context, rollout *app.Rollout) {
 		r.advice = append(r.advice, r.app.AdviseOnRollout(ctx, rollout, ""))
 	}
 	if len(r.advice) > 0 {
-		r.sel.result.Advice = r.advice[len(r.advice)-1]
+		r.sel.result.Advice = r.advice[len(r.advice)-1].WithRollbacksOf(r.advice)
 	}
 }
 

@@ -14,14 +14,14 @@ func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 	noun := describe.Noun(it.Type)
 	var choices []choice
 	for _, m := range it.LooksMoved {
-		c := choice{number: len(choices) + 1, name: "it is a rename", effect: "keeps the " + noun + "; only its record moves",
+		c := choice{number: len(choices) + 1, name: "it is a rename", effect: "keeps the " + noun + ", unless an edit replaces it",
 			do: func() { s.replanMoving(m.From.String() + "=" + m.To.String()) }}
 		if m.BetweenStacks() {
 			c.name = "it has moved"
 		}
 		if m.Guessed {
 			c.name = "keep it"
-			c.effect = "the " + noun + " becomes " + m.Typed.To.In(s.stack.Name) + ", with its data"
+			c.effect = "the " + noun + " becomes " + m.Typed.To.In(s.stack.Name) + ", unless an edit replaces it"
 		}
 		if !m.Certain {
 			c.name = "keep it"

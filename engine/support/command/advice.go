@@ -1,6 +1,9 @@
 package command
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Advice is what to do next. Text, JSON, events and screens all show the same one.
 type Advice struct {
@@ -12,11 +15,33 @@ type Advice struct {
 // RollsBack returns the run whose rollback is among the commands, or "". A screen offers that as a key.
 func (a *Advice) RollsBack() string {
 	for _, line := range a.Next {
-		if args := strings.Fields(line); len(args) > 2 && args[1] == Rollback {
-			return args[2]
+		if run := runRolledBackBy(line); run != "" {
+			return run
 		}
 	}
 	return ""
+}
+
+func runRolledBackBy(line string) string {
+	if args := strings.Fields(line); len(args) > 2 && args[1] == Rollback {
+		return args[2]
+	}
+	return ""
+}
+
+// WithRollbacksOf returns a copy that also rolls back the runs which the others do, since each failed stack has its own way back.
+func (a *Advice) WithRollbacksOf(others []Advice) (all Advice) {
+	all.Join(*a)
+	for _, other := range others {
+		for _, line := range other.Next {
+			run := runRolledBackBy(line)
+			isListed := slices.ContainsFunc(all.Next, func(listed string) bool { return runRolledBackBy(listed) == run })
+			if run != "" && !isListed {
+				all.AddLosing(line, other.Loses[line])
+			}
+		}
+	}
+	return all
 }
 
 // Add appends commands that lose no data.
