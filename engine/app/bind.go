@@ -54,6 +54,7 @@ func (a *App) Validate(ctx context.Context, m *Member) (file string, g *template
 	g, err = a.bindOffline(t)
 	if err == nil {
 		a.checkMovedTargets(t)
+		a.warnOfStrayGuardsOffline(ctx, t)
 		a.warnOfIdleTypes(t.name, g)
 		err = a.checkListedPatterns(t.name)
 	}

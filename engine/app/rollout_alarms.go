@@ -69,7 +69,7 @@ func (a *App) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl 
 	}
 	request := deploy.StopRequest{Stack: part.Plan.Stack, Why: why[0], Parallel: a.Parallel}
 	for _, r := range working {
-		if part.Plan.Item(r.ID, 0) == nil {
+		if part.Plan.Item(plannedID(part.Change.Plan, r.Address()), 0) == nil {
 			ends = append(ends, plan.Qualified(part.Step.Path, r.ID)+": "+words.RolloutLeftOut.With(decide.NameOfJob(r.Follow.Job)).String())
 			continue
 		}
@@ -86,6 +86,16 @@ func (a *App) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl 
 		}
 	}
 	return ends, err
+}
+
+// plannedID returns the ID of a record's item. A plan goes by the IDs after its renames, which a held deploy has not made.
+func plannedID(p *plan.Plan, at record.Address) string {
+	for _, m := range p.Moves {
+		if m.From == at && !m.BetweenStacks() {
+			return m.To.ID
+		}
+	}
+	return at.ID
 }
 
 // readsAlarmsFirst reports whether a stack's run watches alarms, and something must not happen unless it can start: its moves, the changes

@@ -46,6 +46,24 @@ func (a *App) warnOfStrayGuards(ctx context.Context, id record.StackID) {
 	}
 }
 
+// warnOfStrayGuardsOffline is warnOfStrayGuards for a template, which stands for every stack that its samconfig.toml names.
+func (a *App) warnOfStrayGuardsOffline(ctx context.Context, t *target) {
+	if t.cdk != nil { // The run of a CDK app has warned already.
+		return
+	}
+	known := []string{t.name}
+	for _, c := range t.unusedConfigs() {
+		if c.Stack != "" && !slices.Contains(known, c.Stack) {
+			known = append(known, c.Stack)
+		}
+	}
+	for _, entry := range a.strayGuards(ctx, known, Use{Offline: true}) {
+		if meant := meantStacks(entry, known); len(meant) > 0 {
+			a.notify(whyStray(entry, meant))
+		}
+	}
+}
+
 // warnOfIdleTypes warns of the types under never that no resource can have. One that the stack merely lacks today is fine.
 func (a *App) warnOfIdleTypes(stack string, g *template.Graph) {
 	listed, _ := a.listed(stack) // Resolving the target has reported the file's problems.
@@ -66,9 +84,11 @@ func (t Types) anyFits(pattern string, g *template.Graph) bool {
 	return resource.IsCustom(pattern) || slices.ContainsFunc(slices.Concat(used, t.Names()), names.Glob(pattern))
 }
 
-// meantStacks returns the stacks whose names are an entry's with a stage before it, or else the nearest one.
+// meantStacks returns the stacks whose names are an entry's with a stage before or after it, or else the nearest one.
 func meantStacks(entry string, stacks []string) []string {
-	inStages := lists.Filter(stacks, func(name string) bool { return strings.HasSuffix(strings.ToLower(name), "-"+strings.ToLower(entry)) })
+	inStages := lists.Filter(stacks, func(name string) bool {
+		return strings.Contains(strings.ToLower("-"+name+"-"), strings.ToLower("-"+entry+"-"))
+	})
 	if near := template.Nearest(entry, stacks); len(inStages) == 0 && near != "" {
 		return []string{near}
 	}

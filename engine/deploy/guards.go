@@ -85,6 +85,25 @@ func (t *task) permitByGuards(it *plan.Item) ending {
 	return proceed
 }
 
+// takesOverGuarded reports whether a recovery takes over an object that the stored guards forbid to update. Its settings are then left
+// to a plan, which can ask for consent.
+func (t *task) takesOverGuarded(ctx context.Context, rec *record.Record) (bool, error) {
+	takesOver := rec.Status == record.Adopting || (t.decision != nil && t.decision.Choice == action.Adopt)
+	if !takesOver {
+		return false, nil
+	}
+	var runs []record.Execution
+	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
+		runs, err = v.Executions(t.stack)
+		return err
+	})
+	if err != nil {
+		return false, fmt.Errorf("read the guards of %s: %w", t.stack, err)
+	}
+	fitting := record.StoredGuards(runs).Under(record.NeverUpdate).Fitting(t.names)
+	return len(fitting(rec.ID, rec.Type)) > 0, nil
+}
+
 // guardsOfStep returns the keys that can forbid a step. The writes that complete a new object are no update.
 func (t *task) guardsOfStep(it *plan.Item) []record.GuardKey {
 	before, now := t.atStart.Peek(it.ID), t.record()

@@ -106,7 +106,8 @@ func (t *task) mayDoUnplanned(it *plan.Item) bool {
 	case action.Create:
 		return it.Finding != nil && !t.noRetry
 	case action.Update:
-		return !slices.Contains(it.Needs, plan.GrantPresumed) && it.Loss == "" && !t.mayCallForWork(it)
+		isGuarded := (t.noWrite && it.Writes()) || t.mayCallForWork(it)
+		return !slices.Contains(it.Needs, plan.GrantPresumed) && it.Loss == "" && !isGuarded
 	}
 	return false
 }

@@ -155,6 +155,11 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	if t.auto && t.decision == nil && t.atStart.OutOfReach(rec, t.env.Cloud.Machine()) {
 		return t.end(t.leaveUnfinished(ctx, rec))
 	}
+	guarded, err := t.takesOverGuarded(ctx, rec)
+	if err != nil {
+		return t.end(failed(err))
+	}
+	t.noWrite = guarded
 	t.wanted = fromIntent(rec)
 	if end := t.keepUnchosen(ctx); end.ended() {
 		return t.end(end)

@@ -64,6 +64,7 @@ type task struct {
 type judging struct {
 	auto     bool             // it may recover automatically (S19)
 	noRetry  bool             // it must not send the create again
+	noWrite  bool             // it must leave the settings of the object as they are
 	decision *record.Decision // the user's decision; it is used once
 	dataLoss bool             // a decision to delete may destroy data
 	choice   action.Kind      // the latest choice, for the result

@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 )
 
 // blockClaimed blocks creates of a physical key that another live record, or another item of this plan, has.
@@ -54,6 +56,35 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 		return fmt.Errorf("check claims: %w", err)
 	}
 	return nil
+}
+
+// blockNamedElsewhere blocks the create of an object that another stack has under an assigned key, so that no claim shows it.
+// The service would refuse that create. Within one stack, makeWay sees to it.
+func (m *maker) blockNamedElsewhere(items []plan.Item) {
+	holders := sync.OnceValue(m.othersByUniqueName)
+	for i := range items {
+		it := &items[i]
+		if it.Action != action.Create {
+			continue
+		}
+		schema := m.schemaOf(it.Type)
+		if name := schema.UniqueName(it.Desired); name != "" && holders()[name] != nil {
+			it.BlockClaimedBy(schema, holders()[name], m.stack)
+		}
+	}
+}
+
+// othersByUniqueName indexes the objects of the other stacks.
+func (m *maker) othersByUniqueName() map[string]*record.Record {
+	holders := map[string]*record.Record{}
+	for i := range m.state.Others {
+		r := &m.state.Others[i]
+		p, known := m.env.Cloud.Provider(r.Type)
+		if known && len(r.Key) > 0 && !r.Refused() && !r.DeleteBegun() {
+			holders[p.Schema().UniqueName(state.SentParams(r))] = r
+		}
+	}
+	return holders
 }
 
 // claimOf returns a key as a claim, or the natural key of params if there is no ID yet. It is "" while neither is known.

@@ -187,6 +187,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		return nil, m.err
 	}
 	// These order or block items. Each sees the blocks of those before it.
+	m.blockNamedElsewhere(items)
 	m.makeWay(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err

@@ -29,6 +29,40 @@ func (s *Schema) Contested(a, b value.Map) (param string) {
 	return ""
 }
 
+// UniqueName returns a text that is equal for two sets of params if they name one object, although its key is an ID or an ARN: an alias
+// is its name within its function. It is "" if the type has no such name, or a part of it is not known.
+func (s *Schema) UniqueName(params value.Map) string {
+	if len(s.Exclusive) != 1 || s.Sharing != nil {
+		return ""
+	}
+	e := s.Exclusive[0]
+	if !s.namesObject(e) {
+		return ""
+	}
+	if e.Canonical != nil {
+		params = e.Canonical(params)
+	}
+	parts := value.Map{}
+	for _, name := range e.Within {
+		if !params[name].IsNil() {
+			parts[name] = params[name]
+		}
+	}
+	lacksParent := len(e.Within) > 0 && len(parts) == 0 // Another param may name it, as DnsConfig does for a Cloud Map service.
+	parts[e.Param] = params[e.Param]
+	if lacksParent || params[e.Param].IsNil() || value.OfMap(parts).HasUnknown() {
+		return ""
+	}
+	sum := value.DigestMap(parts)
+	return s.Type + " " + string(sum[:])
+}
+
+// namesObject reports whether a rule says which object this is. What an update can hand on, such as a rule's priority, does not.
+func (s *Schema) namesObject(e Exclusive) bool {
+	param := s.Param(e.Param)
+	return e.Clash == nil && param != nil && (param.Mode == Immutable || param.Mode == KeyParam)
+}
+
 // exclusives adds the natural key to Exclusive.
 func (s *Schema) exclusives() []Exclusive {
 	if len(s.Natural) == 0 {

@@ -16,8 +16,16 @@ type cloudKey struct{}
 
 func cloudOf(ts *testscript.TestScript) *cloud { return ts.Value(cloudKey{}).(*cloud) }
 
-// sim points the script at its simulated cloud.
-func useCloud(ts *testscript.TestScript, _ bool, _ []string) {
+// sim points the script at its simulated cloud. sim SCALE starts that afresh, with a factor on its delays.
+func useCloud(ts *testscript.TestScript, _ bool, args []string) {
+	if len(args) > 0 {
+		scale, err := strconv.ParseFloat(args[0], 64)
+		ts.Check(err)
+		scaled, err := awssim.New(awssim.Config{ID: "sim-script", Scale: scale})
+		ts.Check(err)
+		cloudOf(ts).Close()
+		cloudOf(ts).Server = scaled
+	}
 	cloudOf(ts).AddMacro(awssim.SAM, awssim.Recorded(ts.MkAbs("expanded.json")))
 	cloudOf(ts).export(ts.Setenv)
 }
