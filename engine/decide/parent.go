@@ -77,8 +77,7 @@ func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
 // goesWithEarlierStack reports whether the plan of a stack that runs first deletes a record's object. A run goes only by the store,
 // since that delete may have failed or been left out.
 func (s *Subject) goesWithEarlierStack(r record.Record) bool {
-	deletes := func(it plan.Item) bool { return it.Action == action.Delete && it.ID == r.ID && it.Gen == r.Gen }
-	return s.run == nil && slices.ContainsFunc(s.shared.env.Earlier.ItemsOf(r.Stack), deletes)
+	return s.run == nil && s.shared.env.Earlier.Deletes(&r)
 }
 
 // Label is a record's ID, with its stack if that is another.

@@ -55,6 +55,11 @@ func (e Earlier) BringsNew(awaited string) bool {
 	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack.Name == stack && p.Any(isNew) })
 }
 
+// Deletes reports whether one of the plans deletes a record's object.
+func (e Earlier) Deletes(r *record.Record) bool {
+	return slices.ContainsFunc(e.ItemsOf(r.Stack), func(it Item) bool { return it.Action == action.Delete && it.Ref() == r.Ref() })
+}
+
 // ItemsOf returns the items of a stack's plan, or nil if it is not among them.
 func (e Earlier) ItemsOf(stack record.StackID) []Item {
 	for _, p := range e {

@@ -74,13 +74,14 @@ func (m *maker) blockNamedElsewhere(items []plan.Item) {
 	}
 }
 
-// othersByUniqueName indexes the objects of the other stacks.
+// othersByUniqueName indexes the objects of the other stacks that are still there when this one runs.
 func (m *maker) othersByUniqueName() map[string]*record.Record {
 	holders := map[string]*record.Record{}
 	for i := range m.state.Others {
 		r := &m.state.Others[i]
 		p, known := m.env.Cloud.Provider(r.Type)
-		if known && len(r.Key) > 0 && !r.Refused() && !r.DeleteBegun() {
+		hasObject := len(r.Key) > 0 && !r.Refused() && !r.DeleteBegun()
+		if known && hasObject && !m.env.Earlier.Deletes(r) {
 			holders[p.Schema().UniqueName(state.SentParams(r))] = r
 		}
 	}

@@ -112,10 +112,33 @@ func (f *forecaster) checkGone(r *row) {
 	if r.Action == action.Update && f.isGone(r.ID) {
 		r.fail(f.whyGoneFails(r))
 	}
-	isLacking := func(use template.Use) bool { return use.Attr != "" && f.isGone(use.ID) && !f.rows[use.ID].BringsNew() }
-	if uses := lists.Filter(r.next.Uses(), isLacking); len(uses) > 0 {
-		r.fail(words.FailsUsesGone.With(uses[0].ID, uses[0].Attr))
+	if why, lacks := f.lackingAttribute(r.next.Uses()); lacks {
+		r.fail(why)
 	}
+}
+
+// lackingAttribute finds the use of an attribute that its resource will not have.
+func (f *forecaster) lackingAttribute(uses []template.Use) (why words.Fact, lacks bool) {
+	for _, use := range uses {
+		used := f.rows[use.ID]
+		if use.Attr == "" || used == nil {
+			continue
+		}
+		if f.isGone(use.ID) && !used.BringsNew() {
+			return words.FailsUsesGone.With(use.ID, use.Attr), true
+		}
+		if param := used.paramNeededFor(use.Attr); param != "" && !f.paramsAfter(used)[param].IsSet() {
+			return words.FailsNoAttribute.With(use.ID, use.Attr, param), true
+		}
+	}
+	return words.Fact{}, false
+}
+
+func (r *row) paramNeededFor(attr string) string {
+	if r.schema == nil || r.next == nil || r.schema.Output(attr) == nil {
+		return ""
+	}
+	return r.schema.Output(attr).Needs
 }
 
 // whyGoneFails advises another logical ID only where that makes an object which the clean-up can tell from the old one.

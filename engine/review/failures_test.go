@@ -290,3 +290,18 @@ func TestAnEditRestoresAccessThatDriftHadClosed(t *testing.T) {
 		w.rows(w.forecast(role(viewer)), "Role update [drift]")
 	})
 }
+
+func TestAnAttributeMustExist(t *testing.T) {
+	inWorld(t, func(w *world) {
+		plain := table("Orders", "id", "")
+		reader := parameter("Reader", att("Orders", "StreamArn"))
+		w.build(resources(plain, jobs("")))
+		w.rows(w.forecast(resources(plain, jobs(""), reader)), "Reader create [failure]")
+		streaming := table("Orders", "id", `"StreamSpecification": {"StreamViewType": "KEYS_ONLY"},`)
+		w.rows(w.forecast(resources(streaming, jobs(""), reader)), "Orders update", "Reader create")
+
+		w.do("DeleteQueue", "QueueUrl", jobsURL)
+		p := w.forecast(with(resources(plain, jobs("")), "Outputs", `"Arn": {"Value": `+att("Jobs", "Arn")+`}`))
+		w.rows(p, "Jobs noop [drift]", "Outputs.Arn noop [failure]")
+	})
+}

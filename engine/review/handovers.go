@@ -26,6 +26,8 @@ func (f *forecaster) findHandovers(rows []*row) {
 		}
 		f.checkEarlierStacks(r)
 		f.checkLists(r)
+		f.checkSurvivors(r)
+		f.checkUnlisting(r, rows)
 	}
 }
 
@@ -72,6 +74,41 @@ func (f *forecaster) checkLists(r *row) {
 		if isOwner && slices.ContainsFunc(textsOf(owner.written)[of.Param].Items(), isIt) {
 			r.fail(words.FailsListed.With(f.nameOf(owner), of.Param))
 			return
+		}
+	}
+}
+
+// checkSurvivors finds a delete of something that a resource which stays declares too, as with two policies of one queue.
+func (f *forecaster) checkSurvivors(r *row) {
+	if !r.deletesOld() || r.Outlook.WouldFail() {
+		return
+	}
+	old := textsOf(f.paramsBefore(r))
+	for _, other := range f.claimsSoFar(f.space(r)) {
+		if other.physical != "" && sharedKey(r.schema, old, other.params) != "" {
+			r.fail(words.FailsTakesTwin.With(f.nameOf(other)))
+			return
+		}
+	}
+}
+
+// checkUnlisting fails the owner of a resource that is not updated, if it drops its own copy of that from its list.
+func (f *forecaster) checkUnlisting(r *row, rows []*row) {
+	of := r.schema.MemberOf
+	if of == nil || r.Action != action.Noop {
+		return
+	}
+	params := textsOf(f.paramsBefore(r))
+	isListedIn := func(owner value.Map) bool {
+		return slices.ContainsFunc(textsOf(owner)[of.Param].Items(), func(listed value.Value) bool { return isSameMember(r.schema, params, listed) })
+	}
+	for _, owner := range rows {
+		editsList := owner.Type == of.Type && owner.Action == action.Update && owner.editsProperty(of.Param)
+		if !editsList || !slices.ContainsFunc(params[of.Owner].AsList(), value.Of(owner.Physical).Equal) {
+			continue
+		}
+		if isListedIn(f.paramsBefore(owner)) && !isListedIn(f.paramsAfter(owner)) {
+			owner.fail(words.FailsTakesTwin.With(r.ID))
 		}
 	}
 }

@@ -3,6 +3,8 @@ package review_test
 import (
 	"fmt"
 	"testing"
+
+	"reclaim/engine/words"
 )
 
 const sending = `"PolicyDocument": {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sqs:SendMessage", "Resource": "*"}]}`
@@ -71,4 +73,19 @@ func TestAnEarlierStackCannotTakeWhatALaterOneHas(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestARemovalTakesWhatAnotherStillDeclares(t *testing.T) {
+	policy := func(id string) string {
+		return declare(id, "AWS::SQS::QueuePolicy", `"Queues": [{"Ref": "Jobs"}], `+toEveryone)
+	}
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs(""), policy("Old"), policy("New")))
+		w.says(w.forecast(resources(jobs(""), policy("New"))), "Old", words.FailsTakesTwin)
+	})
+	inWorld(t, func(w *world) {
+		policy := workerPolicy("work", `"DependsOn": "Owner"`)
+		w.build(resources(workerRole(""), policy), resources(workerRole("{"+policyNamed("work")+"}"), policy))
+		w.says(w.forecast(resources(workerRole(""), policy)), "Owner", words.FailsTakesTwin)
+	})
 }

@@ -30,7 +30,9 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 		mayStay := isUnread(f.next, e.name) || isRetained(e.name)
 		return e.isChange() && (e.after.IsSet() || !mayStay)
 	}
-	for _, e := range lists.Filter(f.compare(outputsBefore, f.next.WrittenOutputs), isCertain) {
+	changed := f.compare(outputsBefore, f.next.WrittenOutputs)
+	f.checkOutputAttributes(changed)
+	for _, e := range lists.Filter(changed, isCertain) {
 		f.plan.Forecast.OnlyOutputs = true
 		if hasNoEcho(e.after) && !hasNoEcho(e.before) { // CloudFormation masks no output.
 			f.addExposed("Outputs."+e.name, templateType)
@@ -64,6 +66,15 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 	f.checkExportNames(ctx, added)
 	f.findMovedExports(oldOutputs)
 	f.checkExports(ctx, lists.Filter(edits, func(e edit) bool { return e.before.IsSet() && (e.after.IsSet() || len(f.next.Unread) == 0) }))
+}
+
+func (f *forecaster) checkOutputAttributes(changed []edit) {
+	written := f.next.WrittenOutputs(f.factsAfter)
+	for _, e := range changed {
+		if why, lacks := f.lackingAttribute(written[e.name].Uses); lacks {
+			f.addOwnRow(obstacle("Outputs."+e.name, templateType, why))
+		}
+	}
 }
 
 // outputsByExport returns the names of the exported outputs of a graph, which may be nil.

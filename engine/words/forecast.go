@@ -35,6 +35,9 @@ var (
 	FailsGone     = defineRow("fails.gone", "it is gone", "%1 no longer exists, so it cannot be updated. Give it another logical ID to create it again.")
 	FailsUsesGone = defineRow("fails.uses-gone", "it needs %1, gone",
 		"It needs the %2 of %1, which no longer exists. That this fails is not confirmed for every type.")
+	FailsNoAttribute = defineRow("fails.no-attribute", "%1 has no %2", "It needs the %2 of %1, which has none without %3.")
+	FailsTakesTwin   = defineRow("fails.takes-twin", "%1 loses it too",
+		"It gives up what %1 declares too. The update may succeed, but then neither has it. Edit %1 in the next deploy to put it back.")
 	FailsExportGoes = defineRow("fails.export-goes", "goes, but %1 imports it",
 		"An export cannot go while it is imported. First deploy %1 without the import.")
 	FailsExportChanges = defineRow("fails.export-changes", "changes; %1 imports it",

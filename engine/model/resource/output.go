@@ -17,6 +17,8 @@ type Output struct {
 	Unstable bool `json:",omitempty"`
 	// FilledBy names the types that change the output of an object that they refer to, as an address block adds itself to its network.
 	FilledBy []string `json:",omitempty"`
+	// Needs names a param without which the object does not have the output. It may be "".
+	Needs string `json:"-"`
 	// Once is set for a secret that only the create returns: see KeepOnce and Recall.
 	Once bool `json:",omitempty"`
 }

@@ -59,6 +59,7 @@ func tableSchema() *resource.Schema {
 				Name:    "StreamArn",
 				Doc:     "ARN of the stream, if StreamSpecification is set. Each new stream has a new ARN.",
 				Follows: []value.Path{"StreamSpecification.StreamViewType"},
+				Needs:   stream,
 			},
 		},
 		Name: &resource.NameRule{Param: "TableName", Max: 255},
