@@ -225,17 +225,30 @@ func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prosp
 	if merged := p.parts.Merged(); !merged.Any(isBesideRetained) || a.getsNowhere(p.inv, merged) {
 		return
 	}
+	var taken []string
 	p.takesBack = map[*Change]map[string]string{}
 	for i, e := range p.parts {
 		objects := map[string]string{}
 		for _, it := range lists.Where(e.Plan.Items, isBesideRetained) {
 			objects[it.ID] = it.Old
+			taken = append(taken, it.Old)
 			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+it.Old)
 		}
 		p.takesBack[p.changes[i]] = objects
 	}
 	_ = p.planAgain(ctx) // it keeps the old plans after an error
-	a.addNewWay(advice, p.inv, p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained }))
+	rest := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained })
+	for i := range rest.Items {
+		unsayLeaving(&rest.Items[i], taken)
+	}
+	a.addNewWay(advice, p.inv, rest)
+}
+
+// unsayLeaving drops an item's warning that it leaves retained objects which are taken over. A user in another stack still has that
+// warning in its new plan, since its imports were bound to the empty ones.
+func unsayLeaving(it *plan.Item, taken []string) {
+	it.Lost = lists.Filter(it.Lost, func(f words.Fact) bool { return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0]) })
+	it.LeavesData = it.LeavesData && len(it.Lost) > 0
 }
 
 // addNewWay adds a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.

@@ -119,6 +119,8 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	if e.Cancels {
 		return e, a.checkCanCancel(ctx, e)
 	}
+	later := s.Members[slices.Index(s.Members, m)+1:]
+	e.request.Leave.Then = lists.Map(later, func(m *Member) string { return m.ID.String() })
 	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
 }
 

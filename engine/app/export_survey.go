@@ -76,7 +76,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	for _, name := range lists.SortedKeys(v.lacking) {
 		v.Block("", v.lacking[name], "--parameters", command.Secret(name))
 	}
-	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
+	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx, w, &v.source.target, v.Route), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
@@ -221,29 +221,29 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 
 // checkSSMParameters refuses a parameter of an SSM type that names nothing. A deploy reads only those that it uses, but CloudFormation
 // reads all. For example, every CDK template has one for the bootstrap's version.
-func (v *exportSurvey) checkSSMParameters(ctx context.Context) error {
+func (a *App) checkSSMParameters(ctx context.Context, w *workspace, t *target, route *leave.Route) error {
 	questions := map[string]resource.Lookup{}
-	for _, p := range v.source.template.Parameters() {
+	for _, p := range t.template.Parameters() {
 		if p.FromSSM() && !p.NoEcho { // An obstacle must not show a secret.
-			name := cmp.Or(v.request.Parameters[p.Name], p.Default.Reveal())
+			name := cmp.Or(t.params.Values[p.Name], p.Default.Reveal())
 			questions[p.Name] = resource.Lookup{Kind: resource.LookupParameter, Name: name}
 		}
 	}
-	cloud, canAnswer := v.planEnv(v.workspace).Cloud.(resource.Answerer)
+	cloud, canAnswer := a.planEnv(w).Cloud.(resource.Answerer)
 	if len(questions) == 0 || !canAnswer {
 		return nil
 	}
 	answers, err := cloud.Answer(ctx, slices.Collect(maps.Values(questions)))
 	if err != nil {
-		return fmt.Errorf("read the SSM parameters of %s: %w", v.workspace.stack, err)
+		return fmt.Errorf("read the SSM parameters of %s: %w", w.stack, err)
 	}
 	for _, name := range lists.SortedKeys(questions) {
 		switch q := questions[name]; {
 		case answers[q].Found():
 		case name == bootstrapParameter:
-			v.Block("", words.LeaveNoBootstrap.With())
+			route.Block("", words.LeaveNoBootstrap.With())
 		default:
-			v.Block("", words.LeaveNoSSM.With(name, q.Name))
+			route.Block("", words.LeaveNoSSM.With(name, q.Name))
 		}
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -141,6 +142,9 @@ func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 		switch err := cmp.Or(runErr, recordErr); {
 		case err != nil:
 			return out, err
+		case record.HandedOver(runs):
+			describe := []string{"aws", "cloudformation", "describe-stacks", "--stack-name", id.Name, "--region", id.Scope.Region}
+			return out, words.LeaveNoOutputs.With(id, command.Shell(append(describe, command.Optional("--profile", a.Profile)...)...))
 		case out.Run == nil:
 			return out, words.NoOutputsYet.With(id, a.Line("status", shortName(v, id)))
 		case !stands:

@@ -51,6 +51,7 @@ type Import struct {
 	member      *Member
 	isQualified bool        // flags name its resources as STACK:ID
 	flags       ImportFlags // its share
+	target      *target     // set by bindImport
 	workspace   *workspace
 	service     cfn.Service
 	stacks      []*cfn.Stack    // parents first; none if an earlier import has deleted them
@@ -174,6 +175,10 @@ func (a *App) surveyImport(ctx context.Context, im *Import) error {
 func (a *App) surveyWayBack(ctx context.Context, im *Import) {
 	g := im.survey.Graph
 	route := leave.Survey(g, im.survey.Records, leave.ReadTypes(ctx, im.service, g), leave.Consent{})
+	route.CheckParameters(im.target.params.Values)
+	if err := a.checkSSMParameters(ctx, im.workspace, im.target, route); err != nil {
+		route.Block("", words.LeaveUnchecked.With(err)) // It would stop an export, but must not stop the import.
+	}
 	route.Identify(ctx, a.planEnv(im.workspace), im.survey.Records)
 	im.WayBack = route.Obstacles
 }
@@ -183,6 +188,7 @@ func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
 	stacks := im.stacks
 	w := im.workspace
 	t := &target{file: im.Files[0], name: im.Stack.Name, basis: &record.Basis{StackID: stacks[0].ID}, keptTags: stacks[0].Tags}
+	im.target = t
 	defer func() { err = t.relabel(err) }()
 	for _, s := range stacks[1:] {
 		t.basis.Answers = append(t.basis.Answers, resource.Answered{Lookup: resource.Lookup{Kind: resource.LookupNestedID, Name: s.Path},

@@ -38,8 +38,8 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 
 // whyStays warns of a rename since the import. CloudFormation has not seen the move, and would take the new ID for another resource.
 func whyStays(r *record.Record) words.Fact {
-	if len(r.MovedFrom) > 0 && r.MovedFrom[0].From.ID != r.ID {
-		return words.StaysRenamed.With(r.MovedFrom[0].From.ID)
+	if moves := r.MovesSinceImport(); len(moves) > 0 && moves[0].From.ID != r.ID {
+		return words.StaysRenamed.With(moves[0].From.ID)
 	}
 	return words.StaysInCloudFormation.With()
 }

@@ -231,7 +231,7 @@ func (s *Subject) whereIsOldOne(gone words.Fact) words.Fact {
 		return gone
 	case fate.Note != nil && fate.Undone:
 		return words.BackStillExists.With(s.Provider.Schema().Physical(fate.Note.Key))
-	case fate.Kind == state.Moved:
+	case fate.Kind == state.Moved, fate.Kind == state.HandedOver:
 		return words.BackMovedOn.With(fate.Record.Address().In(s.Stack.Name))
 	case s.Record != nil: // A read has missed its object, or its predecessor has left no note.
 		return gone

@@ -27,12 +27,23 @@ func handoverNotes(ctx context.Context, st record.Store, stack record.StackID) (
 	return notes, nil
 }
 
+func isNoteOf(note record.Tombstone, rec *record.Record) bool {
+	return note.Type == rec.Type && note.Key.Equal(rec.Key) && !note.Identity.Differs(rec.Identity)
+}
+
+// recallMoves gives an object the former addresses that it had at its export, since an old checkout may still use one (S72).
+// The note of a trial has none, because CloudFormation never saw its renames.
+func (im *importer) recallMoves(rec *record.Record) {
+	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isNoteOf(t, rec) && len(t.MovedFrom) > 0 })
+	if i >= 0 {
+		rec.MovedFrom = lists.Map(im.handedOver[i].MovedFrom, record.Departure.BeforeImport)
+	}
+}
+
 // recallTrial records what an ended trial has deployed in place of the template's values, where no read can tell the two apart.
 // For example, a function keeps the trial's code, of which CloudFormation knows nothing. The plan then shows an update.
 func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, desired value.Map, obs *resource.Observation) {
-	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool {
-		return t.Type == rec.Type && t.Key.Equal(rec.Key) && !t.Identity.Differs(rec.Identity)
-	})
+	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isNoteOf(t, rec) })
 	if i < 0 || len(im.handedOver[i].Params) == 0 { // An export leaves none, since CloudFormation takes the deployed template.
 		return
 	}

@@ -77,6 +77,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	rec.Params = im.env.Sealer.SealMap(params)
 	rec.Output = im.env.Sealer.SealMap(output)
 	rec.Echo = diff.FirstEcho(diff.Input{Schema: r.Schema, Desired: params, Recorded: rec.Params, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
+	im.recallMoves(&rec)
 	im.recallTrial(&rec, r.Schema, params, obs)
 	return rec, im.checkOwner(ctx, &rec, obs)
 }

@@ -285,13 +285,22 @@ func (m *maker) blockMovedAway(items []plan.Item) {
 			continue
 		}
 		fate := m.history.Fate(it.ID, it.Type)
-		if fate.Kind != state.Moved || fate.Record.Stack == m.stack {
+		hasMoved := fate.Kind == state.Moved || fate.Kind == state.HandedOver
+		if !hasMoved || fate.Record.Stack == m.stack {
 			continue
 		}
 		back := record.Move{From: fate.Record.Address(), To: m.address(it.ID)}
 		it.Name = ""
 		it.Key = fate.Record.Key
 		it.Physical = fate.Record.Physical
+		if fate.Kind == state.HandedOver {
+			it.Physical = m.schemaOf(it.Type).Physical(it.Key)
+			it.Block(verdict.ClaimedTwice, words.LeaveMovedAway.With(back.From, fate.Run, back.From.Stack))
+			if m.opts.Stored == nil {
+				it.Also(words.LeaveIfAnother.With())
+			}
+			continue
+		}
 		if m.opts.Stored != nil {
 			it.Block(verdict.ClaimedTwice, words.BackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
 			continue

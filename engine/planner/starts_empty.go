@@ -72,7 +72,7 @@ func (m *maker) guardData(own ends) {
 	}
 	for _, it := range own {
 		m.noteRetainedVersion(it)
-		m.guardSecondOne(it)
+		m.guardSecondOne(own, it)
 	}
 	m.guardSettings(own)
 }
@@ -154,7 +154,7 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 
 // guardSecondOne marks a create beside the retained object that the resource had before, as after the revert of its removal.
 // It waits only if something still uses that object.
-func (m *maker) guardSecondOne(it *plan.Item) {
+func (m *maker) guardSecondOne(own ends, it *plan.Item) {
 	isSecond := it.Action == action.Create && it.Retained != ""
 	startsAfresh := len(m.state.Records()) == 0 // as after a destroy
 	if !isSecond || startsAfresh || !m.referenced[it.ID] || !m.holdsAppData(it.Type) {
@@ -169,11 +169,26 @@ func (m *maker) guardSecondOne(it *plan.Item) {
 	if len(others) > 0 {
 		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
 	}
+	if m.isStillNamed(own, retained) {
+		needLossInsteadOfYes(it)
+	}
+}
+
+// isStillNamed reports whether a setting names an object: as recorded, as this plan has read it, or as an ended trial has left it.
+func (m *maker) isStillNamed(own ends, physical string) bool {
 	for r := range m.state.All {
-		if move.HasWord(value.OfMap(r.Params), retained) {
-			needLossInsteadOfYes(it)
+		if move.HasWord(value.OfMap(r.Params), physical) {
+			return true
 		}
 	}
+	for _, it := range own {
+		if len(settingsLeaving(it, &record.Record{Physical: physical})) > 0 {
+			return true
+		}
+	}
+	return slices.ContainsFunc(m.history.LeftByTrials(), func(note *record.Tombstone) bool {
+		return move.HasWord(value.OfMap(note.Params), physical)
+	})
 }
 
 // retainedBeside names the further objects that the stack has retained under an item's ID. Only a person knows which has the data.

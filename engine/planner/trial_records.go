@@ -79,7 +79,7 @@ func unrecorded(ids []string, records []record.Record) []string {
 	recorded := map[string]bool{}
 	for _, r := range records {
 		recorded[r.ID] = true
-		for _, move := range r.MovedFrom {
+		for _, move := range r.MovesSinceImport() {
 			recorded[move.From.ID] = true
 		}
 	}

@@ -20,12 +20,13 @@ const (
 	LetGo                      // A person gave it up. It has a note, unless the record was forgotten.
 	Deleted                    // The journal has its delete.
 	CannotTell                 // It has left for a stack that cannot be read, or its move is unfinished.
+	HandedOver                 // It has moved to another stack, which CloudFormation has now.
 )
 
 // Fate is what became of the object that a stack had under a logical ID.
 type Fate struct {
 	Kind   FateKind
-	Record *record.Record    // of Here and Moved
+	Record *record.Record    // of Here and Moved; that of HandedOver has only the address, type and key
 	Note   *record.Tombstone // of Retained and LetGo; it may belong to another stack
 	Run    string            // the run with which it left the address, if that is known
 	// Undone is set if that run is among those that the history was asked to look behind.
@@ -42,6 +43,7 @@ type History struct {
 	earlier  map[string]Fate        // by ID: the object that had it before the undone runs, if it has left since
 	lastStep map[string]record.Step // by ID; only read where it matters
 	retained []*record.Tombstone    // of all stacks
+	trials   []*record.Tombstone    // see LeftByTrials
 	unread   bool                   // another stack may have records or notes that are not known
 }
 
@@ -76,8 +78,41 @@ func (h *History) read(v record.View) error {
 	for i := range notes {
 		h.traceNote(&notes[i])
 	}
+	h.readHandovers(v, notes)
 	return nil
 }
+
+// readHandovers takes in the notes of what was left to CloudFormation. Those are never dropped, so later runs say whether they hold.
+func (h *History) readHandovers(v record.View, notes []record.Tombstone) {
+	runs := map[record.StackID][]record.Execution{}
+	for i := range notes {
+		note := &notes[i]
+		if note.Why != record.WhyHandedOver {
+			continue
+		}
+		if _, isRead := runs[note.Stack]; !isRead {
+			runs[note.Stack], _ = v.Executions(note.Stack) // Without them the note holds, which is the safe side.
+		}
+		var isBack, isRedeployed bool
+		for _, run := range runs[note.Stack] {
+			if run.Began.After(note.At) {
+				isBack = isBack || (run.EndsImport() && run.Verb == record.VerbLetGo) // The end of a trial leaves it there.
+				isRedeployed = isRedeployed || run.DeploysAll()
+			}
+		}
+		if len(note.Params) > 0 && !isRedeployed {
+			h.trials = append(h.trials, note)
+		}
+		if note.Stack != h.stack.ID && len(note.MovedFrom) > 0 && !isBack && !h.isRecorded(note) {
+			last := &record.Record{Stack: note.Stack, ID: note.ID, Type: note.Type, Key: note.Key}
+			h.trace(Fate{Kind: HandedOver, Record: last}, note.CreatedBy, note.MovedFrom, nil)
+		}
+	}
+}
+
+// LeftByTrials returns the notes of the objects that may still have what an ended trial has deployed, in all stacks of the scope.
+// No record tells that, since an import records the values of CloudFormation's template.
+func (h *History) LeftByTrials() []*record.Tombstone { return h.trials }
 
 // otherNotes returns the notes of the other stacks in the scope.
 func (h *History) otherNotes(v record.View) (notes []record.Tombstone, _ error) {
@@ -222,7 +257,7 @@ func (h *History) weight(f Fate) int {
 	switch {
 	case f.Kind == CannotTell:
 		return 4
-	case f.Kind == Moved && f.Record.Stack != h.stack.ID:
+	case f.Kind == HandedOver, f.Kind == Moved && f.Record.Stack != h.stack.ID:
 		return 3
 	case f.Note != nil:
 		return 2

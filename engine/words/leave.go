@@ -75,7 +75,7 @@ var (
 	LeaveLeftAlone    = define("leave.left-alone",
 		"These values may differ from the template, since a deploy leaves them alone. An update by CloudFormation can set them back: %1")
 	LeaveProtection = define("leave.protection", "CloudFormation's stack gets termination protection.")
-	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. CloudFormation has a stack policy and rollback triggers in their place.")
+	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. Nothing takes their place, unless you set a stack policy or rollback triggers yourself.")
 	LeaveUsersStay  = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
 )
 
@@ -83,7 +83,13 @@ var (
 var (
 	LeaveBegun = define("leave.begun",
 		"%1 is being exported to CloudFormation, so nothing else may change it. To finish: %2. To keep it in Reclaim: %3")
-	LeaveNotBegun   = define("leave.not-begun", "%1 has no unfinished export, so there is nothing to cancel")
+	LeaveNotBegun  = define("leave.not-begun", "%1 has no unfinished export, so there is nothing to cancel")
+	LeaveMovedAway = defineRow("leave.moved-away", "moved to %1",
+		"Run %2 moved it to %1, which CloudFormation has now, so this would create a second one. Is this template out of date? "+
+			"To take it back, import %3 first.")
+	LeaveUnchecked  = define("leave.unchecked", "A check has failed: %1")
+	LeaveIfAnother  = define("leave.if-another", "If it is another resource, deploy with --move none")
+	LeaveNoOutputs  = define("leave.no-outputs", "%1 has been handed to CloudFormation, which has its outputs now. Next: %2")
 	LeaveAlready    = define("leave.already", "%1 has been handed to CloudFormation already")
 	LeaveSince      = define("leave.since", "the stack was handed to CloudFormation after run %1, so that run cannot be gone back to")
 	LeaveSincePlan  = define("leave.since-plan", "%1 was handed to CloudFormation after this plan was made. Plan again")

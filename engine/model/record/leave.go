@@ -12,6 +12,8 @@ type Leave struct {
 	Recreates []string `json:"recreates,omitempty"`
 	// Secrets names the parameters that each run must be given again.
 	Secrets []string `json:"secrets,omitempty"`
+	// Then has the stacks that the same command was to export after this one.
+	Then []string `json:"then,omitempty"`
 }
 
 // Leaving returns the last run of an export that is neither finished nor cancelled, or nil.
@@ -46,6 +48,9 @@ func (e *Execution) bringsRecords() bool {
 
 // HandsOver reports whether a run has finished an export.
 func (e *Execution) HandsOver() bool { return e.completed(VerbExport) }
+
+// DeploysAll reports whether a run has finished a deploy of every resource.
+func (e *Execution) DeploysAll() bool { return e.completed(VerbDeploy) }
 
 // endsStack reports whether the stack counts as never deployed after a run.
 func (e *Execution) endsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }

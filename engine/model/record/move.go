@@ -62,6 +62,17 @@ type Departure struct {
 	Back      bool    `json:"back,omitempty"`      // as in Move
 }
 
+// BeforeImport returns the departure as an imported record has it. An import counts versions anew, so none of them has moved.
+func (d Departure) BeforeImport() Departure {
+	d.Gen = 0
+	return d
+}
+
+// MovesSinceImport leaves out the moves that the object made before it was handed to CloudFormation.
+func (r *Record) MovesSinceImport() []Departure {
+	return slices.DeleteFunc(slices.Clone(r.MovedFrom), func(d Departure) bool { return d.Gen == 0 })
+}
+
 // Transit is one stack's note of a move between stacks that has begun.
 type Transit struct {
 	Move Move `json:"move"`

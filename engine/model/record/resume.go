@@ -16,7 +16,7 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	case e.Verb == VerbLetGo:
 		return ImportArgs(e.Stack.Name)
 	case e.Basis.Leave != nil:
-		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel)
+		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel, e.Basis.Leave.Then...)
 	case e.Of != "":
 		inv.Targets = []string{e.Of}
 		inv.UndoUpdates = e.Basis.AsOf != ""
@@ -34,11 +34,13 @@ func (e *Execution) ResumeArgs(stack string) []string {
 }
 
 // Args returns the arguments that go on with the export, or cancel it. The export keeps its consent, so they have none.
-func (l *Leave) Args(stack string, cancel bool) []string {
+// further are stacks that have not begun, and so have nothing to cancel.
+func (l *Leave) Args(stack string, cancel bool, further ...string) []string {
 	inv := command.Invocation{Verb: command.Export, Targets: []string{stack}}
 	inv.ToCloudFormation = true
 	inv.Cancel = cancel
 	if !cancel {
+		inv.Targets = append(inv.Targets, further...)
 		inv.Parameters = lists.Map(l.Secrets, command.Secret)
 	}
 	return inv.Args()
