@@ -110,6 +110,9 @@ func (a *App) selectToDestroy(ctx context.Context, s *Selection) error {
 	if len(inv.Targets) == 0 && strings.Contains(inv.Throwaway, "*") {
 		return a.selectThrowaway(ctx, s)
 	}
+	if a.exportsSeveralRecorded(inv) {
+		return a.selectEachRecorded(ctx, s)
+	}
 	if a.DestroysApp(ctx, inv) {
 		if inv.Throwaway != "" {
 			return words.ThrowawayOfApp.With()
@@ -130,6 +133,33 @@ func (a *App) selectToDestroy(ctx context.Context, s *Selection) error {
 	a.warnOfStrayGuards(ctx, id)
 	s.selectRecorded(id)
 	return nil
+}
+
+// exportsSeveralRecorded reports whether an export names several stacks of the store. An app knows no name with a scope.
+func (a *App) exportsSeveralRecorded(inv command.Invocation) bool {
+	if inv.Verb != command.Export || len(inv.Targets) < 2 {
+		return false
+	}
+	hasScope := slices.ContainsFunc(inv.Targets[1:], func(name string) bool { return strings.Contains(name, "@") })
+	return hasScope || !a.NamesApp(inv)
+}
+
+func (a *App) selectEachRecorded(ctx context.Context, s *Selection) error {
+	s.OfApp = true
+	for _, typed := range s.asked.Targets {
+		id, err := a.FindStack(ctx, typed)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(s.Members, func(m *Member) bool { return m.ID == id }) {
+			continue
+		}
+		last, _ := a.lastDeploy(ctx, id) // the review reports an unreadable store
+		m := newMember(id.Name, id.Name, last.Template, request{})
+		m.ID = id
+		s.Members = append(s.Members, m)
+	}
+	return a.distributeFlags(ctx, s)
 }
 
 // DestroysApp is NamesApp for a destroy. That takes no app unless it is named, and needs none for a stack of the store.
