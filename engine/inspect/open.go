@@ -3,9 +3,9 @@ package inspect
 import (
 	"cmp"
 	"context"
-	"slices"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 
 	"reclaim/engine/input/cfn"

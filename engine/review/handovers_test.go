@@ -84,8 +84,8 @@ func TestARemovalTakesWhatAnotherStillDeclares(t *testing.T) {
 		w.says(w.forecast(resources(jobs(""), policy("New"))), "Old", words.FailsTakesTwin)
 	})
 	inWorld(t, func(w *world) {
-		policy := workerPolicy("work", `"DependsOn": "Owner"`)
-		w.build(resources(workerRole(""), policy), resources(workerRole("{"+policyNamed("work")+"}"), policy))
+		policy := declare("It", "AWS::IAM::RolePolicy", `"RoleName": {"Ref": "Owner"}, `+policyNamed("work"))
+		w.build(resources(workerRole("{"+policyNamed("work")+"}"), policy))
 		w.says(w.forecast(resources(workerRole(""), policy)), "Owner", words.FailsTakesTwin)
 	})
 }
