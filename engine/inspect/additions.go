@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // What somebody has added to a list or a map of the template is drift too, such as a rule of a security group. That is known only
@@ -113,6 +115,17 @@ func (r *Resource) noteOpened() {
 	now := r.paramsWith(lists.Filter(r.Fields, Field.IsDrift))
 	r.Opened = r.opens(r.sides.before, now)
 	r.Closed = r.opens(now, r.sides.before)
+	hasSecret := slices.ContainsFunc(r.sides.before.Keys(), r.sides.hides)
+	if len(r.edited) == 0 || hasSecret {
+		return
+	}
+	r.Opened = nil // It is open only where a copy was edited.
+	for _, own := range r.edited {
+		before := maps.Clone(own.Params)
+		maps.Copy(before, r.sides.before.Without(r.sides.schema.Key...))
+		r.Opened = append(r.Opened, r.opens(before, own.Params)...)
+		r.say(words.InspectCopyEdited, r.sides.schema.Physical(own.Key))
+	}
 }
 
 // noteLostDenials notes what a resource that is gone no longer forbids, where something is left to reach.

@@ -37,12 +37,15 @@ type Resource struct {
 	Declared value.Map             `json:"-"` // the template's params, as deployed
 	Opened   []exposure.Change     `json:"-"` // the access that its drift has opened
 	// Closed is the access that undoing the drift would open again.
-	Closed   []exposure.Change `json:"-"`
-	Blockers []Blocker         `json:"-"` // what would keep it from being deleted, where that was asked
+	Closed []exposure.Change `json:"-"`
+	// HasStrayPolicy is set if its object has an access policy that no resource of the stack declares.
+	HasStrayPolicy bool      `json:"-"`
+	Blockers       []Blocker `json:"-"` // what would keep it from being deleted, where that was asked
 
-	sides    sides           // what the object was compared with
-	policy   *attachedPolicy // nil if it has none
-	notFound bool            // the search found nothing, but that does not prove that it is gone
+	sides    sides                  // what the object was compared with
+	policy   *attachedPolicy        // nil if it has none
+	edited   []resource.Observation // see readCopies
+	notFound bool                   // the search found nothing, but that does not prove that it is gone
 }
 
 func (r *Resource) say(code words.Code, args ...any) {

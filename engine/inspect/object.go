@@ -38,6 +38,7 @@ func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause
 	if before == nil {
 		compared.before = declared
 	}
+	found.Object, r.edited = compared.readCopies(ctx, from, found.Object)
 	r.HasTried = tried != nil
 	r.Object = found.Object
 	r.Declared = declared

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -65,13 +66,12 @@ func (f *forecaster) addDrift(r *row) {
 
 // weighOverwrites adds what it costs to overwrite drift: somebody may have kept logs for longer, or closed a port.
 func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
-	if live.Object == nil || r.Action != action.Update {
+	if live.Object == nil {
 		return
 	}
-	if f.reverts(r) {
-		r.Access = append(r.Access, live.Closed...)
-	} else {
-		f.addReopened(r, live)
+	f.addReopened(r, live)
+	if r.Action != action.Update {
+		return
 	}
 	wanted := f.paramsAfter(r)
 	for _, d := range r.Outlook.Drift {
@@ -86,8 +86,11 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 	}
 }
 
-// addReopened adds the access that drift had closed, and that an edit of the same property brings back.
+// addReopened adds the access that drift had closed, and that the update brings back by writing that property.
 func (f *forecaster) addReopened(r *row, live *inspect.Resource) {
+	if writesAll := f.reverts(r) || r.Action == action.Replace; writesAll {
+		r.Access = append(r.Access, lists.Filter(live.Closed, func(c exposure.Change) bool { return !r.editsProperty(c.Path.Top()) })...)
+	}
 	next := r.next.Sketch(f.factsAfter)
 	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
 		for _, c := range live.ReopenedBy(e.name, next[e.name]) {
@@ -135,6 +138,7 @@ func (f *forecaster) revert(r *row) {
 		r.Item = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Construct: r.Construct, Source: r.Source, Outlook: r.Outlook}
 		f.create(r)
 		r.Also(words.ForecastCreatedAgain.With())
+		f.findAccess([]*row{r})
 	case r.Action == action.Noop && slices.ContainsFunc(r.Outlook.Drift, isOverwritten):
 		r.Act(action.Update, plan.GrantChange, words.ForecastReverts.With())
 	}

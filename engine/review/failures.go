@@ -38,6 +38,7 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	}
 	for _, r := range changing {
 		f.checkPlace(r, changing)
+		f.checkStrayPolicy(r)
 	}
 	f.findTwins(rows)
 	f.findHandovers(rows)

@@ -107,3 +107,48 @@ func TestADNSRecordCannotBeDeclaredAnew(t *testing.T) {
 		w.rows(w.forecast(template("New", "b.shop.test")), "New create", "Old delete [delete]")
 	})
 }
+
+func TestWhatIsMadeAgainOpensWhatSomebodyHadClosed(t *testing.T) {
+	firewall := func(description string) string {
+		return resources(vpc("V"), declare("G", "AWS::EC2::SecurityGroup", fmt.Sprintf(`"GroupDescription": %q, "VpcId": {"Ref": "V"},
+			"SecurityGroupIngress": [{"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"}]`, description)))
+	}
+	inWorld(t, func(w *world) {
+		w.build(firewall("old"))
+		w.do("RevokeSecurityGroupIngress", "GroupId", w.forecast(firewall("old")).Item("G", 0).Physical,
+			"IpPermissions", []any{map[string]any{"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "IpRanges": []any{map[string]any{"CidrIp": "0.0.0.0/0"}}}})
+		w.rows(w.forecast(firewall("new")), "G replace [delete access drift]")
+	})
+	inWorld(t, func(w *world) {
+		template := resources(jobs(""), declare("Policy", "AWS::SQS::QueuePolicy", `"Queues": [{"Ref": "Jobs"}], `+toEveryone))
+		w.build(template)
+		w.do("SetQueueAttributes", "QueueUrl", jobsURL, "Attributes", map[string]any{"Policy": ""})
+		w.request.RevertDrift = true
+		w.rows(w.forecast(template), "Policy create [access drift]")
+	})
+}
+
+func TestOneHoldersCopyOfAPolicyIsComparedToo(t *testing.T) {
+	for _, other := range []string{"alarms", "mail"} { // The first holder's copy stands for all in a read.
+		inWorld(t, func(w *world) {
+			narrow := strings.Replace(toEveryone, `"Principal": "*"`, `"Principal": {"Service": "sns.amazonaws.com"}`, 1)
+			template := resources(jobs(""), queue("Other", fmt.Sprintf(`"QueueName": %q`, other)),
+				declare("Policy", "AWS::SQS::QueuePolicy", `"Queues": [{"Ref": "Jobs"}, {"Ref": "Other"}], `+narrow))
+			w.build(template)
+			w.do("SetQueueAttributes", "QueueUrl", jobsURL, "Attributes", map[string]any{"Policy": openPolicy})
+			o := w.forecast(template).Item("Policy", 0).Outlook
+			if len(o.Opened) != 1 || len(o.Drift) != 1 || o.Drift[0].Path.Top() != "PolicyDocument" {
+				w.Errorf("beside %s, it has %+v and opens %+v", other, o.Drift, o.Opened)
+			}
+		})
+	}
+}
+
+func TestANewPolicyMeetsOneThatWasMadeByHand(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs("")))
+		w.do("SetQueueAttributes", "QueueUrl", jobsURL, "Attributes", map[string]any{"Policy": strings.Replace(openPolicy, "Allow", "Deny", 1)})
+		p := w.forecast(resources(jobs(""), declare("Policy", "AWS::SQS::QueuePolicy", `"Queues": [{"Ref": "Jobs"}], `+toEveryone)))
+		w.rows(p, "Policy create [failure access]")
+	})
+}

@@ -49,6 +49,20 @@ func (f *forecaster) checkPlace(r *row, changing []*row) {
 	}
 }
 
+// checkStrayPolicy finds a policy that comes to a bucket or a queue of the stack which has one from elsewhere.
+func (f *forecaster) checkStrayPolicy(r *row) {
+	if r.next == nil || r.schema == nil || r.Outlook.WouldFail() {
+		return
+	}
+	for _, id := range r.DependsOn {
+		live := f.live[id]
+		hasOne := live != nil && live.HasStrayPolicy && f.rows[id].schema.PolicyType == r.Type && !f.isFreed(r, live.Physical)
+		if hasOne && haveItemInCommon(f.paramsAfter(r)[r.schema.Key[0]], value.Of(live.Physical)) {
+			r.mayFail(words.ForecastHasPolicy.With(id))
+		}
+	}
+}
+
 // editsHolders reports whether an update puts an object on other holders, as a policy on other roles.
 func (r *row) editsHolders() bool {
 	isEditedList := func(name string) bool {

@@ -28,7 +28,8 @@ func (f *forecaster) findAccess(rows []*row) {
 			continue
 		}
 		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next), MayUnset: r.Action == action.Update}
-		if r.Action != action.Create {
+		isMadeAgain := r.Action == action.Replace && f.isGone(r.ID)
+		if r.Action != action.Create && !isMadeAgain {
 			compared.Old = f.withSwitchesSetOutside(r, f.mentioning(r.old))
 		}
 		r.Access = slices.DeleteFunc(append(exposure.Compare(r.schema.Exposure, compared), r.Access...), func(c exposure.Change) bool {

@@ -7,6 +7,7 @@ var (
 	OldOneInTheWay = defineRow("blocked.old-one-in-the-way", "old one still there",
 		"%1 was replaced and is not deleted yet. To delete it, deploy the template that replaced it. To use it again: %2")
 	InStack         = defineRow("blocked.in-stack", "in stack %3", "%1 belongs to %2 of stack %3. Give this one another name.")
+	MayBeRenamed    = define("blocked.may-be-renamed", "If %1 has only become %2, add --move %1=%2, and a move for each other ID that has changed.")
 	MeantThatStack  = define("blocked.meant-that-stack", "If you meant that stack, add %1.")
 	NamedTwice      = defineRow("blocked.named-twice", "named twice", "%1 and %2 have the same name in the template. Change one.")
 	CreateUnchecked = defineRow("blocked.create-unchecked", "no answer", "Its unfinished create could not be checked. Plan again.")

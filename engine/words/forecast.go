@@ -110,10 +110,12 @@ var (
 	ForecastUnprotects    = define("forecast.unprotects", "cdk deploy turns the protection off, because the app does not set terminationProtection to true.")
 	ForecastNestedUnkept  = define("forecast.nested-unkept", "If this nested stack is removed later, CloudFormation deletes it with its resources.")
 	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
-	ForecastHasAlready    = define("forecast.has-already", "Somebody has given it the new %1 already.")
-	ForecastRetained      = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
-	ForecastOldRetained   = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
-	ForecastLeftBehind    = defineRow("forecast.left-behind", "will be left behind",
+	ForecastHasPolicy     = defineRow("forecast.has-policy", "may FAIL, or overwrite a policy",
+		"%1 has a policy that this stack does not declare. The update fails, or replaces all of it. Copy what is needed, and delete that one.")
+	ForecastHasAlready  = define("forecast.has-already", "Somebody has given it the new %1 already.")
+	ForecastRetained    = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
+	ForecastOldRetained = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
+	ForecastLeftBehind  = defineRow("forecast.left-behind", "will be left behind",
 		"CloudFormation tries to delete %2, fails, and forgets it. As it is now, %1.")
 	ForecastDeletesNew = defineRow("forecast.deletes-new", "deletes the new %1",
 		"It is gone, but %1 gets its %2, by which the clean-up deletes. So the update succeeds, and %1 is gone too. "+

@@ -8,7 +8,8 @@ var (
 	ImportProtected  = define("import.protected", "stack %1 has termination protection. Turn it off in CloudFormation first")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
-		"If Reclaim's is an unwanted copy, destroy it and import again")
+		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+
+		"Destroy Reclaim's only if it is an unwanted copy with other IDs. Then import again")
 	ImportFileExists = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
 	ImportNoEcho     = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %1=…")
 	ImportParameter  = define("import.parameter", "an import keeps the stack's parameters, and %1 is not one of its NoEcho parameters")

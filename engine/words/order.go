@@ -18,7 +18,7 @@ var (
 	WayInCircle = defineRow("order.in-circle", "%2 has its %1",
 		"It needs the %1 that %2 gives up, but %2 has to wait for it. Give one of them another %1 in a separate deploy.")
 	ChangeTogether = define("order.change-together",
-		"%1 change together, since they leave the same resource. If one cannot run, none does; --only splits them")
+		"%1 change together, since they leave the same resource. If one cannot run, none does; --only splits them, which can leave the rest broken")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and is not deleted yet. It fits the template, so it is used again.")
 	SuccessorGone = define("order.successor-gone", "Somebody has deleted its successor, %1.")

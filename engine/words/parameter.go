@@ -17,5 +17,7 @@ var (
 	ConfigStackNamed = define("samconfig.stack-named", "%1 was not used, because the stack is named otherwise. To use it, add --config-env %2")
 	ConfigStackKnown = define("samconfig.stack-known",
 		"%1 was not used, because the store already has the stack %2 of this template. To use it, add --config-env %3")
+	ConfigOtherStack = define("samconfig.other-stack",
+		"[%1] is for the stack %2, but without a name this command means %3. For %2, name its template: %4")
 	ConfigNoDefault = define("samconfig.no-default", "%1 was not used, because it has no default environment. Choose one with --config-env")
 )
