@@ -77,6 +77,10 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 	if err != nil {
 		return err
 	}
+	isGuessed := named && r.target == "" && r.Stack == ""
+	if isGuessed && c.Stack != "" && len(t.configsBeside(c)) > 0 {
+		return words.ConfigOtherStack.With(c.Env, c.Stack, t.name, command.Shell(relative(t.file)))
+	}
 	if !named && c.Stack != "" {
 		if err := t.resolveFile(requestFor(t.file, c.Stack), file); err != nil {
 			return fmt.Errorf("stack_name in %s: %w", relative(path), err)
@@ -154,6 +158,14 @@ func (t *target) ownConfigs(all []*samconfig.Config) []*samconfig.Config {
 	return naming
 }
 
+// configsBeside returns the environments that name a target's stack, if the one in use does not.
+func (t *target) configsBeside(used *samconfig.Config) []*samconfig.Config {
+	if used.Stack == t.name {
+		return nil
+	}
+	return lists.Filter(samconfig.ReadAll(used.Path), func(c *samconfig.Config) bool { return c.Stack == t.name })
+}
+
 // envToSuggest is the value of --config-env for a note. It guesses none, since another stack's environment has other parameters.
 func (t *target) envToSuggest() string {
 	envs := lists.Map(t.ownConfigs(t.unusedConfigs()), func(c *samconfig.Config) string { return command.Shell(c.Env) })
@@ -164,11 +176,15 @@ func (t *target) envToSuggest() string {
 // with the second deploy: those of its own environments, and those of [default] if that names it, as sam would have it without the flag.
 func (t *target) samGuards() *samconfig.Config {
 	if t.sam != nil {
-		return t.sam
+		return joinedGuards(append(t.configsBeside(t.sam), t.sam))
 	}
 	all := t.unusedConfigs()
 	isDefault := func(c *samconfig.Config) bool { return c.Env == samconfig.DefaultEnv && c.Stack == t.name }
-	holding := slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault))
+	return joinedGuards(slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault)))
+}
+
+// joinedGuards is nil for no environments.
+func joinedGuards(holding []*samconfig.Config) *samconfig.Config {
 	if len(holding) == 0 {
 		return nil
 	}
