@@ -136,7 +136,8 @@ func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines []str
 		status, _ := a.Status(ctx, im.Stack) // The import counts even if this read fails.
 		if args := status.PlanArgs; len(args) > 1 {
 			args[1] = relative(args[1])
-			lines = append(lines, a.Line(append(args, command.Each("--parameters", a.secretsOfImport(ctx, im))...)...))
+			unnamed := lists.Filter(a.secretsOfImport(ctx, im), func(secret string) bool { return !slices.Contains(args, secret) })
+			lines = append(lines, a.Line(append(args, command.Each("--parameters", unnamed)...)...))
 		}
 	}
 	return lines
@@ -172,15 +173,17 @@ func (a *App) planOfImportedApp(ctx context.Context, set *ImportSet) string {
 	return a.Line(args...)
 }
 
-// secretsOfImport has a placeholder for each parameter of which the import has stored only a hash. A later deploy names its own.
+// secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.
 func (a *App) secretsOfImport(ctx context.Context, im *Import) (args []string) {
 	runs, _ := a.runs(ctx, im.Stack) // The import counts even if this read fails.
 	last := record.LastWithParameters(runs)
-	if last == nil || last.Verb != record.VerbImport {
+	if last == nil {
 		return nil
 	}
 	for _, name := range last.Basis.Parameters.Keys() {
-		if last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil {
+		isLacking := last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil
+		isInEnvironment := last.Verb != record.VerbImport && a.Getenv(params.Variable(name)) != ""
+		if isLacking && !isInEnvironment {
 			args = append(args, command.Secret(name))
 		}
 	}

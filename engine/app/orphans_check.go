@@ -91,7 +91,7 @@ func (a *App) checkTakenByCloudFormation(ctx context.Context, w *workspace, o *O
 	if o.Tombstone == nil || seen.Object == nil {
 		return
 	}
-	stack := seen.Object.Owner[cfn.StackTag]
+	stack := cmp.Or(seen.Object.Owner[cfn.StackTag], a.exporterOf(ctx, o))
 	if stack == "" || a.halfImported(ctx, o.Stack) {
 		return
 	}
@@ -102,6 +102,24 @@ func (a *App) checkTakenByCloudFormation(ctx context.Context, w *workspace, o *O
 		summary := words.OrphanInCloudFormation.With(seen.Physical, stack).String()
 		*seen = recovery.OrphanCheck{State: verdict.OrphanAnother, Physical: seen.Physical, Summary: summary, Looks: seen.Looks}
 	}
+}
+
+// exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.
+func (a *App) exporterOf(ctx context.Context, o *Orphan) string {
+	isHandover := func(t record.Tombstone) bool {
+		return t.Why == record.WhyHandedOver && t.Type == o.Type && t.Key.Equal(o.Seen.Object.Key) && t.At.After(o.Tombstone.At)
+	}
+	stack, _ := read(ctx, a, func(v record.View) (string, error) { // the caller's next read reports an unreadable store
+		ids, err := v.Stacks()
+		for _, id := range ids {
+			notes, _ := v.Tombstones(id)
+			if id.Scope == o.Stack.Scope && slices.ContainsFunc(notes, isHandover) {
+				return id.Name, nil
+			}
+		}
+		return "", err
+	})
+	return stack
 }
 
 // neverClears reports a note that no check can ever resolve: that of a custom resource, or of a lost create whose name is unknown.
