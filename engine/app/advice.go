@@ -200,8 +200,11 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	return whole || (mayStall && allWaitsForBlocked(p))
 }
 
-// isStuck reports whether what is blocked in one stack keeps the others from starting, whatever is approved.
+// isStuck reports whether what is blocked in one stack keeps all else from starting, whatever is approved.
 func (p prospect) isStuck() bool {
+	if p.inv.Verb == command.Deploy && p.allChangesWait() {
+		return true
+	}
 	if len(p.parts) < 2 {
 		return false
 	}
@@ -210,6 +213,20 @@ func (p prospect) isStuck() bool {
 		return true
 	}
 	return !p.begun && slices.ContainsFunc(p.changes, (*Change).hasBlockedImporter)
+}
+
+// allChangesWait reports whether there are changes, and each waits for something blocked, in its own stack or in an earlier one.
+func (p prospect) allChangesWait() bool {
+	isBlockedChange := func(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }
+	holdsUp := map[string]bool{}
+	for _, e := range p.parts {
+		neverStarts := slices.ContainsFunc(e.After, func(path string) bool { return holdsUp[path] })
+		if e.Plan.HasChanges() && !neverStarts && !allWaitsForBlocked(e.Plan) {
+			return false
+		}
+		holdsUp[e.Path] = neverStarts || e.Plan.Any(isBlockedChange)
+	}
+	return slices.ContainsFunc(p.plans(), (*plan.Plan).HasChanges)
 }
 
 // allWaitsForBlocked reports whether no approval would let a step start.

@@ -2,11 +2,13 @@ package app
 
 import (
 	"context"
+	"slices"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 )
 
@@ -94,6 +96,23 @@ func (a *App) resumption(v record.View, run *record.Execution, stack string) (ar
 	return args, loses
 }
 
+// lastAsked returns the last run that was asked to change a stack, or nil. A rollback does not count while it leaves the stack behind
+// its exporters, since the app's deploy is still to be finished.
+func lastAsked(v record.View, runs []record.Execution) *record.Execution {
+	for i, r := range slices.Backward(runs) {
+		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
+		if wasAsked && (r.Of == "" || !hasOutdatedImport(v, r.Stack)) {
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+func hasOutdatedImport(v record.View, stack record.StackID) bool {
+	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
+	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
+}
+
 // retryArgs plan again what a stack's last run was asked for, if that is of a deploy which did not get through. last may be nil.
 func (a *App) retryArgs(v record.View, last *record.Execution) []string {
 	if last == nil || last.Request == nil || last.Request.Verb != command.Deploy {
@@ -119,10 +138,10 @@ func (a *App) retryArgsOfApp(v record.View, own *record.Execution) []string {
 	}
 	for _, name := range own.Basis.AppStacks {
 		runs, _ := v.Executions(record.StackID{Name: name, Scope: own.Stack.Scope}) // "state check" reports what cannot be read
-		if len(runs) == 0 {
+		last := lastAsked(v, runs)
+		if last == nil {
 			continue
 		}
-		last := &runs[len(runs)-1]
 		isOfSeveral := last.Request != nil && len(last.Request.Targets) > 0
 		isSince := last.Owner == own.Owner || last.Began.After(own.Began)
 		if args := a.retryArgs(v, last); args != nil && isOfSeveral && isSince {

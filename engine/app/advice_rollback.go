@@ -73,11 +73,17 @@ func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) 
 	}
 	importer := c.Plan.Stack
 	for _, s := range slices.Backward(c.rollout.Planned()) {
-		behind, _ := read(ctx, a, func(v record.View) ([]record.StackID, error) { // the importer's own rollback serves if the store cannot tell
-			return planner.ImportersBehind(v, s.plannedStack())
+		isBehind, _ := read(ctx, a, func(v record.View) (bool, error) { // the importer's own rollback serves if the store cannot tell
+			behind, err := planner.ImportersBehind(v, s.plannedStack())
+			if slices.Contains(behind, importer) || exporter == nil || err != nil {
+				return slices.Contains(behind, importer), err
+			}
+			// The stack that passes the value on may have followed in an earlier try.
+			run, err := planner.UnfinishedRelease(v, s.plannedStack(), c.Plan.Stack)
+			return run != "", err
 		})
 		hasFollowed := func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }
-		if slices.Contains(behind, importer) || slices.ContainsFunc(s.Change.impacts, hasFollowed) {
+		if isBehind || slices.ContainsFunc(s.Change.impacts, hasFollowed) {
 			exporter = s
 			importer = s.plannedStack()
 		}

@@ -152,8 +152,7 @@ func (a *App) openMoves(ctx context.Context, c *Change) []string {
 
 // addRestOfRollback finishes a rollback, by hand or automatic.
 func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e deploy.Ending, c *Change) {
-	isTakenAlong := c.Plan.Verb == plan.VerbRollback && c.rollout != nil && c.rollout.Steps[0].Change.Plan.Stack != c.Plan.Stack
-	if isTakenAlong { // Its own rollback would forget the other stacks.
+	if c.Plan.Verb == plan.VerbRollback && c.rollout != nil { // Its own rollback would forget the other stacks.
 		p := a.prospectOfRollout(c.rollout)
 		advice.Join(a.adviseOn(ctx, p, p.inv))
 		return

@@ -153,7 +153,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 			s.fingerprint = fingerprint
 		}
 	}
-	var planned, asked *record.Execution
+	var planned *record.Execution
 	for i, r := range runs {
 		s.Last = &runs[i]
 		if !r.Refused || s.Template == "" {
@@ -170,9 +170,6 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		}
 		if r.Plan != "" {
 			planned = &runs[i]
-		}
-		if r.Plan != "" || r.Request != nil { // A move between stacks has the request of its deploy, but no plan.
-			asked = &runs[i]
 		}
 	}
 	if planned != nil {
@@ -195,7 +192,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		return nil
 	}
 	s.PlanArgs = a.replanArgs(v, s)
-	s.retryArgs = a.retryArgs(v, asked)
+	s.retryArgs = a.retryArgs(v, lastAsked(v, runs))
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)

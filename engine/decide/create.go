@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
@@ -174,7 +175,15 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 	schema := s.Provider.Schema()
 	physical := schema.Physical(holder.Key)
 	tags := holder.Owner
+	claim := schema.Claim(s.Stack.Scope, holder.Key)
+	claimants := s.findInAnyStack(func(r *record.Record) bool { return r.Claim == claim && (r.Stack != s.Stack || r.ID != s.ID) })
 	switch {
+	case !schema.Taggable() && len(claimants) > 0:
+		by := claimants[0]
+		it.Block(verdict.ClaimedTwice, plan.InStack(schema, physical, by.ID, by.Stack.Name))
+		if by.Stack == s.Stack && by.Type == schema.Type {
+			it.Also(words.MayBeRenamed.With(by.ID, s.ID))
+		}
 	case tags[resource.TagStore] == s.storeID() && tags[resource.TagResource] != s.ID:
 		stack, _, _ := strings.Cut(tags[resource.TagStack], "@")
 		it.Block(verdict.ClaimedTwice, plan.InStack(schema, physical, tags[resource.TagResource], stack))

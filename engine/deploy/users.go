@@ -20,6 +20,7 @@ type otherStacks struct {
 	// loose are the weak references that do not keep their objects, because the plan has named them and their stacks stay as they are.
 	loose state.Uses
 	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
+	users []string                 // all stacks of the deploy that use one of those; kept has only one for each
 	// mayKeep also counts the versions that would be kept if the new outputs ended a use.
 	mayKeep bool
 	// behind names an awaited stack that has not got the release. Then the whole clean-up waits, since the app may yet go back.
@@ -69,10 +70,9 @@ func (d *deployment) handOver(ctx context.Context) error {
 	if err := d.findKept(ctx); err != nil { // A value that has stayed is now made of the successor.
 		return err
 	}
-	awaited := slices.Clone(d.req.Fellows)
+	awaited := slices.Concat(d.req.Fellows, d.others.users)
 	for ref, u := range d.others.kept {
 		if d.isInDeploy(u.By) {
-			awaited = append(awaited, u.By.Name)
 			d.out.emit(event.Phase{ID: ref.ID, Gen: ref.Gen, Phase: "wait", Detail: words.RunAwaitsStacks.With(u.By.Name).String()})
 		}
 	}
@@ -104,6 +104,8 @@ func (d *deployment) findKept(ctx context.Context) error {
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return slices.ContainsFunc(d.others.loose, u.Same) })
 	d.others.kept = uses.Keep(leaving)
+	isAwaited := func(u state.Use) bool { return d.isInDeploy(u.By) && slices.ContainsFunc(leaving, u.Names) }
+	d.others.users = lists.Map(lists.Filter(uses, isAwaited), func(u state.Use) string { return u.By.Name })
 	d.others.mayKeep = len(state.Uses(lists.Map(uses, state.AsEnded)).Keep(leaving)) > 0
 	return err
 }

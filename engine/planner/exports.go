@@ -67,7 +67,7 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
 	for _, o := range lists.Filter(now, changed) {
 		if importers := uses.Importers(m.stack, o); len(importers) > 0 {
-			return m.refuseGoingBack(ctx, o.Export, importers[0])
+			return m.refuseGoingBack(ctx, "", o, importers[0])
 		}
 	}
 	return err

@@ -118,12 +118,21 @@ type ImporterAheadError struct {
 // Unwrap returns the sentence.
 func (e ImporterAheadError) Unwrap() error { return e.Fact }
 
-func (m *maker) refuseGoingBack(ctx context.Context, export string, importer record.StackID) error {
+// refuseGoingBack is for a plan that would change an imported output. target is the run that it returns to, or "" if it only removes.
+func (m *maker) refuseGoingBack(ctx context.Context, target string, imported record.Output, importer record.StackID) error {
+	export := imported.Export
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		together, err := lastJointRelease(v, m.stack, importer)
+		ours, ourErr := v.Executions(m.stack)
 		theirs, theirErr := v.Executions(importer)
-		if err := cmp.Or(err, theirErr); err != nil {
+		if err := cmp.Or(err, ourErr, theirErr); err != nil {
 			return err
+		}
+		hadThatValue := func(e record.Execution) bool {
+			return e.ID == target && exportsOf{m.stack.Name, e.Outputs}.has(resource.Lookup{Name: export}, imported.Value)
+		}
+		if slices.ContainsFunc(ours, hadThatValue) { // The importer is not ahead, so its rollback would only undo a good release.
+			return words.ExportMoves.With(export, importer.Name).AsRefusal()
 		}
 		run := cmp.Or(together[m.stack], runThatBeganToImport(theirs, export))
 		if run == "" { // The stack has had the import since it was taken over.

@@ -224,7 +224,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 			finish := decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)
 			return words.TrialExportUsed.With(i.Lookup.Name, i.By.Name, finish).AsRefusal()
 		case goesBackAlone:
-			return m.refuseGoingBack(ctx, i.Lookup.Name, i.By)
+			return m.refuseGoingBack(ctx, p.Basis.AsOf, record.Output{Export: i.Lookup.Name, Value: i.Value}, i.By)
 		case p.Verb == plan.VerbDestroy && i.NeedsFollower() && m.importsFrom(ctx, i.By):
 			return words.ImportCycle.With(i.Lookup.Name, i.By.Name, m.stack.Name).AsRefusal()
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):

@@ -98,6 +98,9 @@ func rangesOverlap(a, b string) bool {
 
 // setRouteDestination lets a table have one route to each destination: CidrBlock is a part of the identifier.
 func (s *Server) setRouteDestination(_ *call, model map[string]any) *failure {
+	if prefix, err := netip.ParsePrefix(models.Text(model, "DestinationCidrBlock")); err == nil { // CreateRoute's reference says that EC2 does so.
+		model["DestinationCidrBlock"] = prefix.Masked().String()
+	}
 	model["CidrBlock"] = cmp.Or(model["DestinationCidrBlock"], model["DestinationIpv6CidrBlock"], model["DestinationPrefixListId"])
 	return nil
 }

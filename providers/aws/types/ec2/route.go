@@ -43,8 +43,9 @@ func route(*api.Client) native.Type {
 		Address: func(_ context.Context, key value.Map) (value.Map, error) {
 			return value.Map{"RouteTableId": key["RouteTableId"], destinationParam(key.Text("CidrBlock")): key["CidrBlock"]}, nil
 		},
-		Lookup:  lookUpRoute,
-		FromAPI: routeProperties,
+		Lookup:    lookUpRoute,
+		Normalize: withCanonicalDestination,
+		FromAPI:   routeProperties,
 		// A gateway whose attachment is still under way "belongs to a different network".
 	}
 }
@@ -71,6 +72,15 @@ func canonical(text string) string {
 		return text
 	}
 	return prefix.Masked().String()
+}
+
+func withCanonicalDestination(route value.Map) value.Map {
+	for _, name := range []string{"DestinationCidrBlock", "DestinationIpv6CidrBlock"} {
+		if text, isKnown := route[name].Str(); isKnown && !route[name].HasSecret() {
+			route = route.With(name, value.Of(canonical(text)))
+		}
+	}
+	return route
 }
 
 func lookUpRoute(_ context.Context, q resource.Query) (resource.Key, error) {
