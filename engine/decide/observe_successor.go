@@ -111,12 +111,15 @@ func (s *Subject) Explained(ctx context.Context, obs *resource.Observation) (kno
 	if s.Record != nil && slices.Contains(s.Record.Nonces(), nonce) {
 		return true, nil // It is a tagged copy, or a late duplicate that recovery left alone.
 	}
+	hasNonce := func(t record.Tombstone) bool { return slices.Contains(t.Nonces, nonce) }
+	if s.Record != nil && slices.ContainsFunc(s.others.OthersRetained, hasNonce) {
+		return true, nil // It was replaced in the deploy that moved it away, and so never got that stack's tags.
+	}
 	err = s.shared.env.Store.Read(ctx, func(v record.View) error {
 		tombs, err := v.Tombstones(s.Stack)
 		known = slices.ContainsFunc(tombs, func(t record.Tombstone) bool {
 			atItsKey := t.ID == s.ID && t.Key.Equal(obs.Key)
-			hasItsNonce := slices.Contains(t.Nonces, nonce) // After a move, the tombstone may have another ID than the tags.
-			return !t.Lost() && (atItsKey || hasItsNonce)
+			return !t.Lost() && (atItsKey || hasNonce(t)) // After a move, the tombstone may have another ID than the tags.
 		})
 		return err
 	})
