@@ -76,6 +76,7 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 		request.Origins = t.origins()
 		if t.cdk != nil {
 			request.Protected = &t.cdk.Protected
+			request.StartsAgain = true
 		}
 		offline := a.offlineBinding(t)
 		request.Given = template.Binding{Parameters: t.params.Values, Tags: t.tags(), Assets: offline.Assets, MayBeEmpty: offline.MayBeEmpty}

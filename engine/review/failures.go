@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -46,12 +47,16 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	if f.Exists() && f.top.PolicyErr != nil && slices.ContainsFunc(changing, func(r *row) bool { return !r.isNewToStack() }) {
 		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
 	}
-	if f.Exists() && !f.top.Stable() {
+	if f.Exists() && !f.acceptsDeploy() {
 		f.addOwnRow(obstacle(f.Name(), stackType, words.FailsStatus.With(f.top.Status, f.Name())))
 	}
 	if f.Exists() && f.top.Status == "UPDATE_FAILED" { // An edit that the failed update never made may look deployed.
 		f.doubtWholeForecast(words.ForecastHalfUpdated.With())
 	}
+}
+
+func (f *forecaster) acceptsDeploy() bool {
+	return f.top.Stable() || (f.request.StartsAgain && f.top.Status == "ROLLBACK_COMPLETE")
 }
 
 func obstacle(name, typ string, why words.Fact) plan.Item {
@@ -113,8 +118,14 @@ func (f *forecaster) checkGone(r *row) {
 	if r.Action == action.Update && f.isGone(r.ID) {
 		r.fail(f.whyGoneFails(r))
 	}
-	if why, lacks := f.lackingAttribute(r.next.Uses()); lacks {
+	uses := r.next.Uses()
+	isGoneParent := func(use template.Use) bool { // Another service may take the name of what is gone for a mere text.
+		return f.isGone(use.ID) && !f.rows[use.ID].BringsNew() && state.Service(f.rows[use.ID].Type) == state.Service(r.Type)
+	}
+	if why, lacks := f.lackingAttribute(uses); lacks {
 		r.fail(why)
+	} else if i := slices.IndexFunc(uses, isGoneParent); i >= 0 && r.makesObject() {
+		r.fail(words.FailsUsesGone.With(uses[i].ID, "object"))
 	}
 }
 

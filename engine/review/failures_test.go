@@ -305,3 +305,29 @@ func TestAnAttributeMustExist(t *testing.T) {
 		w.rows(p, "Jobs noop [drift]", "Outputs.Arn noop [failure]")
 	})
 }
+
+func TestNothingIsAttachedToWhatIsGone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs("")))
+		w.do("DeleteQueue", "QueueUrl", jobsURL)
+		policy := declare("Policy", "AWS::SQS::QueuePolicy", `"Queues": [{"Ref": "Jobs"}], `+toEveryone)
+		p := w.forecast(resources(jobs(""), policy, parameter("Address", ref("Jobs"))))
+		w.rows(p, "Address create", "Jobs noop [drift]", "Policy create [failure access]")
+	})
+}
+
+func TestTheCDKStartsAgainAfterAFailedFirstDeploy(t *testing.T) {
+	inWorld(t, func(w *world) {
+		one := resources(jobs(""))
+		w.build(one)
+		w.must(w.cloud.Narrate("shop", awssim.StackEvent{Status: "ROLLBACK_COMPLETE"}))
+		w.says(w.forecast(one), "shop", words.FailsStatus)
+		w.write("manifest.json", `{"version": "36.0.0", "artifacts": {"shop": {"type": "aws:cloudformation:stack",
+			"environment": "aws://123456789012/eu-west-1", "properties": {"templateFile": "shop.json"}}}}`)
+		w.request.Stack = ""
+		w.request.Targets = []string{w.dir}
+		if p := w.forecast(""); len(p.Forecast.Obstacles) > 0 {
+			w.Errorf("it has the obstacles %+v", p.Forecast.Obstacles)
+		}
+	})
+}

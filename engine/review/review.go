@@ -40,6 +40,8 @@ type Request struct {
 	Origins map[string]plan.Origin // of the parameters
 	// Protected is the termination protection that the deploy sets, as the CDK's always does. It is nil if the deploy leaves that alone.
 	Protected *bool
+	// StartsAgain is set if the deploy first deletes a stack whose creation was rolled back, as the CDK's does.
+	StartsAgain bool
 	// RevertDrift forecasts a deploy that puts drift back.
 	RevertDrift bool
 }
