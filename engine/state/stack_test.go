@@ -77,3 +77,23 @@ func TestAnObjectIsNotNamedByItsAccount(t *testing.T) {
 		t.Error("a rule must be named by its ID, and by nothing that every ARN has")
 	}
 }
+
+func TestANumberAloneNamesNoVersion(t *testing.T) {
+	const arn = "arn:aws:lambda:eu-west-1:123456789012:function:fn:1"
+	version := &record.Record{Physical: arn, Output: value.Map{"Version": value.Of("1")}}
+	for _, c := range []struct {
+		user, of, number string
+		want             bool
+	}{
+		{"alias", "fn", "1", true},
+		{"permission", arn, "", true},
+		{"shifted", "fn", "2", false},
+		{"group", "lt-1", "1", false},
+		{"fn", "fn", "1", false},
+	} {
+		user := &record.Record{Physical: c.user, Params: value.Map{"Of": value.Of(c.of), "Number": value.Of(c.number)}}
+		if got := usesObject(user, version); got != c.want {
+			t.Errorf("%s uses the version: got %v, want %v", c.user, got, c.want)
+		}
+	}
+}

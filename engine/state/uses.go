@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/model/record"
@@ -160,11 +161,32 @@ func OwnName(physical string) string { return physical[strings.LastIndexAny(phys
 
 // Mentions reports whether a text names a record's object.
 func Mentions(text string, r *record.Record) bool {
+	return slices.ContainsFunc(ownNames(r), func(name string) bool { return hasWhole(text, name) })
+}
+
+func ownNames(r *record.Record) []string {
 	given := NamedIn(value.OfMap(r.Params)) // What a resource was given is not its own: a subnet's attributes repeat its VPC's ID.
-	return slices.ContainsFunc(NamesOf(r), func(name string) bool {
+	return lists.Filter(NamesOf(r), func(name string) bool {
 		isPlace := name == r.Stack.Scope.Account || name == r.Stack.Scope.Region // Every ARN has these.
-		isOwn := name == r.Physical || (!given(name) && !isPlace)
-		return isOwn && hasWhole(text, name)
+		return name == r.Physical || (!given(name) && !isPlace)
+	})
+}
+
+// usesObject reports whether a user's params name a record's object. A small number names nothing by itself, since many things have
+// a version 1. It counts only beside what it numbers: an alias names function:shop:1 by "shop" and "1".
+func usesObject(user, r *record.Record) bool {
+	texts := Scalars(value.OfMap(user.Params))
+	has := func(name string) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return hasWhole(text, name) })
+	}
+	return slices.ContainsFunc(lists.Filter(ownNames(r), has), func(name string) bool {
+		_, err := strconv.ParseUint(name, 10, 16)
+		isSmallNumber := err == nil
+		if !isSmallNumber || name == r.Physical {
+			return true
+		}
+		numbered := OwnName(strings.TrimRight(strings.TrimSuffix(r.Physical, name), "|/:"))
+		return has(numbered) && numbered != user.Physical
 	})
 }
 
@@ -286,9 +308,7 @@ func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Use
 		if cameFrom(&r, other) {
 			users = theirs
 		}
-		usesIt := func(user record.Record) bool {
-			return slices.ContainsFunc(Scalars(value.OfMap(user.Params)), func(text string) bool { return Mentions(text, &r) })
-		}
+		usesIt := func(user record.Record) bool { return usesObject(&user, &r) }
 		isKnown := func(u Use) bool { return u.Names(&r) }
 		if slices.ContainsFunc(users, usesIt) && !slices.ContainsFunc(known, isKnown) {
 			from := origin{stack: stack.Name, sources: []record.Ref{r.Ref()}}
