@@ -129,12 +129,21 @@ func (f Fact) fill(sentence string) string {
 		}
 		i++
 		if n := int(sentence[i] - '1'); n >= 0 && n < len(f.Args) {
-			b.WriteString(f.Args[n])
+			b.WriteString(withOneStop(f.Args[n], sentence[i+1:]))
 		} else if sentence[i] == '%' {
 			b.WriteByte('%')
 		}
 	}
 	return b.String()
+}
+
+// withOneStop drops the full stop of an argument that is a sentence, if the text behind it brings one. A name keeps its dot, as a
+// DNS name must.
+func withOneStop(arg, behind string) string {
+	if strings.HasPrefix(behind, ".") && strings.Contains(arg, " ") && !strings.HasSuffix(arg, "..") {
+		return strings.TrimSuffix(arg, ".")
+	}
+	return arg
 }
 
 // Error makes a fact an error, for code that returns one.
