@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -23,6 +24,7 @@ func (m *maker) obeyGuardsOfMoves(ctx context.Context, items []plan.Item) error 
 		return err
 	}
 	m.obeyNeverOfMoves(items, guards)
+	m.obeyNeverOfNewPaths(items)
 	m.keepGuardsOfRenamedStacks(items, guards)
 	return nil
 }
@@ -52,6 +54,38 @@ func (m *maker) obeyNeverOfMoves(items []plan.Item, guards map[string]*stackGuar
 			}
 		}
 	}
+}
+
+// obeyNeverOfNewPaths lets no new construct path take a resource out of a guard's reach. With the same logical ID that is no move,
+// and may be no change at all, but a deploy stores the path.
+func (m *maker) obeyNeverOfNewPaths(items []plan.Item) {
+	if !m.guards.forbidAnything() || m.opts.importing {
+		return
+	}
+	declared := plan.TemplateNames(m.graph)
+	before := m.guards.never()
+	after := m.guards.wanted.And(m.guards.lifted...).Fitting(declared)
+	for _, it := range lists.Where(items, m.getsNewPath) {
+		for _, key := range []record.GuardKey{record.NeverDelete, record.NeverReplace, record.NeverUpdate} {
+			staying, lifted := before(it.ID, it.Type, key)
+			switch isStillGuarded := len(after(it.ID, it.Type).Under(key)) > 0; {
+			case isStillGuarded, it.Action == action.Blocked:
+			case len(staying) > 0:
+				it.Block(verdict.Forbidden, words.PathEscapesGuard.With(key, staying[0].Value, declared.Of(it.ID)))
+			default:
+				m.forbid(it, nil, lifted)
+			}
+		}
+	}
+}
+
+func (m *maker) getsNewPath(it *plan.Item) bool {
+	recorded, declared := m.state.Peek(it.ID), m.graph.Resource(it.ID)
+	if it.Removal || recorded == nil || declared == nil {
+		return false
+	}
+	keepsRecordedPath := declared.Construct() == "" && it.Action == action.Noop
+	return !keepsRecordedPath && declared.Construct() != recorded.Construct
 }
 
 // keepGuardsOfRenamedStacks blocks the moves that rename a stack, until the new name has the guards which concern the stack as a whole.

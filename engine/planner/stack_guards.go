@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -93,6 +94,36 @@ func (m *maker) obeyNever(items []plan.Item) {
 			m.forbid(it, it.Never.Under(record.NeverReplace), it.Lifted.Under(record.NeverReplace))
 		}
 	}
+	m.obeyNeverOfChildren(items, find)
+}
+
+// obeyNeverOfChildren counts the delete of a parent as that of the children which stay in it, as a log stream does in its group.
+func (m *maker) obeyNeverOfChildren(items []plan.Item, find never) {
+	deletes := lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Delete && !it.DropsOnlyRecord() })
+	if len(deletes) == 0 {
+		return
+	}
+	index := state.NewParentIndex(m.env.Cloud.Provider, m.state)
+	for _, child := range lists.Where(items, keepsObject) {
+		r := m.state.Peek(child.ID)
+		staying, lifted := find(child.ID, child.Type, record.NeverDelete)
+		if r == nil || len(staying)+len(lifted) == 0 {
+			continue
+		}
+		for _, parent := range index.ParentsOf(r) {
+			waitsAnyway := child.Action == action.Blocked && slices.Contains(r.DependsOn, parent.Ref())
+			i := slices.IndexFunc(deletes, func(it *plan.Item) bool { return it.Ref() == parent.Ref() && it.CanRun() })
+			if i < 0 || parent.Stack != m.stack || waitsAnyway {
+				continue
+			}
+			m.forbid(deletes[i], staying, lifted)
+			deletes[i].Also(words.TakesGuardedChild.With(child.ID))
+		}
+	}
+}
+
+func keepsObject(it *plan.Item) bool {
+	return !it.CanRun() || (it.Action == action.Update && !it.MayBeReplaced())
 }
 
 // expectsReplacement reports whether an update needs the approval of a replacement in advance (see foreseeNewValue). Then it meets
@@ -171,7 +202,7 @@ func (m *maker) noteIdlePatterns(p *plan.Plan) {
 	if len(idle) == 0 {
 		return
 	}
-	fitting := idle.Fitting(p.Names())
+	fitting := idle.Fitting(p.Names(), record.Names(m.guards.records))
 	for i := range p.Items {
 		if used := fitting(p.Items[i].ID, p.Items[i].Type); len(used) > 0 {
 			idle = idle.Without(used)

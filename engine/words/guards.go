@@ -21,6 +21,7 @@ var (
 		"cfn-init cannot work without CloudFormation, so edits of AWS::CloudFormation::Init have no effect: %1")
 	ByUpdatePolicy = define("guard.by-update-policy", "others, as its UpdatePolicy allows")
 	PolicyLost     = define("guard.policy-lost", "%1 loses a policy: its %2 no longer has %3")
+	PolicyOnNested = define("guard.policy-on-nested", "the %2 of %1 has no effect, since a nested stack is no resource of its own")
 	PolicyNoMap    = define("guard.policy-no-map", "%1 must be a map, but is %2")
 
 	ImportStrandsInit = define("guard.import-strands-init",

@@ -10,7 +10,10 @@ var (
 		"%1 was left as it is. %2 To go on, lift that in reclaim.yaml and run this command again: an empty list lifts all that a key had")
 	MoveEscapesGuard = defineRow("guard.move-escapes", "would leave its guard",
 		"The move would take it out of the reach of the guard %1: %2. Give %3 that guard too, or lift it first.")
-	GuardsStayBehind = defineRow("guard.stays-behind", "would leave its guards",
+	PathEscapesGuard = defineRow("guard.path-escapes", "would leave its guard",
+		"Its new construct path would take it out of the reach of the guard %1: %2. List %3 there in reclaim.yaml, or lift the guard.")
+	TakesGuardedChild = define("guard.takes-child", "Deleting it would delete %1 too.")
+	GuardsStayBehind  = defineRow("guard.stays-behind", "would leave its guards",
 		"The move counts as renaming the stack %1 to %2, which lacks its guards: %3. "+
 			"List them under %2 in reclaim.yaml, or lift them in a deploy of %1 before the move.")
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it all the same, add --ignore-protection.")

@@ -231,3 +231,15 @@ func (g *Graph) UnmetNotices() (notices []Notice) {
 	}
 	return notices
 }
+
+// idlePolicies warns of the policies on a nested stack. They do not pass to its resources.
+func (d *declared) idlePolicies() (notices []Notice) {
+	warn := func(name string, policy *node) {
+		if policy != nil {
+			notices = append(notices, policy.notice("", words.PolicyOnNested.With(d.id, name)))
+		}
+	}
+	warn("CreationPolicy", d.creationPolicy)
+	warn("UpdatePolicy", d.updatePolicy)
+	return notices
+}

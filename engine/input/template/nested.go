@@ -47,6 +47,7 @@ func (b *binder) nest(g *Graph) {
 			continue
 		}
 		ids = append(ids, d.id)
+		g.Notices = append(g.Notices, d.idlePolicies()...)
 		needs[d.id] = b.awaitedStacks(d, memo)
 	}
 	b.children = map[string]*Graph{}
