@@ -54,6 +54,7 @@ type side struct {
 	name     string // see resource.Schema.UniqueName
 	settings string // type and digest of its params, or "" if some are unknown
 	unnamed  string // like settings, without a generated name
+	pathless pathless
 }
 
 // likenesses are the ways in which two sides can be alike, strongest first. An empty text is like nothing.
@@ -68,6 +69,8 @@ var likenesses = []struct {
 	{func(s side) string { return within(s.at.Stack, s.unnamed) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.settings) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.unnamed) }, SameSettings},
+	{func(s side) string { return within(s.at.Stack, s.pathless.withLastPart) }, SameSettings},
+	{func(s side) string { return within(s.at.Stack, s.pathless.settings) }, SameSettings},
 }
 
 // within limits a likeness to one stack, stage or type.
@@ -213,6 +216,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 		natural:  within(r.Type, schema.ClaimNatural(r.Stack.Scope, schema.Place(params))),
 		name:     schema.UniqueName(params),
 		settings: digest(r.Type, params),
+		pathless: pathlessOf(schema, params),
 	}
 	if schema.Revision {
 		return s.asRevision()
@@ -246,6 +250,7 @@ func (d *detector) added(ctx context.Context) (sides []side) {
 				natural:  within(r.Type, r.Schema.ClaimNatural(s.ID.Scope, r.Schema.Place(params))),
 				name:     r.Schema.UniqueName(sealed),
 				settings: digest(r.Type, sealed),
+				pathless: pathlessOf(r.Schema, sealed),
 			}
 			added.unnamed = added.settings
 			if key, known := r.Schema.KeyOf(params, d.env.Cloud.Machine()); known {
