@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -117,11 +118,30 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	}
 	e.request.LastRun = runs[len(runs)-1].ID
 	if e.Cancels {
+		a.recallSentTemplate(ctx, e, runs)
 		return e, a.checkCanCancel(ctx, e)
 	}
 	later := s.Members[slices.Index(s.Members, m)+1:]
 	e.request.Leave.Then = lists.Map(later, func(m *Member) string { return m.ID.String() })
 	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
+}
+
+// recallSentTemplate lets a cancelling set Retain in the template as the export has sent it. Most need no template, and the change set
+// is checked anyway, so a source that cannot be used is passed over.
+func (a *App) recallSentTemplate(ctx context.Context, e *Export, runs []record.Execution) {
+	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == e.request.Leave.Of })
+	if i < 0 {
+		return
+	}
+	s, err := a.loadStored(ctx, e.workspace, &runs[i])
+	if err != nil {
+		return
+	}
+	a.giveSecrets(e.workspace, s, secrets{})
+	if err := a.bindStored(ctx, e.workspace, s, runs[i].Basis); err != nil {
+		return
+	}
+	e.request.Service = cfn.Remembering{Service: e.request.Service, Sent: e.workspace.graph.Portable().JSON}
 }
 
 // checkCanCancel refuses an export that was killed between its last commit and the end of its run.

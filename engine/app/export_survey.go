@@ -274,6 +274,13 @@ func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
 		}
 	}
 	uses, err := state.ReadUses(ctx, w.store, w.stack)
+	if !v.Resumes { // The last step of an export that has begun compares the values.
+		for _, o := range record.LastOutputs(v.runs) {
+			for _, importer := range uses.Importers(w.stack, o) {
+				v.CheckImported(o, importer.Name)
+			}
+		}
+	}
 	var staying []string
 	for _, u := range uses {
 		if u.Of == w.stack && !slices.Contains(going, u.By) && !slices.Contains(staying, u.By.Name) {

@@ -1,12 +1,14 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -14,9 +16,13 @@ import (
 
 // carryGuards gives an import the guards of CloudFormation's stacks. Its lines include those that an earlier import has stored, since
 // the user may have turned them off in CloudFormation to let this one finish.
-func (a *App) carryGuards(ctx context.Context, im *Import) {
+func (a *App) carryGuards(ctx context.Context, im *Import) error {
+	recorded, err := a.Records(ctx, im.Stack)
+	if err != nil {
+		return err
+	}
 	stacks := im.stacks
-	im.Guards = cfn.Guards(stacks)
+	im.Guards = underPresentIDs(cfn.Guards(stacks), recorded.Records)
 	im.workspace.guards = record.GivenGuards{Guards: im.Guards}
 	runs, _ := a.runs(ctx, im.Stack) // alreadyImported has read them
 	if all := record.StoredGuards(runs).And(im.Guards...); len(all) > 0 {
@@ -28,4 +34,20 @@ func (a *App) carryGuards(ctx context.Context, im *Import) {
 	if len(stacks[0].Triggers) > 0 {
 		im.GuardNotes = append(im.GuardNotes, words.ImportHasAlarms.With().String())
 	}
+	return nil
+}
+
+// underPresentIDs makes a stack policy's guards follow the renames of a trial, which CloudFormation has not seen.
+func underPresentIDs(guards record.Guards, records []record.Record) record.Guards {
+	present := map[string]string{}
+	for _, r := range records {
+		if moves := r.MovesSinceImport(); len(moves) > 0 && moves[0].From.Stack == r.Stack.Name {
+			present[moves[0].From.ID] = r.ID
+		}
+	}
+	ofResources := guards.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)
+	renamed := lists.Map(ofResources, func(g record.Guard) record.Guard {
+		return record.Guard{Key: g.Key, Value: cmp.Or(present[g.Value], g.Value)}
+	})
+	return guards.Without(ofResources).And(renamed...)
 }

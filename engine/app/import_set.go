@@ -239,13 +239,18 @@ func (a *App) reviewImport(ctx context.Context, set *ImportSet, im *Import) erro
 	if len(im.stacks) == 0 {
 		return nil
 	}
-	a.carryGuards(ctx, im)
+	if err := a.carryGuards(ctx, im); err != nil {
+		return err
+	}
 	var surveyErr error
 	if im.survey != nil {
 		surveyErr = a.surveyImport(ctx, im)
 	}
 	if set.request.DryRun && im.Plan != nil {
 		a.surveyWayBack(ctx, im)
+	}
+	if set.request.DryRun && im.survey == nil { // An export would take what the trial has deployed, not CloudFormation's template.
+		a.notify(words.TrialWayBack.With(a.Line("export", a.ShortName(ctx, im.Stack), "--to-cloudformation", "--dry-run")))
 	}
 	return cmp.Or(surveyErr, a.checkLastStep(ctx, set, im))
 }

@@ -6,10 +6,14 @@ import (
 	"os"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -17,7 +21,7 @@ import (
 // Rebuilding is a lost stack as its tags describe it.
 type Rebuilding struct {
 	*plan.Survey
-	next string // plans the stack, and takes over what tags do not prove
+	next []string // plans the stack and takes over what tags do not prove, or begins its trial anew
 }
 
 // PrepareRebuild searches AWS for the objects of a template. from is the lost store's ID, or "". It creates no store.
@@ -52,6 +56,14 @@ func (a *App) PrepareRebuild(ctx context.Context, m *Member, from string) (*Rebu
 		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.graph.Parameters[name])
 	}
 	survey.Basis.Encrypted = planner.Encrypted(w.graph, survey.Basis.Parameters, w.sealer)
+	if err := a.findTrial(ctx, w, survey); err != nil {
+		return nil, err
+	}
+	if len(survey.Basis.Imported) > 0 {
+		a.notify(words.RebuildOnTrial.With(w.stack.Name))
+		again := decide.ImportCommand(a.flags(), w.stack) + " --keep-stack"
+		return &Rebuilding{survey, []string{a.Line("destroy", w.stack.String()), again}}, nil
+	}
 	takeOver := map[string]string{}
 	for _, u := range survey.Untagged {
 		if u.Physical != "" {
@@ -63,7 +75,50 @@ func (a *App) PrepareRebuild(ctx context.Context, m *Member, from string) (*Rebu
 			takeOver[r.ID] = r.Physical
 		}
 	}
-	return &Rebuilding{survey, a.Command(a.invocationOfTarget(t, w, takeOver).As(command.Plan))}, nil
+	return &Rebuilding{survey, []string{a.Command(a.invocationOfTarget(t, w, takeOver).As(command.Plan))}}, nil
+}
+
+// findTrial marks a survey and its records if CloudFormation's stack has some of the objects. Reclaim's tags do not show that an
+// object is Reclaim's alone: it has them during a trial too, and until the end of an export (S50).
+func (a *App) findTrial(ctx context.Context, w *workspace, survey *plan.Survey) error {
+	if w.stack.Scope.IsLocal() {
+		return nil
+	}
+	name := w.stack.Name
+	found, err := w.cloud.InCloudFormation(ctx, name)
+	mayBeImported := slices.ContainsFunc(survey.Records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
+	if err != nil && !mayBeImported { // Who has never imported needs no access to CloudFormation.
+		a.notify(words.NamesakeUnchecked.With(name))
+		return nil
+	}
+	var stacks []*cfn.Stack
+	if found {
+		stacks, err = cfn.ReadRemaining(ctx, w.cloud.CloudFormation(), name)
+	}
+	if err != nil {
+		return words.RebuildUnread.With(name+" in CloudFormation", err)
+	}
+	for i := range survey.Records {
+		r := &survey.Records[i]
+		if anyStackHas(stacks, r) {
+			r.Origin = record.ByAdopt
+			survey.Basis.Imported = []record.ImportedStack{{ID: stacks[0].ID}}
+		}
+	}
+	return nil
+}
+
+// anyStackHas reports whether one of the stacks has a record's object. It goes by physical IDs, since a trial may have renamed resources.
+func anyStackHas(stacks []*cfn.Stack, r *record.Record) bool {
+	goesBy := state.NamedIn(value.Of([]any{map[string]string(r.Key), r.Physical, r.Output}))
+	for _, s := range stacks {
+		for _, listed := range s.Resources {
+			if listed.Type == r.Type && listed.Physical != "" && goesBy(listed.Physical) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // withSomeStore returns a, or an App on a temporary store if a has none. A new store in its place would hide that one was lost (S35).
@@ -89,7 +144,7 @@ func (a *App) Rebuild(ctx context.Context, r *Rebuilding, ctl Control) (Result, 
 		return Result{}, err
 	}
 	result, err := execute(ctx, a, w, ctl, deploy.Rebuild, r.Survey)
-	result.Next = append(result.Next, r.next)
+	result.Next = append(result.Next, r.next...)
 	return result, err
 }
 

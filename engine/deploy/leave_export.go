@@ -11,6 +11,8 @@ import (
 	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -216,7 +218,7 @@ func (x *exporter) compareSecrets(ctx context.Context, route *leave.Route) error
 
 // letGoOfRecords is the last step. It turns all records into notes in one commit.
 func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect bool) error {
-	if err := x.awaitExports(ctx); err != nil {
+	if err := x.awaitExports(ctx, s); err != nil {
 		return err
 	}
 	if protect && !s.Protected {
@@ -241,7 +243,7 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 }
 
 // awaitExports waits until CloudFormation lists the stack's exports, because the stacks that stay will read them there.
-func (x *exporter) awaitExports(ctx context.Context) error {
+func (x *exporter) awaitExports(ctx context.Context, s *cfn.Stack) error {
 	var exports []record.Output
 	err := x.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(x.stack)
@@ -250,6 +252,9 @@ func (x *exporter) awaitExports(ctx context.Context) error {
 	})
 	cloud, answers := x.env.Cloud.(resource.Answerer)
 	if err != nil || len(exports) == 0 || !answers {
+		return err
+	}
+	if err := x.acceptNewValues(ctx, s, exports); err != nil {
 		return err
 	}
 	question := func(o record.Output) resource.Lookup {
@@ -268,4 +273,26 @@ func (x *exporter) awaitExports(ctx context.Context) error {
 		}
 		return len(lacking) == 0, err
 	})
+}
+
+// acceptNewValues gives exports the values that CloudFormation has worked out, as from its own AWS::StackId. It refuses a new value for
+// one that is imported, because the importer's next deploy would change with it.
+func (x *exporter) acceptNewValues(ctx context.Context, s *cfn.Stack, exports []record.Output) error {
+	for i, o := range exports {
+		now, has := s.Outputs[o.Name]
+		if !has || o.Value.HasHash() || now == o.Value.Reveal() {
+			continue
+		}
+		uses, err := state.ReadUses(ctx, x.env.Store, x.stack)
+		if err != nil {
+			return err
+		}
+		importers := uses.Importers(x.stack, o)
+		if len(importers) > 0 {
+			return words.LeaveExportInUse.With(o.Export, importers[0].Name)
+		}
+		x.warn(words.LeaveExportNew.With(o.Export))
+		exports[i].Value = value.Of(now)
+	}
+	return nil
 }

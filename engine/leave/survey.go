@@ -166,6 +166,17 @@ func (r *Route) checkStackID() {
 	}
 }
 
+// CheckImported refuses an output that another stack imports, if it is made from an ID that CloudFormation gives out anew.
+func (r *Route) CheckImported(output record.Output, importer string) {
+	renewed := append(idsOf(r.Taking(cfn.Recreated)), "AWS::StackId")
+	for _, o := range lists.Filter(r.graph.Outputs, func(o template.OutputDef) bool { return o.Name == output.Name }) {
+		changing := lists.Filter(o.Refs(), func(name string) bool { return slices.Contains(renewed, name) })
+		if len(changing) > 0 {
+			r.Block("", words.LeaveExportChanges.With(output.Export, importer, changing[0]))
+		}
+	}
+}
+
 // checkRoom asks for consent where IAM would refuse the copy of an inline policy. What other stacks add shows only in the export.
 func (r *Route) checkRoom(facts template.Facts) {
 	used := map[string]int{}

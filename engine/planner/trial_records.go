@@ -22,7 +22,8 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 		return nil
 	}
 	stackID, dropped, err := droppedSinceImport(ctx, m.unmoved, m.stack)
-	if err != nil || len(dropped) == 0 {
+	isWhole := len(dropped) == 0 && !m.state.TrialRebuilt
+	if err != nil || isWhole {
 		return err
 	}
 	if mayAsk {
@@ -34,6 +35,9 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 		}
 	}
 	wayOn := restartTrial(m.env, m.state)
+	if m.state.TrialRebuilt {
+		return words.TrialOutdated.With(wayOn).AsRefusal()
+	}
 	if CanImport(ctx, m.unmoved, m.stack, stackID) == nil {
 		again := decide.ImportCommand(m.env.Flags, m.stack) + " --keep-stack"
 		wayOn = words.TrialRecordAgain.With(again, endTrialCommand(m.env.Flags, m.stack, m.state.TrialImporters))

@@ -10,7 +10,10 @@ import (
 func (s *Stack) InCloudFormation() bool { return len(s.openImports) > 0 }
 
 // CloudFormationHas reports whether a record's object is also in CloudFormation's stack. What a deploy has added since is not.
-func (s *Stack) CloudFormationHas(r *record.Record) bool { return s.openImports[r.CreatedBy] }
+func (s *Stack) CloudFormationHas(r *record.Record) bool {
+	addedBeforeRebuild := s.TrialRebuilt && r.Origin != record.ByAdopt
+	return s.openImports[r.CreatedBy] && !addedBeforeRebuild
+}
 
 // openImports returns the stack's imports, if CloudFormation has not let go since the last one.
 func openImports(v record.View, stack record.StackID, records []record.Record) (map[string]bool, error) {
@@ -22,7 +25,7 @@ func openImports(v record.View, stack record.StackID, records []record.Record) (
 	imports := map[string]bool{}
 	for _, run := range runs {
 		switch {
-		case run.Verb == record.VerbImport:
+		case run.BeginsTrial():
 			imports[run.ID] = true
 		case run.EndsImport():
 			clear(imports)

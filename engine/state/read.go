@@ -53,6 +53,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	}
 	s.openImports, err = openImports(v, id, records)
 	if s.InCloudFormation() {
+		s.TrialRebuilt = record.TrialRebuilt(v, id)
 		s.TrialImporters = record.TrialImporters(v, id)
 		s.LettingGo = record.LettingGo(v, id)
 	}

@@ -40,6 +40,7 @@ type Stack struct {
 	Removes []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
 	TrialImporters []string
+	TrialRebuilt   bool // see record.TrialRebuilt
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 
@@ -83,7 +84,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 // Snapshot returns the stack as it is now. Later changes do not reach it.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
-		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, LettingGo: s.LettingGo,
+		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
 		templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c

@@ -72,8 +72,9 @@ var (
 	TrialLacksRecords = define("import.trial-lacks-records", "Reclaim has no record of what CloudFormation's stack has as %1. %2")
 	TrialOutdated     = define("import.trial-outdated", "the records may no longer match CloudFormation's stack. %1")
 	TrialRecordAgain  = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
+	TrialWayBack      = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
 	TrialRestart      = define("import.trial-restart",
-		"An import cannot replace the records once you have deployed. End the trial, which deletes nothing: %1. Then import again: %2")
+		"An import cannot replace the records after a deploy or a rebuild. End the trial, which deletes nothing: %1. Then import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",
 		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")

@@ -9,6 +9,8 @@ var (
 	RebuildUnread  = define("rebuild.unread", "could not search for %1, so nothing was rebuilt: %2")
 	RebuildSeveral = define("rebuild.several",
 		"several objects have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from those you do not want")
+	RebuildOnTrial = define("rebuild.on-trial", "CloudFormation's stack %1 has these resources too, so the stack is rebuilt on trial. "+
+		"Before you deploy it, end the trial with destroy, which deletes nothing, and import it again")
 	RebuildNothing  = define("rebuild.nothing", "nothing in AWS has the tags of %1. Check --stack, --region and --profile")
 	RebuildStranger = define("rebuild.stranger", "this store does not come from store %1. Name a new folder with --store: %2")
 	RebuildCustom   = defineRow("rebuild.custom", "may exist already", "The store was rebuilt, so its handler may have had a Create already.")

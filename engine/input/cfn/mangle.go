@@ -1,6 +1,7 @@
 package cfn
 
 import (
+	"context"
 	"maps"
 	"regexp"
 	"slices"
@@ -79,4 +80,49 @@ func original(part string, texts []string) string {
 		return part
 	}
 	return slices.Collect(maps.Keys(found))[0]
+}
+
+// Remembering is a Service for a stack whose template Reclaim has sent. It takes what GetTemplate loses from that, since no read of a
+// resource shows inline code.
+type Remembering struct {
+	Service
+	Sent []byte
+}
+
+// Inspect implements Service.
+func (r Remembering) Inspect(ctx context.Context, s *Stack) (err error) {
+	if err := r.Service.Inspect(ctx, s); err != nil {
+		return err
+	}
+	shown, shownErr := parse(s.Template)
+	sent, sentErr := parse(r.Sent)
+	if shownErr != nil || sentErr != nil {
+		return nil // Whoever edits the template reports that.
+	}
+	changed := restore(shown, sent)
+	if changed {
+		s.Template, err = s.encode(shown)
+	}
+	return err
+}
+
+// restore gives each text the one that was sent in its place, if only mangling tells them apart. It reports whether it changed any.
+func restore(shown, sent *yaml.Node) (changed bool) {
+	if shown == nil || sent == nil || shown.Kind != sent.Kind {
+		return false
+	}
+	if shown.Value != sent.Value && shown.Value == Mangle(sent.Value) {
+		shown.Value = sent.Value
+		return true
+	}
+	for i, item := range shown.Content {
+		isMemberValue := shown.Kind == yaml.MappingNode && i%2 == 1
+		switch {
+		case isMemberValue:
+			changed = restore(item, child(sent, shown.Content[i-1].Value)) || changed
+		case i < len(sent.Content):
+			changed = restore(item, sent.Content[i]) || changed
+		}
+	}
+	return changed
 }

@@ -109,3 +109,13 @@ func (b *bound) portable(d *declared) PortableResource {
 	out.FromStackID = slices.Compact(out.FromStackID)
 	return out
 }
+
+// Refs returns what an output's value names by Ref, in both branches of each condition.
+func (o OutputDef) Refs() (names []string) {
+	for _, n := range lists.Postorder([]*node{o.value}, func(n *node) []*node { return n.items }) {
+		if n.op == opRef {
+			names = append(names, n.text)
+		}
+	}
+	return names
+}

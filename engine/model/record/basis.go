@@ -32,7 +32,7 @@ type Basis struct {
 	Throwaway bool `json:"throwaway,omitempty"`
 	// Tags are the stack's tags that a deploy keeps unless it is given others: those of --tags and of samconfig.toml.
 	Tags map[string]string `json:"tags,omitempty"`
-	// Imported is set by an import.
+	// Imported is set by an import, and by a rebuild that finds its objects in CloudFormation's stack.
 	Imported []ImportedStack `json:"imported,omitempty"`
 	// Leave is set by an export, and by the run that cancels one.
 	Leave *Leave `json:"leave,omitempty"`

@@ -22,7 +22,7 @@ func Imported(runs []Execution) []ImportedStack {
 		}
 		destroyed := e.Verb == VerbDestroy && !e.Refused
 		mayHaveDropped := e.Verb == VerbForget || destroyed || e.HandsOver()
-		if e.Verb == VerbImport || mayHaveDropped {
+		if e.BeginsTrial() || mayHaveDropped {
 			break
 		}
 	}
@@ -32,8 +32,8 @@ func Imported(runs []Execution) []ImportedStack {
 // HalfImported reports whether an import has begun and CloudFormation has not let go yet.
 func HalfImported(runs []Execution) bool {
 	for _, e := range slices.Backward(runs) {
-		if e.Verb == VerbImport || e.EndsImport() {
-			return e.Verb == VerbImport
+		if e.BeginsTrial() || e.EndsImport() {
+			return e.BeginsTrial()
 		}
 	}
 	return false
@@ -45,7 +45,7 @@ func TrialOutputs(runs []Execution) []Output {
 		if e.EndsImport() {
 			break
 		}
-		if e.Verb == VerbImport && e.Outputs != nil {
+		if e.BeginsTrial() && e.Outputs != nil {
 			return e.Outputs
 		}
 	}
@@ -102,6 +102,23 @@ func LeftToCloudFormation(runs []Execution) bool { return HandedOver(runs) || Tr
 func EndsTrial(runs []Execution, run string) bool {
 	i := slices.IndexFunc(runs, func(e Execution) bool { return e.ID == run })
 	return i >= 0 && runs[i].Verb == VerbDestroy && HalfImported(runs[:i])
+}
+
+// BeginsTrial reports whether a run records objects that CloudFormation's stack has too: an import, or a rebuild that has found such.
+func (e *Execution) BeginsTrial() bool {
+	return e.Verb == VerbImport || (e.Verb == VerbRebuild && len(e.Basis.Imported) > 0)
+}
+
+// TrialRebuilt reports whether a stack is on trial with records from a rebuild. Those lack what tags cannot find, so the trial can only end.
+// The caller has read the runs before, so an error is passed over.
+func TrialRebuilt(v View, id StackID) bool {
+	runs, _ := v.Executions(id)
+	for _, e := range slices.Backward(runs) {
+		if e.BeginsTrial() || e.EndsImport() {
+			return e.Verb == VerbRebuild
+		}
+	}
+	return false
 }
 
 // EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
