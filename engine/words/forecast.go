@@ -110,7 +110,7 @@ var (
 	ForecastUnprotects    = define("forecast.unprotects", "cdk deploy turns the protection off, because the app does not set terminationProtection to true.")
 	ForecastNestedUnkept  = define("forecast.nested-unkept", "If this nested stack is removed later, CloudFormation deletes it with its resources.")
 	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
-	ForecastHasPolicy     = defineRow("forecast.has-policy", "may FAIL, or overwrite a policy",
+	ForecastHasPolicy     = defineRow("forecast.has-policy", "may FAIL or overwrite",
 		"%1 has a policy that this stack does not declare. The update fails, or replaces all of it. Copy what is needed, and delete that one.")
 	ForecastHasAlready  = define("forecast.has-already", "Somebody has given it the new %1 already.")
 	ForecastRetained    = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")

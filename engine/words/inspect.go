@@ -29,7 +29,7 @@ var (
 	InspectNoReader    = define("inspect.no-reader", "Reclaim cannot read this type")
 	InspectOnlyHandler = define("inspect.custom", "Only its handler knows a custom resource")
 	InspectNoSettings  = define("inspect.no-settings", "It exists, but its settings in the template are not known")
-	InspectCopyEdited  = define("inspect.copy-edited", "Its holders have different copies. This one is not as the template says: %1")
+	InspectCopyEdited  = define("inspect.copy-edited", "Its copies differ. This one is not as the template says: %1")
 	InspectCannotTell  = define("inspect.cannot-tell", "No read shows the settings that the update changed")
 	InspectMangled     = define("inspect.mangled", "CloudFormation shows ? in place of characters outside ASCII")
 	InspectWhichOne    = define("inspect.which-template", "\"before\" is CloudFormation's template, taken to be the one from before the update")
