@@ -81,7 +81,7 @@ func (r *stackRun) changeRecord(action string, p map[string]any) {
 		r.fail("no hosted zone has the record %s", p["Name"])
 		return
 	}
-	record := map[string]any(omit(p, "HostedZoneId", "HostedZoneName", "Comment"))
+	record := omit(p, "HostedZoneId", "HostedZoneName", "Comment")
 	var values []any
 	for _, text := range texts(p["ResourceRecords"]) {
 		values = append(values, map[string]any{"Value": text})
