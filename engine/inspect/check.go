@@ -38,9 +38,9 @@ type Resource struct {
 	Opened   []exposure.Change     `json:"-"` // the access that its drift has opened
 	// Closed is the access that undoing the drift would open again.
 	Closed []exposure.Change `json:"-"`
-	// HasStrayPolicy is set if its object has an access policy that no resource of the stack declares.
-	HasStrayPolicy bool      `json:"-"`
-	Blockers       []Blocker `json:"-"` // what would keep it from being deleted, where that was asked
+	// StrayPolicyType is the type of its object's access policy, if no resource of the stack declares that.
+	StrayPolicyType string    `json:"-"`
+	Blockers        []Blocker `json:"-"` // what would keep it from being deleted, where that was asked
 
 	sides    sides                  // what the object was compared with
 	policy   *attachedPolicy        // nil if it has none

@@ -44,7 +44,7 @@ func (r *Resource) addStrayPolicy(all []Resource) {
 	if r.policy == nil || slices.ContainsFunc(all, r.mayGetPolicyFrom) {
 		return
 	}
-	r.HasStrayPolicy = true
+	r.StrayPolicyType = r.policy.schema.Type
 	added := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{r.Physical: r.ID}, New: r.policy.params}
 	opened := lists.Filter(exposure.Compare(r.policy.schema.Exposure, added), func(c exposure.Change) bool { return c.Opens() && c.Broad })
 	if len(opened) == 0 {

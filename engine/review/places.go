@@ -56,7 +56,7 @@ func (f *forecaster) checkStrayPolicy(r *row) {
 	}
 	for _, id := range r.DependsOn {
 		live := f.live[id]
-		hasOne := live != nil && live.HasStrayPolicy && f.rows[id].schema.PolicyType == r.Type && !f.isFreed(r, live.Physical)
+		hasOne := live != nil && live.StrayPolicyType == r.Type && !f.isFreed(r, live.Physical)
 		if hasOne && haveItemInCommon(f.paramsAfter(r)[r.schema.Key[0]], value.Of(live.Physical)) {
 			r.mayFail(words.ForecastHasPolicy.With(id))
 		}
