@@ -99,7 +99,7 @@ func (m *maker) obeyNever(items []plan.Item) {
 
 // obeyNeverOfChildren counts the delete of a parent as that of the children which stay in it, as a log stream does in its group.
 func (m *maker) obeyNeverOfChildren(items []plan.Item, find never) {
-	deletes := lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Delete && !it.DropsOnlyRecord() })
+	deletes := lists.Where(items, m.deletesObject)
 	if len(deletes) == 0 {
 		return
 	}
@@ -112,14 +112,29 @@ func (m *maker) obeyNeverOfChildren(items []plan.Item, find never) {
 		}
 		for _, parent := range index.ParentsOf(r) {
 			waitsAnyway := child.Action == action.Blocked && slices.Contains(r.DependsOn, parent.Ref())
-			i := slices.IndexFunc(deletes, func(it *plan.Item) bool { return it.Ref() == parent.Ref() && it.CanRun() })
+			i := slices.IndexFunc(deletes, func(it *plan.Item) bool {
+				replacesIt := it.Action == action.Replace && it.ID == parent.ID
+				return it.CanRun() && (replacesIt || it.Ref() == parent.Ref())
+			})
 			if i < 0 || parent.Stack != m.stack || waitsAnyway {
+				continue
+			}
+			movesToNewParent := deletes[i].Action == action.Replace && slices.Contains(child.DependsOn, parent.ID) && child.Writes()
+			if movesToNewParent {
 				continue
 			}
 			m.forbid(deletes[i], staying, lifted)
 			deletes[i].Also(words.TakesGuardedChild.With(child.ID))
 		}
 	}
+}
+
+// deletesObject reports whether an item deletes its record's object, as a removal or at the end of a replacement.
+func (m *maker) deletesObject(it *plan.Item) bool {
+	if r := m.state.Peek(it.ID); r != nil && it.Action == action.Replace {
+		return !state.Keeps(it.PolicyReplace) && !state.Keeps(r.UpdateReplacePolicy)
+	}
+	return it.Action == action.Delete && !it.DropsOnlyRecord()
 }
 
 func keepsObject(it *plan.Item) bool {
