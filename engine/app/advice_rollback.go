@@ -12,7 +12,9 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -154,4 +156,25 @@ func (a *App) withWayBack(ctx context.Context, stack record.StackID, refusal err
 		return refusal
 	}
 	return words.ImportGoesBack.With(exporter.Name, line(run)).AsRefusal()
+}
+
+// addRollbackAfterReaders leads on from a rollback that is left with an object whose value other stacks have read as an output.
+// It takes only importers along, so those stacks need rollbacks of their own.
+func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advice, rollback command.Invocation, stack record.StackID) {
+	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+		return state.UsesOf(v, stack)
+	})
+	var lines []string
+	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Ended }) {
+		runs, _ := a.runs(ctx, u.By) // likewise
+		run := planner.RunThatBeganToUse(runs, u.Lookup)
+		line := a.Line("rollback", run, "--undo-updates")
+		if !slices.Contains(lines, line) && a.goesBackWhole(ctx, run, nil) {
+			lines = append(lines, line)
+		}
+	}
+	if len(lines) > 0 {
+		advice.Add(lines...)
+		advice.Add(a.Command(rollback))
+	}
 }

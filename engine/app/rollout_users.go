@@ -271,6 +271,10 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 			a.addDestroyAfterUsers(ctx, advice, p.inv, c.Plan.Stack)
 			return
 		}
+		if p.inv.Verb == command.Rollback {
+			a.addRollbackAfterReaders(ctx, advice, p.inv, p.parts[i].Plan.Stack)
+			return
+		}
 		planning := a.planWithStacksBehind(ctx, p.inv, c)
 		if planning != "" {
 			advice.Add(planning)

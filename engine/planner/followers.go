@@ -134,7 +134,7 @@ func (m *maker) refuseGoingBack(ctx context.Context, target string, imported rec
 		if slices.ContainsFunc(ours, hadThatValue) { // The importer is not ahead, so its rollback would only undo a good release.
 			return words.ExportMoves.With(export, importer.Name).AsRefusal()
 		}
-		run := cmp.Or(together[m.stack], runThatBeganToImport(theirs, export))
+		run := cmp.Or(together[m.stack], RunThatBeganToUse(theirs, resource.Lookup{Kind: resource.LookupExport, Name: export}))
 		if run == "" { // The stack has had the import since it was taken over.
 			return words.ExportInUse.With(export, importer.Name).AsRefusal()
 		}
@@ -143,11 +143,11 @@ func (m *maker) refuseGoingBack(ctx context.Context, target string, imported rec
 	})
 }
 
-// runThatBeganToImport returns the newest deploy whose rollback takes a stack off an export. A rollback that only removed has not done that.
-func runThatBeganToImport(runs []record.Execution, export string) string {
+// RunThatBeganToUse returns the newest deploy whose rollback takes a stack off another's value. A rollback that only removed has not done that.
+func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
 	imported := func(e *record.Execution) value.Value {
 		for _, a := range e.Basis.Answers {
-			if a.Kind == resource.LookupExport && a.Name == export {
+			if a.Lookup == used {
 				return a.Value
 			}
 		}
