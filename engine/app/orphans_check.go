@@ -13,7 +13,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -91,7 +90,7 @@ func (a *App) checkTakenByCloudFormation(ctx context.Context, w *workspace, o *O
 	if o.Tombstone == nil || seen.Object == nil {
 		return
 	}
-	stack := cmp.Or(seen.Object.Owner[cfn.StackTag], a.exporterOf(ctx, o))
+	stack := cmp.Or(seen.Object.Owner[resource.TagCloudFormation], a.exporterOf(ctx, o))
 	if stack == "" || a.halfImported(ctx, o.Stack) {
 		return
 	}

@@ -122,9 +122,10 @@ func (s *Subject) IsRecorded(obs *resource.Observation) bool {
 	return !s.isStranger(obs) && s.outsideChanges(obs) == ""
 }
 
-// whyStranger says why the object at the recorded key is not ours, or is zero if it counts as ours. There are three reasons: it has
-// another identity, as a role that was deleted and created again has another RoleId; another store has tagged it; or it has no identity
-// to compare, and our nonce is gone from its tags.
+// whyStranger says why the object at the recorded key is not ours, or is zero if it counts as ours. There are four reasons: it has
+// another identity, as a role that was deleted and created again has another RoleId; another store has tagged it; CloudFormation's
+// tags have taken the place of ours, as after an export that a backup does not know; or it has no identity to compare, and our nonce is
+// gone from its tags.
 //
 // Zero is no proof. An object with neither identity nor tags always passes, so a delete also checks outsideChanges.
 func (s *Subject) whyStranger(obs *resource.Observation) words.Fact {
@@ -140,6 +141,10 @@ func (s *Subject) whyStranger(obs *resource.Observation) words.Fact {
 	//seed:other-store
 	if store != "" && store != s.storeID() && !inherited {
 		return words.Retagged.With(store)
+	}
+	hasLostOurTags := nonce != "" && !hasOurNonce && store == ""
+	if hasLostOurTags && obs.Owner[resource.TagCloudFormation] != "" {
+		return words.LeaveTagsOfExport.With(obs.Owner[resource.TagCloudFormation])
 	}
 	tagsRead := s.recordedSchema().Taggable() && obs.Owner != nil
 	if !proven && nonce != "" && tagsRead {

@@ -203,7 +203,7 @@ func (o *Orphan) identify(ctx context.Context, env Env, obs *resource.Observatio
 	case err != nil:
 		o.Remarks = append(o.Remarks, remark(words.InspectOwnerUnknown, err))
 		return Probably
-	case obs.CreatedAt.IsZero() && obs.Owner[cfn.StackTag] != o.StackID:
+	case obs.CreatedAt.IsZero() && obs.Owner[resource.TagCloudFormation] != o.StackID:
 		o.Remarks = append(o.Remarks, remark(words.InspectNoProof))
 		return Probably
 	}

@@ -23,7 +23,7 @@ type Stack struct {
 	// Left is set if the app no longer has the stack. Its graph is empty then.
 	Left bool
 
-	// Only a typed move needs these.
+	// These are read only for a typed move, or if the stack has been exported.
 	Notes    []record.Tombstone
 	MovedIDs []string // those that have ever taken part in a move
 }

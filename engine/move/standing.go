@@ -173,18 +173,36 @@ func (c *chooser) noteWithoutTarget(p Pair, target Name, olds []record.Address) 
 
 // noteWithoutSource handles an entry whose source is not among the records of the stacks that can be read.
 func (c *chooser) noteWithoutSource(p Pair, news []record.Address) {
-	unreadSource := slices.ContainsFunc(c.stacks, func(s *namedStack) bool {
-		return s.Graph == nil && p.Old.Stack != "" && s.isCalled(p.Old.Stack) && s.recorded().Lookup(p.Old.Resource) != nil
-	})
 	for _, target := range news {
-		switch {
-		case c.records[target] != nil:
-		case !unreadSource:
+		if c.records[target] == nil && c.whyOutOfReach(p, p.Old).IsZero() {
 			c.missed = append(c.missed, missedEntry{pair: p, target: target})
-		case target.Stack == c.own().ID.Name:
-			c.open = append(c.open, openEntry{Doubt: Doubt{ID: target.ID, Why: words.EntryUnchecked.With(p, p.Old.Stack), Blocks: true}})
+		}
+		c.blockIfOutOfReach(p, p.Old, target)
+	}
+}
+
+// blockIfOutOfReach keeps the planned stack from creating an entry's target, if its source exists and cannot be moved.
+func (c *chooser) blockIfOutOfReach(p Pair, source Name, target record.Address) {
+	isToBeCreated := c.records[target] == nil && target.Stack == c.own().ID.Name
+	if why := c.whyOutOfReach(p, source); isToBeCreated && !why.IsZero() {
+		c.open = append(c.open, openEntry{Doubt: Doubt{ID: target.ID, Why: why, Blocks: true}})
+	}
+}
+
+func (c *chooser) whyOutOfReach(p Pair, source Name) words.Fact {
+	isExported := func(note record.Tombstone) bool {
+		return note.Why == record.WhyHandedOver && c.means(source, note.Address(), note.Construct)
+	}
+	for _, s := range c.stacks {
+		switch {
+		case source.Stack == "" || !s.isCalled(source.Stack):
+		case s.Graph == nil && s.recorded().Lookup(source.Resource) != nil:
+			return words.EntryUnchecked.With(p, source.Stack)
+		case record.HandedOver(s.Runs) && slices.ContainsFunc(s.Notes, isExported):
+			return words.LeaveEntrySource.With(p, source.Stack)
 		}
 	}
+	return words.Fact{}
 }
 
 // doubts returns the open entries whose source no other move takes, and what may be wanted back by a stack that cannot be read.

@@ -125,6 +125,11 @@ func (c *chooser) explainRetained(p Pair, note *record.Tombstone, to record.Addr
 
 // addWholeStack adds a move for each record whose logical ID the other stack's template has.
 func (c *chooser) addWholeStack(p Pair) error {
+	if own := c.own(); p.Standing && own.isCalled(p.New.Stack) {
+		for _, r := range own.Graph.Resources {
+			c.blockIfOutOfReach(p, Name{Stack: p.Old.Stack, Resource: r.ID}, own.address(r.ID))
+		}
+	}
 	if err := c.checkStacks(p); err != nil {
 		return c.explainWholeStack(p, err)
 	}

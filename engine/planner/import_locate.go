@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"reclaim/engine/decide"
-	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -127,7 +126,7 @@ func HasID(schema *resource.Schema, o *resource.Observation, physical string) bo
 func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *resource.Observation) error {
 	stack, _ := im.source(rec.ID)
 	by, err := record.ClaimantIn(ctx, im.env.Store, rec.Claim)
-	tagged := obs.Owner[cfn.StackTag]
+	tagged := obs.Owner[resource.TagCloudFormation]
 	store := obs.Owner[resource.TagStore]
 	switch {
 	case by != nil && by.Stack != rec.Stack:

@@ -83,10 +83,11 @@ func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]mov
 	})
 }
 
-// readPast fills in a stack's runs, and what only a typed move needs.
+// readPast fills in a stack's runs, and what only a typed move or an exported stack needs.
 func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 	s.Runs, err = v.Executions(s.ID)
-	if err != nil || !m.moveIsTyped() {
+	needsMore := m.moveIsTyped() || record.HandedOver(s.Runs)
+	if err != nil || !needsMore {
 		return err
 	}
 	journal, journalErr := v.Steps(s.ID, 0, 0)

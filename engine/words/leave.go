@@ -89,6 +89,11 @@ var (
 	LeaveMovedAway = defineRow("leave.moved-away", "moved to %1",
 		"Run %2 moved it to %1, which CloudFormation has now, so this would create a second one. Is this template out of date? "+
 			"To take it back, import %3 first.")
+	LeaveEntrySource = defineRow("leave.entry-source", "%2 was exported",
+		"The entry %1 under moved: would take it from %2, which CloudFormation has now, so this would create a second one. "+
+			"To move it, import %2 first. For a new one, remove the entry.")
+	LeaveTagsOfExport = defineRow("leave.tags-of-export", "in CloudFormation",
+		"It has the tags of CloudFormation's stack %1 in place of yours, as after an export. Is this store an older copy?")
 	LeaveUnchecked  = define("leave.unchecked", "A check has failed: %1")
 	LeaveIfAnother  = define("leave.if-another", "If it is another resource, deploy with --move none")
 	LeaveNoOutputs  = define("leave.no-outputs", "%1 has been handed to CloudFormation, which has its outputs now. Next: %2")

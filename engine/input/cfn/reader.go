@@ -5,9 +5,6 @@ import (
 	"time"
 )
 
-// StackTag is the tag in which CloudFormation names an object's stack.
-const StackTag = "aws:cloudformation:stack-id"
-
 // Reader reads stacks in any status. A deleted stack answers by its ID for 90 days.
 type Reader interface {
 	// Find takes a name or an ID. It returns nil for a stack that CloudFormation does not know.

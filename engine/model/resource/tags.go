@@ -13,6 +13,9 @@ const (
 	TagNonce    = "reclaim:nonce"
 )
 
+// TagCloudFormation is the tag in which CloudFormation names an object's stack.
+const TagCloudFormation = "aws:cloudformation:stack-id"
+
 // Tags are ownership and foreign marks found on an object, apart from its params: every reclaim:* and aws:* tag.
 type Tags map[string]string
 
