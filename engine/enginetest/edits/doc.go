@@ -41,7 +41,7 @@
 //
 // # What it leaves out
 //
-//   - Properties that AWS keeps when they are dropped, and the order of lists.
+//   - Properties that AWS keeps when they are dropped, the order of lists, and the description of a rule that is shared.
 //   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
 //   - Other parameters than NoEcho ones, and nested stacks, which have their own tests.
 package edits

@@ -18,6 +18,7 @@ import (
 type object struct {
 	owner    string // the logical ID of the resource that made it
 	recorded bool   // the store has a record of it
+	joined   bool   // its owner has it from another resource
 	madeBy   int    // the number of the request that made it, which tells it from every other object
 	id       string
 	fields   map[string]any
@@ -47,6 +48,7 @@ func objectsOf(state awssim.State, records []record.Record) []object {
 			if (o.owner == "" || o.owner == r.ID || formerID || inheritsRule) && o.isAt(r.Physical) {
 				o.owner = r.ID
 				o.recorded = true
+				o.joined = r.Origin == record.ByShare
 			}
 		}
 		o.owner = cmp.Or(o.owner, "(no record)")
@@ -274,6 +276,13 @@ func (l lines) minus(other lines) lines {
 		}
 	}
 	return rest
+}
+
+// withoutInheritedDescriptions drops the descriptions of the rules that a resource has joined, since those are their makers' (S81).
+func (l lines) withoutInheritedDescriptions(objects []object) lines {
+	return slices.DeleteFunc(slices.Clone(l), func(line string) bool {
+		return slices.ContainsFunc(objects, func(o object) bool { return o.joined && strings.HasPrefix(line, o.owner+".model.Description =") })
+	})
 }
 
 func encode(v any) string { return string(must(json.Marshal(v))) }

@@ -208,8 +208,8 @@ func (pl *player) checkDeployed(t template, before []object) {
 	pl.checkNextPlanIsEmpty(p, t)
 	pl.checkNoDrift(p)
 
-	got := pictureOf(objects, pl.outputs(p), t).whole()
-	want := freshPicture(t).whole()
+	got := pictureOf(objects, pl.outputs(p), t).whole().withoutInheritedDescriptions(objects)
+	want := freshPicture(t).whole().withoutInheritedDescriptions(objects)
 	if !slices.Equal(got, want) {
 		fail("the cloud differs from a fresh deploy", "only after the edits:\n%sonly in the fresh deploy:\n%s",
 			indent(strings.Join(got.minus(want), "\n"), "  "), indent(strings.Join(want.minus(got), "\n"), "  "))
