@@ -128,7 +128,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 }
 
 // movesBack reports whether an item takes users off a new object that is in use. Only a person can weigh what it has by now.
-// That object is the item's replacement or, where the item takes a retained object back, any new one with data.
+// That object is the item's replacement, unless it is a revision, or, where the item takes a retained object back, any new one with data.
 func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 	if it.Restores == 0 && !it.TakesBack {
 		return false
@@ -139,7 +139,7 @@ func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 			return false
 		}
 		if it.Restores > 0 {
-			return true
+			return !isRevision(cloud, it.Type)
 		}
 		return p.Any(func(left *plan.Item) bool {
 			return left.Removal && slices.Contains(left.DependsOn, user.ID) && gathersData(cloud, left.Type)
@@ -172,4 +172,9 @@ func (o *Outcome) addRollback(r Outcome) {
 		o.Rollback.Advice = o.Advice
 	}
 	o.Advice = o.Rollback.Advice
+}
+
+func isRevision(cloud resource.Cloud, typ string) bool {
+	p, ok := cloud.Provider(typ)
+	return ok && p.Schema().Revision
 }
