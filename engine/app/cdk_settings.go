@@ -65,7 +65,8 @@ type outputsFiles struct {
 	byPath map[string]map[string]map[string]string
 }
 
-// writeOutputs gives the outputsFile of an app the outputs of the stacks whose deploys have succeeded, as cdk does.
+// writeOutputs gives the outputsFile of an app the outputs that the deploy's stacks have now. One that has failed keeps its entry,
+// since its last release is still there.
 func (a *App) writeOutputs(ctx context.Context, runs []*StackRun) {
 	a.outputs.mu.Lock()
 	defer a.outputs.mu.Unlock()
@@ -81,7 +82,12 @@ func (a *App) writeOutputs(ctx context.Context, runs []*StackRun) {
 			a.notify(words.OutputsUnwritten.With(relative(path), err))
 			continue
 		}
-		values, lacking := printableOutputs(id, record.LastOutputs(all))
+		outputs := record.LastOutputs(all)
+		isLive := r.Result != nil && (r.Result.Exit == deploy.ExitDone || len(r.Result.LeftToDelete) > 0)
+		if len(outputs) == 0 && !isLive {
+			continue
+		}
+		values, lacking := printableOutputs(id, outputs)
 		a.outputs.set(path, id.Name, values)
 		withheld[path] = append(withheld[path], lacking...)
 	}
@@ -107,10 +113,9 @@ func (f *outputsFiles) set(path, stack string, values map[string]string) {
 	f.byPath[path][stack] = values
 }
 
-// outputsFileOf is "" unless a run has deployed a stack of an app that has an outputsFile.
+// outputsFileOf is "" unless a run was to deploy a stack of an app that has an outputsFile.
 func (a *App) outputsFileOf(r *StackRun) string {
-	isLive := r.Result != nil && (r.Result.Exit == deploy.ExitDone || len(r.Result.LeftToDelete) > 0)
-	if !isLive || r.Part == nil || r.Part.Plan.Verb != plan.VerbDeploy {
+	if r.Part == nil || r.Part.Plan.Verb != plan.VerbDeploy {
 		return ""
 	}
 	if t := r.Part.Change.target; t != nil && t.cdkSettings != nil {

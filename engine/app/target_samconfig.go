@@ -268,20 +268,30 @@ func (a *App) rejoinSAMConfig(ctx context.Context, t *target, ref plan.TemplateR
 	return err
 }
 
-// listSAMParameters adds those that reclaim.yaml does not list. Like sam, it passes over names that the template does not declare.
+// listSAMParameters adds those that reclaim.yaml does not list. As for sam, a name that the template does not declare is no error.
 func (t *target) listSAMParameters() {
 	if t.sam == nil {
 		return
 	}
 	listed := map[string]string{}
-	for name, v := range t.sam.Parameters {
-		declared := slices.ContainsFunc(t.template.Parameters(), func(p template.Parameter) bool { return p.Name == name })
-		if declared && !slices.Contains(t.params.Reset, name) {
-			listed[name] = v
+	declared := lists.Map(t.template.Parameters(), func(p template.Parameter) string { return p.Name })
+	for _, name := range lists.SortedKeys(t.sam.Parameters) {
+		switch {
+		case !slices.Contains(declared, name):
+			t.noteMisspelt(name, declared)
+		case !slices.Contains(t.params.Reset, name):
+			listed[name] = t.sam.Parameters[name]
 		}
 	}
 	maps.Copy(listed, t.params.Listed)
 	t.params.Listed = listed
+}
+
+// noteMisspelt shows only a name that resembles a parameter's. Any other may be the rest of a secret that lacks its quotes (S32).
+func (t *target) noteMisspelt(name string, declared []string) {
+	if hint := template.DidYouMean(name, declared); hint != "" {
+		t.notes = append(t.notes, words.ConfigUndeclared.With(relative(t.sam.Path), name, hint))
+	}
 }
 
 // configEnv is "" unless a samconfig.toml is used.

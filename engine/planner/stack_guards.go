@@ -210,10 +210,11 @@ func (m *maker) noteGuards(p *plan.Plan) {
 	m.noteWatch(p)
 }
 
-// noteIdlePatterns names what is written under never like one resource, and fits none. A typo there would guard nothing.
+// noteIdlePatterns names what is written under never, and fits no resource. A typo there would guard nothing. A type may be
+// meant for later resources.
 func (m *maker) noteIdlePatterns(p *plan.Plan) {
 	written := m.guards.given.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)
-	idle := record.Guards(lists.Filter(written, func(g record.Guard) bool { return !names.IsPattern(g.Value) }))
+	idle := record.Guards(lists.Filter(written, func(g record.Guard) bool { return !names.IsType(g.Value) }))
 	if len(idle) == 0 {
 		return
 	}

@@ -13,6 +13,7 @@ var (
 	ConfigMissing    = define("samconfig.missing", "--config-env needs a samconfig.toml, .yaml or .yml, in this folder or beside the template")
 	ConfigEnvMissing = define("samconfig.no-environment", "%1 has no environment %2. It has: %3")
 	ConfigNoTemplate = define("samconfig.no-template", "%1 names the template %2, which does not exist. Build it, or correct template_file")
+	ConfigUndeclared = define("samconfig.undeclared", "%1 gives a value to %2, and the template has no such parameter%3")
 	ConfigIgnored    = define("samconfig.ignored", "%1 sets %2, which Reclaim does not carry out")
 	ConfigStackNamed = define("samconfig.stack-named", "%1 was not used, because the stack is named otherwise. To use it, add --config-env %2")
 	ConfigStackKnown = define("samconfig.stack-known",

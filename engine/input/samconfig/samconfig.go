@@ -96,6 +96,7 @@ func readEnv(file value.Value, path, env string) (_ *Config, err error) {
 		return nil, NoEnvError{words.ConfigEnvMissing.With(path, env, cmp.Or(words.Some(environments(file), 10), "none"))}
 	}
 	merged := value.Map{}
+	var misplaced []string
 	for _, command := range []string{"global", "deploy"} {
 		section := file.Get(env).Get(command)
 		table := section.Get("parameters")
@@ -103,12 +104,16 @@ func readEnv(file value.Value, path, env string) (_ *Config, err error) {
 			return nil, fmt.Errorf("%s, [%s]: %s.parameters: %w", path, env, command, words.SettingWants.With("keys with their values"))
 		}
 		maps.Copy(merged, table.Fields())
+		for _, key := range section.Fields().Without("parameters").Keys() {
+			misplaced = append(misplaced, command+"."+key)
+		}
 	}
 	c := &Config{Path: path, Env: env}
 	c.Unused, err = keys.Read(merged, c)
 	if err != nil {
 		return nil, fmt.Errorf("%s, [%s]: %w", path, env, err)
 	}
+	c.Unused = append(c.Unused, misplaced...)
 	return c, nil
 }
 
