@@ -373,10 +373,16 @@ func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 func (f *switchFinder) bySameType() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
-			pairs = append(pairs, to.successors(old, u.fresh)...)
+			pairs = append(pairs, to.successors(old, slices.DeleteFunc(u.fresh, to.hadEarlierObject))...)
 		}
 	})
 	return pairs
+}
+
+// hadEarlierObject reports whether a resource was replaced or created again, and so takes only its own place.
+func (s *usedStack) hadEarlierObject(id string) bool {
+	r := s.state.Peek(id)
+	return r != nil && r.Gen > 1
 }
 
 // leavingUsers returns the kinds of a resource's users that the template has dropped.
