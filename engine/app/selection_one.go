@@ -80,8 +80,11 @@ func (a *App) selectRun(ctx context.Context, s *Selection) error {
 		return err
 	}
 	runs, err := read(ctx, a, func(v record.View) (map[record.StackID]string, error) { return planner.RunsToRollBack(v, id, run) })
-	if err != nil || len(runs) == 1 {
+	if err != nil {
 		return err
+	}
+	if len(runs) == 1 { // The flags may still name the stack, since an earlier try took others along.
+		return a.distributeFlags(ctx, s)
 	}
 	byName := func(x, y record.StackID) int { return strings.Compare(x.Name, y.Name) }
 	ordered, err := a.exportersFirst(ctx, slices.SortedFunc(maps.Keys(runs), byName))

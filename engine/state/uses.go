@@ -370,6 +370,11 @@ func (l *ledger) usesBy(stack record.StackID, runs []record.Execution) (all Uses
 	if len(needed)+len(inLeftovers) == 0 || !l.isInForce(stack) {
 		return nil
 	}
+	inLeftovers = slices.DeleteFunc(inLeftovers, func(old resource.Answered) bool { // The stack has it under another name now.
+		return slices.ContainsFunc(needed, func(a resource.Answered) bool {
+			return a.Kind == old.Kind && a.From == old.From && value.Equal(a.Value, old.Value)
+		})
+	})
 	for _, a := range slices.Concat(needed, l.stillInRecords(stack, inLeftovers)) {
 		u, ok := l.trace(stack, a, 0)
 		if ok && !slices.ContainsFunc(all, u.Same) {
