@@ -169,7 +169,7 @@ func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (a *App) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace, t *target) error {
 	return cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.checkDeclared(p), a.CheckUnlocked(ctx, w.stack),
-		a.checkGuardsKnown(ctx, p, w))
+		a.checkGuardsKnown(ctx, p, w), a.checkParametersKept(ctx, p))
 }
 
 // checkPlanFits refuses a saved plan unless store, stack, parameters and nested sources are still those that it was made with.
@@ -194,6 +194,22 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace, t *target) error {
 	}
 	if w.graph.Sources != p.Template.Sources {
 		return a.stalePlan(p, words.SourcesChanged.With())
+	}
+	return nil
+}
+
+// checkParametersKept refuses a saved plan if a later deploy has set a parameter to another value. The run would store the plan's value,
+// and leave the other one on the resources that the plan found unchanged.
+func (a *App) checkParametersKept(ctx context.Context, p *plan.Plan) error {
+	last, err := a.lastDeploy(ctx, p.Stack)
+	if err != nil || !last.Began.After(p.MadeAt) {
+		return err
+	}
+	for _, name := range last.Basis.Parameters.Keys() {
+		planned, isDeclared := p.Template.Parameters[name]
+		if isDeclared && !value.Equal(planned, last.Basis.Parameters[name]) {
+			return a.stalePlan(p, words.ParameterSetSince.With(last.ID, name))
+		}
 	}
 	return nil
 }

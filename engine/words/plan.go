@@ -63,6 +63,7 @@ var (
 	LastPlanSecretDiffers = define("plan.last-secret-differs", "parameter %1 (NoEcho) differs from the last plan's. To change it: %2")
 	SavedPlanStale        = define("plan.saved-stale", "the plan is stale: %1. Next: %2")
 	TemplateChanged       = define("plan.template-changed", "the template %1 has changed")
+	ParameterSetSince     = define("plan.parameter-set-since", "run %1 has given the parameter %2 another value")
 	ParameterChanged      = define("plan.parameter-changed", "parameter %1 was %2 and is now %3")
 	SourcesChanged        = define("plan.sources-changed", "a nested template, local code or a stack tag has changed")
 	PlanHasRun            = define("plan.has-run", "run %1 has carried out a part of it")
