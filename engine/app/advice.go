@@ -238,7 +238,7 @@ func allWaitsForBlocked(p *plan.Plan) bool {
 // addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
 // Its approvals come from the plan that it would make (S63), or, where that cannot be made, from the rest of the plan at hand.
 func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prospect) {
-	isBesideRetained := func(it *plan.Item) bool { return it.BesideRetained }
+	isBesideRetained := func(it *plan.Item) bool { return it.RetainedObject() != "" }
 	if merged := p.parts.Merged(); !merged.Any(isBesideRetained) || a.getsNowhere(p.inv, merged) {
 		return
 	}
@@ -247,14 +247,15 @@ func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prosp
 	for i, e := range p.parts {
 		objects := map[string]string{}
 		for _, it := range lists.Where(e.Plan.Items, isBesideRetained) {
-			objects[it.ID] = it.Old
-			taken = append(taken, it.Old)
-			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+it.Old)
+			object := it.RetainedObject()
+			objects[it.ID] = object
+			taken = append(taken, object)
+			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+object)
 		}
 		p.takesBack[p.changes[i]] = objects
 	}
 	_ = p.planAgain(ctx) // it keeps the old plans after an error
-	rest := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained })
+	rest := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained || it.Action == action.Replace })
 	for i := range rest.Items {
 		unsayLeaving(&rest.Items[i], taken)
 	}

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -78,14 +79,15 @@ func (a *App) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) 
 		if given.Has(id, plan.GrantAdopt) { // A search for each resource that --yes approves would take quadratic time.
 			it = p.Item(id, 0)
 		}
+		takesBack := it != nil && it.TakesBack
 		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
 		for _, grant := range given[id] {
 			switch {
-			case grant == plan.GrantChange, used.Has(id, grant):
+			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
 			case grantEffects[grant] != "" && p.Any(isBlocked):
 				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
 			case grant == plan.GrantAdopt && hasAnother:
-				notes = append(notes, words.NeedlessTakeOver.With(id, it.Physical, a.Line("state", "forget", p.Stack.Name, id)))
+				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), a.Line("state", "forget", p.Stack.Name, id)))
 			case grantEffects[grant] != "":
 				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
 			case grant == plan.GrantDeleteFirst && used.Has(id, plan.GrantReplace):

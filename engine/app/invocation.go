@@ -342,7 +342,7 @@ func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 func (c *Change) takeOversIn(part *plan.Plan) map[string]string {
 	needed := part.TakeOvers()
 	for id, physical := range c.takeOver {
-		if it := part.Item(id, 0); it != nil && it.Action == action.Reclaim {
+		if it := part.Item(id, 0); it != nil && (it.Action == action.Reclaim || it.TakesBack) {
 			needed[id] = physical
 		}
 	}

@@ -60,6 +60,7 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 		it.Explain(s.whyNotInPlace(cause))
 	}
 	s.planOldFate(it, contested)
+	s.mentionPredecessor(it)
 }
 
 // keyPart is what a replacement contests if the new object has the old one's key.

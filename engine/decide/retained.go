@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -32,6 +33,9 @@ func (sh *Shared) UseHistory(h *state.History) { sh.history = h }
 func (s *Subject) fate() state.Fate {
 	typ := s.Provider.Schema().Type
 	if s.shared.history != nil {
+		if note := s.namedPredecessor(); note != nil {
+			return state.Fate{Kind: state.Retained, Note: note, Undone: true}
+		}
 		return s.shared.history.Fate(s.ID, typ)
 	}
 	if key := s.runState().TakesBack; key != nil {
@@ -42,6 +46,37 @@ func (s *Subject) fate() state.Fate {
 		}
 	}
 	return state.Fate{}
+}
+
+// predecessors returns the notes of the objects that the resource had before its present one, and that a policy has retained.
+func (s *Subject) predecessors() []record.Tombstone {
+	if !s.hasObject() {
+		return nil
+	}
+	return lists.Filter(s.retainedOfType(), func(note record.Tombstone) bool { return note.ID == s.ID && !note.Key.Equal(s.Record.Key) })
+}
+
+// namedPredecessor returns the one that --take-over names, or nil.
+func (s *Subject) namedPredecessor() *record.Tombstone {
+	if s.adopt == nil {
+		return nil
+	}
+	for _, note := range slices.Backward(s.predecessors()) {
+		if s.Provider.Schema().Physical(note.Key) == *s.adopt {
+			return &note
+		}
+	}
+	return nil
+}
+
+// mentionPredecessor notes on a replacement the retained object that fits the template, as after a revert. Of several, only a person
+// knows which has the data.
+func (s *Subject) mentionPredecessor(it *plan.Item) {
+	fitting := lists.Filter(s.predecessors(), func(note record.Tombstone) bool { return len(note.Params) > 0 && !s.wouldReplace(&note) })
+	wasTried := s.retained != nil
+	if len(fitting) == 1 && !wasTried {
+		it.Retained = s.Provider.Schema().Physical(fitting[0].Key)
+	}
 }
 
 // withRetained returns the subject with the retained object of the earlier deploy, if there is one that can come back.
@@ -80,9 +115,9 @@ func (s *Subject) hasObject() bool { return s.wantsRecordedObject() && s.Finding
 // mayTakeBack reports whether a noted object may take the place of whatever the resource has now.
 func (s *Subject) mayTakeBack(note *record.Tombstone) bool {
 	r := s.Record
-	takesOverOther := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
+	takesOver := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
 	switch {
-	case !s.Wanted, s.IsCustom(), takesOverOther, s.RefusedCreate != nil:
+	case !s.Wanted, s.IsCustom(), takesOver && s.namedPredecessor() == nil, s.RefusedCreate != nil:
 		return false
 	case r == nil:
 		return true

@@ -149,7 +149,7 @@ type Item struct {
 	Retained string `json:"-"`
 	// RetainedDiffers is set if the template would replace that object, so that taking it over would keep nothing.
 	RetainedDiffers bool `json:"-"`
-	// BesideRetained is set on a create whose resource had the object Old before, which a take-over would use again.
+	// BesideRetained is set if a take-over would spare the item its new object; see RetainedObject.
 	BesideRetained bool `json:"besideRetained,omitempty"`
 	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.
 	Succeeds []record.Ref `json:"succeeds,omitempty"`
@@ -365,4 +365,15 @@ func (i *Item) OpensAccess() bool { return slices.ContainsFunc(i.Access, exposur
 type Member struct {
 	Type   string
 	Params value.Map
+}
+
+// RetainedObject returns the earlier object that a take-over would use again, or "". A saved plan has it only for a create.
+func (i *Item) RetainedObject() string {
+	switch {
+	case !i.BesideRetained:
+		return ""
+	case i.Action == action.Replace:
+		return i.Retained
+	}
+	return i.Old
 }

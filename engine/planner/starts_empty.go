@@ -252,6 +252,10 @@ func (m *maker) noteRetainedVersion(it *plan.Item) {
 	case it.Old == "": // The version that it leaves is gone already.
 	case it.ReturnsTo > 0:
 		leaveData(it, words.UsersGoBack.With(it.Physical, schema.Data))
+	case it.Retained != "":
+		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
+		it.BesideRetained = true
+		it.Also(words.EarlierOneFits.With(it.Retained, plan.ApprovalLine(plan.GrantAdopt, it.ID, it.Retained)))
 	default:
 		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
 		for _, note := range slices.Backward(m.state.Tombstones()) {

@@ -51,9 +51,10 @@ var (
 	EarlierOneStays = define("data.earlier-one-stays", "%1 had the object %2 then, which run %3 retained. This plan keeps the newer one")
 	UsersSwitch     = defineRow("data.users-switch", "its users switch to %1",
 		"Its users switch to %1, which is another object. What is in this one (%2) stays behind.")
-	EmptyBeside = defineRow("data.empty-beside", "starts empty", "What is in the retained %1 (%2) stays behind.")
-	EarlierOne  = define("data.earlier-one", "%1 had the object %2 before, which run %3 retained. To return to that: %4")
-	LeftUnused  = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")
+	EmptyBeside    = defineRow("data.empty-beside", "starts empty", "What is in the retained %1 (%2) stays behind.")
+	EarlierOneFits = define("data.earlier-one-fits", "It had the object %1 before, which was retained and fits this template. To return to that: %2")
+	EarlierOne     = define("data.earlier-one", "%1 had the object %2 before, which run %3 retained. To return to that: %4")
+	LeftUnused     = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")
 
 	RunAwaitsData = define("run.awaits-data", "It would take the place of %1, which has data. Move that, or approve its loss")
 )

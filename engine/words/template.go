@@ -42,7 +42,7 @@ var (
 	SecretInLookup = define("template.secret-in-lookup", "%1 cannot take a NoEcho value, because the name that it asks for is stored")
 	OutputSecret   = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
-	ImportStale = define("export.import-stale", "the %1 has changed or is gone. A saved plan is stale then, so make a new one. "+
+	ImportStale = define("export.import-stale", "the %1 has changed or is gone. If this plan is a saved one, make a new one. "+
 		"To go back to an earlier deploy, check out the app's earlier templates, and deploy them together")
 )
 
