@@ -126,6 +126,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	isStuck := len(advice.Next) == 0 && p.isStuck() // A preparation may lift the block.
 	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
+	if getsFurther {
+		a.addReaders(&advice, p)
+	}
 	switch {
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
@@ -200,9 +203,9 @@ func (a *App) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	return whole || (mayStall && allWaitsForBlocked(p))
 }
 
-// isStuck reports whether what is blocked in one stack keeps all else from starting, whatever is approved.
+// isStuck reports whether what is blocked in one stack keeps all else from starting, whatever is approved, or makes a start harmful.
 func (p prospect) isStuck() bool {
-	if p.inv.Verb == command.Deploy && p.allChangesWait() {
+	if p.inv.Verb == command.Deploy && (p.allChangesWait() || slices.ContainsFunc(p.plans(), tearsDownInVain)) {
 		return true
 	}
 	if len(p.parts) < 2 {
@@ -215,9 +218,15 @@ func (p prospect) isStuck() bool {
 	return !p.begun && slices.ContainsFunc(p.changes, (*Change).hasBlockedImporter)
 }
 
+// tearsDownInVain reports whether a plan that cannot get through deletes something first. Other deletes would wait (S60).
+func tearsDownInVain(p *plan.Plan) bool {
+	return p.Any(isBlockedChange) && p.Any(func(it *plan.Item) bool { return it.Action == action.Replace && it.Order == plan.DeleteFirst })
+}
+
+func isBlockedChange(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }
+
 // allChangesWait reports whether there are changes, and each waits for something blocked, in its own stack or in an earlier one.
 func (p prospect) allChangesWait() bool {
-	isBlockedChange := func(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }
 	holdsUp := map[string]bool{}
 	for _, e := range p.parts {
 		neverStarts := slices.ContainsFunc(e.After, func(path string) bool { return holdsUp[path] })
@@ -317,16 +326,31 @@ func lostData(p *plan.Plan) string {
 		return ""
 	}
 	table := p.Names()
-	return ShortList(slices.Compact(lists.Map(losing, func(it *plan.Item) string {
-		what := it.Loss
-		if it.LeavesData {
-			what = it.Lost[len(it.Lost)-1].Row()
+	var losses []string
+	for _, it := range losing {
+		losses = append(losses, lossesOf(it, table.Typed(it.ID), p.Stack.Name)...)
+	}
+	return ShortList(lists.Unique(losses))
+}
+
+// lossesOf words what one item loses. The objects of a former stack have no items, so their users speak for them.
+func lossesOf(it *plan.Item, name, stack string) (losses []string) {
+	for _, lost := range it.Lost {
+		if lost.Code == words.LeavesFormerStack {
+			losses = append(losses, words.OfFormerStack.With(lost.Args[0]).String())
 		}
-		if it.MovedFrom.ID != "" { // The plan that the user has just read may call it new.
-			what += "; it was " + it.MovedFrom.In(p.Stack.Name)
-		}
-		return table.Typed(it.ID) + " (" + what + ")"
-	})))
+	}
+	if len(losses) > 0 && len(losses) == len(it.Lost) {
+		return losses
+	}
+	what := it.Loss
+	if it.LeavesData {
+		what = it.Lost[len(it.Lost)-1].Row()
+	}
+	if it.MovedFrom.ID != "" { // The plan that the user has just read may call it new.
+		what += "; it was " + it.MovedFrom.In(stack)
+	}
+	return append(losses, name+" ("+what+")")
 }
 
 // adviseOnRecreating is empty unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,

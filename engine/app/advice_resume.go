@@ -63,7 +63,7 @@ func (a *App) stuckRollback(ctx context.Context, run *record.Execution) *plan.Pl
 		return nil
 	}
 	c, err := a.planRollback(ctx, w, run.Of, true, secrets{})
-	isGone := func(it *plan.Item) bool { return cannotGoBack(it) && it.Reason == verdict.NotRolledBack }
+	isGone := func(it *plan.Item) bool { return isBlockedChange(it) && it.Reason == verdict.NotRolledBack }
 	if err != nil || !allWaitsForBlocked(c.Plan) || !c.Plan.Any(isGone) {
 		return nil
 	}

@@ -133,10 +133,8 @@ func (a *App) goesBackWhole(ctx context.Context, run string, deployed []*Step) b
 	if err != nil {
 		return !words.IsRefusal(err) // After another error, the command itself says what it lacks.
 	}
-	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(cannotGoBack)
+	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(isBlockedChange)
 }
-
-func cannotGoBack(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }
 
 // withWayBack adds to the refusal of going back the other stack's rollback that ends it, if there is one that gets through.
 func (a *App) withWayBack(ctx context.Context, stack record.StackID, refusal error) error {

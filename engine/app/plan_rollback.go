@@ -50,7 +50,7 @@ func (r *Rollout) planInTurn(ctx context.Context, planOne func(context.Context, 
 func whyNoExportReturns(exporters []*Step) error {
 	for _, s := range exporters {
 		p := s.Change.Plan
-		if blocked := lists.Where(p.Items, cannotGoBack); len(blocked) > 0 {
+		if blocked := lists.Where(p.Items, isBlockedChange); len(blocked) > 0 {
 			return words.ExportStaysGone.With(plan.Qualified(s.Path, p.Names().Typed(blocked[0].ID)), blocked[0].Why[0]).AsRefusal()
 		}
 	}

@@ -252,6 +252,27 @@ func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospe
 	return len(refused) > 0
 }
 
+// addReaders suggests the plan that also has the app's stacks which read the output of an object that goes. Only then does it wait for them.
+func (a *App) addReaders(advice *command.Advice, p prospect) {
+	mayGrow := p.inv.Verb == command.Deploy && p.inv.AsOf == "" && p.inv.Stack == "" && len(p.inv.Only) == 0 && !p.begun
+	if !mayGrow {
+		return
+	}
+	var readers []string
+	for _, c := range p.changes {
+		for _, i := range c.impacts {
+			isInDeploy := c.rollout != nil && c.rollout.stepOf(i.Use) != nil
+			losesObject := i.IsWeak() && i.Changes && i.Removes
+			if path := a.pathInApp(c, i.By.Name); losesObject && !isInDeploy && path != "" {
+				readers = append(readers, path)
+			}
+		}
+	}
+	if len(readers) > 0 {
+		advice.Add(a.planAlso(p.inv, readers))
+	}
+}
+
 // isObsolete reports whether a stack has left the app of a change, which wants none of its resources.
 func (a *App) isObsolete(ctx context.Context, c *Change, stack record.StackID) bool {
 	if c.target != nil && c.target.cdk != nil {

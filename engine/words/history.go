@@ -42,6 +42,7 @@ var (
 	MoreRetained      = define("data.more-retained", "Earlier runs also retained %1, which may be the one with the data.")
 	LeavesFormerStack = defineRow("data.leaves-former-stack", "leaves a former stack",
 		"It stops using %1, whose stack has left the app. What is in that one (%2) stays behind.")
+	OfFormerStack  = define("data.of-former-stack", "%1 (its stack has left the app; a --move would keep it in use)")
 	LeavesReplaced = defineRow("data.leaves-replaced", "leaves the replaced one",
 		"It stops using %1, which was replaced. What is in that one (%2) stays behind.")
 	ReturnsToReplaced = defineRow("data.returns-to-replaced", "back to the replaced one",

@@ -61,3 +61,8 @@ func SortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
 	slices.Sort(keys)
 	return keys
 }
+
+// Unique returns the first of each set of equal elements, in their order.
+func Unique[T comparable](list []T) []T {
+	return Map(GroupBy(list, func(v T) T { return v }), func(equal []T) T { return equal[0] })
+}
