@@ -117,7 +117,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
 		return
 	}
-	if wasApproved && onlyRemovalsAreBlocked(o) {
+	if wasApproved && onlyRemovalsAreBlocked(left, o) {
 		planning = cmp.Or(a.planWithStacksBehind(ctx, p.inv, c), planning)
 	}
 	needsNewPlan := isDeploy && (wasApproved || retained)
@@ -191,9 +191,13 @@ func onlyAwaitsUsers(o *deploy.Outcome) bool {
 }
 
 // onlyRemovalsAreBlocked reports whether a run has done all but some removals that it was refused.
-func onlyRemovalsAreBlocked(o *deploy.Outcome) bool {
+func onlyRemovalsAreBlocked(p *plan.Plan, o *deploy.Outcome) bool {
 	isOtherBlock := func(it deploy.ItemResult) bool {
-		return it.Result == event.Blocked && it.Action != action.Delete && it.Action != action.Retain
+		if it.Result != event.Blocked || it.Action == action.Delete || it.Action == action.Retain {
+			return false
+		}
+		planned := p.Item(it.ID, it.Gen) // What the plan had blocked already has no action that tells.
+		return planned == nil || !planned.Removal
 	}
 	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, isOtherBlock)
 }

@@ -511,7 +511,7 @@ func (r review) outputsOnlyIn() string {
 	if r.IsForecast() {
 		return in + " no resource is edited, but the stack is updated."
 	}
-	return in + " only outputs change."
+	return in + " only outputs or imports change."
 }
 
 func (r review) noChanges() string {

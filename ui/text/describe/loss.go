@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -52,5 +53,9 @@ func lost(it *plan.Item) (row, what string) {
 		rows = append(rows, short)
 		parts = append(parts, f.String())
 	}
-	return strings.Join(rows, ", "), strings.Join(parts, " and ")
+	between := " and "
+	if it.LeavesData { // Its parts are whole sentences.
+		between = " "
+	}
+	return strings.Join(lists.Unique(rows), ", "), strings.Join(parts, between)
 }
