@@ -276,3 +276,22 @@ func TestTheQuestionMarksOfGetTemplateAreNoDrift(t *testing.T) {
 		}
 	})
 }
+
+func TestASettingOfUnknownValueIsUnverifiedUnlessItIsAbsent(t *testing.T) {
+	const queues = "https://sqs.eu-west-1.amazonaws.com/123456789012/"
+	inWorld(t, func(w *world) {
+		w.build(resources(`"Dead": {"Type": "AWS::SQS::Queue", "Properties": {"QueueName": "dead"}}`,
+			`"Jobs": {"Type": "AWS::SQS::Queue", "Properties": {"QueueName": "jobs",
+				"RedrivePolicy": {"maxReceiveCount": 3, "deadLetterTargetArn": {"Fn::GetAtt": ["Dead", "Arn"]}}}}`))
+		w.do("DeleteQueue", "QueueUrl", queues+"dead")
+		w.happens(". UPDATE_IN_PROGRESS", "Dead UPDATE_FAILED gone", ". UPDATE_ROLLBACK_IN_PROGRESS",
+			"Jobs UPDATE_IN_PROGRESS", "Jobs UPDATE_FAILED no target", ". UPDATE_ROLLBACK_FAILED")
+		_, present := w.inspect()
+		w.do("SetQueueAttributes", "QueueUrl", queues+"jobs", "Attributes", map[string]any{"RedrivePolicy": ""})
+		_, absent := w.inspect()
+		w.states(present, "Dead gone", "Jobs as-before")
+		w.states(absent, "Dead gone", "Jobs differs")
+		w.says(w.resource(present, "Jobs").Remarks, words.InspectSkipUnsure)
+		w.says(w.resource(absent, "Jobs").Remarks, words.InspectSkipDiffers)
+	})
+}

@@ -54,7 +54,19 @@ func (r *Resource) AgreesWith(params value.Map, drifted Field) bool {
 	isThere := func(f diff.Field) bool { return f.Path.Overlaps(drifted.Path) }
 	declared := lists.Filter(slices.Collect(maps.Values(next.fields(params, r.Object))), isThere)
 	mayDiffer := slices.ContainsFunc(declared, func(f diff.Field) bool { return f.Verdict != diff.Match })
-	return len(declared) > 0 && !mayDiffer && !slices.ContainsFunc(next.additions(r.Object), isThere)
+	isAsWanted := len(declared) > 0 || r.hasDropped(params, drifted)
+	return isAsWanted && !mayDiffer && !slices.ContainsFunc(next.additions(r.Object), isThere)
+}
+
+// hasDropped reports whether a setting that the params no longer have is absent from the object too, or is off or at its default.
+func (r *Resource) hasDropped(params value.Map, drifted Field) bool {
+	if !drifted.notBefore || drifted.Before.IsNil() {
+		return false
+	}
+	c := r.sides
+	update := diff.Compare(diff.Input{Schema: c.schema, Desired: params, Recorded: c.sealer.SealMap(c.before), Observed: r.Object, Sealer: c.sealer})
+	remains := func(f diff.Field) bool { return f.Path.Overlaps(drifted.Path) && (f.By == diff.ByConfig || f.Outside) }
+	return drifted.Now.IsNil() || !slices.ContainsFunc(update.Fields, remains)
 }
 
 // Gap is a setting that could not be compared.
@@ -62,6 +74,8 @@ type Gap struct {
 	Path    value.Path `json:"path"`
 	Blocked bool       `json:"blocked,omitempty"` // its read was denied
 	Reason  string     `json:"reason,omitempty"`
+
+	readFailed bool // for whatever reason; otherwise no read could have told
 }
 
 // sides are the two sets of params that an object is compared with.
@@ -71,6 +85,8 @@ type sides struct {
 	sealer        value.Sealer
 	// hides reports whether a param's values may not be shown.
 	hides func(param string) bool
+	// isAttribute reports whether an unknown value waits for something that AWS gives a resource of the stack, such as "Jobs.Arn".
+	isAttribute func(ref string) bool
 }
 
 // compare fills in a resource's fields, and its state if there is an object.
@@ -90,7 +106,8 @@ func (c sides) compare(r *Resource, obs *resource.Observation) {
 		f := c.field(path, fromBefore, fromTried)
 		if f.Unverified && obs != nil {
 			unread := cmp.Or(fromBefore.Verdict, fromTried.Verdict)
-			r.Gaps = append(r.Gaps, Gap{Path: path, Blocked: unread == diff.Blocked, Reason: gapReason(fromBefore, fromTried)})
+			failed := unread == diff.Blocked || unread == diff.Invalid
+			r.Gaps = append(r.Gaps, Gap{Path: path, Blocked: unread == diff.Blocked, Reason: gapReason(fromBefore, fromTried), readFailed: failed})
 		}
 		triedAnother := !value.Equal(AsTexts(fromBefore.Desired), AsTexts(fromTried.Desired))
 		wasEdited := c.tried != nil && triedAnother && !fromBefore.Desired.HasUnknown()
@@ -130,6 +147,8 @@ func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Pat
 		switch {
 		case obs == nil:
 			f.Verdict = diff.Unverified
+		case f.Verdict == diff.Unknown && c.isMissing(f, params, obs):
+			f.Verdict = diff.Differs
 		case f.Verdict == diff.Differs && cfn.Mangle(f.Observed.String()) == f.Desired.String() && !f.Desired.HasSensitive():
 			f.Verdict = diff.Unverified
 			f.Reason = words.InspectMangled.With().String()
@@ -137,6 +156,37 @@ func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Pat
 		fields[f.Path] = f
 	}
 	return fields
+}
+
+// isMissing reports whether the object lacks the whole param of a field, which then differs whatever its unknown value is. A comparison
+// with a stand-in for that value tells whether the read would have shown it.
+func (c sides) isMissing(f diff.Field, params value.Map, obs *resource.Observation) bool {
+	param := f.Path.Top()
+	if !obs.Params[param].IsNil() || !c.isSurelySet(f.Desired) {
+		return false
+	}
+	standIn := params[param].Rewrite(func(v value.Value) value.Value {
+		if v.Kind() == value.Unknown {
+			return value.Of("unknown")
+		}
+		return v
+	})
+	return slices.ContainsFunc(c.compared(params.With(param, standIn), obs), func(other diff.Field) bool {
+		return other.Verdict == diff.Differs && other.Path.Overlaps(f.Path)
+	})
+}
+
+// isSurelySet is false for a value that may turn out empty, as a NoEcho parameter may.
+func (c sides) isSurelySet(v value.Value) bool {
+	switch v.Kind() {
+	case value.Unknown:
+		return len(v.Waits()) > 0 && !slices.ContainsFunc(v.Waits(), func(ref string) bool { return !c.isAttribute(ref) })
+	case value.List:
+		return slices.ContainsFunc(v.Items(), c.isSurelySet)
+	case value.Object:
+		return slices.ContainsFunc(slices.Collect(maps.Values(v.Fields())), c.isSurelySet)
+	}
+	return v.IsScalar() && v.Reveal() != ""
 }
 
 // field joins the comparisons of one place. A side that does not set it has a zero diff.Field.

@@ -39,6 +39,8 @@ type Remark struct {
 	Text string     `json:"text"`
 	// Unconfirmed marks what rests on a belief about CloudFormation that neither its documents nor a recording confirm.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
+
+	readFailed bool
 }
 
 func remark(code words.Code, args ...any) Remark {

@@ -25,7 +25,8 @@ func (c *checker) checkName(ctx context.Context, r *Resource, id string) bool {
 	r.Physical = occupant
 	switch {
 	case err != nil:
-		r.uncheck(words.InspectUnreadable, err)
+		r.State = Unchecked
+		r.Remarks = append(r.Remarks, unreadable(err))
 	case occupant != "":
 		r.State = InTheWay
 		r.say(words.InspectInTheWay, r.Physical)

@@ -34,7 +34,7 @@ func (c *checker) checkObject(ctx context.Context, r *Resource, id string, cause
 	found := locate(resource.Needing(ctx, need), from, r.Physical, sought)
 
 	declared := c.declaredParams(id, schema, res, found.Object, tried != nil)
-	compared := sides{schema: schema, before: before, tried: tried, sealer: c.sealer, hides: c.hider(declared, before, tried)}
+	compared := sides{schema: schema, before: before, tried: tried, sealer: c.sealer, hides: c.hider(declared, before, tried), isAttribute: c.isAttribute}
 	if before == nil {
 		compared.before = declared
 	}
@@ -124,6 +124,13 @@ func (c *checker) hider(declared, before, tried value.Map) func(param string) bo
 	}
 }
 
+// isAttribute is false for what a handler or a nested stack returns, which may be empty.
+func (c *checker) isAttribute(ref string) bool {
+	id, _, _ := strings.Cut(ref, ".")
+	typ := c.stack.Resources[id].Type
+	return typ != "" && typ != cfn.NestedType && !resource.IsCustom(typ)
+}
+
 // reader returns false for a type that cannot be read in the cloud.
 func reader(env Env, scope resource.Scope, typ string) (resource.Reader, bool) {
 	p, ok := env.Cloud.Provider(typ)
@@ -149,21 +156,27 @@ func locate(ctx context.Context, from resource.Reader, physical string, res deci
 
 func whyNotFound(found planner.Located) Remark {
 	if found.Err != nil {
-		return remark(words.InspectUnreadable, found.Err)
+		return unreadable(found.Err)
 	}
 	return remark(words.InspectNotFound)
 }
 
 // explainSkip says what a skip of the resource would leave to repair.
 func (r *Resource) explainSkip() {
+	unverified := lists.Filter(r.Gaps, func(g Gap) bool { return g.Path != StrayPolicy })
 	switch r.State {
 	case AsBefore:
-		r.say(words.InspectSkipSafe)
+		if len(unverified) == 0 {
+			r.say(words.InspectSkipSafe)
+		}
 	case Gone:
 		r.say(words.InspectSkipGone)
 	case AsTried, Differs:
 		wrong := lists.Filter(r.Fields, func(f Field) bool { return f.notBefore })
 		r.say(words.InspectSkipDiffers, strings.Join(lists.Map(wrong, func(f Field) string { return string(f.Path) }), ", "))
+	}
+	if len(unverified) > 0 {
+		r.say(words.InspectSkipUnsure, strings.Join(lists.Map(unverified, func(g Gap) string { return string(g.Path) }), ", "))
 	}
 }
 

@@ -168,7 +168,7 @@ func (o *Orphan) read(ctx context.Context, env Env, scope resource.Scope) Presen
 		nested, err := env.Stacks.Find(ctx, o.Physical)
 		switch {
 		case err != nil:
-			return unknown(remark(words.InspectUnreadable, err))
+			return unknown(unreadable(err))
 		case nested == nil || nested.Deleted():
 			return ruledOut
 		}

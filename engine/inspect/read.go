@@ -246,8 +246,6 @@ func (s *stack) noteUnread(what string, err error) {
 	}
 }
 
-func notRead(what string, err error) Remark { return remark(words.InspectPartUnread, what, err) }
-
 // byID returns a stack of the inspection, or nil.
 func (in *Inspection) byID(id string) *stack {
 	if i := slices.IndexFunc(in.stacks, func(s *stack) bool { return s.ID == id }); i >= 0 {

@@ -33,7 +33,7 @@ func (c *checker) readPolicy(ctx context.Context, r *Resource) {
 	read := from.Read(ctx, resource.Key{schema.Key[0]: r.Physical})
 	switch {
 	case read.Err != nil:
-		r.Gaps = append(r.Gaps, Gap{Path: StrayPolicy, Reason: read.Err.Error()})
+		r.Gaps = append(r.Gaps, Gap{Path: StrayPolicy, Reason: read.Err.Error(), readFailed: true})
 	case len(read.Found) > 0:
 		r.policy = &attachedPolicy{schema: schema, params: read.Found[0].Params}
 	}

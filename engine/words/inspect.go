@@ -34,6 +34,7 @@ var (
 	InspectMangled     = define("inspect.mangled", "CloudFormation shows ? in place of characters outside ASCII")
 	InspectWhichOne    = define("inspect.which-template", "\"before\" is CloudFormation's template, taken to be the one from before the update")
 	InspectSkipSafe    = define("inspect.skip-safe", "It is already as before, so a skip leaves nothing to repair")
+	InspectSkipUnsure  = define("inspect.skip-unsure", "After a skip, check that these are as before, since they could not be compared: %1")
 	InspectSkipGone    = define("inspect.skip-gone",
 		"The rollback cannot restore it. Create it again and continue. After a skip, CloudFormation still believes that it exists")
 	InspectSkipDiffers = define("inspect.skip-differs", "After a skip, set these as they were before: %1")

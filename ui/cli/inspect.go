@@ -28,7 +28,7 @@ On a terminal it opens a screen. Pipe it, or add --plain, for text.`,
   reclaim inspect shop
   reclaim inspect --orphans --region eu-west-1`,
 	flags:     "orphans all parallel detailed-exitcode theme",
-	flagHelp:  flagHelp{"all": "also list what is healthy", "detailed-exitcode": "exit 2 for drift, a stack that takes no update, or orphans"},
+	flagHelp:  flagHelp{"all": "also list what is healthy", "detailed-exitcode": "exit 2 for drift, a stack that takes no update, or orphans; 4 if a read failed"},
 	completes: "NAME",
 	run:       (*session).inspect,
 }
@@ -80,6 +80,16 @@ func (s *session) noteTrouble(found bool) {
 	}
 }
 
+// noteFailedReads keeps --detailed-exitcode from passing what it has not seen.
+func (s *session) noteFailedReads(failed []inspect.FailedRead) {
+	if !s.opt.detailedExit {
+		return
+	}
+	for _, read := range failed {
+		s.rep.shown(deploy.ExitBlocked, read.ID, read.Why)
+	}
+}
+
 // inspectStack prints the cause and the command at once, since the reads of the resources take longer.
 func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string) error {
 	in, err := inspect.Diagnose(ctx, env, name)
@@ -94,6 +104,7 @@ func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string
 	}
 	s.rep.result = inspectionJSON{in.Diagnosis, found}
 	s.noteTrouble(in.IsStuck() || found.HasDrift())
+	s.noteFailedReads(in.FailedReads(found))
 	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.DryImportLine(in.Stack)))
 	return nil
 }
@@ -120,6 +131,7 @@ func (s *session) inspectOrphans(ctx context.Context, env inspect.Env, name stri
 	}
 	s.rep.result = search
 	s.noteTrouble(len(search.Orphans) > 0)
+	s.noteFailedReads(search.FailedReads())
 	s.rep.text = s.page().InspectHead("orphans", "", search.Scope) + s.page().Chapters(describe.OrphanSearch(search, env.Now()))
 	return nil
 }
