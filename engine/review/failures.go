@@ -125,7 +125,7 @@ func (f *forecaster) checkGone(r *row) {
 	if why, lacks := f.lackingAttribute(uses); lacks {
 		r.fail(why)
 	} else if i := slices.IndexFunc(uses, isGoneParent); i >= 0 && r.makesObject() {
-		r.fail(words.FailsUsesGone.With(uses[i].ID, "object"))
+		r.fail(words.FailsParentGone.With(uses[i].ID))
 	}
 }
 
@@ -153,7 +153,7 @@ func (r *row) paramNeededFor(attr string) string {
 	return r.schema.Output(attr).Needs
 }
 
-// whyGoneFails advises another logical ID only where that makes an object which the clean-up can tell from the old one.
+// whyGoneFails names what must change beside the logical ID, if the clean-up is known to take a new object for the old one.
 func (f *forecaster) whyGoneFails(r *row) words.Fact {
 	params := textsOf(f.paramsAfter(r))
 	if key := r.sharedAddress(params, params); key != "" {

@@ -3,6 +3,7 @@ package review_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -133,6 +134,9 @@ func TestADeleteThatWouldFailLeavesItsResourceBehind(t *testing.T) {
 		p := w.forecast(resources(jobs("")))
 		w.rows(p, "Role delete [delete]")
 		w.says(p, "Role", words.ForecastLeftBehind)
+		if why := fmt.Sprint(p.Item("Role", 0).Why); !strings.Contains(why, "DeletionPolicy") {
+			w.Errorf("it does not say which policy keeps it: %s", why)
+		}
 	})
 }
 
@@ -287,7 +291,7 @@ func TestAnEditRestoresAccessThatDriftHadClosed(t *testing.T) {
 		w.build(role(admin + `", "` + viewer))
 		w.do("DetachRolePolicy", "RoleName", "worker", "PolicyArn", admin)
 		w.rows(w.forecast(role(admin)), "Role update [access drift]")
-		w.rows(w.forecast(role(viewer)), "Role update [drift]")
+		w.rows(w.forecast(role(viewer)), "Role update")
 	})
 }
 
@@ -313,6 +317,7 @@ func TestNothingIsAttachedToWhatIsGone(t *testing.T) {
 		policy := declare("Policy", "AWS::SQS::QueuePolicy", `"Queues": [{"Ref": "Jobs"}], `+toEveryone)
 		p := w.forecast(resources(jobs(""), policy, parameter("Address", ref("Jobs"))))
 		w.rows(p, "Address create", "Jobs noop [drift]", "Policy create [failure access]")
+		w.says(p, "Policy", words.FailsParentGone)
 	})
 }
 
@@ -329,5 +334,27 @@ func TestTheCDKStartsAgainAfterAFailedFirstDeploy(t *testing.T) {
 		if p := w.forecast(""); len(p.Forecast.Obstacles) > 0 {
 			w.Errorf("it has the obstacles %+v", p.Forecast.Obstacles)
 		}
+	})
+}
+
+func TestRemovingWhatIsAbsentOverwritesNothing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		const name = `"TableName": "visits",`
+		full := resources(logs("Logs", "/shop", 7), table("Visits", "id", name+`"TimeToLiveSpecification": {"AttributeName": "at", "Enabled": true},`))
+		w.build(full)
+		w.rows(w.forecast(full), "Visits noop [drift]") // A simulated stack leaves the time to live off.
+		bare := resources(declare("Logs", "AWS::Logs::LogGroup", `"LogGroupName": "/shop"`), table("Visits", "id", name))
+		w.do("PutRetentionPolicy", "logGroupName", "/shop", "retentionInDays", 30)
+		w.rows(w.forecast(bare), "Logs update [drift]", "Visits update")
+		w.do("DeleteRetentionPolicy", "logGroupName", "/shop")
+		w.rows(w.forecast(bare), "Logs update", "Visits update")
+	})
+}
+
+func TestADeletionPolicyDoesNotKeepWhatIsReplaced(t *testing.T) {
+	inWorld(t, func(w *world) {
+		keyed := func(key string) string { return resources(table("Orders", key, "", `"DeletionPolicy": "Retain"`)) }
+		w.build(keyed("id"))
+		w.says(w.forecast(keyed("pk")), "Orders", words.ForecastOtherPolicy)
 	})
 }

@@ -127,19 +127,6 @@ func (r *row) uniqueName() string {
 	return ""
 }
 
-// sharedAddress returns the params by which a new object would get the physical ID of the row's, or "". A queue's URL ends in its name.
-func (r *row) sharedAddress(old, next value.Map) string {
-	if key := sharedKey(r.schema, old, next); key != "" || r.schema.Name == nil {
-		return key
-	}
-	param := r.schema.Name.Param
-	name := next.Text(param)
-	if name != "" && name == old.Text(param) && strings.HasSuffix(r.Physical, name) {
-		return param
-	}
-	return ""
-}
-
 // sharedKey returns the params by which two declarations mean the very same object, or "". A list in the key stands for one object on
 // each of its holders, so one holder in common is enough.
 func sharedKey(schema *resource.Schema, old, next value.Map) string {

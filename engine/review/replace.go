@@ -192,6 +192,21 @@ func (f *forecaster) destroy(r *row) {
 	if f.isSavedByDefault(r) {
 		r.PolicyDelete = record.PolicySnapshot
 	}
+	r.suggestReplacePolicy()
+}
+
+// suggestReplacePolicy is for a template that guards data against a removal, and loses it to a replacement.
+func (r *row) suggestReplacePolicy() {
+	losesData := r.Action == action.Replace && slices.Contains(r.Needs, plan.GrantDataLoss)
+	if !losesData || r.next == nil || keepingRank(r.PolicyReplace) > 0 {
+		return
+	}
+	switch onRemoval := r.next.WrittenDeletionPolicy(); {
+	case state.Keeps(onRemoval):
+		r.Also(words.ForecastOtherPolicy.With("Retain"))
+	case onRemoval == record.PolicySnapshot:
+		r.Also(words.ForecastOtherPolicy.With(onRemoval))
+	}
 }
 
 // leaveBehind is for an object whose delete would fail. Its data stays at risk, since the delete goes through once the blocker is gone.
@@ -203,10 +218,12 @@ func (r *row) leaveBehind(blocker string) {
 		return
 	}
 	r.OldFate = ""
-	r.Also(words.ForecastLeftBehind.With(blocker, r.Physical))
+	keep := words.ForecastKeepRemoved
 	if r.Action == action.Replace {
+		keep = words.ForecastKeepReplaced
 		r.startEmpty()
 	}
+	r.Also(words.ForecastLeftBehind.With(blocker, r.Physical, keep.With()))
 }
 
 // blockerOf says why the delete of a row's object would fail, or returns "". A user that leaves the object first may clear the way: by

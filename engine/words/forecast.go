@@ -1,12 +1,15 @@
 package words
 
+const bringBack = "Remove %1 and its uses in one deploy, and add them in the next. That this fails is not confirmed for every type."
+
 // Why CloudFormation would refuse an update.
 var (
 	FailsStatus    = defineRow("fails.status", "it is %1", "CloudFormation refuses an ordinary update of a stack that is %1. To see why, and what it accepts: reclaim inspect %2")
 	FailsFixedName = defineRow("fails.fixed-name", "its name %1 is fixed",
 		"CloudFormation creates the new one first, and the old one still has the name %1. Give it another name, or undo the edit.")
 	FailsFixedValue = defineRow("fails.fixed-value", "its %1 is fixed",
-		"CloudFormation creates the new one first, and two cannot have the same %1. Change that too, or undo the edit.")
+		"CloudFormation creates the new one first, and two cannot have the same %1. Change that too, undo the edit, "+
+			"or remove it in one deploy and add it in the next.")
 	FailsOverlap = defineRow("fails.overlap", "its %1 overlaps",
 		"CloudFormation creates the new one first, and its %1 overlaps the old one's. Choose one that does not, or remove the old one in a "+
 			"deploy of its own.")
@@ -32,9 +35,12 @@ var (
 	FailsListed = defineRow("fails.listed", "%1 loses it too",
 		"%1 has it in %2 too, and CloudFormation deletes last. So the update fails, or the clean-up takes away what both declare. "+
 			"Keep this resource, or remove it in one deploy and add it to the list in the next.")
-	FailsGone     = defineRow("fails.gone", "it is gone", "%1 no longer exists, so it cannot be updated. Give it another logical ID to create it again.")
+	FailsGone = defineRow("fails.gone", "it is gone",
+		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next. Another logical ID is safe only if "+
+			"the new one gets another physical ID, as with a generated name.")
 	FailsUsesGone = defineRow("fails.uses-gone", "it needs %1, gone",
-		"It needs the %2 of %1, which no longer exists. That this fails is not confirmed for every type.")
+		"It needs the %2 of %1, which no longer exists. "+bringBack)
+	FailsParentGone  = defineRow("fails.parent-gone", "it needs %1, gone", "It needs %1, which no longer exists. "+bringBack)
 	FailsNoAttribute = defineRow("fails.no-attribute", "%1 has no %2", "It needs the %2 of %1, which has none without %3.")
 	FailsTakesTwin   = defineRow("fails.takes-twin", "%1 loses it too",
 		"It gives up what %1 declares too. The update may succeed, but then neither has it. Edit %1 in the next deploy to put it back.")
@@ -112,11 +118,15 @@ var (
 	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
 	ForecastHasPolicy     = defineRow("forecast.has-policy", "may FAIL or overwrite",
 		"%1 has a policy that this stack does not declare. The update fails, or replaces all of it. Copy what is needed, and delete that one.")
-	ForecastHasAlready  = define("forecast.has-already", "Somebody has given it the new %1 already.")
+	ForecastHasAlready  = define("forecast.has-already", "Somebody has made this edit of %1 already.")
 	ForecastRetained    = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
 	ForecastOldRetained = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
 	ForecastLeftBehind  = defineRow("forecast.left-behind", "will be left behind",
-		"CloudFormation tries to delete %2, fails, and forgets it. As it is now, %1.")
+		"CloudFormation tries to delete %2, fails, and forgets it. %3 As it is now, %1.")
+	ForecastKeepRemoved  = define("forecast.keep-removed", "To keep it safely, deploy DeletionPolicy: Retain before you remove it.")
+	ForecastKeepReplaced = define("forecast.keep-replaced", "To keep it safely, set UpdateReplacePolicy: Retain.")
+	ForecastOtherPolicy  = define("forecast.other-policy",
+		"Its DeletionPolicy does not apply to a replacement. To keep the old one's data, set UpdateReplacePolicy: %1.")
 	ForecastDeletesNew = defineRow("forecast.deletes-new", "deletes the new %1",
 		"It is gone, but %1 gets its %2, by which the clean-up deletes. So the update succeeds, and %1 is gone too. "+
 			"Remove this one in a deploy of its own first.")
