@@ -49,10 +49,15 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		if slices.ContainsFunc(p.plans(), forbidsAMove) {
 			return
 		}
-		if !p.looksMoved() {
-			a.addNewWay(advice, p.inv, p.parts.Merged())
-			return
+		if p.looksMoved() {
+			continue
 		}
+		if slices.ContainsFunc(p.plans(), tearsDownInVain) { // Its plan says what is blocked.
+			break
+		}
+		a.addTakingBack(ctx, advice, p)
+		a.addNewWay(advice, p.inv, p.parts.Merged())
+		return
 	}
 	if len(p.inv.Moves) > asked {
 		advice.Add(a.Command(p.inv.As(command.Plan)))
