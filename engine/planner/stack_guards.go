@@ -308,8 +308,9 @@ func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 // It is "" for an alarm from elsewhere.
 func (m *maker) ownAlarm(p *plan.Plan, table *names.Table, entry string) string {
 	ids := table.Lookup(entry)
+	recorded := record.Names(m.guards.records).Lookup(entry)
 	for _, mv := range m.moves.Moves {
-		if mv.From == (record.Address{Stack: m.stack.Name, ID: entry}) && !mv.BetweenStacks() {
+		if !mv.BetweenStacks() && slices.Contains(recorded, mv.From.ID) {
 			ids = append(ids, mv.To.ID)
 		}
 	}
