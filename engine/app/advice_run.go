@@ -40,7 +40,11 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 	}
 	var first []string
 	if slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain {
-		first = append(first, a.Line("recover", stack))
+		line := a.Line("recover", stack)
+		if e.Run.Verb == deploy.RecoverVerb { // It would look like the command that has just ended.
+			line = words.RecoverShowsChoices.With(line).String()
+		}
+		first = append(first, line)
 	}
 	if slices.Contains(e.Exits, deploy.ExitLocked) {
 		first = append(first, a.Line("status", stack))

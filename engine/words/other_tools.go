@@ -29,7 +29,7 @@ var (
 		"Choose with --profile and --region. Nothing was changed")
 	SettingNeedsVariable = define("settings.needs-variable", "%1 sets %2, which Reclaim does not read. Set %3 to the same value, or remove the key")
 	SettingPlugin        = define("settings.plugin", "%1 sets plugin, which may give cdk other credentials than Reclaim would use. "+
-		"Say which account you mean, with --profile, --role-arn or --scope")
+		"Say which account you mean, with --profile, --role-arn, or scope: in reclaim.yaml")
 	SettingUserBuild = define("settings.user-build", "%1 sets build, which only an app's own cdk.json may do. Move the key there")
 
 	OutputsWritten   = define("settings.outputs-written", "wrote the outputs to %1")
