@@ -170,7 +170,7 @@ func (s *Subject) findTwins(ctx context.Context) error {
 		if hasOwner {
 			continue
 		}
-		if knownByParams && len(s.differingFrom(sent, &c.Observation)) > 0 {
+		if knownByParams && !s.showsSettings(&c.Observation, sent) {
 			continue
 		}
 		switch r, err := record.ClaimantIn(ctx, s.shared.env.Store, schema.Claim(s.Stack.Scope, c.Key)); {
@@ -193,6 +193,12 @@ func (s *Subject) findTwins(ctx context.Context) error {
 	})
 }
 
+// showsSettings reports whether a read agrees with some params, and has at least one of them. That of a launch template may have none.
+func (s *Subject) showsSettings(obs *resource.Observation, params value.Map) bool {
+	showsAny := len(params) == 0 || slices.ContainsFunc(params.Keys(), func(name string) bool { return obs.Params[name].IsSet() })
+	return showsAny && len(s.differingFrom(params, obs)) == 0
+}
+
 // search looks for the subject's object by natural key, tags and params.
 func (s *Subject) search(ctx context.Context) Look { return s.searchWith(ctx, s.shared.memo) }
 
@@ -205,9 +211,12 @@ func (s *Subject) searchWith(ctx context.Context, memo *resource.Memo) Look {
 	return found
 }
 
-// FindExisting returns the object that has the desired name or place, or nil. It uses none of the lists that the run has kept.
+// SearchAfresh uses none of the lists that the run has kept.
+func (s *Subject) SearchAfresh(ctx context.Context) Look { return s.searchWith(ctx, nil) }
+
+// FindExisting returns the object that has the desired name or place by now, or nil.
 func (s *Subject) FindExisting(ctx context.Context) (*resource.Observation, error) {
-	l := s.searchWith(ctx, nil)
+	l := s.SearchAfresh(ctx)
 	if s.Provider.Schema().Sharing != nil {
 		return l.Equal, l.Err
 	}
