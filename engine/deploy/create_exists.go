@@ -2,6 +2,7 @@ package deploy
 
 import (
 	"context"
+	"slices"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
@@ -17,6 +18,12 @@ import (
 // It lets the task proceed if one of the create's own tries may have made the object, which only a recovery can judge (S10).
 func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.Record, refusal error) ending {
 	rec.Intent.Last().Outcome = verdict.Exists
+	if t.metEarlierRevision(ctx, s, rec) {
+		if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
+			return end
+		}
+		return failed(words.RunSameRevision.With())
+	}
 	if !rec.MadeNothing() && t.provider.Schema().Sharing == nil {
 		return proceed
 	}
@@ -46,6 +53,28 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	}
 	takeOver := words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, physical))
 	return ends(event.Blocked, words.Facts{words.RunExistsAlready.With(physical), takeOver})
+}
+
+// metEarlierRevision reports whether "exists" has meant a revision from before the create: after the visibility delay, a whole search
+// lists some, and none that is new.
+func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *record.Record) bool {
+	schema := t.provider.Schema()
+	hasOpenTry := slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
+	if !schema.OnePerEdit || hasOpenTry {
+		return false
+	}
+	until := t.now().Add(crash.Scale(schema.Window))
+	t.phase("wait", words.RunNotVisible.With().String(), until)
+	for n := 0; t.now().Before(until); n++ {
+		if !t.awaitLateRead(ctx, n) {
+			return false
+		}
+	}
+	var now decide.Look
+	t.withSlot(func() { now = s.SearchAfresh(ctx) })
+	isWhole := now.Err == nil && now.Partial == nil
+	isNew := func(id string) bool { return !slices.Contains(rec.Intent.Preflight.Existing, id) }
+	return isWhole && len(now.Existing) > 0 && !slices.ContainsFunc(now.Existing, isNew)
 }
 
 // findExisting returns the object for which the service has refused a create, or nil if no read shows it.

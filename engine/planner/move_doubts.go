@@ -38,7 +38,7 @@ func (m *maker) questionMoves(items []plan.Item) {
 			own[m.address(it.ID)] = it
 		}
 	}
-	for _, match := range slices.Concat(m.moves.Matches, m.matchesByUsers(own)) {
+	for _, match := range slices.Concat(m.moves.Matches, m.matchesByUsers(own), m.matchesOfRevisions(items, own)) {
 		match.New = lists.Filter(match.New, func(at record.Address) bool { return own[at] == nil || !own[at].TakesBack })
 		if len(match.New) > 0 {
 			m.suggest(own, match)

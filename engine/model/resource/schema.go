@@ -137,6 +137,8 @@ type Schema struct {
 	Revision bool `json:",omitempty"`
 	// RevisionOf names the param that says of what. It may be empty.
 	RevisionOf string `json:",omitempty"`
+	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
+	OnePerEdit bool `json:"-"`
 
 	// Auxiliary is set if the object only serves others, like a key. Construct libraries rename those in ordinary releases (S74).
 	Auxiliary bool `json:"-"`

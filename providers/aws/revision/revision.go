@@ -17,4 +17,7 @@ var of = map[string]string{
 }
 
 // Describe marks the schema of a revision.
-func Describe(s *resource.Schema) { s.RevisionOf, s.Revision = of[s.Type] }
+func Describe(s *resource.Schema) {
+	s.RevisionOf, s.Revision = of[s.Type]
+	s.OnePerEdit = s.Type == "AWS::Lambda::Version" // Its handler says "A version for this Lambda function exists".
+}

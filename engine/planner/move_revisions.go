@@ -1,0 +1,69 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A new logical ID asks for a new revision. But Lambda refuses a second version of an unchanged function, so there the version has only
+// been renamed, as it is along with its function. Only the plan's items tell whether the function stays unchanged (S67).
+
+// matchesOfRevisions pairs each revision that leaves with the new one that the service would refuse in its place.
+func (m *maker) matchesOfRevisions(items []plan.Item, own ends) (matches []move.Match) {
+	if m.opts.Move.None || m.back != nil {
+		return nil
+	}
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Create && it.Status == "" }) {
+		at := m.address(it.ID)
+		isSuggested := func(match move.Match) bool { return slices.Contains(match.New, at) }
+		if !m.schemaOf(it.Type).OnePerEdit || slices.ContainsFunc(m.moves.Matches, isSuggested) {
+			continue
+		}
+		olds := lists.Where(m.state.Records(), func(r *record.Record) bool {
+			leaves := r.Type == it.Type && r.Status == record.Created && !m.inTemplate(r.ID)
+			return leaves && !isGone(own[r.Address()]) && m.isSameRevision(own, r, it)
+		})
+		if len(olds) > 0 {
+			matches = append(matches, move.Match{Old: lists.Map(olds, (*record.Record).Address), New: []record.Address{at}, Evidence: move.SameUsers})
+		}
+	}
+	return matches
+}
+
+// isSameRevision reports whether a record and a create are revisions of one resource, which has not changed between the two.
+func (m *maker) isSameRevision(own ends, old *record.Record, create *plan.Item) bool {
+	of := old.Params.Text(m.schemaOf(old.Type).RevisionOf)
+	return slices.ContainsFunc(m.graph.Resource(create.ID).Uses(), func(use template.Use) bool {
+		subject := m.state.Peek(use.ID)
+		if subject == nil || !state.Mentions(of, subject) || !m.changesOnlyTags(own[subject.Address()]) {
+			return false
+		}
+		return subject.TouchedAt.Before(old.AckedAt) || m.wasRefusedAsSame(create.ID)
+	})
+}
+
+func (m *maker) changesOnlyTags(it *plan.Item) bool {
+	if it == nil || (it.Action != action.Noop && it.Action != action.Update) {
+		return false
+	}
+	tags := m.schemaOf(it.Type).TagParam
+	return !slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return (f.Changes() || f.Edited) && f.Path.Top() != tags })
+}
+
+// wasRefusedAsSame reports whether the service has said so of a create in the stack's last deploy.
+func (m *maker) wasRefusedAsSame(id string) bool {
+	last := record.LastDeploy(m.runs)
+	return last != nil && slices.ContainsFunc(last.Problems, func(p record.Problem) bool {
+		return p.ID == id && strings.HasPrefix(p.Reason, words.RunSameRevision.With().String())
+	})
+}
