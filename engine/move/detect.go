@@ -54,6 +54,7 @@ type side struct {
 	name     string // see resource.Schema.UniqueName
 	settings string // type and digest of its params, or "" if some are unknown
 	unnamed  string // like settings, without a generated name
+	place    string // type and digest of its resource.Schema.Footprint, or ""
 	pathless pathless
 }
 
@@ -71,6 +72,7 @@ var likenesses = []struct {
 	{func(s side) string { return within(s.stage, s.unnamed) }, SameSettings},
 	{func(s side) string { return within(s.at.Stack, s.pathless.withLastPart) }, SameSettings},
 	{func(s side) string { return within(s.at.Stack, s.pathless.settings) }, SameSettings},
+	{func(s side) string { return within(s.stage, s.place) }, SameSettings},
 }
 
 // within limits a likeness to one stack, stage or type.
@@ -216,6 +218,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 		natural:  within(r.Type, schema.ClaimNatural(r.Stack.Scope, schema.Place(params))),
 		name:     schema.UniqueName(params),
 		settings: digest(r.Type, params),
+		place:    placeOf(schema, params),
 		pathless: pathlessOf(schema, params),
 	}
 	if schema.Revision {
@@ -226,6 +229,14 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 		s.unnamed = digest(r.Type, params.Without(schema.Name.Param))
 	}
 	return s
+}
+
+func placeOf(schema *resource.Schema, sealed value.Map) string {
+	footprint := schema.Footprint(sealed)
+	if footprint == nil {
+		return ""
+	}
+	return digest(schema.Type, footprint)
 }
 
 func digest(typ string, sealed value.Map) string {
@@ -250,6 +261,7 @@ func (d *detector) added(ctx context.Context) (sides []side) {
 				natural:  within(r.Type, r.Schema.ClaimNatural(s.ID.Scope, r.Schema.Place(params))),
 				name:     r.Schema.UniqueName(sealed),
 				settings: digest(r.Type, sealed),
+				place:    placeOf(r.Schema, sealed),
 				pathless: pathlessOf(r.Schema, sealed),
 			}
 			added.unnamed = added.settings
@@ -274,7 +286,7 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 				known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
 				continue
 			}
-			params, err := r.Resolve(known.Facts)
+			params, err := resolve(r, known)
 			if err != nil { // the plan reports it
 				continue
 			}
@@ -288,6 +300,19 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 			}
 		}
 	}
+}
+
+// resolve returns a resource's params. If the recorded attributes do not fit, it takes their lists as unknown, since the same deploy may
+// add to them: a subnet selects from the IPv6 ranges that its VPC is about to get.
+func resolve(r *template.Resource, known *plan.Known) (value.Map, error) {
+	params, err := r.Resolve(known.Facts)
+	if err == nil {
+		return params, nil
+	}
+	return r.Resolve(func(id, attribute string) (value.Value, bool) {
+		v, isKnown := known.Facts(id, attribute)
+		return v, isKnown && v.Kind() != value.List
+	})
 }
 
 // match adds to the proven matches, by grouping the other sides by their strongest likeness. Each is in one match at most.

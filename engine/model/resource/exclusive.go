@@ -59,8 +59,32 @@ func (s *Schema) UniqueName(params value.Map) string {
 
 // namesObject reports whether a rule says which object this is. What an update can hand on, such as a rule's priority, does not.
 func (s *Schema) namesObject(e Exclusive) bool {
-	param := s.Param(e.Param)
-	return e.Clash == nil && param != nil && (param.Mode == Immutable || param.Mode == KeyParam)
+	return e.Clash == nil && s.isCreateOnly(e.Param)
+}
+
+func (s *Schema) isCreateOnly(name string) bool {
+	param := s.Param(name)
+	return param != nil && (param.Mode == Immutable || param.Mode == KeyParam)
+}
+
+// Footprint returns the create-only params of an object that has an exclusive place for life, as a subnet has its addresses, or nil.
+// Two objects with one footprint cannot exist side by side, and an update turns one into the other.
+func (s *Schema) Footprint(params value.Map) value.Map {
+	fixed := value.Map{}
+	for name, v := range params {
+		if s.isCreateOnly(name) && !v.IsNil() {
+			fixed[name] = v
+		}
+	}
+	isFixed := func(name string) bool { return fixed[name].IsSet() }
+	holdsForLife := func(e Exclusive) bool {
+		hasParent := len(e.Within) == 0 || slices.ContainsFunc(e.Within, isFixed)
+		return isFixed(e.Param) && hasParent && s.contests(e, params, params)
+	}
+	if s.Sharing != nil || !slices.ContainsFunc(s.Exclusive, holdsForLife) {
+		return nil
+	}
+	return fixed
 }
 
 // exclusives adds the natural key to Exclusive.

@@ -33,6 +33,13 @@ func onlyOne(param string, within ...string) resource.Exclusive {
 	return resource.Exclusive{Param: param, Within: within, Clash: func(_, b value.Map) bool { return !b[param].IsNil() }}
 }
 
+// privateDNSName is the host name of a service, for which only one endpoint in a VPC can answer.
+var privateDNSName = resource.Exclusive{
+	Param:  "ServiceName",
+	Within: []string{"VpcId", "ServiceName"},
+	Clash:  func(a, b value.Map) bool { return a["PrivateDnsEnabled"].IsTrue() && b["PrivateDnsEnabled"].IsTrue() },
+}
+
 // uniqueNameIn is for a name that is a member of the param.
 func uniqueNameIn(param string) resource.Exclusive {
 	return resource.Exclusive{
@@ -92,6 +99,7 @@ var exclusives = map[string][]resource.Exclusive{
 	"AWS::EC2::SubnetNetworkAclAssociation": {unique("SubnetId")},
 	"AWS::EC2::SubnetRouteTableAssociation": {unique("SubnetId")},
 	"AWS::EC2::VolumeAttachment":            {unique("Device", "InstanceId"), unique("VolumeId")},
+	"AWS::EC2::VPCEndpoint":                 {privateDNSName},
 	"AWS::EC2::VPCCidrBlock":                {addressRange("CidrBlock", "VpcId")},
 	"AWS::EC2::Subnet":                      {addressRange("CidrBlock", "VpcId"), addressRange("Ipv6CidrBlock", "VpcId")},
 	"AWS::EC2::Route": {
