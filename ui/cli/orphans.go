@@ -100,7 +100,11 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}
-	if j.Unconfirmed > 0 {
+	switch {
+	case j.Unconfirmed > 0 && checked:
+		s.printf("%s deleted, but not yet confirmed as gone. The next run checks again.",
+			words.Plural(j.Unconfirmed, "resource is", "resources are"))
+	case j.Unconfirmed > 0:
 		s.printf("%s deleted. The next run checks that AWS has finished. To check without a run: %s",
 			words.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
 	}
