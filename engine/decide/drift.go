@@ -2,10 +2,12 @@ package decide
 
 import (
 	"context"
+	"slices"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -67,6 +69,7 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 		it.Set(verdict.InvalidRead, words.DriftImpossible.With())
 	case n > 0:
 		it.Set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
+		s.noteNewEnd(it, obs)
 	case r.Follow != nil: // The read hides what the work has changed, such as a weight on a version that has failed.
 		it.Set(verdict.DriftOwesWork, words.DriftOwesWork.With(NameOfWork(r.Follow.Kind)))
 	case len(plan.Outside(it.Fields)) > 0:
@@ -82,5 +85,17 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	}
 	if b := count(it.Fields, diff.Blocked); b > 0 {
 		it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
+	}
+}
+
+// noteNewEnd says where a link leads that has lost one of its ends. A route's new target may be in a param that is not compared.
+func (s *Subject) noteNewEnd(it *plan.DriftItem, obs *resource.Observation) {
+	ends := s.Provider.Schema().Ends
+	lostEnd := slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		return f.Verdict == diff.Differs && f.Observed.IsNil() && slices.Contains(ends, f.Path.Top())
+	})
+	i := slices.IndexFunc(ends, func(end string) bool { return s.Record.Params[end].IsNil() && obs.Params.Text(end) != "" })
+	if lostEnd && i >= 0 && !value.OfMap(s.Record.Params).HasSecret() {
+		it.Also(words.DriftLeadsTo.With(obs.Params.Text(ends[i])))
 	}
 }

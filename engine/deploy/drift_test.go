@@ -2,6 +2,7 @@ package deploy_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"reclaim/engine/plan"
@@ -55,6 +56,22 @@ func TestARuleThatAnotherResourceDeclaresIsNotSetOutside(t *testing.T) {
 		w.elapse()
 		if n := w.plan(w.graph(text)).CountOutside(); (n > 0) != outside {
 			t.Errorf("%d set outside in\n%s", n, text)
+		}
+	}
+}
+
+func TestDriftNamesARoutesNewTarget(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(networkObjects, networkLinks)))
+	gateway := w.records()["Gateway"].Physical
+	w.stranger("ReplaceRoute", map[string]any{
+		"RouteTableId": w.records()["Table"].Physical, "DestinationIpv6CidrBlock": "::/0", "GatewayId": gateway})
+	w.elapse()
+	d, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
+	must(t, err)
+	for _, it := range d.Items {
+		if strings.Contains(it.Detail, gateway) != (it.ID == "Route6") {
+			t.Errorf("%s: %q", it.ID, it.Detail)
 		}
 	}
 }

@@ -37,6 +37,7 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	})
 	d.Items = make([]plan.DriftItem, len(records))
 	schedule.Each(ctx, len(d.Items), m.parallel(), func(i int) { d.Items[i] = m.drift(ctx, &records[i]) })
+	m.concludeDrift(records, d.Items)
 	d.NoteCustom()
 	return d, ctx.Err()
 }
@@ -67,11 +68,25 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	m.decisions.Drift(ctx, r, p, &it)
 	m.attributeOutside(r, p.Schema(), it.Fields)
 	m.hideBorrowed(r, p.Schema(), it.Fields)
-	it.Access = openedByOthers(r, p.Schema(), it.Fields)
-	if it.State == verdict.DriftOutside && len(plan.Outside(it.Fields)) == 0 {
-		it.State = verdict.DriftNone
-	}
 	return it
+}
+
+// concludeDrift settles what was set outside and what that opens, which takes the reads of all records.
+func (m *maker) concludeDrift(records []record.Record, items []plan.DriftItem) {
+	all := make([]comparison, len(items))
+	for i := range items {
+		all[i] = comparison{record: &records[i], fields: items[i].Fields}
+	}
+	m.attributeEdited(all)
+	for i := range items {
+		it := &items[i]
+		if p, known := m.env.Cloud.Provider(it.Type); known {
+			it.Access = openedByOthers(&records[i], p.Schema(), it.Fields)
+		}
+		if it.State == verdict.DriftOutside && len(plan.Outside(it.Fields)) == 0 {
+			it.State = verdict.DriftNone
+		}
+	}
 }
 
 // openedByOthers returns the access that somebody has opened since the last deploy. It goes by the fields that drifted and not by the

@@ -186,6 +186,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if m.err != nil {
 		return nil, m.err
 	}
+	m.attributeEdited(m.comparisonsOf(items))
 	// These order or block items. Each sees the blocks of those before it.
 	m.blockNamedElsewhere(items)
 	m.makeWay(items)

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -28,14 +29,65 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		default:
 			siblings := Siblings{ByText: m.byText(), Cloud: m.env.Cloud, Sealer: m.env.Sealer}
 			if by := siblings.Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
-				why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
-				f.Outside = false
-				f.Folded = true // It is compared as a part of that resource.
-				f.Code = why.Code
-				f.Reason = why.String()
+				markDeclared(f, by...)
 			}
 		}
 	}
+}
+
+// comparison is a record with the fields that its read gave.
+type comparison struct {
+	record *record.Record
+	fields []diff.Field
+}
+
+// attributeEdited clears Outside for the members of a list that are resources of the stack, and that somebody has edited.
+// Such a rule of a security group no longer fits its record, and its own resource reports the edit.
+func (m *maker) attributeEdited(all []comparison) {
+	edited := Siblings{ByText: map[string][]*record.Record{}, Cloud: m.env.Cloud, Sealer: m.env.Sealer}
+	for _, c := range all {
+		differing := lists.Where(c.fields, func(f *diff.Field) bool { return f.Verdict == diff.Differs })
+		p, known := m.env.Cloud.Provider(c.record.Type)
+		if len(differing) == 0 || !known || p.Schema().Sharing == nil {
+			continue
+		}
+		asRead := *c.record
+		for _, f := range differing {
+			asRead.Params = withObserved(value.OfMap(asRead.Params), "", f).Fields()
+		}
+		owner := strings.ToLower(asRead.Params.Text(p.Schema().MemberOf.Owner))
+		edited.ByText[owner] = append(edited.ByText[owner], &asRead)
+	}
+	for _, c := range all {
+		for _, f := range lists.Where(c.fields, func(f *diff.Field) bool { return f.Outside }) {
+			p, _ := m.env.Cloud.Provider(c.record.Type) // Only a known type has fields.
+			list := p.Schema().Param(f.Path.Top())
+			for _, by := range edited.ByText[strings.ToLower(c.record.Physical)] {
+				if edited.sharesItem(by, c.record, list, f.Observed) {
+					markDeclared(f, by.ID)
+				}
+			}
+		}
+	}
+}
+
+// comparisonsOf returns those of the items that have a record.
+func (m *maker) comparisonsOf(items []plan.Item) (all []comparison) {
+	for i := range items {
+		if r := m.state.Current(items[i].ID); r != nil && !items[i].Removal {
+			all = append(all, comparison{record: r, fields: items[i].Fields})
+		}
+	}
+	return all
+}
+
+// markDeclared says that other resources declare a field, which is compared as a part of those.
+func markDeclared(f *diff.Field, by ...string) {
+	why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
+	f.Outside = false
+	f.Folded = true
+	f.Code = why.Code
+	f.Reason = why.String()
 }
 
 // Siblings are the records of one stack.

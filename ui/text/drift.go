@@ -85,12 +85,12 @@ func addOutsider(list []outsider, id, typ string, fields []diff.Field) []outside
 	return list
 }
 
-// setting names a field, with its value only where that is a plain property: a variable that somebody added may hold a secret.
+// setting names a field, with its value only where that is a plain property or a rule: a variable that somebody added may hold a secret.
 func setting(f diff.Field) string {
 	if describe.PlainProperty(&f) {
 		return string(f.Path) + " = " + limited(describe.Value(f.Observed))
 	}
-	return string(f.Path)
+	return words.Join(" = ", string(f.Path), describe.ObservedRule(&f))
 }
 
 func (w *page) outside(list []outsider) {

@@ -165,7 +165,7 @@ func settings(fields []diff.Field, wanted func(diff.Field) bool, reveal bool) (o
 	for _, f := range lists.Filter(fields, wanted) {
 		shown := plain(describe.Observed(&f))
 		if describe.MayBeSecret(&f) && !reveal {
-			shown = dim(withheld)
+			shown = dim(cmp.Or(describe.ObservedRule(&f), withheld))
 		}
 		out.Pair(dim(describe.Label(f.Path)), 22, shown)
 	}

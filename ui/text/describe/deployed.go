@@ -127,7 +127,7 @@ func OutsideChanges(fields []diff.Field, reveal bool) []Change {
 	return lists.Map(plan.Outside(fields), func(f diff.Field) Change {
 		f.Verdict = diff.Differs
 		if !reveal && MayBeSecret(&f) {
-			f.Observed = value.Of(hidden)
+			f.Observed = value.Of(cmp.Or(ObservedRule(&f), hidden))
 		}
 		return reversed(f)
 	})

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -155,6 +156,19 @@ func denies(statement value.Value) string {
 var rulePeers = []string{
 	"CidrIp", "CidrIpv6", "SourceSecurityGroupId", "SourceSecurityGroupName", "SourcePrefixListId",
 	"DestinationSecurityGroupId", "DestinationPrefixListId",
+}
+
+// ObservedRule is the protocol, ports and peer of the rule that a field has read, or "" for any other value.
+// Only a rule's description is free text that may hold a secret, so the rest need not be withheld.
+func ObservedRule(f *diff.Field) string {
+	if f.Observed.Sensitive() || !f.Observed.Get("IpProtocol").IsSet() {
+		return ""
+	}
+	traffic := value.Map{}
+	for _, name := range slices.Concat([]string{"IpProtocol", "FromPort", "ToPort"}, rulePeers) {
+		traffic[name] = f.Observed.Get(name)
+	}
+	return gaps(nil).rule(value.OfMap(traffic))
 }
 
 // rule is a security group's rule on one line: tcp 443 10.0.0.0/16 "from the VPC".
