@@ -62,13 +62,17 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 
 // noteReconnect warns of an update that leaves a gap. As in CloudFormation it needs no approval, so nothing else would point it out.
 func (s *Subject) noteReconnect(it *plan.Item) {
-	reconnects := func(f diff.Field) bool {
-		return slices.Contains(s.Provider.Schema().Reconnects, f.Path.Top()) && (f.Changes() || f.Verdict == diff.Unknown)
-	}
 	keepsObject := it.Action != action.Create && it.Action != action.Replace && !it.Removal
-	if keepsObject && it.CanRun() && slices.ContainsFunc(it.Fields, reconnects) {
+	if keepsObject && it.CanRun() && s.Reconnects(it) {
 		it.Also(words.CutsTraffic.With())
 	}
+}
+
+// Reconnects reports whether an update of the item's fields takes a link apart before it makes the new one.
+func (s *Subject) Reconnects(it *plan.Item) bool {
+	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		return slices.Contains(s.Provider.Schema().Reconnects, f.Path.Top()) && (f.Changes() || f.Verdict == diff.Unknown)
+	})
 }
 
 // blockedEdits returns the edited fields that cannot be read. Passing over them would call the resource deployed (S30).

@@ -143,11 +143,14 @@ func TestAGatewayThatAStrangerPutInPlaceOfOursIsNotDetached(t *testing.T) {
 	wantDone(t, w.deploy(stack(networkObjects, networkLinks)))
 	w.elapse()
 	vpc := w.records()["Vpc"].Physical
+	w.stranger("DeleteNatGateway", map[string]any{"NatGatewayId": w.records()["Nat"].Physical})
 	w.stranger("DetachInternetGateway", map[string]any{"VpcId": vpc, "InternetGatewayId": w.records()["Gateway"].Physical})
 	w.stranger("AttachInternetGateway", map[string]any{"VpcId": vpc, "InternetGatewayId": "igw-theirs"})
 
-	w.deploy(stack(networkObjects, networkLinks))
-	w.deploy(stack(networkObjects))
+	// A public NAT gateway would make EC2 refuse the detach, and so hide a wrong call.
+	private := strings.Replace(networkObjects, "AllocationId: !GetAtt Address.AllocationId", "ConnectivityType: private", 1)
+	w.deploy(stack(private, networkLinks))
+	w.deploy(stack(private))
 	if !w.cloudMentions("igw-theirs") {
 		t.Error("their gateway was detached")
 	}

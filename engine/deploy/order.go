@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/schedule"
 )
 
@@ -63,11 +65,10 @@ func (d *deployment) changeNodes() (nodes []node) {
 // cleanupNodes returns the second phase: the removals, and the versions that the first phase has replaced.
 // It follows the recorded dependencies, because the template may have reversed them since (S22).
 func (d *deployment) cleanupNodes() (nodes []node) {
-	name := func(ref record.Ref) string { return fmt.Sprint(ref.ID, " ", ref.Gen) }
 	afterUsers := func(ref record.Ref) schedule.Node {
-		n := schedule.Node{Name: name(ref)}
+		n := schedule.Node{Name: cleanupName(ref)}
 		for _, user := range d.records.Users(ref) {
-			before := name(user)
+			before := cleanupName(user)
 			if it := d.remover(user); it != nil && it.Removal && d.releasesEarly(it) {
 				before = released(before)
 			}
@@ -83,7 +84,43 @@ func (d *deployment) cleanupNodes() (nodes []node) {
 			nodes = append(nodes, node{afterUsers(old.Ref()), func(ctx context.Context) { d.removeReplaced(ctx, it, old) }})
 		}
 	}
+	d.orderLinksLast(nodes)
 	return nodes
+}
+
+func cleanupName(ref record.Ref) string { return fmt.Sprint(ref.ID, " ", ref.Gen) }
+
+// orderLinksLast lets the delete of a link wait for those of the objects that it carries, unless they wait for it.
+// Its refused call would otherwise hold a slot that they may need.
+func (d *deployment) orderLinksLast(nodes []node) {
+	byName := map[string]*node{}
+	for i := range nodes {
+		byName[nodes[i].Name] = &nodes[i]
+	}
+	records := d.records.Records()
+	for i := range records {
+		name := cleanupName(records[i].Ref())
+		start := cmp.Or(byName[released(name)], byName[name])
+		if start == nil {
+			continue
+		}
+		for _, ref := range d.records.CarriedBy(d.env.Cloud, &records[i], state.RecordedObject) {
+			if !waitsForNode(byName, cleanupName(ref), start.Name, map[string]bool{}) {
+				start.After = append(start.After, cleanupName(ref))
+			}
+		}
+	}
+}
+
+// waitsForNode reports whether a node runs after another, directly or not.
+func waitsForNode(byName map[string]*node, name, other string, seen map[string]bool) bool {
+	if seen[name] || byName[name] == nil {
+		return false
+	}
+	seen[name] = true
+	return slices.ContainsFunc(byName[name].After, func(before string) bool {
+		return before == other || waitsForNode(byName, before, other, seen)
+	})
 }
 
 // deletesWaitFor returns a resource whose change keeps the run from cleaning up, or "".

@@ -78,7 +78,8 @@ type way struct {
 	seen    map[record.Ref]bool
 	first   []record.Ref // dependents before what they depend on
 	after   []string
-	staying []string // dependents that prevent a delete
+	later   []*plan.Item // replacements that must wait for the successor, although the template does not say so
+	staying []string     // dependents that prevent a delete
 }
 
 // clear fits the plan to the successor's needs, or blocks the successor.
@@ -89,6 +90,13 @@ func (w *way) clear() {
 		w.addDependents(s)
 		if len(w.staying) > 0 {
 			s.BlockAsParent(it, w.staying)
+			return
+		}
+	}
+	if s := w.subjects[it.Ref()]; s != nil && it.Action == action.Update && s.Reconnects(it) {
+		w.addCarried(s)
+		if len(w.staying) > 0 {
+			it.Block(verdict.StillUsed, words.StillCarries.With(strings.Join(w.staying, ", ")))
 			return
 		}
 	}
@@ -203,6 +211,7 @@ func (w *way) addDelete(ref record.Ref) {
 
 // addDependents handles all that depends on an object which is deleted first.
 func (w *way) addDependents(s *decide.Subject) {
+	w.addCarried(s)
 	isChild := map[record.Ref]bool{}
 	users := w.state.Users(s.Record.Ref())
 	dependents := slices.Clone(users)
@@ -271,18 +280,19 @@ func (w *way) stays(label string) {
 func (w *way) waitsForSuccessor(id string) bool {
 	if w.downstream == nil {
 		w.downstream = map[string]bool{}
-		w.markDownstream(w.successor.ID)
+		w.markWaiters(w.successor.ID, w.downstream)
 	}
 	return w.downstream[id]
 }
 
-func (w *way) markDownstream(id string) {
-	if w.downstream[id] {
+// markWaiters marks a resource and all that run after it.
+func (w *ways) markWaiters(id string, marked map[string]bool) {
+	if marked[id] {
 		return
 	}
-	w.downstream[id] = true
+	marked[id] = true
 	for _, waiter := range w.waiters[id] {
-		w.markDownstream(waiter)
+		w.markWaiters(waiter, marked)
 	}
 }
 
@@ -290,6 +300,10 @@ func (w *way) markDownstream(id string) {
 func (w *way) apply() {
 	successor := w.successor
 	successor.DeletesFirst = w.first
+	for _, it := range w.later {
+		it.After = append(it.After, successor.ID)
+		w.waiters[successor.ID] = append(w.waiters[successor.ID], it.ID)
+	}
 	for _, ref := range w.first {
 		switch it := w.remover(ref); {
 		case it.Removal && it.Order == "":

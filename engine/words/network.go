@@ -38,6 +38,8 @@ var (
 	RemoveOrChange  = define("network.remove-or-change", "Remove it first, or change the template so that it asks for another.")
 	CutsTraffic     = defineRow("network.cuts-traffic", "interrupts traffic",
 		"It is disconnected first, so no traffic passes until it and what depends on it are updated. If that fails, only a deploy connects it again.")
+	StillCarries = defineRow("network.still-carries", "needed by %1",
+		"It must be disconnected first, which AWS refuses while it serves %1. Undo this change, or remove %1 in a separate deploy.")
 	HeldByRetained = defineRow("network.held-by-retained", "retained %1 uses it",
 		"%1 is retained, and AWS refuses this delete while that uses it. Retain this one too, or delete %1 first.")
 	LeftApart = defineRow("network.left-apart", "update not finished", "An update took it apart and did not finish. It is created again.")

@@ -104,7 +104,21 @@ func (k attachable) detach(s *Server, c *call) (any, *failure) {
 	if r == nil {
 		return nil, reject(k.notAttached, "resource %s is not attached to network %s", c.str(k.idParam), c.str("VpcId"))
 	}
+	if k == internetGateways && s.hasPublicNat(c, c.str("VpcId")) {
+		return nil, reject("DependencyViolation",
+			"Network %s has some mapped public address(es). Please unmap those public address(es) before detaching the gateway.", c.str("VpcId"))
+	}
 	return s.ec2Delete(c, r)
+}
+
+// hasPublicNat reports whether a NAT gateway maps a public address in a VPC.
+func (s *Server) hasPublicNat(c *call, vpc string) bool {
+	inVpc := func(r *Resource) bool { return models.Text(r.Model, "VpcId") == vpc }
+	subnets := mapped(filter(s.resources(c, subnetType), inVpc), func(r *Resource) string { return r.ID })
+	return slices.ContainsFunc(s.resources(c, natGatewayType), func(nat *Resource) bool {
+		isInside := inVpc(nat) || slices.Contains(subnets, models.Text(nat.Model, "SubnetId"))
+		return isInside && models.Text(nat.Model, "ConnectivityType") != "private"
+	})
 }
 
 func (s *Server) createEgressGateway(c *call) (any, *failure) {

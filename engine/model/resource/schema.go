@@ -102,6 +102,9 @@ type Schema struct {
 	Ends []string `json:"-"`
 	// HeldBy names the types, or whole services, whose objects keep one of this type from being deleted while they refer to it.
 	HeldBy []string `json:",omitempty"`
+	// Carries reports whether the service refuses to take a link apart while another object exists, although that need not refer to it.
+	// paramsOf gives the params of the stack's object with an ID, or nil. Carries may be nil.
+	Carries func(link value.Map, typ string, other *Observation, paramsOf func(id string) value.Map) bool `json:"-"`
 	// Unlisted is set if the service cannot list the objects, so that a search finds none.
 	Unlisted bool `json:"-"`
 	// FoldKey is set if the service ignores case in keys.

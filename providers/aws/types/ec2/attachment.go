@@ -36,6 +36,7 @@ func attachmentSchema(s *resource.Schema) {
 	s.Natural = []string{"VpcId", internetKind.param}
 	s.Locators = []string{internetKind.param, vpnKind.param}
 	s.Reconnects = []string{internetKind.param, vpnKind.param}
+	s.Carries = carriesPublicAddress
 	s.Param(internetKind.param).Mode = resource.Mutable
 	s.Param(vpnKind.param).Mode = resource.Mutable
 	s.Operations = func(params value.Map) (creates, deletes string) {
