@@ -380,6 +380,7 @@ func TestATableThatARollbackRetainedIsOfferedByAsOf(t *testing.T) {
 		w.release("Carts", "id", standard)
 		replaced := w.release("Carts", "sku", standard)
 		w.succeed(w.planRollback(replaced, true))
+		w.write("api", retainedTable("Carts", "ean", standard), parameter("Name", "!Ref Carts")) // No take-over fits this one.
 		if it := w.plan("api").Plan.Item("Carts", 0); !strings.Contains(it.Detail, "deploy --as-of "+replaced) {
 			w.Errorf("the plan says: %s", it.Detail)
 		}

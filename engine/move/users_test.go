@@ -237,6 +237,8 @@ func TestTheRevertOfAReplacementNamesTheRetainedTable(t *testing.T) {
 		w.release("Carts", "id", standard)
 		w.release("Carts", "sku", standard)
 		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.wantItem(w.plan("api"), "Carts", action.Replace, words.EarlierOneFits)
+		w.write("api", retainedTable("Carts", "ean", standard), parameter("Name", "!Ref Carts"))
 		w.wantItem(w.plan("api"), "Carts", action.Replace, words.EarlierOne)
 	})
 }

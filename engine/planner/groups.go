@@ -78,7 +78,8 @@ func noteGroups(p *plan.Plan) {
 	for _, group := range lists.GroupBy(members, func(it *plan.Item) string { return it.Group }) {
 		waiting := lists.Filter(group, func(it *plan.Item) bool { return heldAnyway[it] != "" })
 		partWaits := len(waiting) > 0 && len(waiting) < len(group)
-		if partWaits || len(lists.Filter(group, (*plan.Item).NeedsOnlyYes)) < len(group) {
+		needsApproval := len(lists.Filter(group, (*plan.Item).NeedsOnlyYes)) < len(group)
+		if len(group) > 1 && (partWaits || needsApproval) {
 			p.Note(words.ChangeTogether.With(words.Some(lists.Map(group, func(it *plan.Item) string { return it.ID }), maxNamed)))
 		}
 	}
