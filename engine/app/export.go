@@ -141,7 +141,7 @@ func (a *App) recallSentTemplate(ctx context.Context, e *Export, runs []record.E
 	if err := a.bindStored(ctx, e.workspace, s, runs[i].Basis); err != nil {
 		return
 	}
-	e.request.Service = cfn.Remembering{Service: e.request.Service, Sent: e.workspace.graph.Portable().JSON}
+	e.request.Service = cfn.Remembering{Service: e.request.Service, Originals: [][]byte{e.workspace.graph.Portable().JSON}}
 }
 
 // checkCanCancel refuses an export that was killed between its last commit and the end of its run.

@@ -70,8 +70,8 @@ func (im *Import) qualify(name string) string {
 	return name
 }
 
-// openImport connects to a stack's account, and reads the stack. typed is its name or ID.
-func (a *App) openImport(ctx context.Context, im *Import, typed string) (err error) {
+// openImport connects to a stack's account, and reads the stack. typed is its name or ID, and out the folder for its templates.
+func (a *App) openImport(ctx context.Context, im *Import, typed, out string) (err error) {
 	name := im.member.Name
 	if !project.ValidStackName(name) {
 		return words.BadCloudFormationName.With(strconv.Quote(name))
@@ -83,7 +83,8 @@ func (a *App) openImport(ctx context.Context, im *Import, typed string) (err err
 	}
 	im.workspace = w
 	im.Stack = w.stack
-	im.service = inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
+	unmangling := inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
+	im.service = cfn.Remembering{Service: unmangling, Originals: a.originalsOf(im, out)}
 	if err := cmp.Or(im.member.checkScope(w.stack.Scope), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return err
 	}

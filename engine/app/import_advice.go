@@ -72,7 +72,7 @@ func (a *App) importAgain(set *ImportSet, keepStack bool) string {
 
 // addFinishing adds the commands that finish an import whose resources are recorded, in their order.
 func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
-	args := set.importArgs()
+	args := append(set.importArgs(), command.Optional("--out", set.request.Folder)...) // The last step reads the saved templates.
 	var loses string
 	for _, im := range slices.Backward(set.Stacks) {
 		others := slices.DeleteFunc(slices.Clone(im.importers), func(name string) bool { return name == im.Stack.Name })

@@ -115,7 +115,7 @@ func (a *App) openImports(ctx context.Context, set *ImportSet) error {
 			continue
 		}
 		im := &Import{Path: m.Path, member: m, isQualified: set.Selection.OfApp}
-		im.Err = a.openImport(ctx, im, cmp.Or(m.request.target, m.Name))
+		im.Err = a.openImport(ctx, im, cmp.Or(m.request.target, m.Name), set.request.Folder)
 		why, _ := errors.AsType[words.Fact](im.Err)
 		isAbsent := why.Code == words.ImportNoStack
 		if isAbsent && set.namesApp {
@@ -176,7 +176,7 @@ func (a *App) saveTemplates(set *ImportSet, im *Import) (err error) {
 	}
 	folder := set.request.Folder
 	if slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.Stack.Name == im.Stack.Name }) {
-		folder = filepath.Join(folder, im.Stack.Scope.Account+"-"+im.Stack.Scope.Region)
+		folder = im.folderOfScope(folder)
 	}
 	im.Files, err = cfn.SaveTemplates(folder, im.stacks)
 	inTheWay, isTaken := errors.AsType[cfn.FileTakenError](err)
@@ -184,9 +184,8 @@ func (a *App) saveTemplates(set *ImportSet, im *Import) (err error) {
 		return err
 	}
 	// The file may be an earlier import's, but the user may also have written or edited it, so it stays.
-	for n := 2; isTaken; n++ {
-		aside := filepath.Join(folder, fmt.Sprintf("%s-%d", im.Stack.Name, n))
-		im.Files, err = cfn.SaveTemplates(aside, im.stacks)
+	for n := firstAside; isTaken; n++ {
+		im.Files, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
 		_, isTaken = errors.AsType[cfn.FileTakenError](err)
 	}
 	if err == nil {

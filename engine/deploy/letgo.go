@@ -177,7 +177,7 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	if err != nil {
 		return err
 	}
-	if err := set.Check(); err != nil {
+	if err := set.CheckFor(s); err != nil {
 		return errors.Join(err, h.change(ctx, "DeleteChangeSet", s, func(ctx context.Context) error { return h.service.DeleteChangeSet(ctx, id) }))
 	}
 	return h.change(ctx, "ExecuteChangeSet", s, func(ctx context.Context) error { return h.service.ExecuteChangeSet(ctx, id) })

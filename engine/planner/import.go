@@ -154,8 +154,12 @@ func (im *Import) addNotes() {
 			unchecked = append(unchecked, it.ID)
 		}
 	}
+	unchecked = slices.Compact(unchecked)
 	if len(unchecked) > 0 {
-		p.Note(words.ImportUnchecked.With(strings.Join(slices.Compact(unchecked), ", ")))
+		p.Note(words.ImportUnchecked.With(strings.Join(unchecked, ", ")))
+	}
+	if doubtful := lists.Filter(unchecked, im.mayBeMangled); len(doubtful) > 0 {
+		p.Note(words.ImportMaybeMangled.With(strings.Join(doubtful, ", ")))
 	}
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		p.Note(words.ImportLeftAlone.With(strings.Join(paths, ", ")))
@@ -170,6 +174,17 @@ func (im *Import) addNotes() {
 		table := p.Names()
 		p.Note(words.ImportLacksTags.With(strings.Join(lists.Map(untagged, func(it *plan.Item) string { return table.Of(it.ID) }), ", ")))
 	}
+}
+
+// mayBeMangled reports whether the template has a ? in a place, which is ID or ID.PROPERTY.
+func (im *Import) mayBeMangled(place string) bool {
+	id, property, isProperty := strings.Cut(place, ".")
+	keys := []string{"Properties"}
+	if isProperty {
+		keys = append(keys, property)
+	}
+	stack, _ := im.source(id)
+	return stack != nil && stack.MayBeMangled(path.Base(id), keys...)
 }
 
 // Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.

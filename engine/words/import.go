@@ -45,6 +45,9 @@ var (
 	ImportMeansFolder = define("import.means-folder", "%1. For the app in that folder, write ./%2")
 	ImportLeftAlone   = define("import.left-alone", "These values may differ from the template, and a deploy leaves them alone: %1.")
 	ImportUnchecked   = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
+
+	ImportMaybeMangled = define("import.maybe-mangled", "There is a ? in %1, and CloudFormation shows one for each character outside ASCII. "+
+		"If it stands for such a character, correct the saved template, or the import's last step will be blocked.")
 )
 
 // Letting go of it.
@@ -59,6 +62,9 @@ var (
 	LetGoLost            = define("let-go.lost", "the stack is deleted, but these resources are missing or cannot be read: %1")
 	LetGoAgain           = define("let-go.again", "%1. To end the import all the same, run it again")
 	LetGoDone            = define("let-go.done", "CloudFormation's stack is deleted, and every resource is still there")
+	LetGoMangled         = define("let-go.mangled", "setting Retain would also change %1, probably because CloudFormation shows ? for each character "+
+		"outside ASCII. Put those characters back in the template that the import has saved, and import again. "+
+		"If none is missing, update the stack in CloudFormation first")
 )
 
 // While CloudFormation still has an imported stack.

@@ -72,6 +72,18 @@ func (c ChangeSet) Check() error {
 	return nil
 }
 
+// CheckFor is Check for a change set of the template that GetTemplate has shown. It says so if a lost character may be the cause.
+func (c ChangeSet) CheckFor(s *Stack) error {
+	mayBeMangled := func(change Change) bool {
+		what := c.beyond(change, onlyPolicies) // a property, or an attribute such as Metadata
+		return what != "" && (s.MayBeMangled(change.ID, "Properties", what) || s.MayBeMangled(change.ID, what))
+	}
+	if slices.ContainsFunc(c.Changes, mayBeMangled) {
+		return words.LetGoMangled.With(strings.Join(c.BeyondPolicies(), ", "))
+	}
+	return c.Check()
+}
+
 // BeyondPolicies names what a change set does besides changing the two policies.
 func (c ChangeSet) BeyondPolicies() []string { return c.otherChanges("", onlyPolicies) }
 

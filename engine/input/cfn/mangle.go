@@ -23,6 +23,20 @@ func Mangle(text string) string {
 	}, text)
 }
 
+// MayBeMangled reports whether a resource has a ? in the template. keys lead to a part of it, such as "Properties", "Code".
+func (s *Stack) MayBeMangled(id string, keys ...string) bool {
+	root, _ := parse(s.Template) // Whoever edits the template reports that.
+	n := child(child(root, "Resources"), id)
+	for _, key := range keys {
+		n = child(n, key)
+	}
+	return n != nil && hasQuestionMark(n)
+}
+
+func hasQuestionMark(n *yaml.Node) bool {
+	return strings.Contains(n.Value, "?") || slices.ContainsFunc(n.Content, hasQuestionMark)
+}
+
 // Unmangle puts back the characters that GetTemplate has lost, where texts that were read show them. texts are by logical ID.
 // It leaves a template alone that it cannot parse, or in which it finds nothing.
 func (s *Stack) Unmangle(texts map[string][]string) (err error) {
@@ -82,11 +96,11 @@ func original(part string, texts []string) string {
 	return slices.Collect(maps.Keys(found))[0]
 }
 
-// Remembering is a Service for a stack whose template Reclaim has sent. It takes what GetTemplate loses from that, since no read of a
-// resource shows inline code.
+// Remembering is a Service that takes what GetTemplate loses from other copies of the template, since no read of a resource shows
+// inline code.
 type Remembering struct {
 	Service
-	Sent []byte
+	Originals [][]byte // the first that fits a text counts
 }
 
 // Inspect implements Service.
@@ -95,11 +109,14 @@ func (r Remembering) Inspect(ctx context.Context, s *Stack) (err error) {
 		return err
 	}
 	shown, shownErr := parse(s.Template)
-	sent, sentErr := parse(r.Sent)
-	if shownErr != nil || sentErr != nil {
+	if shownErr != nil {
 		return nil // Whoever edits the template reports that.
 	}
-	changed := restore(shown, sent)
+	changed := false
+	for _, text := range r.Originals {
+		sent, _ := parse(text) // A copy that cannot be parsed restores nothing.
+		changed = restore(shown, sent) || changed
+	}
 	if changed {
 		s.Template, err = s.encode(shown)
 	}

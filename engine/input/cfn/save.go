@@ -52,6 +52,19 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 	return files, nil
 }
 
+// SavedTemplates returns the files in a folder that have the names which SaveTemplates gives to a stack and its nested stacks.
+func SavedTemplates(folder, stack string) (files []string) {
+	entries, _ := os.ReadDir(filepath.Clean(folder)) // The folder need not exist yet.
+	for _, entry := range entries {
+		name := entry.Name()
+		isTemplate := path.Ext(name) == ".json" || path.Ext(name) == ".yaml"
+		if isTemplate && strings.HasPrefix(name, stack+".") {
+			files = append(files, filepath.Join(folder, name))
+		}
+	}
+	return files
+}
+
 // FileTakenError means that a file has the name of a stack's template, but other content. No file has been written.
 type FileTakenError struct {
 	words.Fact

@@ -1,0 +1,51 @@
+package app
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/input/cfn"
+)
+
+// originalsOf returns the templates that may have the characters which GetTemplate loses: the user's own, and then those that an import
+// has saved and the user may have corrected. A wrong one changes no resource, since the last step checks its change set (S50).
+func (a *App) originalsOf(im *Import, out string) (templates [][]byte) {
+	listed, _ := a.listed(im.Stack.Name) // Opening the stack has read the file.
+	files := []string{listed.Template}
+	if s := im.member.request.cdk; s != nil {
+		files = []string{s.Template}
+	}
+	files = slices.Concat(files, im.savedIn(im.folderOfScope(out)), im.savedIn(out))
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err == nil { // An import needs none of these files.
+			templates = append(templates, text)
+		}
+	}
+	return templates
+}
+
+// savedIn returns the files that imports of the stack have saved in a folder or set aside there, newest first.
+func (im *Import) savedIn(folder string) []string {
+	files := cfn.SavedTemplates(folder, im.Stack.Name)
+	for n := firstAside; ; n++ {
+		aside := cfn.SavedTemplates(im.folderAside(folder, n), im.Stack.Name)
+		if len(aside) == 0 {
+			return files
+		}
+		files = slices.Concat(aside, files)
+	}
+}
+
+func (im *Import) folderOfScope(folder string) string {
+	return filepath.Join(folder, im.Stack.Scope.Account+"-"+im.Stack.Scope.Region)
+}
+
+// firstAside numbers the first folder for templates whose usual files are taken.
+const firstAside = 2
+
+func (im *Import) folderAside(folder string, n int) string {
+	return filepath.Join(folder, fmt.Sprintf("%s-%d", im.Stack.Name, n))
+}
