@@ -174,6 +174,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	}
 	if !a.Asked.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
+		o.CloudFormation = w.cloud.CloudFormation
 	}
 	if err := a.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // The former stack may be why, as when it has the exports.

@@ -15,6 +15,7 @@ import (
 	"sync"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -53,6 +54,8 @@ type Options struct {
 	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
+	// CloudFormation tells what its stack has gained during a trial. Nil skips that check.
+	CloudFormation func() cfn.Service
 	// Others names the stacks that are deployed together with this one.
 	Others []string
 	// Move is what the user says about moves.
@@ -166,6 +169,9 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 
 func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err := m.checkTrialRecords(ctx); err != nil {
+		return nil, err
+	}
+	if err := m.checkGainedOnTrial(ctx); err != nil {
 		return nil, err
 	}
 	items, err := m.deployItems(ctx)

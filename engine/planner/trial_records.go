@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -34,15 +35,51 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 			return nil
 		}
 	}
-	wayOn := restartTrial(m.env, m.state)
 	if m.state.TrialRebuilt {
-		return words.TrialOutdated.With(wayOn).AsRefusal()
+		return words.TrialOutdated.With(restartTrial(m.env, m.state)).AsRefusal()
 	}
+	return m.refuseUnrecorded(ctx, stackID, dropped)
+}
+
+// trialReadGrace is how long a plan waits for CloudFormation's stacks. Reading them takes several calls for each.
+const trialReadGrace = 6 * namesakeGrace
+
+// checkGainedOnTrial refuses a new resource that CloudFormation's stack has got since the import, as from a pipeline that still runs.
+// A deploy would create a second one (S5).
+func (m *maker) checkGainedOnTrial(ctx context.Context) error {
+	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
+		return nil
+	}
+	added := unrecorded(idsOf(m.graph), m.state.Records())
+	if len(added) == 0 {
+		return nil
+	}
+	asking, cancel := context.WithTimeout(ctx, trialReadGrace)
+	defer cancel()
+	stacks, err := cfn.ReadRemaining(asking, m.opts.CloudFormation(), m.stack.Name)
+	if err != nil {
+		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(added, 10), err).String())
+		return nil
+	}
+	present := Import{Stacks: stacks}
+	gained := lists.Filter(added, func(id string) bool {
+		_, listed := present.source(id)
+		return listed.Type != "" && listed.Status != "DELETE_COMPLETE"
+	})
+	if len(gained) == 0 {
+		return nil
+	}
+	return m.refuseUnrecorded(ctx, stacks[0].ID, gained)
+}
+
+// refuseUnrecorded names resources of CloudFormation's stack that have no record, and the way to record them.
+func (m *maker) refuseUnrecorded(ctx context.Context, stackID string, ids []string) error {
+	wayOn := restartTrial(m.env, m.state)
 	if CanImport(ctx, m.unmoved, m.stack, stackID) == nil {
 		again := decide.ImportCommand(m.env.Flags, m.stack) + " --keep-stack"
 		wayOn = words.TrialRecordAgain.With(again, endTrialCommand(m.env.Flags, m.stack, m.state.TrialImporters))
 	}
-	return words.TrialLacksRecords.With(words.Some(dropped, 10), wayOn).AsRefusal()
+	return words.TrialLacksRecords.With(words.Some(ids, 10), wayOn).AsRefusal()
 }
 
 // droppedSinceImport returns the ID of CloudFormation's stack, and the resources that were imported from it and have no record now.

@@ -76,6 +76,7 @@ var (
 	TrialIsOver = define("import.trial-is-over",
 		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
 	TrialLacksRecords = define("import.trial-lacks-records", "Reclaim has no record of what CloudFormation's stack has as %1. %2")
+	TrialUnchecked    = define("import.trial-unchecked", "could not check whether CloudFormation's stack has got %1 since the import: %2")
 	TrialOutdated     = define("import.trial-outdated", "the records may no longer match CloudFormation's stack. %1")
 	TrialRecordAgain  = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
 	TrialWayBack      = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
