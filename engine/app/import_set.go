@@ -161,7 +161,9 @@ func (im *Import) isImportedBy(other *Import) bool {
 
 // has reports whether one of CloudFormation's stacks is this one, or nested in it.
 func (im *Import) has(name string, scope resource.Scope) bool {
-	return im.Stack.Scope == scope && slices.ContainsFunc(im.stacks, func(s *cfn.Stack) bool { return s.Name == name })
+	isTop := im.Stack.Name == name // It counts even if it was refused before it could be read.
+	isNested := slices.ContainsFunc(im.stacks, func(s *cfn.Stack) bool { return s.Name == name })
+	return im.Stack.Scope == scope && (isTop || isNested)
 }
 
 // readable returns the stacks that have met no error so far.

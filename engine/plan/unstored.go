@@ -2,6 +2,7 @@ package plan
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -49,7 +50,7 @@ func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
 		stored = last.Outputs
 	}
 	used, _ := record.UsedApart(runs)
-	return p.outputsAreFinal() && (!slices.EqualFunc(stored, p.Outputs, sameOutput) || importsMore(used, p.Basis.Answers))
+	return p.outputsAreFinal() && (!sameOutputs(stored, p.Outputs) || importsMore(used, p.Basis.Answers))
 }
 
 // outputsAreFinal reports whether the outputs are those that a deploy would store, because nothing is left to change.
@@ -65,6 +66,12 @@ func LastWithOutputs(runs []record.Execution) *record.Execution {
 		}
 	}
 	return nil
+}
+
+// sameOutputs ignores the order, which may differ between an imported template and the user's own.
+func sameOutputs(x, y []record.Output) bool {
+	byName := func(a, b record.Output) int { return cmp.Compare(a.Name, b.Name) }
+	return slices.EqualFunc(slices.SortedFunc(slices.Values(x), byName), slices.SortedFunc(slices.Values(y), byName), sameOutput)
 }
 
 func sameOutput(x, y record.Output) bool {

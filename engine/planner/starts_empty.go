@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
@@ -153,25 +154,38 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 }
 
 // guardSecondOne marks a create beside the retained object that the resource had before, as after the revert of its removal.
-// It waits only if something still uses that object.
+// One with data waits if something still uses that object, or if only the end of a trial has dropped its record.
 func (m *maker) guardSecondOne(own ends, it *plan.Item) {
 	isSecond := it.Action == action.Create && it.Retained != ""
 	startsAfresh := len(m.state.Records()) == 0 // as after a destroy
-	if !isSecond || startsAfresh || !m.referenced[it.ID] || !m.holdsAppData(it.Type) {
+	if !isSecond || startsAfresh {
 		return
 	}
-	schema := m.schemaOf(it.Type)
+	isOfTrial := m.addedByEndedTrial(it)
+	startsEmpty := m.holdsAppData(it.Type) && (m.referenced[it.ID] || isOfTrial)
+	if !startsEmpty && !isOfTrial {
+		return
+	}
 	retained := it.Retained
-	leaveData(it, words.EmptyBeside.With(retained, schema.Data))
+	if startsEmpty {
+		leaveData(it, words.EmptyBeside.With(retained, m.schemaOf(it.Type).Data))
+	}
 	it.Old = retained
 	others := m.retainedBeside(it, retained)
 	it.BesideRetained = len(others) == 0 && !it.RetainedDiffers
 	if len(others) > 0 {
 		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
 	}
-	if m.isStillNamed(own, retained) {
+	if startsEmpty && (isOfTrial || m.isStillNamed(own, retained)) {
 		needLossInsteadOfYes(it)
 	}
+}
+
+// addedByEndedTrial reports whether the end of a trial has retained an item's earlier object. No template has given that object up.
+// A custom resource does not count, since it cannot be taken over.
+func (m *maker) addedByEndedTrial(it *plan.Item) bool {
+	note := m.history.Fate(it.ID, it.Type).Note
+	return note != nil && !resource.IsCustom(it.Type) && record.EndsTrial(m.runs, note.DroppedBy())
 }
 
 // isStillNamed reports whether a setting names an object: as recorded, as this plan has read it, or as an ended trial has left it.

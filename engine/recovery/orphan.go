@@ -43,6 +43,8 @@ type Orphan struct {
 
 	// StackLeft says of a tombstone that its stack was left to CloudFormation, so there is none for its object to join.
 	StackLeft bool `json:"-"`
+	// AddedInTrial says of a tombstone that the end of a trial has kept its object, whatever its policy.
+	AddedInTrial bool `json:"-"`
 
 	// Exactly one of these is set.
 	Record    *record.Record    `json:"-"`
@@ -109,7 +111,8 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 		}
 		o := OrphanOf(t)
 		o.StackLeft = record.LeftToCloudFormation(runs)
-		if t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy()) {
+		o.AddedInTrial = t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy())
+		if o.AddedInTrial {
 			o.Why = words.OrphanAddedInTrial.With().String()
 		}
 		out = append(out, o)

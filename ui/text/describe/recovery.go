@@ -136,6 +136,9 @@ func Orphan(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained {
 		t.Row = words.WhyDropped(record.WhyRetained)
 	}
+	if o.AddedInTrial {
+		t.Row = "added in a trial"
+	}
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyNotFound {
 		t.Row = "create given up"
 	}
