@@ -61,6 +61,9 @@ func (m *maker) checkGainedOnTrial(ctx context.Context) error {
 		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(added, 10), err).String())
 		return nil
 	}
+	if len(stacks) > 0 && stacks[0].Busy() { // It may be about to create them.
+		return words.ImportUnstable.With(stacks[0].Name, stacks[0].Status).AsRefusal()
+	}
 	present := Import{Stacks: stacks}
 	gained := lists.Filter(added, func(id string) bool {
 		_, listed := present.source(id)
