@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -123,7 +124,23 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	}
 	later := s.Members[slices.Index(s.Members, m)+1:]
 	e.request.Leave.Then = lists.Map(later, func(m *Member) string { return m.ID.String() })
+	e.request.Leave.ThenSecrets = slices.Concat(lists.Map(later, func(m *Member) []string { return a.secretsOfExport(ctx, m.ID) })...)
 	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
+}
+
+// secretsOfExport names the parameters that a stack's export must be given, as STACK:NAME. That stack's own review reports any error.
+func (a *App) secretsOfExport(ctx context.Context, id record.StackID) []string {
+	runs, _ := a.runs(ctx, id)
+	last := record.CompleteBefore(runs, len(runs))
+	w, err := a.connect(ctx, id)
+	if err != nil || last < 0 {
+		return nil
+	}
+	s, err := a.loadStored(ctx, w, &runs[last])
+	if err != nil {
+		return nil
+	}
+	return lists.Map(s.withheld.Keys(), func(name string) string { return plan.Qualified(id.Name, name) })
 }
 
 // recallSentTemplate lets a cancelling set Retain in the template as the export has sent it. Most need no template, and the change set

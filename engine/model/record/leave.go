@@ -14,6 +14,8 @@ type Leave struct {
 	Secrets []string `json:"secrets,omitempty"`
 	// Then has the stacks that the same command was to export after this one.
 	Then []string `json:"then,omitempty"`
+	// ThenSecrets names the Secrets of those stacks, as STACK:NAME.
+	ThenSecrets []string `json:"thenSecrets,omitempty"`
 }
 
 // Leaving returns the last run of an export that is neither finished nor cancelled, or nil.

@@ -2,6 +2,7 @@ package record
 
 import (
 	"strconv"
+	"strings"
 
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -42,6 +43,16 @@ func (l *Leave) Args(stack string, cancel bool, further ...string) []string {
 	if !cancel {
 		inv.Targets = append(inv.Targets, further...)
 		inv.Parameters = lists.Map(l.Secrets, command.Secret)
+		if len(further) > 0 {
+			inv.Parameters = lists.Map(l.secretsOfAll(stack), command.Secret)
+		}
 	}
 	return inv.Args()
+}
+
+// secretsOfAll names the secrets of a stack and of those after it. Each has its stack, since two may share a parameter's name.
+func (l *Leave) secretsOfAll(stack string) []string {
+	name, _, _ := strings.Cut(stack, "@")
+	own := lists.Map(l.Secrets, func(secret string) string { return name + ":" + secret })
+	return append(own, l.ThenSecrets...)
 }
