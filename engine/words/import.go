@@ -85,7 +85,7 @@ var (
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",
 		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")
-	AddedSinceImport = defineRow("import.added-since", "stays; CloudFormation lacks it",
+	AddedSinceImport = defineRow("import.added-since", "stays; added on trial",
 		"A deploy added it after the import. It stays, and is listed as an orphan. "+
 			"If you deploy the same template with CloudFormation, that creates a second one, or fails if the name is fixed.")
 	StillInCloudFormation = define("import.still-there", "CloudFormation's stack still has it. Finish the import first: %1")
