@@ -33,8 +33,7 @@ func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt
 		return nil
 	}
 	if run := a.runThatTakesAlong(ctx, exporter, at); run != "" { // Alone, this stack would part from the other importers.
-		back.Targets = []string{run}
-		back.UndoUpdates = true
+		back = undoing(run)
 	} else if a.leadsNowhere(ctx, at.change, back) {
 		return nil
 	}
@@ -110,13 +109,32 @@ func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer *a
 }
 
 // goesBackWhole reports whether the rollback of a run, which may be "", would undo its updates in all the stacks that it takes along.
-// It makes that command's plans, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
 func (a *App) goesBackWhole(ctx context.Context, run string, deployed []*Step) bool {
+	r, err := a.planWholeRollback(ctx, run, deployed)
+	if err != nil { // After another error than these, the command itself says what it lacks.
+		return !words.IsRefusal(err) && !errors.Is(err, errNoRollback)
+	}
+	return r.getsBack()
+}
+
+func (r *Rollout) getsBack() bool {
+	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(isBlockedChange)
+}
+
+// undoing is the rollback of a run with its updates.
+func undoing(run string) command.Invocation {
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
 	back.UndoUpdates = true
-	s := &Selection{asked: back, clouds: newSharedClouds()}
+	return back
+}
+
+var errNoRollback = errors.New("there is no run to roll back")
+
+// planWholeRollback makes the plans of undoing, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
+func (a *App) planWholeRollback(ctx context.Context, run string, deployed []*Step) (*Rollout, error) {
+	s := &Selection{asked: undoing(run), clouds: newSharedClouds()}
 	if run == "" || a.selectRun(ctx, s) != nil {
-		return false
+		return nil, errNoRollback
 	}
 	known := map[record.StackID]secrets{}
 	for _, step := range deployed {
@@ -130,10 +148,7 @@ func (a *App) goesBackWhole(ctx context.Context, run string, deployed []*Step) b
 		}
 		return a.planRollback(ctx, w, request.Targets[0], true, known[stack])
 	})
-	if err != nil {
-		return !words.IsRefusal(err) // After another error, the command itself says what it lacks.
-	}
-	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(isBlockedChange)
+	return r, err
 }
 
 // withWayBack adds to the refusal of going back the other stack's rollback that ends it, if there is one that gets through.
@@ -162,17 +177,19 @@ func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advic
 	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
 		return state.UsesOf(v, stack)
 	})
-	var lines []string
+	var readers []string
 	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Ended }) {
 		runs, _ := a.runs(ctx, u.By) // likewise
-		run := planner.RunThatBeganToUse(runs, u.Lookup)
-		line := a.Line("rollback", run, "--undo-updates")
-		if !slices.Contains(lines, line) && a.goesBackWhole(ctx, run, nil) {
-			lines = append(lines, line)
+		readers = append(readers, planner.RunThatBeganToUse(runs, u.Lookup))
+	}
+	before := len(advice.Next)
+	for _, run := range lists.Unique(readers) {
+		r, err := a.planWholeRollback(ctx, run, nil)
+		if err == nil && r.getsBack() {
+			a.addAllowing(advice, undoing(run), r.Selected().Merged())
 		}
 	}
-	if len(lines) > 0 {
-		advice.Add(lines...)
+	if len(advice.Next) > before {
 		advice.Add(a.Command(rollback))
 	}
 }

@@ -140,8 +140,7 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 	c := at.change
 	runs, _ := a.runs(ctx, c.Plan.Stack) // The other way on does without them.
 	if suspect := record.Unwatched(runs); suspect != nil {
-		back := command.Invocation{Verb: command.Rollback, Targets: []string{suspect.ID}}
-		back.UndoUpdates = true
+		back := undoing(suspect.ID)
 		if !a.leadsNowhere(ctx, c, back) {
 			advice.Add(a.Command(back))
 		}
