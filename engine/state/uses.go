@@ -281,6 +281,8 @@ func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 		uses := l.usesBy(id, l.runsOf(id))
 		if exchanged && id.Scope == stack.Scope {
 			l.markMovedOut(stack, uses)
+		}
+		if id.Scope == stack.Scope && (exchanged || l.hasExchanged(id)) {
 			uses = append(uses, l.partedByMove(stack, id, uses)...)
 		}
 		all = append(all, uses...)
@@ -302,7 +304,10 @@ func cameFrom(r *record.Record, former record.StackID) bool {
 // deploy, those name the objects without an import.
 func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
 	theirs := l.recordsOf(other)
-	departed := lists.Filter(theirs, func(r record.Record) bool { return cameFrom(&r, stack) })
+	departed := lists.Filter(theirs, func(r record.Record) bool {
+		hasFormerImports := r.MovedIn() && r.TagsBehind // Its new stack has not updated it yet.
+		return cameFrom(&r, stack) || hasFormerImports
+	})
 	for _, r := range l.recordsOf(stack) {
 		users := departed
 		if cameFrom(&r, other) {

@@ -42,7 +42,7 @@ var (
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
 		"It stays until a deploy of stack %2 is complete, which may still have the old value of the %1. Deploy %2 first, or roll it back if this stack goes back.")
 	UsedByFormerStack = defineRow("export.former-stack-uses", "%1 still uses it",
-		"Stack %1 still uses it, as before the move between the two stacks. Deploy %1 first.")
+		"Stack %1 still uses it, as before a move between stacks. Deploy %1 first.")
 	RunKeepsWayBack   = define("run.keeps-way-back", "kept for a rollback until stack %1 has this release too")
 	RunAwaitsStacks   = define("run.awaits-stacks", "until %1 and the other stacks have moved on")
 	RunKeepsForOthers = define("run.keeps-for-others", "%1. Kept until the other stacks have moved on: %2")
