@@ -29,6 +29,14 @@ func (d *Diagnosis) FailedReads(found *Findings) []FailedRead {
 // FailedReads returns those that may have hidden an orphan. One that could not be read itself is listed anyway.
 func (s *Search) FailedReads() []FailedRead { return failedAmong("", s.Notes) }
 
+// FailedToRead reports whether the read of a param, or of the whole resource, was denied or ended with an error.
+func (r *Resource) FailedToRead(param string) bool {
+	if r.Object == nil {
+		return len(failedAmong(r.ID, r.Remarks)) > 0
+	}
+	return slices.ContainsFunc(r.Gaps, func(g Gap) bool { return g.readFailed && g.Path.Top() == param })
+}
+
 func failedAmong(id string, remarks []Remark) (failed []FailedRead) {
 	for _, r := range remarks {
 		if r.readFailed {

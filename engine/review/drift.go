@@ -41,6 +41,7 @@ func (f *forecaster) addDrift(r *row) {
 	case r.Removal:
 		return
 	}
+	f.weighUnread(r, live)
 	r.Outlook.Gone = f.isGone(r.ID)
 	drift := lists.Filter(live.Fields, inspect.Field.IsDrift)
 	for _, e := range lists.Filter(r.edits, edit.addsProperty) {
@@ -64,7 +65,7 @@ func (f *forecaster) addDrift(r *row) {
 	f.weighOverwrites(r, live)
 }
 
-// weighOverwrites adds what it costs to overwrite drift: somebody may have kept logs for longer, or closed a port.
+// weighOverwrites adds what it costs if drift is overwritten: somebody may have kept logs for longer, or closed a port.
 func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 	if live.Object == nil {
 		return
@@ -77,18 +78,40 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 	for _, d := range r.Outlook.Drift {
 		param := d.Path.Top()
 		isNamed := slices.Contains(r.Needs, plan.GrantDataLoss)
-		if d.Fate != plan.DriftOverwritten || isNamed || wanted[param].HasUnknown() {
+		if isNamed || wanted[param].HasUnknown() {
 			continue
 		}
-		if lost := decide.UpdateLosses(r.schema, param, live.Object.Params[param], wanted[param]); len(lost) > 0 {
+		switch lost := decide.UpdateLosses(r.schema, param, live.Object.Params[param], wanted[param]); {
+		case len(lost) == 0:
+		case d.Fate == plan.DriftOverwritten:
 			r.lose(lost...)
+		case d.Fate == plan.DriftMayBeOverwritten:
+			r.riskLoss(words.ForecastDriftMayLose.With(param, plan.LossText(lost)))
 		}
 	}
 }
 
-// addReopened adds the access that drift had closed, and that the update brings back by writing that property.
+// weighUnread keeps a failed read from hiding a loss. A retention that grows from 7 to 30 days shrinks if somebody has set 365.
+func (f *forecaster) weighUnread(r *row, live *inspect.Resource) {
+	isNamed := slices.Contains(r.Needs, plan.GrantDataLoss)
+	if r.schema == nil || r.Action == action.Replace || isNamed || !f.mayWriteAll(r) {
+		return
+	}
+	for _, loss := range r.schema.Losses {
+		if live.FailedToRead(loss.Param) && f.paramsAfter(r)[loss.Param].IsSet() {
+			r.riskLoss(words.ForecastUnreadMayLose.With(loss.Param, loss.What))
+		}
+	}
+}
+
+// mayWriteAll reports whether the deploy may write properties that nobody has edited. A handler gets them all with every update.
+func (f *forecaster) mayWriteAll(r *row) bool {
+	return f.reverts(r) || r.Action == action.Replace || r.editsProperties()
+}
+
+// addReopened adds the access that drift had closed, and that the update may bring back by writing that property.
 func (f *forecaster) addReopened(r *row, live *inspect.Resource) {
-	if writesAll := f.reverts(r) || r.Action == action.Replace; writesAll {
+	if f.mayWriteAll(r) {
 		r.Access = append(r.Access, lists.Filter(live.Closed, func(c exposure.Change) bool { return !r.editsProperty(c.Path.Top()) })...)
 	}
 	next := r.next.Sketch(f.factsAfter)
@@ -115,7 +138,6 @@ func (f *forecaster) setOutside(r *row, e edit) value.Value {
 
 // fateOf does not know what an update does to a property that it does not edit. Each type's handler decides that.
 func (f *forecaster) fateOf(r *row, field inspect.Field) plan.DriftFate {
-	editsProperties := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
 	editsIt := r.editsProperty(field.Path.Top())
 	switch {
 	case field.Path == inspect.StrayPolicy && r.Action != action.Replace:
@@ -124,7 +146,7 @@ func (f *forecaster) fateOf(r *row, field inspect.Field) plan.DriftFate {
 		return plan.DriftOverwritten
 	case editsIt && !field.Added: // A handler may remove only those members of a list that the old template had.
 		return plan.DriftOverwritten
-	case editsProperties:
+	case r.editsProperties():
 		return plan.DriftMayBeOverwritten
 	}
 	return plan.DriftStays

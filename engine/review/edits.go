@@ -204,6 +204,10 @@ func (e edit) getsSecret() bool {
 
 func (e edit) isChange() bool { return e.own || e.reread || len(e.follows) > 0 }
 
+func (r *row) editsProperties() bool {
+	return slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
+}
+
 func (r *row) editsProperty(name string) bool {
 	return slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty && e.name == name })
 }

@@ -111,8 +111,7 @@ func (f *forecaster) checkGone(r *row) {
 	if r.next == nil || f.reverts(r) {
 		return
 	}
-	editsProperties := slices.ContainsFunc(r.edits, func(e edit) bool { return e.isProperty })
-	if r.Action == action.Update && !editsProperties {
+	if r.Action == action.Update && !r.editsProperties() {
 		return
 	}
 	if r.Action == action.Update && f.isGone(r.ID) {

@@ -37,6 +37,7 @@ type row struct {
 	old, next *template.Resource // nil where a template lacks it
 	schema    *resource.Schema   // nil for a type that Reclaim does not know
 	edits     []edit
+	risksLoss bool // see riskLoss
 	floats    bool // it reads SSM parameters, so a read may yet show that it is replaced
 }
 

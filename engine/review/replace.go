@@ -259,6 +259,14 @@ func (r *row) lose(lost ...words.Fact) {
 	r.Lose(lost...)
 }
 
+// riskLoss gives a row the risk of a loss, without saying that its object's data is destroyed.
+func (r *row) riskLoss(why words.Fact) {
+	r.risksLoss = true
+	if !r.Why.Has(why.Code) {
+		r.Also(why)
+	}
+}
+
 // addUpdateLosses notes what an update destroys, as a shorter retention does, and what a replacement would if it came to that.
 func (f *forecaster) addUpdateLosses(r *row) {
 	var lost words.Facts

@@ -135,7 +135,7 @@ func (f *forecaster) weigh(r *row) {
 	destroys := (r.Action == action.Delete || r.Action == action.Replace) && !r.Superseded
 	has := map[plan.Risk]bool{
 		plan.RiskFailure: o.WouldFail() || len(o.MayFail) > 0 || (unchecked && !r.Removal),
-		plan.RiskLoss:    losesData || r.mayLoseData() || mayDestroy,
+		plan.RiskLoss:    losesData || r.risksLoss || r.mayLoseData() || mayDestroy,
 		plan.RiskDelete:  destroys || r.mayBeReplacedByAWS() || mayDestroy,
 		plan.RiskAccess:  r.OpensAccess() || unchecked,
 		plan.RiskDrift:   o.HasDrift() || (!r.Removal && f.isUnreadable(r.ID)),
