@@ -65,6 +65,17 @@ func (f *forecaster) factsAfter(id, attr string) (value.Value, bool) {
 	return f.factsBefore(id, attr)
 }
 
+// factsForNames adds to factsAfter what the template fixes of a new object, such as the function's name in /aws/lambda/${Function}.
+// Edits do without that, since they tell by an unknown value what follows a new object.
+func (f *forecaster) factsForNames(id, attr string) (value.Value, bool) {
+	r := f.rows[id]
+	if r == nil || r.foreseen == nil || r.schema == nil {
+		return f.factsAfter(id, attr)
+	}
+	v, known := plan.FactOf(r.schema, r.foreseen, nil, attr)
+	return v, known && !v.HasHash()
+}
+
 func (f *forecaster) stays(id, attr string) bool {
 	return f.oddsOf(template.Use{ID: id, Attr: attr}) == stays
 }

@@ -163,11 +163,10 @@ func (f *forecaster) whyGoneFails(r *row) words.Fact {
 
 // checkName reads whether the name of a new object is free. CloudFormation creates before it deletes, so a removal frees none.
 func (f *forecaster) checkName(ctx context.Context, r *row) {
-	takesName := r.Action == action.Create || (r.Action == action.Replace && !r.keepsName())
-	if !takesName || r.uniqueName() == "" {
+	if !r.takesName() || r.uniqueName() == "" {
 		return
 	}
-	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.factsAfter)))
+	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.factsForNames)))
 	switch {
 	case err != nil:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastNameUnread.With(err))

@@ -37,8 +37,9 @@ type row struct {
 	old, next *template.Resource // nil where a template lacks it
 	schema    *resource.Schema   // nil for a type that Reclaim does not know
 	edits     []edit
-	risksLoss bool // see riskLoss
-	floats    bool // it reads SSM parameters, so a read may yet show that it is replaced
+	foreseen  value.Map // the params of an object that takes a new name; see factsForNames
+	risksLoss bool      // see riskLoss
+	floats    bool      // it reads SSM parameters, so a read may yet show that it is replaced
 }
 
 func (r *row) isNewToStack() bool { return r.Action == action.Create || r.Action == action.Adopt }
@@ -132,6 +133,7 @@ func (f *forecaster) item(next *template.Resource) *row {
 		f.update(r, f.withRereads(r, f.compareRow(r)))
 	}
 	f.overrule(r)
+	f.foresee(r)
 	if r.Action != action.Noop {
 		f.addFate(r)
 		f.annotate(r)
@@ -169,9 +171,22 @@ func (f *forecaster) newRow(id string, next *template.Resource) *row {
 func (f *forecaster) create(r *row) {
 	r.Act(action.Create, plan.GrantChange)
 	r.Desired = f.sealer.SealMap(f.paramsAfter(r))
+	f.foresee(r)
 	if name := r.fixedName(); name != "" {
 		r.Physical = name
 	}
+}
+
+// foresee works out the params of a row that takes a new name. Call it whenever the row has got another action.
+func (f *forecaster) foresee(r *row) {
+	r.foreseen = nil
+	if r.takesName() {
+		r.foreseen = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(f.factsForNames)))
+	}
+}
+
+func (r *row) takesName() bool {
+	return r.Action == action.Create || (r.Action == action.Replace && !r.keepsName())
 }
 
 // fixedName is the name that the new template gives the resource, or "" if CloudFormation makes one up or it is not known yet.
@@ -179,7 +194,7 @@ func (r *row) fixedName() string {
 	if r.schema == nil || r.schema.Name == nil {
 		return ""
 	}
-	return r.Desired.Text(r.schema.Name.Param)
+	return r.foreseen.Text(r.schema.Name.Param)
 }
 
 func (f *forecaster) paramsBefore(r *row) value.Map {

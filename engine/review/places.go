@@ -121,7 +121,7 @@ func (r *row) uniqueName() string {
 	for _, param := range slices.Backward(slices.Concat(r.schema.Key, r.schema.Natural, exclusive)) {
 		noun, isName := strings.CutSuffix(param, "Name")
 		if isName && strings.HasSuffix(r.Type, noun) { // Otherwise it names a parent.
-			return r.Desired.Text(param)
+			return r.foreseen.Text(param)
 		}
 	}
 	return ""

@@ -101,7 +101,7 @@ func (f *forecaster) nameOf(c claim) string {
 // for two security groups in one new VPC. It also returns the values as they are.
 func (f *forecaster) claimedParams(r *row) (claimed, written value.Map) {
 	params := value.Map{}
-	properties := r.next.WrittenProperties(f.factsAfter)
+	properties := r.next.WrittenProperties(f.factsForNames)
 	for name, w := range properties {
 		params[name] = w.Value
 		if w.Value.HasUnknown() {

@@ -98,3 +98,14 @@ func TestAReplacementCannotKeepWhatIsUnique(t *testing.T) {
 		})
 	}
 }
+
+func TestANameMayBeMadeOfANewResourcesName(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs("")))
+		carts := table("Carts", "id", `"TableName": "carts",`)
+		derived := declare("Logs", "AWS::Logs::LogGroup", `"LogGroupName": {"Fn::Sub": "/of/${Carts}"}`, `"DependsOn": "First"`)
+		w.says(w.forecast(resources(carts, logs("First", "/of/carts", 7), derived)), "Logs", words.FailsTwin)
+		w.do("CreateLogGroup", "logGroupName", "/of/carts")
+		w.says(w.forecast(resources(carts, logs("First", "/other", 7), derived)), "Logs", words.FailsNameTaken)
+	})
+}
