@@ -68,6 +68,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	removals := f.removals()
 	rows = slices.Concat(rows, removals, f.unreadStacks())
 	f.pairRemovals(removals, rows)
+	f.findSwitches(rows)
 	f.findAccess(rows)
 	for _, r := range rows {
 		f.addDrift(r)

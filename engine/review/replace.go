@@ -329,7 +329,6 @@ func pair(gone, successor *row) {
 	gone.Also(words.ForecastRenamedTo.With(successor.ID))
 	successor.Also(words.ForecastRenamedFrom.With(gone.ID))
 	if gone.Action == action.Retain && gone.holdsAppData() {
-		gone.LeavesData = true
-		gone.Lose(words.StartsEmptyAs.With(successor.ID, gone.schema.Data))
+		gone.startEmptyAs(successor.ID)
 	}
 }

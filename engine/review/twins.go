@@ -28,6 +28,7 @@ type aftermath struct {
 	freed   map[string]bool    // the objects that it deletes, as row.object names them
 	exports map[string]bool    // true for one that it adds, and false for one that goes
 
+	unpaired  []dataStore            // those that it creates or retains, and between which none of its settings switches
 	published map[string]value.Value // the SSM parameters that it writes, by name; Absent for one that it deletes
 }
 

@@ -139,9 +139,13 @@ var (
 		"SSM has another value for %1 than the resource. Nobody has edited this one, but any update of the stack may read that again.")
 	ForecastUncompared = defineRow("forecast.uncompared", "an SSM value may differ",
 		"An update reads %1 from SSM again, and no read tells whether the resource has that value.")
-	ForecastGoneAlready  = defineRow("forecast.gone-already", "gone already", "It is gone already.")
-	ForecastRenamedTo    = defineRow("forecast.renamed-to", "seems renamed to %1", "It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one.")
-	ForecastRenamedFrom  = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. CloudFormation knows no rename, and creates a new one.")
+	ForecastGoneAlready   = defineRow("forecast.gone-already", "gone already", "It is gone already.")
+	ForecastRenamedTo     = defineRow("forecast.renamed-to", "seems renamed to %1", "It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one.")
+	ForecastRenamedFrom   = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. CloudFormation knows no rename, and creates a new one.")
+	ForecastMayStayBehind = defineRow("forecast.may-stay-behind", "its data is not in %1",
+		"%1 seems to take its place. What is in this one (%2) stays behind.")
+	ForecastStartsWithout = defineRow("forecast.starts-without", "lacks the data of %1",
+		"It seems to take the place of %1, and starts empty. What is in that one (%2) stays behind.")
 	ForecastReverts      = defineRow("forecast.reverts", "gets its values back", "The deploy reverts its drift.")
 	ForecastCreatedAgain = defineRow("forecast.created-again", "gone; made again", "It is gone, and a deploy that reverts drift creates it again.")
 
