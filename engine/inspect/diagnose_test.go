@@ -215,3 +215,23 @@ func TestAStackThatAwaitsItsFirstChangeSetSaysSo(t *testing.T) {
 		w.commands(w.diagnose("shop"), "list-change-sets --stack-name shop")
 	})
 }
+
+func TestAStuckStackIsListedBeforeAUsableOne(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(group("A")))
+		w.happens(". UPDATE_FAILED")
+		w.must(w.cloud.BuildStack("api", nil, resources(group("B"))))
+		w.must(w.cloud.Narrate("api", awssim.StackEvent{Status: "UPDATE_ROLLBACK_COMPLETE"}))
+		o, err := inspect.List(w.Context(), w.env())
+		w.must(err)
+		w.equal("in trouble", []string{o.Troubled[0].Stack, o.Troubled[1].Stack}, "shop", "api")
+	})
+}
+
+func TestAFailureWithoutACauseSaysSo(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(group("A")))
+		w.happens(". DELETE_FAILED")
+		w.says(w.diagnose("shop").Notes, "inspect.no-cause")
+	})
+}

@@ -24,7 +24,7 @@ type Summary struct {
 	Reason string `json:"reason,omitempty"`
 }
 
-// List sorts the region's top stacks into those that are stuck, busy or rolled back, and the rest.
+// List sorts the region's top stacks into those that are stuck, busy or rolled back, and the rest. The most urgent come first.
 func List(ctx context.Context, env Env) (*Overview, error) {
 	scope, err := env.Cloud.Verify(ctx)
 	if err != nil {
@@ -34,7 +34,9 @@ func List(ctx context.Context, env Env) (*Overview, error) {
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(all, func(a, b *cfn.Stack) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(all, func(a, b *cfn.Stack) int {
+		return cmp.Or(cmp.Compare(urgency(b), urgency(a)), cmp.Compare(a.Name, b.Name))
+	})
 	o := &Overview{Scope: scope, Troubled: []Summary{}, Healthy: []Summary{}}
 	for _, s := range all {
 		summary := Summary{Stack: s.Name, ID: s.ID, Status: s.Status, Reason: s.Reason}
@@ -47,6 +49,17 @@ func List(ctx context.Context, env Env) (*Overview, error) {
 		}
 	}
 	return o, nil
+}
+
+// urgency is highest for a stack that is stuck, and lowest for one that can be updated.
+func urgency(s *cfn.Stack) int {
+	switch {
+	case s.Stable():
+		return 0
+	case s.Busy():
+		return 1
+	}
+	return 2
 }
 
 // succeeded reports whether a stack's status is that of an operation that reached its goal.

@@ -75,6 +75,9 @@ func Diagnose(ctx context.Context, env Env, name string) (*Inspection, error) {
 	in.Status = top.Status
 	in.ReadAt = env.Now()
 	in.Causes = append(in.causes(), refused...)
+	if len(in.Causes) == 0 && !succeeded(top) && !top.Busy() {
+		in.Notes = append(in.Notes, remark(words.InspectNoCause, top.Status))
+	}
 	in.Steps = in.steps()
 	return in, ctx.Err()
 }

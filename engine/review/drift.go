@@ -62,6 +62,9 @@ func (f *forecaster) addDrift(r *row) {
 	if f.reverts(r) {
 		f.revert(r)
 	}
+	if r.Outlook.Gone && r.Action == action.Noop {
+		r.Also(words.ForecastStaysGone.With())
+	}
 	f.weighOverwrites(r, live)
 }
 

@@ -45,7 +45,7 @@ var (
 	FailsTakesTwin   = defineRow("fails.takes-twin", "%1 loses it too",
 		"It gives up what %1 declares too. The update may succeed, but then neither has it. Edit %1 in the next deploy to put it back.")
 	FailsExportGoes = defineRow("fails.export-goes", "goes, but %1 imports it",
-		"An export cannot go while it is imported. First deploy %1 without the import.")
+		"An export cannot go while it is imported. First deploy %1 without the import (CDK: with --exclusively).")
 	FailsExportChanges = defineRow("fails.export-changes", "changes; %1 imports it",
 		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that.")
 	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
@@ -139,6 +139,7 @@ var (
 		"SSM has another value for %1 than the resource. Nobody has edited this one, but any update of the stack may read that again.")
 	ForecastUncompared = defineRow("forecast.uncompared", "an SSM value may differ",
 		"An update reads %1 from SSM again, and no read tells whether the resource has that value.")
+	ForecastStaysGone     = define("forecast.stays-gone", "To get a new one, remove it and its uses in one deploy, and add them in the next.")
 	ForecastGoneAlready   = defineRow("forecast.gone-already", "gone already", "It is gone already.")
 	ForecastRenamedTo     = defineRow("forecast.renamed-to", "seems renamed to %1", "It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one.")
 	ForecastRenamedFrom   = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. CloudFormation knows no rename, and creates a new one.")

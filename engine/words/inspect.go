@@ -32,7 +32,7 @@ var (
 	InspectCopyEdited  = define("inspect.copy-edited", "Its copies differ. This one is not as the template says: %1")
 	InspectCannotTell  = define("inspect.cannot-tell", "No read shows the settings that the update changed")
 	InspectMangled     = define("inspect.mangled", "CloudFormation shows ? in place of characters outside ASCII")
-	InspectWhichOne    = define("inspect.which-template", "\"before\" is CloudFormation's template, taken to be the one from before the update")
+	InspectWhichOne    = define("inspect.which-template", "It is compared with CloudFormation's template, taken to be the one from before the update")
 	InspectSkipSafe    = define("inspect.skip-safe", "It is already as before, so a skip leaves nothing to repair")
 	InspectSkipUnsure  = define("inspect.skip-unsure", "After a skip, check that these are as before, since they could not be compared: %1")
 	InspectSkipGone    = define("inspect.skip-gone",
@@ -63,6 +63,7 @@ var (
 	InspectImportUnbound = define("inspect.import-unbound", "Reclaim refuses a part of the template of %1, which the notes name")
 	InspectOlderUnread   = define("inspect.older-unread", "The events of %1 were read back to %2. --orphans reads all")
 	InspectShowsRoot     = define("inspect.shows-root", "%1 is a nested stack. This is its top stack")
+	InspectNoCause       = define("inspect.no-cause", "The cause of %1 is not known: neither the stack nor an event that was read gives one")
 	InspectMoving        = define("inspect.moving", "The stack changed while it was read. Inspect it again")
 	InspectImportAttr    = define("inspect.import-attribute", "an import may ask for the attributes of %1")
 	InspectImportUnsure  = define("inspect.import-unread", "not everything could be read, and an import must find every resource")

@@ -238,7 +238,7 @@ func importPoints(o *inspect.ImportOutlook, line string) []Point {
 		Sentences: lists.Map(slices.Concat(o.Obstacles, o.Needs), refusalText)}
 	if len(o.Obstacles) > 0 {
 		p.Sign = "!"
-		p.Text = "An import would not take this stack as it is."
+		p.Text = "An import would not take this stack as it is. reclaim import would say:"
 		p.Command = ""
 	}
 	return []Point{p}
