@@ -232,6 +232,6 @@ func TestAFailureWithoutACauseSaysSo(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.build(resources(group("A")))
 		w.happens(". DELETE_FAILED")
-		w.says(w.diagnose("shop").Notes, "inspect.no-cause")
+		w.says(w.diagnose("shop").Notes, words.InspectNoCause)
 	})
 }
