@@ -69,7 +69,7 @@ func (f *forecaster) factsAfter(id, attr string) (value.Value, bool) {
 // Edits do without that, since they tell by an unknown value what follows a new object.
 func (f *forecaster) factsForNames(id, attr string) (value.Value, bool) {
 	r := f.rows[id]
-	if r == nil || r.foreseen == nil || r.schema == nil {
+	if r == nil || r.schema == nil || !r.takesName() {
 		return f.factsAfter(id, attr)
 	}
 	v, known := plan.FactOf(r.schema, r.foreseen, nil, attr)

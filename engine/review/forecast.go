@@ -37,7 +37,7 @@ type row struct {
 	old, next *template.Resource // nil where a template lacks it
 	schema    *resource.Schema   // nil for a type that Reclaim does not know
 	edits     []edit
-	foreseen  value.Map // the params of an object that takes a new name; see factsForNames
+	foreseen  value.Map // the new params of a row that changes, by factsForNames
 	risksLoss bool      // see riskLoss
 	floats    bool      // it reads SSM parameters, so a read may yet show that it is replaced
 }
@@ -134,8 +134,8 @@ func (f *forecaster) item(next *template.Resource) *row {
 		f.update(r, f.withRereads(r, f.compareRow(r)))
 	}
 	f.overrule(r)
-	f.foresee(r)
 	if r.Action != action.Noop {
+		f.foresee(r)
 		f.addFate(r)
 		f.annotate(r)
 	}
@@ -178,12 +178,8 @@ func (f *forecaster) create(r *row) {
 	}
 }
 
-// foresee works out the params of a row that takes a new name. Call it whenever the row has got another action.
 func (f *forecaster) foresee(r *row) {
-	r.foreseen = nil
-	if r.takesName() {
-		r.foreseen = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(f.factsForNames)))
-	}
+	r.foreseen = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(f.factsForNames)))
 }
 
 func (r *row) takesName() bool {
