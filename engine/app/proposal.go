@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"reclaim/engine/plan"
@@ -162,6 +163,32 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 		own[id] = p.Given[parts.Qualify(plan.Entry{Path: part.Path}, id)]
 	}
 	return own.Approvals(part.Plan)
+}
+
+// UpToYes returns the items of the first question, if there is one. What the flags approve is among them, since a person who says no
+// to a deploy does not expect its deletes to run (S25).
+func (p *Proposal) UpToYes() []*plan.Item {
+	covered := p.CoveredByYes()
+	if len(covered) == 0 {
+		return nil
+	}
+	return lists.Where(p.Plan.Items, func(it *plan.Item) bool {
+		needsYes := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered.Has(it.ID, need) })
+		return it.CanRun() && (needsYes || p.Given.Covers(it))
+	})
+}
+
+// SayYes approves some of the items of UpToYes, and takes the flags' approvals from the others.
+func (p *Proposal) SayYes(picked []*plan.Item) {
+	covered := p.CoveredByYes()
+	approved := plan.Grants{}
+	for _, it := range picked {
+		approved[it.ID] = slices.Concat(p.Given[it.ID], covered[it.ID])
+	}
+	for _, it := range p.UpToYes() {
+		delete(p.Given, it.ID)
+	}
+	maps.Copy(p.Given, approved)
 }
 
 // CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what reclaim.yaml approves.

@@ -125,9 +125,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	p := shown.Plan
 	g := shown.Given
 	covered := shown.CoveredByYes()
-	items := lists.Where(p.Items, func(it *plan.Item) bool {
-		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered.Has(it.ID, need) })
-	})
+	items := shown.UpToYes()
 	if len(items) == 0 {
 		return nil
 	}
@@ -148,9 +146,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 		all = strconv.Itoa(len(items))
 	}
 	picked, err := s.pickItems(ctx, question, all, items)
-	for _, it := range picked {
-		g.Give(it.ID, covered[it.ID]...)
-	}
+	shown.SayYes(picked)
 	return err
 }
 

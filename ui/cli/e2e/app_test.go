@@ -40,3 +40,19 @@ func TestLineModePlansAnAppAsOne(t *testing.T) {
 		t.Errorf("exit %d after %d creates\n%s%s", code, w.sent("CreateLogGroup"), out, asked)
 	}
 }
+
+func TestNoAlsoTurnsDownWhatTheFlagsHaveAllowed(t *testing.T) { // S25
+	w := newWorld(t).enter()
+	file := w.file("app.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup}, Jobs: {Type: AWS::SQS::Queue}}")
+	w.answering("yes", 0, "deploy", file)
+	w.file("app.yaml", "Resources: {Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 5}}}")
+	deploy := []string{"deploy", file, "--allow-delete", "Logs", "--allow-data-loss", "Logs"}
+	w.answering("no", 1, deploy...)
+	if w.sent("DeleteLogGroup") > 0 {
+		t.Fatal("the log group was deleted after a no")
+	}
+	w.answering("yes", 0, deploy...)
+	if w.sent("DeleteLogGroup") != 1 {
+		t.Error("one yes has not deleted what the flags name")
+	}
+}
