@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -57,6 +58,16 @@ func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
 	}
 	a.noteUnlisted(ctx, r)
 	return r, r.Err()
+}
+
+// PlanOfFound is the plan of an app or a template that a UI has found in the folder. A CDK app runs with the context that the UI was
+// started with, or it might describe another environment.
+func (a *App) PlanOfFound(path, stack string) command.Invocation {
+	inv := command.PlanOf(path, stack)
+	if path == project.CDKFile {
+		inv.Context = a.Asked.Context
+	}
+	return inv
 }
 
 // Open is Select and Plan for a UI, which shows the plans before anything runs. With --stack, the arguments mean only that stack.

@@ -40,7 +40,7 @@ func (a *App) planStep(ctx context.Context, s *Step, earlier plan.Earlier, other
 	request.others = others
 	request.earlier = earlier
 	s.Change, s.Err = a.planDeploy(ctx, request)
-	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Deferred })
+	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Change == nil })
 	s.Deferred = lacksValue(s.Err) && (waitsToo || s.followsChanges())
 }
 

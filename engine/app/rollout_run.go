@@ -159,7 +159,10 @@ func (r *StackRun) Succeeded() bool {
 	ticked := plan.GrantsOf(r.Part.approvals)
 	isUndone := func(it deploy.ItemResult) bool {
 		isCleanUpPutOff := it.Action == action.Delete && it.Result == event.Skipped && r.Part.Plan.HasTemplate()
-		return ticked[it.ID] != nil && !it.Result.Succeeded() && !isCleanUpPutOff
+		planned := r.Part.Plan.Item(it.ID, it.Gen)
+		isItsTick := func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen }
+		isUntickedVersion := planned != nil && planned.Removal && !slices.ContainsFunc(r.Part.approvals, isItsTick)
+		return ticked[it.ID] != nil && !isUntickedVersion && !it.Result.Succeeded() && !isCleanUpPutOff
 	}
 	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
 }

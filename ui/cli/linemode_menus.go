@@ -62,11 +62,11 @@ func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) 
 		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
 	for _, whole := range project.Apps(templates) {
-		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openNamed(command.PlanOf(whole.Path, ""))})
+		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openNamed(s.app.PlanOfFound(whole.Path, ""))})
 	}
 	for _, t := range lists.Filter(templates, func(t project.Template) bool { return !t.IsApp() }) {
 		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), words.Count(t.Resources, "resource"))
-		entries = append(entries, entry{label, s.openNamed(command.PlanOf(t.Path, t.Stack))})
+		entries = append(entries, entry{label, s.openNamed(s.app.PlanOfFound(t.Path, t.Stack))})
 	}
 	return entries, err
 }

@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -189,9 +188,9 @@ func (s *stacksScreen) enter() {
 	case *stack:
 		s.enterStack(row)
 	case project.Template:
-		s.openNamed(record.StackID{}, command.PlanOf(row.Path, row.Stack))
+		s.openNamed(record.StackID{}, s.app.PlanOfFound(row.Path, row.Stack))
 	case project.App:
-		s.openNamed(record.StackID{}, command.PlanOf(row.Path, ""))
+		s.openNamed(record.StackID{}, s.app.PlanOfFound(row.Path, ""))
 	case func() *exec.Cmd:
 		s.do(s.exec(row(), func(err error) tea.Msg {
 			if err == nil {

@@ -23,7 +23,7 @@ type Template struct {
 }
 
 // IsApp reports whether it stands for a CDK app that has never run, so that its stacks are not known.
-func (t Template) IsApp() bool { return t.Path == cdkFile && t.Stack == "" }
+func (t Template) IsApp() bool { return t.Path == CDKFile && t.Stack == "" }
 
 // App is a source of several stacks: a reclaim.yaml, a cdk.json or an assembly.
 type App struct{ Path string }
@@ -33,7 +33,7 @@ func Apps(templates []Template) (apps []App) {
 	stacks := map[App]int{}
 	for _, t := range templates {
 		app := App{FileName}
-		if t.Path == cdkFile || t.Path == cdkOutput {
+		if t.Path == CDKFile || t.Path == cdkOutput {
 			app.Path = t.Path
 		}
 		if t.Stack != "" {
@@ -47,8 +47,9 @@ func Apps(templates []Template) (apps []App) {
 	return apps
 }
 
+// The paths of the CDK apps that are found in a folder: one that must be run, and one that has been.
 const (
-	cdkFile   = "cdk.json"
+	CDKFile   = "cdk.json"
 	cdkOutput = "cdk.out"
 )
 
@@ -99,10 +100,10 @@ func cdkTemplates(dir string) []Template {
 	if !assembly.IsApp(dir) {
 		return assemblyStacks(out, cdkOutput)
 	}
-	if found := assemblyStacks(out, cdkFile); found != nil {
+	if found := assemblyStacks(out, CDKFile); found != nil {
 		return found
 	}
-	return []Template{{Path: cdkFile}}
+	return []Template{{Path: CDKFile}}
 }
 
 func assemblyStacks(dir, source string) (found []Template) {
@@ -153,7 +154,7 @@ func (f File) FindCDK(args []string) (dir string, stacks []string, ok bool) {
 	switch {
 	case f.Stacks[first].Name != "":
 		return "", nil, false
-	case filepath.Base(first) == cdkFile:
+	case filepath.Base(first) == CDKFile:
 		return filepath.Dir(first), args[1:], true
 	case assembly.IsApp(first) || isFile(filepath.Join(first, "manifest.json")):
 		return first, args[1:], true
