@@ -103,6 +103,11 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		p.inv.Out = cmp.Or(p.inv.Out, suggestedPlanFile)
 	}
 	advice := command.Advice{Next: a.preparations(ctx, p)}
+	if moves := p.stackMoves(); len(moves) > 0 { // Once the new stack has its own resources, it is too late for that.
+		p.inv.Moves = slices.Concat(p.inv.Moves, moves)
+		advice.Add(a.Command(p.inv.As(command.Plan)))
+		return advice
+	}
 	if p.begun && p.looksMoved() { // The run may have overtaken a suggestion.
 		if err := p.planAgain(ctx); err != nil {
 			advice.Add(a.Command(p.inv.As(command.Plan)))

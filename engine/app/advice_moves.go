@@ -19,6 +19,17 @@ func (p prospect) looksMoved() bool {
 	return slices.ContainsFunc(p.plans(), func(part *plan.Plan) bool { return len(part.Suggestions()) > 0 })
 }
 
+// stackMoves returns the values of --move for the stacks that seem renamed, while those moves are still open.
+func (p prospect) stackMoves() (values []string) {
+	if p.begun || slices.Contains(p.inv.Moves, plan.MoveNone) {
+		return nil
+	}
+	for _, c := range p.changes {
+		values = append(values, c.stackMoves...)
+	}
+	return values
+}
+
 // maxMoveRounds limits how often a suggested move is planned, and found to suggest further ones.
 const maxMoveRounds = 3
 

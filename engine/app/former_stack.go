@@ -12,13 +12,14 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
-// after a move into a CDK Stage. That is only mentioned, and nothing waits for it, because a name that comes from a context value
+// after a move into a CDK Stage. Nothing waits for that, because a name that comes from a context value
 // looks the same (S67).
 
 // appStack is a stack of a CDK app or a reclaim.yaml, with what it takes to tell the app's former stacks.
@@ -136,12 +137,19 @@ func stillNeeded(ctx context.Context, v record.View, old record.StackID, all *as
 	})
 }
 
-// renamedNotes mentions the move that would keep the resources of a stack's former name, unless a pair names that stack.
-func (a *App) renamedNotes(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (notes []string) {
+// uses reports whether a stack that is still in the app has a value of another. That one is then of the same environment.
+func (s appStack) uses(v record.View, old record.StackID) bool {
+	uses, _ := state.UsesOf(v, old) // the plan reports an unreadable store
+	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.Of == old && s.isListed(u.By.Name) })
+}
+
+// findFormerNames mentions the move that would keep the resources of a stack's former name, unless a pair names that stack.
+// It also returns the values of --move that are likely enough to be suggested.
+func (a *App) findFormerNames(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (notes, likely []string) {
 	file, _ := a.Project() // the plan reports its problems
 	s, inApp := stackOfApp(t, file)
 	if !inApp {
-		return nil
+		return nil, nil
 	}
 	_ = w.store.Read(ctx, func(v record.View) error { // the plan reports an unreadable store
 		if runs, err := v.Executions(w.stack); record.LastWholeDeploy(runs) != nil || err != nil {
@@ -150,12 +158,16 @@ func (a *App) renamedNotes(ctx context.Context, w *workspace, t *target, pairs [
 		ids, err := v.Stacks()
 		for _, old := range ids {
 			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
-			if old.Scope == w.stack.Scope && !named && s.succeeds(ctx, v, old) {
-				flag := command.Shell("--move", move.WholeStack(old.Name, s.name).String())
-				notes = append(notes, words.StackRenamed.With(old.Name, s.name, flag).String())
+			if old.Scope != w.stack.Scope || named || !s.succeeds(ctx, v, old) {
+				continue
+			}
+			whole := move.WholeStack(old.Name, s.name).String()
+			notes = append(notes, words.StackRenamed.With(old.Name, s.name, command.Shell("--move", whole)).String())
+			if s.uses(v, old) {
+				likely = append(likely, whole)
 			}
 		}
 		return err
 	})
-	return notes
+	return notes, likely
 }

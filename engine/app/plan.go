@@ -57,6 +57,7 @@ type Change struct {
 	asked         command.Invocation // it has no verb if only the plan is known
 	rollout       *Rollout           // nil unless it is one of several stacks
 	orphanArgs    []string           // repeat the removal of one orphan
+	stackMoves    []string           // the values of --move that keep what the stack had under its former name
 	importerStays bool               // it is refused, because an importer would not follow
 	onlySaved     bool               // see target.deploysOnlySaved
 	lacksBucket   bool               // for its assets
@@ -146,7 +147,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	a.addThrowawayOptions(&o, w.stack)
 	var renamed []string
 	if !o.Throwaway {
-		renamed = a.renamedNotes(ctx, w, t, request.Pairs)
+		renamed, c.stackMoves = a.findFormerNames(ctx, w, t, request.Pairs)
 	}
 	o.Notes = append(o.Notes, renamed...)
 	if len(o.Selected) > 0 {

@@ -198,11 +198,11 @@ func (a *App) checkPlanFits(p *plan.Plan, w *workspace, t *target) error {
 	return nil
 }
 
-// checkParametersKept refuses a saved plan if a later deploy has set a parameter to another value. The run would store the plan's value,
-// and leave the other one on the resources that the plan found unchanged.
+// checkParametersKept refuses a saved plan of a whole stack if a later deploy has set a parameter to another value. The run would store
+// the plan's value, and leave the other one on the resources that the plan found unchanged.
 func (a *App) checkParametersKept(ctx context.Context, p *plan.Plan) error {
 	last, err := a.lastDeploy(ctx, p.Stack)
-	if err != nil || !last.Began.After(p.MadeAt) {
+	if err != nil || !last.Began.After(p.MadeAt) || len(p.Selected) > 0 {
 		return err
 	}
 	for _, name := range last.Basis.Parameters.Keys() {
