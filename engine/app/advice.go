@@ -276,8 +276,8 @@ func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prosp
 	a.addNewWay(advice, p.inv, rest)
 }
 
-// unsayLeaving drops an item's warning that it leaves retained objects which are taken over. A user in another stack still has that
-// warning in its new plan, since its imports were bound to the empty ones.
+// unsayLeaving drops an item's warning that it leaves retained objects which are taken over. It is still there if no new plan
+// could be made, as for a saved one.
 func unsayLeaving(it *plan.Item, taken []string) {
 	it.Lost = lists.Filter(it.Lost, func(f words.Fact) bool { return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0]) })
 	it.LeavesData = it.LeavesData && len(it.Lost) > 0

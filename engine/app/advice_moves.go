@@ -86,17 +86,19 @@ func forbidsAMove(p *plan.Plan) bool {
 // planAgain replaces the parts by those of new plans with the invocation's moves, and with takesBack. It saves nothing.
 func (p *prospect) planAgain(ctx context.Context) error {
 	parts := slices.Clone(p.parts)
+	var earlier plan.Earlier
 	for i, c := range p.changes {
 		if c.planWith == nil {
 			return errSavedPlan
 		}
-		again, err := c.planWith(ctx, p.inv.Moves, p.takesBack[c])
+		again, err := c.planWith(ctx, variation{moves: p.inv.Moves, takeOver: p.takesBack[c], earlier: earlier})
 		if err == nil {
 			parts[i].Plan, err = again.Select(nil)
 		}
 		if err != nil {
 			return err
 		}
+		earlier = append(earlier, again)
 	}
 	p.parts = parts
 	return nil

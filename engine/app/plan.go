@@ -9,7 +9,9 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -61,8 +63,15 @@ type Change struct {
 	importerStays bool               // it is refused, because an importer would not follow
 	onlySaved     bool               // see target.deploysOnlySaved
 	lacksBucket   bool               // for its assets
-	// planWith plans the same with other values of --move and further take-overs, and saves nothing. It is nil for a saved plan.
-	planWith func(ctx context.Context, moves []string, takeOver map[string]string) (*plan.Plan, error)
+	// planWith plans a variation of the same, and saves nothing. It is nil for a saved plan.
+	planWith func(context.Context, variation) (*plan.Plan, error)
+}
+
+// A variation is what a suggested command would plan otherwise than the one that was typed.
+type variation struct {
+	moves    []string          // all values of --move
+	takeOver map[string]string // further take-overs
+	earlier  plan.Earlier      // the new plans of the stacks that go first; nil keeps the imported values
 }
 
 // planDeploy plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
@@ -190,13 +199,17 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string, o planner.Options) error {
 	w := c.workspace
 	c.onlySaved = t.deploysOnlySaved()
-	c.planWith = func(ctx context.Context, moves []string, takeOver map[string]string) (*plan.Plan, error) {
+	c.planWith = func(ctx context.Context, v variation) (*plan.Plan, error) {
 		o := o
-		if len(takeOver) > 0 {
-			o.Adopt = maps.Clone(takeOver)
+		if len(v.takeOver) > 0 {
+			o.Adopt = maps.Clone(v.takeOver)
 			maps.Copy(o.Adopt, c.takeOver)
 		}
-		if err := a.addMoveOptions(&o, w, t, moves); err != nil {
+		w, err := a.workspaceAfter(ctx, c, v.earlier)
+		if err != nil {
+			return nil, err
+		}
+		if err := a.addMoveOptions(&o, w, t, v.moves); err != nil {
 			return nil, err
 		}
 		p, err := planner.Make(ctx, a.planEnv(w), w.graph, w.stack, o)
@@ -206,7 +219,7 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 		return p, nil
 	}
 	var err error
-	c.Plan, err = c.planWith(ctx, moves, nil)
+	c.Plan, err = c.planWith(ctx, variation{moves: moves})
 	o.Uploads = nil // Further plans only serve the advice, and may be made while other stacks run.
 	o.Early = nil
 	if err == nil {
@@ -220,6 +233,26 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	}
 	c.OnlyOutputs = a.OnlyOutputs(ctx, c.Plan)
 	return nil
+}
+
+// workspaceAfter returns a change's workspace with the imports that some other plans would leave.
+func (a *App) workspaceAfter(ctx context.Context, c *Change, earlier plan.Earlier) (_ *workspace, err error) {
+	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, resource.Answered.IsFromStack) {
+		return c.workspace, nil
+	}
+	w := *c.workspace
+	w.earlier = earlier
+	w.graph, err = planner.Bind(ctx, a.planEnv(&w), c.target.template, a.bindingAgain(ctx, c), w.stack, nil)
+	return &w, err
+}
+
+// bindingAgain is for another graph of a planned change. No macro runs again.
+func (a *App) bindingAgain(ctx context.Context, c *Change) template.Binding {
+	t := *c.target
+	t.basis = &c.Plan.Basis
+	in := a.binding(&t, c.workspace.stack.Scope)
+	in.Expand = a.expand(ctx, c.workspace, &t)
+	return in
 }
 
 func (a *App) save(ctx context.Context, c *Change) error {

@@ -109,15 +109,11 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 // withImportsSettled returns the change with the imports filled in that its plan waits for.
 func (a *App) withImportsSettled(ctx context.Context, c *Change) (*Change, error) {
 	w := *c.workspace
-	t := *c.target
-	t.basis = &c.Plan.Basis // no macro runs again
-	in := a.binding(&t, w.stack.Scope)
-	in.Expand = a.expand(ctx, &w, &t)
 	settled := *c
 	settled.workspace = &w
 	var err error
-	settled.Plan, w.graph, err = planner.Settle(ctx, a.planEnv(&w), t.template, in, c.Plan)
-	return &settled, t.relabel(err)
+	settled.Plan, w.graph, err = planner.Settle(ctx, a.planEnv(&w), c.target.template, a.bindingAgain(ctx, c), c.Plan)
+	return &settled, c.target.relabel(err)
 }
 
 // targetOfPlan returns the template and the settings that a plan was made from. Omitted parameters get the inherited values.
