@@ -9,7 +9,8 @@ var (
 	GroupNeedsSetting = defineRow("group.needs-setting", "its rollout", "%1 needs %2, so Reclaim cannot carry out that policy.")
 	GroupTwoPolicies  = defineRow("group.two-policies", "its rollout",
 		"Its UpdatePolicy has both AutoScalingRollingUpdate and AutoScalingInstanceRefresh, and only one can be carried out.")
-	GroupSuspendsNothing = define("group.suspends-nothing", "without SuspendProcesses, which a refresh does not need")
+	GroupSuspendsNothing  = define("group.suspends-nothing", "without SuspendProcesses, which a refresh does not need")
+	GroupToleratesNothing = define("group.tolerates-nothing", "without MinSuccessfulInstancesPercent, since a refresh needs every new instance healthy")
 
 	PolicyReplaces = defineRow("group.policy-replaces", "its UpdatePolicy asks", "Its UpdatePolicy asks for a new one when its %1 changes.")
 	NameStopsSwap  = defineRow("group.name-stops-swap", "its name is fixed",

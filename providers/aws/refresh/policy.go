@@ -97,6 +97,9 @@ func describeRolling(work *resource.FollowUp, update value.Map) error {
 	if len(policy.Get("SuspendProcesses").Items()) > 0 {
 		settings = append(settings, words.GroupSuspendsNothing.With().String())
 	}
+	if number(policy.Get("MinSuccessfulInstancesPercent"), 100) < 100 {
+		settings = append(settings, words.GroupToleratesNothing.With().String())
+	}
 	work.Settings = strings.Join(settings, ", ")
 	return nil
 }
