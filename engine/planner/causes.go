@@ -17,7 +17,7 @@ import (
 	"reclaim/engine/state"
 )
 
-// traceCauses tells edits from their consequences. It only explains the plan: no decision rests on it.
+// traceCauses tells edits from their consequences. No action rests on that, only which changes wait for each other.
 //
 // It evaluates each changed resource once more, with its references answering as they did at its last deploy. What then equals the record
 // was not edited, and changes only because of the resources whose answers have moved. In doubt a change counts as an edit.

@@ -217,6 +217,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.relateAccess(items)
 	m.traceCauses(ctx, items)
 	m.markServants(items)
+	m.holdSourcesOfForbidden(items)
 	return items, nil
 }
 

@@ -5,6 +5,9 @@ var (
 	Forbidden = defineRow("guard.forbidden", "forbidden by a guard", "The guard %1: %2 forbids this.")
 	LiftFirst = define("guard.lift-first",
 		"Undo the edit, or lift the guard in reclaim.yaml: an empty list lifts all that a key had.")
+	HoldsSources       = define("guard.holds-sources", "What calls for this change waits too: %1.")
+	SourceMayHaveMoved = define("guard.source-may-have-moved",
+		"Its %1 comes from %2. If a deploy has changed that already, undoing it may give yet another value, so lift the guard.")
 	LiftAndDeploy   = define("guard.lift-and-deploy", "Lift it in reclaim.yaml, and deploy the stack first.")
 	RepairForbidden = define("guard.repair-forbidden",
 		"%1 was left as it is. %2 To go on, lift that in reclaim.yaml and run this command again: an empty list lifts all that a key had")

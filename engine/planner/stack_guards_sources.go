@@ -1,0 +1,87 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// holdSourcesOfForbidden groups a forbidden change with the changes that call for it, so that those wait too (S61). Once sent, they
+// may be past undoing: each edit of a launch template makes a new version, which its guarded group would have to take.
+func (m *maker) holdSourcesOfForbidden(items []plan.Item) {
+	forbidden := lists.Where(items, func(it *plan.Item) bool { return it.Forbidden() && !it.Removal && len(it.Never) > 0 })
+	if len(forbidden) == 0 {
+		return
+	}
+	wanted := wantedByID(items)
+	for _, it := range forbidden {
+		fields := forbiddenFields(it)
+		var held []string
+		for _, source := range sourcesOf(fields, wanted) {
+			mergeGroups(items, it, source)
+			held = append(held, source.ID)
+		}
+		if len(held) > 0 {
+			it.Also(words.HoldsSources.With(words.Some(held, maxNamed)))
+		}
+		if it.Intended() == action.Update && len(it.Never.Under(record.NeverUpdate)) > 0 {
+			m.noteMovedSource(it, fields)
+		}
+	}
+}
+
+// forbiddenFields returns the changed fields that go against an item's guards.
+func forbiddenFields(it *plan.Item) []diff.Field {
+	mayUpdate := len(it.Never.Under(record.NeverUpdate)) == 0
+	return lists.Filter(it.Fields, func(f diff.Field) bool { return f.Changes() && (f.Immutable || !mayUpdate) })
+}
+
+// sourcesOf returns the changes that could run and that some fields follow, directly or through each other.
+func sourcesOf(fields []diff.Field, wanted map[string]*plan.Item) (sources []*plan.Item) {
+	fields = slices.Clip(fields)
+	for i := 0; i < len(fields); i++ {
+		for _, id := range fields[i].Follows {
+			if source := wanted[id]; source.CanRun() && !slices.Contains(sources, source) {
+				sources = append(sources, source)
+				fields = append(fields, source.Fields...)
+			}
+		}
+	}
+	return sources
+}
+
+// mergeGroups puts a newcomer into an item's group, with the rest of its own.
+func mergeGroups(items []plan.Item, it, newcomer *plan.Item) {
+	if it.Group == "" {
+		it.Group = it.ID
+	}
+	fellows := lists.Where(items, func(other *plan.Item) bool { return other.Group != "" && other.Group == newcomer.Group })
+	for _, member := range append(fellows, newcomer) {
+		member.Group = it.Group
+	}
+}
+
+// noteMovedSource warns if a forbidden field has another resource's attribute, and no change of this plan explains the difference.
+// Then an earlier deploy may have moved that attribute, and there is no edit left to undo.
+func (m *maker) noteMovedSource(it *plan.Item, fields []diff.Field) {
+	r := m.graph.Resource(it.ID)
+	facts := m.factsFor(r)
+	unexplained := lists.Filter(fields, func(f diff.Field) bool { return f.Edited && len(f.Follows) == 0 && !f.Recorded.IsNil() })
+	for _, use := range r.Uses() {
+		answer, isKnown := facts(use.ID, use.Attr)
+		i := slices.IndexFunc(unexplained, func(f diff.Field) bool {
+			hasAnswer := isKnown && slices.Equal(state.Scalars(f.Desired), state.Scalars(answer))
+			return hasAnswer || slices.Contains(plan.Awaited(f.Desired), use.ID)
+		})
+		if i >= 0 && use.Attr != "" {
+			it.Also(words.SourceMayHaveMoved.With(unexplained[i].Path, use.ID))
+			return
+		}
+	}
+}
