@@ -141,7 +141,7 @@ func (w *alarmWatch) linger(ctx context.Context) {
 	switch {
 	case passed:
 		// A rollout that is blocked or not selected goes on in AWS, and may set off an alarm yet.
-		w.watchPassed = len(w.startedWork()) == 0
+		w.watchPassed = !slices.ContainsFunc(w.startedWork(), w.outlastsCleanUp)
 		if isShown {
 			w.settle(result, true)
 		}
@@ -151,6 +151,17 @@ func (w *alarmWatch) linger(ctx context.Context) {
 		result.Reason = words.WatchCutShort.With().String()
 		w.addResult(&plan.Item{ID: event.WatchID}, w.settle(result, true))
 	}
+}
+
+// outlastsCleanUp reports whether the run does not mean to delete a record's object, which would end its rollout.
+func (d *deployment) outlastsCleanUp(r record.Record) bool {
+	it := d.remover(r.Ref())
+	return it == nil || it.Action != action.Delete
+}
+
+// confirmWatch keeps the watch owed if the clean-up has left a rollout running after all.
+func (d *deployment) confirmWatch() {
+	d.watchPassed = d.watchPassed && len(d.startedWork()) == 0
 }
 
 // fail ends the deploy as a failed resource would, and stops the rollouts that are under way.

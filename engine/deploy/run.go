@@ -196,6 +196,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 		d.awaitVisible(ctx)
 	}
 	d.confirmDeletes(ctx)
+	d.confirmWatch()
 	d.relabel(ctx)
 	return d.finish(ctx, d.items, d.outputs())
 }
