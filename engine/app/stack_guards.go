@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"encoding/csv"
 	"errors"
@@ -104,6 +105,11 @@ func meansAlarm(typed, entry string) bool {
 	return typed == entry || typed == name
 }
 
+// isCloudWatchName reports whether a value is the name or the ARN that one of the stack's own alarms has in CloudWatch.
+func isCloudWatchName(typed, physical string, scope resource.Scope) bool {
+	return physical != "" && meansAlarm(typed, scope.AlarmARN(physical))
+}
+
 // splitAlarms divides the values of --allow-unguarded into the entries under alarms that they name, and the rest, which is for resources.
 func splitAlarms(p *plan.Plan, values []string) (alarms, rest []string) {
 	if len(p.Watch.Alarms) == 0 {
@@ -112,7 +118,12 @@ func splitAlarms(p *plan.Plan, values []string) (alarms, rest []string) {
 	table := p.Names()
 	for _, typed := range values {
 		ids := table.Lookup(typed)
-		named := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool { return meansAlarm(typed, a.Name) || slices.Contains(ids, a.ID) })
+		named := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool {
+			hasName := func(it *plan.Item) bool {
+				return it.ID == a.ID && isCloudWatchName(typed, cmp.Or(it.Old, it.Physical), p.Stack.Scope)
+			}
+			return meansAlarm(typed, a.Name) || slices.Contains(ids, a.ID) || p.Any(hasName)
+		})
 		alarms = append(alarms, lists.Map(named, func(a plan.Alarm) string { return a.Name })...)
 		isForResource := p.Any(func(it *plan.Item) bool { return slices.Contains(ids, it.ID) && it.MayUse(plan.GrantUnguarded) })
 		if len(named) == 0 || isForResource {
@@ -131,8 +142,21 @@ func (a *App) hasOrHadAlarm(ctx context.Context, stack, typed string) bool {
 		for i := range runs {
 			entries = append(entries, runs[i].Basis.Guards.Values(record.GuardAlarms)...)
 		}
+		if a.listsOwnAlarm(ctx, id, entries, typed) {
+			return true
+		}
 	}
 	return slices.ContainsFunc(entries, func(entry string) bool { return meansAlarm(typed, entry) })
+}
+
+// listsOwnAlarm reports whether one of the entries means the recorded alarm that has a name or an ARN in CloudWatch.
+func (a *App) listsOwnAlarm(ctx context.Context, id record.StackID, entries []string, typed string) bool {
+	found, _ := a.Records(ctx, id) // The plan reports an unreadable stack.
+	table := record.Names(found.Records)
+	return slices.ContainsFunc(found.Records, func(r record.Record) bool {
+		meansIt := func(entry string) bool { return entry == r.Physical || slices.Contains(table.Lookup(entry), r.ID) }
+		return resource.IsAlarm(r.Type) && isCloudWatchName(typed, r.Physical, id.Scope) && slices.ContainsFunc(entries, meansIt)
+	})
 }
 
 // adviseOnEarlyAlarm continues after alarms have stopped a deploy before its first write. A new plan would lead to the same stop.

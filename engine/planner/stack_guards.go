@@ -286,7 +286,12 @@ func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 		name, _ := resource.AlarmName(a.Name)
 		isStored := slices.Contains(m.guards.stored, record.Guard{Key: record.GuardAlarms, Value: a.Name})
 		counts := !a.Lifted && (watches || !isStored)
-		if a.ID == "" && counts && !m.env.Earlier.MayBringAlarm(m.stack.Scope, name) {
+		wrongPart, own := m.stack.Scope.AlarmElsewhere(a.Name)
+		switch {
+		case a.ID != "" || !counts:
+		case wrongPart != "":
+			p.Note(words.AlarmElsewhere.With(a.Name, wrongPart, own))
+		case !m.env.Earlier.MayBringAlarm(m.stack.Scope, name):
 			needed = append(needed, name)
 		}
 	}

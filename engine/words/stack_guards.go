@@ -50,6 +50,7 @@ var (
 	AlarmFires        = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")
 	AlarmFitsNothing  = define("alarm.fits-nothing", "alarms: %1 in reclaim.yaml fits no alarm in %2, so every deploy with changes fails")
+	AlarmElsewhere    = define("alarm.elsewhere", "alarms: %1 in reclaim.yaml has the wrong %2, so every deploy with changes fails. The stack's is %3")
 	AlarmLeaves       = define("alarm.leaves", "alarms: %1 is renamed or removed. Correct the list in reclaim.yaml, since a missing alarm fails later deploys")
 	AlarmsUnread      = define("alarm.unread", "The alarms cannot be read: %1.")
 	AlarmBeforeStart  = define("alarm.before-start", "The deploy did not begin. To deploy all the same, name it in --allow-unguarded.")

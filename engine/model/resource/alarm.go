@@ -37,3 +37,19 @@ func AlarmName(text string) (name string, isARN bool) {
 func (s Scope) AlarmARN(name string) string {
 	return strings.Join([]string{"arn", s.Partition, "cloudwatch", s.Region, s.Account, "alarm", name}, ":")
 }
+
+// AlarmElsewhere returns the part in which an alarm's ARN differs from the scope, and the scope's own value of it.
+// Both are "" for a name, and for an ARN within the scope.
+func (s Scope) AlarmElsewhere(text string) (part, own string) {
+	_, isARN := AlarmName(text)
+	switch parts := strings.Split(text, ":"); {
+	case !isARN:
+	case parts[3] != s.Region:
+		return "region", s.Region
+	case parts[4] != s.Account:
+		return "account", s.Account
+	case parts[1] != s.Partition:
+		return "partition", s.Partition
+	}
+	return "", ""
+}
