@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -73,7 +74,7 @@ func (t Types) CheckPattern(entry string, grant plan.Grant) error {
 		return nil
 	}
 	if _, ok := t.Lookup(pattern); !ok {
-		return t.NotFound(pattern)
+		return cmp.Or(template.CheckNotSAMType(pattern), t.NotFound(pattern))
 	}
 	return nil
 }

@@ -274,23 +274,49 @@ func (t *target) listSAMParameters() {
 		return
 	}
 	listed := map[string]string{}
+	var undeclared []string
 	declared := lists.Map(t.template.Parameters(), func(p template.Parameter) string { return p.Name })
 	for _, name := range lists.SortedKeys(t.sam.Parameters) {
 		switch {
 		case !slices.Contains(declared, name):
-			t.noteMisspelt(name, declared)
+			undeclared = append(undeclared, name)
 		case !slices.Contains(t.params.Reset, name):
 			listed[name] = t.sam.Parameters[name]
 		}
 	}
 	maps.Copy(listed, t.params.Listed)
 	t.params.Listed = listed
+	t.noteUndeclared(undeclared, declared)
 }
 
-// noteMisspelt shows only a name that resembles a parameter's. Any other may be the rest of a secret that lacks its quotes (S32).
-func (t *target) noteMisspelt(name string, declared []string) {
-	if hint := template.DidYouMean(name, declared); hint != "" {
-		t.notes = append(t.notes, words.ConfigUndeclared.With(relative(t.sam.Path), name, hint))
+// noteUndeclared shows the names that resemble a parameter's. It only counts the others, since each may be the rest of a secret that
+// lacks its quotes (S32).
+func (t *target) noteUndeclared(undeclared, declared []string) {
+	hidden := 0
+	for _, name := range undeclared {
+		if hint := template.DidYouMean(name, declared); hint != "" {
+			t.notes = append(t.notes, words.ConfigUndeclared.With(relative(t.sam.Path), name, hint))
+		} else {
+			hidden++
+		}
+	}
+	if hidden > 0 {
+		t.notes = append(t.notes, words.ConfigUnusedValues.With(relative(t.sam.Path), hidden))
+	}
+}
+
+// warnOfIdleSigning warns of the names under signing_profiles that fit no resource. A typo there lets code go out unsigned, unasked.
+func (a *App) warnOfIdleSigning(t *target, g *template.Graph) {
+	c := t.samGuards()
+	if c == nil {
+		return
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(c.Code.Signed))) {
+		fits := slices.ContainsFunc(g.Resources, func(r *template.Resource) bool { return r.SignedAs(name) })
+		isDeclared := t.template.Line(name) > 0 // A condition may leave it out of this stack.
+		if !fits && !isDeclared {
+			a.notify(words.ConfigSignsNothing.With(relative(c.Path), name))
+		}
 	}
 }
 

@@ -207,6 +207,9 @@ func (m *maker) noteGuards(p *plan.Plan) {
 		return
 	}
 	m.noteIdlePatterns(p)
+	if g.given.AlarmTime() > 0 && len(g.wanted.Under(record.GuardAlarms)) == 0 {
+		p.Note(words.AlarmTimeIdle.With())
+	}
 	m.noteWatch(p)
 }
 

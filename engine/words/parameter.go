@@ -10,13 +10,17 @@ var (
 
 // samconfig.toml.
 var (
-	ConfigMissing    = define("samconfig.missing", "--config-env needs a samconfig.toml, .yaml or .yml, in this folder or beside the template")
-	ConfigEnvMissing = define("samconfig.no-environment", "%1 has no environment %2. It has: %3")
-	ConfigNoTemplate = define("samconfig.no-template", "%1 names the template %2, which does not exist. Build it, or correct template_file")
-	ConfigUndeclared = define("samconfig.undeclared", "%1 gives a value to %2, and the template has no such parameter%3")
-	ConfigIgnored    = define("samconfig.ignored", "%1 sets %2, which Reclaim does not carry out")
-	ConfigStackNamed = define("samconfig.stack-named", "%1 was not used, because the stack is named otherwise. To use it, add --config-env %2")
-	ConfigStackKnown = define("samconfig.stack-known",
+	ConfigMissing      = define("samconfig.missing", "--config-env needs a samconfig.toml, .yaml or .yml, in this folder or beside the template")
+	ConfigEnvMissing   = define("samconfig.no-environment", "%1 has no environment %2. It has: %3")
+	ConfigNoTemplate   = define("samconfig.no-template", "%1 names the template %2, which does not exist. Build it, or correct template_file")
+	ConfigUndeclared   = define("samconfig.undeclared", "%1 gives a value to %2, and the template has no such parameter%3")
+	ConfigUnusedValues = define("samconfig.unused-values",
+		"the template has no parameter for %2 of the values under parameter_overrides in %1. Check their names and quotes. "+
+			"They are not shown, since they may be part of a secret")
+	ConfigSignsNothing = define("samconfig.signs-nothing", "warning: signing_profiles in %1 names %2, which fits no resource, so it stops no unsigned code")
+	ConfigIgnored      = define("samconfig.ignored", "%1 sets %2, which Reclaim does not carry out")
+	ConfigStackNamed   = define("samconfig.stack-named", "%1 was not used, because the stack is named otherwise. To use it, add --config-env %2")
+	ConfigStackKnown   = define("samconfig.stack-known",
 		"%1 was not used, because the store already has the stack %2 of this template. To use it, add --config-env %3")
 	ConfigOtherStack = define("samconfig.other-stack",
 		"[%1] is for the stack %2, but without a name this command means %3. For %2, name its template: %4")

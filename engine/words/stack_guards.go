@@ -33,7 +33,9 @@ var (
 	GuardFitsNoType     = define("guard.fits-no-type", "warning: %1: %2 in reclaim.yaml fits no type, so it guards nothing in %3")
 	GuardFitsNoNested   = define("guard.fits-no-nested",
 		"warning: %1: %2 in reclaim.yaml guards nothing in %3, since a nested stack is no resource of its own. To guard its resources, write NAME/*")
-	LiftQuestion = define("guard.lift-question", "Lift these guards?")
+	SAMTypeExpandsTo = define("guard.sam-type-expands-to", "%1 fits no resource, since SAM expands it before the plan. Write %2")
+	SAMTypeExpands   = define("guard.sam-type-expands", "%1 fits no resource, since SAM expands it before the plan. Write the names or types that the plan shows")
+	LiftQuestion     = define("guard.lift-question", "Lift these guards?")
 )
 
 // The watch of a stack's alarms.
@@ -51,6 +53,7 @@ var (
 	AlarmMissing      = define("alarm.missing", "There is no alarm %1 in %2.")
 	AlarmFitsNothing  = define("alarm.fits-nothing", "alarms: %1 in reclaim.yaml fits no alarm in %2, so every deploy with changes fails")
 	AlarmElsewhere    = define("alarm.elsewhere", "alarms: %1 in reclaim.yaml has the wrong %2, so every deploy with changes fails. The stack's is %3")
+	AlarmTimeIdle     = define("alarm.time-idle", "alarm-time in reclaim.yaml has no effect without alarms. List those to watch under alarms")
 	AlarmLeaves       = define("alarm.leaves", "alarms: %1 is renamed or removed. Correct the list in reclaim.yaml, since a missing alarm fails later deploys")
 	AlarmsUnread      = define("alarm.unread", "The alarms cannot be read: %1.")
 	AlarmBeforeStart  = define("alarm.before-start", "The deploy did not begin. To deploy all the same, name it in --allow-unguarded.")

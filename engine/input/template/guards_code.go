@@ -15,10 +15,13 @@ type CodeGuards struct {
 	Encrypts bool     // all code is to be encrypted with the user's key
 }
 
+// SignedAs reports whether a name under signing_profiles means the resource.
+// A part of a logical ID counts, because SAM adds a hash to that of a layer, and a nested stack adds its own name.
+func (r *Resource) SignedAs(name string) bool { return strings.Contains(r.ID, name) }
+
 // unmetOfCode concerns each change that gives a resource local code which a guard is meant for.
 func (g *Graph) unmetOfCode(r *Resource) (unmet []Unmet) {
-	// A part of a logical ID counts, because SAM adds a hash to that of a layer, and a nested stack adds its own name.
-	isSigned := slices.ContainsFunc(g.codeGuards.Signed, func(id string) bool { return strings.Contains(r.ID, id) })
+	isSigned := slices.ContainsFunc(g.codeGuards.Signed, r.SignedAs)
 	if !isSigned && !g.codeGuards.Encrypts {
 		return nil
 	}

@@ -104,3 +104,26 @@ func withoutSAM(root *node) {
 		n.remove(func(m *node) bool { return m.key == "Connectors" })
 	}
 }
+
+// samBaseTypes has the main type that each of SAM's expands to. An application is a nested stack, which is no resource of its own.
+var samBaseTypes = map[string]string{
+	"Api":          "AWS::ApiGateway::RestApi",
+	"Function":     "AWS::Lambda::Function",
+	"GraphQLApi":   "AWS::AppSync::GraphQLApi",
+	"HttpApi":      "AWS::ApiGatewayV2::Api",
+	"LayerVersion": "AWS::Lambda::LayerVersion",
+	"SimpleTable":  "AWS::DynamoDB::Table",
+	"StateMachine": "AWS::StepFunctions::StateMachine",
+}
+
+// CheckNotSAMType refuses one of SAM's types where the type of a planned resource is meant, and says what to write instead.
+func CheckNotSAMType(typ string) error {
+	kind, isSAM := strings.CutPrefix(typ, samPrefix)
+	switch base := samBaseTypes[kind]; {
+	case !isSAM:
+		return nil
+	case base != "":
+		return words.SAMTypeExpandsTo.With(typ, base)
+	}
+	return words.SAMTypeExpands.With(typ)
+}
