@@ -108,13 +108,14 @@ func withRivals(env Env, stacks []Stack, matches []Match) []Match {
 	}
 	f := &switchFinder{env: env, stacks: lists.Map(stacks, newUsedStack)}
 	traces := f.traces()
+	abroad := [][]record.Move{f.bySameID(), f.byNewImport()}
 	matched := endsOf(matches)
 	for _, m := range alike {
 		for _, old := range m.Old {
 			rivals := tracedTo(traces, old)
 			traceAgrees := slices.ContainsFunc(rivals, func(at record.Address) bool { return slices.Contains(m.New, at) })
-			if traceAgrees {
-				continue
+			if traceAgrees { // A user that gains a like resource may still follow the old one to another stack.
+				rivals = tracedTo(abroad, old)
 			}
 			for _, at := range rivals {
 				if !matched[at] && f.stack(at.Stack).isNew(at.ID) {
