@@ -124,6 +124,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 			req.Approvals = append(req.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
+	run.keepWhole(&req)
 	return req, nil
 }
 
