@@ -164,8 +164,15 @@ func (s *Subject) BlockAsParent(it *plan.Item, staying []string) {
 	it.Lose()
 	it.OldFate = ""
 	it.Block(verdict.StillUsed, it.Why[0], words.HasChildren.With(it.Old, strings.Join(staying, ", ")))
-	if !s.Provider.Schema().DeleteFirst && !s.remake {
+	if s.Provider.Schema().DeleteFirst || s.remake {
+		return
+	}
+	_, contested := s.nameSuccessor(new(*it)) // It gets a copy, since only the answer is wanted.
+	switch {
+	case isName(contested):
 		it.Also(words.OrRename.With())
+	case contested != "":
+		it.Also(words.OrChange.With(contested))
 	}
 }
 

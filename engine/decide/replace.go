@@ -3,6 +3,7 @@ package decide
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -66,6 +67,11 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 // keyPart is what a replacement contests if the new object has the old one's key.
 const keyPart = "name"
 
+// isName reports whether what a replacement contests is a name, unlike the addresses of a subnet.
+func isName(contested string) bool {
+	return contested == keyPart || strings.HasSuffix(contested, "Name")
+}
+
 // nameSuccessor gives the item the new object's name and key. It reports whether the old object has that key,
 // and what the two cannot share, if anything: the key, or a param such as a name that must be unique although AWS assigns the ID.
 func (s *Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) {
@@ -116,8 +122,10 @@ func (s *Subject) DeleteFirstFor(it *plan.Item, successor string) {
 // keepOld retains the replaced object, or blocks if it is in the way.
 func (s *Subject) keepOld(it *plan.Item, contested string) {
 	switch {
-	case contested != "":
+	case isName(contested):
 		it.Block(verdict.Unsupported, words.OldOneMustStay.With(plan.JoinPaths(it.Cause)))
+	case contested != "":
+		it.Block(verdict.Unsupported, words.OldOneKeepsPart.With(plan.JoinPaths(it.Cause), contested))
 	case it.Order == plan.DeleteFirst:
 		it.Block(verdict.Unsupported, words.KeptAndFirst.With(cmp.Or(plan.JoinPaths(it.Cause), it.Detail)))
 	default:

@@ -43,6 +43,8 @@ var (
 		"Changing %1 would overwrite a setting that cannot be read. Allow the read, then plan again.")
 	OldOneMustStay = defineRow("blocked.old-one-must-stay", "old one must stay",
 		"It must be replaced (%1). UpdateReplacePolicy keeps the old one, and the new one needs the same name. Change the name.")
+	OldOneKeepsPart = defineRow("blocked.old-one-keeps-part", "old one must stay",
+		"It must be replaced (%1). UpdateReplacePolicy keeps the old one, and the new one needs its %2. Give the new one another %2.")
 	NewNameUnchecked  = defineRow("blocked.new-name-unchecked", "no answer", "Could not check whether the new name is free: %1.")
 	ChooseAnotherName = define("blocked.choose-another-name", "Choose another name.")
 	LetGoBefore       = defineRow("blocked.let-go-before", "you let it go before", "%1 was yours once, and was let go.")

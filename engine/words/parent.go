@@ -11,6 +11,7 @@ var (
 	HasChildren      = defineRow("parent.has-children", "needed by %2",
 		"%1 must be deleted first, but %2 cannot exist without it. Remove %2 in a separate deploy, then deploy this template.")
 	OrRename   = define("parent.or-rename", "Or give the new one another name, which leaves no gap.")
+	OrChange   = define("parent.or-change", "Or give the new one another %1 that can exist beside the old one, which leaves no gap.")
 	LeavesList = defineRow("parent.leaves-list", "moves out of a list",
 		"%1 is the same object that %2 removes from its %3, so neither changes. Undo the move, or deploy once without %1 and then add it. "+
 			"The object is missing between those two deploys.")
