@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -302,6 +303,7 @@ const maxNamedRevisions = 3
 
 // approvalFlags returns the flags that a plan needs beside those of an invocation.
 func (a *App) approvalFlags(inv command.Invocation, p *plan.Plan) string {
+	p = withRemakes(p)
 	given := plan.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
 	for _, it := range given.Lacking(p, plan.GrantReclaim) {
@@ -320,6 +322,22 @@ func (a *App) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	}
 	given.Allow(p, revisions)
 	return words.Join(" ", plan.RevisionsFlag, given.MissingFlags(p))
+}
+
+// withRemakes returns a plan that asks to replace each failed object for which it has no other remedy, as the item's explanation
+// offers. Its deploy would otherwise fail again. Whether that is worth data or a guard is left to a person.
+func withRemakes(p *plan.Plan) *plan.Plan {
+	remaking := *p
+	remaking.Items = slices.Clone(p.Items)
+	for _, it := range lists.Where(remaking.Items, (*plan.Item).CanRun) {
+		failsAgain := it.Why.Has(words.ServiceGaveUp) && len(it.Calls) == 0 && !slices.ContainsFunc(it.Fields, diff.Field.Changes)
+		grants := it.ReplacementGrants()
+		givesUpMore := slices.Contains(grants, plan.GrantDataLoss) || slices.Contains(grants, plan.GrantUnguarded)
+		if failsAgain && !givesUpMore && p.Verb == plan.VerbDeploy {
+			it.Needs = slices.Concat(it.Needs, grants)
+		}
+	}
+	return &remaking
 }
 
 // lostData names the data that a plan deletes or leaves behind, or is "".

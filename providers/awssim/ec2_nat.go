@@ -111,7 +111,10 @@ func (s *Server) createNatGateway(c *call) (any, *failure) {
 		return nil, f
 	}
 	if c.fate != nil && c.fate.Kind == HalfMade { // EC2 accepts the create, and fails later
-		r.Parts = properties{"failureCode": c.fate.Code, "failureMessage": c.fate.Message}
+		r.Parts = properties{
+			"failureCode":    cmp.Or(c.fate.Code, "InternalError"),
+			"failureMessage": cmp.Or(c.fate.Message, "The network interface of this NAT gateway is in an invalid state"),
+		}
 	}
 	return tree{"natGateway": s.showNatGateway(c, r)}, nil
 }

@@ -1,8 +1,10 @@
 package ec2
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -77,7 +79,8 @@ func natReady(gateway value.Map) (bool, string) {
 	switch state := gateway.Text("state"); state {
 	case "available":
 	case "failed":
-		return false, gateway.Text("failureCode") + ": " + gateway.Text("failureMessage")
+		reason := strings.Trim(gateway.Text("failureCode")+": "+gateway.Text("failureMessage"), ": .")
+		return false, cmp.Or(reason, "the gateway has failed")
 	default:
 		return false, "the gateway is " + state
 	}
