@@ -131,12 +131,14 @@ func takenOver(t *record.Tombstone, records []record.Record) bool {
 	})
 }
 
-// withoutRepeats keeps only the newest tombstone of an object that was retained, taken over and retained again.
+// withoutRepeats keeps only the newest tombstone of an object that was retained, taken over, and then retained again or exported.
 func withoutRepeats(tombs []record.Tombstone) []record.Tombstone {
-	object := func(t record.Tombstone) string { return fmt.Sprintln(t.Why, t.Type, t.Key, t.Identity) }
+	object := func(t record.Tombstone) string { return fmt.Sprintln(t.Type, t.Key, t.Identity) }
 	newest := map[string]uint64{}
 	for _, t := range tombs {
-		newest[object(t)] = max(newest[object(t)], t.Seq)
+		if t.Why == record.WhyRetained || t.Why == record.WhyHandedOver {
+			newest[object(t)] = max(newest[object(t)], t.Seq)
+		}
 	}
 	return slices.DeleteFunc(tombs, func(t record.Tombstone) bool { return onlyRetained(&t) && t.Seq < newest[object(t)] })
 }

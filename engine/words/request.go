@@ -22,7 +22,7 @@ var (
 	NoKnownTemplate = define("request.no-known-template", "this stack has no known template. Next: %1")
 	BadStackName    = define("request.bad-stack-name",
 		"invalid stack name %1: use letters, digits, '.', '_' and '-'. Set the name with --stack")
-	BadCloudFormationName = define("request.bad-cloudformation-name", "%1 is not the name or ID of a CloudFormation stack")
+	BadCloudFormationName = define("request.bad-cloudformation-name", "%1 is not the name or ID of a CloudFormation stack. For an app, name its reclaim.yaml or its CDK folder")
 	ListedOtherwise       = define("request.listed-otherwise", "%1 gives stack %2 the template %3, not %4. Choose another name with --stack")
 	CannotRenameStack     = define("request.cannot-rename-stack", "%1 is a stack; --stack cannot rename it")
 )

@@ -135,7 +135,8 @@ func TrialImporters(v View, id StackID) (names []string) {
 		if other.Scope != id.Scope || !HalfImported(runs) {
 			continue
 		}
-		for _, a := range Used(runs) {
+		// CloudFormation's stack still has the imports that a deploy on trial has dropped.
+		for _, a := range slices.Concat(Used(runs), answersAtImport(runs)) {
 			if a.Kind == resource.LookupExport {
 				importers[a.From] = append(importers[a.From], other.Name)
 			}
@@ -148,4 +149,13 @@ func TrialImporters(v View, id StackID) (names []string) {
 // ImportArgs are the arguments that import a stack or finish its import, together with those of the stacks that import from it.
 func ImportArgs(stack string, importers ...string) []string {
 	return slices.Concat([]string{"import", "--from-cloudformation"}, importers, []string{stack})
+}
+
+func answersAtImport(runs []Execution) []resource.Answered {
+	for _, e := range slices.Backward(runs) {
+		if e.Verb == VerbImport {
+			return e.Basis.Answers
+		}
+	}
+	return nil
 }
