@@ -25,7 +25,8 @@ func (p prospect) stackMoves() (values []string) {
 		return nil
 	}
 	for _, c := range p.changes {
-		values = append(values, c.stackMoves...)
+		likely := lists.Filter(c.renamings, func(r renaming) bool { return r.isUsed })
+		values = append(values, lists.Map(likely, renaming.move)...)
 	}
 	return values
 }
@@ -39,7 +40,7 @@ func (a *App) addMovingOrImporters(ctx context.Context, advice *command.Advice, 
 	if slices.ContainsFunc(p.changes, (*Change).endsImportedExport) {
 		a.addImporters(ctx, advice, p)
 	}
-	if len(advice.Next) == before {
+	if len(advice.Next) == before && !slices.ContainsFunc(p.changes, (*Change).awaitsRenamedImporter) {
 		a.addMoving(ctx, advice, p)
 	}
 }

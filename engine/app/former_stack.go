@@ -91,8 +91,9 @@ func (s appStack) succeeds(ctx context.Context, v record.View, old record.StackI
 	}
 	records, _, _ := v.Records(old)
 	declared, _ := template.ParseFile(s.file)
+	isDeclared := func(r *record.Record) bool { return declared != nil && declared.Line(r.ID) > 0 }
 	// The CDK puts the stack's path into a few logical IDs, such as those of a function's permissions.
-	return declared != nil && lists.Most(records, func(r *record.Record) bool { return declared.Line(r.ID) > 0 })
+	return lists.Most(records, isDeclared) || (len(lists.Where(records, isDeclared)) > 0 && s.uses(v, old))
 }
 
 // hasOtherContext reports whether a deploy ran the app with other context values than this one.
@@ -143,13 +144,25 @@ func (s appStack) uses(v record.View, old record.StackID) bool {
 	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.Of == old && s.isListed(u.By.Name) })
 }
 
-// findFormerNames mentions the move that would keep the resources of a stack's former name, unless a pair names that stack.
-// It also returns the values of --move that are likely enough to be suggested.
-func (a *App) findFormerNames(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (notes, likely []string) {
+// A renaming is a stack that seems to have another name now.
+type renaming struct {
+	from, to string
+	isUsed   bool // see appStack.uses
+}
+
+// move is the value of --move that keeps its resources.
+func (r renaming) move() string { return move.WholeStack(r.from, r.to).String() }
+
+func (r renaming) note() string {
+	return words.StackRenamed.With(r.from, r.to, command.Shell("--move", r.move())).String()
+}
+
+// findRenamings returns a stack's former names, apart from those that a pair names.
+func (a *App) findRenamings(ctx context.Context, w *workspace, t *target, pairs []move.Pair) (found []renaming) {
 	file, _ := a.Project() // the plan reports its problems
 	s, inApp := stackOfApp(t, file)
 	if !inApp {
-		return nil, nil
+		return nil
 	}
 	_ = w.store.Read(ctx, func(v record.View) error { // the plan reports an unreadable store
 		if runs, err := v.Executions(w.stack); record.LastWholeDeploy(runs) != nil || err != nil {
@@ -158,16 +171,11 @@ func (a *App) findFormerNames(ctx context.Context, w *workspace, t *target, pair
 		ids, err := v.Stacks()
 		for _, old := range ids {
 			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
-			if old.Scope != w.stack.Scope || named || !s.succeeds(ctx, v, old) {
-				continue
-			}
-			whole := move.WholeStack(old.Name, s.name).String()
-			notes = append(notes, words.StackRenamed.With(old.Name, s.name, command.Shell("--move", whole)).String())
-			if s.uses(v, old) {
-				likely = append(likely, whole)
+			if old.Scope == w.stack.Scope && !named && s.succeeds(ctx, v, old) {
+				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old)})
 			}
 		}
 		return err
 	})
-	return notes, likely
+	return found
 }

@@ -59,7 +59,7 @@ type Change struct {
 	asked         command.Invocation // it has no verb if only the plan is known
 	rollout       *Rollout           // nil unless it is one of several stacks
 	orphanArgs    []string           // repeat the removal of one orphan
-	stackMoves    []string           // the values of --move that keep what the stack had under its former name
+	renamings     []renaming         // of the stack itself
 	importerStays bool               // it is refused, because an importer would not follow
 	onlySaved     bool               // see target.deploysOnlySaved
 	lacksBucket   bool               // for its assets
@@ -155,10 +155,10 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	}
 	o.Notes = append(o.Notes, unmatched...)
 	a.addThrowawayOptions(&o, w.stack)
-	var renamed []string
 	if !o.Throwaway {
-		renamed, c.stackMoves = a.findFormerNames(ctx, w, t, request.Pairs)
+		c.renamings = a.findRenamings(ctx, w, t, request.Pairs)
 	}
+	renamed := lists.Map(c.renamings, renaming.note)
 	o.Notes = append(o.Notes, renamed...)
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(ShortList(o.Selected)).String())

@@ -84,10 +84,17 @@ func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importe
 // LacksImporter reports whether a change is refused because one of its importers would stay as it is.
 func (c *Change) LacksImporter() bool { return c.importerStays }
 
-func (c *Change) endsImportedExport() bool {
-	return slices.ContainsFunc(c.impacts, func(i planner.Impact) bool {
-		_, stays := i.In(c.Plan.Outputs)
-		return i.NeedsFollower() && !stays
+func (c *Change) endsImportedExport() bool { return slices.ContainsFunc(c.impacts, c.endsImport) }
+
+func (c *Change) endsImport(i planner.Impact) bool {
+	_, stays := i.In(c.Plan.Outputs)
+	return i.NeedsFollower() && !stays
+}
+
+// awaitsRenamedImporter reports whether a change is refused until an importer has got its new name, in a release of its own.
+func (c *Change) awaitsRenamedImporter() bool {
+	return c.rollout != nil && slices.ContainsFunc(c.impacts, func(i planner.Impact) bool {
+		return c.endsImport(i) && c.rollout.heirOf(i.By) != nil
 	})
 }
 
@@ -120,12 +127,13 @@ func (r *Rollout) checkImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 	return nil
 }
 
-// heirOf returns a step that takes resources from a stack which has left the app, or nil.
+// heirOf returns a step that takes resources from a stack which has left the app, or seems to be that stack. It may be nil.
 func (r *Rollout) heirOf(stack record.StackID) *Step {
 	for _, s := range r.Planned() {
 		p := s.Change.Plan
 		takesFromIt := slices.ContainsFunc(p.Moves, func(m record.Move) bool { return m.From.Stack == stack.Name })
-		if takesFromIt && !slices.Contains(p.Basis.AppStacks, stack.Name) {
+		seemsToBeIt := slices.ContainsFunc(s.Change.renamings, func(r renaming) bool { return r.from == stack.Name })
+		if (takesFromIt || seemsToBeIt) && !slices.Contains(p.Basis.AppStacks, stack.Name) {
 			return s
 		}
 	}

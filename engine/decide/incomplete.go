@@ -77,6 +77,7 @@ func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 	switch {
 	case it.Action == action.Update:
 		it.Incomplete = obs.NotReady
+		it.HasFailed = true
 		it.Explain(GaveUp(s.ID, obs))
 	case it.Action == action.Replace && s.remake:
 		it.Explain(words.HalfMade.With(obs.NotReady))

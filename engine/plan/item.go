@@ -147,6 +147,8 @@ type Item struct {
 	LeavesData bool `json:"leavesData,omitempty"`
 	// Retained is the object that a created resource had before, and that is still there. Only the planner reads it.
 	Retained string `json:"-"`
+	// HasFailed is set on an update if the service has given its object up.
+	HasFailed bool `json:"-"`
 	// RetainedDiffers is set if the template would replace that object, so that taking it over would keep nothing.
 	RetainedDiffers bool `json:"-"`
 	// BesideRetained is set if a take-over would spare the item its new object; see RetainedObject.

@@ -24,7 +24,7 @@ var (
 	ExportNeedsTemplates = define("export.needs-earlier-templates",
 		"stack %2 imports the export %1, which would change or go. "+deployEarlier)
 	ImportGoesBack = define("export.import-goes-back",
-		"the earlier deploy needs a value that stack %1 no longer exports. Roll that stack back first, with those that have followed it: %2")
+		"the earlier deploy needs a value that stack %1 no longer exports. Roll that stack back first, and then repeat this command: %2")
 	BackToUnfinished = define("export.back-to-unfinished",
 		"this goes back only to a release that stack %1 has never completed. To go back before it: %2")
 	RetainedAfterwards = define("export.retained-afterwards", "%1 Then it is retained, not deleted.")
