@@ -47,7 +47,7 @@ func (m *maker) obeyNeverOfMoves(items []plan.Item, guards map[string]*stackGuar
 				switch isStillGuarded := len(kept)+len(keptForNow) > 0; {
 				case isStillGuarded, !it.CanRun():
 				case len(staying) > 0:
-					it.Block(verdict.Forbidden, words.MoveEscapesGuard.With(key, staying[0].Value, mv.To))
+					it.Block(verdict.Forbidden, words.MoveEscapesGuard.With(key, staying[0].Value, m.moves.Typed(mv).To.ID, mv.To.Stack))
 				default:
 					m.forbid(it, nil, lifted)
 				}

@@ -227,6 +227,9 @@ func (m *maker) noteIdlePatterns(p *plan.Plan) {
 			idle = idle.Without(used)
 		}
 	}
+	for _, mv := range m.moves.Moves { // The guard still counts for the move.
+		idle = idle.Without(fitting(mv.From.ID, ""))
+	}
 	for _, g := range idle {
 		p.Note(words.GuardFitsNothing.With(g.Key, g.Value))
 	}

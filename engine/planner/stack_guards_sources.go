@@ -15,7 +15,10 @@ import (
 // holdSourcesOfForbidden groups a forbidden change with the changes that call for it, so that those wait too (S61). Once sent, they
 // may be past undoing: each edit of a launch template makes a new version, which its guarded group would have to take.
 func (m *maker) holdSourcesOfForbidden(items []plan.Item) {
-	forbidden := lists.Where(items, func(it *plan.Item) bool { return it.Forbidden() && !it.Removal && len(it.Never) > 0 })
+	forbidden := lists.Where(items, func(it *plan.Item) bool {
+		isBlocked := it.Forbidden() && len(it.Never) > 0
+		return !it.Removal && (isBlocked || it.PassesLifted())
+	})
 	if len(forbidden) == 0 {
 		return
 	}
@@ -38,7 +41,7 @@ func (m *maker) holdSourcesOfForbidden(items []plan.Item) {
 
 // forbiddenFields returns the changed fields that go against an item's guards.
 func forbiddenFields(it *plan.Item) []diff.Field {
-	mayUpdate := len(it.Never.Under(record.NeverUpdate)) == 0
+	mayUpdate := len(it.Never.And(it.Lifted...).Under(record.NeverUpdate)) == 0
 	return lists.Filter(it.Fields, func(f diff.Field) bool { return f.Changes() && (f.Immutable || !mayUpdate) })
 }
 
@@ -72,7 +75,10 @@ func mergeGroups(items []plan.Item, it, newcomer *plan.Item) {
 func (m *maker) noteMovedSource(it *plan.Item, fields []diff.Field) {
 	r := m.graph.Resource(it.ID)
 	facts := m.factsFor(r)
-	unexplained := lists.Filter(fields, func(f diff.Field) bool { return f.Edited && len(f.Follows) == 0 && !f.Recorded.IsNil() })
+	unexplained := lists.Filter(fields, func(f diff.Field) bool {
+		isNoDrift := f.Edited || f.Verdict == diff.Unknown
+		return isNoDrift && len(f.Follows) == 0 && !f.Recorded.IsNil()
+	})
 	for _, use := range r.Uses() {
 		answer, isKnown := facts(use.ID, use.Attr)
 		i := slices.IndexFunc(unexplained, func(f diff.Field) bool {

@@ -12,7 +12,7 @@ var (
 	RepairForbidden = define("guard.repair-forbidden",
 		"%1 was left as it is. %2 To go on, lift that in reclaim.yaml and run this command again: an empty list lifts all that a key had")
 	MoveEscapesGuard = defineRow("guard.move-escapes", "would leave its guard",
-		"The move would take it out of the reach of the guard %1: %2. Give %3 that guard too, or lift it first.")
+		"The move would take it out of the reach of the guard %1: %2. List %3 under that key of stack %4, or lift the guard first.")
 	PathEscapesGuard = defineRow("guard.path-escapes", "would leave its guard",
 		"Its new construct path would take it out of the reach of the guard %1: %2. List %3 there in reclaim.yaml, or lift the guard.")
 	TakesGuardedChild = define("guard.takes-child", "Deleting it would delete %1 too.")
