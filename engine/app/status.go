@@ -193,6 +193,9 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	}
 	s.PlanArgs = a.replanArgs(v, s)
 	s.retryArgs = a.retryArgs(v, lastAsked(v, runs))
+	if s.retryArgs == nil && s.Last != nil && s.Last.CleanUpLeft { // Alone, it would delete what it has kept for a stack that failed.
+		s.retryArgs = a.retryArgsOfApp(v, s.Last)
+	}
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
