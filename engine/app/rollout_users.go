@@ -260,7 +260,7 @@ func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospe
 	return len(refused) > 0
 }
 
-// addReaders suggests the plan that also has the app's stacks which read the output of an object that goes. Only then does it wait for them.
+// addReaders suggests the plan that also has the app's stacks which would be left with the value of an object that is gone.
 func (a *App) addReaders(advice *command.Advice, p prospect) {
 	mayGrow := p.inv.Verb == command.Deploy && p.inv.AsOf == "" && p.inv.Stack == "" && len(p.inv.Only) == 0 && !p.begun
 	if !mayGrow {
@@ -270,7 +270,7 @@ func (a *App) addReaders(advice *command.Advice, p prospect) {
 	for _, c := range p.changes {
 		for _, i := range c.impacts {
 			isInDeploy := c.rollout != nil && c.rollout.stepOf(i.Use) != nil
-			losesObject := i.IsWeak() && i.Changes && i.Removes
+			losesObject := i.Repairs || (i.IsWeak() && i.Changes && i.Removes)
 			if path := a.pathInApp(c, i.By.Name); losesObject && !isInDeploy && path != "" {
 				readers = append(readers, path)
 			}

@@ -27,6 +27,7 @@ type Impact struct {
 	Removes   bool   // an object that the value is made of leaves the stack
 	GoesFirst string // the name of such an object, if it is deleted before its successor is made
 	Returns   bool   // an output will have the same value afterwards
+	Repairs   bool   // an object that the value is made of is gone, and its successor may give another value
 	GivenBack bool   // the plan ends a trial, and CloudFormation goes on putting out the value
 }
 
@@ -90,7 +91,7 @@ func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts 
 			impacts = append(impacts, Impact{Use: u, GivenBack: true})
 			continue
 		}
-		i := Impact{Use: u, Changes: changesOutput(p, &u), Returns: returns(p, u.Value)}
+		i := Impact{Use: u, Changes: changesOutput(p, &u), Returns: returns(p, u.Value), Repairs: repairsOutput(p, &u)}
 		if i.Changes {
 			u = state.AsEnded(u)
 		}
@@ -100,7 +101,7 @@ func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts 
 				i.GoesFirst = p.Names().Typed(l.item.ID)
 			}
 		}
-		if i.Changes || i.Removes {
+		if i.Changes || i.Removes || i.Repairs {
 			impacts = append(impacts, i)
 		}
 	}
@@ -128,6 +129,11 @@ func leavingVersions(p *plan.Plan, records []record.Record) (all []leavingVersio
 		}
 	}
 	return all
+}
+
+func repairsOutput(p *plan.Plan, u *state.Use) bool {
+	planned, stays := u.In(p.Outputs)
+	return stays && u.Of == p.Stack && isRecreated(p, planned.Value)
 }
 
 func changesOutput(p *plan.Plan, u *state.Use) bool {
