@@ -19,7 +19,7 @@ import (
 )
 
 // A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
-// after a move into a CDK Stage. Nothing waits for that, because a name that comes from a context value
+// after a move into a CDK Stage. Unless the app uses its data, nothing waits for that, because a name that comes from a context value
 // looks the same (S67).
 
 // appStack is a stack of a CDK app or a reclaim.yaml, with what it takes to tell the app's former stacks.
@@ -148,6 +148,7 @@ func (s appStack) uses(v record.View, old record.StackID) bool {
 type renaming struct {
 	from, to string
 	isUsed   bool // see appStack.uses
+	hasData  bool
 }
 
 // move is the value of --move that keeps its resources.
@@ -172,10 +173,33 @@ func (a *App) findRenamings(ctx context.Context, w *workspace, t *target, pairs 
 		for _, old := range ids {
 			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
 			if old.Scope == w.stack.Scope && !named && s.succeeds(ctx, v, old) {
-				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old)})
+				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old), hasData: a.hasAppData(v, old)})
 			}
 		}
 		return err
 	})
 	return found
+}
+
+func (a *App) hasAppData(v record.View, stack record.StackID) bool {
+	records, _, _ := v.Records(stack) // the plan reports an unreadable store
+	return slices.ContainsFunc(records, func(r record.Record) bool {
+		schema, isKnown := a.Types.Lookup(r.Type)
+		return isKnown && schema.DataBearing && !schema.Auxiliary && move.KeepsItsObject(schema)
+	})
+}
+
+// checkNoneRenamed refuses to start a renamed stack empty while the app uses its data. It would be too late for the move then (S74).
+func (p *Proposal) checkNoneRenamed() error {
+	if slices.Contains(p.Rollout.selection.asked.Moves, plan.MoveNone) {
+		return nil
+	}
+	for _, part := range p.Parts {
+		for _, r := range part.Change.renamings {
+			if r.isUsed && r.hasData {
+				return blockedBy(words.RenamedStackInUse.With(r.from, r.to, command.Shell("--move", r.move())))
+			}
+		}
+	}
+	return nil
 }

@@ -46,8 +46,11 @@ func (p *Proposal) checkEnoughApproved() error {
 func isWorthARun(g plan.Grants, p *plan.Plan) bool { return g.CoversAny(p) && !g.OnlyLetsGo(p) }
 
 // CheckNoneBlocked is the part of all or nothing that no answer can change, so a UI can spare its questions.
-// Neither can one help a plan whose importers stay as they are.
+// Neither can one help a plan whose importers stay as they are, or that would start a renamed stack empty.
 func (p *Proposal) CheckNoneBlocked() error {
+	if err := p.checkNoneRenamed(); err != nil {
+		return err
+	}
 	if i := slices.IndexFunc(p.Parts, (*Part).lacksImporter); i >= 0 {
 		return p.Parts[i].Err
 	}

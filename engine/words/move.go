@@ -25,14 +25,16 @@ var (
 	PlanOlderThanMove = define("move.plan-older", "the plan is stale: %1 was created since, and has moved to %2. Make a new plan")
 	MoveNotApplied    = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
 
-	MovedBackTo      = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
-	MovedBackFrom    = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
-	RenamedIfTo      = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, a move keeps it, unless an edit replaces it: %2")
-	RenamedIfFrom    = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, a move keeps that one, unless an edit replaces it: %2")
-	NotMovedAtAll    = define("move.not-moved", "If it is another resource, say so with --move none.")
-	AsOfWithoutMoves = define("move.as-of-without-moves", "To deploy this resource under the IDs as they are now, add --move none.")
-	CameFromStack    = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")
-	StackRenamed     = define("move.stack-renamed",
+	MovedBackTo       = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
+	MovedBackFrom     = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
+	RenamedIfTo       = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, a move keeps it, unless an edit replaces it: %2")
+	RenamedIfFrom     = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, a move keeps that one, unless an edit replaces it: %2")
+	NotMovedAtAll     = define("move.not-moved", "If it is another resource, say so with --move none.")
+	AsOfWithoutMoves  = define("move.as-of-without-moves", "To deploy this resource under the IDs as they are now, add --move none.")
+	CameFromStack     = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")
+	RenamedStackInUse = define("move.stack-in-use",
+		"%1 seems renamed to %2, and the app uses it, so nothing was sent. To keep its data, add %3. To start empty, add --move none")
+	StackRenamed = define("move.stack-renamed",
 		"%1 has left the app, and has the same resources as %2. If the stack was only renamed, keep them with %3")
 
 	MoveNoStandingTarget = define("move.no-standing-target", "moved: in reclaim.yaml has %1, which moves nothing: the template has no resource %2%3")
