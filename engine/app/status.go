@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 )
 
@@ -100,7 +101,8 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	lock, lockErr := a.lockOf(v, id)
 	notes, noteErr := v.Tombstones(id)
 	moving := record.Moving(notes)
-	notes, unconfirmed := record.SplitTombstones(notes)
+	_, unconfirmed := record.SplitTombstones(notes)
+	notes = recovery.OrphanNotes(notes, records)
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	for i := range records {
 		r := &records[i]

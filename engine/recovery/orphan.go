@@ -100,13 +100,10 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			out = append(out, o)
 		}
 	}
-	tombs, _ = record.SplitTombstones(withoutRepeats(tombs))
+	tombs = OrphanNotes(tombs, records)
 	for i := range tombs {
 		t := &tombs[i]
-		if t.Why == record.WhyElsewhere && versions[t.ID] != nil {
-			continue // The next deploy from that checkout uses it again.
-		}
-		if onlyRetained(t) && (named.renamed(t.ID, t.Type, t.Key) || takenOver(t, records)) {
+		if onlyRetained(t) && named.renamed(t.ID, t.Type, t.Key) {
 			continue
 		}
 		o := OrphanOf(t)
@@ -119,6 +116,17 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	}
 	slices.SortStableFunc(out, func(a, b Orphan) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
 	return out, nil
+}
+
+// OrphanNotes returns the notes whose objects none of a stack's records stands for.
+func OrphanNotes(all []record.Tombstone, records []record.Record) []record.Tombstone {
+	notes, _ := record.SplitTombstones(withoutRepeats(slices.Clone(all)))
+	return slices.DeleteFunc(notes, func(t record.Tombstone) bool {
+		if t.Why == record.WhyElsewhere { // The next deploy from that checkout uses it again.
+			return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID })
+		}
+		return onlyRetained(&t) && takenOver(&t, records)
+	})
 }
 
 // onlyRetained reports whether a tombstone stands for one kept object, and for no earlier request that may still create another.
