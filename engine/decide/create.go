@@ -2,6 +2,7 @@ package decide
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -48,9 +49,54 @@ func (s *Subject) planFirstCreate(it *plan.Item) {
 		it.Explain(s.idToCome())
 	}
 	s.mentionRetained(it)
+	s.suspectRetained(it)
 	s.warnOfTwin(it)
 	if !s.sendsNext() { // Only a plan shows the fields.
 		it.Fields = s.compare(nil).Fields
+	}
+}
+
+// suspectRetained gives a create the resource's earlier object if a search has found that, or if nothing could look for it because
+// its parent has no record either.
+func (s *Subject) suspectRetained(it *plan.Item) {
+	note := s.fate().Note
+	foundGone := s.retained != nil && s.retained.gone
+	if note == nil || foundGone {
+		return
+	}
+	physical := s.Provider.Schema().Physical(note.Key)
+	isOfNewParent := len(s.absentDeps) > 0 && (it.Physical == "" || s.namesSecondParent(it.Physical))
+	if !isOfNewParent && !slices.Contains(s.Twins, physical) {
+		return
+	}
+	// A param that names the new parent is no edit: it gets its old value when that parent is taken back too.
+	unedited := *note
+	for name, desired := range s.Desired {
+		if s.namesSecondParent(desired.String()) {
+			unedited.Params = unedited.Params.With(name, desired)
+		}
+	}
+	it.Retained = physical
+	it.RetainedDiffers = s.wouldReplace(&unedited)
+}
+
+// namesSecondParent reports whether a text has the new name of a dependency that would be created beside its retained object.
+func (s *Subject) namesSecondParent(text string) bool {
+	return slices.ContainsFunc(s.absentDeps, func(id string) bool {
+		parent := s.planned(id)
+		name := cmp.Or(parent.Name, parent.Physical)
+		return parent.Retained != "" && name != "" && strings.Contains(text, name)
+	})
+}
+
+// recogniseRetained tells a blocked create that the object in its way is the resource's earlier one, unless somebody has claimed it since.
+func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
+	note := s.fate().Note
+	isNoted := note != nil && note.Key.Equal(obs.Key) && !note.Identity.Differs(obs.Identity)
+	isClaimed := obs.Owner[resource.TagStore] != "" || obs.Owner[resource.TagCloudFormation] != ""
+	if isNoted && !isClaimed {
+		it.Retained = it.Physical
+		it.RetainedDiffers = s.wouldReplace(note)
 	}
 }
 

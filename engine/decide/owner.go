@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
@@ -45,6 +46,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		}
 		it.Also(takeOver(s.ID, it.Physical))
 		it.Fields = s.compare(obs).Fields
+		s.recogniseRetained(it, obs)
 		return
 	}
 	if it.Action != action.Blocked {
@@ -142,15 +144,36 @@ func (s *Subject) whyStranger(obs *resource.Observation) words.Fact {
 	if store != "" && store != s.storeID() && !inherited {
 		return words.Retagged.With(store)
 	}
-	hasLostOurTags := nonce != "" && !hasOurNonce && store == ""
-	if hasLostOurTags && obs.Owner[resource.TagCloudFormation] != "" {
-		return words.LeaveTagsOfExport.With(obs.Owner[resource.TagCloudFormation])
+	if stack := s.CloudFormationByTags(obs); stack != "" && nonce != "" {
+		return words.LeaveTagsOfExport.With(stack)
 	}
 	tagsRead := s.recordedSchema().Taggable() && obs.Owner != nil
 	if !proven && nonce != "" && tagsRead {
 		return words.TagGone.With()
 	}
 	return words.Fact{}
+}
+
+// CloudFormationByTags returns the ID of the stack whose tag a recorded object has in place of ours, or "". That tag outlasts its stack,
+// so on an imported object it may be from before the import.
+func (s *Subject) CloudFormationByTags(obs *resource.Observation) string {
+	if obs == nil || s.Record == nil {
+		return ""
+	}
+	hasOurNonce := s.Record.Nonce != "" && obs.Owner[resource.TagNonce] == s.Record.Nonce
+	if hasOurNonce || obs.Owner[resource.TagStore] != "" {
+		return ""
+	}
+	return obs.Owner[resource.TagCloudFormation]
+}
+
+// LacksAdoptionTags reports whether an object that was imported or taken over could have a store's tags, and has none.
+func (s *Subject) LacksAdoptionTags(obs *resource.Observation) bool {
+	if obs == nil || s.Record == nil || s.Record.Origin != record.ByAdopt {
+		return false
+	}
+	tagsRead := s.recordedSchema().HasTags() && obs.Owner != nil
+	return tagsRead && obs.Owner[resource.TagStore] == ""
 }
 
 // tagsLag reports whether only missing tags make the object look like a stranger's, while they may still appear (S12).

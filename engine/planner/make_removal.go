@@ -85,15 +85,18 @@ func (m *maker) unwanted() []*record.Record {
 	return out
 }
 
-// removals decides about records to remove, dependents first.
+// removals decides about records to remove, dependents first. It comes after the decisions about the template's resources.
 func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.Item {
 	m.users = m.usersByID()
 	items := make([]*plan.Item, len(records))
+	losses := make([]loss, len(records))
 	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
-		it, err := m.remove(ctx, records[i])
+		it, s, err := m.remove(ctx, records[i])
 		m.fail(err)
 		items[i] = it
+		losses[i] = lossOf(it, s)
 	})
+	m.fail(m.checkNotExported(ctx, append(losses, m.lossesOfTemplate()...)))
 	keepParts(records, items)
 	var out []plan.Item
 	for _, it := range items {
@@ -107,13 +110,13 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 	return afterDependents(out, m.userTest())
 }
 
-// remove reads one record's object and decides about its removal.
-func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error) {
+// remove reads one record's object and decides about its removal. The subject is nil if nothing could be read.
+func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *decide.Subject, error) {
 	it := plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Removal: true, DependsOn: m.dependents(r)}
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
 		it.Block(verdict.Unsupported, words.TypeUnknown.With(r.Type))
-		return &it, nil
+		return &it, nil, nil
 	}
 	request := decide.Request{ID: r.ID, Gen: r.Gen, Provider: p}
 	waitsFor := it.DependsOn
@@ -125,7 +128,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	}
 	s, err := decide.Observe(ctx, m.decisions.NewInput(request))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
@@ -140,7 +143,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, error
 	it.Disposable = s.Disposable()
 	m.findLostAccess(&it, r, p.Schema())
 	m.keepSubject(&it, s)
-	return &it, nil
+	return &it, s, nil
 }
 
 // dependents returns the IDs that must be deleted or updated before r can go.

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -155,14 +156,17 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 
 // guardSecondOne marks a create beside the retained object that the resource had before, as after the revert of its removal.
 // One with data waits if something still uses that object, or if only the end of a trial has dropped its record.
+// What a trial has added is also marked where it blocks the create, so that one command takes it all back.
 func (m *maker) guardSecondOne(own ends, it *plan.Item) {
-	isSecond := it.Action == action.Create && it.Retained != ""
+	creates := it.Action == action.Create
+	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign
+	isSecond := (creates || nameIsTaken) && it.Retained != ""
 	startsAfresh := len(m.state.Records()) == 0 // as after a destroy
 	if !isSecond || startsAfresh {
 		return
 	}
 	isOfTrial := m.addedByEndedTrial(it)
-	startsEmpty := m.holdsAppData(it.Type) && (m.referenced[it.ID] || isOfTrial)
+	startsEmpty := creates && m.holdsAppData(it.Type) && (m.referenced[it.ID] || isOfTrial)
 	if !startsEmpty && !isOfTrial {
 		return
 	}

@@ -94,6 +94,14 @@ var (
 			"To move it, import %2 first. For a new one, remove the entry.")
 	LeaveTagsOfExport = defineRow("leave.tags-of-export", "in CloudFormation",
 		"It has the tags of CloudFormation's stack %1 in place of yours, as after an export. Is this store an older copy?")
+	LeaveOlderStore = define("leave.older-store", "this store's tags are gone from %1, and CloudFormation has the stack %2, "+
+		"so nothing is deleted. If this store is a copy from before an export, use the current one. "+
+		"Or drop the record of each resource that CloudFormation has, also of those without tags, as with: %3")
+	LeaveOwnerUnchecked = define("leave.owner-unchecked", "the tags of %1 name CloudFormation's stack %2 in place of this store, "+
+		"and CloudFormation cannot be asked whether that stack exists: %3. Try again once cloudformation:DescribeStacks works")
+	LeaveNoStacks       = define("leave.no-stacks", "this store has nothing to export in this account and region. Next: %1")
+	LeaveEntriesPending = define("leave.entries-pending", "Not deployed yet under moved: %1. CloudFormation gets the resources where they are now, "+
+		"and does not read these entries. Deploy them first, or undo them in the templates.")
 	LeaveUnchecked  = define("leave.unchecked", "A check has failed: %1")
 	LeaveIfAnother  = define("leave.if-another", "If it is another resource, deploy with --move none")
 	LeaveNoOutputs  = define("leave.no-outputs", "%1 has been handed to CloudFormation, which has its outputs now. Next: %2")

@@ -1,0 +1,85 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A copy of the store from before an export still has the stack's records. Only the objects' tags show whose they are now (S4).
+
+// stackFinder is a cloud that has CloudFormation.
+type stackFinder interface {
+	InCloudFormation(ctx context.Context, stack string) (bool, error)
+}
+
+// A loss is a recorded object that a plan removes or replaces.
+type loss struct {
+	id       string
+	deletes  bool   // otherwise only its record goes
+	taggedBy string // the ID of CloudFormation's stack, if its tag has taken the place of ours
+	untagged bool   // it was imported or taken over, and lacks our tags
+}
+
+// lossOf is zero for an item that keeps its object, and for a nil subject.
+func lossOf(it *plan.Item, s *decide.Subject) loss {
+	if s == nil {
+		return loss{}
+	}
+	deletes := it.MayUse(plan.GrantDelete) || it.Action == action.Replace || it.MayBeReplaced()
+	if !deletes && it.Action != action.Delete {
+		return loss{}
+	}
+	return loss{id: it.ID, deletes: deletes, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}
+}
+
+// lossesOfTemplate returns the objects that the template's resources replace.
+func (m *maker) lossesOfTemplate() (losses []loss) {
+	for _, it := range m.items {
+		if l := lossOf(it, m.subjects[it.Ref()]); l.deletes {
+			losses = append(losses, l)
+		}
+	}
+	return losses
+}
+
+// checkNotExported refuses to delete anything if one of the objects is CloudFormation's now. It refuses the whole plan, since
+// an object without tags, such as a policy, cannot show that it has gone the same way.
+func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
+	cloud, canAsk := m.env.Cloud.(stackFinder)
+	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting
+	deletes := slices.ContainsFunc(losses, func(l loss) bool { return l.deletes })
+	if !canAsk || bothHaveIt || !deletes {
+		return nil
+	}
+	byStack := map[string][]string{}
+	for _, l := range losses {
+		if l.taggedBy != "" {
+			byStack[l.taggedBy] = append(byStack[l.taggedBy], l.id)
+		}
+		if l.untagged { // CloudFormation does not tag every type, but an export keeps the stack's name.
+			byStack[m.stack.Name] = append(byStack[m.stack.Name], l.id)
+		}
+	}
+	for _, stack := range lists.SortedKeys(byStack) {
+		ids := slices.Sorted(slices.Values(byStack[stack]))
+		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
+		found, err := cloud.InCloudFormation(asking, stack)
+		cancel()
+		isNamedByTag := stack != m.stack.Name // Missing tags alone must not stop somebody who cannot reach CloudFormation.
+		switch {
+		case err != nil && isNamedByTag:
+			return words.LeaveOwnerUnchecked.With(words.Some(ids, maxNamed), cfn.NameOf(stack), err).AsRefusal()
+		case found:
+			forget := m.env.Flags.Line("state", "forget", m.stack.String(), ids[0])
+			return words.LeaveOlderStore.With(words.Some(ids, maxNamed), cfn.NameOf(stack), forget).AsRefusal()
+		}
+	}
+	return nil
+}
