@@ -206,5 +206,6 @@ func (m *maker) reviewExports(ctx context.Context, p *plan.Plan) error {
 			return err
 		}
 	}
+	m.noteImportersInCloudFormation(ctx, p)
 	return nil
 }

@@ -134,7 +134,8 @@ func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *res
 	case tagged != "" && tagged != stack.ID:
 		return words.ImportOwned.With(rec.ID, rec.Physical, tagged).AsRefusal()
 	case store != "" && store != im.env.Store.ID():
-		return words.ImportOwned.With(rec.ID, rec.Physical, "store "+store).AsRefusal()
+		rebuild := im.env.Flags.Line("state", "rebuild", "FILE", "--stack", im.stack.Name)
+		return words.ImportOtherStore.With(rec.ID, rec.Physical, store, rebuild, endTrialCommand(im.env.Flags, im.stack, nil)).AsRefusal()
 	}
 	return err
 }

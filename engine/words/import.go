@@ -31,6 +31,8 @@ var (
 		"If you want that, add --ignore-cloudformation. To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
+	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Name that store with --store. "+
+		"If it is lost, rebuild the records from the deployed template with %4, end the trial with %5, and import again")
 	LeftUnchecked = define("import.left-unchecked", "%1 was left to CloudFormation, which cannot be asked whether it still has the stack: %2. "+
 		"Try again with access to cloudformation:DescribeStacks. If that stack is gone, or you want a second copy, add --ignore-cloudformation")
 	ImportSavedAside = define("import.saved-aside", "%1 is not the template that CloudFormation has now, so that is saved in the folder %2")
@@ -76,11 +78,14 @@ var (
 	TrialIsOver = define("import.trial-is-over",
 		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
 	TrialLacksRecords = define("import.trial-lacks-records", "Reclaim has no record of what CloudFormation's stack has as %1. %2")
-	TrialUnchecked    = define("import.trial-unchecked", "could not check whether CloudFormation's stack has got %1 since the import: %2")
-	TrialOutdated     = define("import.trial-outdated", "the records may no longer match CloudFormation's stack. %1")
-	TrialRecordAgain  = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
-	TrialWayBack      = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
-	TrialRestart      = define("import.trial-restart",
+	TrialExportStays  = define("import.trial-export-stays", "this plan changes or ends the export %1, but CloudFormation goes on giving its own value to %2. "+
+		"A stack follows only once you have imported and deployed it")
+	TrialExportsUnchecked = define("import.trial-exports-unchecked", "could not check whether stacks in CloudFormation import %1: %2")
+	TrialUnchecked        = define("import.trial-unchecked", "could not check whether CloudFormation's stack has got %1 since the import: %2")
+	TrialOutdated         = define("import.trial-outdated", "the records may no longer match CloudFormation's stack. %1")
+	TrialRecordAgain      = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
+	TrialWayBack          = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
+	TrialRestart          = define("import.trial-restart",
 		"An import cannot replace the records after a deploy or a rebuild. End the trial, which deletes nothing: %1. Then import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",

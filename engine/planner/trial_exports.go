@@ -1,0 +1,50 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// noteImportersInCloudFormation names the stacks that will not see what a trial does to an export, because only CloudFormation has them.
+func (m *maker) noteImportersInCloudFormation(ctx context.Context, p *plan.Plan) {
+	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
+		return
+	}
+	changed := changedExports(record.LastOutputs(m.runs), p.Outputs)
+	if len(changed) == 0 {
+		return
+	}
+	asking, cancel := context.WithTimeout(ctx, trialReadGrace)
+	defer cancel()
+	stacks, err := cfn.ReadRemaining(asking, m.opts.CloudFormation(), m.stack.Name)
+	if err != nil {
+		p.Note(words.TrialExportsUnchecked.With(words.Some(changed, maxNamed), err))
+		return
+	}
+	isOutside := func(name string) bool { return !slices.Contains(m.state.TrialImporters, name) }
+	for _, s := range stacks {
+		for _, export := range changed {
+			if importers := lists.Filter(s.Importers[export], isOutside); len(importers) > 0 {
+				p.Note(words.TrialExportStays.With(export, words.Some(importers, maxNamed)))
+			}
+		}
+	}
+}
+
+// changedExports names the exports that end, or may get another value.
+func changedExports(before, after []plan.Output) (names []string) {
+	for _, old := range before {
+		stays := slices.ContainsFunc(after, func(o plan.Output) bool { return o.Export == old.Export && value.Equal(o.Value, old.Value) })
+		if old.Export != "" && !stays {
+			names = append(names, old.Export)
+		}
+	}
+	return names
+}
