@@ -46,6 +46,7 @@ func (e *Export) Refusal() error {
 func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 	byID := map[record.StackID]*Member{}
 	var ids []record.StackID
+	undeployed := 0
 	for _, m := range s.Members {
 		id, isRecorded, err := a.recordedID(ctx, m)
 		if err != nil {
@@ -61,11 +62,15 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 			a.notify(words.LeaveAlready.With(m.Path))
 		case s.OfApp && (!isRecorded || record.LastDeploy(runs) == nil):
 			a.notify(words.NotDeployed.With(m.Path))
+			undeployed++
 		default:
 			m.ID = id
 			byID[id] = m
 			ids = append(ids, id)
 		}
+	}
+	if undeployed == len(s.Members) { // This is mostly the wrong store, which a pipeline must not take for success.
+		return words.LeaveNoStacks.With(a.Line("status"))
 	}
 	ids, err := a.exportersFirst(ctx, ids)
 	if s.asked.Cancel {

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
@@ -87,6 +88,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if shown := w.graph.ImpliedSecrets; len(shown) > 0 {
 		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(ShortList(shown)).String())
 	}
+	v.notePendingMoves()
 	if v.source.isSAM() {
 		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
 	}
@@ -291,6 +293,38 @@ func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
 		v.Notes = append(v.Notes, words.LeaveUsersStay.With(ShortList(staying)).String())
 	}
 	return err
+}
+
+// notePendingMoves names the entries under moved: whose source is still in the stack. From the edited templates, CloudFormation would
+// remove that resource and create an empty one.
+func (v *exportSurvey) notePendingMoves() {
+	request, _ := v.moveRequest(nil) // The next plan reports an entry that cannot be parsed.
+	if pending := lists.Filter(request.Pairs, v.isPending); len(pending) > 0 {
+		v.Notes = append(v.Notes, words.LeaveEntriesPending.With(ShortList(lists.Map(pending, move.Pair.String))).String())
+	}
+}
+
+// isPending reports whether an entry names a resource of this stack that no deploy has moved.
+func (v *exportSurvey) isPending(entry move.Pair) bool {
+	stack := v.workspace.stack
+	if !slices.Contains([]string{"", stack.Name, v.Member.Path}, entry.Old.Stack) {
+		return false
+	}
+	if entry.Old.Resource == "*" {
+		return true
+	}
+	isRecorded := func(id string) bool { return v.records.Current(id) != nil }
+	id, err := record.Names(v.records.Records()).Resolve(entry.Old.Resource, isRecorded)
+	if err != nil || !isRecorded(id) {
+		return false
+	}
+	leftIt := func(d record.Departure) bool { return d.From == record.Address{Stack: stack.Name, ID: id} }
+	for r := range v.records.All {
+		if slices.ContainsFunc(r.MovedFrom, leftIt) { // Another resource has the old ID now.
+			return false
+		}
+	}
+	return true
 }
 
 // carryGuardsOut copies termination protection, and names the guards that end.
