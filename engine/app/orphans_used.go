@@ -21,6 +21,13 @@ func (a *App) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kind, w
 	case used != nil:
 		return verdict.StillUsed, words.Facts{*used}, nil
 	}
+	found, err := a.Records(ctx, o.Stack)
+	switch {
+	case err != nil:
+		return "", nil, err
+	case o.Record != nil && record.AwaitsSuccessor(found.Records, o.Record.Ref()):
+		return verdict.StillUsed, words.Facts{words.SuccessorNotReady.With()}, nil
+	}
 	guards, err := a.guardsOfOrphan(ctx, o)
 	if len(guards) == 0 {
 		return "", nil, err

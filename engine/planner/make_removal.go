@@ -48,6 +48,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if err := m.keepForOthers(ctx, items); err != nil {
 		return nil, err
 	}
+	m.keepInService(items)
 	if !env.IgnoreProtection {
 		m.obeyNever(items)
 	}
@@ -67,6 +68,20 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 		}
 	}
 	return finish(p)
+}
+
+// keepInService blocks the delete of an orphan whose successor has not become healthy (S79).
+func (m *maker) keepInService(items []plan.Item) {
+	if len(m.state.Removes) == 0 {
+		return
+	}
+	for i := range items {
+		it := &items[i]
+		deletesObject := it.Action == action.Delete && !it.DropsOnlyRecord()
+		if deletesObject && record.AwaitsSuccessor(m.state.Records(), it.Ref()) {
+			it.Block(verdict.StillUsed, words.SuccessorNotReady.With())
+		}
+	}
 }
 
 // unwanted returns the records of removed resources and replaced generations.

@@ -9,6 +9,8 @@ var (
 	GroupNeedsSetting = defineRow("group.needs-setting", "its rollout", "%1 needs %2, so Reclaim cannot carry out that policy.")
 	GroupTwoPolicies  = defineRow("group.two-policies", "its rollout",
 		"Its UpdatePolicy has both AutoScalingRollingUpdate and AutoScalingInstanceRefresh, and only one can be carried out.")
+	SuccessorNotReady = defineRow("orphan.successor-not-ready", "still in service",
+		"Its successor has not become healthy, so it stays. Finish that deploy, or roll it back.")
 	GroupSuspendsNothing  = define("group.suspends-nothing", "without SuspendProcesses, which a refresh does not need")
 	GroupToleratesNothing = define("group.tolerates-nothing", "without MinSuccessfulInstancesPercent, since a refresh needs every new instance healthy")
 

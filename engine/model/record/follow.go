@@ -50,3 +50,8 @@ func StepFollow(id string) string { return StepPersist(id) + ":follow" }
 
 // IsFollow reports whether the step is a StepFollow.
 func (s Step) IsFollow() bool { return s.Name == StepFollow(s.ID) }
+
+// AwaitsSuccessor reports whether a replaced version is still the one in service, because its successor's work has not succeeded.
+func AwaitsSuccessor(records []Record, old Ref) bool {
+	return slices.ContainsFunc(records, func(r Record) bool { return r.ID == old.ID && r.Gen > old.Gen && r.Current() && r.Follow != nil })
+}
