@@ -95,6 +95,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		a.warnOfStrayGuards(ctx, w.stack)
 	}
 	a.warnOfIdleTypes(w.stack.Name, w.graph)
+	a.warnOfUnusedFile(t)
 	a.warnOfIdleSigning(t, w.graph)
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {

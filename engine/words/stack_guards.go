@@ -25,6 +25,7 @@ var (
 	MoveForbidden       = define("guard.move-forbidden", "the move %1 counts as a delete. %2 Nothing was changed")
 	GuardIsNew          = define("guard.is-new", "%1 has a guard under %2 that this plan does not know")
 	PlanAgainForGuard   = define("guard.plan-again", "%1. Nothing was changed; plan again")
+	GuardFileUnused     = define("guard.file-unused", "warning: %1 has guards for %2, and was not used. Run Reclaim in its folder")
 	GuardFitsNothing    = define("guard.fits-nothing", "%1: %2 in reclaim.yaml fits no resource, so it guards nothing")
 	MoveNeedsLift       = define("guard.move-needs-lift", "A rename or a move counts as a delete, so it too needs never.delete lifted first.")
 	RunAwaitsGuarded    = define("guard.awaits-guarded", "It would take the place of %1, which a guard keeps")

@@ -64,13 +64,13 @@ func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
 	if command == "" {
 		return nil, words.AppMissing.With(a.path(projectFile))
 	}
-	if info, err := os.Stat(a.path(command)); err == nil && info.IsDir() {
-		return Read(a.path(command))
-	}
 	if a.Settings.build != "" {
 		if err := a.shell(ctx, a.Settings.build, nil); err != nil {
 			return nil, err
 		}
+	}
+	if info, err := os.Stat(a.path(command)); err == nil && info.IsDir() {
+		return Read(a.path(command))
 	}
 	answers := map[string]json.RawMessage{}
 	for {

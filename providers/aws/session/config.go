@@ -25,7 +25,7 @@ func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error
 	)
 	cfg, err := config.LoadDefaultConfig(ctx, opts...)
 	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
-		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile or AWS_PROFILE", missing)
+		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile", missing)
 	}
 	if errors.Is(err, config.AssumeRoleTokenProviderNotSetError{}) {
 		return cfg, errors.New("the profile has mfa_serial, and Reclaim cannot ask for the code. " +
