@@ -149,6 +149,8 @@ func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Pat
 			f.Verdict = diff.Unverified
 		case f.Verdict == diff.Unknown && c.isMissing(f, params, obs):
 			f.Verdict = diff.Differs
+		case f.Verdict == diff.Differs && hasHiddenPart(f.Desired) && !c.isMissing(f, params, obs):
+			f.Verdict = diff.Unknown // Any item of the read may be this one.
 		case f.Verdict == diff.Differs && cfn.Mangle(f.Observed.String()) == f.Desired.String() && !f.Desired.HasSensitive():
 			f.Verdict = diff.Unverified
 			f.Reason = words.InspectMangled.With().String()
@@ -157,6 +159,9 @@ func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Pat
 	}
 	return fields
 }
+
+// hasHiddenPart reports whether a value waits for a secret, such as a NoEcho parameter.
+func hasHiddenPart(v value.Value) bool { return v.HasUnknown() && v.HasSensitive() }
 
 // isMissing reports whether the object lacks the whole param of a field, which then differs whatever its unknown value is. A comparison
 // with a stand-in for that value tells whether the read would have shown it.

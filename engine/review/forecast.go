@@ -40,6 +40,11 @@ type row struct {
 	foreseen  value.Map // the new params of a row that changes, by factsForNames
 	risksLoss bool      // see riskLoss
 	floats    bool      // it reads SSM parameters, so a read may yet show that it is replaced
+
+	// These say what unknown values keep from being checked. See leaveOpen.
+	openQuestions    words.Facts
+	wantedParameters []string
+	risksAccess      bool
 }
 
 func (r *row) isNewToStack() bool { return r.Action == action.Create || r.Action == action.Adopt }
@@ -86,6 +91,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	for _, r := range rows {
 		f.leaving[r.ID] = r.Action == action.Delete || r.Action == action.Replace || r.floats
 		f.weigh(r)
+		r.explainOpenQuestions()
 		f.plan.Items = append(f.plan.Items, r.Item)
 	}
 	f.finishPlan()

@@ -275,7 +275,11 @@ func (f *forecaster) addUpdateLosses(r *row) {
 		if now := f.setOutside(r, e); now.IsSet() {
 			before = now
 		}
-		if e.isProperty && !after.HasUnknown() {
+		switch {
+		case !e.isProperty:
+		case after.HasUnknown():
+			r.doubtLosses(e.name, after)
+		default:
 			lost = append(lost, decide.UpdateLosses(r.schema, e.name, before, after)...)
 		}
 	}

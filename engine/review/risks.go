@@ -27,6 +27,7 @@ func (f *forecaster) findAccess(rows []*row) {
 		if r.schema == nil || len(r.schema.Exposure) == 0 {
 			continue
 		}
+		f.doubtAccess(r)
 		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next), MayUnset: r.Action == action.Update}
 		isMadeAgain := r.Action == action.Replace && f.isGone(r.ID)
 		if r.Action != action.Create && !isMadeAgain {
@@ -137,7 +138,7 @@ func (f *forecaster) weigh(r *row) {
 		plan.RiskFailure: o.WouldFail() || len(o.MayFail) > 0 || (unchecked && !r.Removal),
 		plan.RiskLoss:    losesData || r.risksLoss || r.mayLoseData() || mayDestroy,
 		plan.RiskDelete:  destroys || r.mayBeReplacedByAWS() || mayDestroy,
-		plan.RiskAccess:  r.OpensAccess() || unchecked,
+		plan.RiskAccess:  r.OpensAccess() || r.risksAccess || unchecked,
 		plan.RiskDrift:   o.HasDrift() || (!r.Removal && f.isUnreadable(r.ID)),
 	}
 	o.Risks = lists.Filter(plan.Risks(), func(risk plan.Risk) bool { return has[risk] })

@@ -111,8 +111,11 @@ var (
 	ForecastMayLose        = define("forecast.may-lose", "If it is replaced, the new one starts empty, without what this one has: %1.")
 	ForecastDriftMayLose   = define("forecast.drift-may-lose",
 		"If the update overwrites the drift of %1, it loses data: %2. To prevent that, write the present value into the template.")
-	ForecastUnreadMayLose = define("forecast.unread-may-lose", "Its %1 could not be read. If somebody has changed that, the update may lose data: %2.")
-	ForecastMayBeInPlace  = define("forecast.may-be-in-place",
+	ForecastUnreadMayLose  = define("forecast.unread-may-lose", "Its %1 could not be read. If somebody has changed that, the update may lose data: %2.")
+	ForecastUnknownMayLose = defineRow("forecast.unknown-may-lose", "not checked", "Its new %1 is not known here, so the update may lose data: %2.")
+	ForecastUnknownMayOpen = defineRow("forecast.unknown-may-open", "not checked", "Its new %1 is not known here, so the update may open access.")
+	ForecastGiveHidden     = define("forecast.give-hidden", "CloudFormation hides the parameter %1. To find out, give it with --parameters %1=….")
+	ForecastMayBeInPlace   = define("forecast.may-be-in-place",
 		"CloudFormation's reference of %1 says which edits replace it. If this one does not, --allow %2 excuses it.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay", "The NoEcho value that you give may be the deployed one, which CloudFormation hides.")
 	ForecastEchoes        = define("forecast.echoes", "CloudFormation will show its value to all who may describe the stack.")

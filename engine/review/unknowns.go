@@ -1,0 +1,79 @@
+package review
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// The rules of loss and access need values. A new value that is not known has the risks that its property can have.
+
+// doubtLosses is for a property whose new value is not known.
+func (r *row) doubtLosses(property string, after value.Value) {
+	for _, loss := range r.schema.Losses {
+		if loss.Param == property {
+			r.risksLoss = true
+			r.leaveOpen(words.ForecastUnknownMayLose.With(property, loss.What), after)
+		}
+	}
+}
+
+// doubtAccess finds the edits that the rules of access cannot see, because one text stands for an unknown value on both sides.
+func (f *forecaster) doubtAccess(r *row) {
+	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
+		read := r.readByAccessRules(e)
+		mayEditHidden := e.own && len(template.WithheldIn(read)) > 0
+		if mayEditHidden || slices.ContainsFunc(read.Waits(), f.isChangingSetting) {
+			r.risksAccess = true
+			r.leaveOpen(words.ForecastUnknownMayOpen.With(e.name), read)
+		}
+	}
+}
+
+// readByAccessRules lists the parts of an edit's new value that decide about access.
+func (r *row) readByAccessRules(e edit) value.Value {
+	var parts []value.Value
+	for _, rule := range r.schema.Exposure {
+		for _, path := range rule.Paths() {
+			if steps := strings.Split(path, "."); steps[0] == e.name {
+				parts = append(parts, valuesAt(e.after, steps[1:]))
+			}
+		}
+	}
+	return value.ListOf(parts...)
+}
+
+// isChangingSetting reports whether an awaited attribute, such as "Range.Value", repeats an edited property or is a handler's answer.
+// One that only names its resource means the same resource afterwards.
+func (f *forecaster) isChangingSetting(ref string) bool {
+	id, attr, _ := strings.Cut(ref, ".")
+	source := f.rows[id]
+	namesSource := identifies(attr) || strings.HasSuffix(attr, "Name")
+	if source == nil || namesSource {
+		return false
+	}
+	answersAgain := resource.IsCustom(source.Type) && source.Action == action.Update
+	return source.editsProperty(attr) || answersAgain
+}
+
+// leaveOpen notes what an unknown value keeps from being checked, and names the parameters that would settle it.
+func (r *row) leaveOpen(why words.Fact, unknown value.Value) {
+	r.openQuestions = append(r.openQuestions, why)
+	for _, secret := range template.WithheldIn(unknown) {
+		r.wantedParameters = append(r.wantedParameters, secret.Parameter)
+	}
+}
+
+// explainOpenQuestions must follow weigh, which gives every risk to a row that is marked as not checked.
+func (r *row) explainOpenQuestions() {
+	r.Outlook.Unchecked = append(r.Outlook.Unchecked, r.openQuestions...)
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(r.wantedParameters))) {
+		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastGiveHidden.With(name))
+	}
+}

@@ -1,0 +1,54 @@
+package review_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+const (
+	lacksKey = `{"Fn::Equals": [{"Ref": "Key"}, ""]}`
+	hasKey   = `{"Fn::Not": [` + lacksKey + `]}`
+)
+
+// keyed is a template with the NoEcho parameter Key and the condition Keyed.
+func keyed(condition string, declarations ...string) string {
+	template := with(resources(declarations...), "Conditions", `"Keyed": `+condition)
+	return with(template, "Parameters", `"Key": {"Type": "String", "NoEcho": true, "Default": "k"}`)
+}
+
+func ifKeyed(then, otherwise string) string {
+	return fmt.Sprintf(`{"Fn::If": ["Keyed", %q, %q]}`, then, otherwise)
+}
+
+func keptFor(days string) string {
+	return declare("Logs", "AWS::Logs::LogGroup", `"RetentionInDays": `+days)
+}
+
+func openTo(cidr string) string {
+	return declare("Group", "AWS::EC2::SecurityGroup", `"GroupDescription": "g",
+		"SecurityGroupIngress": [{"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": `+cidr+`}]`)
+}
+
+func TestAnEditUnderAHiddenConditionHasItsPropertysRisk(t *testing.T) {
+	old := keyed(hasKey, keptFor(ifKeyed("30", "365")), openTo(ifKeyed("10.1.0.0/16", "10.0.0.0/8")),
+		queue("Jobs", `"VisibilityTimeout": `+ifKeyed("30", "60")))
+	inWorld(t, func(w *world) {
+		w.build(old)
+		w.rows(w.forecast(old))
+		next := strings.NewReplacer(`"30"`, `"1"`, "10.1.0.0/16", "0.0.0.0/0").Replace(old)
+		w.rows(w.forecast(next), "Group update [access]", "Jobs update", "Logs update [loss]")
+	})
+}
+
+func TestAValueFromAnEditedParameterHasItsPropertysRisk(t *testing.T) {
+	template := func(days, cidr string) string {
+		return resources(parameter("Days", days), parameter("Range", cidr), keptFor(att("Days", "Value")), openTo(att("Range", "Value")))
+	}
+	inWorld(t, func(w *world) {
+		w.build(template(`"30"`, `"10.0.0.0/8"`))
+		w.rows(w.forecast(template(`"30"`, `"10.0.0.0/8"`)))
+		w.rows(w.forecast(template(`"1"`, `"0.0.0.0/0"`)),
+			"Days update", "Group update after Range [access]", "Logs update after Days [loss]", "Range update")
+	})
+}
