@@ -26,6 +26,7 @@ type edit struct {
 	mangled    bool     // the only difference is in characters that GetTemplate cannot show, so it is no edit
 	reread     bool     // the template is the same, but reads an SSM parameter again
 	hidden     bool     // its values may not be shown
+	unseen     bool     // a part that needs a NoEcho value is edited
 
 	// before and after are what people read. unmoved is the new template's value if nothing that it uses changed.
 	before, after, unmoved value.Value
@@ -154,6 +155,7 @@ func (f *forecaster) compare(old, next side) (edits []edit) {
 		e := edit{name: name, own: was[name].Form != unmoved[name].Form}
 		e.mangled = e.own && was[name].Form == cfn.Mangle(unmoved[name].Form)
 		e.own = e.own && !e.mangled
+		e.unseen = e.own && !slices.Equal(was[name].HiddenForms, unmoved[name].HiddenForms)
 		e.sure = e.own && (!mayBeRespelled(was[name].Value, unmoved[name].Value) || differsWhereKnown(was[name].Value, unmoved[name].Value))
 		for _, use := range unmoved[name].Uses {
 			odds := f.oddsOf(use)

@@ -44,6 +44,7 @@ type row struct {
 	// These say what unknown values keep from being checked. See leaveOpen.
 	openQuestions    words.Facts
 	wantedParameters []string
+	risksDelete      bool
 	risksAccess      bool
 }
 
@@ -140,6 +141,7 @@ func (f *forecaster) item(next *template.Resource) *row {
 		f.update(r, f.withRereads(r, f.compareRow(r)))
 	}
 	f.overrule(r)
+	f.doubtExistence(r)
 	if r.Action != action.Noop {
 		f.foresee(r)
 		f.addFate(r)
@@ -154,7 +156,7 @@ func (f *forecaster) item(next *template.Resource) *row {
 func (f *forecaster) staysLeftOut(r *row) bool {
 	wasPassedOver := r.old != nil && f.top.Stable()
 	isInChangeSet := f.changes[r.ID].Action != ""
-	return wasPassedOver && !isInChangeSet && f.compareRow(r) == nil
+	return wasPassedOver && !isInChangeSet && f.compareRow(r) == nil && conditionsOnlyOf(r.old, r.next) == nil
 }
 
 func (f *forecaster) newRow(id string, next *template.Resource) *row {

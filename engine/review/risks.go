@@ -137,7 +137,7 @@ func (f *forecaster) weigh(r *row) {
 	has := map[plan.Risk]bool{
 		plan.RiskFailure: o.WouldFail() || len(o.MayFail) > 0 || (unchecked && !r.Removal),
 		plan.RiskLoss:    losesData || r.risksLoss || r.mayLoseData() || mayDestroy,
-		plan.RiskDelete:  destroys || r.mayBeReplacedByAWS() || mayDestroy,
+		plan.RiskDelete:  destroys || r.risksDelete || r.mayBeReplacedByAWS() || mayDestroy,
 		plan.RiskAccess:  r.OpensAccess() || r.risksAccess || unchecked,
 		plan.RiskDrift:   o.HasDrift() || (!r.Removal && f.isUnreadable(r.ID)),
 	}

@@ -4,10 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -28,7 +32,7 @@ func (r *row) doubtLosses(property string, after value.Value) {
 func (f *forecaster) doubtAccess(r *row) {
 	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
 		read := r.readByAccessRules(e)
-		mayEditHidden := e.own && len(template.WithheldIn(read)) > 0
+		mayEditHidden := e.unseen && len(template.WithheldIn(read)) > 0
 		if mayEditHidden || slices.ContainsFunc(read.Waits(), f.isChangingSetting) {
 			r.risksAccess = true
 			r.leaveOpen(words.ForecastUnknownMayOpen.With(e.name), read)
@@ -60,6 +64,44 @@ func (f *forecaster) isChangingSetting(ref string) bool {
 	}
 	answersAgain := resource.IsCustom(source.Type) && source.Action == action.Update
 	return source.editsProperty(attr) || answersAgain
+}
+
+// doubtExistence marks an existing resource that gets a condition which cannot be decided. Those that it had were true, and still are.
+func (f *forecaster) doubtExistence(r *row) {
+	if r.old == nil || r.isNewToStack() || f.isCovered(r.ID) {
+		return
+	}
+	added := conditionsOnlyOf(r.next, r.old)
+	if len(added) == 0 {
+		return
+	}
+	if r.Action == action.Noop {
+		r.Act(action.Update, plan.GrantChange)
+	}
+	why := words.ForecastMayLeave
+	if !state.Keeps(r.old.WrittenDeletionPolicy()) {
+		why = words.ForecastMayBeDeleted
+		r.risksDelete = true
+		r.risksLoss = r.risksLoss || r.schema == nil || r.holdsData()
+	}
+	r.risksAccess = r.risksDelete && f.opensByLeaving(r)
+	r.leaveOpen(why.With(), value.ListOf(added...))
+}
+
+// opensByLeaving reports whether a resource's delete would open access, as that of a policy which denies something does.
+func (f *forecaster) opensByLeaving(r *row) bool {
+	removal := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, Old: f.mentioning(r.old)}
+	return r.schema == nil || slices.ContainsFunc(exposure.Compare(r.schema.Exposure, removal), exposure.Change.Opens)
+}
+
+// conditionsOnlyOf returns the values of the undecided conditions that one declaration has and the other lacks.
+func conditionsOnlyOf(one, other *template.Resource) (values []value.Value) {
+	for _, c := range one.OpenConditions() {
+		if !slices.ContainsFunc(other.OpenConditions(), func(o template.Written) bool { return cfn.Mangle(o.Form) == cfn.Mangle(c.Form) }) {
+			values = append(values, c.Value)
+		}
+	}
+	return values
 }
 
 // leaveOpen notes what an unknown value keeps from being checked, and names the parameters that would settle it.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"reclaim/engine/words"
 )
 
 const (
@@ -50,5 +52,35 @@ func TestAValueFromAnEditedParameterHasItsPropertysRisk(t *testing.T) {
 		w.rows(w.forecast(template(`"30"`, `"10.0.0.0/8"`)))
 		w.rows(w.forecast(template(`"1"`, `"0.0.0.0/0"`)),
 			"Days update", "Group update after Range [access]", "Logs update after Days [loss]", "Range update")
+	})
+}
+
+func TestAnEditedHiddenConditionMayDelete(t *testing.T) {
+	const conditional = `"Condition": "Keyed"`
+	template := func(condition string, ofCarts ...string) string {
+		return keyed(condition, table("Carts", "id", "", ofCarts...), table("Orders", "id", "", conditional),
+			queue("Kept", "", conditional, retained), keptFor(ifKeyed("30", "1")))
+	}
+	inWorld(t, func(w *world) {
+		w.build(template(hasKey))
+		w.rows(w.forecast(template(hasKey)))
+		w.rows(w.forecast(strings.ReplaceAll(template(hasKey), "Keyed", "Renamed")))
+		w.rows(w.forecast(template(lacksKey)), "Kept update", "Logs update [loss]", "Orders update [loss delete]")
+		p := w.forecast(template(hasKey, conditional))
+		w.rows(p, "Carts update [loss delete]")
+		w.says(p, "Carts", words.ForecastGiveHidden)
+	})
+	inWorld(t, func(w *world) {
+		w.build(keyed(lacksKey, jobs(""), queue("Mail", "", conditional)))
+		w.rows(w.forecast(keyed(lacksKey, jobs(""), queue("Mail", "", conditional))))
+		w.rows(w.forecast(keyed(hasKey, jobs(""), queue("Mail", "", conditional))), "Mail create")
+	})
+}
+
+func TestAnEditBesideAHiddenConditionIsOrdinary(t *testing.T) {
+	cidr := ifKeyed("10.1.0.0/16", "10.0.0.0/8")
+	inWorld(t, func(w *world) {
+		w.build(keyed(hasKey, openTo(cidr)))
+		w.rows(w.forecast(keyed(hasKey, openTo(cidr+`, "Description": "office"`))), "Group update")
 	})
 }

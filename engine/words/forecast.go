@@ -114,8 +114,12 @@ var (
 	ForecastUnreadMayLose  = define("forecast.unread-may-lose", "Its %1 could not be read. If somebody has changed that, the update may lose data: %2.")
 	ForecastUnknownMayLose = defineRow("forecast.unknown-may-lose", "not checked", "Its new %1 is not known here, so the update may lose data: %2.")
 	ForecastUnknownMayOpen = defineRow("forecast.unknown-may-open", "not checked", "Its new %1 is not known here, so the update may open access.")
-	ForecastGiveHidden     = define("forecast.give-hidden", "CloudFormation hides the parameter %1. To find out, give it with --parameters %1=….")
-	ForecastMayBeInPlace   = define("forecast.may-be-in-place",
+	ForecastMayBeDeleted   = defineRow("forecast.may-be-deleted", "may be deleted",
+		"Its new condition cannot be decided here. If that is false, the update deletes it, with any data in it.")
+	ForecastMayLeave = defineRow("forecast.may-leave", "may leave the stack",
+		"Its new condition cannot be decided here. If that is false, it leaves the stack and is retained.")
+	ForecastGiveHidden   = define("forecast.give-hidden", "CloudFormation hides the parameter %1. To find out, give it with --parameters %1=….")
+	ForecastMayBeInPlace = define("forecast.may-be-in-place",
 		"CloudFormation's reference of %1 says which edits replace it. If this one does not, --allow %2 excuses it.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay", "The NoEcho value that you give may be the deployed one, which CloudFormation hides.")
 	ForecastEchoes        = define("forecast.echoes", "CloudFormation will show its value to all who may describe the stack.")

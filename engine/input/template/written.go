@@ -2,6 +2,7 @@ package template
 
 import (
 	"maps"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,6 +19,8 @@ type Written struct {
 	// Form is equal for two values that are surely equal, also while parts of them are unknown. It has secrets in the clear.
 	Form string
 	Uses []Use
+	// HiddenForms are the forms of the parts that wait for a withheld secret.
+	HiddenForms []string
 }
 
 // ReadsParameter reports whether the value has a {{resolve:ssm:…}}.
@@ -140,6 +143,9 @@ func (b *bound) written(n *node, f Facts) (w Written) {
 	e := &evaluation{bound: b, facts: noting, problems: new(Problems)}
 	w.Value = e.eval(n).value()
 	w.Form = e.form(n)
+	if len(WithheldIn(w.Value)) > 0 {
+		w.HiddenForms = e.hiddenForms(n)
+	}
 	return w
 }
 
@@ -158,6 +164,9 @@ func (e *evaluation) form(n *node) string {
 		case cond.Kind() != value.Unknown:
 			return e.form(n.items[0])
 		}
+		return "if" + formOfObject(map[string]string{
+			"condition": e.conditionForm(e.condByName[n.text]), "then": e.form(n.items[0]), "else": e.form(n.items[1]),
+		})
 	}
 	switch n.op {
 	case opList:
@@ -174,11 +183,64 @@ func (e *evaluation) form(n *node) string {
 	if !v.HasUnknown() && n.op != opBase64 {
 		return formOfValue(v)
 	}
+	if isPassedDown := n.op == opRef && e.args[n.text] != nil; isPassedDown && len(WithheldIn(v)) > 0 {
+		return e.in(e.parent).form(e.args[n.text])
+	}
 	parts := e.forms(n.items)
 	if len(n.items) == 0 {
 		parts = []string{formOfValue(v)}
 	}
 	return "function " + strconv.Itoa(int(n.op)) + formOfList(parts)
+}
+
+// conditionForm spells a condition, which may be nil, by its definition. So a new name is no edit, and a new definition is one.
+func (e *evaluation) conditionForm(n *node) string {
+	if n == nil {
+		return ""
+	}
+	if !n.isCondition() {
+		return e.form(n)
+	}
+	if v := e.decide(n); len(v.Waits()) == 0 { // It is decided, or broken.
+		return formOfValue(v)
+	}
+	if n.op == opCondition {
+		return e.conditionForm(e.condByName[n.text])
+	}
+	var parts []string
+	for _, operand := range n.items {
+		parts = append(parts, e.conditionForm(operand))
+	}
+	slices.Sort(parts) // The order of the operands means nothing.
+	return "function " + strconv.Itoa(int(n.op)) + formOfList(parts)
+}
+
+func (e *evaluation) hiddenForms(n *node) (forms []string) {
+	if n.op == opList || n.op == opObject {
+		for _, item := range n.items {
+			forms = append(forms, e.hiddenForms(item)...)
+		}
+	} else if len(WithheldIn(e.eval(n).value())) > 0 {
+		forms = append(forms, n.key+formOpen+e.form(n))
+	}
+	return forms
+}
+
+// OpenConditions returns the undecided conditions of the resource and of the nested stacks around it. It exists if all are true.
+func (r *Resource) OpenConditions() (open []Written) {
+	add := func(b *bound, d *declared) {
+		if d.condition == nil || !b.conds[d.condition.text].HasUnknown() {
+			return
+		}
+		name := d.condition.text
+		e := &evaluation{bound: b, problems: new(Problems)}
+		open = append(open, Written{Value: b.conds[name], Form: e.conditionForm(b.condByName[name])})
+	}
+	add(r.bound, r.declared)
+	for b := r.bound; b.parent != nil; b = b.parent {
+		add(b.parent, b.parent.byID[path.Base(b.prefix)])
+	}
+	return open
 }
 
 func (e *evaluation) forms(nodes []*node) (forms []string) {
