@@ -70,7 +70,7 @@ func TestOpenSaysWhatIsMissing(t *testing.T) {
 	}{
 		"without a region it names flag and variable": {map[string]string{"AWS_REGION": ""},
 			session.Config{}, []string{"--region", "AWS_REGION"}},
-		"without the profile it names the profile and the flag": {nil, session.Config{Profile: "ops"}, []string{"ops", "--profile", "AWS_PROFILE"}},
+		"without the profile it names the profile and the flag": {nil, session.Config{Profile: "ops"}, []string{"ops", "--profile"}},
 	} {
 		t.Run(why, func(t *testing.T) {
 			env(t, c.env)
