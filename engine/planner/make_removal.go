@@ -111,7 +111,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		items[i] = it
 		losses[i] = lossOf(it, s)
 	})
-	m.fail(m.checkNotExported(ctx, append(losses, m.lossesOfTemplate()...)))
+	m.fail(m.checkNotExported(ctx, slices.Concat(losses, m.lossesOfTemplate())))
 	keepParts(records, items)
 	var out []plan.Item
 	for _, it := range items {
