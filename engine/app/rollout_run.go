@@ -162,7 +162,8 @@ func (r *StackRun) Succeeded() bool {
 		planned := r.Part.Plan.Item(it.ID, it.Gen)
 		isItsTick := func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen }
 		isUntickedVersion := planned != nil && planned.Removal && !slices.ContainsFunc(r.Part.approvals, isItsTick)
-		return ticked[it.ID] != nil && !isUntickedVersion && !it.Result.Succeeded() && !isCleanUpPutOff
+		isTicked := ticked[it.ID] != nil && !isUntickedVersion
+		return isTicked && !it.Result.Succeeded() && !isCleanUpPutOff
 	}
 	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
 }

@@ -102,7 +102,8 @@ func (f *failedRun) staysInService(steps backSteps, r *record.Record) bool {
 // created reports whether the failed run may have made the object of a version.
 func (f *failedRun) created(ref record.Ref) bool {
 	r := f.records.Generation(ref)
-	return r != nil && !r.Refused() && r.Made() != nil && r.Made().Maker() == f.back.RolledBackRun
+	mayHaveObject := r != nil && !r.Refused()
+	return mayHaveObject && r.Made() != nil && r.Made().Maker() == f.back.RolledBackRun
 }
 
 // undoing returns the steps that would delete a user of an object, or take it off that object.

@@ -163,7 +163,8 @@ func (d dataStore) isOwn() bool { return d.name == d.ID }
 func (d dataStore) mayGiveWayTo(next dataStore) bool {
 	goesAndComes := d.Action == action.Retain && next.Action == action.Create
 	areUsed := d.isUsed && next.isUsed
-	return goesAndComes && d.holdsSameAs(next) && (areUsed || d.ID == next.ID)
+	seemRelated := areUsed || d.ID == next.ID
+	return goesAndComes && d.holdsSameAs(next) && seemRelated
 }
 
 func (r *row) startEmptyAs(successor string) {

@@ -53,5 +53,8 @@ func (s Step) IsFollow() bool { return s.Name == StepFollow(s.ID) }
 
 // AwaitsSuccessor reports whether a replaced version is still the one in service, because its successor's work has not succeeded.
 func AwaitsSuccessor(records []Record, old Ref) bool {
-	return slices.ContainsFunc(records, func(r Record) bool { return r.ID == old.ID && r.Gen > old.Gen && r.Current() && r.Follow != nil })
+	return slices.ContainsFunc(records, func(r Record) bool {
+		isSuccessor := r.ID == old.ID && r.Gen > old.Gen && r.Current()
+		return isSuccessor && r.Follow != nil
+	})
 }
