@@ -40,19 +40,32 @@ func (p *Plan) answer(o Output) resource.Answer {
 	return resource.Answer{Value: value.Wait(waits...), From: p.Stack.Name, Version: p.Fingerprint}
 }
 
-// BringsNew reports whether a resource that an answer waits for, as STACK:ID, will be an object under another name than any before it.
-func (e Earlier) BringsNew(awaited string) bool {
-	parts := strings.Split(awaited, ":") // Each stack that passes the value on has put its name in front.
-	if len(parts) < 2 {
-		return false
+// AwaitedAddress returns the resource that an answer waits for, given as STACK:ID. Its stack is "" for a plain ID.
+func AwaitedAddress(awaited string) record.Address {
+	parts := strings.Split(":"+awaited, ":") // Each stack that passes the value on has put its name in front.
+	return record.Address{Stack: parts[len(parts)-2], ID: parts[len(parts)-1]}
+}
+
+// NameOf returns what people call a resource that an answer waits for.
+func (e Earlier) NameOf(awaited string) string {
+	at := AwaitedAddress(awaited)
+	for _, p := range e {
+		if p.Stack.Name == at.Stack {
+			return Qualified(at.Stack, p.Names().Of(at.ID))
+		}
 	}
-	stack, id := parts[len(parts)-2], parts[len(parts)-1]
+	return awaited
+}
+
+// BringsNew reports whether a resource that an answer waits for will be an object under another name than any before it.
+func (e Earlier) BringsNew(awaited string) bool {
+	at := AwaitedAddress(awaited)
 	isNew := func(it *Item) bool {
 		isFirst := it.Action == action.Create && it.Rev == 0 && len(it.DeletesFirst) == 0
 		isSuccessor := it.Action == action.Replace && it.Order == CreateFirst
-		return it.ID == id && (isFirst || isSuccessor)
+		return it.ID == at.ID && (isFirst || isSuccessor)
 	}
-	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack.Name == stack && p.Any(isNew) })
+	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack.Name == at.Stack && p.Any(isNew) })
 }
 
 // Deletes reports whether one of the plans deletes a record's object.

@@ -92,6 +92,8 @@ type Item struct {
 
 	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
 	Follows []string `json:"follows,omitempty"`
+	// FollowsAcross is the same for resources of other stacks. It is only shown.
+	FollowsAcross []record.Address `json:"followsAcross,omitempty"`
 	// Superseded is set if what the item deletes, or may replace, is a revision whose place a newer one takes.
 	Superseded bool `json:"superseded,omitempty"`
 	// Disposable is set on a removal whose loss the declaration of a throwaway stack covers.

@@ -132,7 +132,7 @@ func (m *maker) standIn(awaited string) string {
 	}
 	r := m.graph.Resource(id)
 	if r == nil { // For example, it is an export of a stack that is not deployed yet.
-		return exposure.Awaited(awaited)
+		return exposure.Awaited(m.env.Earlier.NameOf(id) + strings.TrimPrefix(awaited, id))
 	}
 	if slices.Contains(identifiers, attribute) || attribute == r.Schema.Ref || strings.HasSuffix(attribute, "Id") {
 		return exposure.Mention(id)

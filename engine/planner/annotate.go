@@ -69,9 +69,15 @@ func (t tracer) gapsOf(it *plan.Item, table *names.Table) map[string]plan.Gap {
 	for _, ref := range refs {
 		id, attr, _ := strings.Cut(ref, ".")
 		var gap plan.Gap
-		gap.New = subject != nil && t.wanted[id] != nil && t.wanted[id].BringsNew()
+		name := t.env.Earlier.NameOf(id)
+		isNew := t.env.Earlier.BringsNew(id)
+		if own := t.wanted[id]; own != nil {
+			name = table.Of(id)
+			isNew = own.BringsNew()
+		}
+		gap.New = subject != nil && isNew
 		gap.Was, _ = moved[template.Use{ID: id, Attr: attr}].before.Str()
-		if name := table.Of(id); name != id {
+		if name != id {
 			gap.Name = name
 		}
 		if gap != (plan.Gap{}) {

@@ -28,14 +28,25 @@ func (m *maker) traceCauses(ctx context.Context, items []plan.Item) {
 	t := tracer{m, wantedByID(items)}
 	for i := range items {
 		it := &items[i]
-		s := m.subjects[it.Ref()]
-		if s == nil || it.Removal || s.Record.Status != record.Created {
-			continue
-		}
-		if meant := it.Intended(); meant == action.Update || meant == action.Replace {
+		if s := m.changedSubject(it); s != nil {
 			t.traceCause(ctx, it, s)
 		}
 	}
+	m.traceImports(ctx, items)
+}
+
+// changedSubject is nil unless an item updates or replaces a finished resource.
+func (m *maker) changedSubject(it *plan.Item) *decide.Subject {
+	s := m.subjects[it.Ref()]
+	changes := !it.Removal && (it.Intended() == action.Update || it.Intended() == action.Replace)
+	if s == nil || !changes || s.Record.Status != record.Created {
+		return nil
+	}
+	return s
+}
+
+func hasEditBesideFields(it *plan.Item, s *decide.Subject) bool {
+	return it.PolicyDelete != s.Record.DeletionPolicy || it.PolicyReplace != s.Record.UpdateReplacePolicy || it.Incomplete != ""
 }
 
 // tracer finds out why items change.
@@ -70,7 +81,7 @@ func (t tracer) traceCause(ctx context.Context, it *plan.Item, s *decide.Subject
 	answers := slices.Collect(maps.Values(moved))
 
 	var causes []string
-	edited := it.PolicyDelete != s.Record.DeletionPolicy || it.PolicyReplace != s.Record.UpdateReplacePolicy || it.Incomplete != ""
+	edited := hasEditBesideFields(it, s)
 	for i := range it.Fields {
 		f := &it.Fields[i]
 		if !f.Changes() {

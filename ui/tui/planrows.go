@@ -294,25 +294,25 @@ func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
 		}
 	} else {
 		d.Lead.Say(roleOf(e.Class), words.Join("; ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change))
-		d.Facts = resourceText(resources)
+		d.Facts = s.resourceText(resources)
 	}
-	d.Facts.Section("", followerText(e))
+	d.Facts.Section("", s.followerText(e))
 	return d
 }
 
 // followerText lists what changes only because of a row.
-func followerText(e *describe.Entry) (out widget.Text) {
+func (s *planScreen) followerText(e *describe.Entry) (out widget.Text) {
 	if len(e.Followers) > 0 {
 		out.Say(theme.Dim, "Not edited, but changed by this (→ opens them):")
 	}
-	return append(out, resourceText(e.Followers)...)
+	return append(out, s.resourceText(e.Followers)...)
 }
 
 // resourceText has a line for each of the first resources, in columns.
-func resourceText(resources []*describe.Entry) (out widget.Text) {
+func (s *planScreen) resourceText(resources []*describe.Entry) (out widget.Text) {
 	listed := resources[:min(len(resources), listedInDetail)]
 	out = entryText(lists.Map(listed, func(e *describe.Entry) listedEntry {
-		return listedEntry{theme.Plain, e.Sign, "", e.Label, words.Join(", ", e.Noun, e.Says())}
+		return listedEntry{theme.Plain, e.Sign, s.whole.Where(e), e.Label, words.Join(", ", e.Noun, e.Says())}
 	}))
 	out.Say(theme.Dim, counted("and %d more", len(resources)-listedInDetail))
 	return out

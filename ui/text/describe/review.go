@@ -29,6 +29,7 @@ type Stack struct {
 	// Changes is set if a resource, an output or a guard of the stack changes, or is blocked.
 	Changes bool
 
+	earlier []*Stack // of the review
 	find    func(id string, gen int) *plan.Item
 	entries map[*plan.Item]*Entry
 }
@@ -45,6 +46,7 @@ func NewReview(of Rollout) *Review {
 	r := &Review{Rollout: of}
 	for _, e := range of.Plans {
 		s := newStack(e)
+		s.earlier = r.Stacks
 		s.Changes = of.OnlyOutputs[e.Path] || e.Plan.Any(changes) || e.Plan.ChangesGuards()
 		r.Stacks = append(r.Stacks, s)
 	}

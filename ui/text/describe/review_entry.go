@@ -70,6 +70,9 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		tags:       tagEdit(changes),
 		broad:      slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Broad }),
 	}
+	for _, cause := range s.causesAcross(it) {
+		e.Causes = append(e.Causes, plan.Qualified(cause.Stack.Path, cause.Name))
+	}
 	e.Label = e.Name
 	if route := e.route(); route != "" {
 		e.Label = route

@@ -15,9 +15,8 @@ import (
 func foldEdits(resources []*Entry) []*Entry {
 	tags := widespreadTags(resources)
 	var rows []*Entry
-	for _, ofStack := range lists.GroupBy(resources, func(e *Entry) *Stack { return e.Stack }) {
-		s := ofStack[0].Stack
-		rows = append(rows, s.foldConstructs(s.foldFollowers(ofStack, tags))...)
+	for _, ofStack := range lists.GroupBy(foldFollowers(resources, tags), func(e *Entry) *Stack { return e.Stack }) {
+		rows = append(rows, ofStack[0].Stack.foldConstructs(ofStack)...)
 	}
 	return foldEqual(rows, tags)
 }

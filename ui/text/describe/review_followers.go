@@ -12,16 +12,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// following finds out under which row each resource of a stack is shown.
+// following finds out under which row each resource is shown.
 type following struct {
-	*Stack
 	tags  map[string]bool // see widespreadTags
 	under map[*Entry]*Entry
 }
 
 // foldFollowers puts each harmless consequence under its cause, and returns the other entries.
-func (s *Stack) foldFollowers(entries []*Entry, tags map[string]bool) (rest []*Entry) {
-	f := following{s, tags, map[*Entry]*Entry{}}
+func foldFollowers(entries []*Entry, tags map[string]bool) (rest []*Entry) {
+	f := following{tags, map[*Entry]*Entry{}}
 	for _, e := range entries {
 		cause := f.shownUnder(e)
 		if cause == e {
@@ -47,10 +46,10 @@ func (f following) shownUnder(e *Entry) *Entry {
 		return known
 	}
 	f.under[e] = e
-	var causes []*Entry
+	causes := lists.Map(e.Stack.causesAcross(e.Item()), f.shownUnder)
 	for _, id := range f.causesOf(e) {
-		if cause := f.cause(id); cause != nil && changes(cause) {
-			causes = append(causes, f.shownUnder(f.Entry(cause)))
+		if cause := e.Stack.cause(id); cause != nil && changes(cause) {
+			causes = append(causes, f.shownUnder(e.Stack.Entry(cause)))
 		}
 	}
 	causes = slices.DeleteFunc(causes, func(cause *Entry) bool { return cause == e })
@@ -74,7 +73,7 @@ func (f following) causesOf(e *Entry) (ids []string) {
 	case len(it.Follows) > 0:
 		return it.Follows
 	case it.Removal && it.Superseded:
-		return f.revised(it)
+		return e.Stack.revised(it)
 	case !e.isPlainChange() || !f.tags[e.tags]:
 		return nil
 	}
@@ -120,6 +119,18 @@ func (s *Stack) cause(id string) *plan.Item {
 		}
 	}
 	return newest
+}
+
+// causesAcross returns the entries of other stacks that an item follows, as far as the review has them.
+func (s *Stack) causesAcross(it *plan.Item) (causes []*Entry) {
+	for _, at := range it.FollowsAcross {
+		for _, other := range lists.Filter(s.earlier, func(other *Stack) bool { return other.Plan.Stack.Name == at.Stack }) {
+			if cause := other.cause(at.ID); cause != nil && changes(cause) {
+				causes = append(causes, other.Entry(cause))
+			}
+		}
+	}
+	return causes
 }
 
 // mayBeFolded reports whether a consequence needs no attention of its own. A permission that moves to a successor is no news unless it is broad.
@@ -178,7 +189,7 @@ func (e *Entry) WhatFollows() string {
 // successor returns the follower that takes the place of a removed resource, or nil.
 func (e *Entry) successor() *Entry {
 	for _, follower := range e.Followers {
-		if takesPlace(follower.Item(), e.Item()) {
+		if follower.Stack == e.Stack && takesPlace(follower.Item(), e.Item()) {
 			return follower
 		}
 	}

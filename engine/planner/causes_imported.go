@@ -1,0 +1,135 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// A renewal is a resource of an earlier stack whose new object takes the place of another.
+type renewal struct {
+	at       record.Address
+	oldName  string
+	newTexts []string // one of them is the new object's name, if that is known
+}
+
+// mark stands for any value of either object.
+func (r renewal) mark() string { return exposure.Awaited(plan.Qualified(r.at.Stack, r.at.ID)) }
+
+func renewalsOf(earlier plan.Earlier) (all []renewal) {
+	for _, p := range earlier {
+		for _, it := range lists.Where(p.Items, (*plan.Item).BringsNew) {
+			if old := formerObject(p, it); old != "" {
+				at := record.Address{Stack: p.Stack.Name, ID: it.ID}
+				all = append(all, renewal{at: at, oldName: state.OwnName(old), newTexts: newTexts(it)})
+			}
+		}
+	}
+	return all
+}
+
+// formerObject returns the physical ID of the object whose place an item's new one takes, or "".
+func formerObject(p *plan.Plan, it *plan.Item) string {
+	for _, id := range it.Follows {
+		if former := p.Item(id, 0); former != nil && former.Removal {
+			return former.Physical
+		}
+	}
+	return it.Old
+}
+
+func newTexts(it *plan.Item) []string {
+	values := []value.Value{value.Of(it.Name), value.OfMap(it.Desired)}
+	for _, f := range it.Fields { // A replacement has its values only here.
+		values = append(values, f.Desired)
+	}
+	return state.Scalars(value.ListOf(values...))
+}
+
+// An importMask hides the difference between the imports of a renewal's old object and those of its new one.
+type importMask struct {
+	renewals []renewal
+	texts    *strings.Replacer
+}
+
+// newImportMask takes the answers that a stack was deployed with, and those that it gets now.
+func newImportMask(renewals []renewal, before, now []resource.Answered) importMask {
+	marks := map[string]string{}
+	var texts []string
+	for _, a := range lists.Filter(slices.Concat(before, now), resource.Answered.IsFromStack) {
+		text, _ := a.Value.Str()
+		name := state.OwnName(text)
+		isNew := !slices.ContainsFunc(before, func(b resource.Answered) bool { return value.Equal(a.Value, b.Value) })
+		i := slices.IndexFunc(renewals, func(r renewal) bool { return name == r.oldName || (isNew && slices.Contains(r.newTexts, name)) })
+		if i >= 0 && name != "" {
+			marks[text] = renewals[i].mark()
+			texts = append(texts, text)
+		}
+	}
+	slices.SortFunc(texts, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // or jobs would be found in jobs-2
+	var pairs []string
+	for _, text := range texts {
+		pairs = append(pairs, text, marks[text])
+	}
+	return importMask{renewals, strings.NewReplacer(pairs...)}
+}
+
+func (k importMask) apply(params value.Map) value.Map {
+	marked := exposure.WithTexts(params, func(ref string) string {
+		id, _, _ := strings.Cut(ref, ".")
+		return renewal{at: plan.AwaitedAddress(id)}.mark()
+	})
+	return value.OfMap(marked).Rewrite(func(leaf value.Value) value.Value {
+		text, _ := leaf.Str()
+		if masked := k.texts.Replace(text); masked != text {
+			return value.Of(masked)
+		}
+		return leaf
+	}).Fields()
+}
+
+// traceImports sets FollowsAcross on the items that change only because other stacks bring new objects. In doubt a change is an edit.
+func (m *maker) traceImports(ctx context.Context, items []plan.Item) {
+	renewals := renewalsOf(m.env.Earlier)
+	if len(renewals) == 0 {
+		return
+	}
+	before, _ := record.UsedApart(m.runs)
+	mask := newImportMask(renewals, before, basis(m.env, m.graph).Answers)
+	for i := range items {
+		it := &items[i]
+		if s := m.changedSubject(it); s != nil && !hasEditBesideFields(it, s) {
+			it.FollowsAcross = m.renewalsBehind(ctx, it, s, mask)
+		}
+	}
+}
+
+// renewalsBehind returns the renewals that explain all of an item's changes which its own stack does not explain, or else none.
+func (m *maker) renewalsBehind(ctx context.Context, it *plan.Item, s *decide.Subject, mask importMask) (causes []record.Address) {
+	now := resource.Normalized(ctx, m.env.Cloud, it.Type, mask.apply(s.Desired))
+	before := resource.Normalized(ctx, m.env.Cloud, it.Type, mask.apply(state.SentParams(s.Record)))
+	edited := diff.Edited(s.Provider.Schema(), now, before, m.env.Sealer)
+	for _, f := range lists.Filter(it.Fields, func(f diff.Field) bool { return f.Changes() && len(f.Follows) == 0 }) {
+		isDrift := !f.Edited && f.Verdict != diff.Unknown
+		if isDrift || slices.Contains(edited, f.Path.Top()) {
+			return nil
+		}
+		used := lists.Filter(mask.renewals, func(r renewal) bool { return mentions(now[f.Path.Top()], value.Of(r.mark())) })
+		if len(used) == 0 {
+			return nil
+		}
+		causes = append(causes, lists.Map(used, func(r renewal) record.Address { return r.at })...)
+	}
+	return lists.Unique(causes)
+}
