@@ -174,7 +174,8 @@ func (op *operator) checkPersonIsNeeded(c *course, end ending) {
 
 // needsPerson reports whether a template must change, or the operator must ask for more than a part of the app.
 func (op *operator) needsPerson(c *course) bool {
-	mustEdit := c.blind || c.source.find(strangersNumber) != nil || op.repo.head().hasOutdatedEntry() || op.wantsTakenName(c)
+	hasBadEntry := op.repo.head().hasOutdatedEntry() || op.hasEntryBetweenRecords()
+	mustEdit := c.blind || c.source.find(strangersNumber) != nil || hasBadEntry || op.wantsTakenName(c)
 	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0                        // A rollback cannot be told that nothing has moved.
 	cannotMoveBack := func(it item) bool { return it.says(words.BackMoveUnfinished) } // The operator has quit a killed deploy.
 	hasNoWayBack := (c.isRollback() && op.deletedByHand) || (c.goesBack() && slices.ContainsFunc(planIn(op.read(c.preview())).items, cannotMoveBack))
@@ -188,6 +189,14 @@ func (c commit) hasOutdatedEntry() bool {
 		r := c.find(numberIn(m.to.id))
 		leadsOn := slices.ContainsFunc(c.moved, func(next move) bool { return next.from == m.to })
 		return r == nil || (r.address() != m.to && !leadsOn)
+	})
+}
+
+// hasEntryBetweenRecords reports whether both ends of an entry under moved: are deployed. Only a person knows which one to keep.
+func (op *operator) hasEntryBetweenRecords() bool {
+	deployed := lists.Map(op.records(), record.address)
+	return slices.ContainsFunc(op.repo.head().moved, func(m move) bool {
+		return slices.Contains(deployed, m.from) && slices.Contains(deployed, m.to)
 	})
 }
 
