@@ -185,7 +185,7 @@ func (a *App) hasAppData(v record.View, stack record.StackID) bool {
 	records, _, _ := v.Records(stack) // the plan reports an unreadable store
 	return slices.ContainsFunc(records, func(r record.Record) bool {
 		schema, isKnown := a.Types.Lookup(r.Type)
-		return isKnown && schema.DataBearing && !schema.Auxiliary && move.KeepsItsObject(schema)
+		return isKnown && move.HoldsAppData(schema)
 	})
 }
 

@@ -146,6 +146,9 @@ func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Addr
 
 func holdsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
 
+// HoldsAppData reports whether an app keeps data in objects of a type, and would miss it in a new one.
+func HoldsAppData(schema *resource.Schema) bool { return holdsData(schema) && !schema.Auxiliary }
+
 func newUsedStack(s Stack) *usedStack {
 	u := &usedStack{Stack: s, state: state.New(s.Records, nil), recent: map[string]bool{}}
 	if last := plan.LastWithOutputs(s.Runs); last != nil {

@@ -252,10 +252,9 @@ func (m *maker) rollbackLine(run string) string {
 	return m.env.Flags.Line("rollback", run, "--undo-updates")
 }
 
-// holdsAppData reports whether an app keeps data in objects of a type, and would miss it in a new one.
 func (m *maker) holdsAppData(typ string) bool {
 	p, known := m.env.Cloud.Provider(typ)
-	return known && p.Schema().DataBearing && !p.Schema().Auxiliary && move.KeepsItsObject(p.Schema())
+	return known && move.HoldsAppData(p.Schema())
 }
 
 // noteRetainedVersion marks a replacement whose users leave a retained object. The approval of the replacement covers that.
