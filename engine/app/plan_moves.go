@@ -152,6 +152,9 @@ func (a *App) bindNeighbour(ctx context.Context, w *workspace, t *target) *templ
 	if _, err := a.keepParameters(ctx, stack, t); err != nil {
 		return nil
 	}
+	if _, err := a.keepTags(ctx, stack, t); err != nil {
+		return nil
+	}
 	in := a.binding(t, stack.Scope)
 	in.MayLackParameters = true
 	g, err := planner.Bind(ctx, a.planEnv(w), t.template, in, stack, nil)

@@ -364,16 +364,17 @@ func TestALookAlikeIsNotChosenIfTheResourceGoesToAnotherStack(t *testing.T) {
 	for name, c := range map[string]struct {
 		api, data []string
 		successor string
+		others    []string // the further moves
 	}{
 		"under its ID": {
 			[]string{twin, parameter("Other", "!Ref Twin")},
-			[]string{retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts")}, "Carts",
+			[]string{retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts")}, "Carts", nil,
 		},
 		"behind an import": {
 			[]string{twin, parameter("Name", "!ImportValue table")},
-			[]string{baskets + "\nOutputs: {Table: {Value: !Ref Baskets, Export: {Name: table}}}"}, "Baskets",
+			[]string{baskets + "\nOutputs: {Table: {Value: !Ref Baskets, Export: {Name: table}}}"}, "Baskets", nil,
 		},
-		"with its user": {[]string{twin}, []string{baskets, parameter("Name", "!Ref Baskets")}, "Baskets"},
+		"with its user": {[]string{twin}, []string{baskets, parameter("Name", "!Ref Baskets")}, "Baskets", []string{"api:Name=data:Name"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
@@ -381,7 +382,7 @@ func TestALookAlikeIsNotChosenIfTheResourceGoesToAnotherStack(t *testing.T) {
 				w.write("api", c.api...)
 				w.write("data", c.data...)
 				change := w.plan("data")
-				w.wantSuggested(change, "api:Carts=data:"+c.successor+"?")
+				w.wantSuggested(change, append([]string{"api:Carts=data:" + c.successor + "?"}, c.others...)...)
 				w.wantItem(change, c.successor, action.Blocked, words.NotAMove)
 			})
 		})

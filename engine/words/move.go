@@ -44,7 +44,8 @@ var (
 			"Mend that stack, or remove the entry.")
 	MoreEntries  = define("move.more-entries", "moved: in reclaim.yaml has %1 more such entries")
 	EntryNoStack = define("move.entry-no-stack", "moved: in reclaim.yaml has %1, which moves nothing: the app has no stack %2")
-	EntryTaken   = defineRow("move.entry-taken", "moved: names it", "moved: in reclaim.yaml has %1, which is not carried out, because %2 is already deployed.")
+	EntryTaken   = defineRow("move.entry-taken", "moved: names it", "moved: in reclaim.yaml has %1, which is not carried out, because %2 is already deployed. "+
+		"Take the entry out if the old one may go.")
 
 	MoveStarSyntax = define("move.star-syntax", "%1 is no move. To move a whole stack, write 'OLD:*=NEW:*'")
 	MoveNothing    = define("move.nothing", "move %1: the template of %2 has none of the resources that are deployed in %3")

@@ -67,15 +67,21 @@ func (s *Schema) isCreateOnly(name string) bool {
 	return param != nil && (param.Mode == Immutable || param.Mode == KeyParam)
 }
 
-// Footprint returns the create-only params of an object that has an exclusive place for life, as a subnet has its addresses, or nil.
-// Two objects with one footprint cannot exist side by side, and an update turns one into the other.
-func (s *Schema) Footprint(params value.Map) value.Map {
+// CreateOnly returns those of some params that no update can change.
+func (s *Schema) CreateOnly(params value.Map) value.Map {
 	fixed := value.Map{}
 	for name, v := range params {
 		if s.isCreateOnly(name) && !v.IsNil() {
 			fixed[name] = v
 		}
 	}
+	return fixed
+}
+
+// Footprint returns the create-only params of an object that has an exclusive place for life, as a subnet has its addresses, or nil.
+// Two objects with one footprint cannot exist side by side, and an update turns one into the other.
+func (s *Schema) Footprint(params value.Map) value.Map {
+	fixed := s.CreateOnly(params)
 	isFixed := func(name string) bool { return fixed[name].IsSet() }
 	holdsForLife := func(e Exclusive) bool {
 		hasParent := len(e.Within) == 0 || slices.ContainsFunc(e.Within, isFixed)
