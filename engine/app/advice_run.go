@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -116,17 +115,17 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	}
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
 	p.begun = true
-	planning := a.Command(p.inv.As(command.Plan))
+	planning := []string{a.Command(p.inv.As(command.Plan))}
 	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.getsNowhere(p.inv, p.parts.Merged())
 	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
 		return
 	}
 	if wasApproved && onlyRemovalsAreBlocked(left, o) {
-		planning = cmp.Or(a.planWithStacksBehind(ctx, p.inv, c), planning)
+		planning = firstGiven(a.planWithStacksBehind(ctx, p.inv, c), planning)
 	}
 	needsNewPlan := isDeploy && (wasApproved || retained)
 	if needsNewPlan && !p.looksMoved() {
-		advice.Add(planning)
+		advice.Add(planning...)
 		return
 	}
 	rest := a.adviseOn(ctx, p, p.inv)
@@ -136,7 +135,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
 		rest.Add(a.Command(p.inv))
 	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
-		rest.Add(planning)
+		rest.Add(planning...)
 	}
 	advice.Join(rest)
 	if c.rollout != nil && leavesPattern { // for the stacks that have not started

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
@@ -255,7 +256,7 @@ func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospe
 	inv := p.inv
 	isOfOneStack := inv.AsOf != "" || inv.Stack != ""
 	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
-		advice.Add(a.planAlso(inv, missing))
+		advice.Add(a.planAlso(inv, refused[0], missing)...)
 	}
 	return len(refused) > 0
 }
@@ -277,7 +278,7 @@ func (a *App) addReaders(advice *command.Advice, p prospect) {
 		}
 	}
 	if len(readers) > 0 {
-		advice.Add(a.planAlso(p.inv, readers))
+		advice.Add(a.planAlso(p.inv, p.changes[0], readers)...)
 	}
 }
 
@@ -305,8 +306,8 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 			return
 		}
 		planning := a.planWithStacksBehind(ctx, p.inv, c)
-		if planning != "" {
-			advice.Add(planning)
+		if len(planning) > 0 {
+			advice.Add(planning...)
 			return
 		}
 	}
@@ -327,10 +328,10 @@ func (a *App) addDestroyAfterUsers(ctx context.Context, advice *command.Advice, 
 	}
 }
 
-// planWithStacksBehind returns the command that also plans the stacks for which a change keeps an old object, or "" if its app has none.
-func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *Change) string {
+// planWithStacksBehind is planAlso for the stacks for which a change keeps an old object, or nil if its app has none.
+func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *Change) []string {
 	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
-		return ""
+		return nil
 	}
 	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
 		return state.UsesOf(v, c.Plan.Stack)
@@ -348,23 +349,48 @@ func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, 
 		}
 	}
 	if len(behind) == 0 {
-		return ""
+		return nil
 	}
-	return a.planAlso(inv, behind)
+	return a.planAlso(inv, c, behind)
 }
 
-// planAlso returns the command that plans more stacks than an invocation does. It drops --only, since those stacks move on only
-// with a whole deploy.
-func (a *App) planAlso(inv command.Invocation, stacks []string) string {
+// planAlso returns the commands that plan more stacks than a change's invocation does, and give them nothing that was meant for the
+// others. It drops --only, since those stacks move on only with a whole deploy.
+func (a *App) planAlso(inv command.Invocation, c *Change, stacks []string) []string {
 	file, _ := a.Project() // the plan has read it
 	_, chosen, isCDK := file.FindCDK(inv.Targets)
 	namesAll := isCDK && len(chosen) == 0
 	listed := file.Several(inv.Targets)
 	stacks = slices.DeleteFunc(stacks, func(stack string) bool { return namesAll || slices.Contains(listed, stack) })
 	slices.Sort(stacks)
-	inv.Targets = slices.Concat(inv.Targets, slices.Compact(stacks))
-	inv.Only = nil
-	return a.Command(inv.As(command.Plan))
+	inv = inv.As(command.Plan)
+	wider := inv
+	if c.rollout == nil { // The flags of a rollout name their stacks already.
+		wider = qualified(inv, a.pathInApp(c, c.Plan.Stack.Name))
+	}
+	wider.Targets = slices.Concat(inv.Targets, slices.Compact(stacks))
+	wider.Only = nil
+	if len(stacks) == 0 || len(inv.Tags) == 0 {
+		return []string{a.Command(wider)}
+	}
+	wider.Tags = nil // A tag cannot name a stack, since its key may have a colon.
+	inv.Once = command.Once{}
+	return []string{a.Command(wider), words.TagsAfterwards.With(a.Command(inv)).String()}
+}
+
+// qualified puts a stack's path before the values that would otherwise count for any stack.
+func qualified(inv command.Invocation, path string) command.Invocation {
+	withPath := func(value string) string { return plan.Qualified(path, value) }
+	inv.Parameters = lists.Map(inv.Parameters, withPath)
+	inv.Reset = lists.Map(inv.Reset, withPath)
+	inv.TakeOver = lists.Map(inv.TakeOver, withPath)
+	inv.Moves = lists.Map(inv.Moves, func(value string) string {
+		if pair, err := move.ParsePair(value); err == nil && pair.Old.Stack == "" {
+			return withPath(value)
+		}
+		return value
+	})
+	return inv
 }
 
 // pathInApp returns what a command calls another stack of a change's app, or "" if the app has no such stack.
