@@ -104,6 +104,7 @@ var (
 		"and does not read these entries. Deploy them first, or undo them in the templates.")
 	LeaveUnchecked  = define("leave.unchecked", "A check has failed: %1")
 	LeaveIfAnother  = define("leave.if-another", "If it is another resource, deploy with --move none")
+	LeaveNoDrift    = define("leave.no-drift", "%1 was exported to CloudFormation, so nothing is recorded to compare. This compares it there: %2")
 	LeaveNoOutputs  = define("leave.no-outputs", "%1 has been handed to CloudFormation, which has its outputs now. Next: %2")
 	LeaveAlready    = define("leave.already", "%1 has been handed to CloudFormation already")
 	LeaveSince      = define("leave.since", "the stack was handed to CloudFormation after run %1, so that run cannot be gone back to")
