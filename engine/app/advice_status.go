@@ -103,8 +103,8 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
 	case s.destroyArgs != nil:
 		advice.Add(a.Line(s.destroyArgs...))
-	case s.retryArgs != nil && !s.Removed:
-		advice.Add(a.Line(s.retryArgs...))
+	case s.retry != nil && !s.Removed:
+		advice.Add(a.Command(s.retry.As(command.Plan)))
 	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
 		advice.Add(a.Line(s.PlanArgs...))
 	}

@@ -121,7 +121,7 @@ func TestTheRestOfAStoppedDestroyIsADestroy(t *testing.T) {
 		run := lock.Begun()
 		run.Ended, run.Exit = w.Now(), exit
 		w.check(w.store.Release(w.ctx, record.Fence{Stack: id, Execution: lock.Execution, Epoch: lock.Epoch}, run))
-		if got := must(w.PlanRest(w.ctx, id)).Plan.Verb; got != want {
+		if got := must(w.PlanRest(w.ctx, id)).Steps[0].Change.Plan.Verb; got != want {
 			t.Errorf("after exit %d: %s", exit, got)
 		}
 	}

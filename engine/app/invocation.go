@@ -152,10 +152,14 @@ func nameByFlag(inv *command.Invocation, p *plan.Plan) {
 
 // regionToName is "" unless the shell is set to another region than a stack's.
 func (a *App) regionToName(scope resource.Scope) string {
-	if scope.IsLocal() || a.Region != "" || cmp.Or(a.Getenv("AWS_REGION"), a.Getenv("AWS_DEFAULT_REGION")) == scope.Region {
+	if scope.IsLocal() || a.Region != "" || a.shellRegion() == scope.Region {
 		return ""
 	}
 	return scope.Region
+}
+
+func (a *App) shellRegion() string {
+	return cmp.Or(a.Getenv("AWS_REGION"), a.Getenv("AWS_DEFAULT_REGION"))
 }
 
 // invocationOfSaved deploys a saved plan. name is its file or its fingerprint.
@@ -283,6 +287,7 @@ func (a *App) storedRequest(c *Change) *command.Invocation {
 	case c.Plan.Verb == plan.VerbRollback: // Its run says all that is needed to resume it.
 	case c.rollout != nil, movesBetweenStacks(c.Plan):
 		inv.Targets = a.withAppFolder(inv)
+		inv.Region = cmp.Or(inv.Region, a.Region, a.shellRegion()) // Whoever reads the status may have another shell.
 		return &inv
 	case c.Plan.Verb == plan.VerbDeploy:
 		rest := &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
@@ -306,6 +311,9 @@ func (a *App) withAppFolder(inv command.Invocation) []string {
 // invocationOfRun repeats the stored request of a run, in this checkout. It has no verb if that takes a plan which is gone.
 func (a *App) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
 	inv := *run.Request
+	asked := run.Stack.Scope
+	asked.Region = inv.Region // The stack may have a region of its own, which is not for the others.
+	inv.Region = a.regionToName(asked)
 	p := deployPlanOf(v, run)
 	lacksSource := len(inv.Targets) == 0 && inv.AsOf == "" && inv.Verb == command.Deploy
 	switch {

@@ -373,18 +373,6 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 	return a.replan(ctx, &Change{Plan: a.inThisCheckout(last)}, command.Once{})
 }
 
-// PlanRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
-func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Change, error) {
-	status, err := a.Status(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-	if e := status.Unfinished; e != nil {
-		return a.replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}}, command.Once{})
-	}
-	return a.PlanStack(ctx, id)
-}
-
 // planDestroy plans to delete a stack's resources, and saves the plan.
 // It assumes that the earlier plans have run, so that their stacks import nothing any more.
 func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {

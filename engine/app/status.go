@@ -51,10 +51,11 @@ type Status struct {
 	ResumeArgs []string // resume an unfinished destroy, rollback, import or export, or nil
 	command.Advice
 
-	resumeLoses string   // the data that ResumeArgs would leave behind
-	fingerprint string   // of the last plan of Template, or ""
-	retryArgs   []string // set if its last deploy did not get through
-	destroyArgs []string // set if it is Removed and has records
+	resumeLoses string              // the data that ResumeArgs would leave behind
+	fingerprint string              // of the last plan of Template, or ""
+	retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
+	retriesApp  bool                // that deploy was of several stacks
+	destroyArgs []string            // set if it is Removed and has records
 }
 
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
@@ -68,6 +69,7 @@ func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
 		stacks := make([]Status, len(ids))
 		apps := assembly.Cache{}
+		v = runsReadOnce{v, map[record.StackID][]record.Execution{}}
 		for i := 0; i < len(ids) && err == nil; i++ {
 			stacks[i], err = a.status(v, ids[i], apps)
 		}
@@ -79,15 +81,27 @@ func (a *App) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 	return stacks, err
 }
 
+// runsReadOnce is a view for many statuses, each of which looks at the runs of all stacks of its app.
+type runsReadOnce struct {
+	record.View
+	runs map[record.StackID][]record.Execution
+}
+
+func (v runsReadOnce) Executions(id record.StackID) ([]record.Execution, error) {
+	if runs, known := v.runs[id]; known {
+		return runs, nil
+	}
+	runs, err := v.View.Executions(id)
+	if err == nil {
+		v.runs[id] = runs
+	}
+	return runs, err
+}
+
 // Status returns the status of one stack. It reads only the store.
 func (a *App) Status(ctx context.Context, id record.StackID) (Status, error) {
 	s, err := read(ctx, a, func(v record.View) (Status, error) {
-		s, err := a.status(v, id, assembly.Cache{})
-		if err == nil && s.retryArgs == nil { // A list of all stacks shows the failed one itself.
-			s.retryArgs = a.retryArgsOfApp(v, s.Last)
-			s.Advice = a.adviseOnStatus(shortName(v, id), &s)
-		}
-		return s, err
+		return a.status(v, id, assembly.Cache{})
 	})
 	if err == nil {
 		err = a.addProgress(&s)
@@ -194,10 +208,12 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		return nil
 	}
 	s.PlanArgs = a.replanArgs(v, s)
-	s.retryArgs = a.retryArgs(v, lastAsked(v, runs))
-	if s.retryArgs == nil && s.Last != nil && s.Last.CleanUpLeft { // Alone, it would delete what it has kept for a stack that failed.
-		s.retryArgs = a.retryArgsOfApp(v, s.Last)
+	stopped := lastAsked(v, runs)
+	if !isStoppedDeploy(stopped) {
+		stopped = stoppedInApp(v, runs)
 	}
+	s.retry = a.retryOf(v, stopped)
+	s.retriesApp = s.retry != nil && isOfSeveral(stopped)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)

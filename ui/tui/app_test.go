@@ -119,6 +119,15 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 	})
 }
 
+func TestTryingAgainLaterHasTheStacksThatNeverStarted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.replaceExported()
+		w.fault(awssim.Denied, "CreateTopic", 1)
+		u.press("D").settle().press("Y").finish()
+		w.open("").on("data").press("enter").settle().press("D").settle().sees("shop 2 stacks")
+	})
+}
+
 func TestKeepingARenamedResourceKeepsTheTicksOfItsImporters(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()

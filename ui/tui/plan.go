@@ -239,7 +239,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	it := r.Items[0]
 	if r.detail == nil && r.Kind == describe.OneResource {
 		r.detail = new(s.itemDetail(it))
-		r.detail.Facts.Section("", r.screen.followerText(r.Entry))
+		r.detail.Facts.Section("", followerText(r.Entry))
 	} else if r.detail == nil {
 		r.detail = new(s.foldDetail(r.Entry))
 	}

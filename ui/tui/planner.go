@@ -48,8 +48,9 @@ func (m *model) openSavedPlan(id record.StackID) {
 
 func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.PlanStack) }
 
-// openRest plans what is left to do: an unfinished destroy or rollback, or else the stack's template.
-func (m *model) openRest(id record.StackID) { m.openChange(id, m.app.PlanRest) }
+func (m *model) openRest(id record.StackID) {
+	m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) { return m.app.PlanRest(ctx, id) })
+}
 
 func (m *model) openDestroy(id record.StackID) {
 	m.openNamed(id, command.Invocation{Verb: command.Destroy, Targets: []string{id.String()}})

@@ -294,25 +294,29 @@ func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
 		}
 	} else {
 		d.Lead.Say(roleOf(e.Class), words.Join("; ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change))
-		d.Facts = s.resourceText(resources)
+		d.Facts = resourceText(e.Stack, resources)
 	}
-	d.Facts.Section("", s.followerText(e))
+	d.Facts.Section("", followerText(e))
 	return d
 }
 
 // followerText lists what changes only because of a row.
-func (s *planScreen) followerText(e *describe.Entry) (out widget.Text) {
+func followerText(e *describe.Entry) (out widget.Text) {
 	if len(e.Followers) > 0 {
 		out.Say(theme.Dim, "Not edited, but changed by this (→ opens them):")
 	}
-	return append(out, s.resourceText(e.Followers)...)
+	return append(out, resourceText(e.Stack, e.Followers)...)
 }
 
 // resourceText has a line for each of the first resources, in columns.
-func (s *planScreen) resourceText(resources []*describe.Entry) (out widget.Text) {
+func resourceText(own *describe.Stack, resources []*describe.Entry) (out widget.Text) {
 	listed := resources[:min(len(resources), listedInDetail)]
 	out = entryText(lists.Map(listed, func(e *describe.Entry) listedEntry {
-		return listedEntry{theme.Plain, e.Sign, s.whole.Where(e), e.Label, words.Join(", ", e.Noun, e.Says())}
+		name := e.Label
+		if e.Stack != own {
+			name = plan.Qualified(e.Stack.Path, name)
+		}
+		return listedEntry{theme.Plain, e.Sign, "", name, words.Join(", ", e.Noun, e.Says())}
 	}))
 	out.Say(theme.Dim, counted("and %d more", len(resources)-listedInDetail))
 	return out

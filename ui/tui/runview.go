@@ -350,8 +350,9 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 func (r *runScreen) runToRollBack() string {
 	created := func(t *follow.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
-	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers() // What it has replaced is being deleted.
-	if isLive || !slices.ContainsFunc(tried, created) {
+	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers()        // What it has replaced is being deleted.
+	hasAdvice := len(r.outcome.Next) > 0 && r.in(describe.StageFailed) > 0 // That has a rollback unless none would get through.
+	if isLive || hasAdvice || !slices.ContainsFunc(tried, created) {
 		return r.outcome.RollsBack()
 	}
 	return cmp.Or(r.outcome.RollsBack(), r.outcome.Execution)
