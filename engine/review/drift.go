@@ -96,8 +96,9 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 
 // weighUnread keeps a failed read from hiding a loss. A retention that grows from 7 to 30 days shrinks if somebody has set 365.
 func (f *forecaster) weighUnread(r *row, live *inspect.Resource) {
-	isNamed := slices.Contains(r.Needs, plan.GrantDataLoss)
-	if r.schema == nil || r.Action == action.Replace || isNamed || !f.mayWriteAll(r) {
+	losesDataAnyway := slices.Contains(r.Needs, plan.GrantDataLoss)
+	mayWriteInPlace := r.Action != action.Replace && f.mayWriteAll(r)
+	if r.schema == nil || losesDataAnyway || !mayWriteInPlace {
 		return
 	}
 	for _, loss := range r.schema.Losses {

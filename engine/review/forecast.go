@@ -156,7 +156,12 @@ func (f *forecaster) item(next *template.Resource) *row {
 func (f *forecaster) staysLeftOut(r *row) bool {
 	wasPassedOver := r.old != nil && f.top.Stable()
 	isInChangeSet := f.changes[r.ID].Action != ""
-	return wasPassedOver && !isInChangeSet && f.compareRow(r) == nil && conditionsOnlyOf(r.old, r.next) == nil
+	if !wasPassedOver || isInChangeSet {
+		return false
+	}
+	isUnedited := f.compareRow(r) == nil
+	keepsConditions := conditionsOnlyOf(r.old, r.next) == nil
+	return isUnedited && keepsConditions
 }
 
 func (f *forecaster) newRow(id string, next *template.Resource) *row {
