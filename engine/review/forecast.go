@@ -92,6 +92,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	for _, r := range rows {
 		f.leaving[r.ID] = r.Action == action.Delete || r.Action == action.Replace || r.floats
 		f.weigh(r)
+		r.offerExcuse()
 		r.explainOpenQuestions()
 		f.plan.Items = append(f.plan.Items, r.Item)
 	}

@@ -289,7 +289,14 @@ func (f *forecaster) addUpdateLosses(r *row) {
 	if r.mayLoseData() {
 		r.Also(words.ForecastMayLose.With(r.schema.Data))
 	}
-	if r.mayBeReplacedByAWS() {
+}
+
+// offerExcuse names --allow for a replacement that is only possible. That flag excuses the whole row, so it is not offered for one that
+// would fail, lose data or open access even if the edit is made in place.
+func (r *row) offerExcuse() {
+	losesData := r.risksLoss || slices.Contains(r.Needs, plan.GrantDataLoss)
+	hasOtherRisk := r.Outlook.WouldFail() || losesData || r.Outlook.Has(plan.RiskAccess)
+	if r.Action == action.Update && r.mayBeReplacedByAWS() && !hasOtherRisk {
 		r.Also(words.ForecastMayBeInPlace.With(r.Type, r.ID))
 	}
 }

@@ -39,7 +39,13 @@ func (f *forecaster) findAccess(rows []*row) {
 		for i := range r.Access {
 			c := &r.Access[i]
 			c.Initial = r.Action == action.Create && f.actionOn(c.Subject) == action.Create
-			all = append(all, c)
+			isRevokedAlready := r.Removal && f.isGone(r.ID) && !c.Deny
+			if !isRevokedAlready { // Whoever declares such a rule next grants it anew.
+				all = append(all, c)
+			}
+		}
+		if r.Action == action.Create && !r.OpensAccess() {
+			f.weighHiddenAccess(r)
 		}
 	}
 	exposure.SettleMoves(all)
@@ -108,14 +114,15 @@ func (f *forecaster) mentioning(r *template.Resource) value.Map {
 	if r == nil {
 		return nil
 	}
-	mention := func(id, attr string) (value.Value, bool) {
-		if identifies(attr) {
-			return value.Of(exposure.Mention(id)), true
-		}
-		return value.Of(exposure.Mention(id) + "." + attr), true
-	}
 	sealed := f.sealer.SealMap(valuesOf(r.WrittenProperties(mention)))
 	return exposure.WithTexts(sealed, exposure.Awaited)
+}
+
+func mention(id, attr string) (value.Value, bool) {
+	if identifies(attr) {
+		return value.Of(exposure.Mention(id)), true
+	}
+	return value.Of(exposure.Mention(id) + "." + attr), true
 }
 
 // weigh gives a row its risks. A change that was not checked has all that such a change could have.

@@ -31,7 +31,7 @@ func (r *row) doubtLosses(property string, after value.Value) {
 // doubtAccess finds the edits that the rules of access cannot see, because one text stands for an unknown value on both sides.
 func (f *forecaster) doubtAccess(r *row) {
 	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
-		read := r.readByAccessRules(e)
+		read := r.readByAccessRules(e.name, e.after)
 		mayEditHidden := e.unseen && len(template.WithheldIn(read)) > 0
 		if mayEditHidden || slices.ContainsFunc(read.Waits(), f.isChangingSetting) {
 			r.risksAccess = true
@@ -40,13 +40,13 @@ func (f *forecaster) doubtAccess(r *row) {
 	}
 }
 
-// readByAccessRules lists the parts of an edit's new value that decide about access.
-func (r *row) readByAccessRules(e edit) value.Value {
+// readByAccessRules lists the parts of a property's value that decide about access.
+func (r *row) readByAccessRules(property string, v value.Value) value.Value {
 	var parts []value.Value
 	for _, rule := range r.schema.Exposure {
 		for _, path := range rule.Paths() {
-			if steps := strings.Split(path, "."); steps[0] == e.name {
-				parts = append(parts, valuesAt(e.after, steps[1:]))
+			if steps := strings.Split(path, "."); steps[0] == property {
+				parts = append(parts, valuesAt(v, steps[1:]))
 			}
 		}
 	}
@@ -58,13 +58,14 @@ func (r *row) readByAccessRules(e edit) value.Value {
 func (f *forecaster) isChangingSetting(ref string) bool {
 	id, attr, _ := strings.Cut(ref, ".")
 	source := f.rows[id]
-	namesSource := identifies(attr) || strings.HasSuffix(attr, "Name")
-	if source == nil || namesSource {
+	if source == nil || namesResource(attr) {
 		return false
 	}
 	answersAgain := resource.IsCustom(source.Type) && source.Action == action.Update
 	return source.editsProperty(attr) || answersAgain
 }
+
+func namesResource(attr string) bool { return identifies(attr) || strings.HasSuffix(attr, "Name") }
 
 // doubtExistence marks an existing resource that gets a condition which cannot be decided. Those that it had were true, and still are.
 func (f *forecaster) doubtExistence(r *row) {

@@ -18,8 +18,8 @@ var (
 	FailsNameInUse = defineRow("fails.name-in-use", "%2 has that name",
 		"%2 has the name %1 until this update is over. Choose another, or free it in a deploy of its own.")
 	FailsGoneNamed = defineRow("fails.gone-named", "it is gone",
-		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next, or change both its logical ID and its "+
-			"%2. With only another ID, the clean-up would delete the new one.")
+		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next, or change both its logical ID and a "+
+			"property that identifies it (%2). With only another ID, the clean-up would delete the new one.")
 	FailsBlocked   = defineRow("fails.blocked", "its delete is blocked", "CloudFormation deletes the old one first, but %1.")
 	FailsTemplate  = defineRow("fails.template", "%1", "CloudFormation refuses this: %2.")
 	FailsTwin      = defineRow("fails.twin", "same %2 as %1", "%1 has the same %2, and only one of them can. Change one, or remove it.")
@@ -114,7 +114,11 @@ var (
 	ForecastUnreadMayLose  = define("forecast.unread-may-lose", "Its %1 could not be read. If somebody has changed that, the update may lose data: %2.")
 	ForecastUnknownMayLose = defineRow("forecast.unknown-may-lose", "not checked", "Its new %1 is not known here, so the update may lose data: %2.")
 	ForecastUnknownMayOpen = defineRow("forecast.unknown-may-open", "not checked", "Its new %1 is not known here, so the update may open access.")
-	ForecastMayBeDeleted   = defineRow("forecast.may-be-deleted", "may be deleted",
+	ForecastHiddenMayOpen  = defineRow("forecast.hidden-may-open", "not checked",
+		"A value that is not known here may open it to everyone, or allow all actions of a service.")
+	ForecastHiddenOpens = defineRow("forecast.hidden-opens", "opens access",
+		"A value that is not shown here opens it to everyone, or allows all actions of a service.")
+	ForecastMayBeDeleted = defineRow("forecast.may-be-deleted", "may be deleted",
 		"Its new condition cannot be decided here. If that is false, the update deletes it, with any data in it.")
 	ForecastMayLeave = defineRow("forecast.may-leave", "may leave the stack",
 		"Its new condition cannot be decided here. If that is false, it leaves the stack and is retained.")
