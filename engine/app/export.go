@@ -56,6 +56,8 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 		switch {
 		case err != nil:
 			return err
+		case s.asked.Cancel && record.HandedOver(runs):
+			a.notify(words.LeaveFinished.With(m.Path, a.Line(a.inRegion(id.Scope, record.ImportArgs(id.Name))...)))
 		case s.asked.Cancel && record.Leaving(runs) == nil:
 			a.notify(words.LeaveNotBegun.With(m.Path))
 		case record.HandedOver(runs):

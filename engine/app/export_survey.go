@@ -95,10 +95,15 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	return nil
 }
 
+// exportedRun returns the index of the deploy that is exported.
+func (v *exportSurvey) exportedRun() int {
+	return slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })
+}
+
 // bind gives the workspace the graph of the deploy that is exported.
 func (v *exportSurvey) bind(ctx context.Context) error {
 	w := v.workspace
-	run := &v.runs[slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })]
+	run := &v.runs[v.exportedRun()]
 	s, err := v.loadStored(ctx, w, run)
 	if lacking, ok := errors.AsType[noSourceError](err); ok {
 		return words.LeaveNoSource.With(run.ID, lacking).AsRefusal()
@@ -194,6 +199,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 			v.needsDeploy = true
 		}
 	}
+	v.checkExportsDeployed()
 	if v.hasStack {
 		return nil
 	}
@@ -219,6 +225,22 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
 	return nil
+}
+
+// checkExportsDeployed refuses the exports that a later, incomplete deploy has added or changed, which it can do without touching a
+// resource. The last step waits until CloudFormation lists the store's exports, and the exported template would never bring these.
+func (v *exportSurvey) checkExportsDeployed() {
+	deployed := record.LastOutputs(v.runs[:v.exportedRun()+1])
+	for _, stored := range record.LastOutputs(v.runs) {
+		isSame := func(o record.Output) bool {
+			differs := !stored.Value.HasHash() && o.Value.Reveal() != stored.Value.Reveal()
+			return o.Export == stored.Export && !differs
+		}
+		if stored.Export != "" && !slices.ContainsFunc(deployed, isSame) {
+			v.Block("", words.LeaveExportUnfinished.With(stored.Export))
+			v.needsDeploy = true
+		}
+	}
 }
 
 // checkSSMParameters refuses a parameter of an SSM type that names nothing. A deploy reads only those that it uses, but CloudFormation

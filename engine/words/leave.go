@@ -52,6 +52,8 @@ var (
 	LeaveUnfinished  = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
 	LeaveDiffers     = define("leave.differs",
 		"It is not as the last complete deploy says, and an import compares no values. Deploy the stack first")
+	LeaveExportUnfinished = define("leave.export-unfinished",
+		"An incomplete deploy has added or changed the export %1. Deploy the stack first")
 	LeaveNoSSM         = define("leave.no-ssm", "CloudFormation reads the parameter %1 even if nothing uses it, and SSM has no %2. Create that, or remove the parameter")
 	LeaveNoBootstrap   = define("leave.no-bootstrap", "CloudFormation takes a CDK template only in an account and region with a CDK bootstrap. Run cdk bootstrap")
 	LeaveNoSecret      = define("leave.no-secret", "The store has only a hash of the parameter %1. Give the value of the last deploy")
@@ -106,6 +108,7 @@ var (
 	LeaveIfAnother  = define("leave.if-another", "If it is another resource, deploy with --move none")
 	LeaveNoDrift    = define("leave.no-drift", "%1 was exported to CloudFormation, so nothing is recorded to compare. This compares it there: %2")
 	LeaveNoOutputs  = define("leave.no-outputs", "%1 has been handed to CloudFormation, which has its outputs now. Next: %2")
+	LeaveFinished   = define("leave.finished", "the export of %1 has finished, so it stays in CloudFormation. To take it back: %2")
 	LeaveAlready    = define("leave.already", "%1 has been handed to CloudFormation already")
 	LeaveSince      = define("leave.since", "the stack was handed to CloudFormation after run %1, so that run cannot be gone back to")
 	LeaveSincePlan  = define("leave.since-plan", "%1 was handed to CloudFormation after this plan was made. Plan again")
