@@ -36,6 +36,8 @@ type Import struct {
 	Err error `json:"-"`
 	// Finished says that an earlier import has left nothing to do.
 	Finished bool `json:"finished,omitempty"`
+	// Gone says that CloudFormation no longer has the stack, although the import is unfinished. Its resources may have gone with it.
+	Gone bool `json:"gone,omitempty"`
 	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
 	Stranded words.Facts      `json:"-"`
 	Stays    []inspect.Remark `json:"stays,omitempty"`
@@ -101,7 +103,10 @@ func (a *App) openImport(ctx context.Context, im *Import, typed, out string) (er
 	}
 	if recorded { // The stack may be changing, or gone.
 		im.stacks, err = cfn.ReadRemaining(ctx, im.service, typed)
-		im.Finished = len(im.stacks) == 0 && !a.halfImported(ctx, im.Stack)
+		if err == nil && len(im.stacks) == 0 {
+			im.Gone = a.halfImported(ctx, im.Stack)
+			im.Finished = !im.Gone
+		}
 		return err
 	}
 	im.stacks, err = cfn.Read(ctx, im.service, typed)

@@ -31,7 +31,7 @@ func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results Import
 		advice.Add(a.importAgain(set, r.KeepStack))
 	case len(onTrial) == 0:
 		advice.Add(a.plansAfterImport(ctx, set)...)
-	case r.KeepStack:
+	case set.StaysOnTrial():
 		advice.Add(a.plansAfterImport(ctx, set)...)
 		a.addFinishing(&advice, set)
 		advice.Add(a.endOfTrial(ctx, set, onTrial))

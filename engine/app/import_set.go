@@ -271,6 +271,11 @@ func (set *ImportSet) Open() []*Import {
 	return lists.Filter(set.Stacks, func(im *Import) bool { return !im.Finished })
 }
 
+// StaysOnTrial reports whether the import leaves a trial that can be ended. Once a stack is gone, it can only be finished.
+func (set *ImportSet) StaysOnTrial() bool {
+	return set.request.KeepStack && !slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Gone })
+}
+
 // IsRefused reports whether nothing may be recorded. An import that is to go all the way does not begin while a stack outside it
 // imports an export. The other reasons to stay let it record first, since that stores the guards which the user is about to lift.
 func (set *ImportSet) IsRefused() bool {

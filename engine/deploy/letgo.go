@@ -90,6 +90,9 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 			return nil, err
 		}
 	}
+	if err := h.putStep(ctx, record.StepStackGone(h.stack.Name), stacks[0].ID); err != nil {
+		return nil, err
+	}
 	return h.findLost(ctx)
 }
 

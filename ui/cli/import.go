@@ -139,7 +139,7 @@ func (s *session) reportImport(set *app.ImportSet, results app.ImportResults, ad
 			r.Join(advice)
 		}
 	}
-	trialHasBegun := s.opt.keepStack && len(results) > 0 && results.Succeeded()
+	trialHasBegun := set.StaysOnTrial() && len(results) > 0 && results.Succeeded()
 	if trialHasBegun && len(advice.Next) > 0 {
 		s.rep.text += s.page().Trial()
 	}

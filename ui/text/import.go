@@ -22,15 +22,16 @@ func (pg Page) Import(set *app.ImportSet) string {
 			w.blank()
 		}
 	}
-	open := lists.Map(set.Open(), func(im *app.Import) string { return im.Path })
-	slices.Reverse(open)
+	standing := lists.Filter(set.Open(), func(im *app.Import) bool { return !im.Gone })
+	paths := lists.Map(standing, func(im *app.Import) string { return im.Path })
+	slices.Reverse(paths)
 	switch {
-	case !set.LetsGo():
+	case !set.LetsGo(), len(paths) == 0:
 		return w.String()
-	case len(open) == 1:
+	case len(set.Open()) == 1:
 		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay.")
 	default:
-		w.para(0, plain, "CloudFormation's stacks will be deleted, in this order: "+strings.Join(open, ", ")+". All their resources stay.")
+		w.para(0, plain, "CloudFormation's stacks will be deleted, in this order: "+strings.Join(paths, ", ")+". All their resources stay.")
 	}
 	w.blank()
 	return w.String()
@@ -42,6 +43,9 @@ func (w *page) importOfStack(im *app.Import) {
 	switch {
 	case im.Finished:
 		w.linef("It is taken over already.")
+	case im.Gone:
+		w.para(0, warn, "CloudFormation's stack is gone, or is being deleted. Unless an import has deleted it, its resources may have "+
+			"gone with it. Finishing the import checks them.")
 	case im.Plan != nil:
 		w.imported(im.Plan)
 	case im.Err == nil:

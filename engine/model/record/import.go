@@ -55,15 +55,18 @@ func TrialOutputs(runs []Execution) []Output {
 // CallDeleteStack is the journal's name for the call that deletes CloudFormation's stack.
 const CallDeleteStack = "DeleteStack"
 
-// LettingGo reports whether an unfinished import may have deleted CloudFormation's stack, or that of an importer, whose trial would have
-// to end first. Only finishing the import is then sure to work.
+// StepStackGone notes that CloudFormation's stack is gone, whoever has deleted it.
+func StepStackGone(name string) string { return "import:" + name + ":gone" }
+
+// LettingGo reports whether an unfinished import may have deleted CloudFormation's stack, or has found it deleted. The stack of an importer
+// counts too, since its trial would have to end first. Only finishing the import is then sure to work.
 // It serves only advice, so it passes over what cannot be read.
 func LettingGo(v View, id StackID) bool {
 	names := append(TrialImporters(v, id), id.Name)
-	return slices.ContainsFunc(names, func(name string) bool { return deleteStackBegun(v, StackID{Name: name, Scope: id.Scope}) })
+	return slices.ContainsFunc(names, func(name string) bool { return stackMayBeGone(v, StackID{Name: name, Scope: id.Scope}) })
 }
 
-func deleteStackBegun(v View, id StackID) bool {
+func stackMayBeGone(v View, id StackID) bool {
 	runs, _ := v.Executions(id)
 	var attempts []string
 	for _, e := range runs {
@@ -78,8 +81,8 @@ func deleteStackBegun(v View, id StackID) bool {
 		return false
 	}
 	steps, _ := v.Steps(id, 0, 0)
-	deletion := StepCall(id.Name, CallDeleteStack, "before")
-	return slices.ContainsFunc(steps, func(s Step) bool { return s.Name == deletion && slices.Contains(attempts, s.Execution) })
+	signs := []string{StepCall(id.Name, CallDeleteStack, "before"), StepStackGone(id.Name)}
+	return slices.ContainsFunc(steps, func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.Execution) })
 }
 
 // TrialEnded reports whether a destroy has left the stack to CloudFormation, and it has not come back since.
