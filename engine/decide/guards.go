@@ -67,3 +67,14 @@ func (s *Subject) replacesUnguarded() bool {
 	s.requireGuardConsent(&replacement)
 	return replacement.Asks(plan.GrantUnguarded)
 }
+
+// GuardsEdit reports whether the template makes a change of this field wait for consent: to go without something that it asks for, or
+// to the new object that its UpdatePolicy wants.
+func (s *Subject) GuardsEdit(f diff.Field) bool {
+	if s.shared.goesBack() {
+		return false
+	}
+	updatesUnguarded := slices.ContainsFunc(s.unmet, func(u template.Unmet) bool { return u.ConcernsEdit(f.Path.Top()) })
+	guardsReplacement := s.swapsFor(f.Path) || s.replacesUnguarded()
+	return updatesUnguarded || (f.Immutable && guardsReplacement)
+}

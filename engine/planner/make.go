@@ -217,7 +217,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.relateAccess(items)
 	m.traceCauses(ctx, items)
 	m.markServants(items)
-	m.holdSourcesOfForbidden(items)
+	m.holdSourcesOfGuarded(items)
 	return items, nil
 }
 

@@ -12,19 +12,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// holdSourcesOfForbidden groups a forbidden change with the changes that call for it, so that those wait too (S61). Once sent, they
-// may be past undoing: each edit of a launch template makes a new version, which its guarded group would have to take.
-func (m *maker) holdSourcesOfForbidden(items []plan.Item) {
-	forbidden := lists.Where(items, func(it *plan.Item) bool {
-		isBlocked := it.Forbidden() && len(it.Never) > 0
-		return !it.Removal && (isBlocked || it.PassesLifted())
-	})
-	if len(forbidden) == 0 {
+// holdSourcesOfGuarded groups a change that a guard stops with the changes that call for it, so that those wait too (S61). Once sent,
+// they may be past undoing: each edit of a launch template makes a new version, which its guarded group would have to take.
+func (m *maker) holdSourcesOfGuarded(items []plan.Item) {
+	guarded := lists.Where(items, func(it *plan.Item) bool { return len(m.guardedFields(it)) > 0 })
+	if len(guarded) == 0 {
 		return
 	}
 	wanted := wantedByID(items)
-	for _, it := range forbidden {
-		fields := forbiddenFields(it)
+	for _, it := range guarded {
+		fields := m.guardedFields(it)
 		var held []string
 		for _, source := range sourcesOf(fields, wanted) {
 			mergeGroups(items, it, source)
@@ -39,10 +36,20 @@ func (m *maker) holdSourcesOfForbidden(items []plan.Item) {
 	}
 }
 
-// forbiddenFields returns the changed fields that go against an item's guards.
-func forbiddenFields(it *plan.Item) []diff.Field {
+// guardedFields returns the changed fields that a guard stops, be it the stack's or the template's.
+func (m *maker) guardedFields(it *plan.Item) []diff.Field {
+	if it.Removal || it.Action == action.Noop || it.NeedsOnlyYes() {
+		return nil
+	}
+	isForbidden := (it.Forbidden() && len(it.Never) > 0) || it.PassesLifted()
 	mayUpdate := len(it.Never.And(it.Lifted...).Under(record.NeverUpdate)) == 0
-	return lists.Filter(it.Fields, func(f diff.Field) bool { return f.Changes() && (f.Immutable || !mayUpdate) })
+	s := m.subjects[it.Ref()]
+	hasObject := s != nil && it.Intended() != action.Create
+	return lists.Filter(it.Fields, func(f diff.Field) bool {
+		byStack := isForbidden && (f.Immutable || !mayUpdate)
+		byTemplate := hasObject && s.GuardsEdit(f)
+		return f.Changes() && (byStack || byTemplate)
+	})
 }
 
 // sourcesOf returns the changes that could run and that some fields follow, directly or through each other.
