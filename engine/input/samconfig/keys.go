@@ -39,6 +39,13 @@ var keys = settings.Table[Config]{
 	"output": {Silent: true}, "guided": {Silent: true}, "save_params": {Silent: true},
 }
 
+// packageKeys is keys for sam package, whose work a deploy does too. Its guards of code hold, but it never chooses what goes where.
+func packageKeys() settings.Table[Config] {
+	table := maps.Clone(keys)
+	maps.DeleteFunc(table, func(_ string, key settings.Key[Config]) bool { return !key.Named && !key.Silent })
+	return table
+}
+
 // path resolves a path in the file, which may have been written on Windows.
 func (c *Config) path(text string) string {
 	text = strings.ReplaceAll(text, `\`, "/")
@@ -60,13 +67,13 @@ func (c *Config) takeTags(v value.Value) (err error) {
 }
 
 func (c *Config) takeEncryption(v value.Value) error {
-	c.Code.Encrypts = !settings.IsEmpty(v)
+	c.Code.Encrypts = c.Code.Encrypts || !settings.IsEmpty(v)
 	return nil
 }
 
 func (c *Config) takeSigned(v value.Value) error {
 	profiles, err := params.Assignments(v)
-	c.Code.Signed = slices.Sorted(maps.Keys(profiles))
+	c.Code.Signed = append(c.Code.Signed, slices.Sorted(maps.Keys(profiles))...)
 	return err
 }
 

@@ -68,7 +68,7 @@ func (c *Config) DefaultTemplate() string {
 	return cmp.Or(c.Template, firstFile(filepath.Dir(c.Path), buildFolder+"/template.yaml", "template.yaml", "template.yml", "template.json"))
 }
 
-// Read reads one environment. Its settings for deploy win over its global ones.
+// Read reads one environment. Its settings for deploy win over its global ones, and those for package add their guards.
 func Read(path, env string) (*Config, error) {
 	file, err := decode(path)
 	if err != nil {
@@ -95,23 +95,33 @@ func readEnv(file value.Value, path, env string) (_ *Config, err error) {
 	if file.Get(env).Kind() != value.Object {
 		return nil, NoEnvError{words.ConfigEnvMissing.With(path, env, cmp.Or(words.Some(environments(file), 10), "none"))}
 	}
-	merged := value.Map{}
+	tables := map[string]value.Map{}
 	var misplaced []string
-	for _, command := range []string{"global", "deploy"} {
+	for _, command := range []string{"global", "deploy", "package"} {
 		section := file.Get(env).Get(command)
 		table := section.Get("parameters")
 		if !isTable(section) || !isTable(table) {
 			return nil, fmt.Errorf("%s, [%s]: %s.parameters: %w", path, env, command, words.SettingWants.With("keys with their values"))
 		}
-		maps.Copy(merged, table.Fields())
+		tables[command] = table.Fields()
 		for _, key := range section.Fields().Without("parameters").Keys() {
 			misplaced = append(misplaced, command+"."+key)
 		}
 	}
+	merged := value.Map{}
+	maps.Copy(merged, tables["global"])
+	maps.Copy(merged, tables["deploy"])
 	c := &Config{Path: path, Env: env}
 	c.Unused, err = keys.Read(merged, c)
 	if err != nil {
 		return nil, fmt.Errorf("%s, [%s]: %w", path, env, err)
+	}
+	unused, err := packageKeys().Read(tables["package"], c)
+	if err != nil {
+		return nil, fmt.Errorf("%s, [%s.package]: %w", path, env, err)
+	}
+	for _, key := range unused {
+		c.Unused = append(c.Unused, "package."+key)
 	}
 	c.Unused = append(c.Unused, misplaced...)
 	return c, nil

@@ -57,3 +57,18 @@ func TestMistakesNameTheirKeyAndNoValue(t *testing.T) { // S32
 		}
 	}
 }
+
+func TestThePackageTableGuardsCodeAndChoosesNoTarget(t *testing.T) {
+	c, err := readFolder(t, map[string]string{"samconfig.yaml": `default:
+  deploy: {parameters: {signing_profiles: Api=releases, kms_key_id: ""}}
+  package: {parameters: {signing_profiles: Worker=releases, kms_key_id: alias/code, region: us-east-1, resolve_s3: true}}`})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !c.Code.Encrypts || !cmp.Equal(c.Code.Signed, []string{"Api", "Worker"}) || c.Region != "" {
+		t.Errorf("got %+v", c)
+	}
+	if d := cmp.Diff([]string{"signing_profiles", "package.kms_key_id", "package.region", "package.signing_profiles"}, c.Unused); d != "" {
+		t.Error(d)
+	}
+}
