@@ -56,6 +56,7 @@ func (a *App) Validate(ctx context.Context, m *Member) (file string, g *template
 		a.checkMovedTargets(t)
 		a.warnOfStrayGuardsOffline(ctx, t)
 		a.warnOfIdleTypes(t.name, g)
+		a.warnOfUnusedGuards(t)
 		err = a.checkListedPatterns(t.name)
 	}
 	problems, _ := errors.AsType[template.Problems](err)

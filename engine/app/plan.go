@@ -95,8 +95,10 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 		a.warnOfStrayGuards(ctx, w.stack)
 	}
 	a.warnOfIdleTypes(w.stack.Name, w.graph)
-	a.warnOfUnusedFile(t)
 	a.warnOfIdleSigning(t, w.graph)
+	if err := a.checkNoGuardUnused(ctx, w.stack, t.file, record.GuardKeys()...); err != nil {
+		return nil, err
+	}
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err

@@ -63,15 +63,21 @@ func (a *App) checkUnprotected(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	given, err := a.listedGuards(id)
-	isProtected := record.StoredGuards(runs).Protect() || given.Guards.Protect()
-	if isProtected && !a.isEmpty(ctx, id) { // Or a stack that is destroyed already would hold up the rest of its app.
+	if a.isEmpty(ctx, id) { // Or a stack that is destroyed already would hold up the rest of its app.
+		return err
+	}
+	if record.StoredGuards(runs).Protect() || given.Guards.Protect() {
 		way := "run " + a.Line("destroy", a.ShortName(ctx, id), "--ignore-protection")
 		if a.Asked.Verb == command.Destroy { // It may name more stacks, without which this one cannot go.
 			way = "add --ignore-protection"
 		}
 		return words.StackProtected.With(id.Name, way).AsRefusal()
 	}
-	return err
+	last := record.LastDeploy(runs)
+	if err != nil || last == nil {
+		return err
+	}
+	return a.checkNoGuardUnused(ctx, id, last.Template, record.Protection.Key, record.NeverDelete)
 }
 
 // isEmpty is false if the records cannot be read.
@@ -91,6 +97,9 @@ func (a *App) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *workspace) 
 	}
 	if added := given.Guards.Without(p.Basis.Wanted()); len(added) > 0 {
 		return a.stalePlan(p, words.GuardIsNew.With(p.Stack.Name, added[0].Key))
+	}
+	if err := a.checkNoGuardUnused(ctx, p.Stack, p.Template.Path, record.GuardKeys()...); err != nil {
+		return err
 	}
 	err = w.store.Read(ctx, func(v record.View) error { return deploy.CheckGuards(v, p) })
 	if why, _ := errors.AsType[words.Fact](err); words.IsRefusal(err) {

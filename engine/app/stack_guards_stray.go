@@ -2,13 +2,11 @@ package app
 
 import (
 	"context"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -102,13 +100,4 @@ func whyStray(entry string, meant []string) words.Fact {
 		return words.GuardsFitNoStack.With(entry)
 	}
 	return words.GuardsMeantForStack.With(entry, strings.Join(meant, " or "))
-}
-
-// warnOfUnusedFile warns if the reclaim.yaml that is nearest to a template guards its stack, and is not that of the current folder.
-func (a *App) warnOfUnusedFile(t *target) {
-	used, _ := a.Project()                                     // the plan reports its problems
-	nearest, _ := project.Find(filepath.Dir(absolute(t.file))) // one that is not used may be broken
-	if nearest.Path != used.Path && len(nearest.Entry(t.name).Guards.Guards) > 0 {
-		a.notify(words.GuardFileUnused.With(relative(nearest.Path), t.name))
-	}
 }
