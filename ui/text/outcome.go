@@ -2,6 +2,7 @@ package text
 
 import (
 	"cmp"
+	"slices"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -72,11 +73,20 @@ func (w *page) outcome(o *deploy.Outcome) {
 		t = bad
 	}
 	w.para(0, t, o.Summary)
-	w.facts(0, 9).toned(bad, "cause:", describe.Cause(o.Cause))
+	w.facts(0, 9).toned(bad, "cause:", datedCause(o))
 	w.para(0, plain, labelled("run ", o.Execution))
 	if o.Cause == nil && !w.KnownOutputs {
 		w.outputs(o.Outputs)
 	}
+}
+
+// datedCause marks a cause that a rollback may have outdated, such as one that says where the traffic is.
+func datedCause(o *deploy.Outcome) string {
+	mayHaveChanged := func(it deploy.ItemResult) bool { return it.Result == event.Done || it.Result.Fails() }
+	if o.Cause == nil || o.Rollback == nil || !slices.ContainsFunc(o.Rollback.Items, mayHaveChanged) {
+		return describe.Cause(o.Cause)
+	}
+	return "(before the rollback) " + describe.Cause(o.Cause)
 }
 
 // resultFold is how many items of one result are listed before the rest is only counted; --json has all.

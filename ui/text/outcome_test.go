@@ -75,3 +75,15 @@ func TestAFailedRunEndsWithItsCauseAndNoOutputs(t *testing.T) {
 		t.Errorf("got\n%s", got)
 	}
 }
+
+func TestACauseIsDatedOnceARollbackHasChangedSomething(t *testing.T) {
+	for result, want := range map[event.Result]bool{event.Done: true, event.Failed: true, event.Blocked: false, event.Unchanged: false} {
+		o := &deploy.Outcome{
+			Cause:    &record.Problem{ID: "Live", Result: "failed", Reason: "10% of the traffic is on version 2"},
+			Rollback: &deploy.Outcome{Items: []deploy.ItemResult{{ID: "Live", Result: result}}},
+		}
+		if got := (Page{}).Outcome(o); strings.Contains(got, "before the rollback") != want {
+			t.Errorf("%s: got\n%s", result, got)
+		}
+	}
+}
