@@ -22,6 +22,7 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 		if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
 			return end
 		}
+		t.sameRevision = true
 		return failed(words.RunSameRevision.With())
 	}
 	if !rec.MadeNothing() && t.provider.Schema().Sharing == nil {
@@ -56,7 +57,7 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 }
 
 // metEarlierRevision reports whether "exists" has meant a revision from before the create: after the visibility delay, a whole search
-// lists some, and none that is new.
+// lists some, and none that is new. searchLeftover cannot tell that, since a recovery's search passes over what was there before.
 func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *record.Record) bool {
 	schema := t.provider.Schema()
 	hasOpenTry := slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })

@@ -146,6 +146,8 @@ type ItemResult struct {
 	Answer   string       `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
 	Moved bool `json:"-"`
+	// SameRevision is for record.Problem.
+	SameRevision bool `json:"-"`
 }
 
 // Outcome is the result of a run.

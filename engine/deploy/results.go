@@ -58,7 +58,7 @@ func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	neverBegan := r.Result == event.Skipped && !acted
 	if !r.Result.Succeeded() && !neverBegan {
 		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
-			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC()})
+			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC(), SameRevision: r.SameRevision})
 	}
 	s.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason, Answer: r.Answer,
 		Moved: r.Moved})

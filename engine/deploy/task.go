@@ -95,6 +95,7 @@ type deleting struct {
 type progress struct {
 	acted        bool               // this run has changed the resource or its record
 	firstAction  action.Kind        // the first action that was neither a wait nor nothing
+	sameRevision bool               // the create was refused because an earlier revision has the same content
 	editedParams []string           // params that the template changed, found after a planned wait
 	decidedOwner string             // the store whose tag the task first found on the object
 	refusal      *resource.Error    // the last error of a changing call
@@ -274,7 +275,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
-		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != ""}
+		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
 		r.Answer = t.refusal.Answer()
 	}

@@ -2,7 +2,6 @@ package planner
 
 import (
 	"slices"
-	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
@@ -12,7 +11,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // A new logical ID asks for a new revision. But Lambda refuses a second version of an unchanged function, so there the version has only
@@ -64,6 +62,6 @@ func (m *maker) changesOnlyTags(it *plan.Item) bool {
 func (m *maker) wasRefusedAsSame(id string) bool {
 	last := record.LastDeploy(m.runs)
 	return last != nil && slices.ContainsFunc(last.Problems, func(p record.Problem) bool {
-		return p.ID == id && strings.HasPrefix(p.Reason, words.RunSameRevision.With().String())
+		return p.ID == id && p.SameRevision
 	})
 }

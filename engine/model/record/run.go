@@ -98,6 +98,8 @@ type Problem struct {
 	Reason string    `json:"reason"`
 	Answer string    `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 	At     time.Time `json:"at"`
+	// SameRevision is set if a create was refused because an earlier revision has the same content.
+	SameRevision bool `json:"sameRevision,omitempty"`
 }
 
 // completed reports whether a run succeeded and covered the whole stack.
