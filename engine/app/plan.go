@@ -96,9 +96,6 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	}
 	a.warnOfIdleTypes(w.stack.Name, w.graph)
 	a.warnOfIdleSigning(t, w.graph)
-	if err := a.checkNoGuardUnused(ctx, w.stack, t.file, record.GuardKeys()...); err != nil {
-		return nil, err
-	}
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err
@@ -228,6 +225,9 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	o.Early = nil
 	if err == nil {
 		_, err = c.Plan.Select(nil)
+	}
+	if err == nil {
+		err = a.checkPlanLacksNoGuard(c.Plan)
 	}
 	if err == nil {
 		c.impacts, err = planner.Impacts(ctx, w.store, c.Plan)

@@ -205,9 +205,6 @@ func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := a.checkNoGuardUnused(ctx, w.stack, s.file, record.GuardKeys()...); err != nil {
-		return nil, err
-	}
 	asked := a.invocationOfTarget(&s.target, w, takeOver)
 	asked.AsOf = r.AsOf
 	a.findOwnEnvs(ctx, &s.target)

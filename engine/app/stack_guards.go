@@ -77,7 +77,7 @@ func (a *App) checkUnprotected(ctx context.Context, id record.StackID) error {
 	if err != nil || last == nil {
 		return err
 	}
-	return a.checkNoGuardUnused(ctx, id, last.Template, record.Protection.Key, record.NeverDelete)
+	return a.checkNoGuardUnused(id, last.Template, record.StoredGuards(runs), record.Protection.Key, record.NeverDelete)
 }
 
 // isEmpty is false if the records cannot be read.
@@ -98,7 +98,7 @@ func (a *App) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *workspace) 
 	if added := given.Guards.Without(p.Basis.Wanted()); len(added) > 0 {
 		return a.stalePlan(p, words.GuardIsNew.With(p.Stack.Name, added[0].Key))
 	}
-	if err := a.checkNoGuardUnused(ctx, p.Stack, p.Template.Path, record.GuardKeys()...); err != nil {
+	if err := a.checkPlanLacksNoGuard(p); err != nil {
 		return err
 	}
 	err = w.store.Read(ctx, func(v record.View) error { return deploy.CheckGuards(v, p) })

@@ -1,11 +1,11 @@
 package app
 
 import (
-	"context"
 	"path/filepath"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
@@ -39,19 +39,21 @@ func (a *App) warnOfUnusedGuards(t *target) {
 	}
 }
 
-// checkNoGuardUnused refuses a command if only such a file has a guard under one of the keys, and the store does not.
-func (a *App) checkNoGuardUnused(ctx context.Context, id record.StackID, templateFile string, keys ...record.GuardKey) error {
-	entry, path := a.unusedEntry(id.Name, templateFile)
-	guards := entry.Guards.Guards.Under(keys...)
-	isSameStack := entry.CheckScope(id.Scope) == nil
-	if len(guards) == 0 || !isSameStack {
+// checkPlanLacksNoGuard goes by the guards that a deploy would leave stored. That one is stored now is not enough, since a CDK app's own
+// setting would lift the protection. A rollback lifts nothing, and must not be held up.
+func (a *App) checkPlanLacksNoGuard(p *plan.Plan) error {
+	if p.Verb != plan.VerbDeploy {
 		return nil
 	}
-	runs, err := a.runs(ctx, id)
-	if err != nil {
-		return err
-	}
-	if len(guards.Without(record.StoredGuards(runs))) > 0 {
+	return a.checkNoGuardUnused(p.Stack, p.Template.Path, p.Basis.Wanted(), record.GuardKeys()...)
+}
+
+// checkNoGuardUnused refuses a command if such a file has a guard under one of the keys that is not among those that hold anyway.
+func (a *App) checkNoGuardUnused(id record.StackID, templateFile string, holding record.Guards, keys ...record.GuardKey) error {
+	entry, path := a.unusedEntry(id.Name, templateFile)
+	lacking := entry.Guards.Guards.Under(keys...).Without(holding)
+	isSameStack := entry.CheckScope(id.Scope) == nil
+	if isSameStack && len(lacking) > 0 {
 		return words.GuardFilePassedOver.With(path, id.Name).AsRefusal()
 	}
 	return nil
