@@ -284,7 +284,7 @@ func (t *task) end(e ending) ItemResult {
 		r.Action = cmp.Or(t.choice, RecoverVerb)
 	case t.planned.Action == action.Wait, t.planned.Action == action.Noop:
 		r.Action = cmp.Or(t.firstAction, t.planned.Action)
-	case t.planned.Action == action.Update && t.replaced:
+	case t.planned.Action == action.Update && t.firstAction == action.Replace: // The plan could not tell yet.
 		r.Action = action.Replace
 	}
 	if rec := t.record(); rec != nil && rec.Physical != "" {

@@ -161,7 +161,8 @@ func (l *Timeline) settledBy(e event.Settled) *Task {
 		return next
 	}
 	previous := tasks[version(e.Gen-1)]
-	if previous != nil && previous.Action == action.Update && e.Action == action.Update { // the update became a replacement
+	mayEndUpdate := e.Action == action.Update || e.Action == action.Replace
+	if previous != nil && previous.Action == action.Update && mayEndUpdate { // the update became a replacement
 		tasks[version(e.Gen)] = previous
 		delete(tasks, version(e.Gen-1))
 	}

@@ -122,3 +122,12 @@ func TestTheJournalAloneTellsAPastRun(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUpdateThatEndsAsAReplacementStaysOneTask(t *testing.T) {
+	l := &Timeline{}
+	l.Add(event.Envelope{At: start, Event: event.Began{Items: []event.Item{{ID: "Web", Gen: 1, Action: action.Update}}}})
+	planned := l.task("Web", 1)
+	if got := l.Settle(event.Settled{ID: "Web", Gen: 2, Action: action.Replace, Result: event.Done}); got != planned {
+		t.Errorf("the result went to another task: %+v", got)
+	}
+}
