@@ -14,7 +14,7 @@ var (
 	GroupSuspendsNothing  = define("group.suspends-nothing", "without SuspendProcesses, which a refresh does not need")
 	GroupToleratesNothing = define("group.tolerates-nothing", "without MinSuccessfulInstancesPercent, since a refresh needs every new instance healthy")
 
-	PolicyReplaces = defineRow("group.policy-replaces", "UpdatePolicy wants a new one", "Its UpdatePolicy asks for a new one when its %1 changes.")
+	PolicyReplaces = defineRow("group.policy-replaces", "policy wants a new one", "Its UpdatePolicy asks for a new one when its %1 changes.")
 	NameStopsSwap  = defineRow("group.name-stops-swap", "its name is fixed",
 		"Its UpdatePolicy asks for a new one beside the old one when its %1 changes, but both cannot have the name %2. "+
 			"Remove or change %3, or use a rolling update.")

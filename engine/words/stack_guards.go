@@ -25,7 +25,7 @@ var (
 	MoveForbidden       = define("guard.move-forbidden", "the move %1 counts as a delete. %2 Nothing was changed")
 	GuardIsNew          = define("guard.is-new", "%1 has a guard under %2 that this plan does not know")
 	PlanAgainForGuard   = define("guard.plan-again", "%1. Nothing was changed; plan again")
-	GuardFilePassedOver = define("guard.file-passed-over", "%1 has guards for %2, which would not hold from here. Run Reclaim in that file's folder")
+	GuardFilePassedOver = define("guard.file-passed-over", "%1 has guards for %2, which would not apply from here. Run Reclaim in that file's folder")
 	GuardFileUnreadable = define("guard.file-unreadable", "warning: %1 has errors and was not used, but may have guards for %2. Run Reclaim in its folder")
 	GuardFileUnused     = define("guard.file-unused", "warning: %1 has guards for %2, and was not used. Run Reclaim in its folder")
 	GuardFitsNothing    = define("guard.fits-nothing", "%1: %2 in reclaim.yaml fits no resource, so it guards nothing")
