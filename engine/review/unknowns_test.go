@@ -84,3 +84,17 @@ func TestAnEditBesideAHiddenConditionIsOrdinary(t *testing.T) {
 		w.rows(w.forecast(keyed(hasKey, openTo(cidr+`, "Description": "office"`))), "Group update")
 	})
 }
+
+func TestAnEditOfAMappingWithAHiddenKeyIsSeen(t *testing.T) {
+	find := func(name string) string { return `{"Fn::FindInMap": ["Stages", {"Ref": "Key"}, "` + name + `"]}` }
+	template := keyed(`{"Fn::Equals": [`+find("Queued")+`, "yes"]}`,
+		keptFor(find("Days")), openTo(find("Range")), queue("Jobs", "", `"Condition": "Keyed"`))
+	old := with(template, "Mappings", `"Stages": {"k": {"Days": "90", "Range": "10.0.0.0/8", "Queued": "yes", "Unused": "before"}}`)
+	inWorld(t, func(w *world) {
+		w.build(old)
+		w.rows(w.forecast(strings.Replace(old, "before", "after", 1)))
+		w.rows(w.forecast(strings.Replace(old, `"90"`, `"1"`, 1)), "Logs update [loss]")
+		w.rows(w.forecast(strings.Replace(old, "10.0.0.0/8", "0.0.0.0/0", 1)), "Group update [access]")
+		w.rows(w.forecast(strings.Replace(old, `"Queued": "yes"`, `"Queued": "no"`, 1)), "Jobs update [loss delete]")
+	})
+}

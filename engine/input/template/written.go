@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // CloudFormation compares what two templates say, before anything is fitted to a schema or filled in. This file gives that view.
@@ -190,7 +191,27 @@ func (e *evaluation) form(n *node) string {
 	if len(n.items) == 0 {
 		parts = []string{formOfValue(v)}
 	}
+	if n.op == opFindInMap {
+		parts = append(parts, e.selectableForm(n))
+	}
 	return "function " + strconv.Itoa(int(n.op)) + formOfList(parts)
+}
+
+// selectableForm spells the entries that a Fn::FindInMap with an unknown key may select, so that an edit of one of them is seen.
+func (e *evaluation) selectableForm(call *node) string {
+	selectable := func(argument *node, members []*node) []*node {
+		key := e.eval(argument).value()
+		return lists.Filter(members, func(m *node) bool { return key.HasUnknown() || key.Reveal() == m.key })
+	}
+	entries := map[string]string{}
+	for _, mapping := range selectable(call.items[0], slices.Collect(maps.Values(e.mappings))) {
+		for _, group := range selectable(call.items[1], mapping.members()) {
+			for _, entry := range selectable(call.items[2], group.members()) {
+				entries[formOfList([]string{mapping.key, group.key, entry.key})] = e.form(entry)
+			}
+		}
+	}
+	return formOfObject(entries)
 }
 
 // conditionForm spells a condition, which may be nil, by its definition. So a new name is no edit, and a new definition is one.
