@@ -78,6 +78,8 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	at.change.rollout.noteLeft(left)
 	stoppedShort := e.Exit != deploy.ExitDone
 	switch {
+	case at.part.Verb == plan.VerbRollback && !stoppedShort && !e.Plan.LeavesUpdates:
+		a.addRestOfRelease(ctx, advice, at.change)
 	case at.part.Verb == plan.VerbRollback:
 	case waits, !stoppedShort && !isAutomaticRollback:
 	case len(at.part.Removes) > 0:

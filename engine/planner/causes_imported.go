@@ -69,10 +69,13 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 	var texts []string
 	for _, a := range lists.Filter(slices.Concat(before, now), resource.Answered.IsFromStack) {
 		text, _ := a.Value.Str()
-		name := state.OwnName(text)
-		isNew := !slices.ContainsFunc(before, func(b resource.Answered) bool { return value.Equal(a.Value, b.Value) })
-		i := slices.IndexFunc(renewals, func(r renewal) bool { return name == r.oldName || (isNew && slices.Contains(r.newTexts, name)) })
-		if i >= 0 && name != "" {
+		i := slices.IndexFunc(renewals, func(r renewal) bool {
+			if hasValue(before, a.Value) {
+				return state.HasName(a.Value, r.oldName)
+			}
+			return slices.Contains(r.newTexts, state.OwnName(text))
+		})
+		if i >= 0 && text != "" {
 			marks[text] = renewals[i].mark()
 			texts = append(texts, text)
 		}

@@ -6,7 +6,10 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -18,9 +21,10 @@ import (
 func (m *maker) groupChanges(items []plan.Item) {
 	leavers := map[record.Ref][]*plan.Item{}
 	leaves := map[*plan.Item][]record.Ref{}
+	outdated := m.outdatedImports()
 	for i := range items {
 		it := &items[i]
-		for _, ref := range m.leftBy(it) {
+		for _, ref := range slices.Concat(m.leftBy(it), importsLeftBy(it, outdated)) {
 			leavers[ref] = append(leavers[ref], it)
 			leaves[it] = append(leaves[it], ref)
 		}
@@ -66,6 +70,31 @@ func (m *maker) leftBy(it *plan.Item) []record.Ref {
 		}
 	}
 	return left
+}
+
+// outdatedImports returns the values from other stacks that the stack was deployed with, and no longer gets.
+func (m *maker) outdatedImports() []resource.Answered {
+	before, _ := record.UsedApart(m.runs)
+	if len(before) == 0 {
+		return nil
+	}
+	now := basis(m.env, m.graph).Answers
+	return lists.Filter(before, func(a resource.Answered) bool { return a.IsFromStack() && !hasValue(now, a.Value) })
+}
+
+func hasValue(answers []resource.Answered, v value.Value) bool {
+	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return value.Equal(a.Value, v) })
+}
+
+// importsLeftBy is leftBy for the objects of other stacks. Each goes by its own name, which its ARN and its URL have in common.
+func importsLeftBy(it *plan.Item, outdated []resource.Answered) (left []record.Ref) {
+	for _, a := range outdated {
+		dropsIt := func(f diff.Field) bool { return f.Changes() && state.HasName(f.Recorded, a.Value.Reveal()) }
+		if !it.Removal && slices.ContainsFunc(it.Fields, dropsIt) {
+			left = append(left, record.Ref{ID: plan.Qualified(a.From, state.OwnName(a.Value.Reveal()))})
+		}
+	}
+	return lists.Unique(left)
 }
 
 // noteGroups names the groups of which one member may be left out while another could run.

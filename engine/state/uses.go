@@ -190,6 +190,11 @@ func usesObject(user, r *record.Record) bool {
 	})
 }
 
+// HasName reports whether one of a value's texts has a name as a whole.
+func HasName(v value.Value, name string) bool {
+	return name != "" && slices.ContainsFunc(Scalars(v), func(text string) bool { return hasWhole(text, name) })
+}
+
 // hasWhole reports whether a text has a name as a whole, so that the ARN of jobs-2 does not pass for that of jobs.
 func hasWhole(text, name string) bool {
 	before, after, found := strings.Cut(text, name)

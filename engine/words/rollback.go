@@ -58,8 +58,9 @@ var (
 	BackNotRetried       = define("back.not-retried", "It was not created. A rollback has begun, so it is not tried again.")
 	BackOnlyOrders       = define("back.only-orders", "no longer waits for what is rolled back")
 	OutputsStayWithdrawn = define("back.outputs-withdrawn", "this leaves the stack without these outputs: %1. To bring them back too: %2")
+	ReleaseStaysIn       = define("back.release-stays-in", "%1  # %2 still has the failed release")
 	ReleasedInPart       = define("run.released-in-part",
-		"deployed all the same: %1. A rollback takes back only the stacks that its plan shows; for the others, deploy their earlier templates")
+		"deployed all the same: %1. A rollback takes back only the stacks that its plan shows")
 	StaysWithoutFlag = define("back.stays-without-flag", "%1: changed in place by %2. To undo that too, add --undo-updates")
 )
 

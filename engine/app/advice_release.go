@@ -1,0 +1,67 @@
+package app
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
+// the release, since that one's rollback names the next.
+func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *Change) {
+	standing, _ := read(ctx, a, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
+		return stillReleased(v, c.Plan), nil
+	})
+	for _, run := range standing {
+		goesBackToo := c.rollout != nil && slices.ContainsFunc(c.rollout.Steps, func(s *Step) bool { return s.Name == run.Stack.Name })
+		if goesBackToo {
+			continue
+		}
+		r, err := a.planWholeRollback(ctx, run.ID, nil)
+		if err == nil && r.getsBack() && r.Selected().Merged().HasChanges() {
+			advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(run.ID)), run.Stack.Name).String())
+			return
+		}
+	}
+}
+
+// stillReleased returns the deploys that ran together with those which a rollback undoes, and are the last runs of their stacks.
+// The oldest comes first. There are none unless that release has failed somewhere.
+func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execution) {
+	own, _ := v.Executions(rollback.Stack) // "state check" reports what cannot be read
+	undone := lists.Filter(own, func(e record.Execution) bool {
+		return isOfSeveral(&e) && (e.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, e.ID))
+	})
+	if len(undone) == 0 {
+		return nil
+	}
+	first, _ := plan.Load(v, undone[0].Plan) // the store keeps only the newest plans
+	if first == nil {
+		return nil
+	}
+	isOfRelease := func(e record.Execution) bool {
+		byOneProcess := slices.ContainsFunc(undone, func(u record.Execution) bool { return u.Owner == e.Owner })
+		return e.Verb == record.VerbDeploy && byOneProcess && !e.Began.Before(first.MadeAt) // The UI makes many releases in one process.
+	}
+	hasFailed := false
+	for _, name := range undone[0].Basis.AppStacks {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}) // likewise
+		released := lists.Filter(runs, isOfRelease)
+		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
+		began := slices.IndexFunc(runs, isOfRelease)
+		hasEarlierRelease := began >= 0 && record.CompleteBefore(runs, began) >= 0
+		if hasEarlierRelease && isOfRelease(runs[len(runs)-1]) {
+			standing = append(standing, runs[began])
+		}
+	}
+	if !hasFailed {
+		return nil
+	}
+	slices.SortFunc(standing, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
+	return standing
+}
