@@ -149,7 +149,7 @@ func sides(f *diff.Field) (old, new value.Value) {
 	old = f.Observed
 	new = f.Desired
 	comparedWithRecord := f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
-	if !IsSet(old) && comparedWithRecord {
+	if (!IsSet(old) && comparedWithRecord) || isOnlyReadInOtherOrder(f) {
 		old = f.Recorded
 	}
 	wasInline := old.Get("ZipFile").IsSet() || !IsSet(old)
