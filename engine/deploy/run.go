@@ -140,7 +140,8 @@ type deployment struct {
 	others    otherStacks
 	owesWatch bool // an earlier deploy has not passed the watch of its alarms
 
-	unfinished string // during the clean-up: the resource that deletes wait for, or ""
+	unfinished string                // during the clean-up: the resource that deletes wait for, or ""
+	stripping  map[*plan.Item]string // during the clean-up: see strippingDeletes
 
 	mu      sync.Mutex
 	results map[string]event.Result // by ID, without removals: those are tracked by their records
@@ -183,6 +184,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.stopUnattendedWork(ctx)
 	d.leaveToHeirs(ctx)
 	d.unfinished = d.deletesWaitFor()
+	d.stripping = d.strippingDeletes()
 	d.live = d.isLive()
 	d.awaitUsers(ctx)
 	d.runNodes(ctx, d.cleanupNodes())
@@ -264,6 +266,9 @@ func (d *deployment) whyNotStart(t *task) ending {
 			return d.leaveOut(it, t.lacking(it.Needs))
 		}
 	}
+	if awaited == it.ID && d.req.Plan.Verb == plan.VerbRollback {
+		return ends(event.Skipped, words.BackAwaitsOldOne.With())
+	}
 	return ends(event.Skipped, words.RunWaitsFor.With(awaited))
 }
 
@@ -288,6 +293,8 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return d.leaveOut(it, t.lacking(it.Needs))
 	case it.Removal && d.unfinished != "":
 		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.unfinished))
+	case it.Removal && d.stripping[it] != "":
+		return ends(event.Skipped, words.BackStaysWith.With(d.stripping[it]))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
 		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.held[it]))
 	}

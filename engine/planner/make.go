@@ -211,6 +211,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.noteForbiddenMoves(items)
 	blockDependents(items)
+	if m.back != nil {
+		m.keepWhole(items, m.since...)
+	}
 
 	// These only say how the items belong together.
 	m.groupChanges(items)

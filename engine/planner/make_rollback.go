@@ -126,6 +126,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	}
 	m.obeyNever(items)
 	blockDependents(items)
+	m.keepWhole(items, execution)
 	p := m.newPlan(plan.VerbRollback, items)
 	m.noteGuards(p)
 	p.RolledBackRun = execution

@@ -52,6 +52,7 @@ var (
 	BackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
 		"It was moved to %1, and cannot move back while a create or delete of it is unfinished. Recover or deploy the stack first.")
 	BackOldOneGoing      = defineRow("back.old-one-going", "old one is going", "The one that it replaced is being deleted.")
+	BackAwaitsOldOne     = define("back.awaits-old-one", "It stays until the stack has gone back to the one that it replaced.")
 	BackKeepsNewOne      = define("back.keeps-new-one", "The one that it replaced is gone. This one fits the earlier template, so it stays.")
 	BackDeployApp        = define("back.deploy-app", "A deploy of the app's earlier templates can create it again, but restores no data.")
 	BackDeployAsOf       = define("back.deploy-as-of", "A deploy can create it again, but restores no data: %1")
