@@ -297,7 +297,8 @@ func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advi
 	needsNewOne := func(it *plan.Item) bool {
 		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
-	if p.Verb != plan.VerbRollback || !p.Any(needsNewOne) || p.Any(isElsewhere) {
+	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
+	if !hasTarget || !p.Any(needsNewOne) || p.Any(isElsewhere) {
 		return command.Advice{}
 	}
 	var r request
@@ -312,7 +313,7 @@ func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advi
 	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // The flags of a rollback do not fit a deploy.
 	isBackAlready := !c.Plan.HasChanges() && c.Plan.CountBlocked() == 0
 	if isBackAlready || c.onlySaved { // The plan shows that another way has led there since, or is the one to deploy.
-		return command.Advice{Next: []string{a.Command(inv.As(command.Plan))}}
+		return a.adviceOf(inv.As(command.Plan))
 	}
 	return a.adviseOn(ctx, prospectOf(inv, c, c.Plan), inv)
 }

@@ -17,7 +17,11 @@ import (
 
 // addAllowing adds a command with the approvals that a plan needs, and says what those give up.
 func (a *App) addAllowing(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
-	advice.AddLosing(words.Join(" ", a.Command(inv), a.approvalFlags(inv, p)), words.Join(", ", lostData(p), lostGuards(p)))
+	advice.AddLosing(a.allowing(inv, p))
+}
+
+func (a *App) allowing(inv command.Invocation, p *plan.Plan) (line, loses string) {
+	return words.Join(" ", a.Command(inv), a.approvalFlags(inv, p)), words.Join(", ", lostData(p), lostGuards(p))
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.

@@ -24,7 +24,8 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 		}
 		r, err := a.planWholeRollback(ctx, run.ID, nil)
 		if err == nil && r.getsBack() && r.Selected().Merged().HasChanges() {
-			advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(run.ID)), run.Stack.Name).String())
+			line, loses := a.allowing(undoing(run.ID), r.Selected().Merged())
+			advice.AddLosing(words.ReleaseStaysIn.With(line, run.Stack.Name).String(), loses)
 			return
 		}
 	}

@@ -18,26 +18,28 @@ import (
 	"reclaim/engine/words"
 )
 
-// rollbackCommands offer the way back after a failure, unless it leads nowhere.
-func (a *App) rollbackCommands(ctx context.Context, e deploy.Ending, at *attempt) []string {
+// adviseOnWayBack offers the way back after a failure, unless it leads nowhere.
+func (a *App) adviseOnWayBack(ctx context.Context, e deploy.Ending, at *attempt) command.Advice {
 	if !e.CanRollBack {
-		return nil
+		return command.Advice{}
 	}
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
 	back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
 	if at == nil {
-		return []string{a.Command(back)}
+		return a.adviceOf(back)
 	}
 	exporter := a.followedExporter(ctx, at.change)
 	if exporter != nil && movesBetweenStacks(exporter.Change.Plan) { // No rollback reverses that.
-		return nil
+		return command.Advice{}
 	}
 	if run := a.runThatTakesAlong(ctx, exporter, at); run != "" { // Alone, this stack would part from the other importers.
-		back = undoing(run)
-	} else if a.leadsNowhere(ctx, at.change, back) {
-		return nil
+		return a.adviceOf(undoing(run))
 	}
-	return []string{a.Command(back)}
+	return a.adviseOnOwnRollback(ctx, at.change, back)
+}
+
+func (a *App) adviceOf(inv command.Invocation) command.Advice {
+	return command.Advice{Next: []string{a.Command(inv)}}
 }
 
 // mayHaveUpdated reports whether something may have begun to use what a run has created: an updated resource, or the outputs after a
@@ -52,13 +54,20 @@ func movesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
 
-// leadsNowhere reports whether a rollback would be refused or empty, or could never finish. After another error, the command itself says what it lacks.
-func (a *App) leadsNowhere(ctx context.Context, c *Change, back command.Invocation) bool {
+// adviseOnOwnRollback offers no rollback that would be refused or empty, or could never finish. A deploy of its target may get there.
+func (a *App) adviseOnOwnRollback(ctx context.Context, c *Change, back command.Invocation) command.Advice {
 	p, _, err := a.rollbackAfter(c, back.UndoUpdates)(ctx, back.Targets[0])
-	if err != nil {
-		return words.IsRefusal(err)
+	switch {
+	case words.IsRefusal(err):
+		return command.Advice{}
+	case err != nil: // The command itself says what it lacks.
+		return a.adviceOf(back)
+	case len(p.Items) == 0, p.Any(isElsewhere):
+		return command.Advice{}
+	case a.getsNowhere(back, p):
+		return a.adviseOnRecreating(ctx, p)
 	}
-	return len(p.Items) == 0 || a.getsNowhere(back, p) || p.Any(isElsewhere)
+	return a.adviceOf(back)
 }
 
 // isElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.

@@ -52,17 +52,17 @@ func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (ad
 	if e.AlarmStop != nil && e.AlarmStop.Early && len(advice.Next) == 0 {
 		return a.adviseOnEarlyAlarm(ctx, e, at)
 	}
-	back := a.rollbackCommands(ctx, e, at)
+	back := a.adviseOnWayBack(ctx, e, at)
 	if e.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
-		advice.Add(back...)
-		back = nil
+		advice.Join(back)
+		back = command.Advice{}
 	}
 	if at == nil {
 		a.addResumption(ctx, &advice, e)
 	} else {
 		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
 	}
-	advice.Add(back...)
+	advice.Join(back)
 	advice.Add(a.forgetCommands(e.Run.Stack, e.Items)...)
 	return advice
 }

@@ -160,7 +160,10 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	if len(firstGiven(s.request.Only, p.Selected)) > 0 {
 		return words.ImporterUnselected.With(), true
 	}
-	for _, it := range lists.Where(p.Items, isChange) {
+	// What only serves another resource is held back for that one's sake, so it is named last.
+	isServant := func(it *plan.Item) bool { return it.Serves != "" }
+	changes := lists.Where(p.Items, isChange)
+	for _, it := range slices.Concat(slices.DeleteFunc(slices.Clone(changes), isServant), lists.Filter(changes, isServant)) {
 		mayStay := it.Removal && p.Verb == plan.VerbRollback // Going back must not cost what the importer has created since.
 		switch {
 		case runs(s, it), mayStay:

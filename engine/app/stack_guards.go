@@ -173,10 +173,7 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 	c := at.change
 	runs, _ := a.runs(ctx, c.Plan.Stack) // The other way on does without them.
 	if suspect := record.Unwatched(runs); suspect != nil {
-		back := undoing(suspect.ID)
-		if !a.leadsNowhere(ctx, c, back) {
-			advice.Add(a.Command(back))
-		}
+		advice = a.adviseOnOwnRollback(ctx, c, undoing(suspect.ID))
 	}
 	if len(e.AlarmStop.Passable) == 0 {
 		if c.rollout != nil {

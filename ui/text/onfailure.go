@@ -21,6 +21,8 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 		switch {
 		case it.PolicyDelete == record.PolicyRetain:
 			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
+		case it.Order == plan.DeleteFirst || len(it.DeletesFirst) > 0:
+			kept = append(kept, it.ID+" (its old one is deleted first, so it stays with all that it uses)")
 		case !known || !schema.DataBearing || slices.Contains(mayLose, it.ID):
 			deleted = append(deleted, it.ID)
 		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
