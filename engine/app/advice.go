@@ -94,7 +94,10 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	if a.awaitsUpgrade.Load() { // Every run would be refused, and no script should upgrade a team's store by following advice.
 		return command.Advice{}
 	}
-	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused, and a recovery says how to go on.
+	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused.
+		if p.inv.Verb == command.Deploy { // A recovery goes on with what the other run was asked for.
+			unlocking = append(unlocking, words.OwnAfterLock.With(a.Command(p.inv.As(command.Plan))).String())
+		}
 		return command.Advice{Next: unlocking}
 	}
 	needsPlanFile := p.deploysOnlySaved() && p.inv.Verb == command.Deploy
@@ -131,7 +134,8 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	isStuck := len(advice.Next) == 0 && p.isStuck() // A preparation may lift the block.
 	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
 	if getsFurther {
-		a.addReaders(&advice, p)
+		a.addReaders(ctx, &advice, p)
+		a.addHintedMoves(&advice, p)
 	}
 	switch {
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:

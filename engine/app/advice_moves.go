@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 func (p prospect) plans() []*plan.Plan {
@@ -73,6 +74,22 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 	}
 	if len(p.inv.Moves) > asked {
 		advice.Add(a.Command(p.inv.As(command.Plan)))
+	}
+}
+
+// addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows, so nothing waits.
+func (a *App) addHintedMoves(advice *command.Advice, p prospect) {
+	var values []string
+	for _, e := range p.parts {
+		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.MayBecome != "" }) {
+			table := e.Plan.Names()
+			values = append(values, p.parts.Qualify(e, table.Typed(it.ID))+"="+table.Typed(it.MayBecome))
+		}
+	}
+	isOpen := p.inv.Verb == command.Deploy && !p.begun && !slices.Contains(p.inv.Moves, plan.MoveNone)
+	if isOpen && len(values) > 0 {
+		p.inv.Moves = slices.Concat(p.inv.Moves, values)
+		advice.Add(words.PlanIfRenamed.With(a.Command(p.inv.As(command.Plan))).String())
 	}
 }
 

@@ -97,13 +97,16 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
 		advice.Add(a.Line("recover", name))
 	case s.ResumeArgs != nil:
+		if s.IsRolledBack() { // Nobody has asked for the rest of that rollback, which may lose data.
+			advice.Add(a.Command(s.retry.As(command.Plan)))
+		}
 		advice.AddLosing(a.Line(s.ResumeArgs...), s.resumeLoses)
 	case s.TrialEnded && s.Notes > 0:
 		advice.Add(a.Line("orphans", "--stack", name))
 	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
 	case s.destroyArgs != nil:
 		advice.Add(a.Line(s.destroyArgs...))
-	case s.retry != nil && !s.Removed:
+	case s.HasStoppedDeploy():
 		advice.Add(a.Command(s.retry.As(command.Plan)))
 	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
 		advice.Add(a.Line(s.PlanArgs...))

@@ -54,21 +54,21 @@ func (a *App) keepTags(ctx context.Context, id record.StackID, t *target) (bool,
 	runs, err := a.runs(ctx, id)
 	if last := record.LastWithParameters(runs); last != nil {
 		t.keptTags = last.Basis.Tags
-		if hasImportedTags(last, runs) {
+		if originOf(last, runs).Verb == record.VerbImport {
 			t.keptTags = t.withoutGivenTags(t.keptTags)
 		}
 	}
 	return len(t.keptTags) > 0, err
 }
 
-// hasImportedTags reports whether a run is an import, or has gone back to one: a rollback or --as-of copies the tags of its source.
-func hasImportedTags(run *record.Execution, runs []record.Execution) bool {
+// originOf returns a run, or the one that it has gone back to: a rollback or --as-of copies the settings of its source.
+func originOf(run *record.Execution, runs []record.Execution) *record.Execution {
 	for i := range slices.Backward(runs) {
 		if runs[i].ID == run.Basis.AsOf {
 			run = &runs[i]
 		}
 	}
-	return run.Verb == record.VerbImport
+	return run
 }
 
 // withoutGivenTags drops the keys that the target's app or reclaim.yaml gives. CloudFormation's stack mostly had them from there,

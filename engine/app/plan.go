@@ -356,6 +356,9 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 			return plan.Last(v, id)
 		}
 		if p, err := plan.Load(v, status.fingerprint); p != nil || err != nil {
+			if p != nil && p.Basis.AsOf != "" {
+				p.Template.Given = givenAtDeploy(v, id)
+			}
 			return asItRan(p, status.Template), err
 		}
 		basis, err := plan.LastBasis(v, id)

@@ -7,9 +7,10 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
-// PlanRest plans what is left to do for a stack, as its status suggests: an unfinished destroy or rollback, the deploy of its app that
+// PlanRest plans what is left to do for a stack, as its status suggests: an unfinished destroy or rollback, the deploy that
 // has stopped, or else its template.
 func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Rollout, error) {
 	status, err := a.Status(ctx, id)
@@ -18,12 +19,10 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Rollout, error)
 	}
 	var c *Change
 	switch e := status.Unfinished; {
-	case e != nil:
+	case e != nil && !status.IsRolledBack():
 		c, err = a.replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}}, command.Once{})
-	case a.canRetryApp(ctx, &status):
-		inv := *status.retry
-		inv.Parameters = slices.DeleteFunc(slices.Clone(inv.Parameters), command.IsSecret) // The store has only their names.
-		return a.Open(ctx, inv)
+	case a.canRetry(ctx, &status):
+		return a.Open(ctx, a.attended(*status.retry))
 	default:
 		c, err = a.PlanStack(ctx, id)
 	}
@@ -33,11 +32,35 @@ func (a *App) PlanRest(ctx context.Context, id record.StackID) (*Rollout, error)
 	return Alone(c, command.Invocation{}), nil
 }
 
-// canRetryApp reports whether a deploy of several stacks has stopped, and would go to the same account and region from this process.
-func (a *App) canRetryApp(ctx context.Context, s *Status) bool {
-	if !s.retriesApp || s.Removed {
+// canRetry reports whether a deploy has stopped, and would be the same from this process. The store has only the names of its secrets.
+func (a *App) canRetry(ctx context.Context, s *Status) bool {
+	if !s.HasStoppedDeploy() || s.ID.Scope.IsLocal() || slices.ContainsFunc(s.retry.Parameters, command.IsSecret) {
 		return false
 	}
 	_, here, err := a.locate(ctx, s.ID.Name, "", a.Types.anyCloudType())
 	return err == nil && here == s.ID
+}
+
+// attended drops the flags that decide what a person at the screen decides, and says so.
+func (a *App) attended(inv command.Invocation) command.Invocation {
+	if inv.RollsBack() || inv.AllOrNothing != nil {
+		a.notify(words.FlagsOfUnattended.With())
+	}
+	inv.OnFailure = ""
+	inv.AllOrNothing = nil
+	return inv
+}
+
+// givenAtDeploy returns the values of --parameters with which a stack was last deployed. Going back takes those of its target.
+func givenAtDeploy(v record.View, stack record.StackID) []string {
+	runs, _ := v.Executions(stack) // "state check" reports what cannot be read
+	last := record.LastWithParameters(runs)
+	if last == nil {
+		return nil
+	}
+	p, _ := plan.Load(v, originOf(last, runs).Plan) // the store keeps only the newest plans
+	if p == nil {
+		return nil
+	}
+	return p.Template.Given
 }

@@ -54,8 +54,15 @@ type Status struct {
 	resumeLoses string              // the data that ResumeArgs would leave behind
 	fingerprint string              // of the last plan of Template, or ""
 	retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
-	retriesApp  bool                // that deploy was of several stacks
 	destroyArgs []string            // set if it is Removed and has records
+}
+
+// HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
+func (s *Status) HasStoppedDeploy() bool { return s.retry != nil && !s.Removed }
+
+// IsRolledBack reports whether that deploy has undone its own work, or tried to.
+func (s *Status) IsRolledBack() bool {
+	return s.HasStoppedDeploy() && s.retry.RollsBack() && s.Last.Of != "" && !s.Last.Ended.IsZero()
 }
 
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
@@ -213,7 +220,6 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		stopped = stoppedInApp(v, runs)
 	}
 	s.retry = a.retryOf(v, stopped)
-	s.retriesApp = s.retry != nil && isOfSeveral(stopped)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)

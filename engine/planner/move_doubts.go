@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
@@ -259,6 +260,7 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 			added[it.Type] = append(added[it.Type], it.ID)
 		}
 	}
+	var hinted []*plan.Item
 	for i := range items {
 		it := &items[i]
 		ids := added[it.Type]
@@ -270,8 +272,31 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 		retainsData := it.Action == action.Retain && schema.DataBearing && !schema.Revision
 		if retainsData || slices.Contains(it.Needs, plan.GrantDataLoss) {
 			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
+			hinted = append(hinted, it)
 		}
 	}
+	for _, same := range lists.GroupBy(hinted, func(it *plan.Item) string { return it.Type }) {
+		it := same[0]
+		if id := added[it.Type][0]; len(same) == 1 && m.couldBecome(it, m.items[id]) {
+			it.MayBecome = id
+		}
+	}
+}
+
+// couldBecome reports whether an update would turn a removed object with an app's data into a new resource.
+func (m *maker) couldBecome(removal, create *plan.Item) bool {
+	r := m.state.Generation(removal.Ref())
+	schema := m.schemaOf(removal.Type)
+	if r == nil || !move.HoldsAppData(schema) {
+		return false
+	}
+	was := schema.CreateOnly(r.Params)
+	wanted := schema.CreateOnly(create.Desired)
+	if hasGeneratedName := create.Name != ""; hasGeneratedName {
+		delete(was, schema.Name.Param)
+		delete(wanted, schema.Name.Param)
+	}
+	return value.Equal(value.OfMap(was), value.OfMap(wanted))
 }
 
 // blockMovedAway blocks the create of a resource that has gone to another stack, as the template of an old checkout would ask for.

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -33,6 +34,9 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *app.Sel
 		}
 		switch resumeErr := s.resume(ctx, locked, finish); {
 		case errors.Is(resumeErr, locked): // the lock stays, and err names all stacks that have no plan
+			if locked.Lock.Alive == resource.No && s.opt.takeLock == "" {
+				s.app.Notify(words.ResumeKeepsRequest.With().String())
+			}
 			return r, err
 		case resumeErr != nil:
 			return r, resumeErr

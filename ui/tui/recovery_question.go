@@ -61,7 +61,7 @@ func (s *recoveryScreen) askRecover() {
 	if st.PlanArgs != nil && st.ResumeArgs == nil {
 		q.offer("P", capital(q.verb)+", then plan the rest", func() {
 			run.then = func() {
-				s.openStackPlan(s.stack)
+				s.openRest(s.stack)
 			}
 			q.yes()
 		})

@@ -71,7 +71,7 @@ func (s *stack) hasWorkLeft() bool {
 	if s.Last == nil || s.ResumeArgs != nil {
 		return true
 	}
-	stoppedShort := s.Last.Exit != deploy.ExitDone && !s.plannedLast()
+	stoppedShort := (s.Last.Exit != deploy.ExitDone || s.IsRolledBack()) && !s.plannedLast()
 	return s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || stoppedShort
 }
 
