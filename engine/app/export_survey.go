@@ -224,7 +224,20 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
-	return nil
+	return v.checkImportedValues(ctx, p)
+}
+
+// checkImportedValues refuses an imported export that would get another value in CloudFormation, as from an edited SSM parameter.
+func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) error {
+	if v.needsDeploy { // That deploy brings the exports up to date too.
+		return nil
+	}
+	impacts, err := planner.Impacts(ctx, v.workspace.store, p)
+	for _, i := range lists.Filter(impacts, planner.Impact.NeedsFollower) {
+		v.Block("", words.LeaveExportOutdated.With(i.Lookup.Name, i.By.Name))
+		v.needsDeploy = true
+	}
+	return err
 }
 
 // checkExportsDeployed refuses the exports that a later, incomplete deploy has added or changed, which it can do without touching a

@@ -217,6 +217,9 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 // reviewUsers names the other stacks that a plan touches. It refuses a destroy or rollback that would change the import of a
 // stack which does not follow. For a deploy, the app decides that.
 func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
+	if m.opts.Exporting { // This plan never runs, so nobody has to follow it. The export lists what differs as obstacles.
+		return nil
+	}
 	impacts, err := Impacts(ctx, m.env.Store, p)
 	for _, i := range lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) }) {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)

@@ -54,6 +54,8 @@ var (
 		"It is not as the last complete deploy says, and an import compares no values. Deploy the stack first")
 	LeaveExportUnfinished = define("leave.export-unfinished",
 		"An incomplete deploy has added or changed the export %1. Deploy the stack first")
+	LeaveExportOutdated = define("leave.export-outdated",
+		"The export %1 would get another value, and stack %2 imports it. Deploy both stacks together first")
 	LeaveNoSSM         = define("leave.no-ssm", "CloudFormation reads the parameter %1 even if nothing uses it, and SSM has no %2. Create that, or remove the parameter")
 	LeaveNoBootstrap   = define("leave.no-bootstrap", "CloudFormation takes a CDK template only in an account and region with a CDK bootstrap. Run cdk bootstrap")
 	LeaveNoSecret      = define("leave.no-secret", "The store has only a hash of the parameter %1. Give the value of the last deploy")
