@@ -189,15 +189,18 @@ func (im *Import) mayBeMangled(place string) bool {
 
 // Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
 func (im *Import) Check(p *plan.Plan) error {
-	var changed []string
+	var changed, updated []string
 	for _, it := range p.Items {
 		isAllowed := it.Action == action.Update && slices.Contains(im.AllowDrift, it.ID)
 		if it.Action != action.Noop && !isAllowed && !im.onlyAddsStackTags(&it) {
 			changed = append(changed, it.ID)
+			if it.Action == action.Update { // The flag accepts nothing else.
+				updated = append(updated, it.ID)
+			}
 		}
 	}
 	if len(changed) > 0 {
-		return words.ImportDiffers.With(strings.Join(changed, ", ")).AsRefusal()
+		return words.ImportDiffers.With(strings.Join(changed, ", "), cmp.Or(strings.Join(updated, ","), "ID")).AsRefusal()
 	}
 	// Only exports are compared, because other stacks may import them. A plain output may just be outdated.
 	for _, o := range p.Outputs {

@@ -19,7 +19,7 @@ var (
 	ImportNotFound   = define("import.not-found", "cannot find %1 (%2) by its ID %3. If it was deleted, remove it from the stack first")
 	ImportOwned      = define("import.owned", "%1 (%2) already belongs to %3")
 	ImportDiffers    = define("import.differs",
-		"a deploy would change %1. Check any NoEcho value that you gave, and undo any drift, or accept an update with --allow-drift ID")
+		"a deploy would change %1. Undo any drift, or accept an update with --allow-drift %2. If you gave a NoEcho value, check that first")
 	ImportOutput  = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
 	ImportOpenAPI = define("import.openapi",
 		"CloudFormation does not list the routes in the Body of %1. Remove that API from the stack with Retain, and use --take-over afterwards")

@@ -68,8 +68,9 @@ func (w *page) importOfStack(im *app.Import) {
 // Trial explains the commands that are suggested after "import --keep-stack".
 func (pg Page) Trial() string {
 	w := pg.open()
-	w.para(0, plain, "This is a trial. CloudFormation has not let go, but deploy only with Reclaim while it lasts. The last command "+
-		"below ends it: that destroy only drops Reclaim's records and tags, and deletes nothing. Those between it and the plan finish the import.")
+	w.para(0, plain, "This is a trial. CloudFormation has not let go, but deploy only with Reclaim while it lasts. Begin with the plan below. "+
+		"Later, either finish with the import, or end the trial with the destroy. While the trial lasts, that destroy only drops Reclaim's "+
+		"records and tags. For a stack that is not on trial, a destroy deletes the resources.")
 	return "\n" + w.String()
 }
 
