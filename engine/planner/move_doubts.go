@@ -48,6 +48,7 @@ func (m *maker) questionMoves(items []plan.Item) {
 	}
 	m.guardData(own)
 	m.raiseDoubts(own)
+	m.warnOfMovedRevisions(own)
 	if !m.opts.Move.None {
 		m.hintAtMoves(items)
 	}
@@ -265,11 +266,14 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 		it := &items[i]
 		ids := added[it.Type]
 		leaves := it.Removal && it.CanRun() && !m.inTemplate(it.ID)
-		if !leaves || len(ids) != 1 || !unexplained(it) || resource.IsCustom(it.Type) {
+		if !leaves || len(ids) != 1 || !unexplained(it) {
 			continue
 		}
 		schema := m.schemaOf(it.Type)
-		retainsData := it.Action == action.Retain && schema.DataBearing && !schema.Revision
+		if !move.KeepsItsObject(schema) { // Moving a function's version would keep its new code from being published.
+			continue
+		}
+		retainsData := it.Action == action.Retain && schema.DataBearing
 		if retainsData || slices.Contains(it.Needs, plan.GrantDataLoss) {
 			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
 			hinted = append(hinted, it)

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // A new logical ID asks for a new revision. But Lambda refuses a second version of an unchanged function, so there the version has only
@@ -48,6 +49,26 @@ func (m *maker) isSameRevision(own ends, old *record.Record, create *plan.Item) 
 		}
 		return subject.TouchedAt.Before(old.AckedAt) || m.wasRefusedAsSame(create.ID)
 	})
+}
+
+// warnOfMovedRevisions marks each version that moves while its function is edited, since no new version then publishes the edit.
+func (m *maker) warnOfMovedRevisions(own ends) {
+	for _, it := range own {
+		r := m.state.Peek(it.ID)
+		isKeptByMove := it.Action == action.Update && r != nil && r.TagsBehind
+		if !isKeptByMove || !m.schemaOf(it.Type).OnePerEdit || m.opts.Stored != nil {
+			continue
+		}
+		of := r.Params.Text(m.schemaOf(it.Type).RevisionOf)
+		for _, id := range it.DependsOn {
+			subject := m.state.Peek(id)
+			change := own[m.address(id)]
+			isEdited := change != nil && change.Action == action.Update && !m.changesOnlyTags(change)
+			if isEdited && subject != nil && state.Mentions(of, subject) {
+				it.Also(words.MovedRevisionLacksEdit.With(id))
+			}
+		}
+	}
 }
 
 func (m *maker) changesOnlyTags(it *plan.Item) bool {

@@ -15,6 +15,8 @@ var (
 	MovedAway        = defineRow("move.moved-away", "moved to %1",
 		"Run %2 moved it, and it is %1 now, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+
 			"If it is another resource, deploy with --move none")
+	MovedRevisionLacksEdit = defineRow("move.revision-lacks-edit", "lacks the edit",
+		"A version cannot change, so its users do not get the edit of %1. To publish that edit, leave this version out of the move.")
 	MovesOut         = defineRow("move.moves-out", "moves to %1", "It is kept, and belongs to %1 from now on.")
 	EntryNotFollowed = defineRow("move.entry-not-followed", "%1 is not moved",
 		"The users of %1 would switch to %2, which is another object. moved: in reclaim.yaml leads from one to the other, but does not apply here.")
