@@ -3,6 +3,7 @@ package decide
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/record"
@@ -76,6 +77,10 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 		it.State = verdict.DriftOutside
 	default:
 		it.State = verdict.DriftNone
+	}
+	if len(res.Late) > 0 {
+		it.Late = true
+		it.Also(words.DriftLate.With(strings.Join(res.Late, ", "), words.Clock(s.visibleFrom())))
 	}
 	if r.Pending != nil && (res.Invalid || n > 0) {
 		it.Also(words.DriftHalfUpdated.With())

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 )
@@ -74,4 +75,25 @@ func TestDriftNamesARoutesNewTarget(t *testing.T) {
 			t.Errorf("%s: %q", it.ID, it.Detail)
 		}
 	}
+}
+
+// S29
+func TestDriftDoesNotVouchForAValueThatWasJustSetBack(t *testing.T) {
+	const queue = "  Jobs:\n    Type: AWS::SQS::Queue\n    Properties: {DelaySeconds: %d}\n"
+	w := newWorld(t, quickCloud)
+	want := func(state verdict.Kind) {
+		t.Helper()
+		d, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
+		must(t, err)
+		if it := d.Items[0]; it.State != state || it.Missing() {
+			t.Errorf("%s (missing: %t), want %s", it.State, it.Missing(), state)
+		}
+	}
+	wantDone(t, w.deploy(stack(fmt.Sprintf(queue, 1))))
+	wantDone(t, w.deploy(stack(fmt.Sprintf(queue, 2))))
+	want(verdict.DriftNone)
+	w.stranger("SetQueueAttributes", map[string]any{"QueueUrl": w.records()["Jobs"].Physical, "Attributes": map[string]any{"DelaySeconds": "1"}})
+	want(verdict.NotVisible)
+	w.elapse()
+	want(verdict.DriftDiffers)
 }

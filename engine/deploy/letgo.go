@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/crash"
@@ -248,8 +247,7 @@ func (h *handover) findLost(ctx context.Context) (lost []string, _ error) {
 		return nil, err
 	}
 	for _, it := range drift.Items {
-		missing := it.State == verdict.DriftGone || it.State == verdict.NotVisible || it.State == verdict.DriftAnother
-		if missing || it.Unreadable() {
+		if it.Missing() || it.Unreadable() {
 			lost = append(lost, it.ID)
 		}
 	}

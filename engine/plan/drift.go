@@ -35,6 +35,8 @@ type DriftItem struct {
 	// Fields lists those that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields are the same
+	// Late is set if the read shows a value from before the last write, and it is too early to call that drift.
+	Late bool `json:"-"`
 	// Access has what the changes open.
 	Access []exposure.Change `json:"access,omitempty"`
 	ReadAt time.Time         `json:"readAt,omitzero"`
@@ -43,6 +45,12 @@ type DriftItem struct {
 // Drifted reports whether the object differs from its record.
 func (it *DriftItem) Drifted() bool {
 	return slices.Contains([]verdict.Kind{verdict.DriftDiffers, verdict.DriftOutside, verdict.DriftGone, verdict.DriftAnother}, it.State)
+}
+
+// Missing reports whether the read did not show the record's object.
+func (it *DriftItem) Missing() bool {
+	unseen := it.State == verdict.NotVisible && !it.Late
+	return unseen || it.State == verdict.DriftGone || it.State == verdict.DriftAnother
 }
 
 // Unreadable reports whether the comparison failed.

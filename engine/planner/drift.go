@@ -86,6 +86,9 @@ func (m *maker) concludeDrift(records []record.Record, items []plan.DriftItem) {
 		if it.State == verdict.DriftOutside && len(plan.Outside(it.Fields)) == 0 {
 			it.State = verdict.DriftNone
 		}
+		if it.State == verdict.DriftNone && it.Late {
+			it.State = verdict.NotVisible
+		}
 	}
 }
 

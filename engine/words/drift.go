@@ -7,6 +7,7 @@ var (
 	DriftNoID        = define("drift.no-id", "The store does not know its ID.")
 	DriftUnread      = define("drift.unread", "It could not be read: %1.")
 	DriftEarly       = define("drift.early", "It is not visible yet. Check again after %1.")
+	DriftLate        = define("drift.late", "AWS shows %1 as before the last deploy. The read may lag, or somebody has gone back. Check again after %2.")
 	DriftGone        = define("drift.gone", "Somebody deleted it. The next deploy creates it again, unless another has taken its place.")
 	DriftBroken      = define("drift.broken", "It has failed: %1.")
 	DriftImpossible  = define("drift.impossible", "AWS returned a value that is not possible. That is not drift.")
