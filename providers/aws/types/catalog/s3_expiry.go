@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -16,7 +17,7 @@ func expiresMore(have, want value.Value) bool {
 			continue // the rule expires nothing
 		}
 		covered := slices.ContainsFunc(have.Get("Rules").Items(), func(old value.Value) bool {
-			return sameObjects(old, rule) && !expiresSooner(old.Fields(), rule.Fields())
+			return reachesAllOf(old, rule) && !expiresSooner(old.Fields(), rule.Fields())
 		})
 		if !covered {
 			return true
@@ -25,15 +26,46 @@ func expiresMore(have, want value.Value) bool {
 	return false
 }
 
-// sameObjects reports whether two rules apply to the same objects.
-func sameObjects(a, b value.Value) bool {
-	for _, name := range []string{"Status", "Prefix", "TagFilters", "ObjectSizeGreaterThan", "ObjectSizeLessThan"} {
-		bothEmpty := wire.Empty(a.Get(name)) && wire.Empty(b.Get(name))
-		if !bothEmpty && !wire.SameDocument(a.Get(name), b.Get(name)) {
+// reachesAllOf reports whether the old rule applies to every object that the new one does.
+func reachesAllOf(old, rule value.Value) bool {
+	for name, narrows := range lifecycleFilters {
+		was := old.Get(name)
+		now := rule.Get(name)
+		if wire.Empty(was) || wire.SameDocument(was, now) {
+			continue
+		}
+		if was.HasUnknown() || now.HasUnknown() || !narrows(was, now) {
 			return false
 		}
 	}
-	return true
+	return wire.SameDocument(old.Get("Status"), rule.Get("Status"))
+}
+
+// lifecycleFilters says of each filter whether its new value selects only objects that the old one did. An object must pass them all.
+var lifecycleFilters = map[string]func(was, now value.Value) bool{
+	"Prefix":                extendsPrefix,
+	"TagFilters":            keepsTagFilters,
+	"ObjectSizeGreaterThan": sizeAtMost,
+	"ObjectSizeLessThan":    func(was, now value.Value) bool { return sizeAtMost(now, was) },
+}
+
+func extendsPrefix(was, now value.Value) bool {
+	short, isReadable := was.Str()
+	long, _ := now.Str()
+	return isReadable && strings.HasPrefix(long, short)
+}
+
+func keepsTagFilters(was, now value.Value) bool {
+	isDropped := func(tag value.Value) bool {
+		return !slices.ContainsFunc(now.Items(), func(other value.Value) bool { return value.Equal(tag, other) })
+	}
+	return was.Kind() == value.List && !slices.ContainsFunc(was.Items(), isDropped)
+}
+
+func sizeAtMost(a, b value.Value) bool {
+	x, hasX := a.Int()
+	y, hasY := b.Int()
+	return hasX && hasY && x <= y
 }
 
 // expiresSooner reports whether a rule expires anything earlier than the old one.
