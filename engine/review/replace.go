@@ -314,6 +314,7 @@ func (f *forecaster) pairRemovals(removals, rows []*row) {
 		return
 	}
 	creates := lists.Filter(rows, func(r *row) bool { return r.Action == action.Create && r.next != nil })
+	predecessors := map[*row][]*row{}
 	for _, gone := range lists.Filter(removals, func(r *row) bool { return r.old != nil && r.Action != action.Noop }) {
 		was := gone.old.WrittenProperties(f.factsBefore)
 		alike := lists.Filter(creates, func(r *row) bool {
@@ -328,6 +329,14 @@ func (f *forecaster) pairRemovals(removals, rows []*row) {
 		})
 		if len(alike) == 1 {
 			pair(gone, alike[0])
+			predecessors[alike[0]] = append(predecessors[alike[0]], gone)
+		}
+	}
+	for successor, gone := range predecessors {
+		// Of several equal resources that go, nothing tells which one was renamed.
+		if len(gone) == 1 && !gone[0].Superseded {
+			gone[0].Also(words.ForecastRenamedTo.With(successor.ID))
+			successor.Also(words.ForecastRenamedFrom.With(gone[0].ID))
 		}
 	}
 }
@@ -337,8 +346,6 @@ func pair(gone, successor *row) {
 		successor.Follows = []string{gone.ID}
 		return
 	}
-	gone.Also(words.ForecastRenamedTo.With(successor.ID))
-	successor.Also(words.ForecastRenamedFrom.With(gone.ID))
 	if gone.Action == action.Retain && gone.holdsAppData() {
 		gone.startEmptyAs(successor.ID)
 	}

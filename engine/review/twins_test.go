@@ -109,3 +109,14 @@ func TestANameMayBeMadeOfANewResourcesName(t *testing.T) {
 		w.says(w.forecast(resources(carts, logs("First", "/other", 7), derived)), "Logs", words.FailsNameTaken)
 	})
 }
+
+func TestTwoRemovedTwinsAreNotBothRenamedToOne(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(queue("Jobs", ""), queue("Mail", "")))
+		for _, it := range w.forecast(resources(queue("Post", ""))).Items {
+			if it.Why.Has(words.ForecastRenamedTo) || it.Why.Has(words.ForecastRenamedFrom) {
+				w.Errorf("%s seems renamed", it.ID)
+			}
+		}
+	})
+}
