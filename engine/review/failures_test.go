@@ -358,3 +358,18 @@ func TestADeletionPolicyDoesNotKeepWhatIsReplaced(t *testing.T) {
 		w.says(w.forecast(keyed("pk")), "Orders", words.ForecastOtherPolicy)
 	})
 }
+
+func TestAPathsVariableCannotBeRenamedInOneUpdate(t *testing.T) {
+	rest := func(id, part string) string {
+		return resources(declare("Api", "AWS::ApiGateway::RestApi", `"Name": "shop"`), declare(id, "AWS::ApiGateway::Resource",
+			fmt.Sprintf(`"RestApiId": %s, "ParentId": %s, "PathPart": %q`, ref("Api"), att("Api", "RootResourceId"), part)))
+	}
+	inWorld(t, func(w *world) {
+		w.build(rest("Old", "{id}"))
+		w.says(w.forecast(rest("New", "{petId}")), "New", words.FailsPlaceHeld)
+		w.says(w.forecast(rest("Old", "{petId}")), "Old", words.FailsOverlap)
+		if w.forecast(rest("New", "pets")).Item("New", 0).Outlook.WouldFail() {
+			w.Error("a fixed part fails beside a variable")
+		}
+	})
+}

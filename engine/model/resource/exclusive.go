@@ -32,11 +32,12 @@ func (s *Schema) Contested(a, b value.Map) (param string) {
 // UniqueName returns a text that is equal for two sets of params if they name one object, although its key is an ID or an ARN: an alias
 // is its name within its function. It is "" if the type has no such name, or a part of it is not known.
 func (s *Schema) UniqueName(params value.Map) string {
-	if len(s.Exclusive) != 1 || s.Sharing != nil {
+	if len(s.Exclusive) == 0 || s.Sharing != nil {
 		return ""
 	}
 	e := s.Exclusive[0]
-	if !s.namesObject(e) {
+	hasOtherParam := slices.ContainsFunc(s.Exclusive, func(other Exclusive) bool { return other.Param != e.Param })
+	if hasOtherParam || !s.namesObject(e) {
 		return ""
 	}
 	if e.Canonical != nil {

@@ -64,11 +64,21 @@ func ofFunction(e resource.Exclusive) resource.Exclusive {
 	return e
 }
 
+// pathVariable excludes a second variable under one parent, whatever its name. The source is API Gateway's error: "A sibling ({id}) of
+// this resource already has a variable path part -- only one is allowed".
+var pathVariable = resource.Exclusive{
+	Param:  "PathPart",
+	Within: []string{"RestApiId", "ParentId"},
+	Clash: func(a, b value.Map) bool {
+		return strings.HasPrefix(a.Text("PathPart"), "{") && strings.HasPrefix(b.Text("PathPart"), "{")
+	},
+}
+
 // exclusives lists what a service gives to only one object at a time, although the object's identifier is something else.
 // The source is each create operation in the service's API reference: the text of the parameter, or the error for a duplicate.
 var exclusives = map[string][]resource.Exclusive{
 	"AWS::ApiGateway::Authorizer":                {unique("Name", "RestApiId")},
-	"AWS::ApiGateway::Resource":                  {unique("PathPart", "RestApiId", "ParentId")},
+	"AWS::ApiGateway::Resource":                  {unique("PathPart", "RestApiId", "ParentId"), pathVariable},
 	"AWS::ApiGateway::UsagePlanKey":              {unique("KeyId", "UsagePlanId")},
 	"AWS::ApiGatewayV2::ApiMapping":              {unique("DomainName", "ApiMappingKey")},
 	"AWS::AppSync::DataSource":                   {unique("Name", "ApiId")},

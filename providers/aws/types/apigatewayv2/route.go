@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
@@ -19,14 +20,24 @@ const defaultAuthorization = "NONE" // what the service fills in
 
 func routeSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
-		Doc:      "Sends matching requests to an integration. Its route key is unique within the API.",
-		Identity: resource.Named,
-		Check:    checkRoute,
-		Key:      []string{"ApiId", "RouteId"},
-		Natural:  []string{"ApiId", "RouteKey"},
-		Params:   routeParams(),
-		Outputs:  []resource.Output{{Name: "RouteId", Doc: "ID of the route."}},
+		Doc:       "Sends matching requests to an integration. Its route key is unique within the API.",
+		Identity:  resource.Named,
+		Check:     checkRoute,
+		Key:       []string{"ApiId", "RouteId"},
+		Natural:   []string{"ApiId", "RouteKey"},
+		Exclusive: []resource.Exclusive{{Param: "RouteKey", Within: []string{"ApiId"}, Clash: matchSameRequests}},
+		Params:    routeParams(),
+		Outputs:   []resource.Output{{Name: "RouteId", Doc: "ID of the route."}},
 	})
+}
+
+var variableName = lazy.Regexp(`/\{[^+}]+`)
+
+// matchSameRequests reports whether two route keys differ at most in the names of their variables. API Gateway refuses the second:
+// it "has a conflicting variable on the same hierarchical level".
+func matchSameRequests(a, b value.Map) bool {
+	shape := func(route value.Map) string { return variableName().ReplaceAllString(route.Text("RouteKey"), "/{") }
+	return shape(a) != "" && shape(a) == shape(b)
 }
 
 var methods = []string{"ANY", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT"}
