@@ -28,7 +28,7 @@ var (
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
 	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
 		"It cannot exist beside the old %1, and CloudFormation creates before it deletes. So the create fails, or the clean-up takes away "+
-			"what both declare. Keep the logical ID, or remove the old one in a deploy of its own.")
+			"what both declare. Keep the old one under its logical ID, or remove it in a deploy of its own.")
 	FailsTakenEarlier = defineRow("fails.taken-earlier", "%1 comes too early",
 		"%1 has the same %2, and its stack is deployed first. So its create fails, or this stack then takes away what both declare. "+
 			"Deploy this stack's change by itself first.")
@@ -45,7 +45,9 @@ var (
 	FailsTakesTwin   = defineRow("fails.takes-twin", "%1 loses it too",
 		"It gives up what %1 declares too. The update may succeed, but then neither has it. Edit %1 in the next deploy to put it back.")
 	FailsExportGoes = defineRow("fails.export-goes", "goes, but %1 imports it",
-		"An export cannot go while it is imported. First deploy %1 without the import (CDK: with --exclusively).")
+		"An export cannot go while it is imported. First deploy %1 without the import (CDK: with --exclusively). If that needs a new "+
+			"export of this stack, keep the old export and its resource for one more deploy of both instead (CDK: exportValue). "+
+			"If you only moved or renamed the resource, keep its logical ID (CDK: overrideLogicalId).")
 	FailsExportChanges = defineRow("fails.export-changes", "changes; %1 imports it",
 		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that.")
 	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
