@@ -129,7 +129,8 @@ func NoChanges(p *plan.Plan) Outcome {
 		o.Items = append(o.Items, r)
 	}
 	if blocked := p.CountBlocked(); blocked > 0 {
-		o.Summary = fmt.Sprintf("Nothing was changed: %s blocked.", words.Plural(blocked, "resource is", "resources are"))
+		// This can be the last line of an app's deploy in which other stacks have changed.
+		o.Summary = fmt.Sprintf("Nothing was changed in %s: %s blocked.", p.Stack.Name, words.Plural(blocked, "resource is", "resources are"))
 		o.Outputs = nil // Those of the plan may name what a blocked item would have made.
 	}
 	slices.Sort(o.Exits)
