@@ -187,6 +187,9 @@ func (g gaps) rule(v value.Value) string {
 		protocol = "all traffic"
 	}
 	ports := words.Join("-", slices.Compact([]string{text("FromPort"), text("ToPort")})...)
+	if ports == "-1" { // That is how EC2 says that the rule has no limit.
+		ports = ""
+	}
 	parts := append([]string{protocol, ports}, lists.Map(rulePeers, text)...)
 	for _, name := range v.Fields().Without(rulePeers...).Without("IpProtocol", "FromPort", "ToPort", "Description").Keys() {
 		parts = append(parts, name+"="+text(name))
