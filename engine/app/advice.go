@@ -241,7 +241,7 @@ func (p prospect) allChangesWait() bool {
 		if e.Plan.HasChanges() && !neverStarts && !allWaitsForBlocked(e.Plan) {
 			return false
 		}
-		holdsUp[e.Path] = neverStarts || e.Plan.Any(isBlockedChange)
+		holdsUp[e.Path] = neverStarts || e.Plan.Any(holdsUpOthers)
 	}
 	return slices.ContainsFunc(p.plans(), (*plan.Plan).HasChanges)
 }

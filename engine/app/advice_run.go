@@ -250,7 +250,12 @@ func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan) comm
 	if part.CountBlocked() == 0 && !part.LeavesUpdates {
 		return command.Advice{}
 	}
-	if c.rollout != nil && len(c.rollout.Steps) > 1 { // The other stacks may run meanwhile, which outdates a saved plan.
+	hasOthers := c.rollout != nil && len(c.rollout.Steps) > 1
+	if hasOthers && part.Verb == plan.VerbDeploy && !part.Any(holdsUpOthers) { // They go on, and give their own advice.
+		inv := a.invocationOfRollout(c.rollout)
+		return a.adviseOn(ctx, prospectOf(inv, &Change{Plan: c.Plan, target: c.target, rollout: c.rollout}, part), inv)
+	}
+	if hasOthers { // The other stacks may run meanwhile, which outdates a saved plan.
 		return a.AdviseOnRollout(ctx, c.rollout, "")
 	}
 	idle := *c

@@ -153,7 +153,7 @@ func (r *StackRun) Succeeded() bool {
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
-	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyRemovals():
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyRemovals(), r.keepsOnlyBlockedRemovals():
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)
@@ -178,6 +178,25 @@ func (r *StackRun) leavesOnlyRemovals() bool {
 	}
 	hasFollowers := r.Part.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(r.Step.Change.impacts, planner.Impact.NeedsFollower)
 	return hasFollowers && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
+}
+
+// keepsOnlyBlockedRemovals reports whether a deploy has left nothing but removals that no approval lets run, as on trial.
+func (r *StackRun) keepsOnlyBlockedRemovals() bool {
+	p := r.Part.Plan
+	find := p.Finder()
+	holdsUp := func(it deploy.ItemResult) bool {
+		planned := find(it.ID, it.Gen)
+		mayStay := planned != nil && planned.Action == action.Blocked && !holdsUpOthers(planned)
+		return !mayStay && !it.Result.Succeeded()
+	}
+	return p.Verb == plan.VerbDeploy && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)
+}
+
+// holdsUpOthers reports whether an item is blocked in a way that keeps later stacks from starting. A removal is only a clean-up, unless
+// a guard forbids it, or it may have moved: a later stack would then create it again.
+func holdsUpOthers(it *plan.Item) bool {
+	isCleanUp := it.Removal && !it.InDoubt() && !it.Forbidden()
+	return it.Action == action.Blocked && !isCleanUp
 }
 
 func (r *StackRun) state() stepState {

@@ -282,7 +282,11 @@ func (s *Subject) wouldReplace(note *record.Tombstone) bool {
 		isName := schema.Name != nil && schema.Name.Param == name
 		isCreateOnly := f != nil && f.Mode == resource.Immutable
 		isKnown := !s.Desired[name].HasUnknown()
-		return isCreateOnly && isKnown && !isName
+		if isName {
+			isInTemplate := s.Name == "" && s.Desired[name].IsSet()
+			return isKnown && isInTemplate
+		}
+		return isCreateOnly && isKnown
 	})
 }
 

@@ -1,8 +1,10 @@
 package decide
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -22,7 +24,25 @@ func (s *Subject) certainEdit(f diff.Field) bool {
 	if s.Provider.Schema().Derived[f.Path.Top()] != nil {
 		return false // It waits for files that a dependency may not even touch.
 	}
-	return slices.ContainsFunc(plan.Awaited(f.Desired), s.getsNewObject) || !mayEqual(f.Desired, f.Recorded)
+	getsNewValue := slices.ContainsFunc(plan.Awaited(f.Desired), s.getsNewObject) || slices.ContainsFunc(f.Desired.Waits(), s.isRenewed)
+	return getsNewValue || !mayEqual(f.Desired, f.Recorded)
+}
+
+// isRenewed reports whether an update is certain to change an awaited attribute, as another view type changes a stream's ARN.
+func (s *Subject) isRenewed(awaited string) bool {
+	id, attribute, _ := strings.Cut(awaited, ".")
+	source := cmp.Or(s.planned(id), s.shared.env.Earlier.Source(id))
+	if source == nil {
+		return false
+	}
+	p, known := s.shared.env.Cloud.Provider(source.Type)
+	if !known {
+		return false
+	}
+	output := p.Schema().Output(attribute)
+	return output != nil && output.IsRenewed && slices.ContainsFunc(source.Fields, func(f diff.Field) bool {
+		return f.Verdict == diff.Differs && slices.ContainsFunc(output.Follows, f.Path.Overlaps)
+	})
 }
 
 // getsNewObject reports whether a dependency will stand for another object than the one that the subject was deployed with.

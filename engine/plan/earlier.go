@@ -46,6 +46,17 @@ func AwaitedAddress(awaited string) record.Address {
 	return record.Address{Stack: parts[len(parts)-2], ID: parts[len(parts)-1]}
 }
 
+// Source returns the item of a resource that an answer waits for, or nil.
+func (e Earlier) Source(awaited string) *Item {
+	at := AwaitedAddress(awaited)
+	for _, p := range e {
+		if p.Stack.Name == at.Stack {
+			return p.Item(at.ID, 0)
+		}
+	}
+	return nil
+}
+
 // NameOf returns what people call a resource that an answer waits for.
 func (e Earlier) NameOf(awaited string) string {
 	at := AwaitedAddress(awaited)

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -17,7 +18,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A renewal is a resource of an earlier stack whose new object takes the place of another.
+// A renewal is a resource of an earlier stack whose new object takes the place of another, or whose outputs wait for its update.
 type renewal struct {
 	at       record.Address
 	oldName  string
@@ -29,10 +30,15 @@ func (r renewal) mark() string { return exposure.Awaited(plan.Qualified(r.at.Sta
 
 func renewalsOf(earlier plan.Earlier) (all []renewal) {
 	for _, p := range earlier {
-		for _, it := range lists.Where(p.Items, (*plan.Item).BringsNew) {
-			if old := formerObject(p, it); old != "" {
-				at := record.Address{Stack: p.Stack.Name, ID: it.ID}
-				all = append(all, renewal{at: at, oldName: state.OwnName(old), newTexts: newTexts(it)})
+		awaited := plan.Awaited(value.ListOf(lists.Map(p.Outputs, func(o plan.Output) value.Value { return o.Value })...))
+		for i := range p.Items {
+			it := &p.Items[i]
+			at := record.Address{Stack: p.Stack.Name, ID: it.ID}
+			switch {
+			case it.BringsNew() && formerObject(p, it) != "":
+				all = append(all, renewal{at: at, oldName: state.OwnName(formerObject(p, it)), newTexts: newTexts(it)})
+			case it.Action == action.Update && slices.Contains(awaited, it.ID):
+				all = append(all, renewal{at: at, oldName: state.OwnName(it.Physical)})
 			}
 		}
 	}

@@ -8,7 +8,8 @@ var (
 	ExportTaken = define("export.taken",
 		"the export %1 exists already, in stack %2: a name is exported once per account and region. Choose another one")
 	ExportInUse = define("export.in-use",
-		"the export %1 would go, and stack %2 imports it: deploy both stacks together and whole, with a template of %2 that no longer has this import")
+		"the export %1 would go, and stack %2 imports it: deploy both stacks together and whole, with a template of %2 that no longer has this import. "+
+			"If %2 has left the app, destroy it first")
 	ExportMovesByRename = define("export.moves-by-rename",
 		"the export %1 would have another value, and stack %2 imports it. If %3 is only renamed, keep it with %4")
 	ExportMoves = define("export.moves",

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/review"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui"
 )
@@ -142,6 +143,9 @@ func (s *session) reportForecasts(v *app.Review, gate review.Gate) {
 		s.note("--allow %s has no effect: the forecast has no such row", name)
 	}
 	s.reportReview(describe.RolloutOfReview(v), command.Advice{}, "the same command with --all and without --markdown")
+	if s.opt.markdown {
+		s.rep.text += text.MarkdownGate(stops, lists.Unique(used))
+	}
 	if len(stops) > 0 {
 		s.flushText()
 		s.note("--fail-on stops at %s. To excuse a row, add --allow with its name", app.ShortList(stops))

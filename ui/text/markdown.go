@@ -57,6 +57,18 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	return m.b.String()
 }
 
+// MarkdownGate ends a forecast's comment with the rows that fail its gate, and those that are excused. It is "" without any.
+func MarkdownGate(stops, excused []string) string {
+	m := &markdown{}
+	if len(stops) > 0 {
+		m.linef("\n**The gate stops at:** %s", code(strings.Join(stops, ", ")))
+	}
+	if len(excused) > 0 {
+		m.linef("\n**Excused:** %s", code(strings.Join(excused, ", ")))
+	}
+	return m.b.String()
+}
+
 func (m *markdown) next(advice command.Advice) {
 	for _, c := range advice.Next {
 		if lost := advice.Loses[c]; lost != "" {

@@ -13,6 +13,8 @@ type Output struct {
 	// Follows names the params whose update can change the output, as a file's content changes its hash. Dependents wait for such an
 	// update.
 	Follows []value.Path
+	// IsRenewed is set if each such update is certain to give it a new value.
+	IsRenewed bool `json:"-"`
 	// Unstable is set for a version, a state or a count: any update but one of tags may change it, and so may the service.
 	Unstable bool `json:",omitempty"`
 	// FilledBy names the types that change the output of an object that they refer to, as an address block adds itself to its network.

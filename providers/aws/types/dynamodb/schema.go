@@ -56,10 +56,11 @@ func tableSchema() *resource.Schema {
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the table."},
 			{
-				Name:    "StreamArn",
-				Doc:     "ARN of the stream, if StreamSpecification is set. Each new stream has a new ARN.",
-				Follows: []value.Path{"StreamSpecification.StreamViewType"},
-				Needs:   stream,
+				Name:      "StreamArn",
+				Doc:       "ARN of the stream, if StreamSpecification is set. Each new stream has a new ARN.",
+				Follows:   []value.Path{"StreamSpecification.StreamViewType"},
+				IsRenewed: true,
+				Needs:     stream,
 			},
 		},
 		Name: &resource.NameRule{Param: "TableName", Max: 255},
