@@ -50,11 +50,11 @@ func (f *forecaster) inheritedPolicy(id string) string {
 // unreadStacks returns a row for each nested stack whose new template cannot be read. Nothing is known of what becomes of its resources.
 func (f *forecaster) unreadStacks() []*row {
 	return lists.Map(f.next.Unread, func(id string) *row {
-		why := words.ForecastNestedUnread.With()
+		why := words.Facts{words.ForecastNestedUnread.With()}
 		if problem, refused := f.next.Refused[id]; refused {
-			why = words.ForecastRefused.With(problem.Text)
+			why = append(why, doubtOf(problem))
 		}
-		it := plan.Item{ID: id, Type: cfn.NestedType, Gen: 1, Action: action.Update, Outlook: &plan.Outlook{Unchecked: words.Facts{why}}}
+		it := plan.Item{ID: id, Type: cfn.NestedType, Gen: 1, Action: action.Update, Outlook: &plan.Outlook{Unchecked: why}}
 		_, namesStack := f.nested.next[id] // A template with macros is listed by its path instead.
 		_, exists := f.deployed.Believed()[id]
 		if namesStack && !exists {

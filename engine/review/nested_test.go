@@ -20,6 +20,28 @@ func TestAnUnreadNestedStackIsCreatedIfItIsNew(t *testing.T) {
 	})
 }
 
+func TestARefusedNestedStackIsNotCalledCompared(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(nested("Data", 1)), resources(jobs("")))
+		p := w.forecast(resources(declare("Data", "AWS::CloudFormation::Stack", `"TemplateURL": "missing.json"`)))
+		w.says(p, "Data", words.ForecastNestedUnread)
+		w.says(p, "Data", words.ForecastPartRefused)
+	})
+}
+
+func TestAPolicyThatComesWithAFalseConditionIsTooLate(t *testing.T) {
+	before := []string{queue("Jobs", ""), queue("Mail", "")}
+	after := []string{queue("Jobs", ""), queue("Mail", "", retained, `"Condition": "Never"`)}
+	const never = `"Never": {"Fn::Equals": ["a", "b"]}`
+	inWorld(t, func(w *world) {
+		w.build(resources(append(before, nested("Data", 1))...), resources(before...), with(resources(after...), "Conditions", never))
+		p := w.forecast(with(resources(append(after, nested("Data", 2))...), "Conditions", never))
+		w.rows(p, "Data/Mail delete [loss delete]", "Mail delete [loss delete]")
+		w.says(p, "Mail", words.ForecastLatePolicy)
+		w.says(p, "Data/Mail", words.ForecastLatePolicy)
+	})
+}
+
 func TestANestedStacksPolicyHoldsOnlyForItsOwnRemoval(t *testing.T) {
 	const keep = `"DeletionPolicy": "Retain"`
 	child := func(declarations ...string) string { return exporting(resources(declarations...), `"a"`) }

@@ -144,6 +144,7 @@ func (f *forecaster) addFate(r *row) {
 		r.Act(action.Retain, plan.GrantChange, words.ForecastRetained.With())
 	case r.Removal:
 		f.destroy(r)
+		f.noteLatePolicy(r)
 	case r.Action == action.Replace && state.Keeps(r.PolicyReplace):
 		r.OldFate = words.ForecastOldRetained.With(r.Old).String()
 		r.startEmpty()
@@ -155,6 +156,14 @@ func (f *forecaster) addFate(r *row) {
 		f.destroy(r)
 	case r.Action == action.Update && r.schema != nil && r.old != nil:
 		f.addUpdateLosses(r)
+	}
+}
+
+// noteLatePolicy is for a resource that gets a stronger DeletionPolicy in the same update in which a condition removes it.
+func (f *forecaster) noteLatePolicy(r *row) {
+	policy := f.next.LeftOutPolicy(r.ID)
+	if keepingRank(policy) > keepingRank(r.PolicyDelete) && !f.isGone(r.ID) {
+		r.Also(words.ForecastLatePolicy.With(policy))
 	}
 }
 

@@ -141,7 +141,9 @@ var (
 		"CloudFormation tries to delete %2, fails, and forgets it. %3 As it is now, %1.")
 	ForecastKeepRemoved  = define("forecast.keep-removed", "To keep it safely, deploy DeletionPolicy: Retain before you remove it.")
 	ForecastKeepReplaced = define("forecast.keep-replaced", "To keep it safely, set UpdateReplacePolicy: Retain.")
-	ForecastOtherPolicy  = define("forecast.other-policy",
+	ForecastLatePolicy   = define("forecast.late-policy",
+		"A removal goes by the deployed DeletionPolicy, so the new %1 comes too late. Deploy it first, while the condition is still true.")
+	ForecastOtherPolicy = define("forecast.other-policy",
 		"Its DeletionPolicy does not apply to a replacement. To keep the old one's data, set UpdateReplacePolicy: %1.")
 	ForecastDeletesNew = defineRow("forecast.deletes-new", "deletes the new %1",
 		"It is gone, but %1 gets its %2, by which the clean-up deletes. So the update succeeds, and %1 is gone too. "+
@@ -152,9 +154,10 @@ var (
 		"SSM has another value for %1 than the resource. Nobody has edited this one, but any update of the stack may read that again.")
 	ForecastUncompared = defineRow("forecast.uncompared", "an SSM value may differ",
 		"An update reads %1 from SSM again, and no read tells whether the resource has that value.")
-	ForecastStaysGone     = define("forecast.stays-gone", "To get a new one, remove it and its uses in one deploy, and add them in the next.")
-	ForecastGoneAlready   = defineRow("forecast.gone-already", "gone already", "It is gone already.")
-	ForecastRenamedTo     = defineRow("forecast.renamed-to", "seems renamed to %1", "It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one.")
+	ForecastStaysGone   = define("forecast.stays-gone", "To get a new one, remove it and its uses in one deploy, and add them in the next.")
+	ForecastGoneAlready = defineRow("forecast.gone-already", "gone already", "It is gone already.")
+	ForecastRenamedTo   = defineRow("forecast.renamed-to", "seems renamed to %1",
+		"It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one. If you want no new one, keep the logical ID.")
 	ForecastRenamedFrom   = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. CloudFormation knows no rename, and creates a new one.")
 	ForecastMayStayBehind = defineRow("forecast.may-stay-behind", "its data is not in %1",
 		"%1 seems to take its place. What is in this one (%2) stays behind.")

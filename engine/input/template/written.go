@@ -78,6 +78,21 @@ func (r *Resource) WrittenAttributes(f Facts) map[string]Written {
 // WrittenDeletionPolicy is the resource's own, without what DeletionPolicy inherits from the nested stacks around it.
 func (r *Resource) WrittenDeletionPolicy() string { return r.declared.deletionPolicy }
 
+// LeftOutPolicy returns the DeletionPolicy of a resource that its condition leaves out. It is "" for any other resource.
+func (g *Graph) LeftOutPolicy(id string) string {
+	for _, d := range g.bound.resources {
+		if g.bound.excluded[d.id] != "" && g.bound.prefix+d.id == id {
+			return d.deletionPolicy
+		}
+	}
+	for _, child := range g.bound.children {
+		if policy := child.LeftOutPolicy(id); policy != "" {
+			return policy
+		}
+	}
+	return ""
+}
+
 // NestedPolicies returns the DeletionPolicy of each nested stack, read or not, by IDs such as Network/Subnets. It is "" if none is written.
 func (g *Graph) NestedPolicies() map[string]string {
 	policies := map[string]string{}
