@@ -182,9 +182,9 @@ func (a *App) withWayBack(ctx context.Context, stack record.StackID, refusal err
 
 // addRollbackAfterReaders leads on from a rollback that is left with an object whose value other stacks have read as an output.
 // It takes only importers along, so those stacks need rollbacks of their own.
-func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advice, rollback command.Invocation, stack record.StackID) {
+func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advice, rollback command.Invocation, p *plan.Plan) {
 	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
-		return state.UsesOf(v, stack)
+		return state.UsesOf(v, p.Stack)
 	})
 	var readers []string
 	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Ended }) {
@@ -198,7 +198,8 @@ func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advic
 			a.addAllowing(advice, undoing(run), r.Selected().Merged())
 		}
 	}
-	if len(advice.Next) > before {
+	canFinish := !p.Any(isElsewhere)
+	if len(advice.Next) > before && canFinish {
 		advice.Add(a.Command(rollback))
 	}
 }

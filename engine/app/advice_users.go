@@ -86,7 +86,7 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 			return
 		}
 		if p.inv.Verb == command.Rollback {
-			a.addRollbackAfterReaders(ctx, advice, p.inv, p.parts[i].Plan.Stack)
+			a.addRollbackAfterReaders(ctx, advice, p.inv, p.parts[i].Plan)
 			return
 		}
 		planning := a.planWithStacksBehind(ctx, p.inv, c)
