@@ -256,7 +256,7 @@ func allWaitsForBlocked(p *plan.Plan) bool {
 // Its approvals come from the plan that it would make (S63), or, where that cannot be made, from the rest of the plan at hand.
 func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prospect) {
 	isBesideRetained := func(it *plan.Item) bool { return it.RetainedObject() != "" }
-	if merged := p.parts.Merged(); !merged.Any(isBesideRetained) || a.getsNowhere(p.inv, merged) {
+	if !p.parts.Merged().Any(isBesideRetained) {
 		return
 	}
 	var taken []string
@@ -276,7 +276,9 @@ func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prosp
 	for i := range rest.Items {
 		unsayLeaving(&rest.Items[i], taken)
 	}
-	a.addNewWay(advice, p.inv, rest)
+	if !a.getsNowhere(p.inv, rest) {
+		a.addNewWay(advice, p.inv, rest)
+	}
 }
 
 // unsayLeaving drops an item's warning that it leaves retained objects which are taken over. It is still there if no new plan

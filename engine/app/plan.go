@@ -54,6 +54,8 @@ type Change struct {
 	params    map[string]string // includes secrets, which the plan lacks
 	takeOver  map[string]string
 	impacts   []planner.Impact // on other stacks
+	// storedOutputs are those that the stack had when it was planned. They are nil for a saved plan.
+	storedOutputs []record.Output
 
 	// These serve the advice.
 	asked         command.Invocation // it has no verb if only the plan is known
@@ -235,8 +237,10 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	if err != nil {
 		return err
 	}
+	runs, err := a.runs(ctx, c.Plan.Stack)
+	c.storedOutputs = record.LastOutputs(runs)
 	c.OnlyOutputs = a.OnlyOutputs(ctx, c.Plan)
-	return nil
+	return err
 }
 
 // workspaceAfter returns a change's workspace with the imports that some other plans would leave.

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -207,12 +208,12 @@ func (p *Proposal) checkValuesTicked() error {
 
 // untickedSource names the stack or the resource for whose run an imported value would wait in vain, or is "".
 func (p *Proposal) untickedSource(answer resource.Answered) string {
-	if !answer.Value.HasUnknown() {
-		return ""
-	}
 	i := slices.IndexFunc(p.Parts, func(part *Part) bool { return part.Plan.Stack.Name == answer.From })
-	if i < 0 {
+	switch {
+	case i < 0 && p.Rollout.brings(answer):
 		return answer.From
+	case i < 0:
+		return ""
 	}
 	exporter := p.Parts[i]
 	ticked := plan.GrantsOf(exporter.approvals)
@@ -224,6 +225,16 @@ func (p *Proposal) untickedSource(answer resource.Answered) string {
 		}
 	}
 	return ""
+}
+
+// brings reports whether only the run of one of the plans would put an answer into the store.
+func (r *Rollout) brings(answer resource.Answered) bool {
+	use := state.Use{Lookup: answer.Lookup}
+	return answer.Value.HasUnknown() || slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+		stored, exists := use.In(s.Change.storedOutputs)
+		isStored := exists && value.Equal(stored.Value, answer.Value)
+		return s.plannedStack().Name == answer.From && s.changes() && !isStored
+	})
 }
 
 // awaitsOthers reports whether a step's clean-up may have to wait for one of some steps.

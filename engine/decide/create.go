@@ -233,6 +233,10 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 	case tags[resource.TagStore] == s.storeID() && tags[resource.TagResource] != s.ID:
 		stack, _, _ := strings.Cut(tags[resource.TagStack], "@")
 		it.Block(verdict.ClaimedTwice, plan.InStack(schema, physical, tags[resource.TagResource], stack))
+	case s.OwnTags(tags) && s.fittingPredecessor() == physical:
+		it.Block(verdict.Foreign, words.NameOfEarlierOne.With(physical, plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)))
+		it.Retained = physical
+		it.BesideRetained = true
 	case s.OwnTags(tags):
 		// The advised take-over names the object, since a search by tags would find the present one too.
 		it.Block(verdict.Foreign, words.LetGoBefore.With(physical),

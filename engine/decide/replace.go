@@ -61,7 +61,7 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 		it.Explain(s.whyNotInPlace(cause))
 	}
 	s.planOldFate(it, contested)
-	s.mentionPredecessor(it)
+	it.Retained = s.fittingPredecessor()
 }
 
 // keyPart is what a replacement contests if the new object has the old one's key.

@@ -69,14 +69,15 @@ func (s *Subject) namedPredecessor() *record.Tombstone {
 	return nil
 }
 
-// mentionPredecessor notes on a replacement the retained object that fits the template, as after a revert. Of several, only a person
+// fittingPredecessor names the retained object that fits the template, as after a revert, or is "". Of several, only a person
 // knows which has the data.
-func (s *Subject) mentionPredecessor(it *plan.Item) {
+func (s *Subject) fittingPredecessor() string {
 	fitting := lists.Filter(s.predecessors(), func(note record.Tombstone) bool { return len(note.Params) > 0 && !s.wouldReplace(&note) })
 	wasTried := s.retained != nil
-	if len(fitting) == 1 && !wasTried {
-		it.Retained = s.Provider.Schema().Physical(fitting[0].Key)
+	if len(fitting) != 1 || wasTried {
+		return ""
 	}
+	return s.Provider.Schema().Physical(fitting[0].Key)
 }
 
 // withRetained returns the subject with the retained object of the earlier deploy, if there is one that can come back.

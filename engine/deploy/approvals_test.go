@@ -179,7 +179,7 @@ func TestARetainedVersionWithAUniqueNameIsNoStranger(t *testing.T) {
 		t.Errorf("the earlier template does not return to its group: %s", it.Detail)
 	}
 	w.exits(0, w.deploy(text("green")))
-	w.wantRefused(text("blue"), "Group", words.UseOldAgain)
+	w.wantRefused(text("blue"), "Group", words.NameOfEarlierOne)
 }
 
 // S63

@@ -222,7 +222,7 @@ func (x *explorer) settled() bool {
 	return len(changes) == 0 && x.state().Lock == nil
 }
 
-var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.OldOneHasName, words.OldOneMustStay}
+var needAnotherName = []words.Code{words.ChooseAnotherName, words.UseOldAgain, words.NameOfEarlierOne, words.OldOneHasName, words.OldOneMustStay}
 
 // unblock does the manual steps for a blocked item: rename around a retained object, choose among several, remove an ownerless file.
 func (x *explorer) unblock(it plan.Item) {

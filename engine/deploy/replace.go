@@ -133,6 +133,9 @@ func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *pl
 	if end := t.deleteFirst(ctx, s); end.ended() {
 		return end
 	}
+	if len(s.KeptFor()) == 0 {
+		t.deletedFirst = old.Physical
+	}
 	_, unlock := t.siblings.lock(t.provider.Schema(), s.Desired, t.env.Sealer)
 	defer unlock()
 	next, end := t.nextGeneration(ctx, s, it)

@@ -101,6 +101,7 @@ type progress struct {
 	refusal      *resource.Error    // the last error of a changing call
 	polls        int                // reads that did not show the new object yet
 	lastRead     *decide.Prefetched // a read that the next round need not repeat
+	deletedFirst string             // the physical ID of the object that a replacement has deleted before its create
 	leftBehind   []string           // what it left in the account, for the result
 }
 
@@ -274,6 +275,9 @@ func (t *task) end(e ending) ItemResult {
 		e = failed(words.RunCutShort.With(e.why))
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
+	if t.deletedFirst != "" && !e.result.Succeeded() {
+		reason = words.Join("; ", reason, words.RunOldIsGone.With(t.deletedFirst).String())
+	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.

@@ -381,5 +381,5 @@ func (i *Item) RetainedObject() string {
 	case i.Action == action.Replace:
 		return i.Retained
 	}
-	return i.Old
+	return cmp.Or(i.Old, i.Retained)
 }

@@ -120,6 +120,10 @@ func markLeavers(own ends, left *record.Record, how words.Fact) {
 			leavers = append(leavers, it)
 		}
 	}
+	// A policy only follows its user, and its row has its own news.
+	if users := lists.Filter(leavers, func(it *plan.Item) bool { return len(it.Access) == 0 }); len(users) > 0 {
+		leavers = users
+	}
 	for _, it := range leavers {
 		leaveData(it, how)
 	}

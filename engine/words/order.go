@@ -29,5 +29,6 @@ var (
 	RunWayNotFree      = define("run.way-not-free", "It waits for the delete of %1.")
 	RunReplacedOnce    = define("run.replaced-once", "It was replaced, and the new one differs too. %1 A run replaces a resource only once.")
 	RunReturned        = define("run.returned", "used again as version %1")
+	RunOldIsGone       = define("run.old-is-gone", "the old %1 IS DELETED, so its users have none until a deploy gets through")
 	RunExportInUse     = define("run.export-in-use", "It would end an export: %1")
 )

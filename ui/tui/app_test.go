@@ -119,6 +119,17 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 	})
 }
 
+func TestAnImporterIsNotOfferedWithoutTheExportThatItAsksFor(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().press("D").settle().press("Y").finish()
+		w.edit("data.yaml", "Topic}", "Topic, Properties: {DisplayName: news}}")
+		w.edit("data.yaml", "Outputs: {", "Outputs: {Tier: {Value: web, Export: {Name: tier}}, ")
+		w.edit("api.yaml", "Tags: [", "Tags: [{Key: tier, Value: !ImportValue tier}, ")
+		w.openApp().on("Events").press("space D").settle().sees("api needs values from data")
+	})
+}
+
 func TestTryingAgainLaterHasTheStacksThatNeverStarted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()

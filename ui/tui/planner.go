@@ -3,10 +3,12 @@ package tui
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -102,6 +104,9 @@ func (s *planScreen) replan(makePlans planner) {
 // show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.
 func (s *planScreen) show(plans reviewed) {
 	s.uncover()
+	if isAboutSynthesis := strings.HasPrefix(s.notice, capital(words.AppRunning.With("").String())); isAboutSynthesis {
+		s.notice = ""
+	}
 	old := s.stacks
 	r := plans.rollout
 	s.rollout = r
