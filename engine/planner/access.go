@@ -35,6 +35,9 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 		r.Old = withLive(r.New, it.Fields, live)
 	}
 	r.Old = s.WithTakenAway(r.Old, it)
+	if it.Action == action.Replace && live != nil {
+		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(it.ID) }}
+	}
 	it.Access = exposure.Compare(rules, r)
 	if live != nil && recorded {
 		it.Access = append(it.Access, reopened(rules, r, it, withLive(r.New, it.Fields, live))...)

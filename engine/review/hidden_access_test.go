@@ -61,3 +61,12 @@ func TestAHiddenRangeIsJudgedButNotShown(t *testing.T) {
 		})
 	}
 }
+
+func TestAReplacedGroupGetsTheDefaultOutboundRuleBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(keyed(hasKey, declare("Group", "AWS::EC2::SecurityGroup", `"GroupDescription": "a",
+			"SecurityGroupEgress": [{"IpProtocol": "tcp", "FromPort": 25, "ToPort": 25, "CidrIp": "10.0.0.0/16"}]`)))
+		open := declare("Group", "AWS::EC2::SecurityGroup", `"GroupDescription": "b"`)
+		w.rows(w.forecast(keyed(hasKey, open)), "Group replace [delete access]")
+	})
+}

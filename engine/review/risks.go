@@ -33,6 +33,9 @@ func (f *forecaster) findAccess(rows []*row) {
 		if r.Action != action.Create && !isMadeAgain {
 			compared.Old = f.withSwitchesSetOutside(r, f.mentioning(r.old))
 		}
+		if r.Action == action.Replace {
+			compared.Replacement = &exposure.Replacement{GetsOutboundRule: func() bool { return f.next.HasOutboundRuleOf(r.ID) }}
+		}
 		r.Access = slices.DeleteFunc(append(exposure.Compare(r.schema.Exposure, compared), r.Access...), func(c exposure.Change) bool {
 			return c.Deny && c.Removed && f.actionOn(c.Subject) == action.Delete // Nothing is left to reach.
 		})

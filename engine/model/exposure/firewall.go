@@ -23,6 +23,9 @@ type Firewall struct {
 	From, To   string // ports
 	Peers      []string
 	Note       string
+
+	// StartsOpen is set if a new object allows all outbound traffic until it gets its first rule.
+	StartsOpen bool
 }
 
 // Paths implements Rule.
@@ -51,7 +54,33 @@ var protocols = map[string]string{"": allProtocols, "-1": allProtocols, "all": a
 func (f Firewall) compare(r Resource) []Change {
 	before, notesBefore := f.read(r, r.Old)
 	after, notesAfter := f.read(r, r.New)
+	if f.StartsOpen && len(after) == 0 {
+		after = f.defaultsThatReturn(r, before)
+	}
 	return slices.Concat(f.missing(after, before, notesAfter, false), f.missing(before, after, notesBefore, true))
+}
+
+// defaultsThatReturn returns the rule that allows everything, if a replacement brings it back. before are the old declared rules.
+func (f Firewall) defaultsThatReturn(r Resource, before []traffic) []traffic {
+	if r.Replacement == nil {
+		return nil
+	}
+	all := traffic{subject: Mention(r.ID), outbound: true, protocol: allProtocols, peer: "0.0.0.0/0"}
+	actual, _ := f.read(r, r.Replacement.Actual)
+	isSeenClosed := r.Replacement.Actual != nil && !slices.Contains(actual, all)
+	hadDefault := len(before) == 0 && !isSeenClosed
+	if hadDefault || r.Replacement.GetsOutboundRule() {
+		return nil
+	}
+	return []traffic{all}
+}
+
+// IsOutboundRuleOf reports whether a resource with these rules and params is an outbound rule of the resource id.
+func IsOutboundRuleOf(id string, rules []Rule, params value.Map) bool {
+	return slices.ContainsFunc(rules, func(rule Rule) bool {
+		f, ok := rule.(Firewall)
+		return ok && f.Outbound && slices.Contains(textsAt(value.OfMap(params), f.Holders...), Mention(id))
+	})
 }
 
 func (f Firewall) read(r Resource, params value.Map) (rules []traffic, notes map[traffic]string) {

@@ -13,6 +13,10 @@ type Policy struct {
 	Path string
 	// Holders are the params that name what the policy is attached to. Without them, that is the resource itself.
 	Holders []string
+	// Filters is set if the policy limits what passes through to other resources. Without a document, everything passes.
+	Filters bool
+	// AccountMay is the action that the service's default document allows to the owning account, such as "kms:*".
+	AccountMay string
 }
 
 // Paths implements Rule.
@@ -21,6 +25,15 @@ func (p Policy) Paths() []string { return append([]string{p.Path}, p.Holders...)
 func (p Policy) compare(r Resource) []Change {
 	before, oldUnread := p.read(r, r.Old)
 	after, newUnread := p.read(r, r.New)
+	hadDocument := len(before)+len(oldUnread) > 0
+	hasDocument := len(after)+len(newUnread) > 0
+	stays := r.Old != nil && r.New != nil
+	switch {
+	case stays && hadDocument && !hasDocument:
+		after = p.byDefault(r)
+	case stays && !hadDocument && len(after) > 0 && p.Filters: // A default for the account cannot be compared: its ID is not known here.
+		before = p.byDefault(r)
+	}
 	out := compareStatements(before, after, property(p.Path))
 	if slices.Equal(oldUnread, newUnread) {
 		return out
@@ -40,6 +53,17 @@ func (p Policy) compare(r Resource) []Change {
 	return out
 }
 
+// byDefault returns what the service allows to a resource's users if it has no document.
+func (p Policy) byDefault(r Resource) []statement {
+	switch {
+	case p.Filters:
+		return []statement{{subject: Mention(r.ID), principals: []string{"*"}, actions: []string{"*"}, resources: []string{"*"}}}
+	case p.AccountMay != "":
+		return []statement{{subject: Mention(r.ID), principals: []string{"its account"}, actions: []string{p.AccountMay}, resources: unnamed()}}
+	}
+	return nil
+}
+
 // read returns the statements for each holder, and the texts that may be policies but cannot be read.
 func (p Policy) read(r Resource, params value.Map) (statements []statement, unread []string) {
 	var found documents
@@ -48,7 +72,7 @@ func (p Policy) read(r Resource, params value.Map) (statements []statement, unre
 	}
 	for _, holder := range r.holders(params, p.Holders) {
 		for _, source := range found.statements {
-			statements = append(statements, r.statementOf(source, holder))
+			statements = append(statements, p.statementOf(r, source, holder))
 		}
 	}
 	return statements, found.unread
@@ -99,7 +123,7 @@ func isAttribute(text string) bool {
 // accountRoot is how a service spells a principal that the template gives as an account ID.
 var accountRoot = regexp.MustCompile(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
 
-func (r Resource) statementOf(source value.Value, holder string) statement {
+func (p Policy) statementOf(r Resource, source value.Value, holder string) statement {
 	s := statement{
 		subject:    holder,
 		deny:       strings.EqualFold(textAt(source, "Effect"), "Deny"),
@@ -112,7 +136,7 @@ func (r Resource) statementOf(source value.Value, holder string) statement {
 	}
 	// In the policy of a resource, * is only that resource.
 	onlyItself := slices.Equal(s.resources, []string{"*"}) || slices.Equal(s.resources, []string{holder})
-	if !s.ofIdentity() && onlyItself {
+	if !s.ofIdentity() && !p.Filters && onlyItself {
 		s.resources = unnamed()
 	}
 	condition := source.Get("Condition")

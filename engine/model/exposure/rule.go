@@ -25,6 +25,15 @@ type Resource struct {
 	Aliases  Aliases
 	// MayUnset is set if a setting that the template drops may be taken off the object, where Reclaim would give it its default.
 	MayUnset bool
+	// Replacement is set if a new object takes the old one's place, and so starts with the service's defaults.
+	Replacement *Replacement
+}
+
+// Replacement has what the params do not tell of a replaced resource.
+type Replacement struct {
+	Actual value.Map // the old object as it was read; nil if it was not
+	// GetsOutboundRule reports whether another resource gives the new object one; see [IsOutboundRuleOf].
+	GetsOutboundRule func() bool
 }
 
 // Compare returns what the rules find changed.

@@ -22,7 +22,9 @@ func Rules(s *resource.Schema) []exposure.Rule {
 		rules = append(rules, table[s.Type]...)
 	}
 	for _, path := range policyPaths(s.Params, "", policyDepth) {
-		rules = append(rules, exposure.Policy{Path: path, Holders: policyHolders[s.Type]})
+		if !hasPolicyAt(rules, path) {
+			rules = append(rules, exposure.Policy{Path: path, Holders: policyHolders[s.Type]})
+		}
 	}
 	for _, param := range s.Params {
 		rule, ok := commonSwitches[param.Name]
@@ -32,6 +34,13 @@ func Rules(s *resource.Schema) []exposure.Rule {
 		}
 	}
 	return rules
+}
+
+func hasPolicyAt(rules []exposure.Rule, path string) bool {
+	return slices.ContainsFunc(rules, func(rule exposure.Rule) bool {
+		policy, ok := rule.(exposure.Policy)
+		return ok && policy.Path == path
+	})
 }
 
 // policyDepth is how deep in a type's properties a policy is looked for.

@@ -13,6 +13,8 @@ func TestWhatTheRulesOfRealTypesFind(t *testing.T) {
 		nothing = ""
 		broad   = "broad"
 		anyone  = `{"Statement":[{"Effect":"Allow","Principal":"*","Action":"a:b"}]}`
+		allOf   = `{"Statement":[{"Effect":"Allow","Principal":"*","Action":"*","Resource":"*"}]}`
+		oneOf   = `{"Statement":[{"Effect":"Allow","Principal":"*","Action":"*","Resource":"arn:aws:s3:::b"}]}`
 	)
 	for _, c := range []struct{ typ, old, new, want string }{
 		{"AWS::Lambda::Url", `{"AuthType":"AWS_IAM"}`, `{"AuthType":"NONE"}`, broad},
@@ -37,6 +39,12 @@ func TestWhatTheRulesOfRealTypesFind(t *testing.T) {
 		{"AWS::IAM::Role", `{"PermissionsBoundary":"b"}`, `{}`, "wider"},
 		{"AWS::IAM::Role", `{}`, `{"ManagedPolicyArns":["arn:aws:iam::aws:policy/AdministratorAccess"]}`, broad},
 		{"AWS::KMS::Key", "", `{"KeyPolicy":` + anyone + `}`, broad},
+		{"AWS::KMS::Key", `{"KeyPolicy":` + anyone + `}`, `{}`, "wider" + "narrower"},
+		{"AWS::KMS::Key", `{}`, `{}`, nothing},
+		{"AWS::EC2::VPCEndpoint", "", `{}`, nothing},
+		{"AWS::EC2::VPCEndpoint", `{}`, `{"PolicyDocument":` + allOf + `}`, nothing},
+		{"AWS::EC2::VPCEndpoint", `{"PolicyDocument":` + allOf + `}`, `{"PolicyDocument":` + oneOf + `}`, "same" + "narrower"},
+		{"AWS::EC2::VPCEndpoint", `{"PolicyDocument":` + oneOf + `}`, "", "narrower"},
 		{"AWS::ECR::Repository", "", `{"RepositoryPolicyText":` + anyone + `}`, broad},
 		{"AWS::OpenSearchService::Domain", `{}`, `{"AccessPolicies":` + anyone + `}`, broad},
 		{"AWS::Events::EventBusPolicy", "", `{"Statement":{"Effect":"Allow","Principal":"*","Action":"events:PutEvents"}}`, broad},

@@ -36,6 +36,7 @@ func ingress(list string, groups ...string) exposure.Firewall {
 func egress(list string, groups ...string) exposure.Firewall {
 	rule := groupRule(list, groups)
 	rule.Outbound = true
+	rule.StartsOpen = list != ""
 	rule.Peers = []string{"CidrIp", "CidrIpv6", "DestinationPrefixListId", "DestinationSecurityGroupId"}
 	return rule
 }

@@ -8,8 +8,12 @@ import (
 	"reclaim/engine/model/exposure"
 )
 
-// permissions has the rules besides policy documents, which Rules finds by itself.
+// permissions has the rules besides ordinary policy documents, which Rules finds by itself.
 var permissions = map[string][]exposure.Rule{
+	// Sources: EC2's reference of CreateVpcEndpoint, and "Default key policy" in the guide of KMS.
+	"AWS::EC2::VPCEndpoint": {exposure.Policy{Path: "PolicyDocument", Filters: true}},
+	"AWS::KMS::Key":         {exposure.Policy{Path: "KeyPolicy", AccountMay: "kms:*"}},
+
 	"AWS::IAM::Role":                {managed("ManagedPolicyArns"), boundary},
 	"AWS::IAM::User":                {managed("ManagedPolicyArns"), boundary, exposure.Attached{Noun: "member of", Path: "Groups"}},
 	"AWS::IAM::Group":               {managed("ManagedPolicyArns")},
