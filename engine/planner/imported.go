@@ -16,6 +16,7 @@ import (
 
 // UnfinishedImport says that CloudFormation still has a stack, and names the two ways to end that.
 // If that stack may be deleted already, only finishing is sure to work.
+// A saved plan can outlast the trial, so the sentence says how long its destroy is harmless.
 func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, lettingGo bool) words.Fact {
 	finish := decide.ImportCommand(flags, stack, importers...)
 	if lettingGo {

@@ -39,7 +39,8 @@ var (
 	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
 	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
 	ImportUnfinished = define("import.unfinished",
-		"CloudFormation still manages this stack too. To finish the import: %1. To leave the stack to CloudFormation, which deletes nothing: %2")
+		"Until the import is finished, CloudFormation still manages this stack too. To finish it: %1. "+
+			"Only until then, a destroy deletes nothing and leaves the stack to CloudFormation: %2")
 	ImportLettingGo   = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted this stack or an importer already. To finish it: %1")
 	ImportStackTags   = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
 	ImportLacksTags   = define("import.lacks-tags", "CloudFormation has not put all of the stack's tags on %1. The next deploy adds them.")
