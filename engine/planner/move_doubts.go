@@ -265,7 +265,8 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 	for i := range items {
 		it := &items[i]
 		ids := added[it.Type]
-		leaves := it.Removal && it.CanRun() && !m.inTemplate(it.ID)
+		waitsForImport := it.Action == action.Blocked && m.state.InCloudFormation() // A trial blocks the removal, but allows the rename.
+		leaves := it.Removal && (it.CanRun() || waitsForImport) && !m.inTemplate(it.ID)
 		if !leaves || len(ids) != 1 || !unexplained(it) {
 			continue
 		}
@@ -273,8 +274,8 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 		if !move.KeepsItsObject(schema) { // Moving a function's version would keep its new code from being published.
 			continue
 		}
-		retainsData := it.Action == action.Retain && schema.DataBearing
-		if retainsData || slices.Contains(it.Needs, plan.GrantDataLoss) {
+		dataStays := (it.Action == action.Retain || waitsForImport) && schema.DataBearing
+		if dataStays || slices.Contains(it.Needs, plan.GrantDataLoss) {
 			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
 			hinted = append(hinted, it)
 		}
