@@ -238,7 +238,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 
 // namesakeOf is a likeness that outlasts an edit, and the tags and parameters of another stack. It is "" unless data is at stake.
 func namesakeOf(id string, schema *resource.Schema, sealed value.Map) string {
-	if !HoldsAppData(schema) {
+	if !holdsData(schema) {
 		return ""
 	}
 	return within(id, digest(schema.Type, schema.CreateOnly(sealed)))
