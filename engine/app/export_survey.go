@@ -201,6 +201,8 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	}
 	v.checkExportsDeployed()
 	if v.hasStack {
+		inspect := v.Line(v.inRegion(w.stack.Scope, []string{"inspect", w.stack.Name})...)
+		v.Notes = append(v.Notes, words.LeaveNotCompared.With(inspect).String())
 		return nil
 	}
 	o := v.source.options(w)

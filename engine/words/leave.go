@@ -78,7 +78,9 @@ var (
 var (
 	LeaveStackIDUsed  = define("leave.stack-id-used", "AWS::StackId changes. These keep the old one until their next update: %1")
 	LeaveShownSecrets = define("leave.shown-secrets", "CloudFormation will show the values of these secret parameters, since they lack NoEcho: %1")
-	LeaveLeftAlone    = define("leave.left-alone",
+	LeaveNotCompared  = define("leave.not-compared",
+		"CloudFormation has begun to take the resources, so this review does not check for drift. After the export, this shows any: %1")
+	LeaveLeftAlone = define("leave.left-alone",
 		"These values may differ from the template, since a deploy leaves them alone. An update by CloudFormation can set them back: %1")
 	LeaveProtection = define("leave.protection", "CloudFormation's stack gets termination protection.")
 	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. Nothing takes their place, unless you set a stack policy or rollback triggers yourself.")
