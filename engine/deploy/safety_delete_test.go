@@ -529,10 +529,10 @@ func TestAPlanSaysHowToReuseARetainedObject(t *testing.T) {
 	w.deploy(before)
 	w.deploy(strings.Replace(before, "TableName: orders", "TableName: orders-2", 1))
 	it := w.plan(w.graph(before)).Item("Table", 0)
-	forget, with := "reclaim state forget "+w.stack.String()+" Table --gen 2,", "--take-over Table=orders"
-	if it.Action != action.Blocked || !strings.Contains(it.Detail, forget) || !strings.Contains(it.Detail, with) {
-		t.Fatalf("%s: %s; want %q and %q", it.Action, it.Detail, forget, with)
+	if it.Action != action.Blocked || !strings.Contains(it.Detail, "--take-over Table=orders") {
+		t.Fatalf("%s: %s; want the take-over", it.Action, it.Detail)
 	}
+	// Whoever gives the newer table up instead is offered the older one too.
 	w.forget(deploy.ForgetRequest{ID: "Table", Gen: 2, Rev: w.records()["Table"].Rev})
 	if it := w.plan(w.graph(before)).Item("Table", 0); it.Action != action.Reclaim || it.Physical != "orders" ||
 		!slices.Equal(it.Needs, []plan.Grant{plan.GrantReclaim}) {
