@@ -23,8 +23,10 @@ var (
 	FailsBlocked   = defineRow("fails.blocked", "its delete is blocked", "CloudFormation deletes the old one first, but %1.")
 	FailsTemplate  = defineRow("fails.template", "%1", "CloudFormation refuses this: %2.")
 	FailsTwin      = defineRow("fails.twin", "same %2 as %1", "%1 has the same %2, and only one of them can. Change one, or remove it.")
-	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken", "Something outside the stack has the name %1. Choose another, or import that one.")
-	FailsNameHeld  = defineRow("fails.name-held", "%2 still has its name",
+	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken",
+		"Something outside the stack has the name %1. Choose another. If that one is yours, import it instead: set DeletionPolicy: Retain, "+
+			"create a change set with --import-existing-resources, and review that with --change-set.")
+	FailsNameHeld = defineRow("fails.name-held", "%2 still has its name",
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
 	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
 		"It cannot exist beside the old %1, and CloudFormation creates before it deletes. So the create fails, or the clean-up takes away "+
@@ -57,7 +59,7 @@ var (
 	FailsExportHeld = defineRow("fails.export-held", "%1 still exports it",
 		"It moves from the output %1 to %2, but the old one keeps the name until the update ends. "+
 			"Choose another name, or remove the export in a deploy of its own.")
-	FailsPolicy     = defineRow("fails.policy", "the policy denies it", "The stack policy denies %1 on it. A deploy would have to override that policy.")
+	FailsPolicy     = defineRow("fails.policy", "stack policy denies it", "The stack policy denies %1 on it. A deploy would have to override that policy.")
 	FailsOtherType  = defineRow("fails.other-type", "it changes its type", "It is a %1, and CloudFormation changes no type. Give it another logical ID.")
 	FailsOtherToken = defineRow("fails.other-token", "its handler changes", "CloudFormation does not change a ServiceToken. Give it another logical ID.")
 	FailsNoSnapshot = defineRow("fails.no-snapshot", "it has no snapshots", "CloudFormation refuses the DeletionPolicy Snapshot for %1. Use Retain or Delete.")

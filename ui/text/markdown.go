@@ -183,12 +183,12 @@ func dangerCounts(r review) (counts []string) {
 		return r.VerdictCounts()
 	}
 	for _, s := range r.Sections {
-		switch s.Class {
-		case describe.LosesData:
+		if s.Class == describe.LosesData {
 			counts = append(counts, words.Plural(s.Count, "loses", "lose")+" data")
-		case describe.OpensAccess:
-			counts = append(counts, words.Plural(s.Count, "opens", "open")+" access")
 		}
+	}
+	if opening := r.OpeningCount(); opening != "" {
+		counts = append(counts, opening)
 	}
 	return counts
 }

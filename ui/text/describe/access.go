@@ -37,6 +37,23 @@ func AccessRow(it *plan.Item, nameOf func(id string) string) string {
 	return arnHead.ReplaceAllString(exposure.Named(row, nameOf), " …$1")
 }
 
+// OpeningCount is "2 open access", or "" if nothing does. A row has only one heading, so those under the others count too,
+// such as the delete of a policy with a Deny.
+func (r *Review) OpeningCount() string {
+	count := 0
+	for _, s := range r.Sections {
+		if s.Class == OpensAccess {
+			count += s.Count
+			continue
+		}
+		count += len(lists.Filter(s.Entries, func(e *Entry) bool { return slices.ContainsFunc(e.Items, letsIn) }))
+	}
+	if count == 0 {
+		return ""
+	}
+	return words.Plural(count, "opens", "open") + " access"
+}
+
 // arnHead is the start of an ARN that has a type and a name, up to the type. The sheet has the whole ARN.
 var arnHead = regexp.MustCompile(` arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]+:\d{12}:([a-zA-Z]+[/:])`)
 

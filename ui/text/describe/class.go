@@ -83,10 +83,14 @@ func plannedClass(it *plan.Item, changes []Change) Class {
 	return routineClass(it, changes)
 }
 
+// letsIn reports whether an item opens access. Dropping a protection does not count.
+func letsIn(it *plan.Item) bool {
+	return slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Area != exposure.Protection })
+}
+
 func routineClass(it *plan.Item, changes []Change) Class {
-	letsIn := func(c exposure.Change) bool { return c.Opens() && c.Area != exposure.Protection }
 	switch {
-	case slices.ContainsFunc(it.Access, letsIn):
+	case letsIn(it):
 		return OpensAccess
 	case it.OpensAccess():
 		return DropsProtection

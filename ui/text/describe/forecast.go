@@ -67,8 +67,13 @@ func (r *Review) VerdictCounts() (counts []string) {
 			counts = slices.Insert(counts, 0, strconv.Itoa(s.Count)+" would fail")
 		case LosesData:
 			counts = append(counts, lossCount(s))
-		case OpensAccess:
-			counts = append(counts, words.Plural(s.Count, "opens", "open")+" access")
+		}
+	}
+	if opening := r.OpeningCount(); opening != "" {
+		counts = append(counts, opening)
+	}
+	for _, s := range r.Sections {
+		switch s.Class {
 		case NotChecked:
 			counts = append(counts, words.Plural(s.Count, "is", "are")+" not checked")
 		case DriftStays:
@@ -129,7 +134,8 @@ func forecastRow(it *plan.Item, change string) string {
 	if it.Action == action.Replace && o.WouldFail() {
 		change = "needs a new one" + strings.TrimPrefix(change, "replaced")
 	}
-	if change == o.Unchecked.Row() || change == it.Detail {
+	repeatsName := it.Action == action.Create && o.Fails.Has(words.FailsNameTaken) && change == chosenName(it)
+	if repeatsName || change == o.Unchecked.Row() || change == it.Detail {
 		change = ""
 	}
 	return words.Join("; ", o.Fails.Row(), o.MayFail.Row(), change, o.Unchecked.Row(), forecastDriftRow(it))

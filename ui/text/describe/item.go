@@ -103,10 +103,11 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	case action.Create:
 		return cmp.Or(loss, createRow(it, edits, names))
 	case action.Delete:
+		opened := AccessRow(it, names.Of)
 		if loss != "" {
-			return words.Join("; ", loss, why)
+			return words.Join("; ", loss, opened, why)
 		}
-		return cmp.Or(words.Join(": ", why, name), "deleted")
+		return cmp.Or(words.Join("; ", opened, words.Join(": ", why, name)), "deleted")
 	case action.Retain:
 		if renamed := lists.Filter(it.Why, func(f words.Fact) bool { return f.Code == words.MaybeRenamedTo }); len(renamed) > 0 {
 			why = names.In(words.Join("; ", it.Why.Without(words.MaybeRenamedTo).Row(), renamed[0].Row()))
@@ -187,8 +188,16 @@ func someWithin(texts []string, length int) string {
 // Sentences say what an item does and why. A loss comes first.
 func Sentences(it *plan.Item) []string {
 	first := cmp.Or(Loss(it).Full, deed(it))
-	out := append([]string{first}, Reasons(it, words.TakeOverWith)...)
+	out := append([]string{first, openedByDelete(it)}, Reasons(it, words.TakeOverWith)...)
 	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
+}
+
+// openedByDelete says what a delete opens, as that of a policy with a Deny does. Other actions show it in their changed values.
+func openedByDelete(it *plan.Item) string {
+	if it.Action != action.Delete || !it.OpensAccess() {
+		return ""
+	}
+	return "This opens access: " + AccessRow(it, func(id string) string { return id }) + "."
 }
 
 // Reasons are the sentences that say more than an item's action, loss and list of changes. Facts with a code in omit are left out.

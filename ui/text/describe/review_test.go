@@ -100,3 +100,25 @@ func TestConstructsMakeNoFoldOfASinglePart(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestARowUnderAnotherHeadingStillOpensAccess(t *testing.T) {
+	lifted := []exposure.Change{{Kind: exposure.Statement, Effect: exposure.Wider, Deny: true, Actions: []string{"s3:*"}}}
+	for name, it := range map[string]plan.Item{
+		"a delete":             {Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}},
+		"a delete with a loss": {Action: action.Delete, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "items"},
+		"a replacement":        {Action: action.Replace},
+	} {
+		it.ID = "Policy"
+		it.Access = lifted
+		if row := Row(&it); !strings.Contains(row, "denies s3:*") {
+			t.Errorf("%s: the row is %q", name, row)
+		}
+		if said := strings.Join(Sentences(&it), " "); it.Action == action.Delete && !strings.Contains(said, "denies s3:*") {
+			t.Errorf("%s: the detail is %q", name, said)
+		}
+		r := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{it}}))
+		if !slices.Contains(r.VerdictCounts(), "1 opens access") {
+			t.Errorf("%s: the verdict is %q", name, r.Verdict())
+		}
+	}
+}
