@@ -32,6 +32,22 @@ func (p prospect) stackMoves() (values []string) {
 	return values
 }
 
+// formerParameters returns the values of --parameters without which the stacks of stackMoves would go back to their defaults.
+func (p prospect) formerParameters() (values []string) {
+	for i, c := range p.changes {
+		for _, r := range lists.Filter(c.renamings, func(r renaming) bool { return r.isUsed }) {
+			for _, name := range c.Plan.Template.Parameters.Keys() {
+				was, wasSet := r.parameters[name]
+				hasDefault := !c.Plan.SetParameters()[name].IsSet() && !slices.Contains(c.Plan.Template.Reset, name)
+				if wasSet && hasDefault {
+					values = append(values, p.parts.Qualify(p.parts[i], name)+"="+was)
+				}
+			}
+		}
+	}
+	return values
+}
+
 // maxMoveRounds limits how often a suggested move is planned, and found to suggest further ones.
 const maxMoveRounds = 3
 

@@ -2,15 +2,11 @@ package app
 
 import (
 	"context"
-	"slices"
-	"strings"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 )
 
@@ -96,83 +92,4 @@ func (a *App) resumption(v record.View, run *record.Execution, stack string) (ar
 		loses = lostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}
 	return args, loses
-}
-
-// lastAsked returns the last run that was asked to change a stack, or nil. An automatic rollback does not count, and neither does one that
-// leaves the stack behind its exporters, since the deploy is still to be finished.
-func lastAsked(v record.View, runs []record.Execution) *record.Execution {
-	for i, r := range slices.Backward(runs) {
-		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
-		leavesDeployOpen := r.Of != "" && (isAutomatic(&r, runs) || hasOutdatedImport(v, r.Stack))
-		if wasAsked && !leavesDeployOpen {
-			return &runs[i]
-		}
-	}
-	return nil
-}
-
-// isAutomatic reports whether a rollback was started by the deploy that it undoes.
-func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
-	return slices.ContainsFunc(runs, func(r record.Execution) bool {
-		return r.ID == rollback.Of && r.Owner == rollback.Owner && r.Request != nil && r.Request.RollsBack()
-	})
-}
-
-func hasOutdatedImport(v record.View, stack record.StackID) bool {
-	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
-	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
-}
-
-// retryOf returns what a stack's last run was asked for, if that is of a deploy which did not get through. Both may be nil.
-func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation {
-	if !isStoppedDeploy(last) {
-		return nil
-	}
-	inv := a.invocationOfRun(v, last)
-	if inv.Verb == "" {
-		return nil
-	}
-	inv.NoRefresh = false
-	hasStoredParameters := !last.Refused && !inv.RollsBack()
-	if hasStoredParameters && !isOfSeveral(last) {
-		inv.Reset = nil
-	}
-	return &inv
-}
-
-func isStoppedDeploy(run *record.Execution) bool {
-	isDeploy := run != nil && run.Request != nil && run.Request.Verb == command.Deploy
-	return isDeploy && (run.Ended.IsZero() || run.Exit != deploy.ExitDone)
-}
-
-func isOfSeveral(run *record.Execution) bool {
-	return run.Request != nil && len(run.Request.Targets) > 0
-}
-
-// stoppedInApp returns the run of another stack, if a deploy of the app has stopped there since this stack's last run. It may be nil.
-func stoppedInApp(v record.View, runs []record.Execution) *record.Execution {
-	own := lastAsked(v, runs)
-	deployed := record.LastDeploy(runs)
-	if own == nil || deployed == nil {
-		return nil
-	}
-	for _, name := range deployed.Basis.AppStacks {
-		theirs, _ := v.Executions(record.StackID{Name: name, Scope: own.Stack.Scope}) // "state check" reports what cannot be read
-		last := lastAsked(v, theirs)
-		if !isStoppedDeploy(last) || !isOfSeveral(last) {
-			continue
-		}
-		isTogether := own.Verb == record.VerbDeploy && last.Owner == own.Owner
-		wasLeftBehind := last.Began.After(own.Began) && mayName(last.Request.Targets, own.Stack.Name)
-		if isTogether || wasLeftBehind {
-			return last
-		}
-	}
-	return nil
-}
-
-// mayName reports whether the targets of an app's deploy are the whole app, or fit a stack. An app may have other stages too.
-func mayName(targets []string, stack string) bool {
-	fits := func(path string) bool { return names.Glob(strings.ReplaceAll(path, "/", "-"))(stack) }
-	return len(targets) == 1 || slices.ContainsFunc(targets, fits)
 }

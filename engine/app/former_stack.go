@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -149,6 +150,8 @@ type renaming struct {
 	from, to string
 	isUsed   bool // see appStack.uses
 	hasData  bool
+	// parameters are those that the former stack was deployed with, apart from defaults and secrets.
+	parameters map[string]string
 }
 
 // move is the value of --move that keeps its resources.
@@ -173,7 +176,9 @@ func (a *App) findRenamings(ctx context.Context, w *workspace, t *target, pairs 
 		for _, old := range ids {
 			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
 			if old.Scope == w.stack.Scope && !named && s.succeeds(ctx, v, old) {
-				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old), hasData: a.hasAppData(v, old)})
+				deployed, _ := plan.LastParameters(v, old) // the plan shows what changes without them
+				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old), hasData: a.hasAppData(v, old),
+					parameters: params.Readable(deployed)})
 			}
 		}
 		return err

@@ -217,7 +217,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.PlanArgs = a.replanArgs(v, s)
 	stopped := lastAsked(v, runs)
 	if !isStoppedDeploy(stopped) {
-		stopped = stoppedInApp(v, runs)
+		stopped = stoppedInApp(v, s.ID, runs)
 	}
 	s.retry = a.retryOf(v, stopped)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)

@@ -124,6 +124,8 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it.MayNeed = nil
 		it.OldType = ""
 		it.Unread = false
+		it.MayBecome = ""
+		it.FollowsAcross = nil
 		if err := enc.Encode(&it); err != nil {
 			return sum, err
 		}

@@ -144,7 +144,7 @@ type Item struct {
 	// MayHaveMoved is set on a removal of which something else than likeness says so, such as an entry under moved:.
 	MayHaveMoved bool `json:"mayHaveMoved,omitempty"`
 	// MayBecome is set on the only removal of a type with data, if the only new resource of that type could have its object.
-	MayBecome string `json:"-"`
+	MayBecome string `json:"mayBecome,omitempty"`
 	// TakesBack is set if the resource gets back the object at Key, which a policy has retained.
 	TakesBack bool `json:"takesBack,omitempty"`
 	// LeavesData is set if the users of an object with data switch to another, and the data stays behind. Lost says more.

@@ -60,7 +60,7 @@ var (
 	MoveSyntax     = define("move.syntax", "%1 is no move. Write OLD=NEW, or STACK:OLD=STACK:NEW between stacks")
 	MoveNoStack    = define("move.no-stack", "move %1: %2 is not among the stacks of this app, account and region whose templates can be read")
 	MoveNoRecord   = define("move.no-record", "move %1: nothing is deployed as %2%3")
-	MoveNoTarget   = define("move.no-target", "move %1: the template has no resource %2%3")
+	MoveNoTarget   = define("move.no-target", "move %1 has no target, so correct it or leave it out: the template has no resource %2%3")
 	MoveWhichStack = define("move.which-stack", "move %1 fits several stacks. Write STACK:OLD=STACK:NEW")
 	MoveToItself   = define("move.to-itself", "move %1: both name the same resource")
 	MoveTwice      = define("move.twice", "the moves %1 and %2 contradict each other")

@@ -1,0 +1,130 @@
+package app
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+// The request of a deploy that has stopped, as a status repeats it.
+
+// lastAsked returns the last run that was asked to change a stack, or nil. An automatic rollback does not count, and neither does one that
+// leaves the stack behind its exporters, since the deploy is still to be finished.
+func lastAsked(v record.View, runs []record.Execution) *record.Execution {
+	for i, r := range slices.Backward(runs) {
+		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
+		leavesDeployOpen := r.Of != "" && (isAutomatic(&r, runs) || hasOutdatedImport(v, r.Stack))
+		if wasAsked && !leavesDeployOpen {
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+// isAutomatic reports whether a rollback was started by the deploy that it undoes.
+func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
+	return slices.ContainsFunc(runs, func(r record.Execution) bool {
+		return r.ID == rollback.Of && r.Owner == rollback.Owner && r.Request != nil && r.Request.RollsBack()
+	})
+}
+
+func hasOutdatedImport(v record.View, stack record.StackID) bool {
+	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
+	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
+}
+
+// retryOf returns what a stack's last run was asked for, if that is of a deploy which did not get through. Both may be nil.
+func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation {
+	if !isStoppedDeploy(last) {
+		return nil
+	}
+	inv := a.invocationOfRun(v, last)
+	if inv.Verb == "" {
+		return nil
+	}
+	inv.NoRefresh = false
+	hasStoredParameters := !last.Refused && !inv.RollsBack()
+	if isOfSeveral(last) {
+		inv.Parameters = withNewerParameters(v, last, inv.Parameters)
+	} else if hasStoredParameters {
+		inv.Reset = nil
+	}
+	return &inv
+}
+
+func isStoppedDeploy(run *record.Execution) bool {
+	isDeploy := run != nil && run.Request != nil && run.Request.Verb == command.Deploy
+	return isDeploy && (run.Ended.IsZero() || run.Exit != deploy.ExitDone)
+}
+
+func isOfSeveral(run *record.Execution) bool {
+	return run.Request != nil && len(run.Request.Targets) > 0
+}
+
+// stoppedInApp returns the run of another stack, if a deploy of the app has stopped there since this stack's last run. It may be nil.
+func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution) *record.Execution {
+	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
+	for _, name := range stacksOfItsApp(v, stack, runs) {
+		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
+		last := lastAsked(v, theirs)
+		if !isStoppedDeploy(last) || !isOfSeveral(last) {
+			continue
+		}
+		isTogether := own.Verb == record.VerbDeploy && last.Owner == own.Owner
+		wasLeftBehind := last.Began.After(own.Began) && mayName(last.Request.Targets, stack.Name)
+		if isTogether || wasLeftBehind {
+			return last
+		}
+	}
+	return nil
+}
+
+// stacksOfItsApp goes by a stack's last deploy, or by its plan if it has had none.
+func stacksOfItsApp(v record.View, stack record.StackID, runs []record.Execution) []string {
+	if deployed := record.LastDeploy(runs); deployed != nil {
+		return deployed.Basis.AppStacks
+	}
+	if p, _ := plan.Last(v, stack); p != nil { // "state check" reports an unreadable one
+		return p.Basis.AppStacks
+	}
+	return nil
+}
+
+// withNewerParameters gives the stacks that were deployed since a stopped run the values of those deploys, so that a hotfix stays.
+func withNewerParameters(v record.View, stopped *record.Execution, values []string) []string {
+	var paths []string
+	for _, value := range values {
+		path, _, _ := strings.Cut(value, ":")
+		paths = append(paths, path)
+	}
+	for _, path := range lists.Unique(paths) {
+		stack := record.StackID{Name: nameAtPath(path), Scope: stopped.Stack.Scope}
+		runs, _ := v.Executions(stack) // "state check" reports what cannot be read
+		last := record.LastDeploy(runs)
+		if last == nil || last.Owner == stopped.Owner || !last.Began.After(stopped.Began) {
+			continue
+		}
+		for _, newer := range givenAtDeploy(v, stack) {
+			newer = plan.Qualified(path, newer)
+			values = append(lists.Filter(values, func(value string) bool { return nameOf(value) != nameOf(newer) }), newer)
+		}
+	}
+	return values
+}
+
+// nameAtPath is the name that the CDK gives a stack unless the app chooses another.
+func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") }
+
+// mayName reports whether the targets of an app's deploy are the whole app, or fit a stack. An app may have other stages too.
+func mayName(targets []string, stack string) bool {
+	fits := func(path string) bool { return names.Glob(nameAtPath(path))(stack) }
+	return len(targets) == 1 || slices.ContainsFunc(targets, fits)
+}
