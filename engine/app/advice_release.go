@@ -6,6 +6,8 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -18,8 +20,7 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 		return stillReleased(v, c.Plan), nil
 	})
 	for _, run := range standing {
-		goesBackToo := c.rollout != nil && slices.ContainsFunc(c.rollout.Steps, func(s *Step) bool { return s.Name == run.Stack.Name })
-		if goesBackToo {
+		if c.runsWith(run.Stack) {
 			continue
 		}
 		r, err := a.planWholeRollback(ctx, run.ID, nil)
@@ -29,6 +30,41 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 			return
 		}
 	}
+	a.addImportersOfRenewed(ctx, advice, c)
+}
+
+// runsWith reports whether another stack is in a change's rollout.
+func (c *Change) runsWith(other record.StackID) bool {
+	isIt := func(s *Step) bool { return s.Name == other.Name }
+	return other != c.Plan.Stack && c.rollout != nil && slices.ContainsFunc(c.rollout.Steps, isIt)
+}
+
+// addImportersOfRenewed leads on if going back has given an export a third value, as it does for a table's stream. A rollback returns
+// an importer to the value that it had, and only a deploy asks again.
+func (a *App) addImportersOfRenewed(ctx context.Context, advice *command.Advice, c *Change) {
+	lines, _ := read(ctx, a, func(v record.View) (lines []string, _ error) { // the rollback counts even if this read fails
+		importers, err := planner.ImportersBehind(v, c.Plan.Stack)
+		for _, importer := range append(importers, c.Plan.Stack) {
+			runs, _ := v.Executions(importer) // likewise
+			last := record.CompleteBefore(runs, len(runs))
+			if last >= 0 && !c.runsWith(importer) && isBehindARollback(v, importer) {
+				planning := a.Line("plan", "--as-of", originOf(&runs[last], runs).ID)
+				lines = append(lines, words.ImportDidNotReturn.With(planning, importer.Name).String())
+			}
+		}
+		return lines, err
+	})
+	advice.Add(lines...)
+}
+
+// isBehindARollback reports whether a stack imports a value that its exporter has not got back by rolling back.
+func isBehindARollback(v record.View, importer record.StackID) bool {
+	uses, _ := state.UsesBy(v, importer) // "state check" reports what cannot be read
+	return slices.ContainsFunc(uses, func(u state.Use) bool {
+		runs, _ := v.Executions(u.Of) // likewise
+		_, isExported := u.In(record.LastOutputs(runs))
+		return u.IsOutdatedImportFrom(u.Of) && isExported && runs[len(runs)-1].Of != ""
+	})
 }
 
 // stillReleased returns the deploys that ran together with those which a rollback undoes, and are the last runs of their stacks.

@@ -104,7 +104,8 @@ func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) 
 // runThatTakesAlong returns the deploy of an exporter, which may be nil, with which an importer's unfinished release began.
 // It is "" unless that deploy can be rolled back.
 func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer *attempt) string {
-	if exporter == nil || importer.outlast == nil {
+	mayWait := importer.outlast != nil && !importer.rollsBack // That would delay its own rollback.
+	if exporter == nil || !mayWait {
 		return ""
 	}
 	importer.outlast()                                           // Another importer may yet delete what the rollback would need.

@@ -24,7 +24,8 @@ type attempt struct {
 	grants plan.Grants
 
 	passedAlarms []string
-	outlast      func() // waits for the other stacks of the deploy; nil if the run must not wait
+	outlast      func() // waits for the other stacks of the deploy; nil if it is in none
+	rollsBack    bool   // by itself, if it fails
 }
 
 // adviseOnRun returns the commands to suggest after a run, in the order in which to run them.
@@ -78,8 +79,6 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	at.change.rollout.noteLeft(left)
 	stoppedShort := e.Exit != deploy.ExitDone
 	switch {
-	case at.part.Verb == plan.VerbRollback && !stoppedShort && !e.Plan.LeavesUpdates:
-		a.addRestOfRelease(ctx, advice, at.change)
 	case at.part.Verb == plan.VerbRollback:
 	case waits, !stoppedShort && !isAutomaticRollback:
 	case len(at.part.Removes) > 0:
@@ -87,8 +86,15 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	default:
 		a.addRetry(ctx, advice, at, left, outcome, isAutomaticRollback && slices.ContainsFunc(e.Items, wasKept))
 	}
-	if e.Plan.Verb == plan.VerbRollback && (stoppedShort || e.Plan.LeavesUpdates) {
+	switch {
+	case e.Plan.Verb != plan.VerbRollback:
+	case stoppedShort || e.Plan.LeavesUpdates:
 		a.addRestOfRollback(ctx, advice, e, at.change)
+	case !isAutomaticRollback:
+		a.addRestOfRelease(ctx, advice, at.change)
+	case at.outlast != nil:
+		at.outlast()
+		a.addRestOfRelease(ctx, advice, &Change{Plan: e.Plan}) // The other stacks of its deploy do not go back with it.
 	}
 }
 

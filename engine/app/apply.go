@@ -79,7 +79,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 	}
 	at := &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms, outlast: approved.outlast}
 	if r.RollsBack() {
-		at.outlast = nil // That would delay the rollback.
+		at.rollsBack = true
 		request.OnFailure = &deploy.OnFailure{
 			AllowDataLoss: approved.AllowDataLoss,
 			UndoUpdates:   r.UndoUpdates,

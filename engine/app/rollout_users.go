@@ -29,7 +29,7 @@ func (r *Rollout) fellowsOf(s *Step) (fellows []string) {
 		if exporter.Change == nil || exporter.Change.Plan.Verb != plan.VerbDeploy {
 			continue
 		}
-		var awaited []*Step
+		awaited := r.formerUsersOfReplaced(exporter)
 		for _, i := range exporter.Change.impacts {
 			if user := r.stepOf(i.Use); user != nil && i.Removes {
 				awaited = append(awaited, user)
@@ -40,6 +40,24 @@ func (r *Rollout) fellowsOf(s *Step) (fellows []string) {
 		}
 	}
 	return fellows
+}
+
+// formerUsersOfReplaced returns the stacks from which a step takes a resource that it replaces at once, with those that have used
+// their outputs. Its own impacts cannot tell, since the record is not yet its own.
+func (r *Rollout) formerUsersOfReplaced(heir *Step) (users []*Step) {
+	for _, former := range without(r.Planned(), heir) {
+		replacesItsObject := func(it *plan.Item) bool { return it.Action == action.Replace && it.MovedFrom.Stack == former.Name }
+		if !heir.Change.Plan.Any(replacesItsObject) {
+			continue
+		}
+		users = append(users, former)
+		for _, i := range former.Change.impacts {
+			if user := r.stepOf(i.Use); user != nil && user != heir {
+				users = append(users, user)
+			}
+		}
+	}
+	return users
 }
 
 // stepOf returns the step of a stack that uses another, or nil.

@@ -48,7 +48,7 @@ var (
 	NewNameUnchecked  = defineRow("blocked.new-name-unchecked", "no answer", "Could not check whether the new name is free: %1.")
 	ChooseAnotherName = define("blocked.choose-another-name", "Choose another name.")
 	LetGoBefore       = defineRow("blocked.let-go-before", "you let it go before", "%1 was yours once, and was let go.")
-	NameOfEarlierOne  = defineRow("blocked.name-of-earlier-one", "its earlier one has the name",
+	NameOfEarlierOne  = defineRow("blocked.name-of-earlier-one", "had that name before",
 		"It had the object %1 before, which was retained. Choose another name, or return to that one with %2")
 	UseOldAgain = define("blocked.use-old-again",
 		"Choose another name, or use it again: run %1, which leaves %2 unmanaged, then deploy with %3")
