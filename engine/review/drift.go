@@ -80,14 +80,14 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 	wanted := f.paramsAfter(r)
 	for _, d := range r.Outlook.Drift {
 		param := d.Path.Top()
-		isNamed := slices.Contains(r.Needs, plan.GrantDataLoss)
-		if isNamed || wanted[param].HasUnknown() {
+		if wanted[param].HasUnknown() {
 			continue
 		}
-		switch lost := decide.UpdateLosses(r.schema, param, live.Object.Params[param], wanted[param]); {
+		lost := slices.DeleteFunc(decide.UpdateLosses(r.schema, param, live.Object.Params[param], wanted[param]), r.namesLoss)
+		switch {
 		case len(lost) == 0:
 		case d.Fate == plan.DriftOverwritten:
-			r.lose(lost...)
+			r.lose(slices.Concat(r.Lost, lost)...)
 		case d.Fate == plan.DriftMayBeOverwritten:
 			r.riskLoss(words.ForecastDriftMayLose.With(param, plan.LossText(lost)))
 		}
@@ -96,13 +96,13 @@ func (f *forecaster) weighOverwrites(r *row, live *inspect.Resource) {
 
 // weighUnread keeps a failed read from hiding a loss. A retention that grows from 7 to 30 days shrinks if somebody has set 365.
 func (f *forecaster) weighUnread(r *row, live *inspect.Resource) {
-	losesDataAnyway := slices.Contains(r.Needs, plan.GrantDataLoss)
 	mayWriteInPlace := r.Action != action.Replace && f.mayWriteAll(r)
-	if r.schema == nil || losesDataAnyway || !mayWriteInPlace {
+	if r.schema == nil || !mayWriteInPlace {
 		return
 	}
 	for _, loss := range r.schema.Losses {
-		if live.FailedToRead(loss.Param) && f.paramsAfter(r)[loss.Param].IsSet() {
+		writesUnread := live.FailedToRead(loss.Param) && f.paramsAfter(r)[loss.Param].IsSet()
+		if writesUnread && !r.namesLoss(words.LosesByUpdate.With(loss.What)) {
 			r.riskLoss(words.ForecastUnreadMayLose.With(loss.Param, loss.What))
 		}
 	}

@@ -3,6 +3,7 @@ package review_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/providers/awssim"
 )
@@ -28,4 +29,45 @@ func TestARetentionThatIsNotReadMayBeShortened(t *testing.T) {
 		w.rows(w.forecast(resources(logs("Logs", "/shop", 1))), "Logs update [loss drift]")
 		w.rows(w.forecast(resources(logs("Logs", "/shop", 30))), "Logs update [loss drift]")
 	})
+}
+
+// --allow excuses a whole row, so the row must name each of its losses, and each only once.
+func TestOneLossDoesNotHideAnother(t *testing.T) {
+	const (
+		expiry    = `"TableName": "pets", "TimeToLiveSpecification": {"AttributeName": "ttl", "Enabled": true},`
+		backups   = `"PointInTimeRecoverySpecification": {"PointInTimeRecoveryEnabled": true},`
+		noBackups = `"PointInTimeRecoverySpecification": {"PointInTimeRecoveryEnabled": false},`
+		protected = `"DeletionProtectionEnabled": true,`
+	)
+	for name, c := range map[string]struct {
+		before, after string
+		denied        bool
+		reverts       bool
+	}{
+		"an edit and drift":          {backups, noBackups, false, false},
+		"an edit and reverted drift": {backups, noBackups, false, true},
+		"an edit and a denied read":  {backups, noBackups, true, false},
+		"two drifts":                 {noBackups, noBackups + protected, false, false},
+		"two reverted drifts":        {noBackups, noBackups, false, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.build(resources(table("Pets", "id", expiry+c.before)))
+				time.Sleep(time.Hour) // A new table refuses backups at first.
+				// The simulated stack leaves the time to live off, which is drift.
+				w.do("UpdateContinuousBackups", "TableName", "pets", "PointInTimeRecoverySpecification", map[string]any{"PointInTimeRecoveryEnabled": true})
+				if c.denied {
+					w.cloud.AddFault(awssim.Fault{Operation: "DescribeTimeToLive", Kind: awssim.Denied, Times: -1})
+				}
+				w.request.RevertDrift = c.reverts
+				it := w.forecast(resources(table("Pets", "id", expiry+c.after))).Items[0]
+				said := it.Loss + " " + it.Why.String()
+				for _, loss := range []string{"restore points", "time to live has passed"} {
+					if strings.Count(said, loss) != 1 {
+						w.Errorf("want %q once in %q", loss, said)
+					}
+				}
+			})
+		})
+	}
 }

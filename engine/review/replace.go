@@ -271,9 +271,16 @@ func (r *row) lose(lost ...words.Fact) {
 // riskLoss gives a row the risk of a loss, without saying that its object's data is destroyed.
 func (r *row) riskLoss(why words.Fact) {
 	r.risksLoss = true
-	if !r.Why.Has(why.Code) {
+	if !hasFact(r.Why, why) {
 		r.Also(why)
 	}
+}
+
+// namesLoss reports whether the row has this very loss. Another one is not enough, since --allow excuses all of a row's losses at once.
+func (r *row) namesLoss(loss words.Fact) bool { return hasFact(r.Lost, loss) }
+
+func hasFact(facts words.Facts, wanted words.Fact) bool {
+	return slices.ContainsFunc(facts, func(f words.Fact) bool { return f.Code == wanted.Code && slices.Equal(f.Args, wanted.Args) })
 }
 
 // addUpdateLosses notes what an update destroys, as a shorter retention does, and what a replacement would if it came to that.
