@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -28,7 +29,7 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	denied := cfn.Guards(f.deployed.Stacks())
 	for _, r := range changing {
 		if r.Action == action.Replace && r.Order == plan.CreateFirst && r.keepsName() {
-			r.fail(words.FailsFixedName.With(r.Physical))
+			r.fail(words.FailsFixedName.With(cmp.Or(r.fixedName(), r.Physical)))
 		}
 		f.checkPolicy(r, denied)
 		f.checkGone(r)

@@ -21,6 +21,7 @@ const (
 	markdownBytes = 60_000                       // of the whole
 	markdownTail  = 2_000                        // reserved for the footer
 	markdownLists = markdownBytes - markdownTail // the size up to which lists may grow
+	gateBytes     = 2_000                        // of each of the two lists that a gate adds to the whole
 	commandRunes  = 1500                         // of a command, which is useless when cut
 	inertRunes    = 300                          // of one text from outside
 )
@@ -61,12 +62,25 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 func MarkdownGate(stops, excused []string) string {
 	m := &markdown{}
 	if len(stops) > 0 {
-		m.linef("\n**The gate stops at:** %s", code(strings.Join(stops, ", ")))
+		m.linef("\n**The gate stops at:** %s", gateList(stops))
 	}
 	if len(excused) > 0 {
-		m.linef("\n**Excused:** %s", code(strings.Join(excused, ", ")))
+		m.linef("\n**Excused:** %s", gateList(excused))
 	}
 	return m.b.String()
+}
+
+// gateList has as many whole names as fit, because a part of a name is of no use for --allow.
+func gateList(rows []string) string {
+	names := lists.Map(rows, code)
+	size := 0
+	for i, name := range names {
+		size += len(name) + len(", ")
+		if size > gateBytes {
+			return words.Some(names, i)
+		}
+	}
+	return strings.Join(names, ", ")
 }
 
 func (m *markdown) next(advice command.Advice) {

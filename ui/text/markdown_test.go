@@ -112,3 +112,17 @@ func TestAPageAsMarkdownHasASizeLimit(t *testing.T) {
 		t.Error("a fold is not closed")
 	}
 }
+
+func TestTheGateListsWholeNames(t *testing.T) {
+	var rows []string
+	for i := range 500 {
+		rows = append(rows, fmt.Sprintf("Reminders/Queue%d", i))
+	}
+	got := MarkdownGate(rows, rows)
+	if strings.Count(got, "</code> and ") != 2 || !strings.Contains(got, code(rows[30])) {
+		t.Errorf("both lists should have whole names, and count the rest:\n%s", got)
+	}
+	if markdownBytes+len(got) > 65_536 {
+		t.Errorf("%d bytes do not fit after a full comment", len(got))
+	}
+}

@@ -168,10 +168,14 @@ func forecastDriftRow(it *plan.Item) string {
 
 func driftSummary(d plan.Drifted) string {
 	c := DriftChange(d.Path, d.Template, d.Now)
-	if d.Template.IsScalar() && d.Now.IsScalar() && isShort(c.Old) && isShort(c.New) {
-		return c.Label + " is " + c.New + ", and the template says " + c.Old
+	areBothShort := d.Template.IsScalar() && d.Now.IsScalar() && isShort(c.Old) && isShort(c.New)
+	switch {
+	case !areBothShort: // The bare change would read like an edit of this release.
+		return c.Row + " (by somebody)"
+	case d.Fate == plan.DriftOverwritten: // The new template may say something else.
+		return c.Label + " is " + c.New + ", and the deployed template says " + c.Old
 	}
-	return c.Row
+	return c.Label + " is " + c.New + ", and the template says " + c.Old
 }
 
 // DriftChange describes drift as the change that somebody has made to what the template says.
