@@ -16,7 +16,7 @@ func TestTagsStayImportedAfterGoingBack(t *testing.T) {
 		{ID: "as of the rollback", Verb: record.VerbDeploy, Basis: record.Basis{AsOf: "rollback"}},
 	}
 	for i, want := range []bool{true, false, true, false, true} {
-		if got := hasImportedTags(&runs[i], runs); got != want {
+		if got := originOf(&runs[i], runs).Verb == record.VerbImport; got != want {
 			t.Errorf("%s: got %v, want %v", runs[i].ID, got, want)
 		}
 	}

@@ -135,7 +135,7 @@ func (o origin) names(r *record.Record, standing Standing) bool {
 		isPlanned := d.Execution == "" // A plan takes its moves as done.
 		hasMoved := r.Gen <= d.Gen && (isPlanned || slices.Contains(o.later, d.Execution))
 		if hasMoved && d.From.Stack == o.stack && next.Stack != o.stack { // It has left the stack, and so dropped out of the sources.
-			return Mentions(o.text, r)
+			return o.spells(r)
 		}
 		if hasMoved && (isPlanned || slices.Contains(o.unseen, d.Execution)) {
 			at = d.From
@@ -151,9 +151,14 @@ func (o origin) names(r *record.Record, standing Standing) bool {
 	if len(o.sources) == 0 {
 		// The output may spell a name out, as "!Sub arn:…:${Name}" does. A likeness can be chance, so it counts only where the
 		// user's next deploy ends it.
-		return standing == Ended && (Mentions(o.text, r) || o.text == OwnName(r.Physical))
+		return standing == Ended && o.spells(r)
 	}
 	return slices.Contains(o.sources, record.Ref{ID: at.ID, Gen: r.Gen})
+}
+
+// spells reports whether the value mentions a record's object, or is its bare name, as a queue's QueueName is.
+func (o origin) spells(r *record.Record) bool {
+	return Mentions(o.text, r) || o.text == OwnName(r.Physical)
 }
 
 // OwnName returns the last part of a physical ID, such as a queue's name in its URL.
