@@ -99,8 +99,9 @@ func (r *runReport) printDue() {
 			r.note("%s", words.StackReadsNew.With(run.Step.Path))
 			continue
 		}
-		isIdle := run.Succeeded() && run.Result != nil && run.Result.Execution == ""
-		if isIdle && r.several { // The review has named it, and only JSON has more to say.
+		endedWell := run.Err == nil && run.Result != nil && run.Result.Exit == deploy.ExitDone
+		isIdle := endedWell && run.Result.Execution == ""
+		if isIdle && r.several { // Only JSON has more to say. A stack that sets the exit code must say why.
 			r.exits = append(r.exits, r.forStack(r.sel, func() error { return r.reportIdle(run) }))
 			followsOther = true
 			continue
