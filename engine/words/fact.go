@@ -154,8 +154,18 @@ func (list Facts) String() string {
 	texts := make([]string, len(list))
 	for i, f := range list {
 		texts[i] = f.String()
+		isFollowed := i < len(list)-1
+		if isFollowed && f.endsInCommand(texts[i]) { // The next sentence would read as more of its arguments.
+			texts[i] += "."
+		}
 	}
 	return strings.Join(texts, " ")
+}
+
+// endsInCommand reports whether the fact's text ends in a suggested command, with no full stop.
+func (f Fact) endsInCommand(text string) bool {
+	isLastCommand := func(arg string) bool { return strings.HasPrefix(arg, "reclaim ") && strings.HasSuffix(text, arg) }
+	return !strings.HasSuffix(text, ".") && slices.ContainsFunc(f.Args, isLastCommand)
 }
 
 // Error makes facts an error, for code that returns one.
