@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -72,7 +73,12 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 			break
 		}
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
-		if err := p.planAgain(ctx); err != nil {
+		err := p.planAgain(ctx)
+		var onTrial planner.MoveOnTrialError
+		if errors.As(err, &onTrial) { // Until the import is finished, even the plan would be refused.
+			advice.Add(onTrial.Finish)
+		}
+		if err != nil {
 			break
 		}
 		if slices.ContainsFunc(p.plans(), forbidsAMove) {

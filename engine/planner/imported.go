@@ -56,6 +56,19 @@ func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	}
 }
 
+// MoveOnTrialError refuses a move out of a stack that CloudFormation still has.
+type MoveOnTrialError struct {
+	From   record.Address
+	Finish string // the command that finishes the stack's import
+}
+
+func (e MoveOnTrialError) Error() string { return e.Unwrap().Error() }
+
+// Unwrap returns the refusal, which gives the message code and the exit code.
+func (e MoveOnTrialError) Unwrap() error {
+	return words.MoveOutOfImported.With(e.From, e.Finish).AsRefusal()
+}
+
 // checkMovesOutOfImports refuses to move a resource out of a stack that CloudFormation still has. Its new stack could delete it (S50).
 func (m *maker) checkMovesOutOfImports(ctx context.Context) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
@@ -70,7 +83,7 @@ func (m *maker) checkMovesOutOfImports(ctx context.Context) error {
 			}
 			if record.HalfImported(runs) {
 				finish := decide.ImportCommand(m.env.Flags, from, record.TrialImporters(v, from)...)
-				return words.MoveOutOfImported.With(move.From, finish).AsRefusal()
+				return MoveOnTrialError{From: move.From, Finish: finish}
 			}
 		}
 		return nil
