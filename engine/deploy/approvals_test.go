@@ -196,3 +196,19 @@ func TestAPlanAsksForTheReplacementThatAMovingAttributeMayCause(t *testing.T) {
 		t.Errorf("version %d, %d instances", host.Gen, w.live("EC2::Instance"))
 	}
 }
+
+// S17: the run's own delete makes AWS show the trusted role as an ID.
+func TestATrustPolicyFollowsARoleThatIsDeletedFirst(t *testing.T) {
+	trusts := func(principal string) string {
+		return `AssumeRolePolicyDocument: {Version: "2012-10-17", Statement: [{Effect: Allow, Action: "sts:AssumeRole", Principal: {` +
+			principal + `}}]}`
+	}
+	text := func(path string) string {
+		return stack(entry("Worker", "IAM::Role", "RoleName: worker, Path: "+path+", "+trusts("Service: ec2.amazonaws.com")),
+			entry("Admin", "IAM::Role", trusts("AWS: !GetAtt Worker.Arn")))
+	}
+	w := newWorld(t)
+	wantDone(t, w.deploy(text("/")))
+	wantDone(t, w.deploy(text("/jobs/")))
+	w.wantNoop(text("/jobs/"))
+}

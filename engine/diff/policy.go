@@ -189,6 +189,16 @@ func (c comparer) samePrincipal(a, b value.Value) (answer, Caveat) {
 	return no, noCaveat
 }
 
+// PrincipalRespelled reports whether two reads of a policy differ only in that one shows a principal's ID where the other has an ARN.
+// That takes no edit of the policy: AWS does it when the role or user is deleted, and for a moment after it was made.
+func PrincipalRespelled(before, after value.Value) bool {
+	if before.HasSensitive() || after.HasSensitive() {
+		return false
+	}
+	same, why := comparer{literal: true}.samePolicy(before, after)
+	return same == unsure && why == principalID
+}
+
 // sameLive compares an ARN with a unique ID, using the read's list of roles. That list covers only our account.
 func (c comparer) sameLive(arn, id string) (answer, Caveat) {
 	p := c.principals

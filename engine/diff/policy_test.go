@@ -151,3 +151,24 @@ func TestRepeatedStatementsAndTheCaseOfActionsAreIgnored(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAPrincipalsSpellingCountsAsRespelled(t *testing.T) {
+	const role, id = `"arn:aws:iam::111122223333:role/b"`, `"AROADBQP57FF2AEXAMPLE"`
+	policy := func(action, principals string) value.Value {
+		return mustJSON(t, `{"Statement":[{"Action":"`+action+`","Principal":{"AWS":[`+principals+`]}}]}`)
+	}
+	for name, c := range map[string]struct {
+		after value.Value
+		want  bool
+	}{
+		"an ID in its place": {policy("a", id), true},
+		"an ID beside it":    {policy("a", role+","+id), false},
+		"another action too": {policy("b", id), false},
+		"another role":       {policy("a", `"arn:aws:iam::111122223333:role/c"`), false},
+		"a secret":           {policy("a", id).AsSensitive(), false},
+	} {
+		if got := PrincipalRespelled(policy("a", role), c.after); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+}

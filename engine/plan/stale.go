@@ -116,7 +116,8 @@ func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed
 // SameFacts reports whether a later decision rests on the facts of a planned one (S17).
 //
 // A param is compared at other paths once its unknown parts are known: Policies[0] becomes Policies[PolicyName=jobs]. So there only the
-// paths that both decisions have must agree.
+// paths that both decisions have must agree. And a policy is the same if it shows a principal as an ID now, since the deploy
+// itself may have deleted that role to replace it.
 func SameFacts(planned, now *Item, sealer value.Sealer) bool {
 	if planned.Facts == now.Facts {
 		return true
@@ -127,11 +128,30 @@ func SameFacts(planned, now *Item, sealer value.Sealer) bool {
 			awaited[f.Path.Top()] = true
 		}
 	}
-	if len(awaited) == 0 || planned.Finding != nil || now.Finding != nil {
+	now, respelled := spelledAs(planned, now)
+	hashMayDiffer := len(awaited) > 0 || respelled
+	if !hashMayDiffer || planned.Finding != nil || now.Finding != nil {
 		return false
 	}
 	moved := Moved(hiddenAs(now, planned, sealer), now)
 	return len(moved) == 0 && slices.Equal(comparedPaths(planned, awaited), comparedPaths(now, awaited))
+}
+
+// spelledAs returns the later item with the planned read of each policy that only spells a principal otherwise, and whether it has any.
+func spelledAs(planned, now *Item) (spelled *Item, respelled bool) {
+	before := map[value.Path]value.Value{}
+	for _, f := range planned.Fields {
+		before[f.Path] = f.Observed
+	}
+	spelled = new(*now)
+	spelled.Fields = slices.Clone(now.Fields)
+	for i, f := range spelled.Fields {
+		if diff.PrincipalRespelled(before[f.Path], f.Observed) {
+			spelled.Fields[i].Observed = before[f.Path]
+			respelled = true
+		}
+	}
+	return spelled, respelled
 }
 
 // hiddenAs returns the planned item with those of its reads sealed that are secret now. An unknown value may turn out to be a secret
