@@ -138,7 +138,7 @@ func mayBeFolded(e *Entry) bool {
 	it := e.Item()
 	mayDestroy := it.Loss != "" || it.MayBeReplaced()
 	hasOwnRisk := e.broad || mayDestroy || reachesFurther(it)
-	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0
+	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0 || makesSecondOne(it)
 	switch {
 	case hasOwnRisk, hasOwnNews:
 		return false
@@ -147,6 +147,11 @@ func mayBeFolded(e *Entry) bool {
 		return onlyWaits && it.Intended() != action.Replace
 	}
 	return e.Class == Ordinary || e.Class == OpensAccess
+}
+
+// makesSecondOne reports whether an item creates an object beside one that the user may mean. Only its own row says how to take that over.
+func makesSecondOne(it *plan.Item) bool {
+	return it.Why.Has(words.TwinRetained) || it.Why.Has(words.TwinByName) || it.Why.Has(words.TwinBySettings)
 }
 
 // WhatFollows counts a row's followers by type, with the settings that it reaches: "3 follow: 2 functions (env DB_HOST), 1 new table".
