@@ -51,7 +51,8 @@ var (
 			"export of this stack, keep the old export and its resource for one more deploy of both instead (CDK: exportValue). "+
 			"If you only moved or renamed the resource, keep its logical ID (CDK: overrideLogicalId).")
 	FailsExportChanges = defineRow("fails.export-changes", "changes; %1 imports it",
-		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that.")
+		"An export cannot change while it is imported. Export the new value under another name, and keep this one until %1 uses that. "+
+			"If its resource is replaced, add the new resource beside the old one instead.")
 	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
 		"The stack %1 exports %2, and a region has each name once. Choose another, or first deploy %1 without it.")
 	FailsExportName = defineRow("fails.export-name", "its name is not valid",
