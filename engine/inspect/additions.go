@@ -54,10 +54,24 @@ func (in *Inspection) markAdditions(all []Resource) {
 // additions returns the members of lists and maps that only the read has.
 func (c sides) additions(obs *resource.Observation) []diff.Field {
 	return lists.Filter(c.compared(c.before, obs), func(f diff.Field) bool {
-		isSomebodys := f.Member == diff.OfShared || (f.Outside && (f.Member == diff.OfOwn || f.Added != nil))
+		isSomebodys := isExtraItem(f) || f.Member == diff.OfShared || (f.Outside && (f.Member == diff.OfOwn || f.Added != nil))
 		wasTried := c.tried != nil && !value.Equal(AsTexts(c.tried[f.Path.Top()]), AsTexts(c.before[f.Path.Top()]))
 		mayBeOurs := f.Member != diff.OfOwn && c.before[f.Path.Top()].HasUnknown() // An unknown item may be this one, but a map's keys are known.
 		return isSomebodys && !wasTried && !mayBeOurs
+	})
+}
+
+// isExtraItem reports whether a field is a named item that only the read has, in a list that the template describes as a whole.
+// Examples are a bucket's lifecycle rule and a table's index.
+func isExtraItem(f diff.Field) bool { return f.Verdict == diff.Differs && f.Desired.IsNil() }
+
+// hideTexts is for a value that somebody else has set, since any of its texts may be a secret (S32).
+func hideTexts(v value.Value) value.Value {
+	return v.Rewrite(func(part value.Value) value.Value {
+		if part.Kind() == value.String {
+			return value.Of(mask).AsSensitive()
+		}
+		return part
 	})
 }
 
@@ -85,6 +99,8 @@ func (r *Resource) add(members []diff.Field) {
 	var items []value.Value
 	for _, m := range members {
 		switch isItem := param.Type == resource.TList && len(m.Path.Steps()) <= 2; {
+		case isExtraItem(m):
+			fields = append(fields, Field{Path: m.Path, Now: hideTexts(m.Observed), Added: true, notBefore: true})
 		case isItem && m.Added != nil:
 			items = append(items, m.Added...)
 		case isItem:
@@ -145,16 +161,10 @@ func (r *Resource) SetOutside(param string) []Field {
 	if r.Object == nil || r.sides.before == nil || isListed || isTags(value.Path(param)) {
 		return nil
 	}
-	hideText := func(v value.Value) value.Value {
-		if v.Kind() == value.String {
-			return value.Of(mask).AsSensitive()
-		}
-		return v
-	}
 	set := lists.Filter(r.sides.compared(r.sides.before, r.Object), func(f diff.Field) bool {
 		return f.Outside && f.Member != diff.OfShared && f.Path.Top() == param
 	})
-	return lists.Map(set, func(f diff.Field) Field { return Field{Path: f.Path, Now: f.Observed.Rewrite(hideText)} })
+	return lists.Map(set, func(f diff.Field) Field { return Field{Path: f.Path, Now: hideTexts(f.Observed)} })
 }
 
 // ReopenedBy returns the access that a new value opens in a param where drift had closed some. A value that cannot be compared counts
@@ -177,7 +187,7 @@ func (r *Resource) paramsWith(fields []Field) value.Map {
 			// The read has the secret in the clear.
 		case f.Added && string(f.Path) == name:
 			now = now.With(name, f.Now)
-		case !f.Added:
+		case f.notBefore:
 			now = now.With(name, r.Object.Params[name])
 		}
 	}

@@ -43,7 +43,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 	var drifted []string
 	for _, r := range found.Resources {
 		switch {
-		case r.Object != nil && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.notBefore }): // What was only added stops no import.
+		case r.Object != nil && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.notBefore }): // An addition that a deploy keeps stops no import.
 			drifted = append(drifted, r.ID)
 		case r.State == Gone:
 			refuse(words.ImportNotFound, r.ID, r.Type, r.Physical)

@@ -48,9 +48,13 @@ func (f *forecaster) addDrift(r *row) {
 		drift = append(drift, live.SetOutside(e.name)...)
 	}
 	for _, field := range drift {
-		if r.editsProperty(field.Path.Top()) && live.AgreesWith(r.next.Sketch(f.factsAfter), field) {
-			r.Also(words.ForecastHasAlready.With(field.Path))
-			continue
+		if r.editsProperty(field.Path.Top()) {
+			next := r.next.Sketch(f.factsAfter)
+			if live.AgreesWith(next, field) {
+				r.Also(words.ForecastHasAlready.With(field.Path))
+				continue
+			}
+			field = live.Unsettled(next, field)
 		}
 		drifted := plan.Drifted{Path: field.Path, Template: f.sealer.Seal(field.Before), Now: f.sealer.Seal(field.Now), Fate: f.fateOf(r, field)}
 		r.Outlook.Drift = append(r.Outlook.Drift, drifted)
