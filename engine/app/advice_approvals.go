@@ -75,9 +75,14 @@ func lostData(p *plan.Plan) string {
 		return ""
 	}
 	table := p.Names()
+	find := p.Finder()
 	var losses []string
 	for _, it := range losing {
-		losses = append(losses, lossesOf(it, table.Typed(it.ID), p.Stack.Name)...)
+		name := table.Typed(it.ID)
+		if isReplacedVersion := it.Removal && find(it.ID, 0) != it; isReplacedVersion {
+			name = "the old " + name
+		}
+		losses = append(losses, lossesOf(it, name, p.Stack.Name)...)
 	}
 	return ShortList(lists.Unique(losses))
 }

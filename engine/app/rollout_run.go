@@ -40,6 +40,8 @@ type StackRun struct {
 	Result   *Result // nil if it has none, as when the stack was left out
 	Outdated bool    // it did not run, because it needs a new plan
 	Err      error
+
+	mayBePassed bool // Err only says that its clean-up is not approved
 }
 
 // Run carries out what is approved of a proposal, independent stacks together. Its error says why nothing could start.
@@ -131,6 +133,7 @@ func (a *App) runStack(ctx context.Context, r *StackRun, ctl Control) {
 		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
 	case r.LeftOut() && isUnattended:
 		r.Err = blockedBy(words.StackNotApproved.With(r.Step.Path))
+		r.mayBePassed = r.hasOnlyCleanUp() && !r.Step.Change.addsOutputs()
 	case !r.LeftOut():
 		result, err := a.apply(ctx, r.Part, ctl)
 		r.Err = err
@@ -153,7 +156,7 @@ func (r *StackRun) Succeeded() bool {
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
-	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyRemovals(), r.keepsOnlyBlockedRemovals():
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyRemovals(), r.leavesOnlyCleanUp():
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)
@@ -180,30 +183,39 @@ func (r *StackRun) leavesOnlyRemovals() bool {
 	return hasFollowers && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
 }
 
-// keepsOnlyBlockedRemovals reports whether a deploy has left nothing but removals that no approval lets run, as on trial.
-func (r *StackRun) keepsOnlyBlockedRemovals() bool {
+// leavesOnlyCleanUp reports whether a deploy has done all but a clean-up that is blocked or not approved.
+func (r *StackRun) leavesOnlyCleanUp() bool {
 	p := r.Part.Plan
 	find := p.Finder()
 	holdsUp := func(it deploy.ItemResult) bool {
 		planned := find(it.ID, it.Gen)
-		mayStay := planned != nil && planned.Action == action.Blocked && !holdsUpOthers(planned)
+		mayStay := planned != nil && isCleanUp(planned)
 		return !mayStay && !it.Result.Succeeded()
 	}
 	return p.Verb == plan.VerbDeploy && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)
 }
 
-// holdsUpOthers reports whether an item is blocked in a way that keeps later stacks from starting. A removal is only a clean-up, unless
-// a guard forbids it, or it may have moved: a later stack would then create it again.
-func holdsUpOthers(it *plan.Item) bool {
-	isCleanUp := it.Removal && !it.InDoubt() && !it.Forbidden()
-	return it.Action == action.Blocked && !isCleanUp
+// hasOnlyCleanUp reports whether the stack has a deploy's plan in which nothing else changes.
+func (r *StackRun) hasOnlyCleanUp() bool {
+	isOther := func(it *plan.Item) bool { return isChange(it) && !isCleanUp(it) }
+	return r.Part.Plan.Verb == plan.VerbDeploy && !r.Part.Plan.Any(isOther) && !r.Part.Plan.ChangesGuards()
 }
+
+// isCleanUp reports whether later stacks can do without an item. They cannot if a guard forbids the removal, or if its resource moves
+// or may have moved, since one of them would create it again.
+func isCleanUp(it *plan.Item) bool {
+	mayMove := it.InDoubt() || it.MovesTo.ID != ""
+	return it.Removal && !mayMove && !it.Forbidden()
+}
+
+// holdsUpOthers reports whether an item is blocked in a way that keeps later stacks from starting.
+func holdsUpOthers(it *plan.Item) bool { return it.Action == action.Blocked && !isCleanUp(it) }
 
 func (r *StackRun) state() stepState {
 	switch {
 	case r.Outdated:
 		return stepPutBack
-	case r.Succeeded():
+	case r.Succeeded(), r.mayBePassed:
 		return stepSucceeded
 	}
 	return stepFailed

@@ -255,6 +255,15 @@ func (r *Rollout) brings(answer resource.Answered) bool {
 	})
 }
 
+// addsOutputs reports whether a plan has an output that the store lacks, and that a later stack may need.
+func (c *Change) addsOutputs() bool {
+	return slices.ContainsFunc(c.Plan.Outputs, func(o plan.Output) bool {
+		return !slices.ContainsFunc(c.storedOutputs, func(stored record.Output) bool {
+			return stored.Name == o.Name && stored.Export == o.Export && value.Equal(stored.Value, o.Value)
+		})
+	})
+}
+
 // awaitsOthers reports whether a step's clean-up may have to wait for one of some steps.
 func (s *Step) awaitsOthers(steps []*Step) bool {
 	return s.Change != nil && slices.ContainsFunc(s.Change.impacts, func(i planner.Impact) bool {

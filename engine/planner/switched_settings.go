@@ -91,10 +91,14 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 		replacesValue := f.Changes() && !present(f).IsNil()
 		return replacesValue && move.Mentions(f.Desired, old) && !move.Mentions(present(f), old)
 	}
+	var returning []*plan.Item
 	for _, it := range own {
 		if it.CanRun() && slices.ContainsFunc(it.Fields, returns) {
-			leaveData(it, words.ReturnsToReplaced.With(old.Physical, data))
+			returning = append(returning, it)
 		}
+	}
+	for _, it := range withoutPolicies(returning) {
+		leaveData(it, words.ReturnsToReplaced.With(old.Physical, data))
 	}
 }
 
@@ -120,11 +124,7 @@ func markLeavers(own ends, left *record.Record, how words.Fact) {
 			leavers = append(leavers, it)
 		}
 	}
-	// A policy only follows its user, and its row has its own news.
-	if users := lists.Filter(leavers, func(it *plan.Item) bool { return len(it.Access) == 0 }); len(users) > 0 {
-		leavers = users
-	}
-	for _, it := range leavers {
+	for _, it := range withoutPolicies(leavers) {
 		leaveData(it, how)
 	}
 }
@@ -293,4 +293,12 @@ func (m *maker) switchedTo(user *plan.Item, old *record.Record) *record.Record {
 		}
 	}
 	return nil
+}
+
+// withoutPolicies drops the users that only grant access, unless there are no others. Their rows have their own news.
+func withoutPolicies(users []*plan.Item) []*plan.Item {
+	if others := lists.Filter(users, func(it *plan.Item) bool { return len(it.Access) == 0 }); len(others) > 0 {
+		return others
+	}
+	return users
 }

@@ -2,7 +2,7 @@ package words
 
 // Why a CloudFormation stack is not taken over.
 var (
-	ImportNoStack    = define("import.no-stack", "CloudFormation has no stack %1 here. Check the name, --region and --profile")
+	ImportNoStack    = define("import.no-stack", "CloudFormation has no stack %1 here. Check the name, --region and --profile. A deleted stack is found only by its ID")
 	ImportNested     = define("import.nested", "%1 is a nested stack. Import its parent, %2")
 	ImportUnstable   = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
 	ImportProtected  = define("import.protected", "stack %1 has termination protection. Turn it off in CloudFormation first")

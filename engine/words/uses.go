@@ -13,7 +13,7 @@ var (
 	ImporterMoves      = define("export.importer-moves", "its resources move to %1. Release that move first, with the export as it was")
 	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. "+deployEarlier)
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
-	ImportUnticked     = define("export.source-unticked", "%1 needs values from %2. Tick that too, or untick all of %1")
+	ImportUnticked     = define("export.source-unticked", "%1 needs values from %2. Tick that too, keep it if it was only renamed, or untick all of %1")
 	ImportCycle        = define("export.cycle",
 		"stack %2 imports the export %1, and %3 in turn depends on %2, so neither can go first: take one import out of its template and deploy that")
 	ImportDeletedFirst = define("export.deleted-first",
