@@ -34,6 +34,7 @@ func (f *forecaster) findDoubts(rows []*row) {
 		}
 		f.checkRevision(r, rows)
 		f.checkDependencies(r)
+		f.checkChoices(r)
 	}
 }
 

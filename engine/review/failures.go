@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
@@ -167,6 +168,10 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 	if !r.takesName() || r.uniqueName() == "" {
 		return
 	}
+	if r.Order == plan.CreateFirst && r.changesOnlyCase() && !f.isGone(r.ID) {
+		r.fail(words.FailsOnlyCase.With(r.uniqueName()))
+		return
+	}
 	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.factsForNames)))
 	switch {
 	case err != nil:
@@ -177,6 +182,16 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 	default:
 		r.fail(f.whyNameIsTaken(r, occupant))
 	}
+}
+
+// changesOnlyCase reports whether a replacement's new name is the old one to a service that ignores case, as IAM does.
+func (r *row) changesOnlyCase() bool {
+	isKeyedByName := len(r.schema.Key) == 1 // A further part, such as a table's database, may make it another object.
+	if r.Action != action.Replace || !r.schema.FoldKey || !isKeyedByName {
+		return false
+	}
+	name := r.uniqueName()
+	return name != r.Physical && strings.EqualFold(name, r.Physical)
 }
 
 // whyNameIsTaken names the resource of the stack that has the name, if one does. Its declaration tells where its read has failed.
@@ -198,6 +213,9 @@ func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Fact {
 		default:
 			return words.FailsNameInUse.With(r.uniqueName(), id)
 		}
+	}
+	if r.Action == action.Replace { // An import adds a resource to the stack, and this logical ID has its object already.
+		return words.FailsNewNameTaken.With(r.uniqueName())
 	}
 	return words.FailsNameTaken.With(r.uniqueName())
 }

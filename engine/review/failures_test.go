@@ -47,6 +47,12 @@ func TestEachCauseOfAFailureIsForeseen(t *testing.T) {
 		words.FailsNameTaken: {one, resources(jobs(""), logs("Logs", "/theirs", 7)), "Logs", func(w *world) {
 			w.do("CreateLogGroup", "logGroupName", "/theirs")
 		}},
+		words.FailsNewNameTaken: {resources(logs("Logs", "/shop", 7)), resources(logs("Logs", "/theirs", 7)), "Logs", func(w *world) {
+			w.do("CreateLogGroup", "logGroupName", "/theirs")
+		}},
+		words.FailsOnlyCase: {
+			resources(roleFor(ownAccount, `, "RoleName": "worker"`)), resources(roleFor(ownAccount, `, "RoleName": "Worker"`)), "Role", nil,
+		},
 		words.FailsNoSnapshot: {one, resources(jobs(""), table("Orders", "id", "", `"DeletionPolicy": "Snapshot"`)), "Orders", nil},
 		words.FailsNameInUse:  {resources(logs("Logs", "/shop", 7)), resources(logs("Logs", "/new", 7), logs("Audit", "/shop", 7)), "Audit", nil},
 		words.FailsNameHeld:   {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},

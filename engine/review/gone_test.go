@@ -30,3 +30,13 @@ func TestNoExcuseIsOfferedForARowThatFailsAnyway(t *testing.T) {
 		}
 	})
 }
+
+func TestAReplacementDoesNotDeleteWhatIsGone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.build(resources(jobs("")))
+		w.do("DeleteQueue", "QueueUrl", jobsURL)
+		if fate := w.forecast(resources(queue("Jobs", `"QueueName": "work"`))).Item("Jobs", 0).OldFate; fate != "" {
+			w.Errorf("the old queue's fate is %q", fate)
+		}
+	})
+}

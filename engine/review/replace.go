@@ -145,6 +145,7 @@ func (f *forecaster) addFate(r *row) {
 	case r.Removal:
 		f.destroy(r)
 		f.noteLatePolicy(r)
+	case r.Action == action.Replace && f.isGone(r.ID): // Nothing is left to keep or to delete.
 	case r.Action == action.Replace && state.Keeps(r.PolicyReplace):
 		r.OldFate = words.ForecastOldRetained.With(r.Old).String()
 		r.startEmpty()

@@ -15,6 +15,8 @@ var (
 			"deploy of its own.")
 	FailsOwnName = defineRow("fails.own-name", "it has that name already",
 		"It has the name %1 already, but writing that out makes CloudFormation create a new one first. Undo the edit, or choose another name.")
+	FailsOnlyCase = defineRow("fails.only-case", "it has that name already",
+		"The service ignores upper and lower case, so the old one still has the name %1. Undo the edit, or choose another name.")
 	FailsNameInUse = defineRow("fails.name-in-use", "%2 has that name",
 		"%2 has the name %1 until this update is over. Choose another, or free it in a deploy of its own.")
 	FailsGoneNamed = defineRow("fails.gone-named", "it is gone",
@@ -26,6 +28,10 @@ var (
 	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken",
 		"Something outside the stack has the name %1. Choose another. If that one is yours, import it instead: set DeletionPolicy: Retain, "+
 			"create a change set with --import-existing-resources, and review that with --change-set.")
+	FailsNewNameTaken = defineRow("fails.new-name-taken", "the name %1 is taken",
+		"Something outside the stack has the name %1. Choose another. If that one is yours, import it under a new logical ID: leave this "+
+			"resource as it was, add one with that name and DeletionPolicy: Retain, create a change set with --import-existing-resources, "+
+			"and review that with --change-set. Switch to it in a later deploy.")
 	FailsNameHeld = defineRow("fails.name-held", "%2 still has its name",
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
 	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
@@ -137,11 +143,13 @@ var (
 	ForecastLosesLater    = define("forecast.loses-later", "If this edit does go through, it loses data: %1.")
 	ForecastHasPolicy     = defineRow("forecast.has-policy", "may FAIL or overwrite",
 		"%1 has a policy that this stack does not declare. The update fails, or replaces all of it. Copy what is needed, and delete that one.")
+	ForecastUnlisted = defineRow("forecast.unlisted", "its %1 may FAIL",
+		"CloudFormation's registry lists only these values for %1: %2. Use one of them. If AWS accepts yours by now, excuse the row.")
 	ForecastHasAlready  = define("forecast.has-already", "Somebody has made this edit of %1 already.")
 	ForecastRetained    = defineRow("forecast.retained", "stays, in no stack", "It stays, as its deployed DeletionPolicy says. CloudFormation forgets it.")
 	ForecastOldRetained = define("forecast.old-retained", "%1 stays, as the UpdateReplacePolicy says. CloudFormation forgets it.")
 	ForecastLeftBehind  = defineRow("forecast.left-behind", "will be left behind",
-		"CloudFormation tries to delete %2, fails, and forgets it. %3 As it is now, %1.")
+		"CloudFormation tries to delete %2, fails, and forgets it. %3 If you do want it deleted: %1.")
 	ForecastKeepRemoved  = define("forecast.keep-removed", "To keep it safely, deploy DeletionPolicy: Retain before you remove it.")
 	ForecastKeepReplaced = define("forecast.keep-replaced", "To keep it safely, set UpdateReplacePolicy: Retain.")
 	ForecastLatePolicy   = define("forecast.late-policy",
