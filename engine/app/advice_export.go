@@ -20,7 +20,7 @@ func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending) (advice comm
 	run := &e.Run
 	stack := a.ShortName(ctx, run.Stack)
 	isCancel := run.Verb == record.VerbCancel
-	again := slices.Concat(run.Basis.Leave.Args(stack, isCancel), command.Optional(leave.GapFlag, e.NeededGap))
+	again := slices.Concat(run.ResumeArgs(stack), command.Optional(leave.GapFlag, e.NeededGap))
 	advice.Add(a.Line(again...), a.Line(run.Basis.Leave.Args(stack, !isCancel)...))
 	return advice
 }
