@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 )
@@ -57,6 +59,25 @@ type change struct {
 	revives *record.Tombstone
 }
 
+// outdates reports whether a drop ends the delete of an object that the note calls retained, as after a take-over.
+func (c change) outdates(note record.Tombstone) bool {
+	deleted := c.rec.Status == record.Deleting && (c.tomb == nil || c.tomb.Deleted())
+	return deleted && recovery.TakenOverBy(&note, c.rec)
+}
+
+// dropOutdatedNotes keeps a deleted object from being listed as an orphan again. Most drops have no such note, and read nothing.
+func (j *journal) dropOutdatedNotes(tx record.Tx, c change, step record.Step) error {
+	if !slices.ContainsFunc(j.records.Tombstones(), c.outdates) {
+		return nil
+	}
+	step.Name = record.StepConfirmed(c.rec.ID) // A history must not take this for the drop of a second record.
+	notes, err := tx.Tombstones(c.rec.Stack)
+	for _, note := range lists.Filter(notes, c.outdates) {
+		err = cmp.Or(err, tx.DropTombstone(note, step))
+	}
+	return err
+}
+
 // put commits one record and its step.
 func (j *journal) put(ctx context.Context, r *record.Record, step, why string) error {
 	return j.commit(ctx, change{rec: r, step: step, why: why})
@@ -78,6 +99,9 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 				ID: c.rec.ID, Gen: c.rec.Gen, Name: c.step, Detail: c.why}
 			if c.drop {
 				if err := tx.DropRecord(written[i], c.tomb, step); err != nil {
+					return err
+				}
+				if err := j.dropOutdatedNotes(tx, c, step); err != nil {
 					return err
 				}
 				continue
@@ -115,6 +139,9 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 func (j *journal) cache(c change, written *record.Record) {
 	if c.drop {
 		j.records.Drop(written.Ref())
+		for _, note := range lists.Filter(j.records.Tombstones(), c.outdates) {
+			j.records.DropTombstone(note)
+		}
 		if c.tomb != nil && !c.tomb.Unconfirmed() {
 			j.records.AddTombstone(*c.tomb)
 		}

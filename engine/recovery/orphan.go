@@ -125,18 +125,16 @@ func OrphanNotes(all []record.Tombstone, records []record.Record) []record.Tombs
 		if t.Why == record.WhyElsewhere { // The next deploy from that checkout uses it again.
 			return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID })
 		}
-		return onlyRetained(&t) && takenOver(&t, records)
+		return slices.ContainsFunc(records, func(r record.Record) bool { return TakenOverBy(&t, &r) })
 	})
 }
 
 // onlyRetained reports whether a tombstone stands for one kept object, and for no earlier request that may still create another.
 func onlyRetained(t *record.Tombstone) bool { return t.Why == record.WhyRetained && len(t.Nonces) <= 1 }
 
-// takenOver reports whether a retained object has a record again, and so is in use.
-func takenOver(t *record.Tombstone, records []record.Record) bool {
-	return slices.ContainsFunc(records, func(r record.Record) bool {
-		return r.Type == t.Type && r.Key.Equal(t.Key) && !r.Uncertain() && !r.Identity.Differs(t.Identity)
-	})
+// TakenOverBy reports whether a note stands only for a retained object that has this record now.
+func TakenOverBy(t *record.Tombstone, r *record.Record) bool {
+	return onlyRetained(t) && r.Type == t.Type && r.Key.Equal(t.Key) && !r.Uncertain() && !r.Identity.Differs(t.Identity)
 }
 
 // withoutRepeats keeps only the newest tombstone of an object that was retained, taken over, and then retained again or exported.
