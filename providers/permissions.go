@@ -12,10 +12,10 @@ import (
 )
 
 // everyStack are the reads that any stack in AWS may cause: a look for a CloudFormation stack of its name and for its tags, the schema of a
-// newer type, exports, and the zones that have a default subnet. None of them shows the content of a resource.
+// newer type, exports, an orphan's new owner, and the zones that have a default subnet. None of them shows the content of a resource.
 var everyStack = []string{
-	"cloudformation:DescribeStacks", "cloudformation:DescribeType", "cloudformation:ListExports", "ec2:DescribeAvailabilityZones",
-	"ec2:DescribeSubnets", "tag:GetResources",
+	"cloudformation:DescribeStackResources", "cloudformation:DescribeStacks", "cloudformation:DescribeType", "cloudformation:ListExports",
+	"ec2:DescribeAvailabilityZones", "ec2:DescribeSubnets", "tag:GetResources",
 }
 
 // ownBucket matches the bucket for local code and large templates, in any account and region.

@@ -43,6 +43,14 @@ func (c *Cloud) InCloudFormation(ctx context.Context, stack string) (bool, error
 	return cloudformation.Open(c.aws).Deployed(ctx, stack)
 }
 
+// OwnerInCloudFormation returns the ID of the CloudFormation stack that has an object, or "".
+func (c *Cloud) OwnerInCloudFormation(ctx context.Context, typ, physical string) (string, error) {
+	if !inAWS(typ) || !c.aws.SharesEndpoint(cloudformation.Service.ID) {
+		return "", nil
+	}
+	return cloudformation.Open(c.aws).Owner(ctx, typ, physical)
+}
+
 // ContextValue implements assembly.Resolver.
 func (c *Cloud) ContextValue(ctx context.Context, l assembly.Lookup) (any, error) {
 	return c.lookup.ContextValue(ctx, l)

@@ -38,6 +38,7 @@ type Cloud interface {
 	// ReadOnly makes the cloud refuse all but reads from now on.
 	ReadOnly() cfn.Reader
 	InCloudFormation(ctx context.Context, stack string) (bool, error)
+	OwnerInCloudFormation(ctx context.Context, typ, physical string) (string, error)
 }
 
 // CloudConfig selects the cloud. The AWS SDK's own configuration provides the rest.

@@ -87,11 +87,14 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 // CloudFormation's own tag outlasts its stack, so it counts only while that stack exists. During a trial both tools have the object.
 func (a *App) checkTakenByCloudFormation(ctx context.Context, w *workspace, o *Orphan) {
 	seen := o.Seen
-	if o.Tombstone == nil || seen.Object == nil {
+	if o.Tombstone == nil || seen.Object == nil || a.halfImported(ctx, o.Stack) {
 		return
 	}
-	stack := cmp.Or(seen.Object.Owner[resource.TagCloudFormation], a.exporterOf(ctx, o))
-	if stack == "" || a.halfImported(ctx, o.Stack) {
+	stack, err := a.lastOwnerInCloudFormation(ctx, w, o)
+	if err != nil {
+		seen.Summary += " " + words.OrphanOwnerUnchecked.With().String()
+	}
+	if stack == "" {
 		return
 	}
 	found, err := w.cloud.InCloudFormation(ctx, stack)
@@ -101,6 +104,15 @@ func (a *App) checkTakenByCloudFormation(ctx context.Context, w *workspace, o *O
 		summary := words.OrphanInCloudFormation.With(seen.Physical, stack).String()
 		*seen = recovery.OrphanCheck{State: verdict.OrphanAnother, Physical: seen.Physical, Summary: summary, Looks: seen.Looks}
 	}
+}
+
+// lastOwnerInCloudFormation names the stack that has or had an orphan's object, or is "". A missing tag proves nothing, because some
+// types never get one.
+func (a *App) lastOwnerInCloudFormation(ctx context.Context, w *workspace, o *Orphan) (string, error) {
+	if stack := cmp.Or(o.Seen.Object.Owner[resource.TagCloudFormation], a.exporterOf(ctx, o)); stack != "" {
+		return stack, nil
+	}
+	return w.cloud.OwnerInCloudFormation(ctx, o.Type, o.Seen.Physical)
 }
 
 // exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.

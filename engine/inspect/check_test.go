@@ -169,11 +169,11 @@ type imported struct {
 	physical string
 }
 
-func (r imported) Owner(ctx context.Context, physical string) (string, error) {
+func (r imported) Owner(ctx context.Context, typ, physical string) (string, error) {
 	if physical == r.physical {
 		return "another stack", nil
 	}
-	return r.Reader.Owner(ctx, physical)
+	return r.Reader.Owner(ctx, typ, physical)
 }
 
 func TestOrphansAreOnlyWhatIsStillThereAndNobodys(t *testing.T) {

@@ -196,7 +196,7 @@ func (o *Orphan) identify(ctx context.Context, env Env, obs *resource.Observatio
 	if obs.CreatedAt.After(o.At) || obs.Owner[resource.TagStore] != "" {
 		return ruledOut
 	}
-	owner, err := env.Stacks.Owner(ctx, o.Physical)
+	owner, err := env.Stacks.Owner(ctx, o.Type, o.Physical)
 	switch {
 	case owner != "" && owner != o.StackID:
 		return ruledOut

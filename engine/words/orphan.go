@@ -41,9 +41,11 @@ var (
 // Orphans that CloudFormation may have or use.
 var (
 	OrphanAddedInTrial     = define("orphan.added-in-trial", "It was added during a trial that has ended. CloudFormation's resources may still use it.")
-	OrphanInCloudFormation = define("orphan.in-cloudformation", "%1 exists, and its tags say that CloudFormation manages it now, in %2.")
-	OrphanStackUnchecked   = define("orphan.stack-unchecked", "CloudFormation may manage it: its tags name %1, which could not be read.")
-	NoteStackLeft          = define("orphan.stack-left", "cannot reclaim %1: its stack was left to CloudFormation. Nothing was changed. Take the stack over first: %2")
+	OrphanInCloudFormation = define("orphan.in-cloudformation", "%1 exists, and CloudFormation manages it now, in %2.")
+	OrphanOwnerUnchecked   = define("orphan.owner-unchecked",
+		"CloudFormation may have imported it since. Checking that needs access to cloudformation:DescribeStackResources.")
+	OrphanStackUnchecked = define("orphan.stack-unchecked", "CloudFormation may manage it in %1, which could not be read.")
+	NoteStackLeft        = define("orphan.stack-left", "cannot reclaim %1: its stack was left to CloudFormation. Nothing was changed. Take the stack over first: %2")
 )
 
 // Answers about orphans and unfinished work that cannot be applied.

@@ -23,7 +23,7 @@ type Reader interface {
 	// Replacing says what CloudFormation's registry has on the replacement of a type. It calls nothing.
 	Replacing(typ string) Replacing
 	// Owner returns the ID of the stack that has an object, or "".
-	Owner(ctx context.Context, physical string) (string, error)
+	Owner(ctx context.Context, typ, physical string) (string, error)
 	// FailedChangeSets leaves out those that failed only because they change nothing.
 	FailedChangeSets(ctx context.Context, id string) ([]FailedChangeSet, error)
 	// ValidationErrors returns what CloudFormation's checks found in a change set.

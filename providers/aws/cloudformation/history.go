@@ -64,11 +64,12 @@ func timeOf(text string) time.Time {
 }
 
 // Owner implements cfn.Reader. The answer lists the other resources of that stack too.
-func (c *Client) Owner(ctx context.Context, physical string) (string, error) {
+func (c *Client) Owner(ctx context.Context, typ, physical string) (string, error) {
 	out, err := c.Call(ctx, "DescribeStackResources", map[string]any{"PhysicalResourceId": physical})
 	for _, item := range api.Items(out["StackResources"]) {
 		r := resourceOf(item.Fields())
-		if r.Physical == physical && r.Status != "DELETE_SKIPPED" && r.Status != "DELETE_COMPLETE" {
+		isSame := r.Type == typ && r.Physical == physical // A table and a function may share a name.
+		if isSame && r.Status != "DELETE_SKIPPED" && r.Status != "DELETE_COMPLETE" {
 			return item.Fields().Text("StackId"), nil
 		}
 	}
