@@ -58,7 +58,7 @@ func (d *deployment) guardExports(ctx context.Context) error {
 
 // checkNoImportBreaks refuses to delete first what an importer still has, whether or not that is in the deploy.
 func (d *deployment) checkNoImportBreaks(ctx context.Context) error {
-	if !d.part.Any(func(it *plan.Item) bool { return it.Order == plan.DeleteFirst }) {
+	if len(d.part.EarlyDeletes()) == 0 {
 		return nil
 	}
 	impacts, err := planner.Impacts(record.LatestOfAll(ctx), d.env.Store, d.part)
@@ -71,10 +71,11 @@ func (d *deployment) checkNoImportBreaks(ctx context.Context) error {
 // interruptedExports names the exports that nobody imports and whose resource is deleted first. Even if the successor brings the same
 // value, they name nothing for a while. One that is imported stays, or its resource could never be repaired.
 func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.Ref]bool) ([]string, error) {
-	goesFirst := func(ref record.Ref) bool {
-		deletesFirst := func(it plan.Item) bool { return it.ID == ref.ID && it.Order == plan.DeleteFirst }
-		return doomed[ref] && slices.ContainsFunc(d.part.Items, deletesFirst)
+	isEarly := map[string]bool{}
+	for it := range d.part.EarlyDeletes() {
+		isEarly[it.ID] = true
 	}
+	goesFirst := func(ref record.Ref) bool { return doomed[ref] && isEarly[ref.ID] }
 	interrupted := lists.Filter(d.stored.list, func(o plan.Output) bool {
 		return o.Export != "" && slices.ContainsFunc(d.stored.sources[o.Name], goesFirst)
 	})

@@ -37,6 +37,25 @@ func (i *Item) BringsNew() bool {
 // plan deletes (S60). And an unguarded change leaves the earlier release in service, which may need any of it (S78).
 func (i *Item) DelaysDeletes() bool { return i.BringsNew() || slices.Contains(i.Needs, GrantUnguarded) }
 
+// EarlyDeletes maps each item whose old object is deleted before the clean-up to the item that needs this, which may be itself.
+// An item's Order does not tell: a subnet that is replaced by creating first still goes early if another one needs its range.
+func (p *Plan) EarlyDeletes() map[*Item]*Item {
+	neededBy := map[*Item]*Item{}
+	remover := p.Remover()
+	for i := range p.Items {
+		it := &p.Items[i]
+		if it.Order == DeleteFirst && neededBy[it] == nil {
+			neededBy[it] = it
+		}
+		for _, ref := range it.DeletesFirst {
+			if holder := remover(ref); holder != nil && it.CanRun() {
+				neededBy[holder] = it
+			}
+		}
+	}
+	return neededBy
+}
+
 // Remover returns a function that finds the item which removes a version: its own removal, or else its replacement.
 func (p *Plan) Remover() func(record.Ref) *Item {
 	removals := map[record.Ref]*Item{}

@@ -25,7 +25,8 @@ type Impact struct {
 	state.Use
 	Changes   bool   // the output goes, or gets another value
 	Removes   bool   // an object that the value is made of leaves the stack
-	GoesFirst string // the name of such an object, if it is deleted before its successor is made
+	GoesFirst string // the name of such an object, if it is deleted before the other stack can move on
+	WayFor    string // the name of the resource for which that object makes way
 	Returns   bool   // an output will have the same value afterwards
 	Repairs   bool   // an object that the value is made of is gone, and its successor may give another value
 	GivenBack bool   // the plan ends a trial, and CloudFormation goes on putting out the value
@@ -45,7 +46,7 @@ func (i Impact) Refusal(p *plan.Plan) words.Fact {
 	case p.Verb == plan.VerbDestroy:
 		return words.StackImported.With(name, importer).AsRefusal()
 	case i.Breaks():
-		return words.ImportDeletedFirst.With(i.Lookup, importer, i.GoesFirst).AsRefusal()
+		return words.ImportDeletedFirst.With(i.Lookup, importer, i.GoesFirst, i.WayFor).AsRefusal()
 	case !stays:
 		return words.ExportInUse.With(name, importer).AsRefusal()
 	}
@@ -86,6 +87,7 @@ func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []I
 
 func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts []Impact) {
 	leaving := leavingVersions(p, records)
+	early := p.EarlyDeletes()
 	for _, u := range uses {
 		if GivesBack(p, u) {
 			impacts = append(impacts, Impact{Use: u, GivenBack: true})
@@ -97,8 +99,9 @@ func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts 
 		}
 		for _, l := range lists.Filter(leaving, func(l leavingVersion) bool { return u.Names(l.record) }) {
 			i.Removes = true
-			if l.item.Order == plan.DeleteFirst {
+			if successor := early[l.item]; successor != nil {
 				i.GoesFirst = p.Names().Typed(l.item.ID)
+				i.WayFor = p.Names().Typed(successor.ID)
 			}
 		}
 		if i.Changes || i.Removes || i.Repairs {

@@ -183,7 +183,11 @@ func (w *way) settle(c contest) bool {
 		it.Block(verdict.StillUsed, words.StaysInTheWay.With(c.what, by.ID, strings.Join(w.staying, ", ")))
 		return false
 	}
-	it.Also(words.AfterDeletes.With(c.what, by.ID))
+	if by.Removal {
+		it.Also(words.AfterDeletes.With(c.what, by.ID))
+	} else { // The holder has its new object by then, so there is no gap to warn of.
+		it.Also(words.AfterRelease.With(c.what, by.ID))
+	}
 	if c.sameKey && by.ID != it.ID { // The object could be kept, so approving deletes in general is not enough (S3).
 		it.Need(plan.GrantDeleteFirst)
 		it.Also(w.keepRenamed(by, it))

@@ -18,7 +18,7 @@ var (
 		"stack %2 imports the export %1, and %3 in turn depends on %2, so neither can go first: take one import out of its template and deploy that")
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted first, and stack %2 uses it by the %1, whose value would not stay. "+
-			"Give the new one another name, or take the import out of %2 and deploy that first")
+			"Give %4 a name or an address range that is free, or take the import out of %2 and deploy that first")
 	ExportGoesBack = define("export.goes-back",
 		"stack %2 imports the export %1, which would change or go. "+deployEarlier+", or roll back: %3")
 	ExportNeedsTemplates = define("export.needs-earlier-templates",
