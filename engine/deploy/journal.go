@@ -59,15 +59,21 @@ type change struct {
 	revives *record.Tombstone
 }
 
-// outdates reports whether a drop ends the delete of an object that the note calls retained, as after a take-over.
-func (c change) outdates(note record.Tombstone) bool {
+// outdates reports whether a note calls the dropped record's object retained, as after a take-over.
+func (c change) outdates(note record.Tombstone) bool { return recovery.TakenOverBy(&note, c.rec) }
+
+// outdatedNotes is empty unless a drop ends a delete. To search for each retained resource too would take quadratic time.
+func (j *journal) outdatedNotes(c change) []record.Tombstone {
 	deleted := c.rec.Status == record.Deleting && (c.tomb == nil || c.tomb.Deleted())
-	return deleted && recovery.TakenOverBy(&note, c.rec)
+	if !deleted {
+		return nil
+	}
+	return lists.Filter(j.records.Tombstones(), c.outdates)
 }
 
 // dropOutdatedNotes keeps a deleted object from being listed as an orphan again. Most drops have no such note, and read nothing.
 func (j *journal) dropOutdatedNotes(tx record.Tx, c change, step record.Step) error {
-	if !slices.ContainsFunc(j.records.Tombstones(), c.outdates) {
+	if len(j.outdatedNotes(c)) == 0 {
 		return nil
 	}
 	step.Name = record.StepConfirmed(c.rec.ID) // A history must not take this for the drop of a second record.
@@ -139,7 +145,7 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 func (j *journal) cache(c change, written *record.Record) {
 	if c.drop {
 		j.records.Drop(written.Ref())
-		for _, note := range lists.Filter(j.records.Tombstones(), c.outdates) {
+		for _, note := range j.outdatedNotes(c) {
 			j.records.DropTombstone(note)
 		}
 		if c.tomb != nil && !c.tomb.Unconfirmed() {
