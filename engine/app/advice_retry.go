@@ -41,9 +41,9 @@ func hasOutdatedImport(v record.View, stack record.StackID) bool {
 	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
 }
 
-// retryOf returns what a stack's last run was asked for, if that is of a deploy which did not get through. Both may be nil.
+// retryOf returns what a run of a stopped deploy was asked for. Both may be nil.
 func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation {
-	if !isStoppedDeploy(last) {
+	if last == nil {
 		return nil
 	}
 	inv := a.invocationOfRun(v, last)
@@ -61,8 +61,11 @@ func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation
 }
 
 func isStoppedDeploy(run *record.Execution) bool {
-	isDeploy := run != nil && run.Request != nil && run.Request.Verb == command.Deploy
-	return isDeploy && (run.Ended.IsZero() || run.Exit != deploy.ExitDone)
+	return isOfDeploy(run) && (run.Ended.IsZero() || run.Exit != deploy.ExitDone)
+}
+
+func isOfDeploy(run *record.Execution) bool {
+	return run != nil && run.Request != nil && run.Request.Verb == command.Deploy
 }
 
 func isOfSeveral(run *record.Execution) bool {
@@ -72,15 +75,21 @@ func isOfSeveral(run *record.Execution) bool {
 // stoppedInApp returns the run of another stack, if a deploy of the app has stopped there since this stack's last run. It may be nil.
 func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution) *record.Execution {
 	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
+	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
 	for _, name := range stacksOfItsApp(v, stack, runs) {
 		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
 		last := lastAsked(v, theirs)
-		if !isStoppedDeploy(last) || !isOfSeveral(last) {
+		if !isOfDeploy(last) || !isOfSeveral(last) {
 			continue
 		}
 		isTogether := own.Verb == record.VerbDeploy && last.Owner == own.Owner
-		wasLeftBehind := last.Began.After(own.Began) && mayName(last.Request.Targets, stack.Name)
-		if isTogether || wasLeftBehind {
+		wasLeftBehind := last.Began.After(own.Began) && mayName(last, stack.Name)
+		if isStoppedDeploy(last) && (isTogether || wasLeftBehind) {
+			return last
+		}
+		// A kill between two stacks leaves no run unfinished, but it does leave an importer on an old value.
+		isOutdated := func(u state.Use) bool { return u.IsOutdatedImportFrom(last.Stack) }
+		if wasLeftBehind && slices.ContainsFunc(uses, isOutdated) {
 			return last
 		}
 	}
@@ -124,7 +133,9 @@ func withNewerParameters(v record.View, stopped *record.Execution, values []stri
 func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") }
 
 // mayName reports whether the targets of an app's deploy are the whole app, or fit a stack. An app may have other stages too.
-func mayName(targets []string, stack string) bool {
+func mayName(run *record.Execution, stack string) bool {
+	targets := run.Request.Targets
+	namesWholeApp := len(targets) == 1 && targets[0] != run.Stack.Name
 	fits := func(path string) bool { return names.Glob(nameAtPath(path))(stack) }
-	return len(targets) == 1 || slices.ContainsFunc(targets, fits)
+	return namesWholeApp || slices.ContainsFunc(targets, fits)
 }

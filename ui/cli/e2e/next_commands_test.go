@@ -35,8 +35,9 @@ func TestNextCommandsChooseNothing(t *testing.T) {
 
 	r := w.exits(3, "plan", "checkout.yaml")
 	_, next, _ := strings.Cut(r.stdout, "next:")
-	if strings.TrimSpace(next) != take {
-		t.Errorf("a plan of a held stack goes on with %q, want %q and nothing that would be refused", next, take)
+	first, afterwards, _ := strings.Cut(strings.TrimSpace(next), "\n")
+	if first != take || !strings.HasPrefix(strings.TrimSpace(afterwards), "reclaim plan checkout.yaml ") {
+		t.Errorf("a plan of a held stack goes on with %q, want %q and then the same plan", next, take)
 	}
 
 	changes := w.changes()
