@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -19,8 +20,7 @@ func (s *Subject) recordOnly(it *plan.Item) string {
 	case r == nil:
 		return ""
 	case s.Policies != policiesOf(r):
-		return words.Join(", ", textChange("DeletionPolicy", r.DeletionPolicy, s.Policies.Deletion),
-			textChange("UpdateReplacePolicy", r.UpdateReplacePolicy, s.Policies.UpdateReplace))
+		return s.policyChanges()
 	case r.ToDelete:
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
@@ -35,6 +35,20 @@ func (s *Subject) recordOnly(it *plan.Item) string {
 		edits = append(edits, paramChange(name, r.Params[name], deployed[name]))
 	}
 	return strings.Join(edits, ", ")
+}
+
+func (s *Subject) policyChanges() string {
+	r := s.Record
+	return words.Join(", ", textChange("DeletionPolicy", r.DeletionPolicy, s.Policies.Deletion),
+		textChange("UpdateReplacePolicy", r.UpdateReplacePolicy, s.Policies.UpdateReplace))
+}
+
+// noteEndOfRetain is for an update with other edits, whose fields do not show the policies.
+func (s *Subject) noteEndOfRetain(it *plan.Item) {
+	ends := func(was, now string) bool { return state.Keeps(was) && !state.Keeps(now) }
+	if ends(s.Record.DeletionPolicy, s.Policies.Deletion) || ends(s.Record.UpdateReplacePolicy, s.Policies.UpdateReplace) {
+		it.Also(words.RetainEnds.With(s.policyChanges()))
+	}
 }
 
 // paramChange names an edited param, and its values if both are plain scalars or absent.

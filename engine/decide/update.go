@@ -117,6 +117,7 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 		}
 	case maySend:
 		it.Act(action.Update, plan.GrantChange, s.describeChanges(it.Fields)...)
+		s.noteEndOfRetain(it)
 		if changed := s.changedByOthers(); len(changed) > 0 {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
 			it.Also(words.ProbablyYoursChanged.With(plan.JoinPaths(changed)))

@@ -34,6 +34,7 @@ var (
 	ProbablyYoursChanged = define("change.probably-yours-changed", "It is only probably yours, and somebody else has changed its %1.")
 	AsTemplateSays       = defineRow("change.as-template-says", "does not change", "It is as the template says.")
 	FinishesOnly         = defineRow("change.finishes-only", "nothing is sent", "Completes its record. Nothing is left to send.")
+	RetainEnds           = defineRow("change.retain-ends", "no longer retained", "It is no longer retained: %1.")
 	NotedOnly            = defineRow("change.noted-only", "only its record: %1", "Nothing is sent. Only the record changes: %1.")
 	ItsDependencies      = define("change.its-dependencies", "its dependencies")
 	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
