@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -34,8 +35,7 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 			return err
 		}
 		it := Decide(back)
-		inPlace := it.Action == action.Noop || (it.Action == action.Update && !it.MayBeReplaced())
-		if inPlace && back.outsideChanges(back.Look.Obs) == "" {
+		if back.fitsInPlace(&it) {
 			s.earlier = &earlier{Subject: *back, item: it}
 			if s.dropsItsName() {
 				s.rename(back.Name)
@@ -44,6 +44,16 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// fitsInPlace reports whether the object is as we left it, and needs no more than an update or the rest of its create.
+func (s *Subject) fitsInPlace(it *plan.Item) bool {
+	if s.Finding != nil {
+		isWhole := s.Finding.Verdict == verdict.Ours && s.Finding.Incomplete == ""
+		return isWhole && it.Action == action.Reclaim && !it.MayBeReplaced()
+	}
+	inPlace := it.Action == action.Noop || (it.Action == action.Update && !it.MayBeReplaced())
+	return inPlace && s.outsideChanges(s.Look.Obs) == ""
 }
 
 // dropsItsName reports whether the template no longer has the name that it gave the object. Alone that changes nothing, but if
@@ -59,9 +69,9 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
 		return false
 	}
-	leaving := !old.Restorable() || old.ToDelete
+	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
-	return old.Type == s.Provider.Schema().Type && !leaving && !doubtful
+	return old.Type == s.Provider.Schema().Type && stays && !doubtful
 }
 
 // withCurrent returns the subject as it would be if a replaced version were current again.

@@ -102,7 +102,9 @@ func (t *task) dropVacated(next, current *record.Record) []change {
 // oldClaimants returns the replaced generations that have the claim.
 func (t *task) oldClaimants(claim string, current *record.Record) []record.Record {
 	return slices.DeleteFunc(t.records.Replaced(t.planned.ID), func(r record.Record) bool {
-		return claim == "" || r.Claim != claim || r.Gen == current.Gen
+		hasClaim := claim != "" && r.Claim == claim
+		mayArriveLate := r.Status == record.Creating
+		return !hasClaim || mayArriveLate || r.Gen == current.Gen
 	})
 }
 

@@ -245,7 +245,7 @@ func (s *Stack) Replaced(id string) []record.Record {
 	current := s.current(id)
 	var out []record.Record
 	for _, r := range s.byID[id] {
-		leaving := r.Status == record.Retired || r.Status == record.Deleting
+		leaving := r.Status == record.Retired || r.Status == record.Deleting || r.RolledBackUnfinished()
 		if leaving && r != current {
 			out = append(out, *r.Clone())
 		}

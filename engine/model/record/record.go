@@ -214,11 +214,19 @@ func (r *Record) Current() bool { return r.Status != Retired && !r.RolledBack }
 func (r *Record) Restore() {
 	r.RolledBack = false
 	r.DeleteRefused = false
-	r.Status = Created
-	if r.Pending != nil || r.InFlight != nil || r.Follow != nil {
+	switch {
+	case r.isBeingCreated(): // The rest of its create is still to do.
+	case r.Pending != nil || r.InFlight != nil || r.Follow != nil:
 		r.Status = Updating
+	default:
+		r.Status = Created
 	}
 }
+
+// RolledBackUnfinished reports whether a rollback has left the version in the middle of its create.
+func (r *Record) RolledBackUnfinished() bool { return r.RolledBack && r.isBeingCreated() }
+
+func (r *Record) isBeingCreated() bool { return r.Status == Creating || r.Status == Acknowledged }
 
 // Restorable reports whether a replaced version is surely still whole: no delete was tried, or all of it was refused.
 func (r *Record) Restorable() bool {
