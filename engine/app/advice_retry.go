@@ -32,7 +32,9 @@ func lastAsked(v record.View, runs []record.Execution) *record.Execution {
 // isAutomatic reports whether a rollback was started by the deploy that it undoes.
 func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
 	return slices.ContainsFunc(runs, func(r record.Execution) bool {
-		return r.ID == rollback.Of && r.Owner == rollback.Owner && r.Request != nil && r.Request.RollsBack()
+		isUndoneByOwnProcess := r.ID == rollback.Of && r.Owner == rollback.Owner
+		askedForRollback := r.Request != nil && r.Request.RollsBack()
+		return isUndoneByOwnProcess && askedForRollback
 	})
 }
 

@@ -239,7 +239,7 @@ func (a *App) makePlan(ctx context.Context, c *Change, t *target, moves []string
 	}
 	runs, err := a.runs(ctx, c.Plan.Stack)
 	c.storedOutputs = record.LastOutputs(runs)
-	c.OnlyOutputs = a.OnlyOutputs(ctx, c.Plan)
+	c.OnlyOutputs = changesOnlyOutputs(c.Plan, runs)
 	return err
 }
 

@@ -62,7 +62,11 @@ func (s *Status) HasStoppedDeploy() bool { return s.retry != nil && !s.Removed }
 
 // IsRolledBack reports whether that deploy has undone its own work, or tried to.
 func (s *Status) IsRolledBack() bool {
-	return s.HasStoppedDeploy() && s.retry.RollsBack() && s.Last.Of != "" && !s.Last.Ended.IsZero()
+	if !s.HasStoppedDeploy() {
+		return false
+	}
+	rollbackHasEnded := s.Last.Of != "" && !s.Last.Ended.IsZero()
+	return s.retry.RollsBack() && rollbackHasEnded
 }
 
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.

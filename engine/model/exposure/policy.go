@@ -28,10 +28,11 @@ func (p Policy) compare(r Resource) []Change {
 	hadDocument := len(before)+len(oldUnread) > 0
 	hasDocument := len(after)+len(newUnread) > 0
 	stays := r.Old != nil && r.New != nil
+	getsFirstStatements := !hadDocument && len(after) > 0
 	switch {
 	case stays && hadDocument && !hasDocument:
 		after = p.byDefault(r)
-	case stays && !hadDocument && len(after) > 0 && p.Filters: // A default for the account cannot be compared: its ID is not known here.
+	case stays && getsFirstStatements && p.Filters: // A default for the account cannot be compared: its ID is not known here.
 		before = p.byDefault(r)
 	}
 	out := compareStatements(before, after, property(p.Path))

@@ -15,7 +15,8 @@ func isOnlyReadInOtherOrder(f *diff.Field) bool {
 
 // sameMembers reports whether two lists without secrets differ at most in their order.
 func sameMembers(a, b value.Value) bool {
-	if a.Kind() != value.List || b.Kind() != value.List || a.HasSensitive() || b.HasSensitive() {
+	isOpenList := func(v value.Value) bool { return v.Kind() == value.List && !v.HasSensitive() }
+	if !isOpenList(a) || !isOpenList(b) {
 		return false
 	}
 	rest := slices.Clone(b.Items())

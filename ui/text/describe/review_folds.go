@@ -45,7 +45,8 @@ func (e *Entry) standsAlone() bool {
 	it := e.Item()
 	lacksGuard := len(it.Unguarded) > 0
 	mayExceedEdits := it.MayBeReplaced() || reachesFurther(it)
-	return lacksGuard || mayExceedEdits || hasForecastNews(it) || makesSecondOne(it)
+	hasWarning := hasForecastNews(it) || makesSecondOne(it)
+	return lacksGuard || mayExceedEdits || hasWarning
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.
