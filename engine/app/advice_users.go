@@ -20,7 +20,7 @@ import (
 // addImporters reports whether a prospect is refused for the sake of an importer. If it only lacks some stacks of its own app, it
 // suggests the plan that has them, or the destroy of those that have left the app. Otherwise a template must change.
 func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospect) bool {
-	refused := lists.Filter(p.changes, func(c *Change) bool { return c.importerStays })
+	refused := lists.Filter(p.changes, func(c *Change) bool { return c.importerStays != nil })
 	var missing, obsolete []string
 	for _, c := range refused {
 		// A stack to which an importer passes the value on must follow too.

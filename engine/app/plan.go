@@ -62,7 +62,7 @@ type Change struct {
 	rollout       *Rollout           // nil unless it is one of several stacks
 	orphanArgs    []string           // repeat the removal of one orphan
 	renamings     []renaming         // of the stack itself
-	importerStays bool               // it is refused, because an importer would not follow
+	importerStays error              // its refusal, if an importer would not follow
 	onlySaved     bool               // see target.deploysOnlySaved
 	lacksBucket   bool               // for its assets
 	// planWith plans a variation of the same, and saves nothing. It is nil for a saved plan.

@@ -75,7 +75,7 @@ func (r *Rollout) stepOf(u state.Use) *Step {
 func (r *Rollout) checkImporters() {
 	for _, s := range lists.Filter(r.Planned(), func(s *Step) bool { return s.Err == nil }) {
 		s.Err = r.checkImportersOf(s, func(*Step, *plan.Item) bool { return true })
-		s.Change.importerStays = s.Err != nil
+		s.Change.importerStays = s.Err
 	}
 }
 
@@ -96,10 +96,10 @@ func (r *Rollout) Followers() (paths []string) {
 	return paths
 }
 
-func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importerStays }
+func (s *Step) lacksImporter() bool { return s.Change != nil && s.Change.importerStays != nil }
 
-// LacksImporter reports whether a change is refused because one of its importers would stay as it is.
-func (c *Change) LacksImporter() bool { return c.importerStays }
+// Refusal says which importer would stay as it is, and so keeps the change from running. It is nil if none would.
+func (c *Change) Refusal() error { return c.importerStays }
 
 func (c *Change) endsImportedExport() bool { return slices.ContainsFunc(c.impacts, c.endsImport) }
 

@@ -270,10 +270,11 @@ func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
 
 // causeOf names the edit that changes an output.
 func (m *maker) causeOf(p *plan.Plan, i Impact) string {
-	planned, _ := i.In(p.Outputs)
+	planned, stays := i.In(p.Outputs)
 	ids := plan.Awaited(planned.Value)
 	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
-		if r := m.state.Current(it.ID); r != nil && i.Names(r) {
+		canBeCause := stays || it.Removal // An update can change an output's value, but cannot take the output away.
+		if r := m.state.Current(it.ID); canBeCause && r != nil && i.Names(r) {
 			ids = append(ids, it.ID)
 		}
 	}

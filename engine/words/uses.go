@@ -30,7 +30,7 @@ var (
 	RetainedAfterwards = define("export.retained-afterwards", "%1 Then it is retained, not deleted.")
 	ExportStaysGone    = define("export.stays-gone",
 		"%1 cannot go back, so neither can the stacks that import it. %2 "+deployEarlier)
-	ExportCause     = define("export.cause", "the %1 changes with %2, and stack %3 imports it")
+	ExportCause     = define("export.cause", "the %1 changes or goes with %2, and stack %3 imports it")
 	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
 	WeakUserOutside = define("export.weak-user", "stack %2 reads the %1, which changes or goes. It is not in this deploy, and keeps the old value until it is deployed")
 	WeakUserLoses   = define("export.weak-user-loses",

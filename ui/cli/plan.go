@@ -158,12 +158,7 @@ func (s *session) reportPlan(c *app.Change, next command.Advice) error {
 	if err != nil {
 		return err
 	}
-	shown := describe.Alone(p)
-	shown.Refused = c.LacksImporter()
-	if c.OnlyOutputs {
-		shown.OnlyOutputs = map[string]bool{p.Stack.Name: true}
-	}
-	s.reportReview(shown, next, s.app.ShowAllCommand(c))
+	s.reportReview(describe.RolloutOfChange(c, p), next, s.app.ShowAllCommand(c))
 	return nil
 }
 

@@ -44,6 +44,9 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 		title, footer = "reclaim review, a "+describe.ForecastTitle, "forecast"
 	}
 	m.linef("### %s: %s\n\n%s", inert(title), subject, markdownCounts(r))
+	list(m, "", r.Refusals, func(why string) {
+		m.linef("\n**Nothing can be sent:** <code>%s</code>", inertUpTo(why, commandRunes))
+	})
 	switch {
 	case r.OnlyGuards() != "" && r.Size.Resources == 0:
 		m.linef("\n**%s**", r.OnlyGuards())

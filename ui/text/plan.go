@@ -476,6 +476,9 @@ func (r review) onlyOutputs() string {
 	if r.IsForecast() {
 		return "No resource is edited, but the stack is updated."
 	}
+	if r.Refused {
+		return "Only outputs would change."
+	}
 	return "Only outputs change. A deploy saves them."
 }
 

@@ -90,6 +90,15 @@ func TestAnExporterIsRefusedBeforeTheQuestionIfItsImporterIsUnticked(t *testing.
 	})
 }
 
+func TestARefusalThatNoTickLiftsIsOnTheFirstScreen(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().press("D").settle().press("Y").finish()
+		w.edit("data.yaml", "Name: events", "Name: news")
+		w.openApp().sees("NOTHING CAN BE SENT").sees("would not follow")
+	})
+}
+
 func TestAnImporterIsNotSentWithoutTheResourceThatItImports(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()

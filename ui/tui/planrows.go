@@ -72,7 +72,19 @@ func (s *planScreen) rows() []widget.Row {
 		text := s.noteText(note)
 		return widget.Row{Key: text, Mark: "    i", Name: "note", Text: text, Data: text}
 	})
-	return slices.Concat(s.guardRows(), s.resourceRows(), notes, s.restRows())
+	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), notes, s.restRows())
+}
+
+// refusalRows come first, so that nobody confirms losses for a deploy that cannot start.
+// All reasons share one row, which leaves room for those losses on a small screen.
+func (s *planScreen) refusalRows() []widget.Row {
+	reasons := s.whole.Refusals
+	if len(reasons) == 0 {
+		return nil
+	}
+	text := strings.Join(lists.Map(reasons, capital), ". ") + "."
+	row := widget.Row{Key: text, Mark: "    !", Name: "refused", Text: text, Data: text, Role: theme.Warn}
+	return group(theme.Warn, "NOTHING CAN BE SENT", len(reasons), "whatever you tick", []widget.Row{row})
 }
 
 // guardRows have no ticks: a run stores its stack's guards, whichever rows it sends.

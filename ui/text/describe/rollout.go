@@ -16,6 +16,7 @@ type Rollout struct {
 	Deferred    []string        // stacks that can be planned only once the others are deployed
 	Failed      []string        // stacks that could not be planned
 	Refused     bool            // no stack would start, because an importer cannot follow
+	Refusals    []string        // the reasons for that, apart from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
 }
 
@@ -28,11 +29,30 @@ func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
 			d.Deferred = append(d.Deferred, step.Path)
 		case step.Change == nil:
 			d.Failed = append(d.Failed, step.Path)
-		case step.Change.OnlyOutputs:
-			d.OnlyOutputs[step.Path] = true
+		default:
+			d.addChange(step.Path, step.Change)
 		}
 	}
 	return d
+}
+
+// RolloutOfChange describes one stack's change with the given part of its plan.
+func RolloutOfChange(c *app.Change, shown *plan.Plan) Rollout {
+	d := Alone(shown)
+	d.OnlyOutputs = map[string]bool{}
+	d.addChange(shown.Stack.Name, c)
+	return d
+}
+
+// addChange takes what a change knows beyond its plan.
+func (r *Rollout) addChange(path string, c *app.Change) {
+	if c.OnlyOutputs {
+		r.OnlyOutputs[path] = true
+	}
+	if refusal := c.Refusal(); refusal != nil {
+		r.Refused = true
+		r.Refusals = append(r.Refusals, refusal.Error())
+	}
 }
 
 // Alone is the rollout of one plan.
