@@ -176,19 +176,14 @@ func (s *Subject) Spares(occasion resource.Occasion) bool {
 	return s.sideEffects.sought && !slices.ContainsFunc(s.sideEffects.list, isSent)
 }
 
-// WithTakenAway adds to the params before an item what its side effects take away, so that access is compared with what was there.
-func (s *Subject) WithTakenAway(before value.Map, it *plan.Item) value.Map {
+// TakenAway returns what an item's side effects take away, so that access is compared with what was there.
+func (s *Subject) TakenAway(it *plan.Item) (params []value.Map) {
 	for _, e := range s.sideEffects.list {
-		if e.kind == plan.NotSent || !s.hasOccasion(it, e.SideEffect) {
-			continue
-		}
-		for name, v := range e.AsDeclared {
-			if len(before[name].AsList()) == 0 {
-				before = before.With(name, v)
-			}
+		if e.kind != plan.NotSent && s.hasOccasion(it, e.SideEffect) {
+			params = append(params, e.AsDeclared)
 		}
 	}
-	return before
+	return params
 }
 
 // noteSideEffects adds the effects of the item's action. In a rollback, it adds what stays of those that the undone runs had.

@@ -34,7 +34,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	case live != nil: // It is taken over, or its create was never answered.
 		r.Old = withLive(r.New, it.Fields, live)
 	}
-	r.Old = s.WithTakenAway(r.Old, it)
+	r.TakenAway = s.TakenAway(it)
 	if it.Action == action.Replace && live != nil {
 		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(it.ID) }}
 	}

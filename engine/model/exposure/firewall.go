@@ -53,6 +53,11 @@ var protocols = map[string]string{"": allProtocols, "-1": allProtocols, "all": a
 
 func (f Firewall) compare(r Resource) []Change {
 	before, notesBefore := f.read(r, r.Old)
+	for _, params := range r.TakenAway {
+		revoked, _ := f.read(r, params)
+		undeclared := slices.DeleteFunc(revoked, func(t traffic) bool { return slices.Contains(before, t) })
+		before = append(before, undeclared...)
+	}
 	after, notesAfter := f.read(r, r.New)
 	if f.StartsOpen && len(after) == 0 {
 		after = f.defaultsThatReturn(r, before)

@@ -23,6 +23,8 @@ type Resource struct {
 	ID       string
 	Old, New value.Map // nil where the resource does not exist
 	Aliases  Aliases
+	// TakenAway has the rules of a firewall that the change revokes beside its own, each as the params that would declare it.
+	TakenAway []value.Map
 	// MayUnset is set if a setting that the template drops may be taken off the object, where Reclaim would give it its default.
 	MayUnset bool
 	// Replacement is set if a new object takes the old one's place, and so starts with the service's defaults.
