@@ -44,7 +44,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	w.facts(2, 10).add("kept", strings.Join(kept, ", "))
 	w.facts(2, 10).add("undone", strings.Join(lossy, ", "))
 	if len(deleted)+len(kept) == 0 {
-		w.para(2, plain, "nothing: this plan creates nothing")
+		w.para(2, plain, "nothing is deleted: this plan creates nothing")
 	}
 	updates := "Updates stay, unless you add --undo-updates."
 	if undoesUpdates {
