@@ -146,10 +146,22 @@ func (w *walker) members(p place) bool {
 		c.sensitive = c.sensitive || hidden
 		c.last = dropped(p.last, o)
 		c.sent = dropped(p.sent, o)
+		c.initial = isInitial(p, o)
 		w.notSet(c)
 	}
 	w.matchWhole(p, before)
 	return true
+}
+
+// isInitial reports whether an item of a read is one that gives way, and all items of another kind are newer than the echo.
+func isInitial(list place, item value.Value) bool {
+	givesWay := list.f.GivesWay
+	if givesWay == nil || !givesWay(item.Fields()) {
+		return false
+	}
+	return !slices.ContainsFunc(list.read.Items(), func(other value.Value) bool {
+		return !givesWay(other.Fields()) && list.thenOf(other).IsSet()
+	})
 }
 
 // pairMembers returns the read of each wanted member, absent if it has none, and the members of the read that are left.

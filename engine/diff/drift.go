@@ -145,8 +145,9 @@ func (w *walker) markChanged(p place) {
 //
 // If the only change is that lists grew, added has the new items, and each is accepted by itself. So accepting one policy that somebody
 // attached to a role does not accept the next. Otherwise added is nil, and the whole value has one mark.
-func (w *walker) setOutside(p place, added []value.Value) {
-	f := w.lastField()
+func (w *walker) setOutside(p place, added []value.Value) { w.setFieldOutside(w.lastField(), p, added) }
+
+func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 	f.Folded = false
 	if f.Caveat == filledIn {
 		f.setReason(appearedLater.reason())

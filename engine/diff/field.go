@@ -73,6 +73,9 @@ type Field struct {
 	Member Membership `json:"-"`
 	// Accepted is set in place of Outside if the user has accepted the value.
 	Accepted bool `json:"-"`
+	// IfPutBack is set for an item that the object came with. It is the field as it stands if another resource has removed that item
+	// since the echo, which only that resource's record can tell.
+	IfPutBack *Field `json:"-"`
 	// IfUnchanged says what it means if the read after a write of this field shows the same as before.
 	IfUnchanged Unchanged `json:"-"`
 	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.

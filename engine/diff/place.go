@@ -25,6 +25,7 @@ type place struct {
 	loose     bool // an outer field is Loose
 
 	shared      bool // it is a member of a shared collection
+	initial     bool // an item that the object came with: see isInitial
 	isItem      bool // it is an item of a list
 	inList      bool // it is an item of a list, or inside one
 	inMap       bool // it is an entry of a map

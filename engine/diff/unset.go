@@ -84,6 +84,11 @@ func (w *walker) filled(p place) {
 	if p.shared {
 		w.emitMember(p, plain(words.FieldNotOurs.With()))
 		w.lastField().Member = OfShared
+		if p.initial && p.then.IsSet() {
+			putBack := *w.lastField()
+			w.setFieldOutside(&putBack, p, []value.Value{p.read})
+			w.lastField().IfPutBack = &putBack
+		}
 		return
 	}
 	if why := invalid(p.f, p.read); !why.IsZero() {

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -18,6 +19,7 @@ import (
 
 // attributeOutside clears Outside where we set the field after all, or the object is not ours yet.
 func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fields []diff.Field) {
+	m.markPutBack(r, schema, fields)
 	for i := range fields {
 		switch f := &fields[i]; {
 		case !f.Outside:
@@ -27,12 +29,45 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		case schema.Local && value.OfMap(r.Params).HasSensitive(): // A secret file has a default mode of its own.
 			f.Outside = false
 		default:
-			siblings := Siblings{ByText: m.byText(), Cloud: m.env.Cloud, Sealer: m.env.Sealer}
-			if by := siblings.Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
+			if by := m.declaringSiblings().Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
 				markDeclared(f, by...)
 			}
 		}
 	}
+}
+
+// markPutBack marks the items that an echo no longer vouches for. A group's echo is made before its first standalone outbound rule
+// revokes the default one. If both are there now, somebody has opened the group again.
+func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []diff.Field) {
+	if r == nil {
+		return
+	}
+	for _, f := range lists.Where(fields, func(f *diff.Field) bool { return f.IfPutBack != nil }) {
+		list := schema.Param(f.Path.Top())
+		tookItsPlace := func(other diff.Field) bool {
+			isNewItem := other.Outside && other.Path.Top() == list.Name
+			return isNewItem && m.createdItem(r, list, &other)
+		}
+		if slices.ContainsFunc(fields, tookItsPlace) {
+			*f = *f.IfPutBack
+		}
+	}
+}
+
+// createdItem reports whether a record's own create has added an item to the holder's list. A take-over has revoked nothing, and nobody
+// knows what a create through Cloud Control did.
+func (m *maker) createdItem(holder *record.Record, list *resource.Field, item *diff.Field) bool {
+	siblings := m.declaringSiblings()
+	declarers := siblings.Declarers(holder, item, list)
+	return slices.ContainsFunc(siblings.ByText[strings.ToLower(holder.Physical)], func(by *record.Record) bool {
+		p, known := m.env.Cloud.Provider(by.Type)
+		madeNatively := known && by.Made() != nil && recovery.SchemaFor(by, p.Schema()).HasTags()
+		return madeNatively && slices.Contains(declarers, by.ID)
+	})
+}
+
+func (m *maker) declaringSiblings() Siblings {
+	return Siblings{ByText: m.byText(), Cloud: m.env.Cloud, Sealer: m.env.Sealer}
 }
 
 // comparison is a record with the fields that its read gave.

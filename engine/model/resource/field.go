@@ -31,6 +31,8 @@ type Field struct {
 
 	// Fills names the items that the service adds to a list by itself, unless the template has them.
 	Fills []string `json:"-"`
+	// GivesWay recognizes the items that a new object has in a shared list, and that go when a resource adds the first one of its own.
+	GivesWay func(item value.Map) bool `json:"-"`
 	// UniqueSids marks a policy whose service refuses two statements with one Sid.
 	UniqueSids bool `json:"-"`
 

@@ -33,6 +33,7 @@ func groupSchema(s *resource.Schema) {
 		"The default rule that allows all outbound traffic goes with the first own outbound rule, and does not come back."
 	s.SharesWith = []string{ingressType, egressType}
 	s.RefusesRepeat = true // see generatedGroupName
+	s.Param(egress.param()).GivesWay = looksLikeDefault
 	mirrorSourceOwner(s)
 	s.Check = func(params value.Map) []resource.Problem {
 		return slices.Concat(ingress.checkList(params), egress.checkList(params))
