@@ -15,7 +15,7 @@ func (s *Subject) justMoved() bool { return s.Record != nil && s.Record.TagsBehi
 
 // tagsOutdated reports whether a moved object needs its new tags: for the first time, or because that write was lost.
 func (s *Subject) tagsOutdated(obs *resource.Observation) bool {
-	if s.Record == nil || len(s.Record.MovedFrom) == 0 || obs == nil {
+	if s.Record == nil || len(s.Record.MovesSinceImport()) == 0 || obs == nil {
 		return false
 	}
 	stack, _, _ := strings.Cut(obs.Owner[resource.TagStack], "@")

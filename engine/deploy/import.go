@@ -125,13 +125,15 @@ func (t *task) tagImported(ctx context.Context) ending {
 	return ends(event.Done, note)
 }
 
-// noteAfterTrial keeps what a trial has deployed to an object, since CloudFormation's template no longer tells that.
-// It is nil if the trial has deployed nothing to it.
+// noteAfterTrial keeps what a trial has deployed to an object and where it has moved it, since CloudFormation's template tells neither.
+// It is nil if the trial has left the object alone.
 func (t *task) noteAfterTrial(ctx context.Context, rec *record.Record) *record.Tombstone {
-	if rec.Custom != nil || !t.writtenSinceImport(ctx, rec) {
+	hasMoved := len(rec.MovesSinceImport()) > 0
+	isChanged := hasMoved || t.writtenSinceImport(ctx, rec)
+	if rec.Custom != nil || !isChanged {
 		return nil
 	}
-	note := t.tombstone(rec, record.WhyHandedOver, "")
+	note := t.handoverNote(rec, "")
 	note.Params = state.SentParams(rec)
 	// A hash shows later whether the code is still the trial's. For code in S3, only a read has one.
 	schema := t.provider.Schema()

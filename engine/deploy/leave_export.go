@@ -236,8 +236,7 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 		return err
 	}
 	return x.journal.commit(ctx, lists.Map(x.records.Records(), func(r record.Record) change {
-		note := x.tombstone(&r, record.WhyHandedOver, s.ID)
-		note.Inherit(&r, x.lock.Execution)
+		note := x.handoverNote(&r, s.ID)
 		return change{rec: &r, step: record.StepDropped(r.ID), why: record.WhyHandedOver, drop: true, tomb: note}
 	})...)
 }

@@ -46,3 +46,10 @@ func (s *activeRun) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 	}
 	return s.tombstone(rec, "deleted", record.NoteUnanswered)
 }
+
+// handoverNote is the tombstone of an object that is left to CloudFormation. It keeps the record's past for the next import (S72).
+func (s *activeRun) handoverNote(rec *record.Record, text string) *record.Tombstone {
+	note := s.tombstone(rec, record.WhyHandedOver, text)
+	note.Inherit(rec, s.lock.Execution)
+	return note
+}

@@ -31,12 +31,21 @@ func isNoteOf(note record.Tombstone, rec *record.Record) bool {
 	return note.Type == rec.Type && note.Key.Equal(rec.Key) && !note.Identity.Differs(rec.Identity)
 }
 
-// recallMoves gives an object the former addresses that it had at its export, since an old checkout may still use one (S72).
-// The note of a trial has none, because CloudFormation never saw its renames.
+// recallMoves gives an object the addresses that it had before it was left to CloudFormation, since a template may still use one (S72).
+// If CloudFormation knows it by another ID than its last, as after a rename on trial, the import is one more move.
 func (im *importer) recallMoves(rec *record.Record) {
-	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isNoteOf(t, rec) && len(t.MovedFrom) > 0 })
-	if i >= 0 {
-		rec.MovedFrom = lists.Map(im.handedOver[i].MovedFrom, record.Departure.BeforeImport)
+	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool {
+		hasPast := len(t.DroppedFrom) > 0
+		return hasPast && isNoteOf(t, rec)
+	})
+	if i < 0 {
+		return
+	}
+	note := im.handedOver[i]
+	rec.MovedFrom = lists.Map(note.MovedFrom, record.Departure.BeforeImport)
+	if last := note.LastAddress(); last != rec.Address() {
+		byImport := record.Departure{From: last, Execution: note.DroppedBy(), Construct: note.Construct, Back: rec.WasAt(rec.Address())}
+		rec.MovedFrom = append(rec.MovedFrom, byImport)
 	}
 }
 

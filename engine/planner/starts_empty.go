@@ -161,11 +161,11 @@ func (m *maker) guardSecondOne(own ends, it *plan.Item) {
 	creates := it.Action == action.Create
 	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign
 	isSecond := (creates || nameIsTaken) && it.Retained != ""
-	startsAfresh := len(m.state.Records()) == 0 // as after a destroy
+	isOfTrial := isSecond && m.addedByEndedTrial(it)
+	startsAfresh := len(m.state.Records()) == 0 && !isOfTrial // as after a destroy
 	if !isSecond || startsAfresh {
 		return
 	}
-	isOfTrial := m.addedByEndedTrial(it)
 	startsEmpty := creates && m.holdsAppData(it.Type) && (m.referenced[it.ID] || isOfTrial)
 	if !startsEmpty && !isOfTrial {
 		return
@@ -188,8 +188,7 @@ func (m *maker) guardSecondOne(own ends, it *plan.Item) {
 // addedByEndedTrial reports whether the end of a trial has retained an item's earlier object. No template has given that object up.
 // A custom resource does not count, since it cannot be taken over.
 func (m *maker) addedByEndedTrial(it *plan.Item) bool {
-	note := m.history.Fate(it.ID, it.Type).Note
-	return note != nil && !resource.IsCustom(it.Type) && record.EndsTrial(m.runs, note.DroppedBy())
+	return !resource.IsCustom(it.Type) && m.history.KeptByTrial(m.history.Fate(it.ID, it.Type))
 }
 
 // isStillNamed reports whether a setting names an object: as recorded, as this plan has read it, or as an ended trial has left it.

@@ -45,12 +45,15 @@ type History struct {
 	retained []*record.Tombstone    // of all stacks
 	trials   []*record.Tombstone    // see LeftByTrials
 	unread   bool                   // another stack may have records or notes that are not known
+
+	runs map[record.StackID][]record.Execution // only of the stacks whose notes need them
 }
 
 // ReadHistory reads what the stack's records do not tell. undone are the runs since an earlier deploy, oldest first. With them,
 // the answers are about the objects of that deploy.
 func ReadHistory(ctx context.Context, st record.Store, s *Stack, undone []string) (*History, error) {
 	h := &History{stack: s, undone: map[string]int{}, traces: map[string][]Fate{}, earlier: map[string]Fate{}, unread: s.OthersBad}
+	h.runs = map[record.StackID][]record.Execution{}
 	for i, run := range undone {
 		h.undone[run] = i
 	}
@@ -78,23 +81,39 @@ func (h *History) read(v record.View) error {
 	for i := range notes {
 		h.traceNote(&notes[i])
 	}
+	for _, fates := range h.traces {
+		for _, fate := range fates {
+			if fate.Kind == Retained {
+				h.readRuns(v, fate.Note.Stack)
+			}
+		}
+	}
 	h.readHandovers(v, notes)
 	return nil
 }
 
+// readRuns reads a stack's runs once. Without them its notes still hold, so a damaged stack does not stop the plans of others.
+func (h *History) readRuns(v record.View, stack record.StackID) {
+	if _, isRead := h.runs[stack]; !isRead {
+		h.runs[stack], _ = v.Executions(stack)
+	}
+}
+
+// KeptByTrial reports whether an object was retained by the end of a trial, in whichever stack had it by then.
+func (h *History) KeptByTrial(f Fate) bool {
+	return f.Kind == Retained && record.EndsTrial(h.runs[f.Note.Stack], f.Note.DroppedBy())
+}
+
 // readHandovers takes in the notes of what was left to CloudFormation. Those are never dropped, so later runs say whether they hold.
 func (h *History) readHandovers(v record.View, notes []record.Tombstone) {
-	runs := map[record.StackID][]record.Execution{}
 	for i := range notes {
 		note := &notes[i]
 		if note.Why != record.WhyHandedOver {
 			continue
 		}
-		if _, isRead := runs[note.Stack]; !isRead {
-			runs[note.Stack], _ = v.Executions(note.Stack) // Without them the note holds, which is the safe side.
-		}
+		h.readRuns(v, note.Stack)
 		var isBack, isRedeployed bool
-		for _, run := range runs[note.Stack] {
+		for _, run := range h.runs[note.Stack] {
 			if run.Began.After(note.At) {
 				isBack = isBack || (run.EndsImport() && run.Verb == record.VerbLetGo) // The end of a trial leaves it there.
 				isRedeployed = isRedeployed || run.DeploysAll()

@@ -59,7 +59,7 @@ const (
 	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
 	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
 	WhyMoving       = "moving between stacks"    // it has a Transit
-	WhyHandedOver   = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated it
+	WhyHandedOver   = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
 	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
