@@ -106,11 +106,15 @@ func (p *Proposal) LeftOut() string {
 	if p.Rollout.selection.asked.Verb == command.Watch && len(p.unapproved()) > 0 {
 		return p.leftForDeploy().String()
 	}
-	missing := p.HowToAllow()
+	runsWhole := p.Given.MissingFlags(p.Plan) == "" && p.Plan.CountBlocked() == 0 // A suggested move alone holds nothing back.
+	if runsWhole || p.HowToAllow() == "" {
+		return ""
+	}
+	missing := p.howToAllow(withLastingSuggestions(p.Plan, p.Given))
 	if missing == "" {
 		return ""
 	}
-	return words.SomeLeftOut.With(cmp.Or(p.howToAllow(withLastingSuggestions(p.Plan, p.Given)), missing)).String()
+	return words.SomeLeftOut.With(missing).String()
 }
 
 // HowToAllow says which flags would let the rest run, or is "".

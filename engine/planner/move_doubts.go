@@ -31,6 +31,17 @@ func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
 	return items
 }
 
+// openTargets leaves out the targets of a move that get another object. One that takes its object over counts only if no other fits,
+// since the old resource would otherwise go without a question.
+func (e ends) openTargets(targets []record.Address) []record.Address {
+	open := lists.Filter(targets, func(at record.Address) bool { return e[at] == nil || !e[at].TakesBack })
+	withoutObject := lists.Filter(open, func(at record.Address) bool { return !existsAlready(e[at]) })
+	if len(withoutObject) > 0 {
+		return withoutObject
+	}
+	return open
+}
+
 // questionMoves marks what may only have moved, and holds back what would lose it (S67, S74).
 func (m *maker) questionMoves(items []plan.Item) {
 	own := make(ends, len(items))
@@ -40,7 +51,7 @@ func (m *maker) questionMoves(items []plan.Item) {
 		}
 	}
 	for _, match := range slices.Concat(m.moves.Matches, m.matchesByUsers(own), m.matchesOfRevisions(items, own)) {
-		match.New = lists.Filter(match.New, func(at record.Address) bool { return own[at] == nil || !own[at].TakesBack })
+		match.New = own.openTargets(match.New)
 		if len(match.New) > 0 {
 			m.suggest(own, match)
 			m.holdBothEnds(own, match)
