@@ -32,7 +32,7 @@ func (a *App) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := runsOf(v, id)
 		records, _, recordErr := v.Records(id)
-		orphans, orphanErr := recovery.Orphans(v, id, a.namedByDeploy(v, id, records), a.alive)
+		orphans, orphanErr := a.storedOrphans(v, id, a.namedByDeploy(v, id, records))
 		if last != nil {
 			c.countPlan(last, deploys && runOf(runs, last) == nil)
 		}

@@ -102,12 +102,18 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	return list, err
 }
 
+// storedOrphans is recovery.Orphans without what another stack has taken over.
+func (a *App) storedOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
+	found, err := recovery.Orphans(v, id, named, a.alive)
+	return slices.DeleteFunc(found, func(o recovery.Orphan) bool { return recovery.TakenOver(v, o.Tombstone, a.Types.Lookup) }), err
+}
+
 // orphansOf includes unconfirmed deletes and late requests.
 func (a *App) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
 	return read(ctx, a, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
 			records, _, recordErr := v.Records(id)
-			found, err := recovery.Orphans(v, id, cmp.Or(wanted, a.namedByDeploy(v, id, records)), a.alive)
+			found, err := a.storedOrphans(v, id, cmp.Or(wanted, a.namedByDeploy(v, id, records)))
 			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, a.Types.Lookup)
 			late, lateErr := recovery.LateRequests(v, id, a.Types.Lookup)
 			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {

@@ -128,6 +128,7 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	moving := record.Moving(notes)
 	_, unconfirmed := record.SplitTombstones(notes)
 	notes = recovery.OrphanNotes(notes, records)
+	notes = slices.DeleteFunc(notes, func(t record.Tombstone) bool { return recovery.TakenOver(v, &t, a.Types.Lookup) })
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	for i := range records {
 		r := &records[i]

@@ -134,7 +134,23 @@ func onlyRetained(t *record.Tombstone) bool { return t.Why == record.WhyRetained
 
 // TakenOverBy reports whether a note stands only for a retained object that has this record now.
 func TakenOverBy(t *record.Tombstone, r *record.Record) bool {
-	return onlyRetained(t) && r.Type == t.Type && r.Key.Equal(t.Key) && !r.Uncertain() && !r.Identity.Differs(t.Identity)
+	hasSameName := r.Type == t.Type && r.Key.Equal(t.Key)
+	isSameObject := hasSameName && !r.Identity.Differs(t.Identity)
+	isManaged := isSameObject && !r.Uncertain()
+	return isManaged && onlyRetained(t)
+}
+
+// TakenOver is TakenOverBy for the records of all stacks. The note may be nil.
+func TakenOver(v record.View, t *record.Tombstone, lookup func(typ string) (*resource.Schema, bool)) bool {
+	if t == nil || !onlyRetained(t) {
+		return false
+	}
+	schema, known := lookup(t.Type)
+	if !known {
+		return false
+	}
+	claimant, claimed, _ := v.Claimant(schema.Claim(t.Stack.Scope, t.Key)) // With an unreadable claim, the note stays listed.
+	return claimed && TakenOverBy(t, &claimant)
 }
 
 // withoutRepeats keeps only the newest tombstone of an object that was retained, taken over, and then retained again or exported.
