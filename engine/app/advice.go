@@ -128,6 +128,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	if merged.Any(func(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }) {
 		return advice // Only a person may approve that, and its row says why.
 	}
+	a.addEndingTrials(ctx, &advice, p)
 	a.addTakingBack(ctx, &advice, p)
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })

@@ -69,6 +69,25 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 	return advice
 }
 
+// AdviseOnRestOfExports widens the advice of a stopped run to the stacks that have not begun, since only this command has their consent.
+// The first of the exports is the stopped one.
+func (a *App) AdviseOnRestOfExports(ctx context.Context, s *Selection, exports []*Export, ofRun command.Advice) command.Advice {
+	stopped := exports[0]
+	asked := stopped.request.Leave
+	args := asked.Args(a.ShortName(ctx, stopped.Member.ID), stopped.Cancels, asked.Then...)
+	resumption := a.Line(append(args, command.Optional(leave.GapFlag, stopped.neededGap)...)...)
+	ofAll := a.AdviseOnExports(s, exports)
+	var advice command.Advice
+	for _, line := range ofRun.Next {
+		if line == resumption {
+			advice.Join(ofAll)
+		} else {
+			advice.AddLosing(line, ofRun.Loses[line])
+		}
+	}
+	return advice
+}
+
 // ProveExports returns the commands that show that CloudFormation has some exported stacks as their sources say.
 func (a *App) ProveExports(s *Selection, exports []*Export) (advice command.Advice) {
 	var inApp []string

@@ -116,6 +116,23 @@ func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []*Import)
 	return a.destroyEach(ctx, ids)
 }
 
+// addEndingTrials offers to destroy only the stacks on trial, where a destroy would also delete the resources of others.
+func (a *App) addEndingTrials(ctx context.Context, advice *command.Advice, p prospect) {
+	if p.begun || len(p.inv.Only) > 0 {
+		return
+	}
+	var onTrial []record.StackID
+	for _, part := range lists.Filter(p.plans(), (*plan.Plan).DestroysStack) {
+		if a.halfImported(ctx, part.Stack) {
+			onTrial = append(onTrial, part.Stack)
+		}
+	}
+	isMixed := len(onTrial) > 0 && len(onTrial) < len(p.parts)
+	if isMixed {
+		advice.Add(words.TrialEndsAlone.With(a.destroyEach(ctx, a.withTrialImporters(ctx, onTrial...))).String())
+	}
+}
+
 // withTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.
 func (a *App) withTrialImporters(ctx context.Context, ids ...record.StackID) []record.StackID {
 	return lists.Postorder(ids, func(id record.StackID) []record.StackID {

@@ -30,10 +30,11 @@ func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(label s
 	results := ImportResults{}
 	recordStack := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
 		a.linkToOwnTemplate(ctx, im)
+		im.survey.Plan.Basis.ImportedWith = set.namesBeside(im)
 		return deploy.Import(ctx, env, im.survey, a.Parallel)
 	}
 	letGo := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
-		return deploy.LetGo(ctx, env, im.Stack, im.service, im.Guards)
+		return deploy.LetGo(ctx, env, im.Stack, im.service, im.Guards, set.namesBeside(im))
 	}
 	for _, im := range set.Stacks {
 		if im.survey == nil {
@@ -58,6 +59,16 @@ func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(label s
 		}
 	}
 	return results, nil
+}
+
+// namesBeside names the other open stacks that go on with one after a kill. A command with names reaches only one scope.
+func (set *ImportSet) namesBeside(im *Import) (names []string) {
+	for _, other := range set.Open() {
+		if other != im && other.Stack.Scope == im.Stack.Scope {
+			names = append(names, other.Stack.Name)
+		}
+	}
+	return names
 }
 
 // add joins a run to the stack's earlier one, and reports whether it has ended well.

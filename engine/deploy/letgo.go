@@ -25,10 +25,11 @@ const (
 
 // LetGo deletes the CloudFormation stacks of the last import and keeps all their resources (S50). Each step follows from what
 // CloudFormation says now, so a killed run is simply run again. It stores the guards that those stacks have by now.
-func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service, guards record.Guards) (Outcome, error) {
+func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service, guards record.Guards, importedWith []string) (Outcome, error) {
 	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
 	lock := env.newLock(stack, record.VerbLetGo)
 	lock.Basis.Guards = guards
+	lock.Basis.ImportedWith = importedWith
 	return runStoreChanges(ctx, env, lock, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
 		h := newHandover(s, service)

@@ -74,6 +74,7 @@ var (
 var (
 	TrialEnds = define("import.trial-ends",
 		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. To delete the resources, finish the import first: %1")
+	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # only ends the trial; it deletes nothing")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
 	TrialIsOver = define("import.trial-is-over",

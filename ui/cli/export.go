@@ -108,12 +108,17 @@ func (s *session) approveExports(ctx context.Context, sel *selection) error {
 func (s *session) runExports(ctx context.Context, sel *selection, exports []*app.Export) error {
 	defer s.endStacks(sel)
 	for i, e := range exports {
+		isLast := i+1 == len(exports)
 		exit := s.forStack(sel, func() error {
 			s.rep.stack = e.Member.ID.String()
 			_, err := s.execute(func(ctl app.Control) (app.Result, error) {
 				r, err := s.app.Export(ctx, e, ctl)
 				if !sel.OfApp && r.Exit == deploy.ExitDone {
 					r.Advice = s.app.ProveExports(sel.Selection, exports)
+				}
+				if r.Exit != deploy.ExitDone && !isLast {
+					r.Advice = s.app.AdviseOnRestOfExports(ctx, sel.Selection, exports[i:], r.Advice)
+					sel.result.Advice = r.Advice
 				}
 				return r, err
 			})
@@ -122,10 +127,12 @@ func (s *session) runExports(ctx context.Context, sel *selection, exports []*app
 		if exit == deploy.ExitDone {
 			continue
 		}
-		if i+1 == len(exports) {
+		if isLast {
 			return nil
 		}
-		s.adviseOnExports(sel, s.app.AdviseOnExports(sel.Selection, exports[i:]))
+		if len(sel.result.Next) == 0 { // A run that could not begin has no advice.
+			s.adviseOnExports(sel, s.app.AdviseOnExports(sel.Selection, exports[i:]))
+		}
 		return notStarted(exit, sel.Members[i+1:])
 	}
 	if sel.OfApp {

@@ -13,9 +13,9 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	inv := command.Invocation{Verb: e.Verb, Once: command.Once{Only: e.Only}}
 	switch {
 	case e.Verb == VerbImport: // It may have been a trial, so resuming it must not delete CloudFormation's stack.
-		return append(ImportArgs(e.Stack.Name), "--keep-stack")
+		return append(ImportArgs(e.Stack.Name, e.Basis.ImportedWith...), "--keep-stack")
 	case e.Verb == VerbLetGo:
-		return ImportArgs(e.Stack.Name)
+		return ImportArgs(e.Stack.Name, e.Basis.ImportedWith...)
 	case e.Basis.Leave != nil:
 		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel, e.Basis.Leave.Then...)
 	case e.Of != "":
