@@ -31,6 +31,7 @@ STACK is a name in reclaim.yaml. If that lists none, it is a deployed stack.
 A stack that was last deployed from another source needs --stack, once.` + appHelp,
 	example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
+  reclaim deploy data api --parameters api:Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
   reclaim deploy orders.yaml --allow-replace Table --allow-data-loss Table
   reclaim deploy --allow-revisions --allow-delete 'Api/*' --all-or-nothing
