@@ -81,6 +81,12 @@ func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execut
 	if first == nil {
 		return nil
 	}
+	for _, try := range earlierTries(own, &undone[0]) {
+		if p, _ := plan.Load(v, try.Plan); p != nil { // likewise
+			first = p
+			undone = append(undone, try)
+		}
+	}
 	isOfRelease := func(e record.Execution) bool {
 		byOneProcess := slices.ContainsFunc(undone, func(u record.Execution) bool { return u.Owner == e.Owner })
 		return e.Verb == record.VerbDeploy && byOneProcess && !e.Began.Before(first.MadeAt) // The UI makes many releases in one process.
@@ -90,7 +96,7 @@ func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execut
 		runs, _ := v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}) // likewise
 		released := lists.Filter(runs, isOfRelease)
 		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
-		began := slices.IndexFunc(runs, isOfRelease)
+		began := firstStanding(runs, isOfRelease)
 		hasEarlierRelease := began >= 0 && record.CompleteBefore(runs, began) >= 0
 		if hasEarlierRelease && isOfRelease(runs[len(runs)-1]) {
 			standing = append(standing, runs[began])
@@ -101,4 +107,34 @@ func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execut
 	}
 	slices.SortFunc(standing, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
 	return standing
+}
+
+// earlierTries returns the stopped deploys of the same templates and parameters that came right before a run, the latest first.
+// They may have been rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.
+func earlierTries(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
+	for _, e := range slices.Backward(runs) {
+		if e.Verb != record.VerbDeploy || !e.Began.Before(run.Began) {
+			continue
+		}
+		isTry := isStoppedDeploy(&e) && e.Basis.Source == run.Basis.Source && slices.Equal(e.Request.Parameters, run.Request.Parameters)
+		if !isTry {
+			break
+		}
+		tries = append(tries, e)
+	}
+	return tries
+}
+
+// firstStanding returns the index of a release's first run that no other complete run has followed, or -1. To go back further would
+// also undo a hotfix between two tries.
+func firstStanding(runs []record.Execution, isOfRelease func(record.Execution) bool) int {
+	first := -1
+	for i, e := range slices.Backward(runs) {
+		if isOfRelease(e) {
+			first = i
+		} else if e.Complete() {
+			break
+		}
+	}
+	return first
 }
