@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
@@ -41,12 +40,12 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tall
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
-		report.printAdvice()
+		report.reportAdvice()
 		return rest, err
 	}
 	report.noteDeployedStacks(steps)
-	report.adviseOnApp(ctx, p.Rollout)
-	report.printAdvice()
+	report.adviseOnPlans(ctx, p.Rollout)
+	report.reportAdvice()
 	if rest != nil {
 		err = errors.Join(notStarted(exit, rest.Members), err)
 	}
@@ -81,8 +80,7 @@ func (r *runReport) end(run *app.StackRun) {
 	r.ended[run.Step] = run
 	r.heldUp = r.heldUp || !run.Succeeded()
 	if run.Result != nil && len(run.Result.Next) > 0 {
-		isSame := func(other command.Advice) bool { return slices.Equal(other.Next, run.Result.Next) }
-		r.advice = append(slices.DeleteFunc(r.advice, isSame), run.Result.Advice)
+		r.advice = append(r.advice, run.Result.Advice)
 	}
 	if r.running == 0 {
 		r.printDue()
@@ -219,22 +217,20 @@ func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
 	return run.Err
 }
 
-// adviseOnApp gives the app the advice of its last run, which is for all stacks. If no run has any, it takes that of the plans.
-func (r *runReport) adviseOnApp(ctx context.Context, rollout *app.Rollout) {
+// adviseOnPlans takes the advice of the plans, if no run has any.
+func (r *runReport) adviseOnPlans(ctx context.Context, rollout *app.Rollout) {
 	if len(r.advice) == 0 && r.several {
 		r.advice = append(r.advice, r.app.AdviseOnRollout(ctx, rollout, ""))
 	}
-	if len(r.advice) > 0 {
-		r.sel.result.Advice = r.advice[len(r.advice)-1].WithRollbacksOf(r.advice)
-	}
 }
 
-// printAdvice ends the report on several stacks, where the outcomes of the others cannot bury it.
-func (r *runReport) printAdvice() {
-	if !r.several {
+// reportAdvice gives JSON and the text the same advice. With several stacks it comes last, where no outcome can bury it.
+func (r *runReport) reportAdvice() {
+	if len(r.advice) == 0 {
 		return
 	}
-	for _, advice := range r.advice {
-		r.rep.text += r.page().Advice(advice)
+	r.sel.result.Advice = command.Merge(r.advice)
+	if r.several {
+		r.rep.text += r.page().Advice(r.sel.result.Advice)
 	}
 }

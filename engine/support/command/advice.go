@@ -29,19 +29,30 @@ func runRolledBackBy(line string) string {
 	return ""
 }
 
-// WithRollbacksOf returns a copy that also rolls back the runs which the others do, since each failed stack has its own way back.
-func (a *Advice) WithRollbacksOf(others []Advice) (all Advice) {
-	all.Join(*a)
-	for _, other := range others {
-		for _, line := range other.Next {
-			run := runRolledBackBy(line)
-			isListed := slices.ContainsFunc(all.Next, func(listed string) bool { return runRolledBackBy(listed) == run })
-			if run != "" && !isListed {
-				all.AddLosing(line, other.Loses[line])
+// Merge makes one advice from those of an app's runs, in the order in which they ended. The latest knows most about what is left, so it
+// comes first. The others add only commands for another task, such as their own stack's rollback or recovery.
+func Merge(ofRuns []Advice) (all Advice) {
+	for _, advice := range slices.Backward(ofRuns) {
+		later := all.Next
+		for _, line := range advice.Next {
+			hasSameTask := func(other string) bool { return taskOf(other) == taskOf(line) }
+			if !slices.ContainsFunc(later, hasSameTask) {
+				all.AddLosing(line, advice.Loses[line])
 			}
 		}
 	}
 	return all
+}
+
+// taskOf returns what a command does and to what, without the flags that change as the work goes on.
+func taskOf(line string) string {
+	line, _, _ = strings.Cut(line, "  #")
+	flagNamesTarget := strings.Contains(line, " --as-of ") || strings.Contains(line, " --stack ")
+	if flagNamesTarget {
+		return line
+	}
+	task, _, _ := strings.Cut(line, " --")
+	return task
 }
 
 // Add appends commands that lose no data.

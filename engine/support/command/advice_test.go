@@ -5,9 +5,13 @@ import (
 	"testing"
 )
 
-func TestAnAppsAdviceHasEachFailedStacksRollback(t *testing.T) {
-	runs := []Advice{{Next: []string{"reclaim plan old", "reclaim rollback e-1"}}, {Next: []string{"reclaim plan", "reclaim rollback e-2"}}}
-	if got := runs[1].WithRollbacksOf(runs).Next; !slices.Equal(got, []string{"reclaim plan", "reclaim rollback e-2", "reclaim rollback e-1"}) {
+func TestAnAppsAdviceHasEachTaskOnce(t *testing.T) {
+	runs := []Advice{
+		{Next: []string{"reclaim plan --move A=B", "reclaim rollback e-1", "reclaim recover api", "reclaim plan --as-of e-0"}},
+		{Next: []string{"reclaim plan", "reclaim rollback e-2"}},
+	}
+	want := []string{"reclaim plan", "reclaim rollback e-2", "reclaim rollback e-1", "reclaim recover api", "reclaim plan --as-of e-0"}
+	if got := Merge(runs).Next; !slices.Equal(got, want) {
 		t.Errorf("it suggests %q", got)
 	}
 }
