@@ -62,7 +62,7 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 		}
 		steps, err := v.Steps(back.Stack, 0, 0)
 		steps = lists.Filter(steps, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) })
-		f.changedEarlier = changedBy(withoutTakenBack(steps, runs))
+		f.changedEarlier = changedBy(f.withoutTakenBack(steps, runs))
 		return err
 	})
 	if err != nil {
@@ -75,15 +75,17 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 	return f, nil
 }
 
-// withoutTakenBack drops the steps on each resource that a run has created or replaced, and a finished rollback has removed again.
-func withoutTakenBack(steps []record.Step, runs []record.Execution) []record.Step {
+// withoutTakenBack drops the steps on each resource that a run has changed, and its rollback has wholly taken back.
+func (f *failedRun) withoutTakenBack(steps []record.Step, runs []record.Execution) []record.Step {
 	for _, rollback := range runs {
-		if rollback.Of == "" || rollback.Ended.IsZero() || rollback.Exit != ExitDone {
+		if rollback.Of == "" || rollback.Ended.IsZero() {
 			continue
 		}
 		takenBack := map[string]bool{}
 		for _, s := range steps {
-			takenBack[s.ID] = takenBack[s.ID] || s.Execution == rollback.ID
+			if s.Execution == rollback.ID && f.hasFinished(&rollback, s.ID) {
+				takenBack[s.ID] = true
+			}
 		}
 		steps = lists.Filter(steps, func(s record.Step) bool {
 			isOfPair := s.Execution == rollback.ID || s.Execution == rollback.Of
@@ -91,6 +93,16 @@ func withoutTakenBack(steps []record.Step, runs []record.Execution) []record.Ste
 		})
 	}
 	return steps
+}
+
+// hasFinished reports whether a rollback has done all its work on a resource that it has touched. It may have left others to a person.
+func (f *failedRun) hasFinished(rollback *record.Execution, id string) bool {
+	if rollback.Exit != ExitBlocked {
+		return rollback.Exit == ExitDone
+	}
+	hadProblem := slices.ContainsFunc(rollback.Problems, func(p record.Problem) bool { return p.ID == id })
+	mayHaveLeftVersion := len(f.records.Generations(id)) > 1
+	return !hadProblem && !mayHaveLeftVersion
 }
 
 // changedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
