@@ -43,11 +43,8 @@ func hasOutdatedImport(v record.View, stack record.StackID) bool {
 	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
 }
 
-// retryOf returns what a run of a stopped deploy was asked for. Both may be nil.
+// retryOf returns what a run of a stopped deploy was asked for. It is nil if that takes a plan which is gone.
 func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation {
-	if last == nil {
-		return nil
-	}
 	inv := a.invocationOfRun(v, last)
 	if inv.Verb == "" {
 		return nil
@@ -63,7 +60,11 @@ func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation
 }
 
 func isStoppedDeploy(run *record.Execution) bool {
-	return isOfDeploy(run) && (run.Ended.IsZero() || run.Exit != deploy.ExitDone)
+	return isOfDeploy(run) && hasStoppedShort(run)
+}
+
+func hasStoppedShort(run *record.Execution) bool {
+	return run.Ended.IsZero() || run.Exit != deploy.ExitDone
 }
 
 func isOfDeploy(run *record.Execution) bool {
@@ -74,24 +75,25 @@ func isOfSeveral(run *record.Execution) bool {
 	return run.Request != nil && len(run.Request.Targets) > 0
 }
 
-// stoppedInApp returns the run of another stack, if a deploy of the app has stopped there since this stack's last run. It may be nil.
+// stoppedInApp returns the run of another stack, if a deploy or destroy of the app has stopped there since this stack's last run.
+// It may be nil.
 func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution) *record.Execution {
 	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
 	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
 	for _, name := range stacksOfItsApp(v, stack, runs) {
 		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
 		last := lastAsked(v, theirs)
-		if !isOfDeploy(last) || !isOfSeveral(last) {
+		if last == nil || last.Of != "" || !isOfSeveral(last) {
 			continue
 		}
-		isTogether := own.Verb == record.VerbDeploy && last.Owner == own.Owner
+		isTogether := own.Verb == record.VerbDeploy && isOfDeploy(last) && last.Owner == own.Owner
 		wasLeftBehind := last.Began.After(own.Began) && mayName(last, stack.Name)
-		if isStoppedDeploy(last) && (isTogether || wasLeftBehind) {
+		if hasStoppedShort(last) && (isTogether || wasLeftBehind) {
 			return last
 		}
 		// A kill between two stacks leaves no run unfinished, but it does leave an importer on an old value.
 		isOutdated := func(u state.Use) bool { return u.IsOutdatedImportFrom(last.Stack) }
-		if wasLeftBehind && slices.ContainsFunc(uses, isOutdated) {
+		if wasLeftBehind && isOfDeploy(last) && slices.ContainsFunc(uses, isOutdated) {
 			return last
 		}
 	}

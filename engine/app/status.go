@@ -54,7 +54,7 @@ type Status struct {
 	resumeLoses string              // the data that ResumeArgs would leave behind
 	fingerprint string              // of the last plan of Template, or ""
 	retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
-	destroyArgs []string            // set if it is Removed and has records
+	destroyArgs []string            // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
@@ -220,16 +220,27 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		return nil
 	}
 	s.PlanArgs = a.replanArgs(v, s)
-	stopped := lastAsked(v, runs)
-	if !isStoppedDeploy(stopped) {
-		stopped = stoppedInApp(v, s.ID, runs)
-	}
-	s.retry = a.retryOf(v, stopped)
+	a.addStoppedRequest(v, s, runs)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
 	return nil
+}
+
+// addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
+func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Execution) {
+	stopped := lastAsked(v, runs)
+	if !isStoppedDeploy(stopped) {
+		stopped = stoppedInApp(v, s.ID, runs)
+	}
+	switch {
+	case stopped == nil:
+	case isOfDeploy(stopped):
+		s.retry = a.retryOf(v, stopped)
+	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
+		s.destroyArgs = a.invocationOfRun(v, stopped).Args()
+	}
 }
 
 func (s *Status) leavesNothing() bool {
@@ -246,9 +257,8 @@ func (a *App) plannedSince(v record.View, id record.StackID, at time.Time) bool 
 // addRest notes what the last run of a plan has left to resume.
 func (a *App) addRest(v record.View, s *Status, r *record.Execution) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
-	stoppedShort := r.Ended.IsZero() || r.Exit != deploy.ExitDone
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
-	leftWork := stoppedShort && len(s.Counts) > 0
+	leftWork := hasStoppedShort(r) && len(s.Counts) > 0
 	if deletesAll && leftWork && !neverBegan && !stoppedAtMove(v, r) {
 		s.Unfinished = r
 	}
