@@ -194,17 +194,38 @@ func (a *App) hasAppData(v record.View, stack record.StackID) bool {
 	})
 }
 
-// checkNoneRenamed refuses to start a renamed stack empty while the app uses its data. It would be too late for the move then (S74).
-func (p *Proposal) checkNoneRenamed() error {
-	if slices.Contains(p.Rollout.selection.asked.Moves, plan.MoveNone) {
+// RenameRefusal refuses to start a renamed stack empty while the app uses its data. It would be too late for the move then (S74).
+func (r *Rollout) RenameRefusal(c *Change) error {
+	if slices.Contains(r.selection.asked.Moves, plan.MoveNone) {
 		return nil
 	}
-	for _, part := range p.Parts {
-		for _, r := range part.Change.renamings {
-			if r.isUsed && r.hasData {
-				return blockedBy(words.RenamedStackInUse.With(r.from, r.to, command.Shell("--move", r.move())))
-			}
+	for _, renamed := range c.renamings {
+		if renamed.isUsed && renamed.hasData {
+			return blockedBy(words.RenamedStackInUse.With(renamed.from, renamed.to, command.Shell("--move", renamed.move())))
 		}
 	}
 	return nil
+}
+
+func (p *Proposal) checkNoneRenamed() error {
+	for _, part := range p.Parts {
+		if err := p.Rollout.RenameRefusal(part.Change); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// findDropped sets r.Dropped. The user has heard of a CDK app's stacks already, when the others were selected.
+func (a *App) findDropped(ctx context.Context, r *Rollout) {
+	r.Dropped = a.unlistedStacks(ctx, r)
+	for _, note := range r.Dropped {
+		a.notify(note)
+	}
+	if len(r.Steps) == 0 {
+		return
+	}
+	if s := r.Steps[0].request.cdk; s != nil && len(r.Steps) == len(s.Assembly.Stacks) {
+		r.Dropped = append(r.Dropped, a.removedStacks(ctx, s.Assembly)...)
+	}
 }

@@ -135,21 +135,22 @@ func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID)
 	return hasLeft, hasLeft && len(records) > 0 && !isNeeded
 }
 
-// noteUnlisted names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
-func (a *App) noteUnlisted(ctx context.Context, r *Rollout) {
+// unlistedStacks names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
+func (a *App) unlistedStacks(ctx context.Context, r *Rollout) (notes []words.Fact) {
 	file, _ := a.Project() // the plans have reported its problems
 	isPlanned := func(name string) bool {
 		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Name == name })
 	}
 	if len(file.Stacks) == 0 || len(lists.Filter(file.Names(), isPlanned)) < len(file.Stacks) {
-		return
+		return nil
 	}
 	ids, _ := a.StackIDs(ctx) // the plans have reported an unreadable store
 	for _, id := range ids {
 		if a.isUnlisted(ctx, id) {
-			a.notify(words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
+			notes = append(notes, words.StackRemoved.With(id.Name, a.Line("destroy", a.ShortName(ctx, id))))
 		}
 	}
+	return notes
 }
 
 // isUnlisted is isDroppedFrom for a reclaim.yaml.

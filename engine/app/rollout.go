@@ -24,6 +24,8 @@ import (
 // Each stack still has its own plan, lock and history.
 type Rollout struct {
 	Steps []*Step
+	// Dropped names the stacks that have left the app and are still deployed. Only a new plan of the whole app has any.
+	Dropped []words.Fact
 
 	selection *Selection
 	left      sync.Map // by stack: the *plan.Plan that its run has left to do
@@ -56,7 +58,7 @@ func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
 		*s = *wider
 		return a.Plan(ctx, s)
 	}
-	a.noteUnlisted(ctx, r)
+	a.findDropped(ctx, r)
 	return r, r.Err()
 }
 

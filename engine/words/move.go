@@ -36,7 +36,7 @@ var (
 	AsOfWithoutMoves  = define("move.as-of-without-moves", "To deploy this resource under the IDs as they are now, add --move none.")
 	CameFromStack     = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")
 	RenamedStackInUse = define("move.stack-in-use",
-		"%1 seems renamed to %2, and the app uses it, so nothing was sent. To keep its data, add %3. To start empty, add --move none")
+		"%1 seems renamed to %2, and the app uses it, so no stack starts. To keep its data, add %3. To start empty, add --move none")
 	StackRenamed = define("move.stack-renamed",
 		"%1 has left the app, and has the same resources as %2. If the stack was only renamed, keep them with %3")
 

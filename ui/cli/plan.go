@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 )
 
@@ -82,7 +83,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollo
 				return step.Err
 			}
 			if len(r.Steps) == 1 {
-				return cmp.Or(s.presentPlan(ctx, step, file), step.Err)
+				return cmp.Or(s.presentOnlyPlan(ctx, r, file), step.Err)
 			}
 			next, err := s.keepPlan(ctx, step, stackFile(file, step.Path))
 			if err == nil {
@@ -90,6 +91,9 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollo
 			}
 			return cmp.Or(err, step.Err)
 		})
+	}
+	if len(r.Planned()) == 0 && s.opt.markdown {
+		s.rep.text += text.MarkdownUnplanned(describe.RolloutOf(r, nil).Errors)
 	}
 	if len(r.Steps) == 1 || len(r.Planned()) == 0 {
 		return nil
@@ -132,12 +136,18 @@ func (s *session) reportReview(plans describe.Rollout, next command.Advice, all 
 	}
 }
 
-func (s *session) presentPlan(ctx context.Context, step *app.Step, file string) error {
+func (s *session) presentOnlyPlan(ctx context.Context, r *app.Rollout, file string) error {
+	step := r.Steps[0]
 	next, err := s.keepPlan(ctx, step, file)
 	if err != nil {
 		return err
 	}
-	return s.reportPlan(step.Change, next)
+	_, err = s.replyWithPlan(step.Change, next)
+	if err != nil {
+		return err
+	}
+	s.reportReview(describe.RolloutOf(r, r.Selected()), next, s.app.ShowAllCommand(step.Change))
+	return nil
 }
 
 // keepPlan checks the flags against a new plan, and writes it to a file unless that is "". It returns the commands to suggest.

@@ -44,9 +44,11 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 		title, footer = "reclaim review, a "+describe.ForecastTitle, "forecast"
 	}
 	m.linef("### %s: %s\n\n%s", inert(title), subject, markdownCounts(r))
+	m.unplanned(r.Errors)
 	list(m, "", r.Refusals, func(why string) {
 		m.linef("\n**Nothing can be sent:** <code>%s</code>", inertUpTo(why, commandRunes))
 	})
+	list(m, "", r.Dropped, func(note words.Fact) { m.linef("\n**Left behind:** %s", code(note.String())) })
 	switch {
 	case r.OnlyGuards() != "" && r.Size.Resources == 0:
 		m.linef("\n**%s**", r.OnlyGuards())
@@ -59,6 +61,25 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	m.next(next)
 	m.linef("\n%s%s", footer, made)
 	return m.b.String()
+}
+
+// MarkdownUnplanned is the comment if no stack has a plan. It takes the error of each.
+func MarkdownUnplanned(errors []string) string {
+	m := &markdown{all: "the same command without --markdown"}
+	m.linef("### reclaim: no plan")
+	m.unplanned(errors)
+	return m.b.String()
+}
+
+// unplanned gives the first few errors, so that they cannot crowd out the losses of the other stacks.
+func (m *markdown) unplanned(errors []string) {
+	const listed = 3
+	list(m, "", errors[:min(len(errors), listed)], func(why string) {
+		m.linef("\n**Could not be planned:** <code>%s</code>", inertUpTo(strings.ReplaceAll(why, "\n", "; "), commandRunes))
+	})
+	if len(errors) > listed {
+		m.linef("\nand %d more", len(errors)-listed)
+	}
 }
 
 // MarkdownGate ends a forecast's comment with the rows that fail its gate, and those that are excused. It is "" without any.
@@ -105,7 +126,9 @@ func (m *markdown) body(r review) {
 		m.overview(r, s)
 	}
 	m.access(r.Review)
-	list(m, "", r.NotesOf(describe.News, describe.Explains), func(n describe.Note) { m.linef("\n> note: %s", code(r.Sentence(n))) })
+	list(m, "", r.NotesOf(describe.News, describe.Explains), func(n describe.Note) {
+		m.linef("\n> note: <code>%s</code>", inertUpTo(r.Sentence(n), commandRunes)) // It may end in a command.
+	})
 	list(m, "", r.Parameters(), func(line string) { m.linef("\nparameters: %s", code(line)) })
 	if r.Several() {
 		list(m, "#### STACKS", r.Changing(), func(s *describe.Stack) { m.linef("- %s: %s", code(s.Path), code(s.Plan.Stack.String())) })
@@ -129,7 +152,7 @@ func (m *markdown) body(r review) {
 		}
 	})
 	for _, s := range r.Changing() {
-		m.graph(s.Plan)
+		m.graph(r, s)
 	}
 }
 
@@ -212,7 +235,11 @@ func dangerCounts(r review) (counts []string) {
 
 // markdownCounts summarizes the plan, dangers first.
 func markdownCounts(r review) string {
-	counts := lists.Map(dangerCounts(r), strong)
+	var counts []string
+	if n := len(r.Failed) + len(r.Deferred); n > 0 {
+		counts = append(counts, strong(words.Plural(n, "stack has", "stacks have")+" no plan"))
+	}
+	counts = append(counts, lists.Map(dangerCounts(r), strong)...)
 	actions := countActions(r.Review, func(a action.Kind, count string) string {
 		if a == action.Noop {
 			return count
@@ -290,13 +317,17 @@ func (m *markdown) details(r review, e *describe.Entry) {
 const maxGraphNodes, maxGraphEdges = 60, 300
 
 // graph adds the picture of what changes, if it shows a dependency and fits.
-func (m *markdown) graph(p *plan.Plan) {
-	g := GraphOf(p, true)
+func (m *markdown) graph(r review, s *describe.Stack) {
+	g := GraphOf(s.Plan, true)
 	if len(g.Edges) == 0 || len(g.Nodes) > maxGraphNodes || len(g.Edges) > maxGraphEdges {
 		return
 	}
-	if picture := g.Mermaid(); m.b.Len()+len(picture) < markdownLists {
-		m.linef("\n```mermaid\n%s```", picture)
+	picture := "```mermaid\n" + g.Mermaid() + "```"
+	if isApp(r.Review) {
+		picture = "In " + code(s.Path) + ":\n\n" + picture
+	}
+	if m.b.Len()+len(picture) < markdownLists {
+		m.linef("\n%s", picture)
 	}
 }
 

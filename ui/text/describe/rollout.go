@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"fmt"
 	"strings"
 
 	"reclaim/engine/app"
@@ -15,22 +16,28 @@ type Rollout struct {
 	OnlyOutputs map[string]bool // by path: no resource changes, but an output does
 	Deferred    []string        // stacks that can be planned only once the others are deployed
 	Failed      []string        // stacks that could not be planned
-	Refused     bool            // no stack would start, because an importer cannot follow
-	Refusals    []string        // the reasons for that, apart from blocked resources, which have rows
+	Errors      []string        // why each of those could not
+	Dropped     []words.Fact    // see app.Rollout
+	Refused     bool            // no stack would start, as when an importer cannot follow
+	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
 }
 
 // RolloutOf describes a rollout with the given parts of its plans.
 func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
 	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
+	d.Dropped = r.Dropped
 	for _, step := range r.Steps {
 		switch {
 		case step.Deferred:
 			d.Deferred = append(d.Deferred, step.Path)
 		case step.Change == nil:
 			d.Failed = append(d.Failed, step.Path)
+			d.Errors = append(d.Errors, words.Join(": ", step.Path, fmt.Sprint(step.Err)))
+			d.Refused = true
 		default:
 			d.addChange(step.Path, step.Change)
+			d.addRefusal(r.RenameRefusal(step.Change))
 		}
 	}
 	return d
@@ -49,7 +56,11 @@ func (r *Rollout) addChange(path string, c *app.Change) {
 	if c.OnlyOutputs {
 		r.OnlyOutputs[path] = true
 	}
-	if refusal := c.Refusal(); refusal != nil {
+	r.addRefusal(c.Refusal())
+}
+
+func (r *Rollout) addRefusal(refusal error) {
+	if refusal != nil {
 		r.Refused = true
 		r.Refusals = append(r.Refusals, refusal.Error())
 	}
