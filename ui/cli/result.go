@@ -3,10 +3,13 @@ package cli
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 )
 
@@ -61,4 +64,28 @@ func (s *session) useSignalCode(o *deploy.Outcome) {
 	if o.Exit == deploy.ExitInterrupted {
 		o.Exit = code
 	}
+}
+
+// printShortfall says in one line how far each stack of an app has got.
+func (r *runReport) printShortfall(rollout *app.Rollout) {
+	var parts []string
+	for _, steps := range lists.GroupBy(rollout.Steps, r.fateOf) {
+		paths := lists.Map(steps, func(step *app.Step) string { return step.Path })
+		parts = append(parts, app.ShortList(paths)+" "+r.fateOf(steps[0]))
+	}
+	r.rep.text += r.page().Shortfall(words.Join(": ", rollout.Selection().AppName(), strings.Join(parts, "; ")))
+}
+
+func (r *runReport) fateOf(step *app.Step) string {
+	switch run := r.ended[step]; {
+	case run == nil, run.Outdated, run.Result == nil && run.Err == nil:
+		return "not started"
+	case !run.Succeeded():
+		return "not finished"
+	case run.Result.Exit != deploy.ExitDone:
+		return "live with work left"
+	case run.Result.Execution == "":
+		return "unchanged"
+	}
+	return "done"
 }

@@ -37,6 +37,8 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tall
 	exit := deploy.FirstExit(append(report.exits, s.interrupt.Code()))
 	if exit == deploy.ExitDone {
 		report.printResult(p, tally)
+	} else if report.several {
+		report.printShortfall(p.Rollout)
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {

@@ -58,7 +58,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 		switch {
 		case w.All:
 			w.results(r, items)
-		case r == event.Skipped && (o.Cause != nil || len(items) > screenful):
+		case r == event.Skipped && (causeExplains(o, items) || len(items) > screenful):
 			w.skipped(items)
 		case r == event.Skipped:
 			w.results(r, items)
@@ -78,6 +78,14 @@ func (w *page) outcome(o *deploy.Outcome) {
 	if o.Cause == nil && !w.KnownOutputs {
 		w.outputs(o.Outputs)
 	}
+}
+
+// causeExplains reports whether a failure is reason enough for what was skipped. A clean-up goes on after a failed delete, so what it
+// skips has reasons of its own.
+func causeExplains(o *deploy.Outcome, skipped []deploy.ItemResult) bool {
+	stopsRun := func(it deploy.ItemResult) bool { return it.Result.Fails() && it.Action != action.Delete }
+	isNoDelete := func(it deploy.ItemResult) bool { return it.Action != action.Delete }
+	return o.Cause != nil && (slices.ContainsFunc(o.Items, stopsRun) || slices.ContainsFunc(skipped, isNoDelete))
 }
 
 // datedCause marks a cause that a rollback may have outdated, such as one that says where the traffic is.
@@ -143,5 +151,12 @@ func tried(what action.Kind, moved bool, r event.Result) string {
 func (pg Page) Result(summary string) string {
 	w := pg.open()
 	w.para(0, good, summary)
+	return w.String()
+}
+
+// Shortfall is Result for an app whose runs have not all succeeded.
+func (pg Page) Shortfall(summary string) string {
+	w := pg.open()
+	w.para(0, bad, summary)
 	return w.String()
 }
