@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -76,13 +77,19 @@ func lostData(p *plan.Plan) string {
 	}
 	table := p.Names()
 	find := p.Finder()
+	deleted := map[string]bool{}
+	for _, it := range losing {
+		if it.Action == action.Delete {
+			deleted[it.Physical] = true
+		}
+	}
 	var losses []string
 	for _, it := range losing {
 		name := table.Typed(it.ID)
 		if isReplacedVersion := it.Removal && find(it.ID, 0) != it; isReplacedVersion {
 			name = "the old " + name
 		}
-		losses = append(losses, lossesOf(it, name, p.Stack.Name)...)
+		losses = append(losses, lossesOf(it, name, p.Stack.Name, deleted)...)
 	}
 	return ShortList(lists.Unique(losses))
 }
@@ -95,14 +102,15 @@ var lossOfOther = map[words.Code]words.Code{
 	words.ReturnsToReplaced: words.LeftForEarlier,
 }
 
-// lossesOf words what one item loses.
-func lossesOf(it *plan.Item, name, stack string) (losses []string) {
-	for _, lost := range it.Lost {
-		if summary, isOfOther := lossOfOther[lost.Code]; isOfOther {
-			losses = append(losses, summary.With(path.Base(lost.Args[0])).String())
+// lossesOf words what one item loses. It leaves the deleted objects, by physical ID, to their own items.
+func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losses []string) {
+	ofOthers := lists.Filter(it.Lost, func(lost words.Fact) bool { return lossOfOther[lost.Code] != "" })
+	for _, lost := range ofOthers {
+		if !deleted[lost.Args[0]] {
+			losses = append(losses, lossOfOther[lost.Code].With(path.Base(lost.Args[0])).String())
 		}
 	}
-	if len(losses) > 0 && len(losses) == len(it.Lost) {
+	if len(ofOthers) > 0 && len(ofOthers) == len(it.Lost) {
 		return losses
 	}
 	what := it.Loss

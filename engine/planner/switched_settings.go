@@ -84,7 +84,7 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 	if !isDeletedHere {
 		markLeavers(own, old, words.LeavesReplaced.With(old.Physical, data))
 	}
-	if isOwn { // The row of the version that comes back says it.
+	if isOwn || m.returnsWithLoss(old) { // The row of the version that comes back says it.
 		return
 	}
 	returns := func(f diff.Field) bool {
@@ -100,6 +100,15 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 	for _, it := range withoutPolicies(returning) {
 		leaveData(it, words.ReturnsToReplaced.With(old.Physical, data))
 	}
+}
+
+// returnsWithLoss reports whether an earlier plan of this deploy goes back to a replaced version, in a row that is a loss.
+func (m *maker) returnsWithLoss(old *record.Record) bool {
+	returns := func(it *plan.Item) bool {
+		isLoss := it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss)
+		return it.ID == old.ID && it.Restores > 0 && it.Physical == old.Physical && it.CanRun() && isLoss
+	}
+	return slices.ContainsFunc(m.env.Earlier, func(p *plan.Plan) bool { return p.Stack == old.Stack && p.Any(returns) })
 }
 
 // markStandInForOtherStack marks a new resource that a setting names in place of another stack's. It goes by the records alone, so that it
