@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -72,6 +73,23 @@ func withLive(params value.Map, fields []diff.Field, live *resource.Observation)
 	return params
 }
 
+// findEndOfRetain counts it as a dropped protection if a resource with data is no longer retained.
+func findEndOfRetain(it *plan.Item, s *decide.Subject) {
+	schema := s.Provider.Schema()
+	holdsData := schema.DataBearing && !schema.Revision
+	if s.Record == nil || it.Action != action.Update || !holdsData {
+		return
+	}
+	compare := func(policy, was, now string) {
+		if state.Keeps(was) && !state.Keeps(now) {
+			it.Access = append(it.Access, exposure.Change{Area: exposure.Protection, Kind: exposure.Setting, Effect: exposure.Wider,
+				Subject: exposure.Mention(it.ID), Setting: policy, Old: was, New: cmp.Or(now, "none")})
+		}
+	}
+	compare("DeletionPolicy", s.Record.DeletionPolicy, s.Policies.Deletion)
+	compare("UpdateReplacePolicy", s.Record.UpdateReplacePolicy, s.Policies.UpdateReplace)
+}
+
 // findLostAccess applies the rules to a resource that the template no longer has. A destroy takes away all that it protects too.
 func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource.Schema) {
 	leaves := m.graph != nil && !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref())
@@ -94,7 +112,7 @@ func (m *maker) isDeletedWithRecord(id string) bool {
 
 // aliases returns the names and ARNs of a resource, of those that it uses in the template, and of those that it used before.
 func (m *maker) aliases(id string, uses []string) exposure.Aliases {
-	aliases := exposure.Aliases{}
+	aliases := m.replacedImports()
 	add := func(id string, v value.Value) {
 		if text, ok := v.Str(); ok && text != "" {
 			aliases[text] = id

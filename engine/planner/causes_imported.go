@@ -142,3 +142,40 @@ func (m *maker) renewalsBehind(ctx context.Context, it *plan.Item, s *decide.Sub
 	}
 	return lists.Unique(causes)
 }
+
+// replacedImports gives one alias, such as Data/Jobs, to both values of each import that names a resource which this deploy replaces.
+// A grant that follows it is then the same grant, as it is within a stack.
+func (m *maker) replacedImports() exposure.Aliases {
+	aliases := exposure.Aliases{}
+	for _, p := range m.env.Earlier {
+		for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Replace && it.Old != "" }) {
+			for _, text := range m.importedNames(p, it) {
+				aliases[text] = p.Stack.Name + "/" + p.Names().Of(it.ID)
+			}
+		}
+	}
+	return aliases
+}
+
+// importedNames returns the old and the new text of each import that goes from a replaced object to its successor.
+func (m *maker) importedNames(p *plan.Plan, replaced *plan.Item) (texts []string) {
+	before, _ := record.UsedApart(m.runs)
+	for _, was := range before {
+		old, _ := was.Value.Str()
+		if was.From != p.Stack.Name || state.OwnName(old) != state.OwnName(replaced.Old) {
+			continue
+		}
+		use := state.Use{Lookup: was.Lookup}
+		output, _ := use.In(p.Outputs)
+		now, isKnown := output.Value.Str()
+		successor := state.OwnName(cmp.Or(replaced.Name, replaced.Physical))
+		switch {
+		case isKnown && now == strings.TrimSuffix(old, state.OwnName(old))+successor:
+			texts = append(texts, old, now)
+		case slices.Equal(plan.Awaited(output.Value), []string{replaced.ID}):
+			attribute := strings.TrimPrefix(output.Value.Waits()[0], replaced.ID)
+			texts = append(texts, old, exposure.Awaited(plan.Qualified(p.Stack.Name, p.Names().Of(replaced.ID))+attribute))
+		}
+	}
+	return texts
+}

@@ -139,6 +139,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
 	m.findAccess(&it, s)
+	findEndOfRetain(&it, s)
 	m.keepSubject(&it, s)
 	m.publish(&it, s)
 	if it.Action == action.Create && s.MayMeanTwin() {
