@@ -257,7 +257,12 @@ func (r *Rollout) brings(answer resource.Answered) bool {
 
 // addsOutputs reports whether a plan has an output that the store lacks, and that a later stack may need.
 func (c *Change) addsOutputs() bool {
-	return slices.ContainsFunc(c.Plan.Outputs, func(o plan.Output) bool {
+	return len(c.NewOutputs(c.Plan.Outputs)) > 0
+}
+
+// NewOutputs leaves out the outputs that the stack had already when it was planned. A saved plan knows of none.
+func (c *Change) NewOutputs(outputs []plan.Output) []plan.Output {
+	return lists.Filter(outputs, func(o plan.Output) bool {
 		return !slices.ContainsFunc(c.storedOutputs, func(stored record.Output) bool {
 			return stored.Name == o.Name && stored.Export == o.Export && value.Equal(stored.Value, o.Value)
 		})

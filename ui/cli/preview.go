@@ -34,6 +34,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 	}
 	s.rep.text += s.planText(p.review, reviewed)
 	var warnings []string
+	var onRollbacks string
 	for _, part := range p.Parts {
 		if !part.Plan.HasChanges() {
 			continue
@@ -44,11 +45,13 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 				s.printf("in %s:", part.Path)
 			}
 			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, flags.UndoUpdates)
+			onRollbacks = s.page().HowRollbacksWork(flags.UndoUpdates)
 		}
 		if warning := s.app.CredentialsWarning(ctx, part.Change, p.Approvals(part)); warning != "" {
 			warnings = append(warnings, warning)
 		}
 	}
+	s.rep.text += onRollbacks
 	if !s.watching.hasDeployed() {
 		s.rep.text += "\n"
 	}

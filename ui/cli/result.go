@@ -49,7 +49,9 @@ func (s *session) reportResult(pg text.Page, r *app.Result) {
 		s.printf("backup %s", r.Backup)
 	}
 	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
-	pg.KnownOutputs = s.watching != nil && s.watching.knows(s.rep.stack, r.Outputs)
+	if s.watching != nil {
+		pg.KnownOutputs = s.watching.knows(s.rep.stack, r.Outputs)
+	}
 	s.rep.text += pg.Outcome(&r.Outcome)
 	s.rep.result = r
 	s.rep.codes = append(slices.Clone(r.Exits), r.Exit)

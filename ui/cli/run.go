@@ -214,6 +214,7 @@ func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
 	if run.Result != nil {
 		pg := r.page()
 		pg.AdviceFollows = r.several
+		pg.KnownOutputs = r.several && !pg.All && len(run.Part.Change.NewOutputs(run.Result.Outputs)) == 0
 		r.reportResult(pg, run.Result)
 	}
 	return run.Err

@@ -46,6 +46,12 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	if len(deleted)+len(kept) == 0 {
 		w.para(2, plain, "nothing is deleted: this plan creates nothing")
 	}
+	return w.String()
+}
+
+// HowRollbacksWork follows the last OnFailure of a deploy.
+func (pg Page) HowRollbacksWork(undoesUpdates bool) string {
+	w := pg.open()
 	updates := "Updates stay, unless you add --undo-updates."
 	if undoesUpdates {
 		updates = "It also undoes this run's updates, unless that needs an approval of its own. " +

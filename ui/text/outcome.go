@@ -76,7 +76,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 	w.facts(0, 9).toned(bad, "cause:", datedCause(o))
 	w.para(0, plain, labelled("run ", o.Execution))
 	if o.Cause == nil && !w.KnownOutputs {
-		w.outputs(o.Outputs)
+		w.outputs(w.withoutCDKExports(o.Outputs))
 	}
 }
 

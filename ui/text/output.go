@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -48,4 +49,9 @@ func (w *page) outputs(outputs []plan.Output) {
 	for _, o := range outputs {
 		w.facts(2, 26).add(o.Name, w.value(o.Value))
 	}
+}
+
+// withoutCDKExports drops the outputs that the CDK makes for references between stacks. Nobody has written those.
+func (pg Page) withoutCDKExports(outputs []plan.Output) []plan.Output {
+	return lists.Filter(outputs, func(o plan.Output) bool { return pg.All || !strings.HasPrefix(o.Name, "ExportsOutput") })
 }

@@ -219,20 +219,15 @@ func (w *page) rest(r review) {
 	}
 }
 
-// cdkExport begins the name of an output that the CDK makes for a reference between stacks. Nobody has written it.
-const cdkExport = "ExportsOutput"
-
-// plannedOutputs leaves out the stacks of an app that do not change.
+// plannedOutputs lists of several stacks only what changes.
 func (w *page) plannedOutputs(r *describe.Review) {
 	var outputs []plan.Output
 	for _, s := range r.Stacks {
-		if r.Several() && !s.Changes && !w.All {
-			continue
+		own := s.Plan.Outputs
+		if r.Several() && !w.All {
+			own = r.NewOutputs(s)
 		}
-		for _, o := range s.Plan.Outputs {
-			if strings.HasPrefix(o.Name, cdkExport) && !w.All {
-				continue
-			}
+		for _, o := range w.withoutCDKExports(own) {
 			o.Name = r.Qualified(s, o.Name)
 			outputs = append(outputs, o)
 		}

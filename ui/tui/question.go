@@ -106,6 +106,9 @@ func (q *question) whyNot() string {
 // answer takes a yes. It asks whyNot again after a name was typed, since the lock or the plan may have changed meanwhile.
 func (q *question) answer(do func()) {
 	accept := func() {
+		if q.refusal() != "" { // It stands in place of the buttons already.
+			return
+		}
 		if why := q.whyNot(); why != "" {
 			q.tell(why)
 			return

@@ -3,6 +3,7 @@ package describe
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
@@ -50,11 +51,22 @@ func NewReview(of Rollout) *Review {
 		s.Changes = of.OnlyOutputs[e.Path] || e.Plan.Any(changes) || e.Plan.ChangesGuards()
 		r.Stacks = append(r.Stacks, s)
 	}
+	r.nameMoveTargets()
 	edits := foldEdits(r.Resources(changes))
 	r.Size = r.sizeOf(edits)
 	r.Sections = sections(slices.Concat(edits, r.remarks()), r.Size.Of)
 	r.Notes = r.notes()
 	return r
+}
+
+// nameMoveTargets puts names in place of the logical IDs that resources get in other stacks. Only those stacks know the names.
+func (r *Review) nameMoveTargets() {
+	for _, e := range r.Resources(func(it *plan.Item) bool { return it.MovesTo.ID != "" }) {
+		to := e.Item().MovesTo
+		for _, s := range lists.Filter(r.Stacks, func(s *Stack) bool { return s.Plan.Stack.Name == to.Stack }) {
+			e.Change = strings.Replace(e.Change, to.String(), plan.Qualified(s.Path, s.Names.Of(to.ID)), 1)
+		}
+	}
 }
 
 func newStack(e plan.Entry) *Stack {

@@ -21,12 +21,15 @@ type Rollout struct {
 	Refused     bool            // no stack would start, as when an importer cannot follow
 	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
+
+	changes map[string]*app.Change // by path; nil if only the plans are known
 }
 
 // RolloutOf describes a rollout with the given parts of its plans.
 func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
 	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	d.Dropped = r.Dropped
+	d.changes = map[string]*app.Change{}
 	for _, step := range r.Steps {
 		switch {
 		case step.Deferred:
@@ -36,6 +39,7 @@ func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
 			d.Errors = append(d.Errors, words.Join(": ", step.Path, fmt.Sprint(step.Err)))
 			d.Refused = true
 		default:
+			d.changes[step.Path] = step.Change
 			d.addChange(step.Path, step.Change)
 			d.addRefusal(r.RenameRefusal(step.Change))
 		}
@@ -74,6 +78,17 @@ func Alone(p *plan.Plan) Rollout {
 // CountStacks says how many stacks it has, with a plan or without.
 func (r Rollout) CountStacks() string {
 	return words.Count(len(r.Plans)+len(r.Deferred)+len(r.Failed), "stack")
+}
+
+// NewOutputs returns the outputs of a stack that may get another value.
+func (r *Review) NewOutputs(s *Stack) []plan.Output {
+	if !s.Changes {
+		return nil
+	}
+	if c := r.changes[s.Path]; c != nil {
+		return c.NewOutputs(s.Plan.Outputs)
+	}
+	return s.Plan.Outputs
 }
 
 // Parameters has one line for each stack that changes and has some.
