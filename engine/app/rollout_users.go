@@ -176,10 +176,9 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	if len(firstGiven(s.request.Only, p.Selected)) > 0 {
 		return words.ImporterUnselected.With(), true
 	}
-	// What only serves another resource is held back for that one's sake, so it is named last.
-	isServant := func(it *plan.Item) bool { return it.Serves != "" }
 	changes := lists.Where(p.Items, isChange)
-	for _, it := range slices.Concat(slices.DeleteFunc(slices.Clone(changes), isServant), lists.Filter(changes, isServant)) {
+	slices.SortStableFunc(changes, func(a, b *plan.Item) int { return blameOrder(a) - blameOrder(b) })
+	for _, it := range changes {
 		mayStay := it.Removal && p.Verb == plan.VerbRollback // Going back must not cost what the importer has created since.
 		switch {
 		case runs(s, it), mayStay:
@@ -190,6 +189,17 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 		}
 	}
 	return words.Fact{}, false
+}
+
+// blameOrder puts first what a person must decide. A routine change, or one that only serves another resource, mostly waits for that.
+func blameOrder(it *plan.Item) int {
+	switch {
+	case it.Serves != "":
+		return 2
+	case it.Routine():
+		return 1
+	}
+	return 0
 }
 
 func isChange(it *plan.Item) bool { return it.Action != action.Noop }
