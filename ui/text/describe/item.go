@@ -115,6 +115,9 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	case action.Replace:
 		return words.Join(": ", cmp.Or(loss, "replaced"), cmp.Or(edits, why, words.Settings(it.Cause)))
 	}
+	if it.Why.Has(words.NotedOnly) && it.OpensAccess() { // The edits name the policy already.
+		why = words.RetainEnds.With("").Row()
+	}
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")
 	}
