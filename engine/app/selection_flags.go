@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,6 +39,7 @@ func (a *App) distributeFlags(ctx context.Context, s *Selection) error {
 		own.Reset = reset[m]
 		own.Only = only[m]
 		m.request.Invocation = own
+		a.noteFilesPassingOver(m, inv.Parameters)
 	}
 	for i, flag := range approvingFlags(&inv) {
 		shares, err := a.byResource(ctx, s, flag.grant.Flag(), *flag.values)
@@ -49,6 +51,28 @@ func (a *App) distributeFlags(ctx context.Context, s *Selection) error {
 		}
 	}
 	return nil
+}
+
+// noteFilesPassingOver warns if a stack declares only some parameters of a file, and gets those from no other argument.
+// It would keep its old values while the rest of the app moves on.
+func (a *App) noteFilesPassingOver(m *Member, args []string) {
+	passing := lists.Filter(args, func(arg string) bool {
+		return strings.HasPrefix(arg, params.FilePrefix) && !slices.Contains(m.request.Parameters, arg)
+	})
+	if len(passing) == 0 || m.Saved != nil { // A saved plan has its values already.
+		return
+	}
+	own, _ := params.Parse(m.request.Parameters) // planning explains a bad value
+	for _, file := range passing {
+		offered, _ := params.Parse([]string{file}) // likewise
+		missed := lists.Filter(slices.Sorted(maps.Keys(offered)), func(name string) bool {
+			_, isGiven := own[name]
+			return !isGiven && m.takes(name)
+		})
+		if len(missed) > 0 {
+			a.notify(words.FilePassesOver.With(m.Path, ShortList(missed), file))
+		}
+	}
 }
 
 // byResource sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.

@@ -37,9 +37,11 @@ var (
 		"--offline works only with commands that just read the store, such as status")
 	ConfigEnvOfSeveral = define("flag.config-env-of-several",
 		"--config-env is for one template. Name its FILE or STACK")
-	TagsAfterwards       = define("flag.tags-afterwards", "%1  # afterwards, since the other stacks are not to get these tags")
-	FlagsOfUnattended    = define("flag.of-unattended", "without --on-failure and --all-or-nothing: here you decide")
-	FlagFitsNone         = define("flag.fits-none", "%1 %2 fits none of the stacks: %3")
+	TagsAfterwards    = define("flag.tags-afterwards", "%1  # afterwards, since the other stacks are not to get these tags")
+	FlagsOfUnattended = define("flag.of-unattended", "without --on-failure and --all-or-nothing: here you decide")
+	FlagFitsNone      = define("flag.fits-none", "%1 %2 fits none of the stacks: %3")
+	FilePassesOver    = define("flag.file-passes-over", "%1 does not get %2 from %3, since it lacks other parameters of that file. "+
+		"Split the file, or write STACK:%3")
 	FlagFitsSeveral      = define("flag.fits-several", "%1 %2 fits several stacks: %3. Write STACK:%2")
 	OrderOfNoReplacement = define("flag.order-of-no-replacement", "%1: only a replacement has an order")
 	BadOrder             = define("flag.bad-order", "%1: expected PATTERN or PATTERN=%2")
