@@ -91,7 +91,7 @@ func lostData(p *plan.Plan) string {
 		}
 		losses = append(losses, lossesOf(it, name, p.Stack.Name, deleted)...)
 	}
-	return ShortList(lists.Unique(losses))
+	return strings.Join(lists.Unique(losses), ", ") // A shortened list could hide a table behind ten log groups.
 }
 
 // lossOfOther has the losses that a user's item tells of another object, each with the words that name that object once.

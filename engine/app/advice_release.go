@@ -33,6 +33,29 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 	a.addImportersOfRenewed(ctx, advice, c)
 }
 
+// leftInFailedRelease returns the run by which a stack still has a failed release that another stack has rolled back, or "".
+func leftInFailedRelease(v record.View, stack record.StackID, last *record.Execution) string {
+	if last == nil || last.Verb != record.VerbDeploy || !isOfSeveral(last) {
+		return ""
+	}
+	for _, name := range last.Basis.AppStacks {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
+		if len(runs) == 0 || runs[len(runs)-1].Of == "" {
+			continue
+		}
+		rollback, _ := plan.Load(v, runs[len(runs)-1].Plan) // the store keeps only the newest plans
+		if rollback == nil {
+			continue
+		}
+		for _, run := range stillReleased(v, rollback) {
+			if run.Stack == stack {
+				return run.ID
+			}
+		}
+	}
+	return ""
+}
+
 // runsWith reports whether another stack is in a change's rollout.
 func (c *Change) runsWith(other record.StackID) bool {
 	isIt := func(s *Step) bool { return s.Name == other.Name }

@@ -252,7 +252,8 @@ func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []
 }
 
 // adviseOnIdle is for a change that had nothing to run. Only a blocked resource, or the limits of a rollback, leave something to do.
-func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan) command.Advice {
+// outlast is as in an attempt.
+func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outlast func()) command.Advice {
 	if part.CountBlocked() == 0 && !part.LeavesUpdates {
 		return command.Advice{}
 	}
@@ -260,6 +261,9 @@ func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan) comm
 	if hasOthers && part.Verb == plan.VerbDeploy && !part.Any(holdsUpOthers) { // They go on, and give their own advice.
 		inv := a.invocationOfRollout(c.rollout)
 		return a.adviseOn(ctx, prospectOf(inv, &Change{Plan: c.Plan, target: c.target, rollout: c.rollout}, part), inv)
+	}
+	if part.Verb == plan.VerbDeploy && hasOthers && outlast != nil {
+		outlast() // Otherwise the advice would be to do what the others are just doing.
 	}
 	if hasOthers { // The other stacks may run meanwhile, which outdates a saved plan.
 		return a.AdviseOnRollout(ctx, c.rollout, "")

@@ -110,6 +110,9 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 		advice.Add(a.Command(s.retry.As(command.Plan)))
 	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
 		advice.Add(a.Line(s.PlanArgs...))
+		if s.failedRelease != "" { // It comes second, since the store alone cannot tell whether it gets through.
+			advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
+		}
 	}
 	return advice
 }

@@ -46,7 +46,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
-			o.Advice = a.adviseOnIdle(ctx, c, part)
+			o.Advice = a.adviseOnIdle(ctx, c, part, approved.outlast)
 			return Result{Outcome: o}, err
 		}
 	}

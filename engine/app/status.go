@@ -51,10 +51,11 @@ type Status struct {
 	ResumeArgs []string // resume an unfinished destroy, rollback, import or export, or nil
 	command.Advice
 
-	resumeLoses string              // the data that ResumeArgs would leave behind
-	fingerprint string              // of the last plan of Template, or ""
-	retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
-	destroyArgs []string            // set if it has records, and is Removed or a destroy of its app has stopped
+	resumeLoses   string              // the data that ResumeArgs would leave behind
+	failedRelease string              // the run by which it has a release that another stack has rolled back, or ""
+	fingerprint   string              // of the last plan of Template, or ""
+	retry         *command.Invocation // set if its last deploy, or a later one of its app, did not get through
+	destroyArgs   []string            // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
@@ -236,6 +237,7 @@ func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Executio
 	}
 	switch {
 	case stopped == nil:
+		s.failedRelease = leftInFailedRelease(v, s.ID, s.Last)
 	case isOfDeploy(stopped):
 		s.retry = a.retryOf(v, stopped)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
