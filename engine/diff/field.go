@@ -69,13 +69,13 @@ type Field struct {
 	Added []value.Value `json:"-"`
 	// Marks stand for the value that was set outside, or for each of Added. A record that has them all has accepted it.
 	Marks []string `json:"-"`
+	// IfPutBack is set for an item that the object came with. It is the field as it stands if another resource has removed that item
+	// since the echo, which only that resource's record can tell.
+	IfPutBack *Field `json:"-"`
 	// Member is set if the field is a part of a list, map or object that we did not put there.
 	Member Membership `json:"-"`
 	// Accepted is set in place of Outside if the user has accepted the value.
 	Accepted bool `json:"-"`
-	// IfPutBack is set for an item that the object came with. It is the field as it stands if another resource has removed that item
-	// since the echo, which only that resource's record can tell.
-	IfPutBack *Field `json:"-"`
 	// IfUnchanged says what it means if the read after a write of this field shows the same as before.
 	IfUnchanged Unchanged `json:"-"`
 	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.

@@ -2,6 +2,7 @@ package planner
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -112,7 +113,7 @@ func (m *maker) isDeletedWithRecord(id string) bool {
 
 // aliases returns the names and ARNs of a resource, of those that it uses in the template, and of those that it used before.
 func (m *maker) aliases(id string, uses []string) exposure.Aliases {
-	aliases := m.replacedImports()
+	aliases := maps.Clone(m.importAliases())
 	add := func(id string, v value.Value) {
 		if text, ok := v.Str(); ok && text != "" {
 			aliases[text] = id

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/move"
@@ -99,6 +100,8 @@ type maker struct {
 	runs       []record.Execution            // of the stack; only a deploy reads them
 	referenced map[string]bool               // IDs that another resource or an output refers to
 	byText     func() map[string][]*record.Record
+
+	importAliases func() exposure.Aliases // see replacedImports
 
 	mu          sync.Mutex
 	restored    map[record.Ref]bool            // replaced generations that are current again; see decide.Observed.RefusedCreate
@@ -311,6 +314,7 @@ func (m *maker) use(records *state.Stack) {
 		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
 	}
 	m.byText = sync.OnceValue(records.ByText)
+	m.importAliases = sync.OnceValue(m.replacedImports)
 }
 
 // readHistory lets the plan ask what became of an object. It comes after the moves, which it takes as done.
