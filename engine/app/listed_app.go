@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -28,7 +29,9 @@ func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error)
 	var brought []string
 	for _, s := range lists.Filter(r.Steps, func(s *Step) bool { return lacksValue(s.Err) }) {
 		importer := cmp.Or(s.Name, s.request.target)
-		for _, exporter := range a.undeployedExporters(ctx, file, importer) {
+		undeployed, behind := a.lackingExporters(ctx, file, importer)
+		a.noteExportersBehind(inv, importer, behind)
+		for _, exporter := range undeployed {
 			if !slices.Contains(inv.Targets, exporter) && !slices.Contains(brought, exporter) {
 				a.notify(words.StacksBrought.With(exporter, importer))
 				brought = append(brought, exporter)
@@ -42,6 +45,15 @@ func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error)
 	return a.Select(ctx, inv, Use{})
 }
 
+// noteExportersBehind only names deployed stacks, since their templates may have edits that nobody has asked to release.
+func (a *App) noteExportersBehind(inv command.Invocation, importer string, exporters []string) {
+	outside := lists.Filter(lists.Unique(exporters), func(stack string) bool { return !slices.Contains(inv.Targets, stack) })
+	if len(outside) > 0 {
+		planning := command.Invocation{Verb: command.Plan, Targets: outside}
+		a.notify(words.ExporterBehind.With(importer, ShortList(outside), a.Command(planning)))
+	}
+}
+
 // namesListedStacks reports whether an invocation names stacks of a reclaim.yaml, with no flag that is meant for those alone.
 func namesListedStacks(inv command.Invocation, file project.File) bool {
 	isUnlisted := func(name string) bool { return file.Stacks[name].Name == "" }
@@ -49,12 +61,12 @@ func namesListedStacks(inv command.Invocation, file project.File) bool {
 	return len(inv.Targets) > 0 && !slices.ContainsFunc(inv.Targets, isUnlisted) && !isLimited
 }
 
-// undeployedExporters returns the listed stacks that would answer the lookups of another. It passes over a lookup that several would
-// answer, since those are environments, and a guess could deploy the wrong one.
-func (a *App) undeployedExporters(ctx context.Context, file project.File, importer string) (exporters []string) {
+// lackingExporters returns the listed stacks that would answer the lookups of another, but are not deployed, or not with that output.
+// It passes over a lookup that several would answer, since those are environments, and a guess could deploy the wrong one.
+func (a *App) lackingExporters(ctx context.Context, file project.File, importer string) (undeployed, behind []string) {
 	_, own, err := a.locate(ctx, importer, "", a.Types.anyCloudType())
 	if err != nil { // the plan reports it
-		return nil
+		return nil, nil
 	}
 	var lookups []resource.Lookup
 	offers := map[resource.Lookup][]string{}
@@ -71,12 +83,19 @@ func (a *App) undeployedExporters(ctx context.Context, file project.File, import
 		}
 	}
 	for _, q := range lists.Filter(lookups, func(q resource.Lookup) bool { return len(offers[q]) == 1 }) {
-		runs, err := a.runs(ctx, record.StackID{Name: offers[q][0], Scope: own.Scope})
-		if err == nil && record.CompleteBefore(runs, len(runs)) < 0 {
-			exporters = append(exporters, offers[q][0])
+		exporter := offers[q][0]
+		runs, err := a.runs(ctx, record.StackID{Name: exporter, Scope: own.Scope})
+		use := state.Use{Lookup: q}
+		_, hasOutput := use.In(record.LastOutputs(runs))
+		switch {
+		case err != nil:
+		case record.CompleteBefore(runs, len(runs)) < 0:
+			undeployed = append(undeployed, exporter)
+		case !hasOutput:
+			behind = append(behind, exporter)
 		}
 	}
-	return exporters
+	return undeployed, behind
 }
 
 // bindLoosely binds a template without its lookups, and with the parameters that the file gives. It returns nil for a broken one.
