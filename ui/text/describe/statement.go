@@ -186,10 +186,9 @@ func (g gaps) rule(v value.Value) string {
 	if protocol == "-1" {
 		protocol = "all traffic"
 	}
-	ports := words.Join("-", slices.Compact([]string{text("FromPort"), text("ToPort")})...)
-	if ports == "-1" { // That is how EC2 says that the rule has no limit.
-		ports = ""
-	}
+	// With -1, EC2 says that there is no limit. For ICMP that can hold for the code alone.
+	limits := lists.Filter([]string{text("FromPort"), text("ToPort")}, func(port string) bool { return port != "-1" })
+	ports := words.Join("-", slices.Compact(limits)...)
 	parts := append([]string{protocol, ports}, lists.Map(rulePeers, text)...)
 	for _, name := range v.Fields().Without(rulePeers...).Without("IpProtocol", "FromPort", "ToPort", "Description").Keys() {
 		parts = append(parts, name+"="+text(name))

@@ -14,3 +14,11 @@ func TestARuleForAllTrafficShowsNoPorts(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestARuleForAllCodesOfAnICMPTypeShowsOnlyTheType(t *testing.T) {
+	rule := value.Map{"IpProtocol": value.Of("icmp"), "FromPort": value.Of("8"), "ToPort": value.Of("-1")}
+	got := gaps(nil).rule(value.OfMap(rule))
+	if want := "icmp 8"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
