@@ -155,7 +155,22 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	if len(p.parts) == 1 { // One stack cannot go back without those that it takes along.
 		advice.Join(a.adviseOnRecreating(ctx, p.parts[0].Plan))
 	}
+	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
+	if stoppedAtBlock && len(advice.Next) == 0 { // The same deploy would stop there again, and lifting the block changes the plan.
+		advice.Add(words.AfterUnblocking.With(a.Command(p.inv.As(command.Plan)), blockers(merged)).String())
+	}
 	return advice
+}
+
+// blockers names the blocked resources of a plan. It prefers those that do not merely wait for another.
+func blockers(p *plan.Plan) string {
+	blocked := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })
+	causes := lists.Filter(blocked, func(it *plan.Item) bool { return it.Reason != verdict.DependencyBlocked })
+	if len(causes) == 0 {
+		causes = blocked
+	}
+	table := p.Names()
+	return ShortList(slices.Compact(lists.Map(causes, func(it *plan.Item) string { return table.Typed(it.ID) })))
 }
 
 // addUndoingUpdates adds the rollback that goes further than one which only removes. It has a plan of its own, which may need other

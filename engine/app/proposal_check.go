@@ -131,6 +131,10 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	if p.needsMove(merged) && p.Rollout.selection.IsSaved() {
 		return words.MoveAndPlan.With(missing).String()
 	}
+	namesApprovals := missing != "" && !p.needsMove(merged)
+	if namesApprovals && merged.Verb == plan.VerbDeploy && tearsDownInVain(merged) {
+		return missing + "\n" + words.ApprovalInVain.With(blockers(merged)).String()
+	}
 	lacksRevisions := merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) })
 	if lacksRevisions && merged.Verb == plan.VerbDeploy { // reclaim.yaml approves nothing for other verbs.
 		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()

@@ -20,6 +20,10 @@ var (
 	SomeLeftOut      = define("approval.some", "some changes are left out; to allow them, add %1")
 	WatchLeavesOut   = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
 
+	ApprovalInVain = define("approval.in-vain",
+		"But first resolve what blocks %1. Otherwise the deploy may delete resources for a release that cannot finish.")
+	AfterUnblocking = define("approval.after-unblocking", "%1  # once you have resolved what blocks %2")
+
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
 	WholeNeedsMore  = define("approval.whole-more", "%1, and the approvals that its plan then needs")
