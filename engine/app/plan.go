@@ -185,10 +185,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
 		o.Notes = append(o.Notes, note.String())
 	}
-	if !a.Asked.IgnoreCloudFormation {
-		o.InCloudFormation = w.cloud.InCloudFormation
-		o.CloudFormation = w.cloud.CloudFormation
-	}
+	a.addCloudFormationOptions(&o, w)
 	if err := a.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // The former stack may be why, as when it has the exports.
 			a.passOn(note)
@@ -196,6 +193,15 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 		return nil, err
 	}
 	return c, a.save(ctx, c)
+}
+
+// addCloudFormationOptions lets a plan ask what CloudFormation has, so that it creates no second copy (S5).
+func (a *App) addCloudFormationOptions(o *planner.Options, w *workspace) {
+	o.IgnoreCloudFormation = a.Asked.IgnoreCloudFormation
+	if !o.IgnoreCloudFormation {
+		o.InCloudFormation = w.cloud.InCloudFormation
+		o.CloudFormation = w.cloud.CloudFormation
+	}
 }
 
 // makePlan gives a change its plan.

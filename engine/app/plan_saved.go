@@ -95,7 +95,7 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 	if err != nil {
 		return nil, err
 	}
-	changed, err := planner.Overtaken(ctx, a.planEnv(w), p)
+	changed, err := a.recheckSaved(ctx, w, p)
 	for _, fact := range changed {
 		a.notify(fact)
 	}
@@ -237,4 +237,19 @@ func (a *App) checkDeclared(p *plan.Plan) error {
 		return words.ThrowawaySaved.With(a.Command(inv))
 	}
 	return nil
+}
+
+// recheckSaved refuses a plan that no longer fits the store or CloudFormation. It lists the lookups whose answers have changed.
+func (a *App) recheckSaved(ctx context.Context, w *workspace, p *plan.Plan) ([]words.Fact, error) {
+	changed, err := planner.Overtaken(ctx, a.planEnv(w), p)
+	if err != nil {
+		return changed, err
+	}
+	var o planner.Options
+	a.addCloudFormationOptions(&o, w)
+	notes, err := planner.RecheckCloudFormation(ctx, a.planEnv(w), w.graph, p, o)
+	for _, note := range notes {
+		a.passOn(note)
+	}
+	return changed, err
 }

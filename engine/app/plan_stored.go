@@ -218,6 +218,7 @@ func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	}
 	o.Selected = r.Only
 	o.NoRefresh = a.Asked.NoRefresh
+	a.addCloudFormationOptions(&o, w)
 	a.addThrowawayOptions(&o, w.stack)
 	c := &Change{workspace: w, params: s.params.Values, takeOver: takeOver}
 	if err := a.makePlan(ctx, c, &s.target, r.Moves, o); err != nil {
@@ -290,7 +291,7 @@ func (a *App) reopenStored(ctx context.Context, p *plan.Plan, r request) (*Chang
 	if err != nil {
 		return nil, err
 	}
-	_, err = planner.Overtaken(ctx, a.planEnv(w), p) // the answers are meant to be old
+	_, err = a.recheckSaved(ctx, w, p) // the answers are meant to be old
 	a.findOwnEnvs(ctx, &s.target)
 	return &Change{Plan: p, workspace: w, params: s.params.Values, takeOver: takeOver, onlySaved: s.deploysOnlySaved()}, err
 }

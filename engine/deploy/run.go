@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -20,6 +21,9 @@ import (
 // Run runs a plan under the stack's lock. It returns an error only if the run did not start, such as *record.LockedError.
 func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err := checkRequest(env, r); err != nil {
+		return Outcome{}, err
+	}
+	if err := planner.CheckMadeSinceHandover(ctx, env.forPlan(), r.Plan); err != nil { // The plan may have waited at a prompt.
 		return Outcome{}, err
 	}
 	moves, err := neededMoves(ctx, env, &r)

@@ -50,6 +50,8 @@ type Plan struct {
 	Selected []string `json:"selected,omitempty"`
 	// NoRefresh says that the plan did not look for drift: it took what the template has not edited to be as its record says.
 	NoRefresh bool `json:"noRefresh,omitempty"`
+	// IgnoresCloudFormation says that the user accepts a second copy of what CloudFormation has, so the deploy does not ask there.
+	IgnoresCloudFormation bool `json:"ignoresCloudFormation,omitempty"`
 	// Moves are carried out before any other change. The items are made as if they were done.
 	Moves []record.Move `json:"moves,omitempty"`
 	// NothingElseMoved is set if the user has said so. Then no item looks moved.

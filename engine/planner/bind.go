@@ -97,7 +97,7 @@ func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackI
 // Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports, imports or creates
 // no longer fit.
 func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
-	if err := checkMadeSinceHandover(ctx, env, p); err != nil {
+	if err := CheckMadeSinceHandover(ctx, env, p); err != nil {
 		return nil, err
 	}
 	if err := recheckExports(ctx, env, p); err != nil {

@@ -30,11 +30,12 @@ func CheckNotHandedOver(runs []record.Execution) error {
 	return nil
 }
 
-// checkMadeSinceHandover refuses a saved plan that is older than the stack's export. That of a first deploy would fit the empty stack again.
-func checkMadeSinceHandover(ctx context.Context, env decide.Env, p *plan.Plan) error {
+// CheckMadeSinceHandover refuses a plan that is older than the stack's export, or than the end of its trial.
+// Its creates would fit the empty stack, which would pass for Reclaim's with their records.
+func CheckMadeSinceHandover(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(p.Stack)
-		if slices.ContainsFunc(runs, func(e record.Execution) bool { return e.HandsOver() && e.Ended.After(p.MadeAt) }) {
+		if record.LeftSince(runs, p.MadeAt) {
 			return words.LeaveSincePlan.With(p.Stack.Name).AsRefusal()
 		}
 		return err

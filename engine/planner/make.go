@@ -57,6 +57,8 @@ type Options struct {
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 	// CloudFormation tells what its stack has gained during a trial. Nil skips that check.
 	CloudFormation func() cfn.Service
+	// IgnoreCloudFormation says that the user has turned those two checks off.
+	IgnoreCloudFormation bool
 	// Others names the stacks that are deployed together with this one.
 	Others []string
 	// Move is what the user says about moves.
@@ -174,7 +176,7 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err := m.checkTrialRecords(ctx); err != nil {
 		return nil, err
 	}
-	if err := m.checkGainedOnTrial(ctx); err != nil {
+	if err := m.checkGainedOnTrial(ctx, idsOf(m.graph)); err != nil {
 		return nil, err
 	}
 	items, err := m.deployItems(ctx)
@@ -245,6 +247,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Basis.Throwaway = m.throwaway()
 	p.Basis.Tags = o.Tags
 	p.NoRefresh = o.NoRefresh
+	p.IgnoresCloudFormation = o.IgnoreCloudFormation
 	if o.NoRefresh {
 		p.Note(words.NoRefresh.With())
 	}

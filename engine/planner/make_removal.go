@@ -61,6 +61,9 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	}
 	m.noteGuards(p)
 	m.noteInCloudFormation(p)
+	if err := m.noteImportsFromReclaim(ctx, p); err != nil {
+		return nil, err
+	}
 	if len(only) == 0 {
 		m.noteLost(p)
 		if err := m.reviewUsers(ctx, p); err != nil {

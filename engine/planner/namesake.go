@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -73,15 +74,51 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 	}
 	defer time.AfterFunc(namesakeGrace, cancel).Stop()
 	err = <-done
+	if err := m.judgeNamesake(found, err); err != nil {
+		return nil, err
+	}
+	return m.assemble(ctx, items)
+}
+
+// judgeNamesake turns CloudFormation's answer about the stack's name into a refusal, or into a note.
+func (m *maker) judgeNamesake(found bool, err error) error {
 	switch {
 	case err != nil && m.state.LeftToCloudFormation: // What the store knows holds until CloudFormation says otherwise.
-		return nil, words.LeftUnchecked.With(m.stack.Name, err).AsRefusal()
+		return words.LeftUnchecked.With(m.stack.Name, err).AsRefusal()
 	case err != nil:
 		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name).String())
 	case found:
-		return nil, words.ImportFirst.With(m.stack.Name, m.firstImportCommand()).AsRefusal()
+		return words.ImportFirst.With(m.stack.Name, m.firstImportCommand()).AsRefusal()
 	}
-	return m.assemble(ctx, items)
+	return nil
+}
+
+// RecheckCloudFormation refuses a saved plan if CloudFormation has its stack, or one of its unrecorded resources, by now (S5).
+// o has the ways to ask. The notes say what could not be checked.
+func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Graph, p *plan.Plan, o Options) (notes []string, err error) {
+	if p.IgnoresCloudFormation {
+		return nil, nil
+	}
+	records, err := state.Read(ctx, env.Store, p.Stack, env.Now())
+	if err != nil {
+		return nil, err
+	}
+	o.Template = p.Template
+	m := &maker{env: env, stack: p.Stack, state: records, opts: o, unmoved: env.Store}
+	if m.mayHaveNamesake(records) {
+		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
+		defer cancel()
+		err = m.judgeNamesake(o.InCloudFormation(asking, p.Stack.Name))
+		return m.opts.Notes, err
+	}
+	if err := m.checkTrialRecords(ctx); err != nil {
+		return nil, err
+	}
+	getsRecordByMove := func(id string) bool {
+		return slices.ContainsFunc(p.Moves, func(move record.Move) bool { return move.To.Stack == p.Stack.Name && move.To.ID == id })
+	}
+	err = m.checkGainedOnTrial(ctx, slices.DeleteFunc(idsOf(g), getsRecordByMove))
+	return m.opts.Notes, err
 }
 
 // firstImportCommand names the stack's CDK app if it has one, since the stacks of an app mostly cannot leave CloudFormation one by one.

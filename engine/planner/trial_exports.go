@@ -2,10 +2,12 @@ package planner
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -36,6 +38,38 @@ func (m *maker) noteImportersInCloudFormation(ctx context.Context, p *plan.Plan)
 			}
 		}
 	}
+}
+
+// noteImportsFromReclaim names the imports of an ending trial that CloudFormation cannot give.
+// The stack's resources go on using them, but no longer count as their importers.
+func (m *maker) noteImportsFromReclaim(ctx context.Context, p *plan.Plan) error {
+	if !m.endsTrial() {
+		return nil
+	}
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		own, err := v.Executions(m.stack)
+		if err != nil {
+			return fmt.Errorf("read the history of %s: %w", m.stack, err)
+		}
+		seen := map[string]bool{}
+		for _, a := range record.Used(own) {
+			if a.Kind != resource.LookupExport || seen[a.Name] {
+				continue
+			}
+			seen[a.Name] = true
+			runs, err := v.Executions(record.StackID{Name: a.From, Scope: m.stack.Scope})
+			if err != nil {
+				return fmt.Errorf("read the history of %s: %w", a.From, err)
+			}
+			gives := func(o record.Output) bool { return o.Export == a.Name && value.Equal(o.Value, a.Value) }
+			inReclaim := slices.ContainsFunc(record.LastOutputs(runs), gives)
+			inCloudFormation := slices.ContainsFunc(record.TrialOutputs(runs), gives)
+			if inReclaim && !inCloudFormation {
+				p.Note(words.TrialImportLost.With(m.stack.Name, a.Name, a.From))
+			}
+		}
+		return nil
+	})
 }
 
 // changedExports names the exports that end, or may get another value.

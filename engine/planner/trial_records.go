@@ -16,7 +16,7 @@ import (
 // checkTrialRecords refuses a stack on trial that has lost the record of an imported resource, as by a destroy that stopped half way.
 // CloudFormation still has the object, and a deploy would create a second one (S5).
 func (m *maker) checkTrialRecords(ctx context.Context) error {
-	mayAsk := m.opts.InCloudFormation != nil // It is nil for an import, for a stored source, and with --ignore-cloudformation.
+	mayAsk := m.opts.InCloudFormation != nil // It is nil for an import, an export or a rollback, and with --ignore-cloudformation.
 	goesBack := m.opts.Stored != nil && !m.opts.Exporting
 	applies := mayAsk || goesBack
 	if !applies || !m.state.InCloudFormation() {
@@ -46,11 +46,11 @@ const trialReadGrace = 6 * namesakeGrace
 
 // checkGainedOnTrial refuses a new resource that CloudFormation's stack has got since the import, as from a pipeline that still runs.
 // A deploy would create a second one (S5).
-func (m *maker) checkGainedOnTrial(ctx context.Context) error {
+func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string) error {
 	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
 		return nil
 	}
-	added := unrecorded(idsOf(m.graph), m.state.Records())
+	added := unrecorded(wanted, m.state.Records())
 	if len(added) == 0 {
 		return nil
 	}

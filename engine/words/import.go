@@ -77,6 +77,8 @@ var (
 	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # only ends the trial; it deletes nothing")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
+	TrialImportLost = define("import.trial-import-lost", "%1 imports %2 from %3, and CloudFormation does not have that value. "+
+		"Before you deploy %1 there, take the import out, or give CloudFormation that export. Until then keep it in %3: nothing protects it after the trial")
 	TrialIsOver = define("import.trial-is-over",
 		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
 	TrialLacksRecords = define("import.trial-lacks-records", "Reclaim has no record of what CloudFormation's stack has as %1. %2")

@@ -55,6 +55,8 @@ func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 		w.wantRefusal(err, words.ImportFirst)
 		_, err = rig.Reopen(w.Context(), w.App, saved.Plan)
 		w.wantRefusal(err, words.LeaveSincePlan)
+		_, err = rig.Apply(w.Context(), w.App, saved, rig.Approved(saved), app.Control{}) // It has waited at a prompt.
+		w.wantRefusal(err, words.LeaveSincePlan)
 		_, err = rig.Plan(w.Context(), w.App, rig.Request{AsOf: first})
 		w.wantRefusal(err, words.LeaveSince)
 		_, err = rig.PlanRollback(w.Context(), w.App, first, true)

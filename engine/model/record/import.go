@@ -2,6 +2,7 @@ package record
 
 import (
 	"slices"
+	"time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
@@ -91,7 +92,7 @@ func TrialEnded(runs []Execution) bool {
 		if e.bringsRecords() {
 			return false
 		}
-		if e.completed(VerbDestroy) && HalfImported(runs[:i]) {
+		if e.givesUpTrial(runs[:i]) {
 			return true
 		}
 	}
@@ -100,6 +101,21 @@ func TrialEnded(runs []Execution) bool {
 
 // LeftToCloudFormation reports whether an export or the end of a trial has made the stack CloudFormation's alone.
 func LeftToCloudFormation(runs []Execution) bool { return HandedOver(runs) || TrialEnded(runs) }
+
+// LeftSince reports whether an export or a trial has ended with the stack in CloudFormation after a time, even if it has come back.
+func LeftSince(runs []Execution, at time.Time) bool {
+	for i, e := range runs {
+		leaves := e.HandsOver() || e.givesUpTrial(runs[:i])
+		if leaves && e.Ended.After(at) {
+			return true
+		}
+	}
+	return false
+}
+
+func (e *Execution) givesUpTrial(earlier []Execution) bool {
+	return e.completed(VerbDestroy) && HalfImported(earlier)
+}
 
 // EndsTrial reports whether a run was a destroy of a stack on trial, which retains everything whatever its policy says.
 func EndsTrial(runs []Execution, run string) bool {
