@@ -197,8 +197,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 
 // addCloudFormationOptions lets a plan ask what CloudFormation has, so that it creates no second copy (S5).
 func (a *App) addCloudFormationOptions(o *planner.Options, w *workspace) {
-	o.IgnoreCloudFormation = a.Asked.IgnoreCloudFormation
-	if !o.IgnoreCloudFormation {
+	if !a.Asked.IgnoreCloudFormation {
 		o.InCloudFormation = w.cloud.InCloudFormation
 		o.CloudFormation = w.cloud.CloudFormation
 	}

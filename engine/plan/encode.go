@@ -86,7 +86,7 @@ func Fingerprint(p *Plan) (string, error) {
 	c.Items = nil
 	c.NoRefresh = false // One of the notes says it too. So a release without this member can still show the plan, and run it.
 	// These change nothing that the plan does, and an earlier release would take the plan for damaged if they were hashed.
-	c.IgnoresCloudFormation = false
+	c.AsksCloudFormation = false
 	c.Basis.AppStacks = nil
 	c.Basis.Repository = record.Repository{}
 	text, err := json.Marshal(c)

@@ -50,8 +50,9 @@ type Plan struct {
 	Selected []string `json:"selected,omitempty"`
 	// NoRefresh says that the plan did not look for drift: it took what the template has not edited to be as its record says.
 	NoRefresh bool `json:"noRefresh,omitempty"`
-	// IgnoresCloudFormation says that the user accepts a second copy of what CloudFormation has, so the deploy does not ask there.
-	IgnoresCloudFormation bool `json:"ignoresCloudFormation,omitempty"`
+	// AsksCloudFormation says that the user wants no second copy of what CloudFormation has, so the deploy asks there again.
+	// An earlier release's plan lacks it, and may have been made with --ignore-cloudformation.
+	AsksCloudFormation bool `json:"asksCloudFormation,omitempty"`
 	// Moves are carried out before any other change. The items are made as if they were done.
 	Moves []record.Move `json:"moves,omitempty"`
 	// NothingElseMoved is set if the user has said so. Then no item looks moved.

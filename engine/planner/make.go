@@ -57,8 +57,6 @@ type Options struct {
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 	// CloudFormation tells what its stack has gained during a trial. Nil skips that check.
 	CloudFormation func() cfn.Service
-	// IgnoreCloudFormation says that the user has turned those two checks off.
-	IgnoreCloudFormation bool
 	// Others names the stacks that are deployed together with this one.
 	Others []string
 	// Move is what the user says about moves.
@@ -247,7 +245,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Basis.Throwaway = m.throwaway()
 	p.Basis.Tags = o.Tags
 	p.NoRefresh = o.NoRefresh
-	p.IgnoresCloudFormation = o.IgnoreCloudFormation
+	p.AsksCloudFormation = o.InCloudFormation != nil && !m.stack.Scope.IsLocal()
 	if o.NoRefresh {
 		p.Note(words.NoRefresh.With())
 	}

@@ -96,7 +96,7 @@ func (m *maker) judgeNamesake(found bool, err error) error {
 // RecheckCloudFormation refuses a saved plan if CloudFormation has its stack, or one of its unrecorded resources, by now (S5).
 // o has the ways to ask. The notes say what could not be checked.
 func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Graph, p *plan.Plan, o Options) (notes []string, err error) {
-	if p.IgnoresCloudFormation {
+	if !p.AsksCloudFormation {
 		return nil, nil
 	}
 	records, err := state.Read(ctx, env.Store, p.Stack, env.Now())
