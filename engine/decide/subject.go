@@ -117,7 +117,12 @@ func (s *Subject) wantsRecordedObject() bool { return s.Wanted && s.Record != ni
 func (s *Subject) sendsNext() bool { return s.run != nil || s.probing }
 
 // runState returns what the run knows. While planning it is empty.
-func (s *Subject) runState() *RunState { return cmp.Or(s.run, &RunState{}) }
+func (s *Subject) runState() RunState {
+	if s.run == nil {
+		return RunState{}
+	}
+	return *s.run
+}
 
 // Annotate copies into a record what a destroy needs without a template: dependencies and policies (S6).
 func (s *Subject) Annotate(r *record.Record) {
