@@ -58,7 +58,7 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.DropsProtection: {theme.Warn, "ticked already; press a to see more"},
 	describe.Deletes:         {theme.Bad, "tick them yourself"},
 	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
-	describe.Blocked:         {theme.Warn, "the rest can go ahead"},
+	describe.Blocked:         {theme.Warn, "these cannot be sent"},
 	describe.TakesOver:       {theme.Warn, "tick them yourself"},
 	describe.UndoesDrift:     {theme.Warn, "ticked from the start"},
 	describe.Ordinary:        {theme.Plain, "ticked from the start"},
