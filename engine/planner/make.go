@@ -270,6 +270,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.noteMissingAlarms(ctx, p)
 	m.search.addNotes(p)
 	m.noteLost(p)
+	m.noteRevisionsBehind(p)
 	noteGroups(p)
 	noteInit(p, g)
 	for _, n := range g.Notices {

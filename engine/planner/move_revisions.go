@@ -59,12 +59,10 @@ func (m *maker) warnOfMovedRevisions(own ends) {
 		if !isKeptByMove || !m.schemaOf(it.Type).OnePerEdit || m.opts.Stored != nil {
 			continue
 		}
-		of := r.Params.Text(m.schemaOf(it.Type).RevisionOf)
-		for _, id := range it.DependsOn {
-			subject := m.state.Peek(id)
+		for _, id := range m.subjectsOfRevision(it) {
 			change := own[m.address(id)]
 			isEdited := change != nil && change.Action == action.Update && !m.changesOnlyTags(change)
-			if isEdited && subject != nil && state.Mentions(of, subject) {
+			if isEdited {
 				it.Also(words.MovedRevisionLacksEdit.With(id))
 			}
 		}

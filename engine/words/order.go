@@ -19,6 +19,9 @@ var (
 		"It needs the %1 that %2 gives up, but %2 has to wait for it. Give one of them another %1 in a separate deploy.")
 	ChangeTogether = define("order.change-together",
 		"%1 change together, since they leave the same resource. If one cannot run, none does; --only splits them, which can leave the rest broken")
+	RevisionStaysBehind = define("order.revision-stays-behind",
+		"MAY BREAK: %1 can still need the old %2. %3 moves on, but what is published never changes. "+
+			"Publish a new one in this deploy: change its logical ID, or in the CDK the function's description")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and is not deleted yet. It fits the template, so it is used again.")
 	SuccessorGone = define("order.successor-gone", "Somebody has deleted its successor, %1.")
