@@ -29,6 +29,17 @@ func lastAsked(v record.View, runs []record.Execution) *record.Execution {
 	return nil
 }
 
+// completesEarlierDeploy reports whether a deploy without changes follows one that has stopped or was of a part. It must be recorded
+// then, or a status would repeat the old request for good, and a later rollback would go back past this release.
+func completesEarlierDeploy(v record.View, p *plan.Plan) bool {
+	if p.Verb != plan.VerbDeploy || !p.Unchanged() {
+		return false
+	}
+	runs, _ := v.Executions(p.Stack) // "state check" reports what cannot be read
+	last := lastAsked(v, runs)
+	return isOfDeploy(last) && (hasStoppedShort(last) || len(last.Only) > 0)
+}
+
 // isAutomatic reports whether a rollback was started by the deploy that it undoes.
 func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
 	return slices.ContainsFunc(runs, func(r record.Execution) bool {

@@ -41,6 +41,9 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
 				return needed, err
 			}
+			if completesEarlierDeploy(v, c.Plan) {
+				return true, nil
+			}
 			return deploy.HasUnstoredTemplate(v, c.Plan, w.graph, w.sealer)
 		})
 		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
