@@ -262,7 +262,7 @@ func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outl
 		inv := a.invocationOfRollout(c.rollout)
 		return a.adviseOn(ctx, prospectOf(inv, &Change{Plan: c.Plan, target: c.target, rollout: c.rollout}, part), inv)
 	}
-	if part.Verb == plan.VerbDeploy && hasOthers && outlast != nil {
+	if part.Verb != plan.VerbRollback && hasOthers && outlast != nil {
 		outlast() // Otherwise the advice would be to do what the others are just doing.
 	}
 	if hasOthers { // The other stacks may run meanwhile, which outdates a saved plan.
