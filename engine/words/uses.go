@@ -7,7 +7,7 @@ const deployEarlier = "Check out the app's earlier templates, and deploy them to
 var (
 	ImporterStays = define("export.importer-stays",
 		"the export %1 would change or go, and stack %2 would not follow: %3")
-	ExporterBehind     = define("export.not-deployed-yet", "%1 needs an output of %2 that is not deployed yet. Next: %3")
+	ExporterBehind     = define("export.not-deployed-yet", "%1 needs an output of %2 that is not deployed yet. Deploy it, then repeat this command. Next: %3")
 	ImporterKeepsIt    = define("export.importer-keeps-it", "its template still imports it")
 	ImporterUnplanned  = define("export.importer-unplanned", "it has no plan yet")
 	ImporterUnselected = define("export.importer-unselected", "only a deploy of all of it takes the new value, so leave out --only")
