@@ -106,9 +106,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	}
 	advice := command.Advice{Next: a.preparations(ctx, p)}
 	if moves := p.stackMoves(); len(moves) > 0 { // Once the new stack has its own resources, it is too late for that.
-		p.inv.Moves = slices.Concat(p.inv.Moves, moves)
-		p.inv.Parameters = slices.Concat(p.inv.Parameters, p.formerParameters())
-		advice.Add(a.Command(p.inv.As(command.Plan)))
+		a.addStackMoves(&advice, p, moves)
 		return advice
 	}
 	if p.begun && p.looksMoved() { // The run may have overtaken a suggestion.

@@ -27,16 +27,29 @@ func (p prospect) stackMoves() (values []string) {
 		return nil
 	}
 	for _, c := range p.changes {
-		likely := lists.Filter(c.renamings, func(r renaming) bool { return r.isUsed })
-		values = append(values, lists.Map(likely, renaming.move)...)
+		values = append(values, lists.Map(c.likelyRenamings(), renaming.move)...)
 	}
 	return values
+}
+
+// addStackMoves suggests the plan with some stackMoves. Taken names alone could also be a mistake in a second environment.
+func (a *App) addStackMoves(advice *command.Advice, p prospect, moves []string) {
+	p.inv.Moves = slices.Concat(p.inv.Moves, moves)
+	p.inv.Parameters = slices.Concat(p.inv.Parameters, p.formerParameters())
+	line := a.Command(p.inv.As(command.Plan))
+	replacesUsedStack := func(c *Change) bool {
+		return slices.ContainsFunc(c.renamings, func(r renaming) bool { return r.isUsed })
+	}
+	if !slices.ContainsFunc(p.changes, replacesUsedStack) {
+		line = words.PlanIfRenamed.With(line).String()
+	}
+	advice.Add(line)
 }
 
 // formerParameters returns the values of --parameters without which the stacks of stackMoves would go back to their defaults.
 func (p prospect) formerParameters() (values []string) {
 	for i, c := range p.changes {
-		for _, r := range lists.Filter(c.renamings, func(r renaming) bool { return r.isUsed }) {
+		for _, r := range c.likelyRenamings() {
 			for _, name := range c.Plan.Template.Parameters.Keys() {
 				was, wasSet := r.parameters[name]
 				hasDefault := !c.Plan.SetParameters()[name].IsSet() && !slices.Contains(c.Plan.Template.Reset, name)

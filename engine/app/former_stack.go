@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -20,8 +21,8 @@ import (
 )
 
 // A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
-// after a move into a CDK Stage. Unless the app uses its data, nothing waits for that, because a name that comes from a context value
-// looks the same (S67).
+// after a move into a CDK Stage. Unless the app uses its data or needs its names, nothing waits for that, because a name that comes
+// from a context value looks the same (S67).
 
 // appStack is a stack of a CDK app or a reclaim.yaml, with what it takes to tell the app's former stacks.
 type appStack struct {
@@ -150,6 +151,7 @@ type renaming struct {
 	from, to string
 	isUsed   bool // see appStack.uses
 	hasData  bool
+	ids      []string // of the former stack's records
 	// parameters are those that the former stack was deployed with, apart from defaults and secrets.
 	parameters map[string]string
 }
@@ -159,6 +161,16 @@ func (r renaming) move() string { return move.WholeStack(r.from, r.to).String() 
 
 func (r renaming) note() string {
 	return words.StackRenamed.With(r.from, r.to, command.Shell("--move", r.move())).String()
+}
+
+// blocks reports whether one of the former stack's resources cannot be created again, because its name is taken.
+func (r renaming) blocks(p *plan.Plan) bool {
+	return p.Any(func(it *plan.Item) bool { return it.Reason == verdict.ClaimedTwice && slices.Contains(r.ids, it.ID) })
+}
+
+// likelyRenamings are those in which the new stack cannot be a second environment beside the former one.
+func (c *Change) likelyRenamings() []renaming {
+	return lists.Filter(c.renamings, func(r renaming) bool { return r.isUsed || r.blocks(c.Plan) })
 }
 
 // findRenamings returns a stack's former names, apart from those that a pair names.
@@ -177,8 +189,9 @@ func (a *App) findRenamings(ctx context.Context, w *workspace, t *target, pairs 
 			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
 			if old.Scope == w.stack.Scope && !named && s.succeeds(ctx, v, old) {
 				deployed, _ := plan.LastParameters(v, old) // the plan shows what changes without them
-				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old), hasData: a.hasAppData(v, old),
-					parameters: params.Readable(deployed)})
+				records, _, _ := v.Records(old)            // succeeds has read them
+				found = append(found, renaming{from: old.Name, to: s.name, isUsed: s.uses(v, old), hasData: a.hasAppData(records),
+					ids: lists.Map(records, func(r record.Record) string { return r.ID }), parameters: params.Readable(deployed)})
 			}
 		}
 		return err
@@ -186,23 +199,27 @@ func (a *App) findRenamings(ctx context.Context, w *workspace, t *target, pairs 
 	return found
 }
 
-func (a *App) hasAppData(v record.View, stack record.StackID) bool {
-	records, _, _ := v.Records(stack) // the plan reports an unreadable store
+func (a *App) hasAppData(records []record.Record) bool {
 	return slices.ContainsFunc(records, func(r record.Record) bool {
 		schema, isKnown := a.Types.Lookup(r.Type)
 		return isKnown && move.HoldsAppData(schema)
 	})
 }
 
-// RenameRefusal refuses to start a renamed stack empty while the app uses its data. It would be too late for the move then (S74).
+// RenameRefusal refuses to start a stack empty that was likely renamed and had data. It would be too late for the move then (S74).
 func (r *Rollout) RenameRefusal(c *Change) error {
 	if slices.Contains(r.selection.asked.Moves, plan.MoveNone) {
 		return nil
 	}
-	for _, renamed := range c.renamings {
-		if renamed.isUsed && renamed.hasData {
-			return blockedBy(words.RenamedStackInUse.With(renamed.from, renamed.to, command.Shell("--move", renamed.move())))
+	for _, renamed := range c.likelyRenamings() {
+		if !renamed.hasData {
+			continue
 		}
+		why := words.RenamedStackHasNames
+		if renamed.isUsed {
+			why = words.RenamedStackInUse
+		}
+		return blockedBy(why.With(renamed.from, renamed.to, command.Shell("--move", renamed.move())))
 	}
 	return nil
 }

@@ -37,6 +37,8 @@ var (
 	CameFromStack     = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")
 	RenamedStackInUse = define("move.stack-in-use",
 		"%1 seems renamed to %2, and the app uses it, so no stack starts. To keep its data, add %3. To start empty, add --move none")
+	RenamedStackHasNames = define("move.stack-has-names",
+		"%1 seems renamed to %2, which needs its resources' names, so no stack starts. To keep its data, add %3. To have both, choose other names")
 	StackRenamed = define("move.stack-renamed",
 		"%1 has left the app, and has the same resources as %2. If the stack was only renamed, keep them with %3")
 
