@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -213,6 +214,24 @@ func (w *way) addDelete(ref record.Ref) {
 	w.first = append(w.first, ref)
 }
 
+// addDeleteIfFree is addDelete for a dependent that only waits for the deleted object. If something that stays needs the dependent, it is
+// left until the end. The CDK makes a function's security group wait for routes, for example, and the function holds that group.
+func (w *way) addDeleteIfFree(ref record.Ref) {
+	before := *w // Its lists only grow, so they need no copy.
+	before.seen = maps.Clone(w.seen)
+	before.downstream = maps.Clone(w.downstream)
+	w.addDelete(ref)
+	if len(w.staying) > len(before.staying) {
+		*w = before
+	}
+}
+
+// uses reports whether a dependent does more than wait for an object. A custom resource's handler may use whatever it waits for.
+func (w *way) uses(dependent *plan.Item, object *record.Record) bool {
+	s := w.subjects[dependent.Ref()]
+	return s.IsCustom() || state.ParamsName(s.Record.Params, object)
+}
+
 // addDependents handles all that depends on an object which is deleted first.
 func (w *way) addDependents(s *decide.Subject) {
 	w.addCarried(s)
@@ -234,7 +253,11 @@ func (w *way) addDependents(s *decide.Subject) {
 		case w.seen[ref], it.FoundGone(w.state.Generation(ref)):
 			// It is handled already, or has no object that could be in the way.
 		case w.deletedBefore(it, prevents, movesAway):
-			w.addDelete(ref)
+			if prevents || w.uses(it, s.Record) {
+				w.addDelete(ref)
+			} else {
+				w.addDeleteIfFree(ref)
+			}
 		case it.Action == action.Update && movesAway && !isChild[ref]:
 			w.after = append(w.after, it.ID)
 		case prevents:
