@@ -22,7 +22,7 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 	m.markPutBack(r, schema, fields)
 	for i := range fields {
 		switch f := &fields[i]; {
-		case !f.Outside:
+		case !setOutside(f):
 			continue
 		case r == nil, r.Pending[f.Path.Top()].IsSet(): // An unfinished write may have set it.
 			f.Outside = false
@@ -36,6 +36,10 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 	}
 }
 
+// setOutside reports whether a field seems to be set by somebody else, accepted or not. An accepted one may be ours all the same, since
+// a resource of the stack can have taken it over.
+func setOutside(f *diff.Field) bool { return f.Outside || f.Accepted }
+
 // markPutBack marks the items that an echo no longer vouches for. A group's echo is made before its first standalone outbound rule
 // revokes the default one. If both are there now, somebody has opened the group again.
 func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []diff.Field) {
@@ -45,7 +49,7 @@ func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []
 	for _, f := range lists.Where(fields, func(f *diff.Field) bool { return f.IfPutBack != nil }) {
 		list := schema.Param(f.Path.Top())
 		tookItsPlace := func(other diff.Field) bool {
-			isNewItem := other.Outside && other.Path.Top() == list.Name
+			isNewItem := setOutside(&other) && other.Path.Top() == list.Name
 			return isNewItem && m.createdItem(r, list, &other)
 		}
 		if slices.ContainsFunc(fields, tookItsPlace) {
@@ -119,7 +123,13 @@ func (m *maker) comparisonsOf(items []plan.Item) (all []comparison) {
 // markDeclared says that other resources declare a field, which is compared as a part of those.
 func markDeclared(f *diff.Field, by ...string) {
 	why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
+	// An accept must not cover what the stack declares, or it would be no drift once the stack has dropped it and somebody puts it back.
+	hasAcceptedItems := len(f.Added) > 0 && len(f.Marks) > len(f.Added)
+	if !hasAcceptedItems {
+		f.Marks = nil
+	}
 	f.Outside = false
+	f.Accepted = false
 	f.Folded = true
 	f.Code = why.Code
 	f.Reason = why.String()
@@ -214,8 +224,7 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 		inListItem := strings.Contains(string(f.Path), "[") && f.Member != diff.OfShared
 		staysAsItIs := f.Keep || f.Immutable || schema.Local
 		rewritten := it.Action == action.Update && inListItem && !staysAsItIs
-		setOutside := f.Outside || f.Accepted
-		if setOutside && (it.Action == action.Replace || rewritten) {
+		if setOutside(f) && (it.Action == action.Replace || rewritten) {
 			gone = append(gone, f.Path)
 			f.Outside = false
 			f.Folded = true
