@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
@@ -44,9 +43,7 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 	var flags []string
 	for _, e := range lists.Filter(exports, func(e *Export) bool { return e.Route != nil }) {
 		add := func(flag string, values ...string) {
-			if s.OfApp {
-				values = lists.Map(values, func(v string) string { return plan.Qualified(e.Member.Path, v) })
-			}
+			values = lists.Map(values, func(v string) string { return e.FlagPrefix + v })
 			flags = append(flags, command.Each(flag, values)...)
 		}
 		add("--parameters", lists.Map(e.request.Leave.Secrets, command.Secret)...)

@@ -24,6 +24,8 @@ type Export struct {
 	command.Advice      // of a review that does not run
 
 	Member *Member `json:"-"`
+	// FlagPrefix stands before its resources and parameters in flags.
+	FlagPrefix string `json:"-"`
 
 	workspace *workspace
 	request   deploy.ExportRequest
@@ -112,7 +114,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	if err != nil {
 		return nil, err
 	}
-	e := &Export{Member: m, Cancels: s.asked.Cancel, workspace: w}
+	e := &Export{Member: m, FlagPrefix: s.flagPrefix(m), Cancels: s.asked.Cancel, workspace: w}
 	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.cloud.CloudFormation()}
 	last := record.CompleteBefore(runs, len(runs))
 	switch begun := record.Leaving(runs); {

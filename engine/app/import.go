@@ -49,15 +49,16 @@ type Import struct {
 	GuardNotes []string      `json:"guardNotes,omitempty"`
 	// Advice is set only if the stack is not one of several.
 	command.Advice
+	// FlagPrefix stands before its resources and parameters in flags.
+	FlagPrefix string `json:"-"`
 
-	member      *Member
-	isQualified bool        // flags name its resources as STACK:ID
-	flags       ImportFlags // its share
-	target      *target     // set by bindImport
-	workspace   *workspace
-	service     cfn.Service
-	stacks      []*cfn.Stack    // parents first; none if an earlier import has deleted them
-	survey      *planner.Import // nil if the resources are recorded already
+	member    *Member
+	flags     ImportFlags // its share
+	target    *target     // set by bindImport
+	workspace *workspace
+	service   cfn.Service
+	stacks    []*cfn.Stack    // parents first; none if an earlier import has deleted them
+	survey    *planner.Import // nil if the resources are recorded already
 
 	consent      []string // the values of --allow-unguarded that deleting CloudFormation's stack needs
 	consentLoses string   // what that consent gives up
@@ -65,12 +66,7 @@ type Import struct {
 }
 
 // qualify names a resource or a parameter as the flags of the import's command do.
-func (im *Import) qualify(name string) string {
-	if im.isQualified {
-		return plan.Qualified(im.Path, name)
-	}
-	return name
-}
+func (im *Import) qualify(name string) string { return im.FlagPrefix + name }
 
 // openImport connects to a stack's account, and reads the stack. typed is its name or ID, and out the folder for its templates.
 func (a *App) openImport(ctx context.Context, im *Import, typed, out string) (err error) {
@@ -110,7 +106,7 @@ func (a *App) openImport(ctx context.Context, im *Import, typed, out string) (er
 		return err
 	}
 	im.stacks, err = cfn.Read(ctx, im.service, typed)
-	im.survey = &planner.Import{Stacks: im.stacks}
+	im.survey = &planner.Import{Stacks: im.stacks, FlagPrefix: im.FlagPrefix}
 	return err
 }
 
@@ -159,7 +155,7 @@ func (a *App) surveyImport(ctx context.Context, im *Import) error {
 		return err
 	}
 	if err := im.survey.Make(ctx, a.planEnv(im.workspace), im.Stack); err != nil {
-		return askForAttributes(err)
+		return im.askForAttributes(err)
 	}
 	p := im.survey.Plan
 	table := p.Names()
@@ -208,7 +204,7 @@ func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := t.params.Import(t.template.Parameters(), stacks[0].Parameters, a.Getenv); err != nil {
+	if err := t.params.Import(t.template.Parameters(), stacks[0].Parameters, a.Getenv, im.FlagPrefix); err != nil {
 		return err
 	}
 	if _, err := a.checkTemplate(ctx, t); err != nil {
@@ -222,11 +218,11 @@ func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
 }
 
 // askForAttributes tells the user how to give the attributes of custom resources, which CloudFormation does not reveal.
-func askForAttributes(err error) error {
+func (im *Import) askForAttributes(err error) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	for i := range problems {
 		if problems[i].Kind == template.MissingCustomAttribute {
-			problems[i].Hint = words.ImportAttribute.With().String()
+			problems[i].Hint = words.ImportAttribute.With(im.qualify("ID")).String()
 		}
 	}
 	return err

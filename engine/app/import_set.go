@@ -114,7 +114,7 @@ func (a *App) openImports(ctx context.Context, set *ImportSet) error {
 		if slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Path == m.Path }) {
 			continue
 		}
-		im := &Import{Path: m.Path, member: m, isQualified: set.Selection.OfApp}
+		im := &Import{Path: m.Path, member: m, FlagPrefix: set.Selection.flagPrefix(m)}
 		im.Err = a.openImport(ctx, im, cmp.Or(m.request.target, m.Name), set.request.Folder)
 		why, _ := errors.AsType[words.Fact](im.Err)
 		isAbsent := why.Code == words.ImportNoStack

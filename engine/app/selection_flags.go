@@ -117,6 +117,14 @@ func (s *Selection) byStack(flag string, values []string, shared bool, tests ...
 	return out, nil
 }
 
+// flagPrefix is what a suggested flag needs before a member's resource or parameter: "STACK:" in an app, and otherwise nothing.
+func (s *Selection) flagPrefix(m *Member) string {
+	if !s.OfApp {
+		return ""
+	}
+	return plan.Qualified(m.Path, "")
+}
+
 // namedIn returns the member that a value starts with, or the only one, and the rest of the value. It returns nil if there is neither.
 func (s *Selection) namedIn(v string) (*Member, string) {
 	for _, m := range s.Members {

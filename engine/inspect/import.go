@@ -60,7 +60,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 	if t, _ := template.Parse(remoteFolder, in.top().Template); t != nil {
 		for _, p := range t.Parameters() {
 			if p.NoEcho {
-				o.Needs = append(o.Needs, remark(words.ImportNoEcho, p.Name))
+				o.Needs = append(o.Needs, remark(words.ImportNoEcho, p.Name, p.Name))
 			}
 		}
 	}

@@ -27,6 +27,7 @@ type Import struct {
 	Options    Options
 	Attributes map[string]string // of custom resources, by ID.NAME
 	AllowDrift []string          // IDs that the next deploy may update
+	FlagPrefix string            // stands before an ID in a suggested flag
 
 	// Records are those to write. Only those of custom resources are not sealed yet.
 	Records []record.Record
@@ -195,7 +196,7 @@ func (im *Import) Check(p *plan.Plan) error {
 		if it.Action != action.Noop && !isAllowed && !im.onlyAddsStackTags(&it) {
 			changed = append(changed, it.ID)
 			if it.Action == action.Update { // The flag accepts nothing else.
-				updated = append(updated, it.ID)
+				updated = append(updated, im.FlagPrefix+it.ID)
 			}
 		}
 	}

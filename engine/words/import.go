@@ -11,9 +11,9 @@ var (
 		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+
 		"Destroy Reclaim's only if it is an unwanted copy with other IDs. Then import again")
 	ImportFileExists = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
-	ImportNoEcho     = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %1=…")
+	ImportNoEcho     = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %2=…")
 	ImportParameter  = define("import.parameter", "an import keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
-	ImportAttribute  = define("import.attribute", "CloudFormation does not show this attribute. Give it with --attribute ID.NAME=VALUE")
+	ImportAttribute  = define("import.attribute", "CloudFormation does not show this attribute. Give it with --attribute %1.NAME=VALUE")
 	ImportNotCustom  = define("import.not-custom", "--attribute %1: the stack has no such custom resource. Write ID.NAME=VALUE")
 	ImportUnmatched  = define("import.unmatched", "the stack and its template disagree about %1. Update the stack in CloudFormation first")
 	ImportNotFound   = define("import.not-found", "cannot find %1 (%2) by its ID %3. If it was deleted, remove it from the stack first")

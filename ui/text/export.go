@@ -47,7 +47,7 @@ func (pg Page) Export(e *app.Export) string {
 	for _, doubt := range e.Unconfirmed {
 		w.facts(0, 15).toned(warn, "not confirmed:", doubt)
 	}
-	w.obstacles(words.Count(len(e.Obstacles), "obstacle")+":", e.Obstacles)
+	w.obstacles(words.Count(len(e.Obstacles), "obstacle")+":", e.Obstacles, e.FlagPrefix)
 	w.blank()
 	if len(e.Obstacles) == 0 {
 		w.para(0, plain, words.Count(len(shown), "resource")+" to hand over, and no obstacle. Reclaim drops its records last.")
@@ -68,7 +68,7 @@ func (w *page) ways(route *leave.Route) {
 }
 
 // obstacles lists what keeps a stack from going to CloudFormation, unless there is nothing.
-func (w *page) obstacles(heading string, list []leave.Obstacle) {
+func (w *page) obstacles(heading string, list []leave.Obstacle, flagPrefix string) {
 	if len(list) == 0 {
 		return
 	}
@@ -77,7 +77,7 @@ func (w *page) obstacles(heading string, list []leave.Obstacle) {
 		w.line(bold, "  "+cmp.Or(o.Name, "the stack"))
 		w.para(4, plain, o.Message+".")
 		if o.Flag != nil {
-			w.line(plain, "    add "+command.Shell(o.Flag...))
+			w.line(plain, "    add "+command.Shell(o.Flag[0], flagPrefix+o.Flag[1]))
 		}
 	}
 }

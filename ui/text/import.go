@@ -62,7 +62,7 @@ func (w *page) importOfStack(im *app.Import) {
 		w.section(plain, "The way back, by export --to-cloudformation, has no obstacle.")
 	}
 	w.obstacles("The way back, by export --to-cloudformation, has "+words.Count(len(im.WayBack), "obstacle")+
-		". That stops neither the import nor the end of a trial:", im.WayBack)
+		". That stops neither the import nor the end of a trial:", im.WayBack, im.FlagPrefix)
 }
 
 // Trial explains the commands that are suggested after "import --keep-stack".

@@ -112,7 +112,8 @@ func (s *Set) CheckSecrets(declared []template.Parameter, last value.Map, sealer
 }
 
 // Import adds the values of a CloudFormation stack. Only NoEcho ones come from the user, and their defaults prove nothing.
-func (s *Set) Import(declared []template.Parameter, deployed map[string]string, getenv func(string) string) error {
+// flagPrefix stands before a name in the flag that asks for a missing one.
+func (s *Set) Import(declared []template.Parameter, deployed map[string]string, getenv func(string) string, flagPrefix string) error {
 	for _, p := range declared {
 		_, typed := s.Values[p.Name]
 		switch text, listed := deployed[p.Name]; {
@@ -122,7 +123,7 @@ func (s *Set) Import(declared []template.Parameter, deployed map[string]string, 
 		case p.NoEcho:
 			s.Values[p.Name] = getenv(envPrefix + p.Name)
 			if s.Values[p.Name] == "" {
-				return words.ImportNoEcho.With(p.Name)
+				return words.ImportNoEcho.With(p.Name, flagPrefix+p.Name)
 			}
 		case listed:
 			s.Values[p.Name] = text
