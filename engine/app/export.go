@@ -64,6 +64,9 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 			a.notify(words.LeaveNotBegun.With(m.Path))
 		case record.HandedOver(runs):
 			a.notify(words.LeaveAlready.With(m.Path))
+		case s.OfApp && record.TrialEnded(runs):
+			a.notify(words.LeaveTrialEnded.With(m.Path))
+			undeployed++
 		case s.OfApp && (!isRecorded || record.LastDeploy(runs) == nil):
 			a.notify(words.NotDeployed.With(m.Path))
 			undeployed++

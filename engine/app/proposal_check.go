@@ -43,7 +43,10 @@ func (p *Proposal) checkEnoughApproved() error {
 	return nil
 }
 
-func isWorthARun(g plan.Grants, p *plan.Plan) bool { return g.CoversAny(p) && !g.OnlyLetsGo(p) }
+func isWorthARun(g plan.Grants, p *plan.Plan) bool {
+	approved := lists.Where(p.Items, g.Covers)
+	return len(approved) > 0 && !p.OnlyLetsGo(approved)
+}
 
 // CheckNoneBlocked is the part of all or nothing that no answer can change, so a UI can spare its questions.
 // Neither can one help a plan whose importers stay as they are, or that would start a renamed stack empty.

@@ -185,10 +185,23 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 		case it.Reason == verdict.NotRolledBack:
 			return words.ImporterStuck.With(p.Names().Typed(it.ID)), true
 		default:
-			return words.ImporterUnapproved.With(p.Names().Typed(it.ID)), true
+			return whyLeftOut(p, it), true
 		}
 	}
 	return words.Fact{}, false
+}
+
+// whyLeftOut words why an importer's change would not run. No approval gets past a trial, so that has its own ways on.
+// A resource that may only have been renamed needs neither of them.
+func whyLeftOut(p *plan.Plan, it *plan.Item) words.Fact {
+	name := p.Names().Typed(it.ID)
+	for _, why := range it.Why {
+		if why.Code == words.StillInCloudFormation && len(it.LooksMoved) == 0 {
+			finishImport := why.Args[0]
+			return words.ImporterOnTrial.With(name, finishImport)
+		}
+	}
+	return words.ImporterUnapproved.With(name)
 }
 
 // blameOrder puts first what a person must decide. A routine change, or one that only serves another resource, mostly waits for that.

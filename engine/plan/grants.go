@@ -72,11 +72,10 @@ func (g Grants) Covers(it *Item) bool {
 func (g Grants) CoversAny(p *Plan) bool { return p.Any(g.Covers) }
 
 // OnlyLetsGo reports whether a destroy or rollback would drop its retained resources although none of its deletes is approved.
-func (g Grants) OnlyLetsGo(p *Plan) bool {
+func (p *Plan) OnlyLetsGo(approved []*Item) bool {
 	deletes := func(it *Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
 	retains := func(it *Item) bool { return it.Action == action.Retain }
-	mayDelete := func(it *Item) bool { return deletes(it) && g.Covers(it) }
-	noDeleteApproved := p.Any(deletes) && !p.Any(mayDelete)
+	noDeleteApproved := p.Any(deletes) && !slices.ContainsFunc(approved, deletes)
 	return !p.HasTemplate() && p.Any(retains) && noDeleteApproved
 }
 

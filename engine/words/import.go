@@ -97,6 +97,8 @@ var (
 	AddedSinceImport = defineRow("import.added-since", "stays; added on trial",
 		"A deploy added it after the import. It stays, and is listed as an orphan. "+
 			"If you deploy the same template with CloudFormation, that creates a second one, or fails if the name is fixed.")
+	ImporterOnTrial = define("import.importer-on-trial",
+		"%1 cannot be removed or replaced during a trial. Leave that edit out of this release, or finish the import first: %2")
 	StillInCloudFormation = define("import.still-there", "CloudFormation's stack still has it. Finish the import first: %1")
 	NoteOfImported        = define("import.note", "CloudFormation still manages %1, and may have %2. Finish the import before you delete it: %3")
 	MoveIntoNamesake      = define("import.move-in", "%1 cannot move to %2, because CloudFormation manages that stack. Take the stack over first: %3")

@@ -113,6 +113,7 @@ var (
 	LeaveNoDrift    = define("leave.no-drift", "%1 was exported to CloudFormation, so nothing is recorded to compare. This compares it there: %2")
 	LeaveNoOutputs  = define("leave.no-outputs", "%1 has been handed to CloudFormation, which has its outputs now. Next: %2")
 	LeaveFinished   = define("leave.finished", "the export of %1 has finished, so it stays in CloudFormation. To take it back: %2")
+	LeaveTrialEnded = define("leave.trial-ended", "the trial of %1 has ended, so it is in CloudFormation already")
 	LeaveAlready    = define("leave.already", "%1 has been handed to CloudFormation already")
 	LeaveSince      = define("leave.since", "the stack was handed to CloudFormation after run %1, so that run cannot be gone back to")
 	LeaveSincePlan  = define("leave.since-plan", "%1 was handed to CloudFormation after this plan was made. Plan again")

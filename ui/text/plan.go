@@ -180,7 +180,7 @@ func (r review) startedByYes() (started []*describe.Stack) {
 	staysBehind := func(s *describe.Stack) bool {
 		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
 	}
-	if r.Refused || slices.ContainsFunc(r.Stacks, staysBehind) {
+	if r.Refused || slices.ContainsFunc(r.Stacks, staysBehind) || r.yesOnlyLetsGo() {
 		return nil
 	}
 	var unfinished []string
@@ -197,6 +197,18 @@ func (r review) startedByYes() (started []*describe.Stack) {
 		}
 	}
 	return started
+}
+
+// yesOnlyLetsGo reports whether a destroy or rollback would refuse --yes alone, because that approves none of its deletes.
+func (r review) yesOnlyLetsGo() bool {
+	var approved []*plan.Item
+	for _, s := range r.Stacks {
+		if s.Plan.HasTemplate() {
+			return false
+		}
+		approved = append(approved, lists.Where(s.Plan.Items, func(it *plan.Item) bool { return r.coveredByYes(s, it) })...)
+	}
+	return len(approved) > 0 && r.Plans.Merged().OnlyLetsGo(approved)
 }
 
 func (r review) sentences(notes []describe.Note) []string { return lists.Map(notes, r.Sentence) }
