@@ -115,13 +115,17 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	case action.Replace:
 		return words.Join(": ", cmp.Or(loss, "replaced"), cmp.Or(edits, why, words.Settings(it.Cause)))
 	}
-	if it.Why.Has(words.NotedOnly) && it.OpensAccess() { // The edits name the policy already.
+	if it.Why.Has(words.NotedOnly) && slices.ContainsFunc(it.Access, endsRetain) { // The edits name the policy already.
 		why = words.RetainEnds.With("").Row()
 	}
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")
 	}
 	return cmp.Or(words.Join(": ", cmp.Or(loss, why), edits), otherwise)
+}
+
+func endsRetain(c exposure.Change) bool {
+	return c.Setting == "DeletionPolicy" || c.Setting == "UpdateReplacePolicy"
 }
 
 // createRow has why a resource is created, what it opens, its main settings and its name.
