@@ -94,7 +94,7 @@ func (d *detector) detect(ctx context.Context) []Match {
 	proven := d.returns()
 	matches := proven
 	for range len(d.removed) + len(proven) {
-		matches = match(proven, d.removed, d.added(ctx))
+		matches = d.splitByConstruct(match(proven, d.removed, d.added(ctx)))
 		assumed := map[record.Address]*record.Record{}
 		for _, m := range lists.Filter(matches, Match.Certain) {
 			assumed[m.New[0]] = d.current[m.Old[0]]
@@ -149,12 +149,17 @@ func (d *detector) wayBack(r *record.Record, tried map[*record.Record]bool) []re
 
 // declares reports whether a template has a resource of a type at an address.
 func (d *detector) declares(at record.Address, typ string) bool {
+	r := d.declared(at)
+	return r != nil && r.Type == typ
+}
+
+// declared returns the resource that a template has at an address, or nil.
+func (d *detector) declared(at record.Address) *template.Resource {
 	i := slices.IndexFunc(d.stacks, func(s Stack) bool { return s.ID.Name == at.Stack })
 	if i < 0 {
-		return false
+		return nil
 	}
-	r := d.stacks[i].Graph.Resource(at.ID)
-	return r != nil && r.Type == typ
+	return d.stacks[i].Graph.Resource(at.ID)
 }
 
 // detector finds the moves that the templates suggest.
