@@ -58,7 +58,7 @@ EMULATED := $(PYTHON)|MinIO
 # The parsing of certificates would only cost time.
 TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8 -timeout 20m
 
-# With -short, searches and property tests run a sample. The slowest packages go first, so that no core idles at the end.
+# With -short, searches, scripts and property tests run a sample. The slowest packages go first, so that no core idles at the end.
 test:
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e ./ui/tui ./store ./...
 

@@ -31,8 +31,12 @@ func TestScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	scripts, err := filepath.Glob("../../../testdata/scripts/*.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
 	testscript.Run(t, testscript.Params{
-		Dir:                 "../../../testdata/scripts",
+		Files:               testtool.Sample(t, 8, scripts),
 		RequireExplicitExec: true,
 		ContinueOnError:     true,
 		RequireUniqueNames:  true,
