@@ -100,7 +100,7 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		if p.looksMoved() {
 			continue
 		}
-		if slices.ContainsFunc(p.plans(), tearsDownInVain) { // Its plan says what is blocked.
+		if slices.ContainsFunc(p.plans(), tearsDownInVain) || p.hasBlockedFollower() { // Its plan says what is blocked.
 			break
 		}
 		a.addTakingBack(ctx, advice, p)
@@ -110,6 +110,14 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 	if len(p.inv.Moves) > asked {
 		advice.Add(a.Command(p.inv.As(command.Plan)))
 	}
+}
+
+// hasBlockedFollower reports whether a stack that must run whole has something blocked, so that the deploy would be refused (S62).
+func (p prospect) hasBlockedFollower() bool {
+	rollout := p.changes[0].rollout
+	return rollout != nil && slices.ContainsFunc(p.parts, func(e plan.Entry) bool {
+		return e.Plan.CountBlocked() > 0 && slices.Contains(rollout.Followers(), e.Path)
+	})
 }
 
 // addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows, so nothing waits.
