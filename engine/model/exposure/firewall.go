@@ -114,11 +114,14 @@ func (f Firewall) read(r Resource, params value.Map) (rules []traffic, notes map
 	return rules, notes
 }
 
+// nobody is the broadcast address, which a VPC does not deliver to. The CDK closes a group with a rule for it.
+const nobody = "255.255.255.255/32"
+
 // missing returns the rules that others lacks. removed says that others are the new ones.
 func (f Firewall) missing(rules, others []traffic, notes map[traffic]string, removed bool) []Change {
 	var out []Change
 	for _, t := range rules {
-		if slices.Contains(others, t) {
+		if slices.Contains(others, t) || t.peer == nobody {
 			continue
 		}
 		covered := slices.ContainsFunc(others, func(o traffic) bool { return o.includes(t) })
