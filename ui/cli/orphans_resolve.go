@@ -156,8 +156,10 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 	data := s.Types.Data(note.Type)
 	allowed := slices.Contains(s.opt.Deletes, id) || slices.Contains(s.opt.Deletes, "*")
 	switch {
-	case !s.interactive() && (!s.opt.Yes || !allowed):
+	case !s.interactive() && !s.opt.Yes:
 		return noTerminal(command.Shell("--yes", "--allow-delete", id))
+	case !s.interactive() && !allowed:
+		return noTerminal(command.Shell("--allow-delete", id))
 	case !s.interactive() && data != "" && !slices.Contains(s.opt.Losses, id):
 		return app.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
 	case !allowed:

@@ -97,7 +97,7 @@ func (pg Page) stack(s app.Status) string {
 		f.add("export", record.WhyHandedOver)
 	}
 	if s.Removed {
-		f.toned(warn, "app", "no longer has this stack; a CDK app may in another context")
+		f.toned(warn, "app", "no longer has this stack (a CDK app may have it in another context)")
 	}
 	if s.Unconfirmed > 0 {
 		f.add("deleted", words.Count(s.Unconfirmed, "resource")+"; the next run checks that AWS has finished")
