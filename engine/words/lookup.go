@@ -8,12 +8,12 @@ var (
 	ExportTaken = define("export.taken",
 		"the export %1 exists already, in stack %2: a name is exported once per account and region. Choose another one")
 	ExportInUse = define("export.in-use",
-		"the export %1 would go, and stack %2 imports it: deploy both stacks together and whole, with a template of %2 that no longer has this import. "+
+		"stack %2 imports the export %1, which would go: deploy both stacks together and whole, with a template of %2 that no longer has this import. "+
 			"If %2 has left the app, destroy it first")
 	ExportMovesByRename = define("export.moves-by-rename",
 		"the export %1 would have another value, and stack %2 imports it. If %3 is only renamed, keep it with %4")
 	ExportMoves = define("export.moves",
-		"the export %1 would have another value, and stack %2 imports it: deploy both stacks together and whole, or export the new value under another name")
+		"stack %2 imports the export %1, which would have another value: deploy both stacks together and whole, or export the new value under another name")
 	AnswerMoved = define("lookup.moved",
 		"the %1 has changed since the plan was made: the deploy goes by the plan. Make a new plan to take the new value")
 	StackImported = define("export.stack-in-use",

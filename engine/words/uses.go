@@ -41,7 +41,7 @@ var (
 		"%2 is deleted first, and stack %1 still uses it as before the move. For a moment there is none")
 	ImportKept       = define("export.import-kept", "stack %2 no longer offers this value of the %1. Only stacks that have had it still get it")
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
-		"It stays until a deploy of stack %2 is complete, which may still have the old value of the %1. Deploy %2 first, or roll it back if this stack goes back.")
+		"It stays because stack %2 may still use it by the %1. Deploy %2 first, or roll it back if this stack goes back.")
 	UsedByFormerStack = defineRow("export.former-stack-uses", "%1 still uses it",
 		"Stack %1 still uses it, as before a move between stacks. Deploy %1 first.")
 	RunKeepsWayBack   = define("run.keeps-way-back", "kept for a rollback until stack %1 has this release too")

@@ -53,5 +53,8 @@ func (w *page) outputs(outputs []plan.Output) {
 
 // withoutCDKExports drops the outputs that the CDK makes for references between stacks. Nobody has written those.
 func (pg Page) withoutCDKExports(outputs []plan.Output) []plan.Output {
-	return lists.Filter(outputs, func(o plan.Output) bool { return pg.All || !strings.HasPrefix(o.Name, "ExportsOutput") })
+	return lists.Filter(outputs, func(o plan.Output) bool {
+		isReference := strings.HasPrefix(o.Name, "ExportsOutput") || strings.HasPrefix(o.Name, "PublishOutput")
+		return pg.All || !isReference
+	})
 }
