@@ -3,7 +3,9 @@ package app
 import (
 	"cmp"
 	"slices"
+	"sync"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/support/lists"
 )
 
@@ -22,6 +24,8 @@ type dispatcher struct {
 
 	pauses chan pause
 	paused map[*Step]pause
+
+	stopping sync.Map // has as keys the steps whose runs start nothing new; their own goroutines write it
 }
 
 // A pause is that of a step which lets other stacks go first.
@@ -128,9 +132,25 @@ func (d *dispatcher) firstBehind(stacks []string) string {
 	return ""
 }
 
+// watch returns a sink for a step's run, which tells of a failure at once. The run itself may take minutes to finish its calls or roll back.
+func (d *dispatcher) watch(s *Step) event.Sink {
+	return event.SinkFunc(func(e event.Envelope) {
+		if _, stops := e.Event.(event.Draining); stops {
+			d.stopping.Store(s, true)
+		}
+	})
+}
+
+func (d *dispatcher) isStopping(s *Step) bool {
+	_, stops := d.stopping.Load(s)
+	return stops
+}
+
 // next returns a step that may begin now, or nil.
 func (d *dispatcher) next() *Step {
-	if len(d.in(stepFailed, stepOutlasts)) > 0 || len(d.in(stepRuns)) == d.width {
+	running := d.in(stepRuns)
+	hasFailure := len(d.in(stepFailed, stepOutlasts)) > 0 || slices.ContainsFunc(running, d.isStopping)
+	if hasFailure || len(running) == d.width {
 		return nil
 	}
 	unfinished := func(s *Step) bool { return d.states[s] != stepSucceeded && d.states[s] != stepPaused }

@@ -150,3 +150,22 @@ func TestStacksThatAddToOneFunctionTakeTurnsAtIt(t *testing.T) { // S39, S71
 		}
 	})
 }
+
+func TestNoStackStartsWhileAFailedOneFinishesItsCalls(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t)
+		w.write("reclaim.yaml", "stacks: {jobs: {template: jobs.yaml}, data: {template: data.yaml}, web: {template: web.yaml}}")
+		w.write("jobs.yaml", "Resources: {Slow: {Type: AWS::Logs::LogGroup}, Denied: {Type: AWS::SQS::Queue, DependsOn: First}, First: {Type: AWS::S3::Bucket}}")
+		w.write("data.yaml", "Resources: {Topic: {Type: AWS::SNS::Topic}}\nOutputs: {Topic: {Value: !Ref Topic, Export: {Name: topic}}}")
+		w.write("web.yaml", "Resources: {Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue topic}}}")
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied})
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateTopic", Kind: awssim.AnsweredLate, Delay: 8 * time.Second})
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: 16 * time.Second})
+		p := must(w.Propose(w.ctx, must(w.Open(w.ctx, command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}))))
+		p.Given.GiveAll(p.Plan, plan.GrantChange)
+		rest := must(w.Run(w.ctx, p, Hooks{}))
+		if rest == nil || !slices.Equal(Paths(rest.Members), []string{"web"}) {
+			t.Errorf("want web left over, got %+v", rest)
+		}
+	})
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -74,9 +75,9 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		if isClosed(h.Stop) || ctx.Err() != nil {
 			return nil
 		}
-		ctl := Control{Stop: h.Stop}
+		ctl := Control{Stop: h.Stop, Sink: stacks.watch(step)}
 		if h.Began != nil {
-			ctl.Sink = h.Began(step)
+			ctl.Sink = follow.Tee(ctl.Sink, h.Began(step))
 		}
 		if part := runs[step].Part; part != nil {
 			part.others = p.Rollout.othersOf(step)
@@ -133,7 +134,7 @@ func (a *App) runStack(ctx context.Context, r *StackRun, ctl Control) {
 		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
 	case r.LeftOut() && isUnattended:
 		r.Err = blockedBy(words.StackNotApproved.With(r.Step.Path))
-		r.mayBePassed = r.hasOnlyCleanUp() && !r.Step.Change.addsOutputs()
+		r.mayBePassed = r.Step.Change.mayBePassed(r.Part.Plan)
 	case !r.LeftOut():
 		result, err := a.apply(ctx, r.Part, ctl)
 		r.Err = err
@@ -179,8 +180,11 @@ func (r *StackRun) leavesOnlyRemovals() bool {
 		isSettled := it.Result == event.Unchanged || it.Result.Succeeded()
 		return !isRemoval && !isSettled
 	}
-	hasFollowers := r.Part.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(r.Step.Change.impacts, planner.Impact.NeedsFollower)
-	return hasFollowers && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
+	return r.Step.Change.hasFollowers() && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
+}
+
+func (c *Change) hasFollowers() bool {
+	return c.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(c.impacts, planner.Impact.NeedsFollower)
 }
 
 // leavesOnlyCleanUp reports whether a deploy has done all but a clean-up that is blocked or not approved.
@@ -195,10 +199,23 @@ func (r *StackRun) leavesOnlyCleanUp() bool {
 	return p.Verb == plan.VerbDeploy && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)
 }
 
-// hasOnlyCleanUp reports whether the stack has a deploy's plan in which nothing else changes.
-func (r *StackRun) hasOnlyCleanUp() bool {
+// WouldHoldUp foresees whether later stacks would wait after an unattended run of what is approved of a part of the plan.
+func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
+	if len(approved.Ready) == 0 && part.HasChanges() {
+		return !c.mayBePassed(part)
+	}
+	return slices.ContainsFunc(approved.LeftOut, func(it *plan.Item) bool {
+		if c.hasFollowers() {
+			return !it.Removal
+		}
+		return part.Verb != plan.VerbDeploy || !isCleanUp(it)
+	})
+}
+
+// mayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a deploy's clean-up.
+func (c *Change) mayBePassed(part *plan.Plan) bool {
 	isOther := func(it *plan.Item) bool { return isChange(it) && !isCleanUp(it) }
-	return r.Part.Plan.Verb == plan.VerbDeploy && !r.Part.Plan.Any(isOther) && !r.Part.Plan.ChangesGuards()
+	return part.Verb == plan.VerbDeploy && !part.Any(isOther) && !part.ChangesGuards() && !c.addsOutputs()
 }
 
 // isCleanUp reports whether later stacks can do without an item. They cannot if a guard forbids the removal, or if its resource moves

@@ -175,7 +175,7 @@ func (r review) sends() string {
 	return fmt.Sprintf("--yes alone would send %d of them", ready)
 }
 
-// startedByYes leaves out the stacks that come after one whose creates and updates --yes would not finish.
+// startedByYes leaves out the stacks that would wait for one which --yes does not finish.
 func (r review) startedByYes() (started []*describe.Stack) {
 	staysBehind := func(s *describe.Stack) bool {
 		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
@@ -190,9 +190,7 @@ func (r review) startedByYes() (started []*describe.Stack) {
 		if !isHeldUp {
 			started = append(started, s)
 		}
-		leavesChange := slices.ContainsFunc(r.withYes[s].LeftOut, func(it *plan.Item) bool { return !it.Removal })
-		sendsNothing := len(r.withYes[s].Ready) == 0 && s.Plan.HasChanges()
-		if isHeldUp || leavesChange || sendsNothing {
+		if isHeldUp || r.WouldHoldUp(s, r.withYes[s]) {
 			unfinished = append(unfinished, s.Path)
 		}
 	}

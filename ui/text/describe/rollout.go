@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -89,6 +90,12 @@ func (r *Review) NewOutputs(s *Stack) []plan.Output {
 		return c.NewOutputs(s.Plan.Outputs)
 	}
 	return s.Plan.Outputs
+}
+
+// WouldHoldUp reports whether later stacks would wait if only some of a stack's changes were approved.
+func (r *Review) WouldHoldUp(s *Stack, approved plan.Selection) bool {
+	change := cmp.Or(r.changes[s.Path], &app.Change{Plan: s.Plan})
+	return change.WouldHoldUp(s.Plan, approved)
 }
 
 // Parameters has one line for each stack that changes and has some.
