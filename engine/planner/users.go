@@ -224,6 +224,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		return nil
 	}
 	impacts, err := Impacts(ctx, m.env.Store, p)
+	var unprotected []string
 	for _, i := range lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) }) {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
@@ -231,7 +232,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		losesObject := i.Removes && isOutside && m.opts.Stored == nil
 		switch {
 		case i.GivenBack:
-			noteOnce(p, words.LeaveUsersStay.With(i.By.Name))
+			unprotected = append(unprotected, i.By.Name)
 		case m.endsTrial() && i.NeedsFollower():
 			finish := decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)
 			return words.TrialExportUsed.With(i.Lookup.Name, i.By.Name, finish).AsRefusal()
@@ -250,6 +251,10 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		case i.Changes && isOutside:
 			noteOnce(p, words.WeakUserOutside.With(i.Lookup, i.By.Name))
 		}
+	}
+	if len(unprotected) > 0 {
+		slices.Sort(unprotected)
+		noteOnce(p, words.LeaveUsersStay.With(words.Some(slices.Compact(unprotected), maxNamed)))
 	}
 	return err
 }
