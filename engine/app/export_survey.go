@@ -288,30 +288,70 @@ func (a *App) checkSSMParameters(ctx context.Context, w *workspace, t *target, r
 	return nil
 }
 
-// checkOtherStacks refuses a stack whose producers stay in Reclaim, and names its consumers that do.
+// checkOtherStacks looks at the values that the stack has from others, and gives to others.
 func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
-	w := v.workspace
 	going := lists.Map(v.selection.Members, func(m *Member) record.StackID { return m.ID })
-	earlier := going[:slices.Index(going, w.stack)]
-	var producers []record.StackID
-	for _, answer := range lists.Filter(w.graph.Answers, resource.Answered.IsFromStack) {
-		id := record.StackID{Name: answer.From, Scope: w.stack.Scope}
-		if answer.Region != "" {
-			id.Scope.Region = answer.Region
+	earlier := going[:slices.Index(going, v.workspace.stack)]
+	return errors.Join(v.checkProducers(ctx, earlier), v.checkConsumers(ctx, going))
+}
+
+// checkProducers refuses a stack whose values CloudFormation will not have once the earlier stacks are exported.
+func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.StackID) error {
+	var staying []record.StackID
+	var fromTrials []resource.Answered
+	for _, used := range lists.Filter(v.workspace.graph.Answers, resource.Answered.IsFromStack) {
+		id := v.producerOf(used)
+		if slices.Contains(earlier, id) || slices.Contains(staying, id) {
+			continue
 		}
-		if !slices.Contains(producers, id) && !slices.Contains(earlier, id) {
-			producers = append(producers, id)
-		}
-	}
-	for _, id := range producers {
 		runs, err := v.App.runs(ctx, id)
 		if err != nil {
 			return err
 		}
-		if record.LastDeploy(runs) != nil && !record.HalfImported(runs) {
+		switch {
+		case record.HalfImported(runs):
+			fromTrials = append(fromTrials, used)
+		case record.LastDeploy(runs) != nil:
+			staying = append(staying, id)
 			v.Block("", words.LeaveProducer.With(id.Name))
 		}
 	}
+	return v.checkTrialValues(ctx, fromTrials)
+}
+
+func (v *exportSurvey) producerOf(used resource.Answered) record.StackID {
+	id := record.StackID{Name: used.From, Scope: v.workspace.stack.Scope}
+	id.Scope.Region = cmp.Or(used.Region, id.Scope.Region)
+	return id
+}
+
+// checkTrialValues compares the values of stacks on trial with CloudFormation's own. An empty plan does not prove them, because
+// it takes them from the store, and CloudFormation does not see what a trial deploys.
+func (v *exportSurvey) checkTrialValues(ctx context.Context, values []resource.Answered) error {
+	w := v.workspace
+	cloud, canAnswer := v.planEnv(w).Cloud.(resource.Answerer)
+	isThereAlready := v.hasStack || record.HalfImported(v.runs)
+	if len(values) == 0 || !canAnswer || isThereAlready {
+		return nil
+	}
+	given, err := cloud.Answer(ctx, lists.Map(values, func(a resource.Answered) resource.Lookup { return a.Lookup }))
+	if err != nil {
+		return fmt.Errorf("ask CloudFormation for the values that %s uses: %w", w.stack, err)
+	}
+	for _, used := range values {
+		if given[used.Lookup].Value.Reveal() == used.Value.Reveal() {
+			continue
+		}
+		id := v.producerOf(used)
+		v.Block("", words.LeaveTrialValue.With(used.Lookup, id.Name, v.finishImportCommand(ctx, id)))
+		v.needsDeploy = true
+	}
+	return nil
+}
+
+// checkConsumers refuses an imported export that would change, and names the consumers that stay in Reclaim.
+func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackID) error {
+	w := v.workspace
 	uses, err := state.ReadUses(ctx, w.store, w.stack)
 	if !v.Resumes { // The last step of an export that has begun compares the values.
 		for _, o := range record.LastOutputs(v.runs) {

@@ -67,6 +67,8 @@ var (
 	LeaveProducer      = define("leave.producer", "The stack uses a value of %1, and CloudFormation cannot see the store. Export that stack first")
 	LeaveExportChanges = define("leave.export-changes",
 		"Stack %2 imports the export %1, which is made from %3, and that ID can change. Write the output's present value instead, and deploy")
+	LeaveTrialValue = define("leave.trial-value", "The stack uses the %1 as the trial of %2 has it, and CloudFormation does not have that value. "+
+		"Take it out of the template and deploy. Or finish the trial, and then export both stacks. To finish it: %3")
 	LeaveUnread   = define("leave.unread", "It cannot be read: %1")
 	LeaveGone     = define("leave.gone", "Its object is gone, or is another one than was deployed")
 	LeaveNoID     = define("leave.no-id", "AWS does not show its %1, by which an import names it")
