@@ -83,7 +83,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollo
 				return step.Err
 			}
 			if len(r.Steps) == 1 {
-				return cmp.Or(s.presentOnlyPlan(ctx, r, file), step.Err)
+				return cmp.Or(s.presentOnlyPlan(ctx, sel, r, file), step.Err)
 			}
 			next, err := s.keepPlan(ctx, step, stackFile(file, step.Path))
 			if err == nil {
@@ -136,7 +136,7 @@ func (s *session) reportReview(plans describe.Rollout, next command.Advice, all 
 	}
 }
 
-func (s *session) presentOnlyPlan(ctx context.Context, r *app.Rollout, file string) error {
+func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *app.Rollout, file string) error {
 	step := r.Steps[0]
 	next, err := s.keepPlan(ctx, step, file)
 	if err != nil {
@@ -146,6 +146,7 @@ func (s *session) presentOnlyPlan(ctx context.Context, r *app.Rollout, file stri
 	if err != nil {
 		return err
 	}
+	sel.result.Advice = next
 	s.reportReview(describe.RolloutOf(r, r.Selected()), next, s.app.ShowAllCommand(step.Change))
 	return nil
 }
