@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 	"slices"
+	"time"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -16,11 +17,15 @@ import (
 // addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
 // the release, since that one's rollback names the next.
 func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *Change) {
+	if c.rollout.isStillGoingBack() { // The last to finish leads on, or the rest of this rollback would be forgotten.
+		a.addImportersOfRenewed(ctx, advice, c)
+		return
+	}
 	standing, _ := read(ctx, a, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
 		return stillReleased(v, c.Plan), nil
 	})
 	for _, run := range standing {
-		if c.runsWith(run.Stack) {
+		if c.rollout.undoes(run) {
 			continue
 		}
 		r, err := a.planWholeRollback(ctx, run.ID, nil)
@@ -33,20 +38,41 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 	a.addImportersOfRenewed(ctx, advice, c)
 }
 
+// noteBack does nothing for a nil rollout.
+func (r *Rollout) noteBack(stack record.StackID) {
+	if r != nil {
+		r.back.Store(stack, true)
+	}
+}
+
+// isStillGoingBack reports whether a stack of a rollback has work left. The rollout may be nil.
+func (r *Rollout) isStillGoingBack() bool {
+	return r != nil && slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+		_, isBack := r.back.Load(s.plannedStack())
+		return !isBack && s.Change.Plan.HasChanges()
+	})
+}
+
+// undoes reports whether a rollout, which may be nil, takes a run back.
+func (r *Rollout) undoes(run record.Execution) bool {
+	return r != nil && slices.ContainsFunc(r.Planned(), func(s *Step) bool { return isUndoneBy(s.Change.Plan, run) })
+}
+
+func isUndoneBy(rollback *plan.Plan, run record.Execution) bool {
+	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
+}
+
 // leftInFailedRelease returns the run by which a stack still has a failed release that another stack has rolled back, or "".
-func leftInFailedRelease(v record.View, stack record.StackID, last *record.Execution) string {
-	if last == nil || last.Verb != record.VerbDeploy || !isOfSeveral(last) {
+func leftInFailedRelease(v record.View, stack record.StackID, runs []record.Execution) string {
+	runs = withoutRolledBack(runs)
+	if len(runs) == 0 {
 		return ""
 	}
-	for _, name := range last.Basis.AppStacks {
-		runs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
-		if len(runs) == 0 || runs[len(runs)-1].Of == "" {
-			continue
-		}
-		rollback, _ := plan.Load(v, runs[len(runs)-1].Plan) // the store keeps only the newest plans
-		if rollback == nil {
-			continue
-		}
+	last := &runs[len(runs)-1]
+	if last.Verb != record.VerbDeploy || !isOfSeveral(last) {
+		return ""
+	}
+	for _, rollback := range lastRollbacksInApp(v, last) {
 		for _, run := range stillReleased(v, rollback) {
 			if run.Stack == stack {
 				return run.ID
@@ -54,6 +80,29 @@ func leftInFailedRelease(v record.View, stack record.StackID, last *record.Execu
 		}
 	}
 	return ""
+}
+
+// lastRollbacksInApp returns the plans of the rollbacks that are the last runs of their stacks, in the app of a deploy.
+func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []*plan.Plan) {
+	for _, name := range deployed.Basis.AppStacks {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: deployed.Stack.Scope}) // "state check" reports what cannot be read
+		if len(runs) == 0 || runs[len(runs)-1].Of == "" {
+			continue
+		}
+		if p, _ := plan.Load(v, runs[len(runs)-1].Plan); p != nil { // the store keeps only the newest plans
+			rollbacks = append(rollbacks, p)
+		}
+	}
+	return rollbacks
+}
+
+// withoutRolledBack cuts a stack's runs off after the deploy to which its last run has rolled back, if it has.
+func withoutRolledBack(runs []record.Execution) []record.Execution {
+	if len(runs) == 0 || runs[len(runs)-1].Of == "" {
+		return runs
+	}
+	origin := originOf(&runs[len(runs)-1], runs)
+	return runs[:slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == origin.ID })+1]
 }
 
 // runsWith reports whether another stack is in a change's rollout.
@@ -90,13 +139,29 @@ func isBehindARollback(v record.View, importer record.StackID) bool {
 	})
 }
 
-// stillReleased returns the deploys that ran together with those which a rollback undoes, and are the last runs of their stacks.
-// The oldest comes first. There are none unless that release has failed somewhere.
-func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execution) {
+// A release is one or more deploys of an app, as the runs of some of its stacks.
+type release struct {
+	runs    []record.Execution
+	planned time.Time // of the first
+}
+
+// has reports whether a run of any stack belongs to the release.
+func (r *release) has(e record.Execution) bool {
+	byOneProcess := slices.ContainsFunc(r.runs, func(own record.Execution) bool { return own.Owner == e.Owner })
+	return e.Verb == record.VerbDeploy && byOneProcess && !e.Began.Before(r.planned) // The UI makes many releases in one process.
+}
+
+func (r *release) join(other *release) {
+	r.runs = append(r.runs, other.runs...)
+	if other.planned.Before(r.planned) {
+		r.planned = other.planned
+	}
+}
+
+// releaseUndoneBy returns the deploys of an app that a rollback undoes, with their earlier tries, or nil.
+func releaseUndoneBy(v record.View, rollback *plan.Plan) *release {
 	own, _ := v.Executions(rollback.Stack) // "state check" reports what cannot be read
-	undone := lists.Filter(own, func(e record.Execution) bool {
-		return isOfSeveral(&e) && (e.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, e.ID))
-	})
+	undone := lists.Filter(own, func(e record.Execution) bool { return isOfSeveral(&e) && isUndoneBy(rollback, e) })
 	if len(undone) == 0 {
 		return nil
 	}
@@ -110,18 +175,32 @@ func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execut
 			undone = append(undone, try)
 		}
 	}
-	isOfRelease := func(e record.Execution) bool {
-		byOneProcess := slices.ContainsFunc(undone, func(u record.Execution) bool { return u.Owner == e.Owner })
-		return e.Verb == record.VerbDeploy && byOneProcess && !e.Began.Before(first.MadeAt) // The UI makes many releases in one process.
+	return &release{runs: undone, planned: first.MadeAt}
+}
+
+// stillReleased returns the deploys that ran together with those which a rollback undoes, and are still in effect in their stacks.
+// The oldest comes first. There are none unless that release has failed somewhere.
+func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execution) {
+	undone := releaseUndoneBy(v, rollback)
+	if undone == nil {
+		return nil
+	}
+	// A stack that has failed twice goes back past both releases, so the others must go as far.
+	for _, other := range lastRollbacksInApp(v, &undone.runs[0]) {
+		theirs := releaseUndoneBy(v, other)
+		if theirs != nil && slices.ContainsFunc(theirs.runs, undone.has) {
+			undone.join(theirs)
+		}
 	}
 	hasFailed := false
-	for _, name := range undone[0].Basis.AppStacks {
-		runs, _ := v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}) // likewise
-		released := lists.Filter(runs, isOfRelease)
+	for _, name := range undone.runs[0].Basis.AppStacks {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}) // "state check" reports what cannot be read
+		released := lists.Filter(runs, undone.has)
 		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
-		began := firstStanding(runs, isOfRelease)
+		runs = withoutRolledBack(runs)
+		began := firstStanding(runs, undone.has)
 		hasEarlierRelease := began >= 0 && record.CompleteBefore(runs, began) >= 0
-		if hasEarlierRelease && isOfRelease(runs[len(runs)-1]) {
+		if hasEarlierRelease && undone.has(runs[len(runs)-1]) {
 			standing = append(standing, runs[began])
 		}
 	}

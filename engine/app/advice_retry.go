@@ -133,6 +133,9 @@ func withNewerParameters(v record.View, stopped *record.Execution, values []stri
 		stack := record.StackID{Name: nameAtPath(path), Scope: stopped.Stack.Scope}
 		runs, _ := v.Executions(stack) // "state check" reports what cannot be read
 		last := record.LastDeploy(runs)
+		if last != nil && last.Of != "" { // A rollback brings no values of its own.
+			last = originOf(last, runs)
+		}
 		if last == nil || last.Owner == stopped.Owner || !last.Began.After(stopped.Began) {
 			continue
 		}

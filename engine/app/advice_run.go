@@ -91,6 +91,7 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.E
 	case stoppedShort || e.Plan.LeavesUpdates:
 		a.addRestOfRollback(ctx, advice, e, at.change)
 	case !isAutomaticRollback:
+		at.change.rollout.noteBack(e.Run.Stack)
 		a.addRestOfRelease(ctx, advice, at.change)
 	case at.outlast != nil:
 		at.outlast()

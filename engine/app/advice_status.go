@@ -108,11 +108,17 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 		advice.Add(a.Line(s.destroyArgs...))
 	case s.HasStoppedDeploy():
 		advice.Add(a.Command(s.retry.As(command.Plan)))
+		a.addUndoingFailedRelease(&advice, name, s)
 	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
 		advice.Add(a.Line(s.PlanArgs...))
-		if s.failedRelease != "" { // It comes second, since the store alone cannot tell whether it gets through.
-			advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
-		}
+		a.addUndoingFailedRelease(&advice, name, s)
 	}
 	return advice
+}
+
+// addUndoingFailedRelease comes after the plan, since the store alone cannot tell whether the rollback gets through.
+func (a *App) addUndoingFailedRelease(advice *command.Advice, name string, s *Status) {
+	if s.failedRelease != "" {
+		advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
+	}
 }

@@ -222,6 +222,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	}
 	s.PlanArgs = a.replanArgs(v, s)
 	a.addStoppedRequest(v, s, runs)
+	s.failedRelease = leftInFailedRelease(v, s.ID, runs)
 	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
@@ -237,7 +238,6 @@ func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Executio
 	}
 	switch {
 	case stopped == nil:
-		s.failedRelease = leftInFailedRelease(v, s.ID, s.Last)
 	case isOfDeploy(stopped):
 		s.retry = a.retryOf(v, stopped)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
