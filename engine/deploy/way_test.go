@@ -272,6 +272,29 @@ func TestAChangeIsHeldBackWhole(t *testing.T) {
 	}
 }
 
+// S61: only the removed association says that the subnet's traffic goes by the table which the endpoint leaves.
+func TestAnEndpointStaysWithTheRouteTableOfASubnetThatCannotMove(t *testing.T) {
+	app := func(net, table, topic string) string {
+		return stack(network, subnet(net, "10.0.0.0/24"), entry(table, "EC2::RouteTable", "VpcId: !Ref Vpc"),
+			entry(table+"Link", "EC2::SubnetRouteTableAssociation", "SubnetId: !Ref "+net+", RouteTableId: !Ref "+table),
+			entry("Endpoint", "EC2::VPCEndpoint", "VpcId: !Ref Vpc, ServiceName: com.amazonaws.eu-west-1.s3, RouteTableIds: [!Ref "+table+"]"),
+			entry(topic, "SNS::Topic", "DisplayName: !Ref Vpc, TopicName: "+topic), setting("Other", "!Ref "+topic))
+	}
+	for name, net := range map[string]string{"another table": "Net", "another subnet too": "NewNet"} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			wantDone(t, w.deploy(app("Net", "Old", "First")))
+			edited := app(net, "New", "Second")
+			o := w.run(w.withholding(edited, "Net", "OldLink"))
+			if result(o, "Endpoint") != event.Skipped || result(o, "Other") != event.Done {
+				t.Errorf("the endpoint is %s, and an unrelated change is %s", result(o, "Endpoint"), result(o, "Other"))
+			}
+			wantDone(t, w.deploy(edited))
+			w.wantNoop(edited)
+		})
+	}
+}
+
 // S61: what is held back names the item that is left out, so that one must give its own reason and not point back.
 func TestAnItemThatHoldsBackItsDependencySaysWhyItIsLeftOut(t *testing.T) {
 	app := func(edit, name string) string {

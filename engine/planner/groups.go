@@ -22,9 +22,11 @@ func (m *maker) groupChanges(items []plan.Item) {
 	leavers := map[record.Ref][]*plan.Item{}
 	leaves := map[*plan.Item][]record.Ref{}
 	outdated := m.outdatedImports()
+	wholeOf := m.removedWholes(items)
 	for i := range items {
 		it := &items[i]
-		for _, ref := range slices.Concat(m.leftBy(it), importsLeftBy(it, outdated)) {
+		left := lists.Unique(lists.Map(m.leftBy(it), wholeOf))
+		for _, ref := range slices.Concat(left, importsLeftBy(it, outdated)) {
 			leavers[ref] = append(leavers[ref], it)
 			leaves[it] = append(leaves[it], ref)
 		}
@@ -47,6 +49,41 @@ func (m *maker) groupChanges(items []plan.Item) {
 		//seed:group
 		join(&items[i], items[i].ID)
 	}
+}
+
+// removedWholes returns a function that gives one name to removed objects that use each other. Any other object keeps its own.
+//
+// A subnet, its route table and their association are such a whole. An endpoint that left the table alone would be lost to a function
+// that is still in the subnet.
+func (m *maker) removedWholes(items []plan.Item) func(record.Ref) record.Ref {
+	removed := map[record.Ref]bool{}
+	for i := range items {
+		if items[i].Removal {
+			removed[items[i].Ref()] = true
+		}
+	}
+	partOf := map[record.Ref]record.Ref{}
+	wholeOf := func(ref record.Ref) record.Ref {
+		for {
+			larger, isPart := partOf[ref]
+			if !isPart {
+				return ref
+			}
+			ref = larger
+		}
+	}
+	for ref := range removed {
+		s := m.subjects[ref]
+		if s == nil {
+			continue
+		}
+		for _, used := range s.Record.DependsOn {
+			if removed[used] && wholeOf(ref) != wholeOf(used) {
+				partOf[wholeOf(ref)] = wholeOf(used)
+			}
+		}
+	}
+	return wholeOf
 }
 
 // leftBy returns the objects that a change stops using, or deletes before the others have moved.
