@@ -15,7 +15,7 @@ var (
 	CustomRecreate = defineRow("custom-recreate", "failed, created again",
 		"Its Create failed (%1). A Delete cleans up before a new Create.")
 	CustomNoSnapshot = define("custom-no-snapshot", "A custom resource has no snapshot. Change its policy to Delete or Retain.")
-	CustomMaybeNew   = define("custom-maybe-new", "The handler may answer with a new physical ID, which replaces the resource.")
+	CustomMaybeNew   = define("custom-maybe-new", "The update may end with a new physical ID, which replaces the resource.")
 	CustomCannotPlan = defineRow("custom-cannot-plan", "cannot be read", "Cannot prepare its request: %1.")
 	CustomNoSecrets  = define("custom-no-secrets", "cannot read its secret values from %1: %2. They need that object and this store's key file")
 )
