@@ -109,7 +109,7 @@ func hasAdvice(text string, a advice) bool {
 	return !hasMore && strings.Contains(text, strings.Join(want, " "))
 }
 
-// checkEvents checks that the last event of each run has the advice of its result, and that an app has the advice of its last run.
+// checkEvents checks that the last event of each run has the advice of its result, and that an app's advice is made of its runs'.
 func checkEvents(r reply, file string) {
 	content, _ := os.ReadFile(file) // A command that was refused has written none.
 	ended := map[string]advice{}
@@ -134,9 +134,23 @@ func checkEvents(r reply, file string) {
 			fail("the last event has other advice than the JSON", "%v\n%v", ended[result.Execution], result.advice)
 		}
 	}
-	if len(last.Next) > 0 && !r.succeeded() && !slices.ContainsFunc(lists.Map(r.byStack(), reply.advice), r.advice().equal) {
+	if len(last.Next) > 0 && !r.succeeded() && !r.advice().merges(lists.Map(r.byStack(), reply.advice)) {
 		fail("the last event has other advice than the JSON", "%v\n%v", last, r.advice())
 	}
+}
+
+// merges reports whether an app's advice begins with all that of one stack, and goes on only with commands of the others.
+func (a advice) merges(ofStacks []advice) bool {
+	for _, line := range a.Next {
+		hasIt := func(own advice) bool { return slices.Contains(own.Next, line) && own.Loses[line] == a.Loses[line] }
+		if !slices.ContainsFunc(ofStacks, hasIt) {
+			return false
+		}
+	}
+	return slices.ContainsFunc(ofStacks, func(own advice) bool {
+		beginning := a.Next[:min(len(own.Next), len(a.Next))]
+		return len(own.Next) > 0 && slices.Equal(beginning, own.Next)
+	})
 }
 
 func (a advice) equal(b advice) bool {
