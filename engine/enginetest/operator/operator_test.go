@@ -194,11 +194,14 @@ func (op *operator) releaseOf(stack, id string) (found release) {
 		return found
 	}
 	runs := op.history(stack)
-	began := runs[slices.IndexFunc(runs, func(r run) bool { return r.ID == id })].Began
+	made := runs[slices.IndexFunc(runs, func(r run) bool { return r.ID == id })]
 	for _, r := range op.releases {
-		if !r.began.After(began) {
+		if !r.began.After(made.Began) {
 			found = r
 		}
+	}
+	if made.Basis.AsOf != "" { // An automatic rollback has the source that it returned to, and not that of its command.
+		found.source = op.releaseOf(stack, made.Basis.AsOf).source
 	}
 	return found
 }

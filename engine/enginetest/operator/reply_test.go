@@ -192,6 +192,7 @@ type run struct {
 	Began    time.Time
 	Exit     *int
 	Only     []string
+	Basis    struct{ AsOf string }
 }
 
 func (r run) complete() bool { return r.Exit != nil && *r.Exit == 0 && len(r.Only) == 0 }
