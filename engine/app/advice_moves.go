@@ -122,18 +122,23 @@ func (p prospect) hasBlockedFollower() bool {
 
 // addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows, so nothing waits.
 func (a *App) addHintedMoves(advice *command.Advice, p prospect) {
-	var values []string
-	for _, e := range p.parts {
-		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.MayBecome != "" }) {
-			table := e.Plan.Names()
-			values = append(values, p.parts.Qualify(e, table.Typed(it.ID))+"="+table.Typed(it.MayBecome))
-		}
-	}
+	values := hintedMoves(p.parts)
 	isOpen := p.inv.Verb == command.Deploy && !p.begun && !slices.Contains(p.inv.Moves, plan.MoveNone)
 	if isOpen && len(values) > 0 {
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
 		advice.Add(words.PlanIfRenamed.With(a.Command(p.inv.As(command.Plan))).String())
 	}
+}
+
+// hintedMoves returns the values of --move for what may have been renamed and edited.
+func hintedMoves(parts plan.Bundle) (values []string) {
+	for _, e := range parts {
+		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.MayBecome != "" }) {
+			table := e.Plan.Names()
+			values = append(values, parts.Qualify(e, table.Typed(it.ID))+"="+table.Typed(it.MayBecome))
+		}
+	}
+	return values
 }
 
 // forbidsAMove reports whether a guard blocks one end of a plan's moves.

@@ -125,7 +125,13 @@ func (p *Proposal) HowToAllow() string {
 	if p.Plan.Verb == plan.VerbRollback && allWaitsForBlocked(p.Plan) {
 		return ""
 	}
-	return p.howToAllow(p.Plan)
+	how := p.howToAllow(p.Plan)
+	mayBeRenamed := func(it *plan.Item) bool { return it.MayBecome != "" && it.CanRun() && !isTurnedDown(it, p.Given) }
+	if how == "" || p.needsMove(p.Plan) || !p.Plan.Any(mayBeRenamed) {
+		return how
+	}
+	moves := command.Shell(command.Each("--move", hintedMoves(p.Rollout.Selected()))...)
+	return how + "\n" + words.MoveInstead.With(moves).String()
 }
 
 // howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.

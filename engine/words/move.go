@@ -8,6 +8,7 @@ var (
 	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 seems to be the same resource. To keep that one, deploy with %2")
 	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")
 	PlanIfRenamed    = define("move.plan-if-renamed", "%1  # only if that is a rename; it keeps the data")
+	MoveInstead      = define("move.instead", "If that is a rename, keep the data instead: plan with %1")
 	MoveIfRenamed    = define("move.if-renamed", "If %1 is its new logical ID, keep it with %2")
 	KeepByMoving     = define("move.keep", "To keep it, deploy with %1")
 	MoveAndPlan      = define("move.and-plan", "%1 to a new plan")
