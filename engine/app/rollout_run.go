@@ -215,7 +215,8 @@ func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
 // mayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a deploy's clean-up.
 func (c *Change) mayBePassed(part *plan.Plan) bool {
 	isOther := func(it *plan.Item) bool { return isChange(it) && !isCleanUp(it) }
-	return part.Verb == plan.VerbDeploy && !part.Any(isOther) && !part.ChangesGuards() && !c.addsOutputs()
+	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
+	return part.Verb == plan.VerbDeploy && !doesMore
 }
 
 // isCleanUp reports whether later stacks can do without an item. They cannot if a guard forbids the removal, or if its resource moves

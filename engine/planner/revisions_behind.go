@@ -21,7 +21,8 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 	}
 	staying := lists.Where(p.Items, func(it *plan.Item) bool {
 		keepsObject := it.Action == action.Noop || it.Action == action.Update
-		return keepsObject && !it.Removal && m.referenced[it.ID] && m.schemaOf(it.Type).Revision
+		staysInUse := keepsObject && !it.Removal && m.referenced[it.ID]
+		return staysInUse && m.schemaOf(it.Type).Revision
 	})
 	if len(staying) == 0 {
 		return

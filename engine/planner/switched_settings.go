@@ -106,7 +106,8 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 func (m *maker) returnsWithLoss(old *record.Record) bool {
 	returns := func(it *plan.Item) bool {
 		isLoss := it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss)
-		return it.ID == old.ID && it.Restores > 0 && it.Physical == old.Physical && it.CanRun() && isLoss
+		restoresIt := it.ID == old.ID && it.Restores > 0 && it.Physical == old.Physical
+		return restoresIt && it.CanRun() && isLoss
 	}
 	return slices.ContainsFunc(m.env.Earlier, func(p *plan.Plan) bool { return p.Stack == old.Stack && p.Any(returns) })
 }
