@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"reclaim/engine/input/project"
@@ -30,7 +31,7 @@ func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error)
 	for _, s := range lists.Filter(r.Steps, func(s *Step) bool { return lacksValue(s.Err) }) {
 		importer := cmp.Or(s.Name, s.request.target)
 		undeployed, behind := a.lackingExporters(ctx, file, importer)
-		a.noteExportersBehind(inv, importer, behind)
+		s.Err = errors.Join(s.Err, a.checkExportersAsked(inv, importer, behind))
 		for _, exporter := range undeployed {
 			if !slices.Contains(inv.Targets, exporter) && !slices.Contains(brought, exporter) {
 				a.notify(words.StacksBrought.With(exporter, importer))
@@ -45,13 +46,14 @@ func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error)
 	return a.Select(ctx, inv, Use{})
 }
 
-// noteExportersBehind only names deployed stacks, since their templates may have edits that nobody has asked to release.
-func (a *App) noteExportersBehind(inv command.Invocation, importer string, exporters []string) {
+// checkExportersAsked only names deployed stacks, since their templates may have edits that nobody has asked to release.
+func (a *App) checkExportersAsked(inv command.Invocation, importer string, exporters []string) error {
 	outside := lists.Filter(lists.Unique(exporters), func(stack string) bool { return !slices.Contains(inv.Targets, stack) })
-	if len(outside) > 0 {
-		planning := command.Invocation{Verb: command.Plan, Targets: outside}
-		a.notify(words.ExporterBehind.With(importer, ShortList(outside), a.Command(planning)))
+	if len(outside) == 0 {
+		return nil
 	}
+	planning := command.Invocation{Verb: command.Plan, Targets: outside}
+	return words.ExporterBehind.With(importer, ShortList(outside), a.Command(planning))
 }
 
 // namesListedStacks reports whether an invocation names stacks of a reclaim.yaml, with no flag that is meant for those alone.

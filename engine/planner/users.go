@@ -217,6 +217,16 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	return err
 }
 
+// refusalAmong is Refusal with the other importers that would refuse the plan next.
+func (i Impact) refusalAmong(p *plan.Plan, all []Impact) error {
+	others := lists.Filter(all, func(other Impact) bool { return other.By != i.By && other.NeedsFollower() })
+	if len(others) == 0 || p.Verb != plan.VerbDestroy { // A rollback takes some importers along.
+		return i.Refusal(p)
+	}
+	names := lists.Unique(lists.Map(others, func(other Impact) string { return other.By.Name }))
+	return fmt.Errorf("%w. %w", i.Refusal(p), words.OtherImporters.With(words.Some(names, maxNamed)))
+}
+
 // reviewUsers names the other stacks that a plan touches. It refuses a destroy or rollback that would change the import of a
 // stack which does not follow. For a deploy, the app decides that.
 func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
@@ -225,7 +235,8 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 	}
 	impacts, err := Impacts(ctx, m.env.Store, p)
 	var unprotected []string
-	for _, i := range lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) }) {
+	impacts = lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) })
+	for _, i := range impacts {
 		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
 		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
@@ -241,7 +252,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		case p.Verb == plan.VerbDestroy && i.NeedsFollower() && m.importsFrom(ctx, i.By):
 			return words.ImportCycle.With(i.Lookup.Name, i.By.Name, m.stack.Name).AsRefusal()
 		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
-			return i.Refusal(p)
+			return i.refusalAmong(p, impacts)
 		case i.GoesFirst != "":
 			noteOnce(p, i.Interruption(i.GoesFirst))
 		case i.NeedsFollower() && isOutside:

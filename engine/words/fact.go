@@ -109,6 +109,12 @@ func (f Fact) String() string {
 	return f.fill(sentence)
 }
 
+// Next returns the command with which the sentence ends, or "".
+func (f Fact) Next() string {
+	_, line, _ := strings.Cut(sentences[f.Code], " Next: ")
+	return f.fill(line)
+}
+
 // Row is the short form for a list, or "" if the code has none.
 func (f Fact) Row() string { return f.fill(rows[f.Code]) }
 

@@ -19,4 +19,5 @@ var (
 	StackImported = define("export.stack-in-use",
 		"stack %2 imports the export %1: destroy it first, or take the import out of its template and deploy it. "+
 			"A destroy ends all exports, even with --only. To remove single resources, take them out of the template")
+	OtherImporters = define("export.other-importers", "Other importers: %1")
 )

@@ -42,6 +42,7 @@ type Problem struct {
 	File    string     `json:"file,omitempty"`
 	Line    int        `json:"line,omitempty"`
 	Column  int        `json:"column,omitempty"`
+	Next    []string   `json:"next,omitempty"` // the command that the message ends with
 	shown   bool       // the reply's text already reports it
 }
 
@@ -85,12 +86,12 @@ func (s *session) fail(err error) {
 			s.rep.problem(Problem{Exit: deploy.ExitError, Code: p.Code, Count: p.Count, Message: p.Message(),
 				File: p.File, Line: p.Line, Column: p.Col})
 		}
+		if remedy, _ := errors.AsType[words.Fact](err); remedy.Next() != "" {
+			s.rep.problem(problemOf(remedy))
+		}
 		return
 	}
-	p := Problem{Exit: app.ExitCode(err), Message: err.Error()}
-	if f, ok := errors.AsType[words.Fact](err); ok {
-		p.Code = f.Code
-	}
+	p := problemOf(err)
 	if locked, ok := errors.AsType[*app.LockedError](err); ok {
 		s.rep.stack = locked.Lock.Stack.String()
 		s.rep.result = lockedJSON{locked.Lock, locked.Next}
@@ -100,6 +101,15 @@ func (s *session) fail(err error) {
 		p.Message = "interrupted"
 	}
 	s.rep.problem(p)
+}
+
+func problemOf(err error) Problem {
+	fact, _ := errors.AsType[words.Fact](err)
+	p := Problem{Exit: app.ExitCode(err), Code: fact.Code, Message: err.Error()}
+	if line := fact.Next(); line != "" {
+		p.Next = []string{line}
+	}
+	return p
 }
 
 // finish prints the reply and returns the exit code.
