@@ -28,6 +28,7 @@ func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv comma
 		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
 		return !isUnknown || !a.hasOrHadAlarm(ctx, p.Stack.Name, typed)
 	})
+	var spent []string
 	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
 		*ids = lists.Filter(*ids, func(id string) bool {
 			absent := !isPattern(id) && present().Lookup(id) == nil
@@ -35,6 +36,7 @@ func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv comma
 			switch {
 			case !absent, len(alarms) > 0:
 				return true
+			case slices.Contains(spent, id): // Another flag has named it, and one notice is enough.
 			case removed().Lookup(id) != nil:
 				a.notify(words.ApprovalSpent.With(id))
 			case a.DestroysThrowaway():
@@ -42,6 +44,7 @@ func (a *App) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv comma
 			default:
 				return true
 			}
+			spent = append(spent, id)
 			return false
 		})
 	}

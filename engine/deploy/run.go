@@ -279,7 +279,10 @@ func (d *deployment) whyNotStart(t *task) ending {
 // ownObstacle ends a task that could not start even if its dependencies had succeeded.
 func (d *deployment) ownObstacle(t *task) ending {
 	it := t.planned
+	isDeletedAlready := it.Removal && it.Action == action.Delete && t.record() == nil
 	switch {
+	case isDeletedAlready && !d.approved(it): // A saved plan runs again, and nothing is left to approve.
+		return ends(event.Unchanged, words.RunRecordGone.With())
 	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
 		return ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
