@@ -109,7 +109,9 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	case s.HasStoppedDeploy():
 		advice.Add(a.Command(s.retry.As(command.Plan)))
 		a.addUndoingFailedRelease(&advice, name, s)
-	case s.PlanArgs != nil && !s.Removed && !s.Destroyed:
+	case s.givenUp && s.Notes > 0:
+		advice.Add(a.Line("orphans", "--stack", name))
+	case s.PlanArgs != nil && !s.Removed && !s.givenUp:
 		advice.Add(a.Line(s.PlanArgs...))
 		a.addUndoingFailedRelease(&advice, name, s)
 	}

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -134,12 +135,11 @@ func (a *App) appStacks(t *target) []string {
 	return t.appStacks()
 }
 
-// hasLeftList reports whether a stack was deployed as one of the reclaim.yaml, and is no longer listed. isObsolete is set if it has
-// resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
+// hasLeftList reports whether a stack was deployed or planned as one of the reclaim.yaml, and is no longer listed. isObsolete is set if
+// it has resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
 func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool) {
 	file, _ := a.Project() // a plan reports its problems
-	runs, _ := v.Executions(id)
-	last := record.LastDeploy(runs)
+	last := lastDeployedOrPlanned(v, id)
 	wasListed := last != nil && last.Basis.CDK.Stack == "" && slices.Contains(last.Basis.AppStacks, id.Name)
 	if !wasListed || file.Stacks[id.Name].Name != "" {
 		return false, false
@@ -154,6 +154,20 @@ func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID)
 	}
 	records, _, _ := v.Records(id)
 	return hasLeft, hasLeft && len(records) > 0 && !isNeeded
+}
+
+// lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack that never ran, its last plan stands in.
+// What cannot be read is left for "state check" to report.
+func lastDeployedOrPlanned(v record.View, id record.StackID) *record.Execution {
+	runs, _ := v.Executions(id)
+	if len(runs) > 0 {
+		return record.LastDeploy(runs)
+	}
+	p, _ := plan.Last(v, id)
+	if p == nil {
+		return nil
+	}
+	return &record.Execution{Stack: id, Template: p.Template.Path, Basis: p.Basis}
 }
 
 // unlistedStacks names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.

@@ -51,6 +51,7 @@ type Status struct {
 	ResumeArgs []string // resume an unfinished destroy, rollback, import or export, or nil
 	command.Advice
 
+	givenUp       bool                // it was destroyed and not planned again, though it may have left notes
 	resumeLoses   string              // the data that ResumeArgs would leave behind
 	failedRelease string              // the run by which it has a release that another stack has rolled back, or ""
 	fingerprint   string              // of the last plan of Template, or ""
@@ -223,7 +224,8 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.PlanArgs = a.replanArgs(v, s)
 	a.addStoppedRequest(v, s, runs)
 	s.failedRelease = leftInFailedRelease(v, s.ID, runs)
-	s.Destroyed = record.DestroyedLast(runs) && s.leavesNothing() && !a.plannedSince(v, s.ID, s.Last.Ended)
+	s.givenUp = record.DestroyedLast(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
+	s.Destroyed = s.givenUp && s.leavesNothing()
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
