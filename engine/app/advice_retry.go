@@ -88,10 +88,10 @@ func isOfSeveral(run *record.Execution) bool {
 
 // stoppedInApp returns the run of another stack, if a deploy or destroy of the app has stopped there since this stack's last run.
 // It may be nil.
-func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution) *record.Execution {
+func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) *record.Execution {
 	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
 	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
-	for _, name := range stacksOfItsApp(v, stack, runs) {
+	for _, name := range appStacks {
 		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
 		last := lastAsked(v, theirs)
 		if last == nil || last.Of != "" || !isOfSeveral(last) {
@@ -112,12 +112,12 @@ func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution) 
 }
 
 // stacksOfItsApp goes by a stack's last deploy, or by its plan if it has had none.
-func stacksOfItsApp(v record.View, stack record.StackID, runs []record.Execution) []string {
+func stacksOfItsApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
 		return deployed.Basis.AppStacks
 	}
-	if p, _ := plan.Last(v, stack); p != nil { // "state check" reports an unreadable one
-		return p.Basis.AppStacks
+	if onlyPlan != nil {
+		return onlyPlan.Basis.AppStacks
 	}
 	return nil
 }

@@ -45,11 +45,11 @@ func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 }
 
 // replanArgs plan a stack again, and point s at this checkout's template. They are nil if no template is known.
-// Unreadable plans are left for "state check" to report.
-func (a *App) replanArgs(v record.View, s *Status) []string {
+// onlyPlan stands in for a deploy that never ran, and may be nil. Unreadable plans are left for "state check" to report.
+func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string {
 	if s.Template == "" {
-		if p, err := plan.Last(v, s.ID); err == nil && p != nil && p.Verb == plan.VerbDeploy {
-			return a.invocationOfDeploy(withItsApp(p)).As(command.Plan).Args()
+		if onlyPlan != nil && onlyPlan.Verb == plan.VerbDeploy {
+			return a.invocationOfDeploy(withItsApp(onlyPlan)).As(command.Plan).Args()
 		}
 		return nil
 	}

@@ -139,9 +139,12 @@ func (a *App) appStacks(t *target) []string {
 // it has resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
 func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool) {
 	file, _ := a.Project() // a plan reports its problems
+	if len(file.Stacks) == 0 || file.Stacks[id.Name].Name != "" {
+		return false, false
+	}
 	last := lastDeployedOrPlanned(v, id)
 	wasListed := last != nil && last.Basis.CDK.Stack == "" && slices.Contains(last.Basis.AppStacks, id.Name)
-	if !wasListed || file.Stacks[id.Name].Name != "" {
+	if !wasListed {
 		return false, false
 	}
 	isNeeded := false

@@ -35,6 +35,7 @@ type Part struct {
 	only        []string
 	alarms      []string        // see deploy.Request.PassedAlarms
 	approvals   []plan.Approval // set by ticks, or else when it runs
+	leftOut     bool            // see StackRun.LeftOut
 	picked      bool            // see deploy.Request, also for the next three
 	others      []string
 	fellows     []string
@@ -157,7 +158,7 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 		return part.approvals
 	}
 	parts := p.Bundle()
-	own := plan.Grants{}
+	own := make(plan.Grants, len(part.Plan.Items))
 	for i := range part.Plan.Items {
 		id := part.Plan.Items[i].ID
 		own[id] = p.Given[parts.Qualify(plan.Entry{Path: part.Path}, id)]

@@ -58,6 +58,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 	for _, part := range p.Parts {
 		part.approvals = p.Approvals(part)
 		part.reviewed = cmp.Or(part.reviewed, part.Plan)
+		part.leftOut = !part.picked && part.Plan.HasChanges() && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
 		runs[part.Step].Part = part
 	}
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
@@ -145,10 +146,7 @@ func (a *App) runStack(ctx context.Context, r *StackRun, ctl Control) {
 }
 
 // LeftOut reports whether the stack has changes, and nothing that is worth a run is approved.
-func (r *StackRun) LeftOut() bool {
-	p := r.Part
-	return !p.picked && p.Plan.HasChanges() && !isWorthARun(plan.GrantsOf(p.approvals), p.Plan)
-}
+func (r *StackRun) LeftOut() bool { return r.Part.leftOut }
 
 // Succeeded reports whether the stacks after it may go on. Neither a failed clean-up holds them up, nor what a person has not ticked.
 func (r *StackRun) Succeeded() bool {

@@ -219,6 +219,9 @@ func isChange(it *plan.Item) bool { return it.Action != action.Noop }
 
 // checkImportersFollow refuses a proposal that would run an exporter without all the changes of its importers.
 func (p *Proposal) checkImportersFollow() error {
+	if !slices.ContainsFunc(p.Parts, func(part *Part) bool { return len(part.Change.impacts) > 0 }) {
+		return nil
+	}
 	granted := map[*Step]plan.Grants{}
 	for _, part := range p.Parts {
 		granted[part.Step] = plan.GrantsOf(p.Approvals(part))

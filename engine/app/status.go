@@ -221,8 +221,12 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	if s.HandedOver {
 		return nil
 	}
-	s.PlanArgs = a.replanArgs(v, s)
-	a.addStoppedRequest(v, s, runs)
+	var onlyPlan *plan.Plan
+	if record.LastDeploy(runs) == nil || s.Template == "" {
+		onlyPlan, _ = plan.Last(v, s.ID) // "state check" reports an unreadable one
+	}
+	s.PlanArgs = a.replanArgs(v, s, onlyPlan)
+	a.addStoppedRequest(v, s, runs, stacksOfItsApp(runs, onlyPlan))
 	s.failedRelease = leftInFailedRelease(v, s.ID, runs)
 	s.givenUp = record.DestroyedLast(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.Destroyed = s.givenUp && s.leavesNothing()
@@ -233,10 +237,10 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 }
 
 // addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
-func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Execution) {
+func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) {
 	stopped := lastAsked(v, runs)
 	if !isStoppedDeploy(stopped) {
-		stopped = stoppedInApp(v, s.ID, runs)
+		stopped = stoppedInApp(v, s.ID, runs, appStacks)
 	}
 	switch {
 	case stopped == nil:

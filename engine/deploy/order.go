@@ -97,13 +97,14 @@ func (d *deployment) orderLinksLast(nodes []node) {
 	for i := range nodes {
 		byName[nodes[i].Name] = &nodes[i]
 	}
-	records := d.records.Records()
+	startOf := func(r *record.Record) *node {
+		name := cleanupName(r.Ref())
+		return cmp.Or(byName[released(name)], byName[name])
+	}
+	records := d.records.Find(func(r *record.Record) bool { return startOf(r) != nil })
+	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
 	for i := range records {
-		name := cleanupName(records[i].Ref())
-		start := cmp.Or(byName[released(name)], byName[name])
-		if start == nil {
-			continue
-		}
+		start := startOf(&records[i])
 		for _, ref := range d.records.CarriedBy(d.env.Cloud, &records[i], state.RecordedObject) {
 			if !waitsForNode(byName, cleanupName(ref), start.Name, map[string]bool{}) {
 				start.After = append(start.After, cleanupName(ref))

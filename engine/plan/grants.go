@@ -23,7 +23,7 @@ type Grants map[string][]Grant
 
 // GrantsOf is the reverse of Grants.Approvals.
 func GrantsOf(approvals []Approval) Grants {
-	g := Grants{}
+	g := make(Grants, len(approvals))
 	for _, a := range approvals {
 		g.Give(a.ID, a.Grants...)
 	}

@@ -38,7 +38,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	}
 	r.TakenAway = s.TakenAway(it)
 	if it.Action == action.Replace && live != nil {
-		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(it.ID) }}
+		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(s.ID) }}
 	}
 	it.Access = exposure.Compare(rules, r)
 	if live != nil && recorded {

@@ -111,9 +111,10 @@ func (m *maker) attributeEdited(all []comparison) {
 }
 
 // comparisonsOf returns those of the items that have a record.
-func (m *maker) comparisonsOf(items []plan.Item) (all []comparison) {
+func (m *maker) comparisonsOf(items []plan.Item) []comparison {
+	all := make([]comparison, 0, len(items))
 	for i := range items {
-		if r := m.state.Current(items[i].ID); r != nil && !items[i].Removal {
+		if r := m.state.Peek(items[i].ID); r != nil && !items[i].Removal {
 			all = append(all, comparison{record: r, fields: items[i].Fields})
 		}
 	}

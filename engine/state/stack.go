@@ -95,6 +95,7 @@ func (s *Stack) Records() []record.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.list == nil {
+		s.list = slices.Grow(s.list, len(s.byID))
 		for _, id := range slices.Sorted(maps.Keys(s.byID)) {
 			for _, r := range slices.Backward(s.byID[id]) {
 				s.list = append(s.list, *r)

@@ -146,38 +146,37 @@ func (s *scanner) record(r *Record) {
 	r.Throwaway = s.has("throwaway") && s.boolean()
 	s.strings(member{"note", &r.Note}, member{"running", &r.Running}, member{"construct", &r.Construct})
 	if s.has("handsOver") {
-		s.unmarshal(&r.HandsOver)
+		unmarshal(s, &r.HandsOver)
 	}
 	if s.has("movedFrom") {
-		s.unmarshal(&r.MovedFrom)
+		unmarshal(s, &r.MovedFrom)
 	}
 	if s.has("droppedFrom") {
-		s.unmarshal(&r.DroppedFrom)
+		unmarshal(s, &r.DroppedFrom)
 	}
 	r.TagsBehind = s.has("tagsBehind") && s.boolean()
 	if s.has("lasting") {
-		s.unmarshal(&r.Lasting)
+		unmarshal(s, &r.Lasting)
 	}
 	if s.has("custom") {
-		r.Custom = new(Custom)
-		s.unmarshal(r.Custom)
+		unmarshal(s, &r.Custom)
 	}
 	if s.has("follow") {
-		r.Follow = new(Follow)
-		s.unmarshal(r.Follow)
+		unmarshal(s, &r.Follow)
 	}
 	if s.has("rolledOut") {
-		r.RolledOut = new(RolledOut)
-		s.unmarshal(r.RolledOut)
+		unmarshal(s, &r.RolledOut)
 	}
 	s.want("}")
 }
 
 // unmarshal reads a part that few records have, so that its speed does not matter.
-func (s *scanner) unmarshal(part any) {
-	if json.Unmarshal([]byte(s.nested()), part) != nil {
+func unmarshal[T any](s *scanner, part *T) {
+	var read T // Passing part on would move every record to the heap.
+	if json.Unmarshal([]byte(s.nested()), &read) != nil {
 		s.bad = true
 	}
+	*part = read
 }
 
 func (s *scanner) stack(id *StackID) {
