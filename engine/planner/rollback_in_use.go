@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/model/action"
@@ -22,15 +23,15 @@ type PartialRollback struct {
 	RecordID func(*plan.Item) string
 }
 
-// Stripping returns the steps that would take something from a new object which stays in use, each with that object's ID.
+// Stripping returns the steps that would take something from a new object which stays in use, each with its anchor's ID.
 // A security group that stays without its rules, or a route table without its routes, works as in neither release (S24).
 func (b PartialRollback) Stripping() map[*plan.Item]string {
 	steps := b.steps()
 	stripping := map[*plan.Item]string{}
 	for _, object := range steps.leftInUse() {
-		for _, user := range b.Records.Users(object) {
-			for _, it := range steps.undoing(user, object) {
-				stripping[it] = object.ID
+		for _, user := range b.Records.Users(object.Ref) {
+			for _, it := range steps.undoing(user, object.Ref) {
+				stripping[it] = object.anchor
 			}
 		}
 	}
@@ -80,28 +81,36 @@ func (s *backSteps) onlyOrders(dependent, object record.Ref) bool {
 	return removal != nil && slices.Contains(removal.OnlyOrders, dependent)
 }
 
+// keptObject is a new object that a rollback leaves. Its anchor is the first new object on the way from a resource that does not go back.
+// Reasons name the anchor, since a group and its rule would otherwise each be said to stay for the other.
+type keptObject struct {
+	record.Ref
+	anchor string
+}
+
 // leftInUse returns the undone runs' objects that serve a resource which does not go back. What such an object depends on serves it,
 // and so may what depends on it: a route table needs its route, and that its gateway.
-func (s *backSteps) leftInUse() (objects []record.Ref) {
+func (s *backSteps) leftInUse() (objects []keptObject) {
 	seen := map[record.Ref]bool{}
-	var visit func(ref record.Ref)
-	visit = func(ref record.Ref) {
+	var visit func(ref record.Ref, anchor string)
+	visit = func(ref record.Ref, anchor string) {
 		if seen[ref] {
 			return
 		}
 		seen[ref] = true
 		linked := lists.Filter(s.Records.Generation(ref).DependsOn, func(d record.Ref) bool { return !s.onlyOrders(ref, d) })
 		if s.created(ref) {
-			objects = append(objects, ref)
+			anchor = cmp.Or(anchor, ref.ID)
+			objects = append(objects, keptObject{Ref: ref, anchor: anchor})
 			linked = append(linked, s.Records.Users(ref)...)
 		}
 		for _, next := range lists.Filter(linked, s.created) {
-			visit(next)
+			visit(next, anchor)
 		}
 	}
 	for _, r := range s.Records.Records() {
 		if s.staysInService(&r) {
-			visit(r.Ref())
+			visit(r.Ref(), "")
 		}
 	}
 	return objects

@@ -15,7 +15,7 @@ var (
 	BackChangedEarlier = define("back.changed-earlier",
 		"An earlier run has changed it since the last complete deploy, and an automatic rollback undoes only its own run.")
 	BackInUse     = define("back.in-use", "The new object is in use and may have data or other users by now, so an automatic rollback does not leave it.")
-	BackStaysWith = defineRow("back.stays-with", "stays with %1", "It depends on the new %1, which stays in use.")
+	BackStaysWith = defineRow("back.stays-with", "stays with %1", "It is tied to the new %1, which stays in use.")
 	BackNotListed = define("back.not-listed", "The plan did not list it among what a failure deletes.")
 )
 

@@ -38,15 +38,47 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 			lossy = append(lossy, it.ID+" (even if the old values lose data)")
 		}
 	}
+	table := p.Names()
 	w := pg.open()
 	w.line(warn, "if a resource fails: rollback")
-	w.facts(2, 10).add("deleted", strings.Join(deleted, ", "))
-	w.facts(2, 10).add("kept", strings.Join(kept, ", "))
-	w.facts(2, 10).add("undone", strings.Join(lossy, ", "))
+	w.facts(2, 10).add("deleted", table.In(strings.Join(deleted, ", ")))
+	if tied := tiedToUpdates(p); len(tied) > 0 && !undoesUpdates {
+		w.facts(2, 10).add("may stay", strings.Join(table.OfEach(tied), ", ")+" (once an update has put one of them to use)")
+	}
+	w.facts(2, 10).add("kept", table.In(strings.Join(kept, ", ")))
+	w.facts(2, 10).add("undone", table.In(strings.Join(lossy, ", ")))
 	if len(deleted)+len(kept) == 0 {
 		w.para(2, plain, "nothing is deleted: this plan creates nothing")
 	}
 	return w.String()
+}
+
+// tiedToUpdates returns the new resources that an updated one depends on, and the new ones that hang together with those.
+// A rollback that leaves the update deletes none of them (S24).
+func tiedToUpdates(p *plan.Plan) []string {
+	created := lists.Where(p.Items, (*plan.Item).BringsNew)
+	isNew := map[string]bool{}
+	links := map[string][]string{}
+	for _, it := range created {
+		isNew[it.ID] = it.MayCreate()
+		for _, used := range it.DependsOn {
+			links[it.ID] = append(links[it.ID], used)
+			links[used] = append(links[used], it.ID)
+		}
+	}
+	var reached []string
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Update }) {
+		reached = append(reached, it.DependsOn...)
+	}
+	tied := map[string]bool{}
+	for i := 0; i < len(reached); i++ {
+		if id := reached[i]; isNew[id] && !tied[id] {
+			tied[id] = true
+			reached = append(reached, links[id]...)
+		}
+	}
+	ids := lists.Map(created, func(it *plan.Item) string { return it.ID })
+	return lists.Filter(ids, func(id string) bool { return tied[id] })
 }
 
 // HowRollbacksWork follows the last OnFailure of a deploy.
