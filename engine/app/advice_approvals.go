@@ -52,7 +52,8 @@ func (a *App) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 }
 
 // withRemakes returns a plan that asks to replace each failed object for which it has no other remedy, as the item's explanation
-// offers. Its deploy would otherwise fail again. Whether that is worth data or a guard is left to a person.
+// offers. Its deploy would otherwise fail again. It asks the same for a custom resource that gets a new ID, whose old one would
+// hold up the clean-up. Whether that is worth data or a guard is left to a person.
 func withRemakes(p *plan.Plan) *plan.Plan {
 	remaking := *p
 	remaking.Items = slices.Clone(p.Items)
@@ -60,7 +61,7 @@ func withRemakes(p *plan.Plan) *plan.Plan {
 		failsAgain := it.HasFailed && len(it.Calls) == 0 && !slices.ContainsFunc(it.Fields, diff.Field.Changes)
 		grants := it.ReplacementGrants()
 		givesUpMore := slices.Contains(grants, plan.GrantDataLoss) || slices.Contains(grants, plan.GrantUnguarded)
-		if failsAgain && !givesUpMore && p.Verb == plan.VerbDeploy {
+		if (failsAgain || it.ExpectsNewID) && !givesUpMore && p.Verb == plan.VerbDeploy {
 			it.Needs = slices.Concat(it.Needs, grants)
 		}
 	}

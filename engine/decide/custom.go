@@ -188,6 +188,9 @@ func (s *Subject) planCustomUpdate(it *plan.Item) {
 	for _, f := range it.Fields {
 		it.MaybeReplace = append(it.MaybeReplace, f.Path)
 	}
+	if resource.HandledByReclaim(next.Properties) {
+		it.ExpectsNewID = slices.Contains(it.MaybeReplace, value.Path(s.Provider.(resource.Handler).IDProperty()))
+	}
 	if count(it.Fields, diff.Unknown) == len(it.Fields) {
 		it.Explain(words.CustomIfChanged.With(plan.JoinPaths(it.MaybeReplace)))
 	}

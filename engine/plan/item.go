@@ -79,6 +79,9 @@ type Item struct {
 	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
 	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
 
+	// ExpectsNewID is set if a custom resource's update changes the property that gives its ID. It only serves the suggested command.
+	ExpectsNewID bool `json:"-"`
+
 	// Unguarded is what the template asks for around this change, and Reclaim cannot carry out.
 	Unguarded words.Facts `json:"unguarded,omitempty"`
 	// Never are the stack's guards that fit the resource, and Lifted those that reclaim.yaml has dropped. A run checks each step by them.

@@ -88,6 +88,8 @@ type Handler interface {
 	Exists(ctx context.Context, target Target) (bool, error)
 	// IgnoresDelete reports whether the handler is known to do nothing when it is asked to delete this physical ID.
 	IgnoresDelete(physical string) bool
+	// IDProperty names the property whose value is the physical ID of a resource that is HandledByReclaim, or is "".
+	IDProperty() string
 	// Attributes returns what Run answers with, as far as that follows from the properties of a resource that is HandledByReclaim.
 	Attributes(properties value.Map) value.Map
 	// Run carries out the request of a resource that is HandledByReclaim. It is safe to repeat.

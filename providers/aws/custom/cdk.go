@@ -54,10 +54,10 @@ func (p *provider) Run(ctx context.Context, r resource.CustomRequest) (*resource
 	case resource.WaitCondition:
 		err = p.runCondition(ctx, r, a)
 	case defaultGroupType:
-		a.Physical = target(r, "DefaultSecurityGroupId")
+		a.Physical = target(r, p.IDProperty())
 		err = run(ctx, api.Open(p.session, ec2), defaultGroupSteps(r))
 	case retentionType:
-		a.Physical = target(r, "LogGroupName")
+		a.Physical = target(r, p.IDProperty())
 		a.Data = p.Attributes(r.Properties)
 		err = run(ctx, p.logsIn(r.Properties.Text("LogGroupRegion")), retentionSteps(r))
 	default:
@@ -75,6 +75,17 @@ func (p *provider) Attributes(properties value.Map) value.Map {
 		return nil
 	}
 	return value.Map{"LogGroupName": properties["LogGroupName"]}
+}
+
+// IDProperty implements resource.Handler.
+func (p *provider) IDProperty() string {
+	switch p.schema.Type {
+	case defaultGroupType:
+		return "DefaultSecurityGroupId"
+	case retentionType:
+		return "LogGroupName"
+	}
+	return ""
 }
 
 // target is the physical ID. It changes only with the property, also where CloudFormation gave the first one.
