@@ -118,9 +118,11 @@ func NoChanges(p *plan.Plan) Outcome {
 	if p.Verb == plan.VerbRollback && p.HasTemplate() {
 		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."
 	}
+	table := p.Names()
 	for i := range p.Items {
 		it := &p.Items[i]
 		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical}
+		r.Name = table.IfOther(it.ID)
 		if it.Action == action.Blocked {
 			r.Result = event.Blocked
 			r.Reason = BlockedReason(it)

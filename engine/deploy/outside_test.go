@@ -130,3 +130,16 @@ func TestAnUpdateDoesNotCallAnAcceptedMemberLost(t *testing.T) {
 		t.Errorf("the other policy is gone: %s", roles)
 	}
 }
+
+func TestAReplacementNamesTheRuleThatItLoses(t *testing.T) {
+	group := func(description string) string {
+		return stack("  Firewall: {Type: AWS::EC2::SecurityGroup, Properties: {GroupDescription: " + description + "}}\n")
+	}
+	w := newWorld(t, quickCloud)
+	wantDone(t, w.deploy(group("one")))
+	w.strangerAuthorizes("22")
+	w.elapse()
+	if it := w.plan(w.graph(group("two"))).Item("Firewall", 0); !strings.Contains(it.Detail, "tcp 22 10.0.0.0/16") {
+		t.Errorf("a replacement says %q", it.Detail)
+	}
+}

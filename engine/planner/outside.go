@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -219,19 +220,33 @@ func memberOf(f *diff.Field, param *resource.Field) (_ value.Value, addable bool
 
 // noteNotKept names what was set outside and goes with a change: all of a replaced object, and parts of a list's rewritten item.
 func noteNotKept(it *plan.Item, schema *resource.Schema) {
-	var gone []value.Path
+	var gone []string
 	for i := range it.Fields {
 		f := &it.Fields[i]
 		inListItem := strings.Contains(string(f.Path), "[") && f.Member != diff.OfShared
 		staysAsItIs := f.Keep || f.Immutable || schema.Local
 		rewritten := it.Action == action.Update && inListItem && !staysAsItIs
 		if setOutside(f) && (it.Action == action.Replace || rewritten) {
-			gone = append(gone, f.Path)
+			gone = append(gone, nameOfLost(f, schema))
 			f.Outside = false
 			f.Folded = true
 		}
 	}
 	if len(gone) > 0 {
-		it.Also(words.OutsideNotKept.With(plan.JoinPaths(gone)))
+		it.Also(words.OutsideNotKept.With(strings.Join(gone, ", ")))
 	}
+}
+
+// nameOfLost names a firewall's rule by what it allows, since its index means nothing in the console. Other values may be secrets.
+func nameOfLost(f *diff.Field, schema *resource.Schema) string {
+	if f.Member != diff.OfShared || f.Observed.HasSecret() {
+		return string(f.Path)
+	}
+	list := f.Path.Top()
+	for _, c := range exposure.Compare(schema.Exposure, exposure.Resource{Old: value.Map{list: value.ListOf(f.Observed)}}) {
+		if c.Kind == exposure.Traffic && c.Peer != "" {
+			return words.Join(" ", list, c.Ports, c.Peer)
+		}
+	}
+	return string(f.Path)
 }
