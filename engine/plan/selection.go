@@ -3,6 +3,8 @@ package plan
 import (
 	"maps"
 	"slices"
+
+	"reclaim/engine/model/action"
 )
 
 // Selection is what a run would do with some of a plan's items approved.
@@ -55,13 +57,12 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 		case len(leftOut) > 0 && leftOut[0] == it:
 			leftOut = leftOut[1:]
 			missing[it.ID] = true
+		case it.Action == action.Noop: // A run counts it as done, so it passes no wait on to its dependents.
 		case waitsFor != "":
 			missing[it.ID] = true
 			next[it.ID] = waitsFor
-			if it.CanRun() {
-				s.Waits[it] = Wait{For: waitsFor}
-			}
-		case it.CanRun():
+			s.Waits[it] = Wait{For: waitsFor}
+		default:
 			s.Ready = append(s.Ready, it)
 		}
 	}

@@ -32,7 +32,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 	if !p.Plan.HasChanges() && len(p.Plan.Guards) == 0 {
 		return
 	}
-	s.rep.text += s.planText(p.review, reviewed)
+	s.rep.text += s.planText(p, reviewed)
 	var warnings []string
 	var onRollbacks string
 	for _, part := range p.Parts {
@@ -60,8 +60,10 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 	}
 }
 
-func (s *session) planText(r *describe.Review, onlyHeading bool) string {
+func (s *session) planText(p proposal, onlyHeading bool) string {
+	r := p.review
 	pg := s.page()
+	pg.Given = p.Given
 	switch {
 	case s.watching.hasDeployed():
 		return pg.PlanRows(r)

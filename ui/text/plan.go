@@ -88,16 +88,17 @@ func (w *page) guards(r *describe.Review) {
 	}
 }
 
-// review is a list of edits, with what --yes alone would send of it.
+// review is a list of edits, with what --yes and the given approvals would send of it.
 type review struct {
 	*describe.Review
 	standing map[*describe.Stack]plan.Grants // what reclaim.yaml adds to --yes
+	given    plan.Grants                     // see Page.Given
 	withYes  map[*describe.Stack]plan.Selection
 	column   int // the width of the column of stacks
 }
 
 func (pg Page) review(of *describe.Review) review {
-	r := review{Review: of, standing: map[*describe.Stack]plan.Grants{}, withYes: map[*describe.Stack]plan.Selection{}}
+	r := review{Review: of, given: pg.Given, standing: map[*describe.Stack]plan.Grants{}, withYes: map[*describe.Stack]plan.Selection{}}
 	for _, s := range of.Stacks {
 		if of.IsForecast() { // Nothing of it is approved.
 			break
@@ -105,7 +106,7 @@ func (pg Page) review(of *describe.Review) review {
 		if pg.Standing != nil {
 			r.standing[s] = pg.Standing(s.Plan)
 		}
-		r.withYes[s] = s.Plan.Approve(func(it *plan.Item) bool { return r.coveredByYes(s, it) }, plan.NoneChosen)
+		r.withYes[s] = s.Plan.Approve(func(it *plan.Item) bool { return r.approved(s, it) }, plan.NoneChosen)
 	}
 	for _, e := range of.Edits() {
 		r.column = max(r.column, len(r.Where(e)))
@@ -127,6 +128,42 @@ func (r review) fingerprint() string {
 func (r review) coveredByYes(s *describe.Stack, it *plan.Item) bool {
 	lacking := func(need plan.Grant) bool { return need != plan.GrantChange && !r.standing[s].Has(it.ID, need) }
 	return it.CanRun() && !slices.ContainsFunc(it.Needs, lacking)
+}
+
+// approved is coveredByYes with the command's other approvals.
+func (r review) approved(s *describe.Stack, it *plan.Item) bool {
+	lacking := func(need plan.Grant) bool {
+		return need != plan.GrantChange && !r.given.Has(r.Qualified(s, it.ID), need)
+	}
+	return r.coveredByYes(s, it) || (it.CanRun() && !slices.ContainsFunc(it.Needs, lacking))
+}
+
+// consent names what the count of sends goes by.
+func (r review) consent() string {
+	for _, s := range r.Stacks {
+		if s.Plan.Any(func(it *plan.Item) bool { return r.approved(s, it) && !r.coveredByYes(s, it) }) {
+			return "--yes with the given approvals"
+		}
+	}
+	return "--yes alone"
+}
+
+// countWaiting is how many changes wait for a blocked one, whatever is approved.
+func (r review) countWaiting() int {
+	if r.Size.Blocked == 0 || r.IsForecast() {
+		return 0
+	}
+	return r.sum(func(p *plan.Plan) int { return len(p.Approve((*plan.Item).CanRun, plan.NoneChosen).Waits) })
+}
+
+// fates counts the changes of a plan of which some are blocked: "3 can run, 2 wait, 1 blocked".
+func (r review) fates() string {
+	n := r.countWaiting()
+	var waiting string
+	if n > 0 {
+		waiting = words.Plural(n, "waits", "wait")
+	}
+	return words.Join(", ", fmt.Sprint(r.Size.Runnable()-n, " can run"), waiting, fmt.Sprint(r.Size.Blocked, " blocked"))
 }
 
 // remark is what stands beside an entry's change.
@@ -157,22 +194,22 @@ func countBeyondYes(items []*plan.Item) int {
 	return len(items) - len(lists.Filter(items, (*plan.Item).NeedsOnlyYes))
 }
 
-// sends says how much --yes alone would send. It says nothing if that is all that can run, and none of it is owed to reclaim.yaml.
+// sends says how much --yes would send. It says nothing if that is all that can run, and none of it is owed to reclaim.yaml.
 func (r review) sends() string {
 	var ready, allowed int
 	for _, s := range r.startedByYes() {
 		ready += len(r.withYes[s].Ready)
-		allowed += countBeyondYes(r.withYes[s].Ready)
+		allowed += countBeyondYes(lists.Filter(r.withYes[s].Ready, func(it *plan.Item) bool { return r.coveredByYes(s, it) }))
 	}
 	switch {
 	case allowed > 0:
-		return fmt.Sprintf("--yes alone would send %d of them, including %d that reclaim.yaml allows", ready, allowed)
-	case ready >= r.Size.Runnable(), r.IsForecast():
+		return fmt.Sprintf("%s would send %d of them, including %d that reclaim.yaml allows", r.consent(), ready, allowed)
+	case ready >= r.Size.Runnable()-r.countWaiting(), r.IsForecast():
 		return ""
 	case ready == 0:
-		return "--yes alone would send nothing"
+		return r.consent() + " would send nothing"
 	}
-	return fmt.Sprintf("--yes alone would send %d of them", ready)
+	return fmt.Sprintf("%s would send %d of them", r.consent(), ready)
 }
 
 // startedByYes leaves out the stacks that would wait for one which --yes does not finish.
@@ -197,14 +234,14 @@ func (r review) startedByYes() (started []*describe.Stack) {
 	return started
 }
 
-// yesOnlyLetsGo reports whether a destroy or rollback would refuse --yes alone, because that approves none of its deletes.
+// yesOnlyLetsGo reports whether a destroy or rollback would be refused, because none of its deletes is approved.
 func (r review) yesOnlyLetsGo() bool {
 	var approved []*plan.Item
 	for _, s := range r.Stacks {
 		if s.Plan.HasTemplate() {
 			return false
 		}
-		approved = append(approved, lists.Where(s.Plan.Items, func(it *plan.Item) bool { return r.coveredByYes(s, it) })...)
+		approved = append(approved, lists.Where(s.Plan.Items, func(it *plan.Item) bool { return r.approved(s, it) })...)
 	}
 	return len(approved) > 0 && r.Plans.Merged().OnlyLetsGo(approved)
 }
@@ -497,7 +534,7 @@ func (r review) total() string {
 	case size.Runnable() == 0:
 		total = "Nothing can run: " + words.Plural(r.sum((*plan.Plan).CountBlocked), "resource is", "resources are") + " blocked."
 	case size.Blocked > 0:
-		total = words.Join("; ", fmt.Sprintf("%s: %d can run, %d blocked", size, size.Runnable(), size.Blocked), r.sends()) + "."
+		total = words.Join("; ", size.String()+": "+r.fates(), r.sends()) + "."
 	default:
 		total = words.Join("; ", size.String(), r.sends()) + "."
 	}
