@@ -38,8 +38,8 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 
 // whyStays warns of a rename since the import. CloudFormation has not seen the move, and would take the new ID for another resource.
 func whyStays(r *record.Record) words.Fact {
-	if moves := r.MovesSinceImport(); len(moves) > 0 && moves[0].From.ID != r.ID {
-		return words.StaysRenamed.With(moves[0].From.ID)
+	if id := r.IDAtImport(); id != r.ID {
+		return words.StaysRenamed.With(id)
 	}
 	return words.StaysInCloudFormation.With()
 }

@@ -31,6 +31,9 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template = p.Template.Path
 	lock.Basis = p.Basis
+	for _, r := range im.Records {
+		lock.Basis.ImportedObjects = append(lock.Basis.ImportedObjects, record.ImportedObject{ID: r.ID, Type: r.Type, Physical: r.Physical})
+	}
 	env.addSource(&lock, im.Graph)
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
@@ -157,6 +160,6 @@ func (t *task) writtenSinceImport(ctx context.Context, rec *record.Record) bool 
 		runs, err = v.Executions(t.stack)
 		return err
 	})
-	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == rec.CreatedBy })
+	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == rec.CreatedBy && e.BeginsTrial() })
 	return err != nil || i < 0 || rec.TouchedAt.After(runs[i].Ended)
 }

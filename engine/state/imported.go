@@ -12,21 +12,37 @@ func (s *Stack) InCloudFormation() bool { return len(s.openImports) > 0 }
 // CloudFormationHas reports whether a record's object is also in CloudFormation's stack. What a deploy has added since is not.
 func (s *Stack) CloudFormationHas(r *record.Record) bool {
 	addedBeforeRebuild := s.TrialRebuilt && r.Origin != record.ByAdopt
-	return s.openImports[r.CreatedBy] && !addedBeforeRebuild
+	_, isImported := s.openImports[r.CreatedBy]
+	return (isImported && !addedBeforeRebuild) || s.hasImportedName(r)
 }
 
-// openImports returns the stack's imports, if CloudFormation has not let go since the last one.
-func openImports(v record.View, stack record.StackID, records []record.Record) (map[string]bool, error) {
+// hasImportedName reports whether a resource has the name that it had at the import. CloudFormation knows only that name, so it also has
+// an object that a deploy has made again after somebody deleted it.
+func (s *Stack) hasImportedName(r *record.Record) bool {
+	if !s.InCloudFormation() || r.Status == record.Creating { // An unfinished create may have made nothing.
+		return false
+	}
+	object := record.ImportedObject{ID: r.IDAtImport(), Type: r.Type, Physical: r.Physical}
+	for _, objects := range s.openImports {
+		if slices.Contains(objects, object) {
+			return true
+		}
+	}
+	return false
+}
+
+// openImports returns the stack's imports with their objects, if CloudFormation has not let go since the last one.
+func openImports(v record.View, stack record.StackID, records []record.Record) (map[string][]record.ImportedObject, error) {
 	runs, err := v.Executions(stack)
 	mayBeImported := slices.ContainsFunc(records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
 	if err != nil && mayBeImported { // A damaged run must not keep any other stack from being repaired.
 		return nil, err
 	}
-	imports := map[string]bool{}
+	imports := map[string][]record.ImportedObject{}
 	for _, run := range runs {
 		switch {
 		case run.BeginsTrial():
-			imports[run.ID] = true
+			imports[run.ID] = run.Basis.ImportedObjects
 		case run.EndsImport():
 			clear(imports)
 		}

@@ -44,8 +44,8 @@ type Stack struct {
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 
-	templateDirs map[string]string // by execution
-	openImports  map[string]bool   // by execution
+	templateDirs map[string]string                  // by execution
+	openImports  map[string][]record.ImportedObject // by execution
 
 	mu         sync.Mutex
 	byID       map[string][]*record.Record    // newest first; a stored record is replaced, never changed

@@ -34,6 +34,8 @@ type Basis struct {
 	Tags map[string]string `json:"tags,omitempty"`
 	// Imported is set by an import, and by a rebuild that finds its objects in CloudFormation's stack.
 	Imported []ImportedStack `json:"imported,omitempty"`
+	// ImportedObjects are those that an import has recorded. Imports of earlier releases lack them.
+	ImportedObjects []ImportedObject `json:"importedObjects,omitempty"`
 	// ImportedWith names the other stacks of the scope that the same command was to import.
 	ImportedWith []string `json:"importedWith,omitempty"`
 	// Leave is set by an export, and by the run that cancels one.

@@ -14,6 +14,13 @@ type ImportedStack struct {
 	Digest string `json:"digest"` // of its resources' IDs
 }
 
+// ImportedObject is a resource of CloudFormation's stack at the time of an import.
+type ImportedObject struct {
+	ID       string `json:"id"`
+	Type     string `json:"type"`
+	Physical string `json:"physical"`
+}
+
 // Imported returns the stacks of the last import, parents first. It is nil if that import did not end well,
 // or if records may have been dropped since: CloudFormation must not give up a resource that no record has.
 func Imported(runs []Execution) []ImportedStack {

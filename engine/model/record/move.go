@@ -68,6 +68,14 @@ func (d Departure) BeforeImport() Departure {
 	return d
 }
 
+// IDAtImport returns the logical ID by which CloudFormation knows an imported resource.
+func (r *Record) IDAtImport() string {
+	if moves := r.MovesSinceImport(); len(moves) > 0 {
+		return moves[0].From.ID
+	}
+	return r.ID
+}
+
 // MovesSinceImport leaves out the moves that the object made before it was handed to CloudFormation.
 func (r *Record) MovesSinceImport() []Departure {
 	return slices.DeleteFunc(slices.Clone(r.MovedFrom), func(d Departure) bool { return d.Gen == 0 })
