@@ -30,6 +30,10 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, id)))
 	}
+	if record.Leaving(runs) != nil { // A plan would be refused.
+		status, err := a.Status(ctx, id)
+		return d, status.Next, err
+	}
 	if !d.Drifted() && !d.OwesWork() {
 		return d, next, nil
 	}

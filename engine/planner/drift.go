@@ -39,6 +39,9 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	schedule.Each(ctx, len(d.Items), m.parallel(), func(i int) { d.Items[i] = m.drift(ctx, &records[i]) })
 	m.concludeDrift(records, d.Items)
 	d.NoteCustom()
+	if m.state.Leaving != nil {
+		d.Notes = append(d.Notes, words.LeaveDriftMeanwhile.With().String())
+	}
 	return d, ctx.Err()
 }
 
@@ -68,7 +71,22 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	m.decisions.Drift(ctx, r, p, &it)
 	m.attributeOutside(r, p.Schema(), it.Fields)
 	m.hideBorrowed(r, p.Schema(), it.Fields)
+	m.allowForExport(&it)
 	return it
+}
+
+// allowForExport keeps an unfinished export's own work from being blamed on others. Its copy of a policy may be all that gives a role
+// its rights, so nobody must be told to remove that (S83).
+func (m *maker) allowForExport(it *plan.DriftItem) {
+	if m.state.Leaving == nil {
+		return
+	}
+	export := m.state.Leaving.Basis.Leave
+	isCopy := func(f diff.Field) bool { return f.Outside && strings.Contains(string(f.Path), export.Name) }
+	it.Fields = slices.DeleteFunc(it.Fields, isCopy)
+	if it.State == verdict.DriftGone {
+		it.Set(verdict.DriftGone, words.LeaveGoneMeanwhile.With())
+	}
 }
 
 // concludeDrift settles what was set outside and what that opens, which takes the reads of all records.

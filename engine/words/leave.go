@@ -93,6 +93,10 @@ var (
 var (
 	LeaveBegun = define("leave.begun",
 		"%1 is being exported to CloudFormation, so nothing else may change it. To finish: %2. To keep it in Reclaim: %3")
+	LeaveDriftMeanwhile = define("leave.drift-meanwhile",
+		"The export to CloudFormation is unfinished. Finish or cancel it before you change anything by hand")
+	LeaveGoneMeanwhile = define("leave.gone-meanwhile",
+		"It is missing. An export removes inline policies for a while, and finishing or cancelling it puts those back.")
 	LeaveNotBegun  = define("leave.not-begun", "%1 has no unfinished export, so there is nothing to cancel")
 	LeaveMovedAway = defineRow("leave.moved-away", "moved to %1",
 		"Run %2 moved it to %1, which CloudFormation has now, so this would create a second one. Is this template out of date? "+
