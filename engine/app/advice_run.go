@@ -116,11 +116,14 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	if isDeploy && wasApproved && onlyAwaitsUsers(o) { // They are among what --only leaves out.
 		p.inv.Only = nil
 	}
-	p.inv.Moves = a.openMoves(ctx, c)
+	p.inv.Moves = a.openMoves(ctx, a.invocation(c).Moves, c)
 	// A pattern passes over a stack that has nothing left that it created (S25), so that stack must be named.
 	leavesPattern := a.DestroysThrowaway() && !left.Any(func(it *plan.Item) bool { return it.Disposable })
 	if c.rollout != nil && !leavesPattern {
 		p = a.prospectOfRollout(c.rollout)
+		if len(p.changes) == len(c.rollout.Steps) { // A stack without a plan may still need its move.
+			p.inv.Moves = a.openMoves(ctx, p.inv.Moves, p.changes...)
+		}
 	}
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
 	p.begun = true
@@ -152,12 +155,13 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	}
 }
 
-// openMoves returns the values of --move that a change was asked for, unless its moves are carried out.
-func (a *App) openMoves(ctx context.Context, c *Change) []string {
-	values := a.invocation(c).Moves
-	pending, err := read(ctx, a, func(v record.View) ([]record.Move, error) { return move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves) })
-	if len(pending) > 0 || err != nil {
-		return values
+// openMoves returns the values of --move that some changes were asked for, unless all their moves are carried out.
+func (a *App) openMoves(ctx context.Context, values []string, changes ...*Change) []string {
+	for _, c := range changes {
+		pending, err := read(ctx, a, func(v record.View) ([]record.Move, error) { return move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves) })
+		if len(pending) > 0 || err != nil {
+			return values
+		}
 	}
 	return lists.Filter(values, func(value string) bool { return value == plan.MoveNone })
 }

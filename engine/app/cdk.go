@@ -255,7 +255,7 @@ func (a *App) rerunApp(ctx context.Context, t *target, c *Change, early *earlyRe
 	return nil
 }
 
-// blameUndeployed explains a missing export by the stacks that a CDK stack needs and that were never deployed.
+// blameUndeployed explains a missing export by the stacks that a CDK stack needs and that are not deployed from this store.
 func (a *App) blameUndeployed(ctx context.Context, t *target, err error) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	for i := range problems {
@@ -268,8 +268,13 @@ func (a *App) blameUndeployed(ctx context.Context, t *target, err error) error {
 				return last.ID != ""
 			})
 		})
-		if undeployed != nil {
+		left := lists.Filter(undeployed, func(s *assembly.Stack) bool { return a.isLeftToCloudFormation(ctx, s.Name) })
+		undeployed = lists.Filter(undeployed, func(s *assembly.Stack) bool { return !slices.Contains(left, s) })
+		switch {
+		case len(undeployed) > 0:
 			problems[i].Hint = words.DeployFirst.With(ShortList(assembly.Paths(undeployed))).String()
+		case len(left) > 0:
+			problems[i].Hint = words.LeaveHasExporter.With(ShortList(assembly.Paths(left))).String()
 		}
 	}
 	return err

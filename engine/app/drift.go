@@ -15,8 +15,8 @@ import (
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
 func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next []string, err error) {
-	runs, _ := a.runs(ctx, id)   // the check reports an unreadable store
-	if record.HandedOver(runs) { // A nightly check would stay green, and compare nothing.
+	runs, _ := a.runs(ctx, id)             // the check reports an unreadable store
+	if record.LeftToCloudFormation(runs) { // A nightly check would stay green, and compare nothing.
 		return nil, nil, words.LeaveNoDrift.With(id, a.Line(a.inRegion(id.Scope, []string{"inspect", id.Name})...))
 	}
 	w, err := a.connect(ctx, id)

@@ -118,7 +118,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 		return nil, err
 	}
 	e := &Export{Member: m, FlagPrefix: s.flagPrefix(m), Cancels: s.asked.Cancel, workspace: w}
-	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.cloud.CloudFormation()}
+	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
 	last := record.CompleteBefore(runs, len(runs))
 	switch begun := record.Leaving(runs); {
 	case begun != nil:

@@ -301,7 +301,15 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 	var fromTrials []resource.Answered
 	for _, used := range lists.Filter(v.workspace.graph.Answers, resource.Answered.IsFromStack) {
 		id := v.producerOf(used)
-		if slices.Contains(earlier, id) || slices.Contains(staying, id) {
+		if slices.Contains(staying, id) {
+			continue
+		}
+		if slices.Contains(earlier, id) {
+			lock, _ := v.Lock(ctx, id) // That stack's own review reports an error.
+			if lock != nil {
+				staying = append(staying, id)
+				v.Block("", words.LeaveProducerLocked.With(id.Name))
+			}
 			continue
 		}
 		runs, err := v.App.runs(ctx, id)

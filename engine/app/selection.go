@@ -315,6 +315,8 @@ func (a *App) KeepDeployed(ctx context.Context, s *Selection) error {
 			return severalStacks(m.Name, fitting)
 		case len(fitting) == 1:
 			m.ID = fitting[0]
+		case a.isLeftToCloudFormation(ctx, m.Name):
+			a.notify(words.LeaveAlready.With(m.Path))
 		default:
 			a.notify(words.NotDeployed.With(m.Path))
 		}

@@ -184,7 +184,7 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 	alarms := slices.Concat(at.passedAlarms, e.AlarmStop.Passable)
 	p := prospectOf(a.invocationOf(at.part), c, at.part)
 	p.inv.Only = at.only
-	p.inv.Moves = a.openMoves(ctx, c)
+	p.inv.Moves = a.openMoves(ctx, a.invocation(c).Moves, c)
 	flags := lists.Map(alarms, csvField)
 	if c.rollout != nil {
 		p = a.prospectOfRollout(c.rollout)

@@ -22,6 +22,18 @@ func (a *App) StackIDs(ctx context.Context) ([]record.StackID, error) {
 	return read(ctx, a, record.View.Stacks)
 }
 
+// isLeftToCloudFormation reports whether the stacks of a name were all exported, or given back after a trial.
+func (a *App) isLeftToCloudFormation(ctx context.Context, name string) bool {
+	ids := a.named(ctx, name)
+	for _, id := range ids {
+		runs, _ := a.runs(ctx, id) // This only chooses a sentence.
+		if !record.LeftToCloudFormation(runs) {
+			return false
+		}
+	}
+	return len(ids) > 0
+}
+
 // named lists the stacks of one name. It returns nil if the store cannot be read.
 func (a *App) named(ctx context.Context, name string) []record.StackID {
 	ids, _ := a.StackIDs(ctx)

@@ -24,6 +24,8 @@ type Leaving struct {
 	Service cfn.Service
 	// LastRun is the stack's last run at the time of the review.
 	LastRun string
+	// FlagPrefix stands before a resource in a suggested flag.
+	FlagPrefix string
 }
 
 // NewExportName returns a record.Leave.Name.
@@ -42,6 +44,7 @@ const (
 type exporter struct {
 	*handover
 	name       string            // see record.Leave
+	flagPrefix string            // see Leaving
 	noted      map[string]string // by all runs of the export; the last note counts
 	changeSets []string          // the names of those that its runs have sent, oldest first
 	executed   []string          // the IDs of those that they have asked to execute. CloudFormation no longer finds them by name
@@ -69,7 +72,7 @@ func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished w
 	item := event.Item{ID: l.Stack.Name, Type: cfn.NestedType, Action: action.Kind(verb)}
 	return runLocked(ctx, env, lock, records, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
-		x := &exporter{handover: newHandover(s, l.Service), name: l.Leave.Name, noted: map[string]string{}}
+		x := &exporter{handover: newHandover(s, l.Service), name: l.Leave.Name, flagPrefix: l.FlagPrefix, noted: map[string]string{}}
 		err := x.readJournal(ctx)
 		if err == nil {
 			err = do(ctx, x)

@@ -69,7 +69,7 @@ func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.
 			return err
 		case !mayLack(p):
 			x.neededGap = x.names.Typed(p.ID)
-			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(leave.GapFlag, x.neededGap))
+			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(leave.GapFlag, x.flagPrefix+x.neededGap))
 		}
 	}
 	if err := x.awaitIAM(ctx, policies); err != nil {

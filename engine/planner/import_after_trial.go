@@ -49,8 +49,8 @@ func (im *importer) recallMoves(rec *record.Record) {
 	}
 }
 
-// recallTrial records what an ended trial has deployed in place of the template's values, where no read can tell the two apart.
-// For example, a function keeps the trial's code, of which CloudFormation knows nothing. The plan then shows an update.
+// recallTrial records what an ended trial has deployed in place of the template's values, unless a read shows a later change.
+// For example, a function keeps the trial's code, of which CloudFormation knows nothing. The plan then shows an update, and no drift.
 func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, desired value.Map, obs *resource.Observation) {
 	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isNoteOf(t, rec) })
 	if i < 0 || len(im.handedOver[i].Params) == 0 { // An export leaves none, since CloudFormation takes the deployed template.
@@ -58,11 +58,14 @@ func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, des
 	}
 	deployed := im.handedOver[i].Params
 	compared := diff.Compare(diff.Input{Schema: schema, Desired: desired, Recorded: deployed, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
+	sinceTrial := diff.Compare(diff.Input{Schema: schema, Desired: deployed, Recorded: deployed, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
 	for _, f := range compared.Fields {
 		name := f.Path.Top()
 		isUnseenUpdate := f.Verdict == diff.Changed && !f.Immutable
+		hasDrifted := slices.ContainsFunc(sinceTrial.Fields, func(f diff.Field) bool { return f.Path.Top() == name && f.Verdict == diff.Differs })
+		isSeenUpdate := f.Verdict == diff.Differs && !f.Immutable && f.Desired.IsSet() && f.Recorded.IsSet() && !hasDrifted
 		switch {
-		case !isUnseenUpdate, overwrittenSince(schema, name, deployed, obs):
+		case !isUnseenUpdate && !isSeenUpdate, overwrittenSince(schema, name, deployed, obs):
 		case deployed[name].IsSet():
 			rec.Params = rec.Params.With(name, deployed[name])
 		default:

@@ -99,8 +99,9 @@ var (
 			"If you deploy the same template with CloudFormation, that creates a second one, or fails if the name is fixed.")
 	ImporterOnTrial = define("import.importer-on-trial",
 		"%1 cannot be removed or replaced during a trial. Leave that edit out of this release, or finish the import first: %2")
-	StillInCloudFormation = define("import.still-there", "CloudFormation's stack still has it. Finish the import first: %1")
-	NoteOfImported        = define("import.note", "CloudFormation still manages %1, and may have %2. Finish the import before you delete it: %3")
-	MoveIntoNamesake      = define("import.move-in", "%1 cannot move to %2, because CloudFormation manages that stack. Take the stack over first: %3")
-	MoveOutOfImported     = define("import.move-out", "%1 cannot leave its stack while CloudFormation still manages that. Finish the import first: %2")
+	StillInCloudFormation = defineRow("import.still-there", "finish the import first",
+		"CloudFormation's stack still has it. Finish the import first: %1")
+	NoteOfImported    = define("import.note", "CloudFormation still manages %1, and may have %2. Finish the import before you delete it: %3")
+	MoveIntoNamesake  = define("import.move-in", "%1 cannot move to %2, because CloudFormation manages that stack. Take the stack over first: %3")
+	MoveOutOfImported = define("import.move-out", "%1 cannot leave its stack while CloudFormation still manages that. Finish the import first: %2")
 )

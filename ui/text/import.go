@@ -91,7 +91,7 @@ func (w *page) imported(p *plan.Plan) {
 	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{table.Of(it.ID), describe.Noun(it.Type), it.ExistingID()} }))
 	w.blank()
 	if p.Counts()[action.Noop] < len(p.Items) {
-		w.write("The next deploy would do this:\n" + w.Plan(describe.NewReview(describe.Alone(p)), command.Advice{}))
+		w.write("A deploy of CloudFormation's template would do this:\n" + w.Plan(describe.NewReview(describe.Alone(p)), command.Advice{}))
 		return
 	}
 	w.notes(p.Notes)
