@@ -67,6 +67,36 @@ func (a *App) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []st
 	})
 }
 
+// deletedSince returns the deletes of a saved plan whose records are gone.
+func (a *App) deletedSince(ctx context.Context, p *plan.Plan) map[record.Ref]bool {
+	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Delete })
+	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
+		return nil
+	}
+	deleted, _ := read(ctx, a, func(v record.View) (map[record.Ref]bool, error) { // the run reports an unreadable store
+		gone := map[record.Ref]bool{}
+		for _, it := range deletes {
+			_, found, err := v.Record(p.Stack, it.ID, it.Gen)
+			if err != nil {
+				return nil, err
+			}
+			if !found {
+				gone[it.Ref()] = true
+			}
+		}
+		return gone, nil
+	})
+	return deleted
+}
+
+// toApprove is the plan without the deletes that have happened. Nobody is asked about those, and that does not approve them.
+func (p *Part) toApprove() *plan.Plan {
+	if len(p.deleted) == 0 {
+		return p.Plan
+	}
+	return p.Plan.Filter(func(it *plan.Item) bool { return !p.deleted[it.Ref()] })
+}
+
 var grantEffects = map[plan.Grant]string{
 	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
 	plan.GrantUnguarded: "change it without a guard",

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -31,6 +32,8 @@ type Part struct {
 	Plan          *plan.Plan // what --only selects
 	Spent         bool       // all that --only names is removed already
 	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
+
+	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
 
 	only        []string
 	alarms      []string        // see deploy.Request.PassedAlarms
@@ -62,10 +65,17 @@ func (a *App) Propose(ctx context.Context, r *Rollout) (*Proposal, error) {
 		if err != nil {
 			return nil, err
 		}
+		isSaved := step.Change.asked.Verb == ""
+		if isSaved && part.Plan.Verb == plan.VerbDeploy {
+			part.deleted = a.deletedSince(ctx, part.Plan)
+		}
 		p.Parts = append(p.Parts, part)
 		consents = append(consents, given)
 	}
 	parts := p.Bundle()
+	for i, part := range p.Parts {
+		parts[i].Plan = part.toApprove()
+	}
 	p.Plan = parts.Merged()
 	for i, e := range parts {
 		for id, grants := range consents[i].given {
