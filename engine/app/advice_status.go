@@ -71,6 +71,11 @@ func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string
 	p.Selected = nil
 	p.NoRefresh = false
 	p.Moves = nil
+	listed, _ := a.listed(s.ID.Name) // a plan reports a broken reclaim.yaml
+	if p.Basis.AsOf != "" && listed.Template != "" {
+		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}
+		s.presentArgs = a.invocationOfDeploy(present).As(command.Plan).Args()
+	}
 	return a.invocationOfDeploy(openTakeOvers(v, p)).As(command.Plan).Args()
 }
 
@@ -113,6 +118,9 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 		advice.Add(a.Line("orphans", "--stack", name))
 	case s.PlanArgs != nil && !s.Removed && !s.givenUp:
 		advice.Add(a.Line(s.PlanArgs...))
+		if s.presentArgs != nil {
+			advice.Add(words.AsOfPresent.With(a.Line(s.presentArgs...)).String())
+		}
 		a.addUndoingFailedRelease(&advice, name, s)
 	}
 	return advice

@@ -39,8 +39,11 @@ func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospe
 	advice.Add(slices.Compact(obsolete)...)
 	inv := p.inv
 	isOfOneStack := inv.AsOf != "" || inv.Stack != ""
-	if len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack {
+	switch {
+	case len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack:
 		advice.Add(a.planAlso(ctx, inv, refused[0], missing)...)
+	case len(obsolete) > 0 && inv.Verb == command.Deploy: // A destroy does not know which release has waited for it.
+		advice.Add(words.AfterDestroy.With(a.Command(inv.As(command.Plan))).String())
 	}
 	return len(refused) > 0
 }

@@ -204,6 +204,7 @@ func (a *App) isUnlisted(ctx context.Context, id record.StackID) bool {
 func (a *App) markUnlisted(v record.View, s *Status) {
 	hasLeft, isObsolete := a.hasLeftList(context.Background(), v, s.ID)
 	s.Removed = s.Removed || hasLeft
+	s.Unlisted = hasLeft
 	if isObsolete {
 		s.destroyArgs = []string{"destroy", shortName(v, s.ID)}
 	}

@@ -45,6 +45,7 @@ type Status struct {
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
 	TrialEnded   bool // a destroy has given it back to CloudFormation, and it has not been planned again
 	Removed      bool // its app no longer has it
+	Unlisted     bool // it is Removed, and that app is a reclaim.yaml
 
 	Template   string
 	PlanArgs   []string // plan it again; nil if no template is known
@@ -52,6 +53,7 @@ type Status struct {
 	command.Advice
 
 	givenUp       bool                // it was destroyed and not planned again, though it may have left notes
+	presentArgs   []string            // plan the template in reclaim.yaml, if PlanArgs plan a stored one
 	resumeLoses   string              // the data that ResumeArgs would leave behind
 	failedRelease string              // the run by which it has a release that another stack has rolled back, or ""
 	fingerprint   string              // of the last plan of Template, or ""

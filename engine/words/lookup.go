@@ -13,8 +13,10 @@ var (
 	ExportMovesByRename = define("export.moves-by-rename",
 		"the export %1 would have another value, and stack %2 imports it. If %3 is only renamed, keep it with %4")
 	ExportMoves = define("export.moves",
-		"stack %2 imports the export %1, which would have another value: deploy both stacks together and whole, or export the new value under another name")
-	AnswerMoved = define("lookup.moved",
+		"stack %2 imports the export %1, which would have another value: deploy both stacks together and whole, or export the new value under another name. "+
+			"If %2 has left the app, destroy it first")
+	AfterDestroy = define("export.after-destroy", "%1  # afterwards")
+	AnswerMoved  = define("lookup.moved",
 		"the %1 has changed since the plan was made: the deploy goes by the plan. Make a new plan to take the new value")
 	StackImported = define("export.stack-in-use",
 		"stack %2 imports the export %1: destroy it first, or take the import out of its template and deploy it. "+

@@ -52,6 +52,7 @@ var (
 	AsOfTemplate   = define("flag.as-of-template", "--as-of takes no template: %1 is a run of stack %2, not of %3")
 	AsOfParameters = define("flag.as-of-parameters",
 		"--as-of keeps that run's parameters. To change one, give its value with --parameters")
+	AsOfPresent    = define("flag.as-of-present", "%1  # to go on with the template as it is now")
 	AsOfSettings   = define("flag.as-of-settings", "--as-of keeps that run's settings, and takes neither --tags nor --config-env")
 	ThrowawaySaved = define("flag.throwaway-saved", "--throwaway cannot change a saved plan. Next: %1")
 	FollowOffline  = define("flag.follow-offline", "a run on another machine cannot be followed with --offline")

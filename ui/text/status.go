@@ -96,7 +96,10 @@ func (pg Page) stack(s app.Status) string {
 	if s.HandedOver {
 		f.add("export", record.WhyHandedOver)
 	}
-	if s.Removed {
+	switch {
+	case s.Unlisted:
+		f.toned(warn, "app", "no longer has this stack")
+	case s.Removed:
 		f.toned(warn, "app", "no longer has this stack (a CDK app may have it in another context)")
 	}
 	if s.Unconfirmed > 0 {
