@@ -27,16 +27,22 @@ func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending) (advice comm
 // cancelAndDeploy returns the commands after which an unfinished export can begin anew.
 func (a *App) cancelAndDeploy(ctx context.Context, e *Export) []string {
 	id := e.Member.ID
-	lines := []string{a.Line(e.request.Leave.Args(a.ShortName(ctx, id), true)...)}
+	cancel := a.Line(e.request.Leave.Args(a.ShortName(ctx, id), true)...)
+	return append([]string{cancel}, a.deployAlone(ctx, id)...)
+}
+
+// deployAlone returns the command that deploys only this stack, since the rest of its app may be in CloudFormation already.
+// It returns nil if the stack's source is not known.
+func (a *App) deployAlone(ctx context.Context, id record.StackID) []string {
 	status, err := a.Status(ctx, id)
 	if err != nil || status.PlanArgs == nil {
-		return lines
+		return nil
 	}
-	return append(lines, a.Line(slices.Concat([]string{command.Deploy}, status.PlanArgs[1:])...))
+	return []string{a.Line(slices.Concat([]string{command.Deploy}, status.PlanArgs[1:])...)}
 }
 
 // AdviseOnExports returns the command that carries out some reviews, with the flags that their obstacles ask for.
-// It is left out if a flag is not enough, except after the commands that let an export begin anew.
+// It is left out if a flag is not enough, except after the commands that get past the other obstacles.
 func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.Advice) {
 	inv := s.asked
 	inv.Parameters = nil
@@ -52,10 +58,10 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 			add(leave.GapFlag, e.neededGap)
 		}
 		add(leave.RecreateFlag, e.Member.request.Recreates...)
-		advice.Add(e.restart...)
+		advice.Add(e.remedy...)
 		for _, o := range e.Obstacles {
 			switch {
-			case o.Flag == nil && e.restart == nil:
+			case o.Flag == nil && e.remedy == nil:
 				return advice
 			case o.Flag != nil && o.ID != "":
 				add(o.Flag[0], o.Flag[1])

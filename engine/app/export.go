@@ -31,8 +31,8 @@ type Export struct {
 	request   deploy.ExportRequest
 	source    *stored // nil without a route
 	neededGap string  // of its run; see deploy.Outcome
-	// restart has the commands that cancel and deploy, if it has begun and only a deploy gets past an obstacle.
-	restart []string
+	// remedy has the commands that get past the obstacles without a flag: a deploy, after a cancelling if the export has begun.
+	remedy []string
 }
 
 // Refusal says why the export cannot run, or is nil.

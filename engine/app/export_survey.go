@@ -37,6 +37,7 @@ type exportSurvey struct {
 	hasStack    bool
 	lacking     map[string]words.Fact // the secret parameters without their deployed values, and why
 	needsDeploy bool                  // only a deploy gets past some obstacle
+	undeployed  int                   // how many obstacles need only a deploy of this stack, with no edit
 }
 
 func (v *exportSurvey) make(ctx context.Context) (err error) {
@@ -64,7 +65,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	v.Route = leave.Survey(w.graph, v.records.Records(), types, consent)
 	v.request.Route = v.Route
 	v.CheckParameters(v.request.Parameters)
-	v.needsDeploy = slices.ContainsFunc(v.Obstacles, func(o leave.Obstacle) bool { return o.Flag == nil }) // So far, all are in the source.
+	v.needsDeploy = slices.ContainsFunc(v.Obstacles, hasNoFlag) // So far, all are in the source.
 
 	switch {
 	case record.HalfImported(v.runs) && v.lettingGo(ctx, w.stack):
@@ -81,9 +82,13 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
-	if v.Resumes && v.needsDeploy {
+	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
+	switch {
+	case v.needsDeploy && v.Resumes:
 		v.Block("", words.LeaveCancelFirst.With())
-		v.restart = v.cancelAndDeploy(ctx, v.Export)
+		v.remedy = v.cancelAndDeploy(ctx, v.Export)
+	case v.needsDeploy && deployIsEnough:
+		v.remedy = v.deployAlone(ctx, w.stack)
 	}
 	if shown := w.graph.ImpliedSecrets; len(shown) > 0 {
 		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(ShortList(shown)).String())
@@ -93,6 +98,15 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
 	}
 	return nil
+}
+
+func hasNoFlag(o leave.Obstacle) bool { return o.Flag == nil }
+
+// blockUntilDeployed adds an obstacle that the next complete deploy of this stack removes.
+func (v *exportSurvey) blockUntilDeployed(id string, why words.Fact) {
+	v.Block(id, why)
+	v.needsDeploy = true
+	v.undeployed++
 }
 
 // exportedRun returns the index of the deploy that is exported.
@@ -195,8 +209,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		isFinished := r.Status == record.Created && r.Current() && r.Follow == nil
 		if !isFinished && !named[r.ID] {
 			named[r.ID] = true
-			v.Block(r.ID, words.LeaveUnfinished.With())
-			v.needsDeploy = true
+			v.blockUntilDeployed(r.ID, words.LeaveUnfinished.With())
 		}
 	}
 	v.checkExportsDeployed()
@@ -219,8 +232,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		case it.Action == action.Blocked && v.records.Current(it.ID) != nil: // One that has left the stack needs only a deploy.
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
-			v.Block(it.ID, words.LeaveDiffers.With())
-			v.needsDeploy = true
+			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With())
 		}
 	}
 	if paths := p.LeftAlone(); len(paths) > 0 {
@@ -252,8 +264,7 @@ func (v *exportSurvey) checkExportsDeployed() {
 			return o.Export == stored.Export && !differs
 		}
 		if stored.Export != "" && !slices.ContainsFunc(deployed, isSame) {
-			v.Block("", words.LeaveExportUnfinished.With(stored.Export))
-			v.needsDeploy = true
+			v.blockUntilDeployed("", words.LeaveExportUnfinished.With(stored.Export))
 		}
 	}
 }
