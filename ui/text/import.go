@@ -29,9 +29,9 @@ func (pg Page) Import(set *app.ImportSet) string {
 	case !set.LetsGo(), len(paths) == 0:
 		return w.String()
 	case len(set.Open()) == 1:
-		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay.")
+		w.para(0, plain, "The last step deletes CloudFormation's stack. All its resources stay.")
 	default:
-		w.para(0, plain, "CloudFormation's stacks will be deleted, in this order: "+strings.Join(paths, ", ")+". All their resources stay.")
+		w.para(0, plain, "The last step deletes CloudFormation's stacks, in this order: "+strings.Join(paths, ", ")+". All their resources stay.")
 	}
 	w.blank()
 	return w.String()
@@ -90,12 +90,16 @@ func (w *page) imported(p *plan.Plan) {
 	table := p.Names()
 	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{table.Of(it.ID), describe.Noun(it.Type), it.ExistingID()} }))
 	w.blank()
+	review := describe.NewReview(describe.Alone(p))
 	if p.Counts()[action.Noop] < len(p.Items) {
-		w.write("A deploy of CloudFormation's template would do this:\n" + w.Plan(describe.NewReview(describe.Alone(p)), command.Advice{}))
+		w.write("A deploy of CloudFormation's template would do this:\n" + w.Plan(review, command.Advice{}))
 		return
 	}
 	w.notes(p.Notes)
 	w.linef("%s to take over. A deploy would change nothing.", words.Count(len(p.Items), "resource"))
+	if w.listOutside(outsideOf(review)) {
+		w.para(3, faint, "Neither the import nor a deploy undoes this.")
+	}
 }
 
 // Survey shows what a rebuild would record. s has found something.
