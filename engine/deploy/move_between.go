@@ -81,7 +81,7 @@ func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Fac
 
 // reportDeparture ends the item of a resource that goes to another stack. It has gone before the run began, unless it was held back.
 func (d *deployment) reportDeparture(it *plan.Item) {
-	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen}
+	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen, grants: d.grants(it)}
 	end := ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))
 	if here := d.records.Generation(it.Ref()); here != nil && here.Physical == it.Physical {
 		end = d.whyNotStart(t)

@@ -178,7 +178,7 @@ func NoneChosen(*Item) bool { return false }
 func (p *Plan) WhyHeld(i *Item, by string) words.Fact {
 	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {
-	case i.Removal:
+	case i.Removal && i.MovesTo.ID == "":
 		return words.RunDeletesComeLast.With(by)
 	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Forbidden() }):
 		return words.RunAwaitsGuarded.With(by)
