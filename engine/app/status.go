@@ -195,7 +195,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 			s.fingerprint = ""
 		}
 		if r.Of != "" { // or the next plan would repeat what was rolled back
-			if last := record.LastWithParameters(runs[:i+1]); last != nil && last.Template != "" {
+			if last := basisAfterRollback(v, runs[:i+1]); last != nil && last.Template != "" {
 				s.Template = last.Template
 				s.fingerprint = last.Plan
 			}
@@ -236,6 +236,17 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
 	return nil
+}
+
+// basisAfterRollback returns the run whose request a plan should repeat, or nil. The last of runs is the rollback.
+// One that has stopped at a move never finishes, so its target stands in for it.
+func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
+	rollback := &runs[len(runs)-1]
+	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
+	if target >= 0 && stoppedAtMove(v, rollback) {
+		return &runs[target]
+	}
+	return record.LastWithParameters(runs)
 }
 
 // addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
