@@ -12,6 +12,8 @@ import (
 
 var assignment = regexp.MustCompile(`^[A-Za-z0-9]+=`)
 
+var qualifiedAssignment = regexp.MustCompile(`^[\w./-]+:[A-Za-z0-9]+=`)
+
 // FilePrefix starts an argument that names a file.
 const FilePrefix = "file://"
 
@@ -64,6 +66,8 @@ func Read(args []string) (values map[string]string, files []File, _ error) {
 		}
 		name, v, _ := strings.Cut(plainAssignment(arg), "=")
 		switch {
+		case qualifiedAssignment.MatchString(arg):
+			return nil, nil, fmt.Errorf("--parameters: argument %d: write NAME=VALUE. STACK: is only for a stack of the app that the command names", i+1)
 		case !assignment.MatchString(arg):
 			return nil, nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
 		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
