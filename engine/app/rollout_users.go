@@ -196,7 +196,8 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 func whyLeftOut(p *plan.Plan, it *plan.Item) words.Fact {
 	name := p.Names().Typed(it.ID)
 	for _, why := range it.Why {
-		if why.Code == words.StillInCloudFormation && len(it.LooksMoved) == 0 {
+		blockedByTrial := why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
+		if blockedByTrial && len(it.LooksMoved) == 0 {
 			finishImport := why.Args[0]
 			return words.ImporterOnTrial.With(name, finishImport)
 		}

@@ -45,15 +45,25 @@ func whyStays(r *record.Record) words.Fact {
 }
 
 // blockIfInCloudFormation blocks what would take an object away from under CloudFormation's stack (S50). Retaining it counts too,
-// because its note would be offered for deletion.
+// because its note would be offered for deletion. So does a change of members, such as a policy's roles: CloudFormation counts on
+// those that it knows, and nobody would know of an added one once the trial has ended.
 func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
-	deletes := it.Action == action.Delete && len(it.Calls) > 0
-	givesUp := deletes || it.Action == action.Replace || it.Action == action.Retain
-	if givesUp && s.inCloudFormation() && !s.endsTrial() {
-		it.Lose()
-		it.OldFate = ""
-		it.Block(verdict.Unsupported, words.StillInCloudFormation.With(ImportCommand(s.flags, s.Stack, s.shared.atStart.TrialImporters...)))
+	if !s.inCloudFormation() || s.endsTrial() {
+		return
 	}
+	deletes := it.Action == action.Delete && len(it.Calls) > 0
+	var why words.Code
+	switch {
+	case deletes, it.Action == action.Replace, it.Action == action.Retain:
+		why = words.StillInCloudFormation
+	case it.Action == action.Update && s.Provider.Schema().ChangesMembers(s.Record.Key, s.Desired):
+		why = words.OtherMembersOnTrial
+	default:
+		return
+	}
+	it.Lose()
+	it.OldFate = ""
+	it.Block(verdict.Unsupported, why.With(ImportCommand(s.flags, s.Stack, s.shared.atStart.TrialImporters...)))
 }
 
 // ImportCommand imports a stack, or finishes its import. It names the region, because a CDK stack's may differ from the shell's.

@@ -98,9 +98,12 @@ var (
 		"A deploy added it after the import. It stays, and is listed as an orphan. "+
 			"If you deploy the same template with CloudFormation, that creates a second one, or fails if the name is fixed.")
 	ImporterOnTrial = define("import.importer-on-trial",
-		"%1 cannot be removed or replaced during a trial. Leave that edit out of this release, or finish the import first: %2")
+		"%1 cannot be removed, replaced or given other members during a trial. Leave that edit out of this release, or finish the import first: %2")
 	StillInCloudFormation = defineRow("import.still-there", "finish the import first",
 		"CloudFormation's stack still has it. Finish the import first: %1")
+	OtherMembersOnTrial = defineRow("import.other-members", "finish the import first",
+		"This edit adds or removes a member, such as a policy's role or a group's record, and CloudFormation's stack would not know. "+
+			"Put additions into a new resource, or finish the import first: %1")
 	NoteOfImported    = define("import.note", "CloudFormation still manages %1, and may have %2. Finish the import before you delete it: %3")
 	MoveIntoNamesake  = define("import.move-in", "%1 cannot move to %2, because CloudFormation manages that stack. Take the stack over first: %3")
 	MoveOutOfImported = define("import.move-out", "%1 cannot leave its stack while CloudFormation still manages that. Finish the import first: %2")

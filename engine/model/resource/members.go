@@ -34,6 +34,18 @@ func (s *Schema) Shrinks(key Key, params value.Map) bool {
 	return known && some
 }
 
+// ChangesMembers reports whether params are sure to name other members than key. While a name is unknown, only a list's length can tell.
+func (s *Schema) ChangesMembers(key Key, params value.Map) bool {
+	if want, known := s.KeyOf(params, ""); known {
+		_, grows := s.Beyond(want, key)
+		return grows || s.Shrinks(key, params)
+	}
+	return slices.ContainsFunc(s.Key, func(part string) bool {
+		listed := len(params[part].Items())
+		return s.listsMembers(part) && listed > 0 && listed != len(strings.Fields(key[part]))
+	})
+}
+
 // CountMembers returns how many members a key lists.
 func (s *Schema) CountMembers(key Key) (n int) {
 	for part, names := range key {
