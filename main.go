@@ -31,8 +31,8 @@ import (
 // Set by the linker: -X main.version=1.2.3.
 var version, commit, date string
 
-// The first collection runs at smallHeap, and later ones when the heap has tripled. Beyond loadingHeap a large stack is being loaded,
-// which leaves little to collect, so it may grow faster. Around largeHeap it may grow only by a fifth, which keeps 10,000 resources
+// The first collection runs at smallHeap, and later ones when the heap has tripled. If the first leaves more than loadingHeap, a large
+// stack is being loaded, and there is little to collect before largeHeap. There it may grow only by a fifth, which keeps 10,000 resources
 // under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
 const (
 	loadingHeap = 12 << 20
@@ -75,19 +75,22 @@ const runtimeHeap = 4 << 20
 func afterCollection() {
 	type sentinel struct{ _ [16]byte }
 	runtime.SetFinalizer(new(sentinel), func(*sentinel) {
-		inUse := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-		metrics.Read(inUse)
-		if live := inUse[0].Value.Uint64(); live > 0 {
-			debug.SetGCPercent(int(nextCollection(live)*100/live) - 100)
+		samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/cycles/total:gc-cycles"}}
+		metrics.Read(samples)
+		wasFirst := samples[1].Value.Uint64() == 1
+		if live := samples[0].Value.Uint64(); live > 0 {
+			debug.SetGCPercent(int(nextCollection(live, wasFirst)*100/live) - 100)
 		}
 		afterCollection()
 	})
 }
 
 // nextCollection returns the size of the heap at which to collect again, given the bytes in use.
-func nextCollection(live uint64) uint64 {
-	whileLoading := 3 * live * live / loadingHeap
-	whileSmall := min(max(smallHeap, 3*live, whileLoading), largeHeap)
+func nextCollection(live uint64, wasFirst bool) uint64 {
+	whileSmall := min(max(smallHeap, 3*live), largeHeap)
+	if wasFirst && live > loadingHeap {
+		whileSmall = largeHeap
+	}
 	whileLarge := live + live/5
 	whileHuge := min(2*live, live*live/(hugeHeap/2))
 	return max(whileSmall, whileLarge, whileHuge)

@@ -22,7 +22,8 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		runs, err := v.Executions(m.stack)
 		halfImported = record.HalfImported(runs) && !m.opts.importing
 		last = record.LastWithParameters(runs)
-		if last != nil && last.Basis.Source != "" {
+		mayLosePolicies := !m.stack.Scope.IsLocal() // No local type has any, and unpacking a large source is slow.
+		if mayLosePolicies && last != nil && last.Basis.Source != "" {
 			source, _ = v.Source(m.stack, last.Basis.Source) // Only a note depends on it, so a damaged one must stop no plan.
 		}
 		if err == nil && len(p.Template.Parameters) > 0 {
