@@ -52,7 +52,8 @@ func (pl *player) checkBlocked(change *app.Change, t template) {
 	fail("the plan is blocked", "no blocked resource needs a value that another object has")
 }
 
-// mayCollide reports whether a resource, under any of its logical IDs, may need a new object with a unique value that it had before.
+// mayCollide reports whether a resource, under any of its logical IDs, may need a new object with a unique value that it had before,
+// or that another resource had.
 func (pl *player) mayCollide(t template, id string) bool {
 	now := t.numbered(versions(pl.all, id)[0].number)
 	if now == nil || !pl.mayNeedNewObject(t, now.id) {
@@ -61,6 +62,9 @@ func (pl *player) mayCollide(t template, id string) bool {
 	for _, earlier := range pl.all[:len(pl.all)-1] {
 		was := earlier.numbered(now.number)
 		if was != nil && was.sharesUniqueValue(*now) {
+			return true
+		}
+		if slices.ContainsFunc(earlier, now.takesPlaceOf) {
 			return true
 		}
 	}

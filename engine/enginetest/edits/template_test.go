@@ -53,6 +53,14 @@ func (r resource) sets(t traits) bool {
 	return slices.ContainsFunc(r.kind.properties, func(p property) bool { return p.is(t) && r.settings[p.name] != "" })
 }
 
+// takesPlaceOf reports whether a resource has the very same unique value as another one, as two attachments to one VPC do.
+func (r resource) takesPlaceOf(other resource) bool {
+	return r.kind.typ == other.kind.typ && slices.ContainsFunc(r.kind.properties, func(p property) bool {
+		value := r.settings[p.name]
+		return p.is(unique) && value != "" && value == other.settings[p.name]
+	})
+}
+
 // sharesUniqueValue reports whether two versions of a resource may not exist side by side. Any two references may name one object.
 func (r resource) sharesUniqueValue(other resource) bool {
 	return slices.ContainsFunc(r.kind.properties, func(p property) bool {
