@@ -245,7 +245,9 @@ func (a *App) reopenAll(ctx context.Context, s *Selection) (*Rollout, error) {
 
 // explainStale names the whole app in the refusal of a stale plan. If the plans have run in part, that run is what no longer fits.
 func (a *App) explainStale(ctx context.Context, r *Rollout, refusal error) error {
-	again := a.Command(a.invocationOfRollout(a.AsSaved(ctx, r.selection)).As(command.Plan))
+	inv := a.invocationOfRollout(a.AsSaved(ctx, r.selection))
+	inv.Out = r.selection.File
+	again := a.Command(inv.As(command.Plan))
 	if stale, ok := errors.AsType[stalePlanError](refusal); ok {
 		return blockedBy(words.SavedPlanStale.With(stale.why, again))
 	}
