@@ -65,30 +65,29 @@ func tuneGC() {
 		return
 	}
 	debug.SetGCPercent(smallHeap * 100 / runtimeHeap)
-	afterCollection()
+	afterCollection(true)
 }
 
 // runtimeHeap is the runtime's first collection target at GOGC=100.
 const runtimeHeap = 4 << 20
 
 // afterCollection sets the next target after each collection. The runtime takes only a percentage.
-func afterCollection() {
+func afterCollection(isFirst bool) {
 	type sentinel struct{ _ [16]byte }
 	runtime.SetFinalizer(new(sentinel), func(*sentinel) {
-		samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/cycles/total:gc-cycles"}}
-		metrics.Read(samples)
-		wasFirst := samples[1].Value.Uint64() == 1
-		if live := samples[0].Value.Uint64(); live > 0 {
-			debug.SetGCPercent(int(nextCollection(live, wasFirst)*100/live) - 100)
+		inUse := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+		metrics.Read(inUse)
+		if live := inUse[0].Value.Uint64(); live > 0 {
+			debug.SetGCPercent(int(nextCollection(live, isFirst)*100/live) - 100)
 		}
-		afterCollection()
+		afterCollection(false)
 	})
 }
 
 // nextCollection returns the size of the heap at which to collect again, given the bytes in use.
-func nextCollection(live uint64, wasFirst bool) uint64 {
+func nextCollection(live uint64, isFirst bool) uint64 {
 	whileSmall := min(max(smallHeap, 3*live), largeHeap)
-	if wasFirst && live > loadingHeap {
+	if isFirst && live > loadingHeap {
 		whileSmall = largeHeap
 	}
 	whileLarge := live + live/5

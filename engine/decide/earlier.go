@@ -75,7 +75,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 }
 
 // withCurrent returns the subject as it would be if a replaced version were current again.
-func (s Subject) withCurrent(old *record.Record) Subject {
+func (s Subject) withCurrent(old *record.Record) *Subject {
 	s.Record = old.Clone()
 	s.Record.Restore()
 	s.retired = nil
@@ -83,7 +83,7 @@ func (s Subject) withCurrent(old *record.Record) Subject {
 	if name := PinnedName(old, s.Provider.Schema()); s.Generated && name != "" {
 		s.rename(name)
 	}
-	return s
+	return &s
 }
 
 // planReturn makes a replacement use the earlier version instead of creating one.

@@ -38,34 +38,35 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 }
 
 // observed returns a copy of the subject with a new read of its object.
-func (s Subject) observed(ctx context.Context) (*Subject, error) {
+func (s *Subject) observed(ctx context.Context) (*Subject, error) {
+	s = new(*s)
 	s.Observed = Observed{Now: s.shared.env.Now(), Look: Look{Machine: s.shared.env.Cloud.Machine()}}
 	s.skipImportedHashes()
 	updatesInRun := s.run != nil && s.Wanted && s.Record != nil
 	if updatesInRun && len(s.DroppedMembers()) > 0 { // The calls of an update depend on who else has them (S81).
 		if err := s.RereadOthers(ctx); err != nil {
-			return &s, err
+			return s, err
 		}
 	}
 	if s.IsCustom() {
 		err := s.observeCustom(ctx)
-		return &s, err
+		return s, err
 	}
 	if key := s.relocated(); key != nil {
 		err := s.observeCopy(ctx, key)
-		return &s, err
+		return s, err
 	}
 	if s.Undo != nil {
 		s.Undo = new(*s.Undo)
 	}
 	if err := s.Undo.readOld(ctx, s.shared.env.Cloud, s.Stack.Scope); err != nil {
-		return &s, err
+		return s, err
 	}
 	if s.needsVerdict() {
-		return s.judged(ctx)
+		return s.judge(ctx)
 	}
 	err := s.observeObject(ctx)
-	return &s, err
+	return s, err
 }
 
 // mayRemake reports whether the run may delete the object and create it again. A new object that fails too is kept.
@@ -77,13 +78,13 @@ func (s *Subject) mayRemake() bool {
 	return failed || s.Record.Incomplete != ""
 }
 
-// judged returns the subject with the verdict on its unfinished create.
-func (s Subject) judged(ctx context.Context) (*Subject, error) {
+// judge adds the verdict on an unfinished create, and returns the subject to go on with.
+func (s *Subject) judge(ctx context.Context) (*Subject, error) {
 	env := s.shared.env
 	g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted}
 	e, err := g.Enter(ctx, *s.Record, s.runState().TypedID)
 	if err != nil {
-		return &s, fmt.Errorf("gather evidence on %s: %w", s.ID, err)
+		return s, fmt.Errorf("gather evidence on %s: %w", s.ID, err)
 	}
 	s.Finding = new(recovery.Judge(e))
 	if s.Finding.Verdict != verdict.Gone {
@@ -91,7 +92,7 @@ func (s Subject) judged(ctx context.Context) (*Subject, error) {
 	}
 	s.readNextKey(ctx, state.RecordedKey(s.Record))
 	err = s.findSuccessor(ctx)
-	return &s, err
+	return s, err
 }
 
 // observeObject reads the object at its key, or searches for it.

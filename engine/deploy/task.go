@@ -247,6 +247,14 @@ func (t *task) record() *record.Record {
 	return t.records.Current(t.planned.ID)
 }
 
+// peek is record for a caller that changes nothing of it.
+func (t *task) peek() *record.Record {
+	if t.gen > 0 {
+		return t.record()
+	}
+	return t.records.Peek(t.planned.ID)
+}
+
 // blocked ends a task that may not change anything.
 func (t *task) blocked(_ context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
@@ -291,7 +299,7 @@ func (t *task) end(e ending) ItemResult {
 	case t.planned.Action == action.Update && t.firstAction == action.Replace: // The plan could not tell yet.
 		r.Action = action.Replace
 	}
-	if rec := t.record(); rec != nil && rec.Physical != "" {
+	if rec := t.peek(); rec != nil && rec.Physical != "" {
 		r.Physical = rec.Physical
 		r.Gen = rec.Gen
 	}

@@ -288,7 +288,10 @@ func (h *History) weight(f Fate) int {
 
 // logged returns what the journal says of a resource that has left no record and no note.
 func (h *History) logged(id string) Fate {
-	step := h.lastStep[id]
+	step, found := h.lastStep[id]
+	if !found {
+		return Fate{}
+	}
 	fate := Fate{Run: step.Execution, Undone: h.isUndone(step.Execution)}
 	switch {
 	case step.Deletes():
