@@ -228,11 +228,11 @@ func earlierTries(runs []record.Execution, run *record.Execution) (tries []recor
 }
 
 // firstStanding returns the index of a release's first run that no other complete run has followed, or -1. To go back further would
-// also undo a hotfix between two tries.
+// also undo a hotfix between two tries. A refused run has left nothing to undo.
 func firstStanding(runs []record.Execution, isOfRelease func(record.Execution) bool) int {
 	first := -1
 	for i, e := range slices.Backward(runs) {
-		if isOfRelease(e) {
+		if isOfRelease(e) && !e.Refused {
 			first = i
 		} else if e.Complete() {
 			break

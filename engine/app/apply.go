@@ -102,6 +102,14 @@ func (a *App) Refuse(ctx context.Context, c *Change, why error) error {
 	if c.Plan.Verb != plan.VerbDeploy || len(c.Plan.Moves) == 0 || len(a.invocation(c).Moves) == 0 {
 		return nil
 	}
+	return a.recordRefusal(ctx, c, why)
+}
+
+func (a *App) recordRefusal(ctx context.Context, c *Change, why error) error {
+	c, err := a.Bind(ctx, c)
+	if err != nil {
+		return err
+	}
 	w := c.workspace
 	env := deploy.Env{Store: w.store, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner()}
 	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: a.storedRequest(c)}, why)

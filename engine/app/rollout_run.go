@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"reclaim/engine/deploy"
@@ -98,7 +99,9 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		return runs[step].state()
 	}
 	stacks.run(begin, end)
-	a.writeOutputs(context.WithoutCancel(ctx), lists.Map(p.steps, func(s *Step) *StackRun { return runs[s] }))
+	ended := lists.Map(p.steps, func(s *Step) *StackRun { return runs[s] })
+	a.writeOutputs(context.WithoutCancel(ctx), ended)
+	a.recordHoldUps(context.WithoutCancel(ctx), ended)
 	left := stacks.in(stepWaits, stepPutBack)
 	if len(left) == 0 {
 		return nil, nil
@@ -107,6 +110,40 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 	return p.Rollout.rest(lists.Filter(p.steps, func(s *Step) bool {
 		return slices.Contains(left, s) || (isPlannedAgain && runs[s].awaitedInVain())
 	})), nil
+}
+
+// recordHoldUps notes the stacks that have stopped a deploy without a run, if others have run. The store would otherwise have only
+// successes, and a status would take half a release for a whole one.
+func (a *App) recordHoldUps(ctx context.Context, runs []*StackRun) {
+	if !slices.ContainsFunc(runs, (*StackRun).hasRun) {
+		return
+	}
+	for _, r := range runs {
+		why := r.holdUp()
+		if why == nil {
+			continue
+		}
+		err := a.recordRefusal(ctx, r.Part.Change, why)
+		if err != nil {
+			a.notify(words.RefusalNotRecorded.With(err))
+		}
+	}
+}
+
+func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
+
+// holdUp says why a stack has stopped a deploy, if all its changes are blocked or not approved. Otherwise it is nil.
+func (r *StackRun) holdUp() error {
+	isDeploy := r.Part != nil && r.Part.Plan.Verb == plan.VerbDeploy
+	switch {
+	case !isDeploy, r.hasRun(), r.state() != stepFailed:
+		return nil
+	case r.LeftOut():
+		return r.Err
+	case r.Result != nil:
+		return errors.New(r.Result.Summary)
+	}
+	return nil
 }
 
 // awaitedInVain reports whether the stack has left its clean-up for others that have not moved on.

@@ -63,7 +63,7 @@ func (m *maker) guardSettings(own ends) {
 // markLeaversOfFormerStacks marks the users that switch away from a stack which has left the app, as when it was renamed. No plan of
 // that stack is made, so no other row says it.
 func (m *maker) markLeaversOfFormerStacks(own ends) {
-	last := record.LastDeploy(m.runs)
+	last := record.LastWithParameters(m.runs) // A refused deploy has switched no user.
 	if last == nil || len(m.opts.AppStacks) == 0 {
 		return
 	}

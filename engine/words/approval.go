@@ -17,8 +17,10 @@ var (
 var (
 	NotApproved      = define("approval.none", "nothing was approved, and nothing was changed")
 	StackNotApproved = define("approval.none-of-stack", "none of the changes of %1 is approved")
-	SomeLeftOut      = define("approval.some", "some changes are left out; to allow them, add %1")
-	WatchLeavesOut   = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
+
+	RefusalNotRecorded = define("approval.refusal-not-recorded", "the refusal is not in the history: %1")
+	SomeLeftOut        = define("approval.some", "some changes are left out; to allow them, add %1")
+	WatchLeavesOut     = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
 
 	ApprovalInVain = define("approval.in-vain",
 		"But first resolve what blocks %1. Otherwise the deploy may delete resources for a release that cannot finish.")

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/words"
 )
 
 // change plans, shows, approves and runs all stacks that the command line names as one. Stacks that can be planned only after others
@@ -167,7 +168,7 @@ func (s *session) replyUnrun(sel *selection, step *app.Step, result any, why err
 func (s *session) rememberRefusal(ctx context.Context, r *app.Rollout, why error) {
 	for _, step := range r.Planned() {
 		if err := s.app.Refuse(ctx, step.Change, why); err != nil {
-			s.note("the refusal is not in the history: %v", err)
+			s.note("%s", words.RefusalNotRecorded.With(err))
 		}
 	}
 }
