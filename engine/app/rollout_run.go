@@ -112,7 +112,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 	})), nil
 }
 
-// recordHoldUps notes the stacks that have stopped a deploy without a run, if others have run. The store would otherwise have only
+// recordHoldUps notes the stacks that have stopped a deploy or destroy without a run, if others have run. The store would otherwise have only
 // successes, and a status would take half a release for a whole one.
 func (a *App) recordHoldUps(ctx context.Context, runs []*StackRun) {
 	if !slices.ContainsFunc(runs, (*StackRun).hasRun) {
@@ -132,11 +132,11 @@ func (a *App) recordHoldUps(ctx context.Context, runs []*StackRun) {
 
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 
-// holdUp says why a stack has stopped a deploy, if all its changes are blocked or not approved. Otherwise it is nil.
+// holdUp says why a stack has stopped a deploy or destroy, if all its changes are blocked or not approved. Otherwise it is nil.
 func (r *StackRun) holdUp() error {
-	isDeploy := r.Part != nil && r.Part.Plan.Verb == plan.VerbDeploy
+	hasRequest := r.Part != nil && r.Part.Plan.Verb != plan.VerbRollback && !r.Step.OnlyPlanned
 	switch {
-	case !isDeploy, r.hasRun(), r.state() != stepFailed:
+	case !hasRequest, r.hasRun(), r.state() != stepFailed:
 		return nil
 	case r.LeftOut():
 		return r.Err
