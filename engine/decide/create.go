@@ -51,6 +51,9 @@ func (s *Subject) planFirstCreate(it *plan.Item) {
 	s.mentionRetained(it)
 	s.suspectRetained(it)
 	s.warnOfTwin(it)
+	if s.Provider.Schema().OnePerEdit {
+		it.NewestRevision = s.Look.NewestRevision()
+	}
 	if !s.sendsNext() { // Only a plan shows the fields.
 		it.Fields = s.compare(nil).Fields
 	}

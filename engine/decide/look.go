@@ -3,11 +3,13 @@ package decide
 import (
 	"cmp"
 	"context"
+	"strconv"
 	"strings"
 	"time"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
 )
 
 // Look is the result of reading one resource. It is never merged with the template or the record.
@@ -90,4 +92,17 @@ func KeysOf(found []resource.Candidate) (keys []resource.Key) {
 		keys = append(keys, c.Key)
 	}
 	return keys
+}
+
+// NewestRevision returns the listed object whose physical ID ends in the highest number, or "" if none ends in one.
+func (l Look) NewestRevision() (newest string) {
+	highest := 0
+	for _, physical := range l.Existing {
+		number, err := strconv.Atoi(state.OwnName(physical))
+		if err == nil && number > highest {
+			highest = number
+			newest = physical
+		}
+	}
+	return newest
 }

@@ -18,12 +18,13 @@ import (
 // It lets the task proceed if one of the create's own tries may have made the object, which only a recovery can judge (S10).
 func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.Record, refusal error) ending {
 	rec.Intent.Last().Outcome = verdict.Exists
-	if t.metEarlierRevision(ctx, s, rec) {
+	newest, met := t.metEarlierRevision(ctx, s, rec)
+	if met {
 		if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
 			return end
 		}
 		t.sameRevision = true
-		return failed(words.RunSameRevision.With())
+		return failed(t.explainSameRevision(rec, newest))
 	}
 	if !rec.MadeNothing() && t.provider.Schema().Sharing == nil {
 		return proceed
@@ -58,24 +59,33 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 
 // metEarlierRevision reports whether "exists" has meant a revision from before the create: after the visibility delay, a whole search
 // lists some, and none that is new. searchLeftover cannot tell that, since a recovery's search passes over what was there before.
-func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *record.Record) bool {
+func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *record.Record) (newest string, met bool) {
 	schema := t.provider.Schema()
 	hasOpenTry := slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
 	if !schema.OnePerEdit || hasOpenTry {
-		return false
+		return "", false
 	}
 	until := t.now().Add(crash.Scale(schema.Window))
 	t.phase("wait", words.RunNotVisible.With().String(), until)
 	for n := 0; t.now().Before(until); n++ {
 		if !t.awaitLateRead(ctx, n) {
-			return false
+			return "", false
 		}
 	}
 	var now decide.Look
 	t.withSlot(func() { now = s.SearchAfresh(ctx) })
 	isWhole := now.Err == nil && now.Partial == nil
 	isNew := func(id string) bool { return !slices.Contains(rec.Intent.Preflight.Existing, id) }
-	return isWhole && len(now.Existing) > 0 && !slices.ContainsFunc(now.Existing, isNew)
+	return now.NewestRevision(), isWhole && len(now.Existing) > 0 && !slices.ContainsFunc(now.Existing, isNew)
+}
+
+// explainSameRevision suggests a move only if the stack has the newest revision, since any other has older content.
+func (t *task) explainSameRevision(rec *record.Record, newest string) words.Fact {
+	isNewest := func(r record.Record) bool { return r.Physical == newest }
+	if newest == "" || slices.ContainsFunc(t.records.Records(), isNewest) {
+		return words.RunSameRevision.With()
+	}
+	return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, newest))
 }
 
 // findExisting returns the object for which the service has refused a create, or nil if no read shows it.

@@ -158,6 +158,8 @@ type Item struct {
 	HasFailed bool `json:"-"`
 	// RetainedDiffers is set if the template would replace that object, so that taking it over would keep nothing.
 	RetainedDiffers bool `json:"-"`
+	// NewestRevision is the object that the service compares a new revision with, if a search has shown it. Only the planner reads it.
+	NewestRevision string `json:"-"`
 	// BesideRetained is set if a take-over would spare the item its new object; see RetainedObject.
 	BesideRetained bool `json:"besideRetained,omitempty"`
 	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.

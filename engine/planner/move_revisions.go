@@ -41,6 +41,11 @@ func (m *maker) matchesOfRevisions(items []plan.Item, own ends) (matches []move.
 
 // isSameRevision reports whether a record and a create are revisions of one resource, which has not changed between the two.
 func (m *maker) isSameRevision(own ends, old *record.Record, create *plan.Item) bool {
+	// The records do not show a revision that a person or an ended trial has published since.
+	isSuperseded := create.NewestRevision != "" && create.NewestRevision != old.Physical
+	if isSuperseded {
+		return false
+	}
 	of := old.Params.Text(m.schemaOf(old.Type).RevisionOf)
 	return slices.ContainsFunc(m.graph.Resource(create.ID).Uses(), func(use template.Use) bool {
 		subject := m.state.Peek(use.ID)

@@ -52,9 +52,13 @@ var (
 
 // Creates and updates.
 var (
-	RunStillRunning     = define("run.still-running", "%1 Run the command again to keep waiting.")
-	RunEqualSibling     = define("run.equal-sibling", "The create of %1 may have left one just like it. Resolve that first: %2")
-	RunSameRevision     = define("run.same-revision", "AWS makes no second version of a function that has not changed. Edit the function, or keep its version with --move.")
+	RunStillRunning = define("run.still-running", "%1 Run the command again to keep waiting.")
+	RunEqualSibling = define("run.equal-sibling", "The create of %1 may have left one just like it. Resolve that first: %2")
+	RunSameRevision = define("run.same-revision", "AWS makes no second version of a function that has not changed. Edit the function, or keep its version with --move.")
+
+	RunSameRevisionUnrecorded = define("run.same-revision-unrecorded",
+		"AWS makes no second version of a function that has not changed. Edit the function, or take its newest version over: %1")
+
 	RunNeverVisible     = define("run.never-visible", "AWS accepted the create of %1, but does not show it. Its record is kept. Plan again.")
 	RunReadBeforeCreate = define("run.read-before-create", "The read before the create failed: %1")
 	RunNameTaken        = define("run.name-taken",
