@@ -71,7 +71,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	case record.HalfImported(v.runs) && v.lettingGo(ctx, w.stack):
 		v.Block("", words.ImportLettingGo.With(v.finishImportCommand(ctx, w.stack)))
 	case record.HalfImported(v.runs):
-		v.Block("", words.LeaveOnTrial.With(v.destroyEach(ctx, v.withTrialImporters(ctx, w.stack))))
+		v.Block("", v.wayOutOfTrial(ctx, w.stack))
 	case namesake != nil && !v.Resumes:
 		v.Block("", words.LeaveNamesake.With(w.stack.Name))
 	}

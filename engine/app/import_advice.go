@@ -34,7 +34,8 @@ func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results Import
 	case set.StaysOnTrial():
 		advice.Add(a.plansAfterImport(ctx, set)...)
 		a.addFinishing(&advice, set)
-		advice.Add(a.endOfTrial(ctx, set, onTrial))
+		ids := lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack })
+		a.offerEndOfTrial(ctx, &advice, ids, a.endOfTrial(ctx, set, ids))
 	default:
 		a.addFinishing(&advice, set)
 	}
@@ -105,8 +106,8 @@ func (a *App) inRegion(scope resource.Scope, args []string) []string {
 }
 
 // endOfTrial names the app only if that has nothing but stacks on trial, since a destroy would delete the resources of any other.
-func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []*Import) string {
-	ids := a.withTrialImporters(ctx, lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack })...)
+func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []record.StackID) string {
+	ids := a.withTrialImporters(ctx, onTrial...)
 	isWholeApp := set.namesApp && set.isWhole
 	allAreOnTrial := len(onTrial) == len(set.Stacks)
 	hasOutsideImporter := len(ids) != len(onTrial)
@@ -129,8 +130,29 @@ func (a *App) addEndingTrials(ctx context.Context, advice *command.Advice, p pro
 	}
 	isMixed := len(onTrial) > 0 && len(onTrial) < len(p.parts)
 	if isMixed {
-		advice.Add(words.TrialEndsAlone.With(a.destroyEach(ctx, a.withTrialImporters(ctx, onTrial...))).String())
+		destroys := a.destroyEach(ctx, a.withTrialImporters(ctx, onTrial...))
+		a.offerEndOfTrial(ctx, advice, onTrial, words.TrialEndsAlone.With(destroys).String())
 	}
+}
+
+// offerEndOfTrial adds the line that ends the trials of some stacks, or says why a part of it would be refused.
+func (a *App) offerEndOfTrial(ctx context.Context, advice *command.Advice, ids []record.StackID, line string) {
+	obstacles := a.trialObstacles(ctx, ids...)
+	for _, obstacle := range obstacles {
+		a.notify(obstacle)
+	}
+	if len(obstacles) == 0 {
+		advice.Add(line)
+	}
+}
+
+// wayOutOfTrial is for a user who wants to export a stack that is on trial.
+func (a *App) wayOutOfTrial(ctx context.Context, id record.StackID) words.Fact {
+	obstacles := a.trialObstacles(ctx, id)
+	if len(obstacles) > 0 {
+		return words.TrialUnfinishedHeld.With(a.finishImportCommand(ctx, id), obstacles)
+	}
+	return words.LeaveOnTrial.With(a.destroyEach(ctx, a.withTrialImporters(ctx, id)))
 }
 
 // withTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -22,6 +23,12 @@ func (a *App) trialImporters(ctx context.Context, id record.StackID) []string {
 	return names
 }
 
+// trialObstacles is state.TrialObstacles.
+func (a *App) trialObstacles(ctx context.Context, ids ...record.StackID) words.Facts {
+	obstacles, _ := read(ctx, a, func(v record.View) (words.Facts, error) { return state.TrialObstacles(v, ids...), nil })
+	return obstacles
+}
+
 // lettingGo is record.LettingGo.
 func (a *App) lettingGo(ctx context.Context, id record.StackID) bool {
 	begun, _ := read(ctx, a, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil })
@@ -35,7 +42,7 @@ func (a *App) finishImportCommand(ctx context.Context, id record.StackID) string
 // warnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
 func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
 	if a.halfImported(ctx, id) {
-		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id), a.lettingGo(ctx, id)))
+		a.notify(planner.UnfinishedImport(a.flags(), id, a.trialImporters(ctx, id), a.trialObstacles(ctx, id), a.lettingGo(ctx, id)))
 	}
 }
 

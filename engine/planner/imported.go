@@ -17,10 +17,13 @@ import (
 // UnfinishedImport says that CloudFormation still has a stack, and names the two ways to end that.
 // If that stack may be deleted already, only finishing is sure to work.
 // A saved plan can outlast the trial, so the sentence says how long its destroy is harmless.
-func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, lettingGo bool) words.Fact {
+func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, obstacles words.Facts, lettingGo bool) words.Fact {
 	finish := decide.ImportCommand(flags, stack, importers...)
 	if lettingGo {
 		return words.ImportLettingGo.With(finish)
+	}
+	if len(obstacles) > 0 {
+		return words.TrialUnfinishedHeld.With(finish, obstacles)
 	}
 	return words.ImportUnfinished.With(finish, endTrialCommand(flags, stack, importers))
 }
@@ -52,7 +55,7 @@ func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	case m.endsTrial():
 		p.Note(words.TrialEnds.With(decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)))
 	default:
-		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.LettingGo))
+		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.TrialObstacles, m.state.LettingGo))
 	}
 }
 

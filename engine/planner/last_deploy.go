@@ -35,7 +35,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
 	if halfImported {
-		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.LettingGo))
+		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.TrialObstacles, m.state.LettingGo))
 	}
 	p.Basis.AppStacks = m.opts.AppStacks
 	if m.opts.Stored != nil && last != nil { // Going back reads no app, and takes the stack out of none.

@@ -80,7 +80,8 @@ func (m *maker) refuseUnrecorded(ctx context.Context, stackID string, ids []stri
 	wayOn := restartTrial(m.env, m.state)
 	if CanImport(ctx, m.unmoved, m.stack, stackID) == nil {
 		again := decide.ImportCommand(m.env.Flags, m.stack) + " --keep-stack"
-		wayOn = words.TrialRecordAgain.With(again, endTrialCommand(m.env.Flags, m.stack, m.state.TrialImporters))
+		choice := words.TrialRecordAgain.With(again, endTrialCommand(m.env.Flags, m.stack, m.state.TrialImporters))
+		wayOn = append(slices.Clip(m.state.TrialObstacles), choice)
 	}
 	return words.TrialLacksRecords.With(words.Some(ids, 10), wayOn).AsRefusal()
 }
@@ -151,7 +152,8 @@ func (im *Import) checkCanRecord(ctx context.Context, env decide.Env, stack reco
 }
 
 // restartTrial is the way on where another import would overwrite what a deploy has recorded.
-func restartTrial(env decide.Env, s *state.Stack) words.Fact {
+func restartTrial(env decide.Env, s *state.Stack) words.Facts {
 	again := decide.ImportCommand(env.Flags, s.ID, s.TrialImporters...) + " --keep-stack"
-	return words.TrialRestart.With(endTrialCommand(env.Flags, s.ID, s.TrialImporters), again)
+	restart := words.TrialRestart.With(endTrialCommand(env.Flags, s.ID, s.TrialImporters), again)
+	return append(slices.Clip(s.TrialObstacles), restart)
 }

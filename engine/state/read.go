@@ -55,6 +55,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if s.InCloudFormation() {
 		s.TrialRebuilt = record.TrialRebuilt(v, id)
 		s.TrialImporters = record.TrialImporters(v, id)
+		s.TrialObstacles = TrialObstacles(v, id)
 		s.LettingGo = record.LettingGo(v, id)
 	}
 	if err != nil {

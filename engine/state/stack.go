@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/words"
 )
 
 // Stack is one stack's records and notes. It is safe for concurrent use.
@@ -40,7 +41,8 @@ type Stack struct {
 	Removes []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
 	TrialImporters []string
-	TrialRebuilt   bool // see record.TrialRebuilt
+	TrialRebuilt   bool        // see record.TrialRebuilt
+	TrialObstacles words.Facts // see TrialObstacles
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 
@@ -85,7 +87,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
-		templateDirs: s.templateDirs, openImports: s.openImports}
+		TrialObstacles: s.TrialObstacles, templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }

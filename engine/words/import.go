@@ -77,6 +77,10 @@ var (
 	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # only ends the trial; it deletes nothing")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
+	TrialHeld = define("import.trial-held", "The trial of %3 cannot end while %2 imports %1, a value that CloudFormation does not have. "+
+		"To end it, first deploy %2 without that import.")
+	TrialUnfinishedHeld = define("import.unfinished-held",
+		"Until the import is finished, CloudFormation still manages this stack too. %2 To finish the import: %1")
 	TrialImportLost = define("import.trial-import-lost", "%1 imports %2 from %3, and CloudFormation does not have that value. "+
 		"Before you deploy %1 there, take the import out, or give CloudFormation that export. Until then keep it in %3: nothing protects it after the trial")
 	TrialIsOver = define("import.trial-is-over",

@@ -40,7 +40,7 @@ var (
 
 // Orphans that CloudFormation may have or use.
 var (
-	OrphanAddedInTrial     = define("orphan.added-in-trial", "It was added during a trial that has ended. CloudFormation's resources may still use it.")
+	OrphanAddedInTrial     = define("orphan.added-in-trial", "It was added during a trial that has ended. The stack's other resources may still use it.")
 	OrphanInCloudFormation = define("orphan.in-cloudformation", "%1 exists, and CloudFormation manages it now, in %2.")
 	OrphanOwnerUnchecked   = define("orphan.owner-unchecked",
 		"CloudFormation may have imported it since. Checking that needs access to cloudformation:DescribeStackResources.")

@@ -1,0 +1,35 @@
+package state
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// TrialObstacles names the imports that keep some stacks, and their importers on trial, from ending their trials. Each stack takes
+// a destroy of its own, so without this check the refusal of a later one would leave the app half in CloudFormation.
+// It serves only advice, so it passes over what cannot be read.
+func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Facts) {
+	ending := slices.Clone(ids)
+	for _, id := range ids {
+		for _, name := range record.TrialImporters(v, id) {
+			ending = append(ending, record.StackID{Name: name, Scope: id.Scope})
+		}
+	}
+	for _, id := range lists.Unique(ending) {
+		uses, _ := UsesOf(v, id)
+		exports := map[string][]string{} // by importer
+		for _, u := range uses {
+			endsWithTrial := u.Of == id && u.Standing != Ended && !u.IsWeak() && !u.OutlastsTrial
+			if endsWithTrial && !slices.Contains(ending, u.By) {
+				exports[u.By.Name] = append(exports[u.By.Name], u.Lookup.Name)
+			}
+		}
+		for _, importer := range lists.SortedKeys(exports) {
+			obstacles = append(obstacles, words.TrialHeld.With(words.Some(lists.Unique(exports[importer]), 3), importer, id.Name))
+		}
+	}
+	return obstacles
+}
