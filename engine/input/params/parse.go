@@ -73,7 +73,8 @@ func Read(args []string) (values map[string]string, files []File, _ error) {
 		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
 			return nil, nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
 		case v == command.Placeholder:
-			return nil, nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if reclaim.yaml sets it", name, v)
+			return nil, nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if $%s or reclaim.yaml sets it",
+				name, v, envPrefix+name)
 		}
 		if err := set.add(name, value.Of(v)); err != nil {
 			return nil, nil, err
