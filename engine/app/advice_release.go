@@ -62,7 +62,8 @@ func isUndoneBy(rollback *plan.Plan, run record.Execution) bool {
 	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
 }
 
-// leftInFailedRelease returns the run by which a stack still has a failed release that another stack has rolled back, or "".
+// leftInFailedRelease returns the run by which a stack still has a failed release that another stack has rolled back.
+// It is "" if there is none, or if its rollback would have to reverse a move between stacks.
 func leftInFailedRelease(v record.View, stack record.StackID, runs []record.Execution) string {
 	runs = withoutRolledBack(runs)
 	if len(runs) == 0 {
@@ -74,12 +75,38 @@ func leftInFailedRelease(v record.View, stack record.StackID, runs []record.Exec
 	}
 	for _, rollback := range lastRollbacksInApp(v, last) {
 		for _, run := range stillReleased(v, rollback) {
-			if run.Stack == stack {
+			if run.Stack == stack && !hasGivenAway(v, stack, undoneWith(runs, run.ID)) {
 				return run.ID
 			}
 		}
 	}
 	return ""
+}
+
+// undoneWith returns the IDs of the runs that the rollback of one of them undoes: all since the complete run before it.
+func undoneWith(runs []record.Execution, run string) []string {
+	ids := lists.Map(runs, func(e record.Execution) string { return e.ID })
+	target := record.CompleteBefore(runs, slices.Index(ids, run))
+	return ids[target+1:]
+}
+
+// hasGivenAway reports whether another stack has an object that a stack had before some of its runs.
+func hasGivenAway(v record.View, stack record.StackID, runs []string) bool {
+	isByRuns := func(d record.Departure) bool { return d.From.Stack == stack.Name && slices.Contains(runs, d.Execution) }
+	wasGiven := func(r record.Record) bool {
+		return slices.ContainsFunc(r.MovedFrom, isByRuns) && !slices.Contains(runs, r.CreatedBy)
+	}
+	stacks, _ := v.Stacks() // "state check" reports what cannot be read
+	for _, other := range stacks {
+		if other.Scope != stack.Scope || other == stack {
+			continue
+		}
+		records, _, _ := v.Records(other) // likewise
+		if slices.ContainsFunc(records, wasGiven) {
+			return true
+		}
+	}
+	return false
 }
 
 // lastRollbacksInApp returns the plans of the rollbacks that are the last runs of their stacks, in the app of a deploy.

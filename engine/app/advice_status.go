@@ -126,7 +126,7 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	return advice
 }
 
-// addUndoingFailedRelease comes after the plan, since the store alone cannot tell whether the rollback gets through.
+// addUndoingFailedRelease comes after the plan, since the store alone cannot always tell whether the rollback gets through.
 func (a *App) addUndoingFailedRelease(advice *command.Advice, name string, s *Status) {
 	if s.failedRelease != "" {
 		advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
