@@ -24,6 +24,7 @@ type prospect struct {
 	parts   plan.Bundle
 	begun   bool // a part of it has run since it was planned
 
+	heldUp    map[*Change]bool              // those that did not get their turn in a run that met a blocked stack
 	takesBack map[*Change]map[string]string // the retained objects that it is to take over, by logical ID
 }
 
@@ -33,7 +34,7 @@ func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
 
 // prospectOfRollout leaves out what the stacks' runs have done so far.
 func (a *App) prospectOfRollout(r *Rollout) prospect {
-	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected()}
+	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected(), heldUp: r.heldUpByBlock()}
 	for i, s := range r.Planned() {
 		p.changes = append(p.changes, s.Change)
 		left := r.leftOf(p.parts[i].Plan)
@@ -41,6 +42,25 @@ func (a *App) prospectOfRollout(r *Rollout) prospect {
 		p.parts[i].Plan = left
 	}
 	return p
+}
+
+// heldUpByBlock returns the changes that a run did not reach, if it met a blocked stack. That stops all further stacks, also those
+// that need nothing from it.
+func (r *Rollout) heldUpByBlock() map[*Change]bool {
+	unreached := map[*Change]bool{}
+	metBlock := false
+	parts := r.Selected()
+	for i, s := range r.Planned() {
+		if _, isReached := r.reached.Load(s); !isReached {
+			unreached[s.Change] = true
+		} else if parts[i].Plan.Any(holdsUpOthers) {
+			metBlock = true
+		}
+	}
+	if !metBlock {
+		return nil
+	}
+	return unreached
 }
 
 // AdviseOnPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
@@ -251,8 +271,9 @@ func isBlockedChange(it *plan.Item) bool { return it.Action == action.Blocked &&
 // allChangesWait reports whether there are changes, and each waits for something blocked, in its own stack or in an earlier one.
 func (p prospect) allChangesWait() bool {
 	holdsUp := map[string]bool{}
-	for _, e := range p.parts {
-		neverStarts := slices.ContainsFunc(e.After, func(earlier string) bool { return holdsUp[earlier] })
+	for i, e := range p.parts {
+		comesAfterBlock := slices.ContainsFunc(e.After, func(earlier string) bool { return holdsUp[earlier] })
+		neverStarts := comesAfterBlock || p.heldUp[p.changes[i]]
 		if e.Plan.HasChanges() && !neverStarts && !allWaitsForBlocked(e.Plan) {
 			return false
 		}

@@ -77,6 +77,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		if isClosed(h.Stop) || ctx.Err() != nil {
 			return nil
 		}
+		p.Rollout.reached.Store(step, true)
 		ctl := Control{Stop: h.Stop, Sink: stacks.watch(step)}
 		if h.Began != nil {
 			ctl.Sink = follow.Tee(ctl.Sink, h.Began(step))
