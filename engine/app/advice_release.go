@@ -226,8 +226,11 @@ func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execut
 		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
 		runs = withoutRolledBack(runs)
 		began := firstStanding(runs, undone.has)
-		hasEarlierRelease := began >= 0 && record.CompleteBefore(runs, began) >= 0
-		if hasEarlierRelease && undone.has(runs[len(runs)-1]) {
+		if began < 0 || !undone.has(runs[len(runs)-1]) {
+			continue
+		}
+		hasEarlierRelease := record.CompleteBefore(runs, began) >= 0
+		if hasEarlierRelease || isAllCreatedBy(v, &runs[began]) {
 			standing = append(standing, runs[began])
 		}
 	}
@@ -236,6 +239,14 @@ func stillReleased(v record.View, rollback *plan.Plan) (standing []record.Execut
 	}
 	slices.SortFunc(standing, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
 	return standing
+}
+
+// isAllCreatedBy reports whether a run has created all that its stack has, so that its rollback leaves nothing half. A resource that
+// was moved in or taken over would stay, and may need the others.
+func isAllCreatedBy(v record.View, run *record.Execution) bool {
+	records, _, _ := v.Records(run.Stack) // "state check" reports what cannot be read
+	cameOtherwise := func(r record.Record) bool { return r.CreatedBy != run.ID || r.Origin == record.ByAdopt }
+	return len(records) > 0 && !slices.ContainsFunc(records, cameOtherwise)
 }
 
 // earlierTries returns the stopped deploys of the same templates and parameters that came right before a run, the latest first.
