@@ -86,10 +86,13 @@ func isOfSeveral(run *record.Execution) bool {
 	return run.Request != nil && len(run.Request.Targets) > 0
 }
 
-// stoppedInApp returns the run of another stack, if a deploy or destroy of the app has stopped there since this stack's last run.
-// It may be nil.
-func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) *record.Execution {
+// stoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is its own stopped deploy, or a deploy
+// or destroy of the app that has stopped in another stack since.
+func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution) {
 	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
+	if isStoppedDeploy(own) {
+		newest = own
+	}
 	uses, _ := state.UsesBy(v, stack) // "state check" reports what cannot be read
 	for _, name := range appStacks {
 		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope}) // "state check" reports what cannot be read
@@ -97,18 +100,22 @@ func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 		if last == nil || last.Of != "" || !isOfSeveral(last) {
 			continue
 		}
+		isNewerRequest := newest == nil || (last.Owner != newest.Owner && last.Began.After(newest.Began))
+		if !isNewerRequest {
+			continue
+		}
 		isTogether := own.Verb == record.VerbDeploy && isOfDeploy(last) && last.Owner == own.Owner
 		wasLeftBehind := last.Began.After(own.Began) && mayName(last, stack.Name)
 		if hasStoppedShort(last) && (isTogether || wasLeftBehind) {
-			return last
+			newest = last
 		}
 		// A kill between two stacks leaves no run unfinished, but it does leave an importer on an old value.
 		isOutdated := func(u state.Use) bool { return u.IsOutdatedImportFrom(last.Stack) }
 		if wasLeftBehind && isOfDeploy(last) && slices.ContainsFunc(uses, isOutdated) {
-			return last
+			newest = last
 		}
 	}
-	return nil
+	return newest
 }
 
 // stacksOfItsApp goes by a stack's last deploy, or by its plan if it has had none.

@@ -251,10 +251,7 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 
 // addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
 func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) {
-	stopped := lastAsked(v, runs)
-	if !isStoppedDeploy(stopped) {
-		stopped = stoppedInApp(v, s.ID, runs, appStacks)
-	}
+	stopped := stoppedInApp(v, s.ID, runs, appStacks)
 	switch {
 	case stopped == nil:
 	case isOfDeploy(stopped):
