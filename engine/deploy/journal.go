@@ -40,14 +40,6 @@ func (j *journal) retiredHere(id string) *record.Record {
 	return j.records.Generation(record.Ref{ID: id, Gen: gen})
 }
 
-// user returns a resource that still depends on the generation, or "" (S22).
-func (j *journal) user(id string, gen int) string {
-	if users := j.records.Users(record.Ref{ID: id, Gen: gen}); len(users) > 0 {
-		return users[0].ID
-	}
-	return ""
-}
-
 // change is one record of a transaction: written, or dropped with or without a tombstone.
 type change struct {
 	rec  *record.Record

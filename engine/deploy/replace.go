@@ -201,13 +201,26 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 	return t, err
 }
 
+// userOf returns a resource of the stack that still depends on a version, or "" (S22).
+func (d *deployment) userOf(version record.Ref) string {
+	if users := d.records.Users(version); len(users) > 0 {
+		return users[0].ID
+	}
+	for _, id := range d.users[version.ID] {
+		if d.records.NamesReplaced(id, version) {
+			return id
+		}
+	}
+	return ""
+}
+
 // removeReplaced removes the version that an item has replaced, as its policy says.
 func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *record.Record) {
 	t, err := d.oldVersionTask(it, old)
 	next := d.records.Current(it.ID)
 	kept := d.keptForOther(t.planned)
 	isRetained := state.Keeps(it.PolicyReplace) || state.Keeps(old.UpdateReplacePolicy)
-	switch waits := cmp.Or(d.journal.user(old.ID, old.Gen), d.failedDependency(t.planned)); {
+	switch waits := cmp.Or(d.userOf(old.Ref()), d.failedDependency(t.planned)); {
 	case err != nil:
 		d.addResult(t.planned, t.end(failed(err)))
 	//seed:dependents-moved

@@ -283,8 +283,8 @@ func (d *deployment) ownObstacle(t *task) ending {
 	switch {
 	case isDeletedAlready && !d.approved(it): // A saved plan runs again, and nothing is left to approve.
 		return ends(event.Unchanged, words.RunRecordGone.With())
-	case it.Removal && d.journal.user(it.ID, it.Gen) != "":
-		return ends(event.Skipped, words.RunStillUsed.With(d.journal.user(it.ID, it.Gen)))
+	case it.Removal && d.userOf(it.Ref()) != "":
+		return ends(event.Skipped, words.RunStillUsed.With(d.userOf(it.Ref())))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
 		return ends(event.Uncertain, errors.New(it.Detail))
 	case it.Action == action.Blocked:

@@ -279,6 +279,20 @@ func (s *Stack) Users(of record.Ref) []record.Ref {
 	return users
 }
 
+// NamesReplaced reports whether a resource names a replaced version, although it was deployed with no dependency on it. It then has
+// the name from a plain text, or from an import before a move brought the two into one stack.
+func (s *Stack) NamesReplaced(id string, version record.Ref) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	user := s.current(id)
+	old := s.generation(version)
+	if user == nil || old == nil || old.Status != record.Retired {
+		return false
+	}
+	hasDependency := s.dependents[version.ID][user.Ref()]
+	return !hasDependency && usesObject(user, old)
+}
+
 // OverridesPolicy reports whether r is deleted although its policy retains it. That is so if the user has asked to delete a retained
 // object, whose tombstone became this record for just that purpose (S23).
 func (s *Stack) OverridesPolicy(r *record.Record) bool {
