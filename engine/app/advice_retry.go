@@ -121,6 +121,9 @@ func stoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 // stacksOfItsApp goes by a stack's last deploy, or by its plan if it has had none.
 func stacksOfItsApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
+		if deployed.Verb == record.VerbImport { // It knows only the stacks that came with it.
+			return deployed.Basis.ImportedWith
+		}
 		return deployed.Basis.AppStacks
 	}
 	if onlyPlan != nil {

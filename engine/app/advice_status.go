@@ -122,6 +122,9 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 			advice.Add(words.AsOfPresent.With(a.Line(s.presentArgs...)).String())
 		}
 		a.addUndoingFailedRelease(&advice, name, s)
+		if s.finishArgs != nil {
+			advice.Add(words.TrialFinishes.With(a.Line(s.finishArgs...)).String())
+		}
 	}
 	return advice
 }

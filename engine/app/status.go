@@ -54,6 +54,7 @@ type Status struct {
 
 	givenUp       bool                // it was destroyed and not planned again, though it may have left notes
 	presentArgs   []string            // plan the template in reclaim.yaml, if PlanArgs plan a stored one
+	finishArgs    []string            // finish the import of a stack on trial
 	resumeLoses   string              // the data that ResumeArgs would leave behind
 	failedRelease string              // the run by which it has a release that another stack has rolled back, or ""
 	fingerprint   string              // of the last plan of Template, or ""
@@ -213,7 +214,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.HalfImported = record.HalfImported(runs)
 	s.LettingGo = s.HalfImported && record.LettingGo(v, s.ID)
 	if s.HalfImported && s.ResumeArgs == nil {
-		s.ResumeArgs = a.inRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
+		a.addRestOfImport(v, s, runs)
 	}
 	if export := record.Leaving(runs); export != nil {
 		s.Leaving = true
@@ -235,6 +236,35 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
+	return nil
+}
+
+// addRestOfImport resumes an import only if it has stopped. A trial may last for many releases, and finishing it deletes
+// CloudFormation's stack, so that must not pass for the way to go on with another run.
+func (a *App) addRestOfImport(v record.View, s *Status, runs []record.Execution) {
+	finish := a.inRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
+	stopped := stoppedImport(runs)
+	switch {
+	case s.LettingGo:
+		s.ResumeArgs = finish
+	case stopped != nil:
+		s.ResumeArgs = a.inRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))
+	case record.Imported(runs) != nil: // Otherwise records may be missing, and the plan says how to get them back.
+		s.finishArgs = finish
+	}
+}
+
+// stoppedImport returns the step of an import that did not get through, unless a plan has been run since. It may be nil.
+func stoppedImport(runs []record.Execution) *record.Execution {
+	for i, r := range slices.Backward(runs) {
+		isOfImport := r.Verb == record.VerbImport || r.Verb == record.VerbLetGo
+		if isOfImport && hasStoppedShort(&r) {
+			return &runs[i]
+		}
+		if isOfImport || r.Plan != "" {
+			break
+		}
+	}
 	return nil
 }
 

@@ -43,7 +43,7 @@ var (
 			"Only until then, a destroy deletes nothing and leaves the stack to CloudFormation: %2")
 	ImportLettingGo   = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted this stack or an importer already. To finish it: %1")
 	ImportStackTags   = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
-	ImportLacksTags   = define("import.lacks-tags", "CloudFormation has not put all of the stack's tags on %1. The next deploy adds them.")
+	ImportLacksTags   = define("import.lacks-tags", "Some of the stack's tags are missing or have other values on %1. The next deploy sets them.")
 	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so it is left out")
 	ImportMeansFolder = define("import.means-folder", "%1. For the app in that folder, write ./%2")
 	ImportLeftAlone   = define("import.left-alone", "These values may differ from the template, and a deploy leaves them alone: %1.")
@@ -74,6 +74,7 @@ var (
 var (
 	TrialEnds = define("import.trial-ends",
 		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. To delete the resources, finish the import first: %1")
+	TrialFinishes   = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
 	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # only ends the trial; it deletes nothing")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")

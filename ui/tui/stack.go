@@ -68,7 +68,7 @@ func (s *stack) lastRunFailed() bool {
 
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
 func (s *stack) hasWorkLeft() bool {
-	if s.Last == nil || s.ResumeArgs != nil {
+	if s.Last == nil || s.ResumeArgs != nil || s.HalfImported {
 		return true
 	}
 	stoppedShort := (s.Last.Exit != deploy.ExitDone || s.IsRolledBack()) && !s.plannedLast()
