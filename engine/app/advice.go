@@ -34,7 +34,8 @@ func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
 
 // prospectOfRollout leaves out what the stacks' runs have done so far.
 func (a *App) prospectOfRollout(r *Rollout) prospect {
-	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected(), heldUp: r.heldUpByBlock()}
+	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected()}
+	p.heldUp = r.heldUpByBlock(p.parts)
 	for i, s := range r.Planned() {
 		p.changes = append(p.changes, s.Change)
 		left := r.leftOf(p.parts[i].Plan)
@@ -46,10 +47,9 @@ func (a *App) prospectOfRollout(r *Rollout) prospect {
 
 // heldUpByBlock returns the changes that a run did not reach, if it met a blocked stack. That stops all further stacks, also those
 // that need nothing from it.
-func (r *Rollout) heldUpByBlock() map[*Change]bool {
+func (r *Rollout) heldUpByBlock(parts plan.Bundle) map[*Change]bool {
 	unreached := map[*Change]bool{}
 	metBlock := false
-	parts := r.Selected()
 	for i, s := range r.Planned() {
 		if _, isReached := r.reached.Load(s); !isReached {
 			unreached[s.Change] = true

@@ -61,7 +61,8 @@ func withRemakes(p *plan.Plan) *plan.Plan {
 		failsAgain := it.HasFailed && len(it.Calls) == 0 && !slices.ContainsFunc(it.Fields, diff.Field.Changes)
 		grants := it.ReplacementGrants()
 		givesUpMore := slices.Contains(grants, plan.GrantDataLoss) || slices.Contains(grants, plan.GrantUnguarded)
-		if (failsAgain || it.ExpectsNewID) && !givesUpMore && p.Verb == plan.VerbDeploy {
+		needsReplacing := failsAgain || it.ExpectsNewID
+		if needsReplacing && !givesUpMore && p.Verb == plan.VerbDeploy {
 			it.Needs = slices.Concat(it.Needs, grants)
 		}
 	}

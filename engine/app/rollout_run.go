@@ -59,7 +59,8 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 	for _, part := range p.Parts {
 		part.approvals = p.Approvals(part)
 		part.reviewed = cmp.Or(part.reviewed, part.Plan)
-		part.leftOut = !part.picked && part.toApprove().HasChanges() && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
+		needsApproval := !part.picked && part.toApprove().HasChanges()
+		part.leftOut = needsApproval && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
 		runs[part.Step].Part = part
 	}
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {

@@ -39,7 +39,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 
 // observed returns a copy of the subject with a new read of its object.
 func (s *Subject) observed(ctx context.Context) (*Subject, error) {
-	s = new(*s)
+	s = new(*s) // A value receiver would put a second copy on each worker's stack.
 	s.Observed = Observed{Now: s.shared.env.Now(), Look: Look{Machine: s.shared.env.Cloud.Machine()}}
 	s.skipImportedHashes()
 	updatesInRun := s.run != nil && s.Wanted && s.Record != nil

@@ -76,13 +76,14 @@ func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *r
 	t.withSlot(func() { now = s.SearchAfresh(ctx) })
 	isWhole := now.Err == nil && now.Partial == nil
 	isNew := func(id string) bool { return !slices.Contains(rec.Intent.Preflight.Existing, id) }
-	return now.NewestRevision(), isWhole && len(now.Existing) > 0 && !slices.ContainsFunc(now.Existing, isNew)
+	hasOnlyEarlier := len(now.Existing) > 0 && !slices.ContainsFunc(now.Existing, isNew)
+	return now.NewestRevision(), isWhole && hasOnlyEarlier
 }
 
 // explainSameRevision suggests a move only if the stack has the newest revision, since any other has older content.
 func (t *task) explainSameRevision(rec *record.Record, newest string) words.Fact {
-	isNewest := func(r record.Record) bool { return r.Physical == newest }
-	if newest == "" || slices.ContainsFunc(t.records.Records(), isNewest) {
+	isNewest := func(r *record.Record) bool { return r.Physical == newest }
+	if newest == "" || t.records.Any(isNewest) {
 		return words.RunSameRevision.With()
 	}
 	return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, newest))

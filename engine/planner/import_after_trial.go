@@ -63,7 +63,9 @@ func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, des
 		name := f.Path.Top()
 		isUnseenUpdate := f.Verdict == diff.Changed && !f.Immutable
 		hasDrifted := slices.ContainsFunc(sinceTrial.Fields, func(f diff.Field) bool { return f.Path.Top() == name && f.Verdict == diff.Differs })
-		isSeenUpdate := f.Verdict == diff.Differs && !f.Immutable && f.Desired.IsSet() && f.Recorded.IsSet() && !hasDrifted
+		bothSetIt := f.Desired.IsSet() && f.Recorded.IsSet()
+		differsInPlace := f.Verdict == diff.Differs && !f.Immutable
+		isSeenUpdate := differsInPlace && bothSetIt && !hasDrifted
 		switch {
 		case !isUnseenUpdate && !isSeenUpdate, overwrittenSince(schema, name, deployed, obs):
 		case deployed[name].IsSet():
