@@ -23,7 +23,8 @@ type Note struct {
 	Stack *Stack // nil if it holds for several
 	Text  string
 
-	short string // of one that repeats; "" if it is only counted
+	short string   // of one that repeats; "" if it is only counted
+	paths []string // of the stacks that have it
 }
 
 // quietNotes are the notes that are no news. Plans store their notes as sentences, so they are known by those.
@@ -48,7 +49,7 @@ var quietNotes = []struct {
 }
 
 func (r *Review) newNote(s *Stack, text string) Note {
-	note := Note{Stack: s, Text: s.Names.In(text)}
+	note := Note{Stack: s, Text: s.Names.In(text), paths: []string{s.Path}}
 	for _, quiet := range quietNotes {
 		if quiet.code.IsSentence(text) {
 			note.Kind = quiet.kind
@@ -76,6 +77,7 @@ func (r *Review) notes() (notes []Note) {
 		for _, text := range s.Plan.Notes {
 			if i, seen := at[text]; seen {
 				notes[i].Stack = nil
+				notes[i].paths = append(notes[i].paths, s.Path)
 				continue
 			}
 			at[text] = len(notes)
@@ -110,6 +112,9 @@ func (r *Review) NotesOf(kinds ...NoteKind) []Note {
 
 // Sentence is a note with its stack, where that needs saying. An app's warning has the path of its construct.
 func (r *Review) Sentence(n Note) string {
+	if words.ParametersKept.IsSentence(n.Text) && len(n.paths) < len(r.Stacks) { // The others may keep other values.
+		return words.Some(n.paths, 4) + ": " + n.Text
+	}
 	if n.Stack == nil || !r.Several() || words.AssemblyWarning.IsSentence(n.Text) {
 		return n.Text
 	}
