@@ -225,7 +225,7 @@ func (a *App) unlockCommands(ctx context.Context, p prospect) (lines []string) {
 func (a *App) preparations(ctx context.Context, p prospect) (lines []string) {
 	for i, c := range p.changes {
 		part := p.parts[i].Plan
-		if part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain }) {
+		if a.needsRecovery(ctx, part) {
 			lines = append(lines, a.Line("recover", a.ShortName(ctx, part.Stack)))
 		}
 		if c.lacksBucket {
@@ -233,6 +233,23 @@ func (a *App) preparations(ctx context.Context, p prospect) (lines []string) {
 		}
 	}
 	return slices.Compact(lines)
+}
+
+// needsRecovery reports whether a recovery can unblock a plan. An item is also uncertain if several objects have its tags, but a
+// recovery settles only what this store has begun.
+func (a *App) needsRecovery(ctx context.Context, p *plan.Plan) bool {
+	uncertain := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain })
+	if len(uncertain) == 0 {
+		return false
+	}
+	if slices.ContainsFunc(uncertain, func(it *plan.Item) bool { return it.Finding != nil }) {
+		return true
+	}
+	hasBegunOne, err := read(ctx, a, func(v record.View) (bool, error) {
+		records, _, err := v.Records(p.Stack)
+		return len(lists.Where(records, (*record.Record).Uncertain)) > 0, err
+	})
+	return hasBegunOne || err != nil // The recovery reports an unreadable store.
 }
 
 // getsNowhere reports whether a command would send nothing, even with all approvals, because of what is blocked.
