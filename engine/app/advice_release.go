@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
@@ -15,7 +17,7 @@ import (
 )
 
 // addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
-// the release, since that one's rollback names the next.
+// the release, since that one's rollback names the next. The last one says which stacks cannot follow, or the app would seem to be back.
 func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *Change) {
 	if c.rollout.isStillGoingBack() { // The last to finish leads on, or the rest of this rollback would be forgotten.
 		a.addImportersOfRenewed(ctx, advice, c)
@@ -24,16 +26,24 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 	standing, _ := read(ctx, a, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
 		return stillReleased(v, c.Plan), nil
 	})
+	var stuck []string
 	for _, run := range standing {
 		if c.rollout.undoes(run) {
 			continue
 		}
 		r, err := a.planWholeRollback(ctx, run.ID, nil)
-		if err == nil && r.getsBack() && r.Selected().Merged().HasChanges() {
+		if err != nil || !r.getsBack() {
+			stuck = append(stuck, run.Stack.Name)
+			continue
+		}
+		if r.Selected().Merged().HasChanges() {
 			line, loses := a.allowing(undoing(run.ID), r.Selected().Merged())
 			advice.AddLosing(words.ReleaseStaysIn.With(line, run.Stack.Name).String(), loses)
 			return
 		}
+	}
+	if len(stuck) > 0 {
+		a.notify(words.ReleaseCannotGoBack.With(ShortList(stuck)))
 	}
 	a.addImportersOfRenewed(ctx, advice, c)
 }
@@ -63,7 +73,7 @@ func isUndoneBy(rollback *plan.Plan, run record.Execution) bool {
 }
 
 // leftInFailedRelease returns the run by which a stack still has a failed release that another stack has rolled back.
-// It is "" if there is none, or if its rollback would have to reverse a move between stacks.
+// It is "" if there is none.
 func leftInFailedRelease(v record.View, stack record.StackID, runs []record.Execution) string {
 	runs = withoutRolledBack(runs)
 	if len(runs) == 0 {
@@ -75,7 +85,7 @@ func leftInFailedRelease(v record.View, stack record.StackID, runs []record.Exec
 	}
 	for _, rollback := range lastRollbacksInApp(v, last) {
 		for _, run := range stillReleased(v, rollback) {
-			if run.Stack == stack && !hasGivenAway(v, stack, undoneWith(runs, run.ID)) {
+			if run.Stack == stack {
 				return run.ID
 			}
 		}
@@ -83,11 +93,48 @@ func leftInFailedRelease(v record.View, stack record.StackID, runs []record.Exec
 	return ""
 }
 
-// undoneWith returns the IDs of the runs that the rollback of one of them undoes: all since the complete run before it.
-func undoneWith(runs []record.Execution, run string) []string {
+// mayRollBack is false if the store alone shows that the rollback of one of a stack's runs cannot get through now.
+func mayRollBack(v record.View, stack record.StackID, runs []record.Execution, run string) bool {
+	runs = withoutRolledBack(runs)
 	ids := lists.Map(runs, func(e record.Execution) string { return e.ID })
 	target := record.CompleteBefore(runs, slices.Index(ids, run))
-	return ids[target+1:]
+	if hasGivenAway(v, stack, ids[target+1:]) {
+		return false
+	}
+	if target < 0 { // Its rollback only deletes.
+		return true
+	}
+	return !lacksImportOf(v, &runs[target]) && !lacksExportedObjectOf(v, &runs[target], record.LastOutputs(runs))
+}
+
+// lacksImportOf reports whether an earlier run imported a value that its stack no longer has, and that the exporter no longer offers.
+func lacksImportOf(v record.View, earlier *record.Execution) bool {
+	uses, _ := state.UsesBy(v, earlier.Stack) // "state check" reports what cannot be read
+	return slices.ContainsFunc(earlier.Basis.Answers, func(a resource.Answered) bool {
+		if a.Kind != resource.LookupExport || a.From == "" || uses.Has(a) {
+			return false
+		}
+		runs, _ := v.Executions(record.StackID{Name: a.From, Scope: earlier.Stack.Scope}) // likewise
+		offersIt := func(o record.Output) bool { return o.Export == a.Name && value.Equal(o.Value, a.Value) }
+		return len(runs) > 0 && !slices.ContainsFunc(record.LastOutputs(runs), offersIt)
+	})
+}
+
+// lacksExportedObjectOf reports whether an export has changed since an earlier run, and its old object has neither a record nor a
+// note that it was retained.
+func lacksExportedObjectOf(v record.View, earlier *record.Execution, present []record.Output) bool {
+	notes, _ := v.Tombstones(earlier.Stack) // "state check" reports what cannot be read
+	isMissing := func(source record.Ref) bool {
+		_, isRecorded, _ := v.Record(earlier.Stack, source.ID, source.Gen) // likewise
+		retainsIt := func(t record.Tombstone) bool {
+			return t.ID == source.ID && t.Gen == source.Gen && t.Why == record.WhyRetained
+		}
+		return !isRecorded && !slices.ContainsFunc(notes, retainsIt)
+	}
+	return slices.ContainsFunc(earlier.Outputs, func(old record.Output) bool {
+		replacesIt := func(o record.Output) bool { return o.Export == old.Export && !value.Equal(o.Value, old.Value) }
+		return old.Export != "" && slices.ContainsFunc(present, replacesIt) && slices.ContainsFunc(earlier.OutputSources[old.Name], isMissing)
+	})
 }
 
 // hasGivenAway reports whether another stack has an object that a stack had before some of its runs.

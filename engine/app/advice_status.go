@@ -117,7 +117,11 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	case s.givenUp && s.Notes > 0:
 		advice.Add(a.Line("orphans", "--stack", name))
 	case s.PlanArgs != nil && !s.Removed && !s.givenUp:
-		advice.Add(a.Line(s.PlanArgs...))
+		planning := a.Line(s.PlanArgs...)
+		if s.failedRelease != "" && !s.mayRollBack { // Its last run has succeeded, so nothing else would say so.
+			planning = words.ReleaseStaysIn.With(planning, name).String()
+		}
+		advice.Add(planning)
 		if s.presentArgs != nil {
 			advice.Add(words.AsOfPresent.With(a.Line(s.presentArgs...)).String())
 		}
@@ -131,7 +135,7 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 
 // addUndoingFailedRelease comes after the plan, since the store alone cannot always tell whether the rollback gets through.
 func (a *App) addUndoingFailedRelease(advice *command.Advice, name string, s *Status) {
-	if s.failedRelease != "" {
+	if s.mayRollBack {
 		advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
 	}
 }

@@ -57,6 +57,7 @@ type Status struct {
 	finishArgs    []string            // finish the import of a stack on trial
 	resumeLoses   string              // the data that ResumeArgs would leave behind
 	failedRelease string              // the run by which it has a release that another stack has rolled back, or ""
+	mayRollBack   bool                // nothing in the store stands against the rollback of failedRelease
 	fingerprint   string              // of the last plan of Template, or ""
 	retry         *command.Invocation // set if its last deploy, or a later one of its app, did not get through
 	destroyArgs   []string            // set if it has records, and is Removed or a destroy of its app has stopped
@@ -231,6 +232,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.PlanArgs = a.replanArgs(v, s, onlyPlan)
 	a.addStoppedRequest(v, s, runs, stacksOfItsApp(runs, onlyPlan))
 	s.failedRelease = leftInFailedRelease(v, s.ID, runs)
+	s.mayRollBack = s.failedRelease != "" && mayRollBack(v, s.ID, runs, s.failedRelease)
 	s.givenUp = record.DestroyedLast(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.Destroyed = s.givenUp && s.leavesNothing()
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
