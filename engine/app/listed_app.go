@@ -31,7 +31,7 @@ func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error)
 	var brought []string
 	for _, s := range lists.Filter(r.Steps, func(s *Step) bool { return lacksValue(s.Err) }) {
 		importer := cmp.Or(s.Name, s.request.target)
-		undeployed, behind := a.lackingExporters(ctx, file, importer)
+		undeployed, behind := a.lackingExporters(ctx, file, s)
 		s.Err = errors.Join(s.Err, a.checkExportersAsked(inv, importer, behind))
 		for _, exporter := range undeployed {
 			if !slices.Contains(inv.Targets, exporter) && !slices.Contains(brought, exporter) {
@@ -64,12 +64,57 @@ func namesListedStacks(inv command.Invocation, file project.File) bool {
 	return len(inv.Targets) > 0 && !slices.ContainsFunc(inv.Targets, isUnlisted) && !isLimited
 }
 
-// lackingExporters returns the listed stacks that would answer the lookups of another, but are not deployed, or not with that output.
-// It passes over a lookup that several would answer, since those are environments, and a guess could deploy the wrong one.
-func (a *App) lackingExporters(ctx context.Context, file project.File, importer string) (undeployed, behind []string) {
+// lackingExporters returns the listed stacks that would give a step its values, but are not deployed, or not with that output.
+func (a *App) lackingExporters(ctx context.Context, file project.File, s *Step) (undeployed, behind []string) {
+	for _, lack := range a.lackedOutputs(ctx, file, s) {
+		use := state.Use{Lookup: lack.lookup}
+		_, hasOutput := use.In(record.LastOutputs(lack.runs))
+		switch {
+		case record.LeftToCloudFormation(lack.runs): // Its deploy would be refused.
+		case record.CompleteBefore(lack.runs, len(lack.runs)) < 0:
+			undeployed = append(undeployed, lack.exporter.Name)
+		case !hasOutput:
+			behind = append(behind, lack.exporter.Name)
+		}
+	}
+	return undeployed, behind
+}
+
+// hintAtLeftExporters replaces the advice to deploy a listed exporter, if that was left to CloudFormation.
+func (a *App) hintAtLeftExporters(ctx context.Context, s *Step) {
+	file, _ := a.Project() // the plan has reported its problems
+	problems, _ := errors.AsType[template.Problems](s.Err)
+	for _, lack := range a.lackedOutputs(ctx, file, s) {
+		for i := range problems {
+			if problems[i].Lookup == lack.lookup && record.LeftToCloudFormation(lack.runs) {
+				problems[i].Hint = words.LeaveHasExporter.With(lack.exporter.Name).String()
+			}
+		}
+	}
+}
+
+// A lackedOutput is a value that a plan has not found, and that the template of a listed stack has.
+type lackedOutput struct {
+	lookup   resource.Lookup
+	exporter record.StackID
+	runs     []record.Execution // of the exporter
+}
+
+// mayLack reports whether planning may have failed for want of a lookup's value. A partly read template does not say which it lacks.
+func mayLack(err error, q resource.Lookup) bool {
+	problems, hasProblems := errors.AsType[template.Problems](err)
+	return !hasProblems || slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Lookup == q })
+}
+
+// lackedOutputs passes over a lookup that several stacks would answer, since those are environments, and a guess could deploy the wrong one.
+func (a *App) lackedOutputs(ctx context.Context, file project.File, s *Step) (lacked []lackedOutput) {
+	importer := cmp.Or(s.Name, s.request.target)
+	if !lacksValue(s.Err) || file.Stacks[importer].Name == "" {
+		return nil
+	}
 	_, own, err := a.locate(ctx, importer, "", a.Types.anyCloudType())
 	if err != nil { // the plan reports it
-		return nil, nil
+		return nil
 	}
 	var lookups []resource.Lookup
 	offers := map[resource.Lookup][]string{}
@@ -85,20 +130,17 @@ func (a *App) lackingExporters(ctx context.Context, file project.File, importer 
 			}
 		}
 	}
-	for _, q := range lists.Filter(lookups, func(q resource.Lookup) bool { return len(offers[q]) == 1 }) {
-		exporter := offers[q][0]
-		runs, err := a.runs(ctx, record.StackID{Name: exporter, Scope: own.Scope})
-		use := state.Use{Lookup: q}
-		_, hasOutput := use.In(record.LastOutputs(runs))
-		switch {
-		case err != nil:
-		case record.CompleteBefore(runs, len(runs)) < 0:
-			undeployed = append(undeployed, exporter)
-		case !hasOutput:
-			behind = append(behind, exporter)
+	for _, q := range lookups {
+		if len(offers[q]) != 1 || !mayLack(s.Err, q) {
+			continue
+		}
+		exporter := record.StackID{Name: offers[q][0], Scope: own.Scope}
+		runs, err := a.runs(ctx, exporter)
+		if err == nil { // "state check" reports what cannot be read
+			lacked = append(lacked, lackedOutput{lookup: q, exporter: exporter, runs: runs})
 		}
 	}
-	return undeployed, behind
+	return lacked
 }
 
 // bindLoosely binds a template without its lookups, and with the parameters that the file gives. It returns nil for a broken one.

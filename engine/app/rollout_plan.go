@@ -28,6 +28,9 @@ func (a *App) planDeploys(ctx context.Context, s *Selection) *Rollout {
 		o.place(wave)
 	}
 	r.Steps = o.done
+	for _, step := range r.Steps {
+		a.hintAtLeftExporters(ctx, step)
+	}
 	a.tieToImporters(ctx, r.Planned(), (*Step).plannedStack)
 	r.adopt()
 	r.checkImporters()

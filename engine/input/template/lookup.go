@@ -31,12 +31,22 @@ func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 		return result{v: value.Wait(q.String()), at: n}
 	}
 	if !a.Found() {
-		return e.badOfKind(MissingOutsideValue, n, hintsIfMissing[q.Kind], words.NothingThere.With(printable(q.String())))
+		return e.foundNothing(n, q)
 	}
 	if a.Value.HasReference() {
 		return e.bad(n, "", words.SecretFromOutside.With(printable(q.String())))
 	}
 	return result{v: a.Value, at: n}
+}
+
+// foundNothing reports a lookup without a value. The problem keeps the lookup, so that a caller can tell which stack would answer it.
+func (e *evaluation) foundNothing(n *node, q resource.Lookup) result {
+	before := len(*e.problems)
+	placeholder := e.badOfKind(MissingOutsideValue, n, hintsIfMissing[q.Kind], words.NothingThere.With(printable(q.String())))
+	if len(*e.problems) > before { // A full list takes no more.
+		(*e.problems)[before].Lookup = q
+	}
+	return placeholder
 }
 
 // storedLookup is lookup where the store needs the name: to protect an export, to order stacks or to keep zones. m made the name.

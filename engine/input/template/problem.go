@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
@@ -25,6 +26,8 @@ type Problem struct {
 	// Type is set if a type is unknown or its properties do not fit. AWS may have a newer schema.
 	Type string      `json:"-"`
 	Kind ProblemKind `json:"-"`
+	// Lookup is the one that has found nothing, if that is the problem.
+	Lookup resource.Lookup `json:"-"`
 }
 
 // ProblemKind marks the problems that callers treat differently from the rest.
