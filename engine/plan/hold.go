@@ -182,6 +182,8 @@ func (p *Plan) WhyHeld(i *Item, by string) words.Fact {
 		return words.RunDeletesComeLast.With(by)
 	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Forbidden() }):
 		return words.RunAwaitsGuarded.With(by)
+	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Action == action.Blocked }): // No approval would help.
+		return words.RunAwaitsBlocked.With(by)
 	case succeeds:
 		return words.RunAwaitsData.With(by)
 	case i.Serves == by:

@@ -59,5 +59,6 @@ var (
 	EarlierOne     = define("data.earlier-one", "%1 had the object %2 before, which run %3 retained. To return to that: %4")
 	LeftUnused     = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")
 
-	RunAwaitsData = define("run.awaits-data", "It would take the place of %1, which has data. Move that, or approve its loss")
+	RunAwaitsData    = define("run.awaits-data", "It would take the place of %1, which has data. Move that, or approve its loss")
+	RunAwaitsBlocked = define("run.awaits-blocked", "It would take the place of %1, which has data and is blocked")
 )

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -34,7 +35,8 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *app.Sel
 		}
 		switch resumeErr := s.resume(ctx, locked, finish); {
 		case errors.Is(resumeErr, locked): // the lock stays, and err names all stacks that have no plan
-			if locked.Lock.Alive == resource.No && s.opt.takeLock == "" {
+			isLeaving := locked.Lock.Verb == record.VerbExport || locked.Lock.Verb == record.VerbCancel // That refuses any plan.
+			if locked.Lock.Alive == resource.No && s.opt.takeLock == "" && !isLeaving {
 				s.app.Notify(words.ResumeKeepsRequest.With().String())
 			}
 			return r, err
