@@ -191,3 +191,17 @@ func TestAHalfDeletedVersionDoesNotComeBackBeforeANewerOne(t *testing.T) {
 		})
 	}
 }
+
+// A bucket only takes its whole set of tags, and the read before the second write does not show the first.
+func TestAMovedBucketKeepsItsNewOwnerWhenItsTagsChange(t *testing.T) {
+	t.Parallel()
+	bucket := func(id string, s settings) template {
+		r := resourceOf("Bucket", id, s)
+		r.number = 1
+		return template{r}
+	}
+	mustPlay(t, story{
+		{template: bucket("Bucket1", settings{"Tags": "[{Key: team, Value: shop}]"})},
+		{template: bucket("Bucket2", settings{}), moves: true, mishap: mishap{lagging, 1}},
+	})
+}

@@ -148,8 +148,10 @@ func (p *Provider) replaceTags(ctx context.Context, c resource.Change, set map[s
 	}
 	all := map[string]string(o.Owner)
 	maps.Copy(all, wire.Tags(o.Params[p.Type.Schema.TagParam]))
+	// The ownership tags are written first, and a late read would bring back the old ones.
+	maps.Copy(all, c.Own)
 	maps.Copy(all, set)
-	for _, name := range remove {
+	for _, name := range slices.Concat(c.Disown, remove) {
 		delete(all, name)
 	}
 	return p.sendTags(ctx, c, p.Tags.Replace, "Tags", p.Tags.write(all))
