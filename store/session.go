@@ -111,6 +111,9 @@ func (s *session) mustLeave() bool {
 
 func (s *session) expired() bool { return time.Since(s.since) > maxLocked || !s.inPlace(s.file) }
 
+// zeros is only read, so it takes no memory.
+var zeros [1 << 20]byte
+
 // preallocate writes zeros to the unused end of the locked file, because syncing allocated blocks is faster. A failure only costs time.
 func (s *session) preallocate() {
 	info, err := s.file.Stat()
@@ -121,7 +124,6 @@ func (s *session) preallocate() {
 	if err != nil {
 		return
 	}
-	zeros := make([]byte, 1<<20)
 	for at := max(s.filled, int64(m.high)*pageSize); at < info.Size(); at += int64(len(zeros)) {
 		if _, err := s.file.WriteAt(zeros[:min(int64(len(zeros)), info.Size()-at)], at); err != nil {
 			return

@@ -205,12 +205,6 @@ func (s *Subject) want(g *Goal) {
 	}
 }
 
-// Reread returns the input without its prefetched read.
-func (in Input) Reread() Input {
-	in.subject.prefetched = nil
-	return in
-}
-
 // AsNew returns the input for a read of the subject's key as if nothing were recorded. It reads at a generated name too (S5).
 func (s Subject) AsNew() Input {
 	s.Record = nil

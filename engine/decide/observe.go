@@ -37,9 +37,8 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 	return s, err
 }
 
-// observed returns a copy of the subject with a new read of its object.
+// observed returns the subject with a new read of its object. It changes s, so callers give it a copy.
 func (s *Subject) observed(ctx context.Context) (*Subject, error) {
-	s = new(*s) // A value receiver would put a second copy on each worker's stack.
 	s.Observed = Observed{Now: s.shared.env.Now(), Look: Look{Machine: s.shared.env.Cloud.Machine()}}
 	s.skipImportedHashes()
 	updatesInRun := s.run != nil && s.Wanted && s.Record != nil

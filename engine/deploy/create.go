@@ -66,7 +66,7 @@ func (t *task) equalCreate(desired value.Map) string {
 
 // preflight reads the new object's key into s.Look, and blocks if something is there (S5).
 func (t *task) preflight(ctx context.Context, s *decide.Subject) ending {
-	probe, err := t.refresh(ctx, new(s.AsNew()), nil)
+	probe, err := t.refresh(ctx, nil, s.AsNew)
 	if err != nil {
 		return failed(err)
 	}

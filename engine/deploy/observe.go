@@ -33,7 +33,11 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 		request.Goal = &decide.Goal{Resolved: resolved, NewName: t.newName, Adopt: t.adopt, Facts: t.known.Facts}
 	}
 	t.phase("look", "", time.Time{})
-	s, err := t.refresh(ctx, new(t.decisions.NewInput(request)), rec)
+	s, err := t.refresh(ctx, rec, func() decide.Input {
+		in := t.decisions.NewInput(request)
+		request.Prefetched = nil // Another try needs a new read.
+		return in
+	})
 	t.drainExpired(s.Look.Err)
 	return s, err
 }
@@ -66,10 +70,11 @@ func (t *task) runState() *decide.RunState {
 
 // refresh reads the object of rec, which may be nil. It retries while reads lag: they show a deleted object (S44), or one without some
 // of its parts. The latter need not follow a change of our own: a sibling may have removed a role's policy during the read.
-func (t *task) refresh(ctx context.Context, in *decide.Input, rec *record.Record) (s *decide.Subject, err error) {
+// An input is large, so each try makes its own, and no waiting task has copies on its stack.
+func (t *task) refresh(ctx context.Context, rec *record.Record, input func() decide.Input) (s *decide.Subject, err error) {
 	retries := &retrier{t: t, rec: rec}
 	for n := 0; ; n++ {
-		t.withSlot(func() { s, err = decide.Observe(ctx, *in) })
+		t.withSlot(func() { s, err = decide.Observe(ctx, input()) })
 		lacksParts := rec != nil && resource.Is(s.Look.Err, resource.NotReady)
 		mayCatchUp := lacksParts && retries.refusedFor() < crash.Scale(t.provider.Schema().Window)
 		switch {
@@ -84,7 +89,6 @@ func (t *task) refresh(ctx context.Context, in *decide.Input, rec *record.Record
 		case !mayCatchUp || !retries.pause(ctx, s.Look.Err):
 			return s, nil
 		}
-		*in = in.Reread()
 	}
 }
 
