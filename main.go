@@ -36,7 +36,7 @@ var version, commit, date string
 // under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
 const (
 	loadingHeap = 12 << 20
-	smallHeap   = 24 << 20
+	smallHeap   = 16 << 20
 	largeHeap   = 104 << 20
 	hugeHeap    = 300 << 20
 )
