@@ -49,10 +49,17 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
 	var failure error
 	sawAny := false
+	answered := false // whether a read has said if there is an object at its key
 	// only reads the keys, and returns the one object that goes by the physical ID. It returns nil if there are none or several.
-	only := func(keys []resource.Key) (found *resource.Observation) {
+	only := func(keys []resource.Key, guessed bool) (found *resource.Observation) {
 		for _, key := range keys {
 			a := from.Read(ctx, key)
+			// Once the service has taken one spelling of the ID, its rejection of another, such as the end of an ARN, says nothing.
+			isWrongGuess := guessed && answered && resource.Is(a.Err, resource.Rejected)
+			if isWrongGuess {
+				continue
+			}
+			answered = answered || a.Err == nil
 			failure = cmp.Or(failure, a.Err)
 			sawAny = sawAny || len(a.Found) > 0
 			if len(a.Found) > 0 && (madeUp || HasID(schema, &a.Found[0].Observation, physical)) {
@@ -65,7 +72,7 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 		return found
 	}
 	guesses := guessKeys(schema, params, physical)
-	obs := only(guesses)
+	obs := only(guesses, true)
 	idIsKey := len(guesses) > 0 && slices.Contains(schema.Key, schema.Ref) && !hasNoOwnID
 	keyIsKnown := keyed || idIsKey
 	gone := keyIsKnown && !sawAny && failure == nil
@@ -77,7 +84,7 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 		if obs == nil && !keyed {
 			a := from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params, Part: part})
 			failure = cmp.Or(failure, a.Err, a.Partial.Unwrap())
-			obs = only(decide.KeysOf(a.Found)) // They are read again, because a list may lack what Ref gives.
+			obs = only(decide.KeysOf(a.Found), false) // They are read again, because a list may lack what Ref gives.
 		}
 	}
 	if obs != nil {

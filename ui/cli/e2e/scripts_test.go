@@ -58,7 +58,7 @@ func TestScripts(t *testing.T) {
 			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeLock, "sim": useCloud, "fault": addFault, "sent": wasSent,
 			"mode": hasMode, "execution": setExecution, "says": says, "interrupts": interrupts, "loses-store": losesStore,
 			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs,
-			"unusable": makeUnusable, "torn": makeTornLock,
+			"unusable": makeUnusable, "torn": makeTornLock, "capture": capture,
 		},
 	})
 }
@@ -150,6 +150,15 @@ func storeSame(ts *testscript.TestScript, neg bool, args []string) {
 	if same := before == after; same == neg {
 		ts.Fatalf("%s left unchanged by %v: %v", args[0], args[1:], same)
 	}
+}
+
+// capture NAME REGEXP sets a variable to the first match on stdout.
+func capture(ts *testscript.TestScript, _ bool, args []string) {
+	match := regexp.MustCompile(args[1]).FindString(ts.ReadFile("stdout"))
+	if match == "" {
+		ts.Fatalf("stdout has no match for %s", args[1])
+	}
+	ts.Setenv(args[0], match)
 }
 
 // execution NAME [PATH] sets a variable to the execution that the JSON on stdout names, at result.execution or at PATH.
