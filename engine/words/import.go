@@ -73,7 +73,10 @@ var (
 // While CloudFormation still has an imported stack.
 var (
 	TrialEnds = define("import.trial-ends",
-		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. To delete the resources, finish the import first: %1")
+		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. What you have deployed on trial is not undone. "+
+			"To delete the resources, finish the import first: %1")
+	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
+		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
 	TrialFinishes   = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
 	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # only ends the trial; it deletes nothing")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
