@@ -45,7 +45,8 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	}
 	// Policies, routes and the like are found by their properties alone: CloudFormation makes their IDs up.
 	_, keyed := schema.KeyOf(params, "")
-	hasNoOwnID := schema.Name == nil && !schema.Taggable() && schema.Identity != resource.Assigned
+	hasOwnARN := !schema.KeyByParams() && strings.HasPrefix(physical, "arn:") // as a subscription has, though its create is an upsert
+	hasNoOwnID := schema.Name == nil && !schema.Taggable() && schema.Identity != resource.Assigned && !hasOwnARN
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
 	var failure error
 	sawAny := false
