@@ -24,7 +24,7 @@ type prospect struct {
 	parts   plan.Bundle
 	begun   bool // a part of it has run since it was planned
 
-	heldUp    map[*Change]bool              // those that did not get their turn in a run that met a blocked stack
+	heldUp    map[*Change]bool              // those that a blocked stack keeps from getting their turn
 	takesBack map[*Change]map[string]string // the retained objects that it is to take over, by logical ID
 }
 
@@ -35,7 +35,7 @@ func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
 // prospectOfRollout leaves out what the stacks' runs have done so far.
 func (a *App) prospectOfRollout(r *Rollout) prospect {
 	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected()}
-	p.heldUp = r.heldUpByBlock(p.parts)
+	p.heldUp = a.heldUpByBlock(r, p.parts)
 	for i, s := range r.Planned() {
 		p.changes = append(p.changes, s.Change)
 		left := r.leftOf(p.parts[i].Plan)
@@ -45,22 +45,35 @@ func (a *App) prospectOfRollout(r *Rollout) prospect {
 	return p
 }
 
-// heldUpByBlock returns the changes that a run did not reach, if it met a blocked stack. That stops all further stacks, also those
-// that need nothing from it.
-func (r *Rollout) heldUpByBlock(parts plan.Bundle) map[*Change]bool {
-	unreached := map[*Change]bool{}
-	metBlock := false
-	for i, s := range r.Planned() {
-		if _, isReached := r.reached.Load(s); !isReached {
-			unreached[s.Change] = true
-		} else if parts[i].Plan.Any(holdsUpOthers) {
-			metBlock = true
+// heldUpByBlock returns the changes that a run did not reach, or would not, because it meets a blocked stack first. That stops all
+// further stacks, also those that need nothing from it.
+func (a *App) heldUpByBlock(r *Rollout, parts plan.Bundle) map[*Change]bool {
+	heldUp := map[*Change]bool{}
+	steps := r.Planned()
+	for i, blocked := range steps {
+		if !parts[i].Plan.Any(holdsUpOthers) {
+			continue
+		}
+		_, metBlock := r.reached.Load(blocked)
+		for j, s := range steps {
+			_, isReached := r.reached.Load(s)
+			startsLater := s.waitsLongerThan(blocked)
+			if a.stacksAtOnce() == 1 {
+				startsLater = j > i
+			}
+			if !isReached && (metBlock || startsLater) {
+				heldUp[s.Change] = true
+			}
 		}
 	}
-	if !metBlock {
-		return nil
-	}
-	return unreached
+	return heldUp
+}
+
+// waitsLongerThan reports whether a step comes after all that another one does, and after more.
+func (s *Step) waitsLongerThan(other *Step) bool {
+	own, theirs := s.predecessors(), other.predecessors()
+	isOnlyTheirs := func(earlier *Step) bool { return !slices.Contains(own, earlier) }
+	return len(own) > len(theirs) && !slices.ContainsFunc(theirs, isOnlyTheirs)
 }
 
 // AdviseOnPlan returns the commands to run after reading a plan. file is where the plan was written, or "".
@@ -119,6 +132,10 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 			unlocking = append(unlocking, words.OwnAfterLock.With(a.Command(p.inv.As(command.Plan))).String())
 		}
 		return command.Advice{Next: unlocking}
+	}
+	if wereDeployed(p.changes) { // Its approvals would warn of a loss that has happened.
+		p.inv.Once = command.Once{}
+		return command.Advice{Next: []string{words.PlanWasDeployed.With(a.Command(p.inv.As(command.Plan))).String()}}
 	}
 	needsPlanFile := p.deploysOnlySaved() && p.inv.Verb == command.Deploy
 	if needsPlanFile {

@@ -204,3 +204,21 @@ func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advic
 		advice.Add(a.Command(rollback))
 	}
 }
+
+// WithLossesLeft corrects what the rest of a rollback loses, once all its stacks have ended. An exporter gives its advice before its
+// importers have gone back.
+func (a *App) WithLossesLeft(r *Rollout, ofRuns command.Advice) (advice command.Advice) {
+	if r.selection.asked.Verb != command.Rollback || len(r.Steps) == 1 {
+		return ofRuns
+	}
+	p := a.prospectOfRollout(r)
+	rest, loses := a.allowing(p.inv, p.parts.Merged())
+	for _, line := range ofRuns.Next {
+		if line == rest {
+			advice.AddLosing(line, loses)
+		} else {
+			advice.AddLosing(line, ofRuns.Loses[line])
+		}
+	}
+	return advice
+}

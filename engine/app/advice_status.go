@@ -106,7 +106,7 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 			advice.Add(a.Command(s.retry.As(command.Plan)))
 		}
 		advice.AddLosing(a.Line(s.ResumeArgs...), s.resumeLoses)
-	case s.TrialEnded && s.Notes > 0:
+	case s.TrialEnded && s.mayHaveOrphans:
 		advice.Add(a.Line("orphans", "--stack", name))
 	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
 	case s.destroyArgs != nil:
@@ -114,12 +114,12 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 	case s.HasStoppedDeploy():
 		advice.Add(a.Command(s.retry.As(command.Plan)))
 		a.addUndoingFailedRelease(&advice, name, s)
-	case s.givenUp && s.Notes > 0:
+	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(a.Line("orphans", "--stack", name))
 	case s.PlanArgs != nil && !s.Removed && !s.givenUp:
 		planning := a.Line(s.PlanArgs...)
 		if s.failedRelease != "" && !s.mayRollBack { // Its last run has succeeded, so nothing else would say so.
-			planning = words.ReleaseStaysIn.With(planning, name).String()
+			planning = words.ReleaseNeedsTemplates.With(planning, name).String()
 		}
 		advice.Add(planning)
 		if s.presentArgs != nil {

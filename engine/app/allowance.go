@@ -93,3 +93,9 @@ func (a *App) mustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	}
 	return project.FindAllOrNothing(wd)
 }
+
+// RunsWhole reports whether a plan is all or nothing for this command, in order to show that.
+func (a *App) RunsWhole(p *plan.Plan) bool {
+	whole, _ := a.mustRunWhole(a.Asked.Run, p) // Propose reports a broken reclaim.yaml
+	return whole
+}

@@ -64,6 +64,7 @@ type Change struct {
 	renamings     []renaming         // of the stack itself
 	importerStays error              // its refusal, if an importer would not follow
 	onlySaved     bool               // see target.deploysOnlySaved
+	wasDeployed   bool               // see WasDeployed
 	lacksBucket   bool               // for its assets
 	// planWith plans a variation of the same, and saves nothing. It is nil for a saved plan.
 	planWith func(context.Context, variation) (*plan.Plan, error)

@@ -204,7 +204,7 @@ func (a *App) checkParametersKept(ctx context.Context, p *plan.Plan) error {
 	for _, name := range last.Basis.Parameters.Keys() {
 		planned, isDeclared := p.Template.Parameters[name]
 		if isDeclared && !value.Equal(planned, last.Basis.Parameters[name]) {
-			return a.stalePlan(p, words.ParameterSetSince.With(last.ID, name))
+			return a.stalePlan(p, words.ParameterSetSince.With(last.ID, name, p.Stack.Name))
 		}
 	}
 	return nil

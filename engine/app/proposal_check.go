@@ -125,6 +125,9 @@ func (p *Proposal) HowToAllow() string {
 	if p.Plan.Verb == plan.VerbRollback && allWaitsForBlocked(p.Plan) {
 		return ""
 	}
+	if wereDeployed(lists.Map(p.Parts, func(part *Part) *Change { return part.Change })) {
+		return ""
+	}
 	how := p.howToAllow(p.Plan)
 	mayBeRenamed := func(it *plan.Item) bool { return it.MayBecome != "" && it.CanRun() && !isTurnedDown(it, p.Given) }
 	if how == "" || p.needsMove(p.Plan) || !p.Plan.Any(mayBeRenamed) {
@@ -169,7 +172,7 @@ func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
 		if step.Deferred {
 			return nothingSent(words.WholeDeferred.With(step.Path))
 		}
-		if err := a.checkNotOvertaken(ctx, step.Change); err != nil {
+		if err := a.checkNotOvertaken(ctx, step.Change, r.selection.planFile()); err != nil {
 			return err
 		}
 	}
@@ -177,13 +180,15 @@ func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
 }
 
 // checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
-func (a *App) checkNotOvertaken(ctx context.Context, c *Change) error {
+func (a *App) checkNotOvertaken(ctx context.Context, c *Change, file string) error {
 	since, err := a.ChangedSince(ctx, c.Plan)
 	if len(since.Changed) == 0 || err != nil {
 		return err
 	}
 	changed := lists.Map(since.Changed, func(r RecordChange) string { return r.ID })
-	return nothingSent(words.WholeOvertaken.With(ShortList(changed), a.Command(a.invocation(c).As(command.Plan))))
+	again := a.invocation(c).As(command.Plan)
+	again.Out = file
+	return nothingSent(words.WholeOvertaken.With(ShortList(changed), a.Command(again)))
 }
 
 func nothingSent(why words.Fact) error { return blockedBy(words.NothingSent.With(why)) }

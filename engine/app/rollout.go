@@ -231,28 +231,37 @@ func (a *App) reopenAll(ctx context.Context, s *Selection) (*Rollout, error) {
 		request := step.request
 		request.earlier = r.savedBefore(step)
 		step.Change, err = a.reopen(ctx, step.Saved, request)
+		if err == nil {
+			step.Change.wasDeployed = a.wasDeployed(ctx, step.Saved)
+		}
 		return err
 	})
-	if err != nil && s.OfApp {
-		err = a.explainStale(ctx, r, err)
-	}
 	if err != nil {
-		return nil, err
+		return nil, a.explainStale(ctx, r, err)
 	}
 	r.adopt()
 	r.checkImporters()
 	return r, nil
 }
 
-// explainStale names the whole app in the refusal of a stale plan. If the plans have run in part, that run is what no longer fits.
+// replanSavedCommand makes the saved plans of a rollout again, and writes them to the same file.
+func (a *App) replanSavedCommand(ctx context.Context, r *Rollout) string {
+	inv := a.invocationOfDeploy(r.Steps[0].Saved)
+	if r.selection.OfApp {
+		inv = a.invocationOfRollout(a.AsSaved(ctx, r.selection))
+	}
+	inv.Out = r.selection.planFile()
+	return a.Command(inv.As(command.Plan))
+}
+
+// explainStale names all stacks and their file in the refusal of a stale plan. If the plans of an app have run in part, that run is
+// what no longer fits.
 func (a *App) explainStale(ctx context.Context, r *Rollout, refusal error) error {
-	inv := a.invocationOfRollout(a.AsSaved(ctx, r.selection))
-	inv.Out = r.selection.File
-	again := a.Command(inv.As(command.Plan))
+	again := a.replanSavedCommand(ctx, r)
 	if stale, ok := errors.AsType[stalePlanError](refusal); ok {
 		return blockedBy(words.SavedPlanStale.With(stale.why, again))
 	}
-	if !words.IsRefusal(refusal) {
+	if !r.selection.OfApp || !words.IsRefusal(refusal) {
 		return refusal
 	}
 	for _, s := range r.Steps {

@@ -47,6 +47,16 @@ type Selection struct {
 // IsSaved reports whether the stacks have their plans already.
 func (s *Selection) IsSaved() bool { return len(s.Members) > 0 && s.Members[0].Saved != nil }
 
+// planFile returns the file that the saved plans of one or several stacks come from, or "".
+func (s *Selection) planFile() string {
+	for _, name := range append([]string{s.asked.SavedPlan}, s.asked.Targets...) {
+		if asset.IsPlanFile(name) {
+			return name
+		}
+	}
+	return s.File
+}
+
 // Targets returns the words that name the stacks.
 func (s *Selection) Targets() []string { return s.asked.Targets }
 

@@ -90,3 +90,25 @@ func runOf(runs []record.Execution, p *plan.Plan) *record.Execution {
 	}
 	return nil
 }
+
+// WasDeployed reports whether an earlier command has carried out all of a saved plan, and nothing else has run in its stack since.
+func (c *Change) WasDeployed() bool { return c.wasDeployed }
+
+func (a *App) wasDeployed(ctx context.Context, p *plan.Plan) bool {
+	runs, _ := a.runs(ctx, p.Stack) // the run reports an unreadable store
+	for _, e := range slices.Backward(runs) {
+		if !isRunOf(&e, p) {
+			return false
+		}
+		if e.Complete() && !e.CleanUpLeft {
+			return true
+		}
+	}
+	return false
+}
+
+// wereDeployed reports whether some changes are saved plans whose work an earlier command has done.
+func wereDeployed(changes []*Change) bool {
+	isOpen := func(c *Change) bool { return !c.wasDeployed && !c.Plan.Unchanged() }
+	return slices.ContainsFunc(changes, (*Change).WasDeployed) && !slices.ContainsFunc(changes, isOpen)
+}

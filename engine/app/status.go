@@ -52,15 +52,16 @@ type Status struct {
 	ResumeArgs []string // resume an unfinished destroy, rollback, import or export, or nil
 	command.Advice
 
-	givenUp       bool                // it was destroyed and not planned again, though it may have left notes
-	presentArgs   []string            // plan the template in reclaim.yaml, if PlanArgs plan a stored one
-	finishArgs    []string            // finish the import of a stack on trial
-	resumeLoses   string              // the data that ResumeArgs would leave behind
-	failedRelease string              // the run by which it has a release that another stack has rolled back, or ""
-	mayRollBack   bool                // nothing in the store stands against the rollback of failedRelease
-	fingerprint   string              // of the last plan of Template, or ""
-	retry         *command.Invocation // set if its last deploy, or a later one of its app, did not get through
-	destroyArgs   []string            // set if it has records, and is Removed or a destroy of its app has stopped
+	givenUp        bool                // it was destroyed and not planned again, though it may have left notes
+	mayHaveOrphans bool                // it has a note that does more than watch for a late create of what was deleted
+	presentArgs    []string            // plan the template in reclaim.yaml, if PlanArgs plan a stored one
+	finishArgs     []string            // finish the import of a stack on trial
+	resumeLoses    string              // the data that ResumeArgs would leave behind
+	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
+	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
+	fingerprint    string              // of the last plan of Template, or ""
+	retry          *command.Invocation // set if its last deploy, or a later one of its app, did not get through
+	destroyArgs    []string            // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
@@ -136,6 +137,7 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	notes = recovery.OrphanNotes(notes, records)
 	notes = slices.DeleteFunc(notes, func(t record.Tombstone) bool { return recovery.TakenOver(v, &t, a.Types.Lookup) })
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
+	s.mayHaveOrphans = slices.ContainsFunc(notes, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
 	for i := range records {
 		r := &records[i]
 		s.Counts[r.Status]++

@@ -63,6 +63,8 @@ var (
 	ImportDidNotReturn   = define("back.import-did-not-return", "%1  # %2 still imports a value that did not come back")
 	ReleaseCannotGoBack  = define("back.release-cannot-go-back", "the failed release stays in %1, where a rollback would not get through. "+
 		"To go back, check out the app's earlier templates, and plan them with their parameters")
+	ReleaseNeedsTemplates = define("back.release-needs-templates", "%1  # %2 still has the failed release. "+
+		"To go back instead, check out the earlier templates, and plan them with their parameters")
 	ReleasedInPart = define("run.released-in-part",
 		"deployed all the same: %1. A rollback takes back only the stacks that its plan shows")
 	StaysWithoutFlag = define("back.stays-without-flag", "%1: changed in place by %2. To undo that too, add --undo-updates")

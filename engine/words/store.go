@@ -34,7 +34,7 @@ var (
 	ForgetOnlyNote      = define("forget.only-note", "no record %1, only a note. Next: %2")
 	ForgetNoRecord      = define("forget.no-record", "no record %1 in %2. Next: %3")
 	ForgetKeepsResource = define("forget.keeps-resource", "%1  # it stays in AWS, and is no longer listed")
-	OwnAfterLock        = define("lock.own-afterwards", "%1  # afterwards, in place of what that run was asked for")
+	OwnAfterLock        = define("lock.own-afterwards", "%1  # afterwards, to go on with what you have asked for")
 	ResumeKeepsRequest  = define("lock.resume-keeps-request", "to go on with this command and not with that of the dead run, add --resume")
 	RecoverShowsChoices = define("recover.shows-choices", "%1  # without --yes, it shows the choices")
 	ForgetIfUndeletable = define("forget.if-undeletable", "%1  # only if it can never be deleted: the resource stays")

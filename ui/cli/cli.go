@@ -126,7 +126,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 func (s *session) page() text.Page {
 	return text.Page{
 		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all,
-		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants,
+		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.RunsWhole,
 	}
 }
 

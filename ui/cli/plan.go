@@ -120,11 +120,25 @@ func stackFile(file, path string) string {
 // reportRollout prints the plans of several stacks. file is where they are written, or "".
 func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Rollout, file string) {
 	sel.result.Advice = s.app.AdviseOnRollout(ctx, r, file)
+	if len(sel.result.Next) == 0 {
+		dropAdviceOnPlans(sel.result.Stacks)
+	}
 	all := s.app.ReplanCommand(r) + " --all"
 	if r.Selection().IsSaved() {
 		all = s.app.Line("show", file, "--all")
 	}
 	s.reportReview(describe.RolloutOf(r, r.Selected()), sel.result.Advice, all)
+}
+
+// dropAdviceOnPlans is for an app that no command takes further. The advice on a single stack does not know what holds the app up.
+func dropAdviceOnPlans(stacks []replyJSON) {
+	for i := range stacks {
+		if planned, ok := stacks[i].Result.(planJSON); ok {
+			planned.Next = []string{}
+			planned.Loses = nil
+			stacks[i].Result = planned
+		}
+	}
 }
 
 // reportReview prints plans as text or as Markdown. all is the command that lists what a comment has no room for.

@@ -79,7 +79,11 @@ func (r *runReport) printShortfall(rollout *app.Rollout) {
 }
 
 func (r *runReport) fateOf(step *app.Step) string {
-	switch run := r.ended[step]; {
+	run := r.ended[step]
+	hasNoFailure := run == nil || run.Result == nil || run.Result.Exit == deploy.ExitBlocked
+	switch {
+	case step.Change != nil && step.Change.WasDeployed() && hasNoFailure:
+		return "deployed already"
 	case run == nil, run.Outdated, run.Result == nil && run.Err == nil:
 		return "not started"
 	case !run.Succeeded():

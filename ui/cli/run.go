@@ -42,12 +42,12 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tall
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
-		report.reportAdvice()
+		report.reportAdvice(p.Rollout)
 		return rest, err
 	}
 	report.noteDeployedStacks(steps)
 	report.adviseOnPlans(ctx, p.Rollout)
-	report.reportAdvice()
+	report.reportAdvice(p.Rollout)
 	if rest != nil {
 		err = errors.Join(notStarted(exit, rest.Members), err)
 	}
@@ -228,11 +228,11 @@ func (r *runReport) adviseOnPlans(ctx context.Context, rollout *app.Rollout) {
 }
 
 // reportAdvice gives JSON and the text the same advice. With several stacks it comes last, where no outcome can bury it.
-func (r *runReport) reportAdvice() {
+func (r *runReport) reportAdvice(rollout *app.Rollout) {
 	if len(r.advice) == 0 {
 		return
 	}
-	r.sel.result.Advice = command.Merge(r.advice)
+	r.sel.result.Advice = r.app.WithLossesLeft(rollout, command.Merge(r.advice))
 	if r.several {
 		r.rep.text += r.page().Advice(r.sel.result.Advice)
 	}

@@ -37,6 +37,8 @@ type Page struct {
 	Now           time.Time    // for ages; zero leaves ages out
 	// Standing returns what reclaim.yaml approves of a plan. It may be nil.
 	Standing func(*plan.Plan) plan.Grants
+	// RunsWhole reports whether a plan is all or nothing. It may be nil.
+	RunsWhole func(*plan.Plan) bool
 	// Given is what the command that shows a plan approves of it, by qualified ID. It may be nil.
 	Given plan.Grants
 }

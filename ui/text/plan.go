@@ -91,10 +91,11 @@ func (w *page) guards(r *describe.Review) {
 // review is a list of edits, with what --yes and the given approvals would send of it.
 type review struct {
 	*describe.Review
-	standing map[*describe.Stack]plan.Grants // what reclaim.yaml adds to --yes
-	given    plan.Grants                     // see Page.Given
-	withYes  map[*describe.Stack]plan.Selection
-	column   int // the width of the column of stacks
+	standing   map[*describe.Stack]plan.Grants // what reclaim.yaml adds to --yes
+	given      plan.Grants                     // see Page.Given
+	withYes    map[*describe.Stack]plan.Selection
+	failsWhole bool // it is all or nothing, and --yes would leave something out
+	column     int  // the width of the column of stacks
 }
 
 func (pg Page) review(of *describe.Review) review {
@@ -107,6 +108,10 @@ func (pg Page) review(of *describe.Review) review {
 			r.standing[s] = pg.Standing(s.Plan)
 		}
 		r.withYes[s] = s.Plan.Approve(func(it *plan.Item) bool { return r.approved(s, it) }, plan.NoneChosen)
+		isPartial := len(r.withYes[s].LeftOut) > 0 || of.Size.Blocked > 0 || len(of.Deferred) > 0
+		if isPartial && pg.RunsWhole != nil && pg.RunsWhole(s.Plan) {
+			r.failsWhole = true
+		}
 	}
 	for _, e := range of.Edits() {
 		r.column = max(r.column, len(r.Where(e)))
@@ -217,7 +222,7 @@ func (r review) startedByYes() (started []*describe.Stack) {
 	staysBehind := func(s *describe.Stack) bool {
 		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
 	}
-	if r.Refused || slices.ContainsFunc(r.Stacks, staysBehind) || r.yesOnlyLetsGo() {
+	if r.Refused || r.failsWhole || slices.ContainsFunc(r.Stacks, staysBehind) || r.yesOnlyLetsGo() {
 		return nil
 	}
 	var unfinished []string
