@@ -98,7 +98,10 @@ func (pl *player) checkStopped(change *app.Change, t template, before []object) 
 		// An update gives a VPC another gateway by detaching the old one first, since it can have only one.
 		swapsGateway := o.fields["type"] == "AWS::EC2::VPCGatewayAttachment" &&
 			change.Plan.Any(func(it *plan.Item) bool { return it.ID == o.owner && it.Action == action.Update })
-		if !change.Plan.Any(deletesFirst) && !swapsGateway {
+		if swapsGateway { // Nothing is deleted: the attachment keeps its record and its ID, and so its export.
+			continue
+		}
+		if !change.Plan.Any(deletesFirst) {
 			checkDeleteCameLast(o, after, t)
 		}
 		pl.checkNotExported(p, o)
