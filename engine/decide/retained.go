@@ -150,10 +150,27 @@ func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
 		r.Origin = record.ByCreate
 	}
 	if last := note.LastAddress(); last != r.Address() {
-		r.MovedFrom = append(slices.Clone(r.MovedFrom), record.Departure{From: last, Gen: r.Gen, Execution: s.runState().Execution, Back: true})
+		r.MovedFrom = slices.Concat(r.MovedFrom, s.movesFrom(last, r.Gen))
 		r.TagsBehind = true
 	}
 	return r
+}
+
+// movesFrom returns the moves that bring a noted object from its last address. If the resource has moved on from there, the object
+// follows it, so that those moves still count as done (S63). Otherwise it reverses its own.
+func (s *Subject) movesFrom(last record.Address, gen int) []record.Departure {
+	moves := []record.Departure{{From: last, Back: true}}
+	if s.Record != nil {
+		arrivals := s.Record.Arrivals()
+		if i := slices.IndexFunc(arrivals, func(d record.Departure) bool { return d.From == last }); i >= 0 {
+			moves = arrivals[i:]
+		}
+	}
+	for i := range moves {
+		moves[i].Gen = gen
+		moves[i].Execution = s.runState().Execution
+	}
+	return moves
 }
 
 // judgeRetained says what the read of a noted object means. The subject stands for that object, and it is the decision about it.

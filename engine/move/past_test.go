@@ -473,3 +473,19 @@ func TestAMoveBackThatWouldBeRefusedIsNotSuggested(t *testing.T) {
 		w.wantSuggested(back)
 	})
 }
+
+// S63
+func TestAMoveCanBeRepeatedAfterAnEarlierObjectHasComeBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.release("Carts", "id", standard)
+		first := w.tableInUse()
+		w.release("Carts", "other", standard)
+		w.release("Bags", "other", standard, "Carts=Bags")
+		w.write("api", retainedTable("Baskets", "id", standard), parameter("Name", "!Ref Baskets"))
+		change, err := rig.Plan(w.Context(), w.app, rig.Request{Target: "api", Moves: []string{"Bags=Baskets"}, TakeOver: []string{"Baskets=" + first}})
+		w.must(err)
+		w.succeed(change)
+		w.deploy("api", "Bags=Baskets")
+		w.wantInUse(first, 2)
+	})
+}
