@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -97,7 +98,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if v.source.isSAM() {
 		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
 	}
-	return nil
+	return v.noteTrialOrphans(ctx)
 }
 
 func hasNoFlag(o leave.Obstacle) bool { return o.Flag == nil }
@@ -387,6 +388,23 @@ func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackI
 	}
 	if len(staying) > 0 {
 		v.Notes = append(v.Notes, words.LeaveUsersStay.With(ShortList(staying)).String())
+	}
+	return err
+}
+
+// noteTrialOrphans names what an ended trial has added, and no deploy has taken back. The user's template may still have it.
+func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
+	orphans, err := read(ctx, v.App, func(view record.View) ([]recovery.Orphan, error) {
+		return v.storedOrphans(view, v.workspace.stack, nil)
+	})
+	var added []string
+	for _, o := range orphans {
+		if o.AddedInTrial && v.records.Current(o.ID) == nil {
+			added = append(added, o.ID)
+		}
+	}
+	if len(added) > 0 {
+		v.Notes = append(v.Notes, words.LeaveTrialOrphans.With(ShortList(added)).String())
 	}
 	return err
 }

@@ -88,6 +88,9 @@ var (
 	LeaveProtection = define("leave.protection", "CloudFormation's stack gets termination protection.")
 	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. Nothing takes their place, unless you set a stack policy or rollback triggers yourself.")
 	LeaveUsersStay  = define("leave.users-stay", "CloudFormation will not protect the exports that these stacks use while they stay in Reclaim: %1")
+
+	LeaveTrialOrphans = define("leave.trial-orphans", "These orphans of an earlier trial do not go along: %1. "+
+		"If your template has them, CloudFormation would create them again. A plan before the export shows how to take them back.")
 )
 
 // An export under way.
