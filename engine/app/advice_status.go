@@ -55,13 +55,14 @@ func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string
 	}
 	p, err := plan.Load(v, s.fingerprint)
 	p = asItRan(p, s.Template)
-	if err != nil || p == nil || p.Template.Path != s.Template { // the store keeps only the newest plans
+	if err != nil || p == nil || p.Template.Path != s.Template { // The store keeps only the newest plans, and none of an import.
 		runs, _ := v.Executions(s.ID) // the caller has read them
 		p = &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: s.Template}}
 		if last := record.LastDeploy(runs); last != nil {
 			p.Basis.CDK = last.Basis.CDK
 			a.preferSAMProject(p, last)
 		}
+		p.Template.Given = a.secretsToGive(runs)
 		return a.invocationOfDeploy(p).As(command.Plan).Args()
 	}
 	p = withItsApp(p)

@@ -54,17 +54,25 @@ func (set *ImportSet) contextArgs() []string {
 	return command.Each("--context", printableContext(set.request.Context, conceals))
 }
 
-// importAgain repeats a request with all that recording needs. Its parameters are NoEcho ones, so it shows no value (S32).
-func (a *App) importAgain(set *ImportSet, keepStack bool) string {
-	r := set.request
-	parameters := lists.Map(r.Parameters, func(arg string) string {
+// recordingArgs repeat the flags that recording needs, with a prefix before each value.
+// The parameters are NoEcho ones, so none shows its value (S32).
+func (f ImportFlags) recordingArgs(prefix string) []string {
+	parameters := lists.Map(f.Parameters, func(arg string) string {
 		if strings.Contains(nameOf(arg), params.FilePrefix) {
 			return arg
 		}
 		return command.Secret(nameOf(arg))
 	})
-	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), command.Each("--parameters", parameters),
-		command.Each("--attribute", r.Attributes), command.Each("--allow-drift", r.AllowDrift))
+	each := func(flag string, values []string) []string {
+		return command.Each(flag, lists.Map(values, func(v string) string { return prefix + v }))
+	}
+	return slices.Concat(each("--parameters", parameters), each("--attribute", f.Attributes), each("--allow-drift", f.AllowDrift))
+}
+
+// importAgain repeats a request with all that recording needs.
+func (a *App) importAgain(set *ImportSet, keepStack bool) string {
+	r := set.request
+	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), r.recordingArgs(""))
 	if keepStack {
 		return a.Line(append(args, "--keep-stack")...)
 	}
@@ -213,16 +221,23 @@ func (a *App) planOfImportedApp(ctx context.Context, set *ImportSet) string {
 }
 
 // secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.
-func (a *App) secretsOfImport(ctx context.Context, im *Import) (args []string) {
+func (a *App) secretsOfImport(ctx context.Context, im *Import) []string {
 	runs, _ := a.runs(ctx, im.Stack) // The import counts even if this read fails.
+	return a.secretsToGive(runs)
+}
+
+// secretsToGive has a placeholder for each secret parameter that the next plan of a stack needs on its command line.
+func (a *App) secretsToGive(runs []record.Execution) (args []string) {
 	last := record.LastWithParameters(runs)
 	if last == nil {
 		return nil
 	}
+	listed, _ := a.listed(last.Stack.Name) // The plan reports a broken file.
 	for _, name := range last.Basis.Parameters.Keys() {
+		_, isListed := listed.Parameters[name]
 		isLacking := last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil
 		isInEnvironment := last.Verb != record.VerbImport && a.Getenv(params.Variable(name)) != ""
-		if isLacking && !isInEnvironment {
+		if isLacking && !isListed && !isInEnvironment {
 			args = append(args, command.Secret(name))
 		}
 	}

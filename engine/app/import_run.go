@@ -31,6 +31,7 @@ func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(label s
 	recordStack := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
 		a.linkToOwnTemplate(ctx, im)
 		im.survey.Plan.Basis.ImportedWith = set.namesBeside(im)
+		im.survey.Plan.Basis.ImportFlags = set.flagsFrom(im)
 		return deploy.Import(ctx, env, im.survey, a.Parallel)
 	}
 	letGo := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
@@ -69,6 +70,22 @@ func (set *ImportSet) namesBeside(im *Import) (names []string) {
 		}
 	}
 	return names
+}
+
+// flagsFrom returns the flags that a stack and those after it need after a kill. That command goes by names, not by an app's paths.
+func (set *ImportSet) flagsFrom(im *Import) (args []string) {
+	namesSeveral := len(set.namesBeside(im)) > 0
+	for _, next := range set.Stacks[slices.Index(set.Stacks, im):] {
+		if next.survey == nil || next.Stack.Scope != im.Stack.Scope {
+			continue
+		}
+		prefix := ""
+		if namesSeveral {
+			prefix = next.Stack.Name + ":"
+		}
+		args = append(args, next.flags.recordingArgs(prefix)...)
+	}
+	return args
 }
 
 // add joins a run to the stack's earlier one, and reports whether it has ended well.

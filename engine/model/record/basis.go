@@ -38,6 +38,8 @@ type Basis struct {
 	ImportedObjects []ImportedObject `json:"importedObjects,omitempty"`
 	// ImportedWith names the other stacks of the scope that the same command was to import.
 	ImportedWith []string `json:"importedWith,omitempty"`
+	// ImportFlags are the arguments that the stacks need which were not recorded when this import began. They have no secret parameter's value.
+	ImportFlags []string `json:"importFlags,omitempty"`
 	// Leave is set by an export, and by the run that cancels one.
 	Leave *Leave `json:"leave,omitempty"`
 	// Guards are those that the stack has from the lock on. Lifts are stored ones that the run still obeys; see StoredGuards.

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,7 +14,7 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	inv := command.Invocation{Verb: e.Verb, Once: command.Once{Only: e.Only}}
 	switch {
 	case e.Verb == VerbImport: // It may have been a trial, so resuming it must not delete CloudFormation's stack.
-		return append(ImportArgs(e.Stack.Name, e.Basis.ImportedWith...), "--keep-stack")
+		return slices.Concat(ImportArgs(e.Stack.Name, e.Basis.ImportedWith...), e.Basis.ImportFlags, []string{"--keep-stack"})
 	case e.Verb == VerbLetGo:
 		return ImportArgs(e.Stack.Name, e.Basis.ImportedWith...)
 	case e.Basis.Leave != nil:
