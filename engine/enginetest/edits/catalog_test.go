@@ -8,6 +8,8 @@ type kind struct {
 	single bool
 	// retainable kinds may have the policy Retain. An object of such a kind that stays keeps nothing else from being deleted.
 	retainable bool
+	// notWith is a kind that no story has beside it, since AWS would refuse some of their edits.
+	notWith string
 }
 
 // A property has its values as YAML. In them, <Role> refers to a resource of that kind, and %n is the resource's own number.
@@ -253,7 +255,8 @@ var catalog = []*kind{
 		has("RouteTableId", required|immutable, "!Ref <Routes>"),
 	}},
 	{name: "Gateway", typ: "AWS::EC2::InternetGateway", properties: []property{tags}},
-	{name: "Attachment", typ: "AWS::EC2::VPCGatewayAttachment", single: true, properties: []property{
+	// A gateway cannot be detached while its VPC has a public address. TestLivesOfANetwork has both kinds.
+	{name: "Attachment", typ: "AWS::EC2::VPCGatewayAttachment", single: true, notWith: "Nat", properties: []property{
 		has("VpcId", required|immutable|unique, "!Ref <Vpc>"),
 		has("InternetGatewayId", required|unique, "!Ref <Gateway>"),
 	}},
@@ -262,7 +265,7 @@ var catalog = []*kind{
 		tags,
 	}},
 	{name: "Address", typ: "AWS::EC2::EIP", properties: []property{has("Domain", optional, "vpc"), tags}},
-	{name: "Nat", typ: "AWS::EC2::NatGateway", single: true, properties: []property{
+	{name: "Nat", typ: "AWS::EC2::NatGateway", single: true, notWith: "Attachment", properties: []property{
 		has("SubnetId", required|immutable, "!Ref <Subnet>"),
 		has("AllocationId", required|immutable|unique, "!GetAtt <Address>.AllocationId"),
 		tags,

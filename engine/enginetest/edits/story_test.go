@@ -198,7 +198,10 @@ func (a *author) oldOrNew(k *kind) (id string) {
 
 func (a *author) addAny() {
 	k := pick(a.t, a.kinds)
-	if !k.single || len(a.template.ofKind(k)) == 0 {
+	hasRoom := !k.single || len(a.template.ofKind(k)) == 0
+	everAdded := append(slices.Concat(a.earlier...), a.template...)
+	conflicts := slices.ContainsFunc(everAdded, func(r resource) bool { return r.kind.name == k.notWith })
+	if hasRoom && !conflicts {
 		a.add(k)
 	}
 }
