@@ -36,7 +36,8 @@ func (d *deployment) findLooseUses(ctx context.Context) error {
 	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
 		return nil
 	}
-	if d.req.Plan.Basis.AsOf != "" { // No stack can be added to a way back, so nobody has chosen to leave one out.
+	goesBack := d.req.Plan.Verb == plan.VerbRollback || d.req.Plan.Basis.AsOf != ""
+	if goesBack { // No stack can be added to a way back, so nobody has chosen to leave one out.
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)

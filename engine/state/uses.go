@@ -127,8 +127,9 @@ func AsEnded(u Use) Use {
 }
 
 func (o origin) names(r *record.Record, standing Standing) bool {
-	if slices.Contains(o.later, r.CreatedBy) { // It only has the address of the object that was meant.
-		return false
+	if slices.Contains(o.later, r.CreatedBy) { // It is not the object that was meant, but a repair may have given it that one's name.
+		hasItsAddress := slices.ContainsFunc(o.sources, func(source record.Ref) bool { return source.ID == r.ID })
+		return hasItsAddress && o.spells(r)
 	}
 	at, next := r.Address(), r.Address()
 	for _, d := range slices.Backward(r.MovedFrom) {
