@@ -335,13 +335,18 @@ func (f *switchFinder) bySameID() (pairs []record.Move) {
 func (f *switchFinder) byNewImport() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
 		for _, importer := range lists.Filter(f.stacks, func(s *usedStack) bool { return s.uses(old) }) {
-			for _, o := range importer.importsFrom(&to.Stack, importer.deployedAnswers()) {
-				ids := lists.Filter(plan.Awaited(o.Value), func(id string) bool { return !to.hasMovedIn(id) })
-				pairs = append(pairs, to.successors(old, ids)...)
-			}
+			pairs = append(pairs, to.successors(old, slices.DeleteFunc(importer.newlyImported(to), to.hasMovedIn))...)
 		}
 	})
 	return pairs
+}
+
+// newlyImported returns the resources of another stack whose values the template begins to read.
+func (s *usedStack) newlyImported(from *usedStack) (ids []string) {
+	for _, o := range s.importsFrom(&from.Stack, s.deployedAnswers()) {
+		ids = append(ids, plan.Awaited(o.Value)...)
+	}
+	return ids
 }
 
 // deployedAnswers returns what the stack's last complete deploy has looked up.
@@ -355,7 +360,7 @@ func (s *usedStack) deployedAnswers() []resource.Answered {
 }
 
 // byLikeUser pairs resources whose users are renamed or moved along with them, as when all are put into a new construct:
-// a user of the old one leaves, and a new user of the same type has the new one.
+// a user of the old one leaves, and a new user of the same type has the new one, or is in a stack that begins to import it.
 func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		kinds := from.leavingUsers(old)
@@ -369,8 +374,16 @@ func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 				pairs = append(pairs, to.successors(old, u.fresh)...)
 			}
 		}
+		for _, importer := range lists.Filter(f.stacks, func(s *usedStack) bool { return s.gainsAnyOf(kinds) }) {
+			pairs = append(pairs, to.successors(old, lists.Filter(importer.newlyImported(to), to.isNew))...)
+		}
 	})
 	return pairs
+}
+
+// gainsAnyOf reports whether the template has a resource of one of some types that is not deployed yet.
+func (s *usedStack) gainsAnyOf(types map[string]bool) bool {
+	return slices.ContainsFunc(s.Graph.Resources, func(r *template.Resource) bool { return types[r.Type] && s.state.Peek(r.ID) == nil })
 }
 
 // bySameType pairs a used resource that leaves with each new one of its type that has a user.

@@ -388,3 +388,15 @@ func TestALookAlikeIsNotChosenIfTheResourceGoesToAnotherStack(t *testing.T) {
 		})
 	}
 }
+
+// S74
+func TestATableWaitsForAUserThatComesAgainInAStackWhichImportsIt(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("data", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.write("api", logs("Logs"))
+		w.deploy("data")
+		w.write("data", retainedTable("Baskets", "id", infrequent)+"\nOutputs: {Table: {Value: !Ref Baskets, Export: {Name: table}}}")
+		w.write("api", parameter("Address", "!ImportValue table"))
+		w.wantNothingUnderYes(w.plan("data"))
+	})
+}
