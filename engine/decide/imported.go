@@ -52,9 +52,11 @@ func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 		return
 	}
 	deletes := it.Action == action.Delete && len(it.Calls) > 0
+	// The advice for such a block, as to delete the object by hand, must wait until CloudFormation has let go.
+	cannotDelete := it.Removal && it.Action == action.Blocked && (it.Reason == verdict.Foreign || it.Reason == verdict.Unsupported)
 	var why words.Code
 	switch {
-	case deletes, it.Action == action.Replace, it.Action == action.Retain:
+	case deletes, cannotDelete, it.Action == action.Replace, it.Action == action.Retain:
 		why = words.StillInCloudFormation
 	case it.Action == action.Update && s.Provider.Schema().ChangesMembers(s.Record.Key, s.Desired):
 		why = words.OtherMembersOnTrial
