@@ -205,6 +205,7 @@ func (s OrphanCheck) conclude(e *Evidence, proven, others []*resource.Candidate)
 
 // isSought reports whether an object is the orphan's. A true answer lets the user delete it as such. A unique ID decides if there is one,
 // and otherwise one of our nonces. An object of a type with neither must be at the recorded key, and have the recorded params.
+// So must an imported object, which never had a nonce, and that must also have our store's tag. A note has no params here.
 func isSought(e *Evidence, c *resource.Candidate) bool {
 	r := &e.Record
 	n := c.Owner[resource.TagNonce]
@@ -217,7 +218,9 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 	if marked {
 		return true
 	}
-	if e.Schema.Taggable() || len(r.Params) == 0 || !c.Key.Equal(r.Key) {
+	isImportedHere := r.Nonce == "" && c.Owner[resource.TagStore] == e.StoreID
+	tagsFit := !e.Schema.Taggable() || isImportedHere
+	if !tagsFit || len(r.Params) == 0 || !c.Key.Equal(r.Key) {
 		return false
 	}
 	equal, _ := diff.EqualParams(e.Schema, r.Params, c.Params, c.Gaps, e.Sealer)
