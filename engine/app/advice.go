@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -325,23 +326,20 @@ func allWaitsForBlocked(p *plan.Plan) bool {
 // addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
 // Its approvals come from the plan that it would make (S63), or, where that cannot be made, from the rest of the plan at hand.
 func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prospect) {
-	isBesideRetained := func(it *plan.Item) bool { return it.RetainedObject() != "" }
-	if !p.parts.Merged().Any(isBesideRetained) {
-		return
-	}
 	var taken []string
 	p.takesBack = map[*Change]map[string]string{}
-	for i, e := range p.parts {
-		objects := map[string]string{}
-		for _, it := range lists.Where(e.Plan.Items, isBesideRetained) {
-			object := it.RetainedObject()
-			objects[it.ID] = object
-			taken = append(taken, object)
-			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+object)
+	// A take-over can bring more to light: a function is not decided while the name of the policy that it depends on is taken.
+	for {
+		more := p.takeBackMore()
+		if len(more) == 0 {
+			break
 		}
-		p.takesBack[p.changes[i]] = objects
+		taken = append(taken, more...)
+		_ = p.planAgain(ctx) // it keeps the old plans after an error
 	}
-	_ = p.planAgain(ctx) // it keeps the old plans after an error
+	if len(taken) == 0 {
+		return
+	}
 	rest := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained || it.Action == action.Replace })
 	for i := range rest.Items {
 		unsayLeaving(&rest.Items[i], taken)
@@ -349,6 +347,23 @@ func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prosp
 	if !a.getsNowhere(p.inv, rest) {
 		a.addNewWay(advice, p.inv, rest)
 	}
+}
+
+// takeBackMore adds a take-over for each item that stands beside a retained object and has none yet. It returns those objects.
+func (p *prospect) takeBackMore() (added []string) {
+	for i, e := range p.parts {
+		objects := map[string]string{}
+		maps.Copy(objects, p.takesBack[p.changes[i]])
+		lacksTakeOver := func(it *plan.Item) bool { return it.RetainedObject() != "" && objects[it.ID] == "" }
+		for _, it := range lists.Where(e.Plan.Items, lacksTakeOver) {
+			object := it.RetainedObject()
+			objects[it.ID] = object
+			added = append(added, object)
+			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+object)
+		}
+		p.takesBack[p.changes[i]] = objects
+	}
+	return added
 }
 
 // unsayLeaving drops an item's warning that it leaves retained objects which are taken over. It is still there if no new plan
