@@ -190,8 +190,9 @@ func (op *operator) checkPersonIsNeeded(c *course, end ending) {
 func (op *operator) needsPerson(c *course) bool {
 	hasBadEntry := op.repo.head().hasOutdatedEntry() || op.hasEntryBetweenRecords()
 	mustEdit := c.blind || c.source.find(strangersNumber) != nil || hasBadEntry || op.wantsTakenName(c)
-	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0                        // A rollback cannot be told that nothing has moved.
-	cannotMoveBack := func(it item) bool { return it.says(words.BackMoveUnfinished) } // The operator has quit a killed deploy.
+	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
+	// The operator has quit a killed deploy, or has passed over a suggested move and made a second resource at the old address.
+	cannotMoveBack := func(it item) bool { return it.says(words.BackMoveUnfinished, words.BackIDTaken) }
 	hasNoWayBack := (c.isRollback() && op.deletedByHand) || (c.goesBack() && slices.ContainsFunc(planIn(op.read(c.preview())).items, cannotMoveBack))
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
 	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")

@@ -3,6 +3,7 @@ package operator
 import (
 	"slices"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 )
 
@@ -45,6 +46,8 @@ func (op *operator) checkNothingIsCalledDeleted(p plan) {
 	}
 }
 
+// says also reads the reason, which is all that a rollback gives if it has nothing to run.
 func (it item) says(codes ...words.Code) bool {
-	return slices.ContainsFunc(it.Why, func(why struct{ Code words.Code }) bool { return slices.Contains(codes, why.Code) })
+	inReason := slices.ContainsFunc(codes, func(code words.Code) bool { return testtool.Says(it.Reason, code.With()) })
+	return inReason || slices.ContainsFunc(it.Why, func(why struct{ Code words.Code }) bool { return slices.Contains(codes, why.Code) })
 }
