@@ -205,6 +205,9 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if len(v.records.Bad) > 0 {
 		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
 	}
+	if record.HalfImported(v.runs) { // The way out of a trial needs no deploy, and the trial may block one.
+		return nil
+	}
 	named := map[string]bool{}
 	for _, r := range v.records.Records() {
 		isFinished := r.Status == record.Created && r.Current() && r.Follow == nil
