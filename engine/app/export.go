@@ -124,6 +124,8 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	case begun != nil:
 		e.Resumes = true
 		e.request.Leave = *begun.Basis.Leave
+	case record.TrialEnded(runs):
+		return nil, words.LeaveTrialEnded.With(m.Path).AsRefusal()
 	case last < 0:
 		return nil, words.LeaveNotDeployed.With(m.Path).AsRefusal()
 	default:
