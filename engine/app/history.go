@@ -161,8 +161,8 @@ func (a *App) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
 	return read(ctx, a, p.OutputsDiffer)
 }
 
-// OnlyOutputs reports whether a plan changes no resource, but an output. Without its store, as for a copied file, that is false.
-func (a *App) OnlyOutputs(ctx context.Context, p *plan.Plan) bool {
+// onlyOutputs reports whether a plan changes no resource, but an output. Without its store, as for a copied file, that is false.
+func (a *App) onlyOutputs(ctx context.Context, p *plan.Plan) bool {
 	runs, err := a.runs(ctx, p.Stack)
 	return err == nil && changesOnlyOutputs(p, runs)
 }

@@ -56,9 +56,24 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 	})
 }
 
+// ChangeAsSaved returns a saved plan for reading, without checking that it still fits.
+func (a *App) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
+	a.warnIfImportedSince(ctx, p)
+	return &Change{Plan: p, OnlyOutputs: a.onlyOutputs(ctx, p)}
+}
+
+// warnIfImportedSince corrects a plan of a trial, whose notes say that a destroy deletes nothing. The plan itself must stay as it was saved.
+func (a *App) warnIfImportedSince(ctx context.Context, p *plan.Plan) {
+	runs, _ := a.runs(ctx, p.Stack) // A plan file can be read without its store.
+	if record.ImportedSince(runs, p.MadeAt) {
+		a.notify(words.ImportFinishedSincePlan.With(p.Stack.Name))
+	}
+}
+
 // reopen binds a saved deploy plan. It checks that template, parameters, store, account and region are still the plan's.
 // r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
 func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, error) {
+	a.warnIfImportedSince(ctx, p)
 	if p.Verb != plan.VerbDeploy {
 		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, a.Command(a.invocationOf(p)))
 	}

@@ -219,7 +219,7 @@ func (s *Selection) rollout() *Rollout {
 func (a *App) AsSaved(ctx context.Context, s *Selection) *Rollout {
 	r := s.rollout()
 	for _, step := range r.Steps {
-		step.Change = &Change{Plan: step.Saved, OnlyOutputs: a.OnlyOutputs(ctx, step.Saved)}
+		step.Change = a.ChangeAsSaved(ctx, step.Saved)
 	}
 	return r
 }

@@ -35,9 +35,11 @@ var (
 		"If it is lost, rebuild the records from the deployed template with %4, end the trial with %5, and import again")
 	LeftUnchecked = define("import.left-unchecked", "%1 was left to CloudFormation, which cannot be asked whether it still has the stack: %2. "+
 		"Try again with access to cloudformation:DescribeStacks. If that stack is gone, or you want a second copy, add --ignore-cloudformation")
-	ImportSavedAside = define("import.saved-aside", "%1 is not the template that CloudFormation has now, so that is saved in the folder %2")
-	ImportRecorded   = define("import.recorded", "taken over from CloudFormation")
-	ImportNotTagged  = define("import.not-tagged", "taken over without Reclaim's tags: %1")
+	ImportSavedAside        = define("import.saved-aside", "%1 is not the template that CloudFormation has now, so that is saved in the folder %2")
+	ImportRecorded          = define("import.recorded", "taken over from CloudFormation")
+	ImportNotTagged         = define("import.not-tagged", "taken over without Reclaim's tags: %1")
+	ImportFinishedSincePlan = define("import.finished-since-plan",
+		"the import of %1 was finished after this plan was made. The stack is no longer on trial, so a destroy now deletes its resources")
 	ImportUnfinished = define("import.unfinished",
 		"Until the import is finished, CloudFormation still manages this stack too. To finish it: %1. "+
 			"Only until then, a destroy deletes nothing and leaves the stack to CloudFormation: %2")

@@ -36,7 +36,7 @@ func (s *session) showPlans(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c := &app.Change{Plan: p, OnlyOutputs: s.app.OnlyOutputs(ctx, p)}
+	c := s.app.ChangeAsSaved(ctx, p)
 	return s.reportPlan(c, s.app.AdviseOnPlan(ctx, c, s.arg(0)))
 }
 

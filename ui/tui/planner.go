@@ -41,10 +41,13 @@ func (m *model) openChange(id record.StackID, find func(context.Context, record.
 func (m *model) openSavedPlan(id record.StackID) {
 	m.openChange(id, func(ctx context.Context, id record.StackID) (*app.Change, error) {
 		p, err := m.app.LastPlan(ctx, id)
-		if p == nil && err == nil {
+		if err != nil {
+			return nil, err
+		}
+		if p == nil {
 			return m.app.PlanStack(ctx, id)
 		}
-		return &app.Change{Plan: p}, err
+		return m.app.ChangeAsSaved(ctx, p), nil
 	})
 }
 

@@ -109,6 +109,19 @@ func TrialEnded(runs []Execution) bool {
 // LeftToCloudFormation reports whether an export or the end of a trial has made the stack CloudFormation's alone.
 func LeftToCloudFormation(runs []Execution) bool { return HandedOver(runs) || TrialEnded(runs) }
 
+// ImportedSince reports whether an import was finished after a time, and the stack is still Reclaim's alone.
+func ImportedSince(runs []Execution, at time.Time) bool {
+	for _, e := range slices.Backward(runs) {
+		if e.HandsOver() || e.BeginsTrial() {
+			return false
+		}
+		if e.completed(VerbLetGo) {
+			return e.Ended.After(at)
+		}
+	}
+	return false
+}
+
 // LeftSince reports whether an export or a trial has ended with the stack in CloudFormation after a time, even if it has come back.
 func LeftSince(runs []Execution, at time.Time) bool {
 	for i, e := range runs {
