@@ -35,7 +35,7 @@ var version, commit, date string
 // stack is being loaded, and there is little to collect before largeHeap. There it may grow only by a fifth, which keeps 10,000 resources
 // under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
 const (
-	loadingHeap = 12 << 20
+	loadingHeap = 8 << 20
 	smallHeap   = 16 << 20
 	largeHeap   = 104 << 20
 	hugeHeap    = 300 << 20

@@ -254,7 +254,7 @@ func keepParts(records []*record.Record, items []*plan.Item) {
 
 // noteLost names the lost resources that a plan's deletes pass over. A custom resource may lose its handler that way (S48).
 func (m *maker) noteLost(p *plan.Plan) {
-	if !slices.ContainsFunc(p.Items, func(it plan.Item) bool { return it.Action == action.Delete }) {
+	if !p.Any(func(it *plan.Item) bool { return it.Action == action.Delete }) {
 		return
 	}
 	var custom, others []string

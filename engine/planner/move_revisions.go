@@ -59,8 +59,11 @@ func (m *maker) isSameRevision(own ends, old *record.Record, create *plan.Item) 
 // warnOfMovedRevisions marks each version that moves while its function is edited, since no new version then publishes the edit.
 func (m *maker) warnOfMovedRevisions(own ends) {
 	for _, it := range own {
+		if it.Action != action.Update {
+			continue
+		}
 		r := m.state.Peek(it.ID)
-		isKeptByMove := it.Action == action.Update && r != nil && r.TagsBehind
+		isKeptByMove := r != nil && r.TagsBehind
 		if !isKeptByMove || !m.schemaOf(it.Type).OnePerEdit || m.opts.Stored != nil {
 			continue
 		}

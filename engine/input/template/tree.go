@@ -53,6 +53,8 @@ const (
 type node struct {
 	op        op
 	kind      value.Kind // of a literal
+	constant  bool       // of a reference: its value is needed before any resource exists, as in Conditions
+	secret    bool       // of a literal: a macro put a NoEcho value into it
 	line, col int32
 	text      string
 	attr      string
@@ -62,8 +64,6 @@ type node struct {
 	// key is the node's name in its parent, with its own position.
 	key             string
 	keyLine, keyCol int32
-	constant        bool // of a reference: its value is needed before any resource exists, as in Conditions
-	secret          bool // of a literal: a macro put a NoEcho value into it
 }
 
 // get returns the member of an object, nil when there is none.

@@ -20,7 +20,7 @@ const (
 )
 
 // hasGeneratedID reports whether some hash has a letter. Digits alone may be a date, as in Backup20240101.
-func (t *Table) hasGeneratedID() bool {
+func (t *index) hasGeneratedID() bool {
 	return slices.ContainsFunc(t.ids, func(id string) bool {
 		_, hash := cutHash(id[strings.LastIndex(id, "/")+1:])
 		return strings.ContainsAny(hash, "ABCDEF")
@@ -66,7 +66,7 @@ func Former(was, is string) string {
 
 // stackPaths returns the stack's own path in its app, with a final slash. Records may show several, if the stack has moved.
 // A stack in a stage has more than one level, and a template does not say how many. But a logical ID's hash covers just the rest.
-func (t *Table) stackPaths() []string {
+func (t *index) stackPaths() []string {
 	var stacks []string
 	for _, id := range t.ids {
 		construct := t.byID[id].construct

@@ -23,7 +23,7 @@ func (t *Table) All() []string {
 	if t == nil {
 		return nil
 	}
-	return t.OfEach(t.ids)
+	return t.OfEach(t.index().ids)
 }
 
 // Lookup returns the logical IDs that a typed word can mean. A logical ID means only itself. Any other word may be a name, a path
@@ -53,8 +53,8 @@ func (t *Table) where(fits func(id string, e *entry) bool) (ids []string) {
 	if t == nil {
 		return nil
 	}
-	for _, id := range t.ids {
-		if fits(id, t.byID[id]) {
+	for _, id := range t.index().ids {
+		if fits(id, t.entry(id)) {
 			ids = append(ids, id)
 		}
 	}

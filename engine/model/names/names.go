@@ -7,11 +7,17 @@ package names
 
 import (
 	"iter"
+	"sync"
 )
 
 // Table has the names of one stack's resources. No two are equal, and none is another resource's logical ID.
 // A nil table names everything by its logical ID.
 type Table struct {
+	// index is built on first use, since a plan without changes names nothing.
+	index func() *index
+}
+
+type index struct {
 	ids  []string // in the order in which they were given
 	byID map[string]*entry
 }
@@ -24,8 +30,18 @@ type entry struct {
 
 // New makes a table from logical IDs and their paths in a CDK app, which are "" if unknown. If an ID comes twice, its first path counts.
 func New(constructs iter.Seq2[string, string]) *Table {
-	t := &Table{byID: map[string]*entry{}}
+	var ids, paths []string
 	for id, construct := range constructs {
+		ids = append(ids, id)
+		paths = append(paths, construct)
+	}
+	return &Table{index: sync.OnceValue(func() *index { return newIndex(ids, paths) })}
+}
+
+func newIndex(ids, constructs []string) *index {
+	t := &index{ids: make([]string, 0, len(ids)), byID: make(map[string]*entry, len(ids))}
+	for i, id := range ids {
+		construct := constructs[i]
 		known := t.byID[id]
 		switch {
 		case known == nil:
@@ -79,11 +95,11 @@ func (t *Table) entry(id string) *entry {
 	if t == nil {
 		return nil
 	}
-	return t.byID[id]
+	return t.index().byID[id]
 }
 
 // findPaths names each resource by its path. It reports whether any path differs from its logical ID.
-func (t *Table) findPaths() (renamed bool) {
+func (t *index) findPaths() (renamed bool) {
 	stacks := t.stackPaths()
 	generated := t.hasGeneratedID()
 	for id, e := range t.byID {
@@ -103,7 +119,7 @@ func (t *Table) findPaths() (renamed bool) {
 
 // makeUnique changes each name that could mean another resource too. For example, the CDK gives an API's deployment a new logical ID
 // with each change, so a plan has two of them at one path.
-func (t *Table) makeUnique() {
+func (t *index) makeUnique() {
 	paths := make(map[string]int, len(t.ids))
 	for _, e := range t.byID {
 		paths[e.path]++
