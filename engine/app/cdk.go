@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +17,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -335,7 +335,7 @@ func (a *App) warnOfCleanUp(ctx context.Context, id record.StackID, planned reco
 }
 
 // secretContextKey matches the context keys that may have a secret. Nothing in a CDK app declares them.
-var secretContextKey = regexp.MustCompile(`(?i)passw|secret|token|credential|key$`)
+var secretContextKey = lazy.Regexp(`(?i)passw|secret|token|credential|key$`)
 
 // shortestSecret keeps values such as "2" or "prod" from counting as secrets because one happens to contain them.
 const shortestSecret = 8
@@ -345,7 +345,7 @@ const shortestSecret = 8
 func printableContext(context []string, isSecret func(text string) bool) (safe []string) {
 	for _, pair := range context {
 		key, text, _ := strings.Cut(pair, "=")
-		if secretContextKey.MatchString(key) || (len(text) >= shortestSecret && isSecret(text)) {
+		if secretContextKey().MatchString(key) || (len(text) >= shortestSecret && isSecret(text)) {
 			pair = command.Secret(key)
 		}
 		safe = append(safe, pair)

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"regexp"
 	"slices"
 
 	"reclaim/engine/diff"
@@ -19,15 +18,16 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
-var fingerprintPrefix = regexp.MustCompile(`^[0-9a-f]{4,}$`)
+var fingerprintPrefix = lazy.Regexp(`^[0-9a-f]{4,}$`)
 
 // LoadPlan reads a plan from a file, or from the store by the start of its fingerprint.
 func (a *App) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 	b, err := os.ReadFile(name)
-	if errors.Is(err, fs.ErrNotExist) && fingerprintPrefix.MatchString(name) {
+	if errors.Is(err, fs.ErrNotExist) && fingerprintPrefix().MatchString(name) {
 		return read(ctx, a, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
 	}
 	if err != nil {

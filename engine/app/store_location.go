@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"path/filepath"
-	"regexp"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -33,10 +33,10 @@ func (a *App) StoreLocation() (location string, found bool, err error) {
 	return a.nearestStore()
 }
 
-var urlExtras = regexp.MustCompile(`^(\w+://)(?:[^?]*:[^?]*@)?([^?]*).*`)
+var urlExtras = lazy.Regexp(`^(\w+://)(?:[^?]*:[^?]*@)?([^?]*).*`)
 
 // StoreName returns a location without its options, and without a password that was put in by mistake.
-func StoreName(location string) string { return urlExtras.ReplaceAllString(location, "$1$2") }
+func StoreName(location string) string { return urlExtras().ReplaceAllString(location, "$1$2") }
 
 func (a *App) namedStore() string {
 	return cmp.Or(a.StorePath, a.Getenv("RECLAIM_STORE"))

@@ -1,11 +1,11 @@
 package diff
 
 import (
-	"regexp"
 	"slices"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -175,7 +175,7 @@ func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 }
 
 // subscript matches [3] and [Key="a"] in a path.
-var subscript = regexp.MustCompile(`\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]`)
+var subscript = lazy.Regexp(`\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]`)
 
 // withoutSubscripts returns a path as hashes have it. They leave out the places in lists, because services reorder those.
-func withoutSubscripts(path value.Path) string { return subscript.ReplaceAllString(string(path), "") }
+func withoutSubscripts(path value.Path) string { return subscript().ReplaceAllString(string(path), "") }

@@ -1,12 +1,12 @@
 package diff
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -15,11 +15,11 @@ import (
 // is none, and a numeric one may come from the service.
 
 var (
-	rootARN = regexp.MustCompile(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
-	roleARN = regexp.MustCompile(`^arn:[a-z0-9-]+:(iam::\d{12}:role|sts::\d{12}:assumed-role)/`)
-	userARN = regexp.MustCompile(`^arn:[a-z0-9-]+:iam::\d{12}:user/`)
-	apiARN  = regexp.MustCompile(`^arn:[a-z0-9-]+:execute-api:[a-z0-9-]+:\d{12}:[a-z0-9]+/`)
-	numeric = regexp.MustCompile(`^\d+$`)
+	rootARN = lazy.Regexp(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
+	roleARN = lazy.Regexp(`^arn:[a-z0-9-]+:(iam::\d{12}:role|sts::\d{12}:assumed-role)/`)
+	userARN = lazy.Regexp(`^arn:[a-z0-9-]+:iam::\d{12}:user/`)
+	apiARN  = lazy.Regexp(`^arn:[a-z0-9-]+:execute-api:[a-z0-9-]+:\d{12}:[a-z0-9]+/`)
+	numeric = lazy.Regexp(`^\d+$`)
 )
 
 func (c comparer) samePolicy(a, b value.Value) (answer, Caveat) {
@@ -106,7 +106,7 @@ func (c comparer) sameAction(a, b value.Value) (answer, Caveat) {
 // sameResource compares resources. API Gateway fills in which API is meant by execute-api:/path.
 func (c comparer) sameResource(a, b value.Value) (answer, Caveat) {
 	if a.IsScalar() && b.IsScalar() &&
-		apiARN.ReplaceAllString(a.Reveal(), "execute-api:/") == apiARN.ReplaceAllString(b.Reveal(), "execute-api:/") {
+		apiARN().ReplaceAllString(a.Reveal(), "execute-api:/") == apiARN().ReplaceAllString(b.Reveal(), "execute-api:/") {
 		return yes, noCaveat
 	}
 	return c.sameJSON(a, b)
@@ -117,7 +117,7 @@ func (c comparer) sameSid(a, b value.Value) (answer, Caveat) {
 		return yes, noCaveat
 	}
 	// Some services number the statements that have no Sid.
-	numbered := func(none, sid value.Value) bool { return noSid(none) && numeric.MatchString(sid.Reveal()) }
+	numbered := func(none, sid value.Value) bool { return noSid(none) && numeric().MatchString(sid.Reveal()) }
 	if numbered(a, b) || numbered(b, a) {
 		return yes, noCaveat
 	}
@@ -231,16 +231,16 @@ func (c comparer) unresolved(f *resource.Field, observed value.Value) words.Code
 func shownAsID(arn, id string) bool {
 	switch {
 	case strings.HasPrefix(id, "AROA"):
-		return roleARN.MatchString(arn)
+		return roleARN().MatchString(arn)
 	case strings.HasPrefix(id, "AIDA"):
-		return userARN.MatchString(arn)
+		return userARN().MatchString(arn)
 	}
 	return false
 }
 
 // account returns the account ID of a :root ARN; anything else as it is.
 func account(principal string) string {
-	if m := rootARN.FindStringSubmatch(principal); m != nil {
+	if m := rootARN().FindStringSubmatch(principal); m != nil {
 		return m[1]
 	}
 	return principal

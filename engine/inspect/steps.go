@@ -2,14 +2,13 @@ package inspect
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -87,9 +86,7 @@ func (in *Inspection) retainSteps() (steps []Step) {
 }
 
 // passingFailure matches the reasons that may be gone at the next try, without any repair.
-var passingFailure = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?i)token.*expired|expired.*token|timed out|did not stabilize`)
-})
+var passingFailure = lazy.Regexp(`(?i)token.*expired|expired.*token|timed out|did not stabilize`)
 
 // continueRollback returns the steps for a failed rollback: repair and continue, or skip the resources that fail.
 // A resource that depends on a skipped one may have failed only for that reason, so it is not skipped at first.

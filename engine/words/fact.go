@@ -24,8 +24,8 @@ type Fact struct {
 type Facts []Fact
 
 var (
-	sentences = map[Code]string{}
-	rows      = map[Code]string{} // the short forms
+	sentences = make(map[Code]string, 2048) // sized, because it is filled at each start
+	rows      = map[Code]string{}           // the short forms
 )
 
 // define gives a code its sentence, in which %1 to %9 stand for the arguments.

@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"net/url"
 	"path"
-	"regexp"
 	"strings"
+
+	"reclaim/engine/support/lazy"
 )
 
 // Location is a parsed s3://BUCKET/PREFIX?region=…&profile=…&owner=…&endpoint=… URL.
@@ -19,10 +20,10 @@ type Location struct {
 }
 
 var (
-	bucketName = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$`)
-	prefixName = regexp.MustCompile(`^([\w-][\w.=-]*(/|$))*$`) // nothing that a policy would read as a wildcard
-	accountID  = regexp.MustCompile(`^(\d{12})?$`)
-	regionName = regexp.MustCompile(`^[a-z0-9-]*$`)
+	bucketName = lazy.Regexp(`^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$`)
+	prefixName = lazy.Regexp(`^([\w-][\w.=-]*(/|$))*$`) // nothing that a policy would read as a wildcard
+	accountID  = lazy.Regexp(`^(\d{12})?$`)
+	regionName = lazy.Regexp(`^[a-z0-9-]*$`)
 )
 
 // Parse reads a store's URL. Its errors do not repeat the URL, which may contain a password by mistake.
@@ -60,13 +61,13 @@ func validEndpoint(text string) bool {
 
 func (l Location) check() error {
 	switch {
-	case !bucketName.MatchString(l.Bucket):
+	case !bucketName().MatchString(l.Bucket):
 		return fmt.Errorf("%q is not a bucket name; use 3 to 63 lower-case letters, digits, dots and hyphens", l.Bucket)
-	case !prefixName.MatchString(l.Prefix):
+	case !prefixName().MatchString(l.Prefix):
 		return fmt.Errorf("%q cannot be a store's prefix; use letters, digits, '_' and '-', with '/' between folders", l.Prefix)
-	case !accountID.MatchString(l.Owner):
+	case !accountID().MatchString(l.Owner):
 		return fmt.Errorf("the store's owner %q is not an account ID of 12 digits", l.Owner)
-	case !regionName.MatchString(l.Region):
+	case !regionName().MatchString(l.Region):
 		return fmt.Errorf("the store's region %q is not a name such as eu-west-1", l.Region)
 	case l.Endpoint != "" && !validEndpoint(l.Endpoint):
 		return errors.New("write the store's endpoint as https://HOST:PORT")

@@ -3,12 +3,12 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
 
@@ -45,13 +45,13 @@ func hiddenAs(use string, sp spec) spec {
 	return sp
 }
 
-var singleDashFlag = regexp.MustCompile(`^-[a-z][a-z-]{2,}(=|$)`)
+var singleDashFlag = lazy.Regexp(`^-[a-z][a-z-]{2,}(=|$)`)
 
 // doubleDashes accepts terraform's long flags with one dash.
 func doubleDashes(args []string) []string {
 	args = append([]string{}, args...)
 	for i := 0; i < len(args) && args[i] != "--"; i++ {
-		if singleDashFlag.MatchString(args[i]) {
+		if singleDashFlag().MatchString(args[i]) {
 			args[i] = "-" + args[i]
 		}
 	}
@@ -78,9 +78,9 @@ func repeatTagsFlag(args []string) (out []string) {
 }
 
 var (
-	nextSAMKey = regexp.MustCompile(`\s+(ParameterKey=\w+,)`)
-	samPair    = regexp.MustCompile(`([A-Za-z0-9]+)=("(?:\\.|[^"\\])*"|'[^']*'|[^\s"']*)`)
-	samPairs   = regexp.MustCompile(fmt.Sprintf(`^\s*%s(\s+%[1]s)+\s*$`, samPair))
+	nextSAMKey = lazy.Regexp(`\s+(ParameterKey=\w+,)`)
+	samPair    = lazy.Regexp(`([A-Za-z0-9]+)=("(?:\\.|[^"\\])*"|'[^']*'|[^\s"']*)`)
+	samPairs   = lazy.Regexp(fmt.Sprintf(`^\s*%s(\s+%[1]s)+\s*$`, samPair))
 )
 
 // splitSAMPairs accepts several parameters in one argument, as sam does. Plain "A=1 B=2" counts only with sam's own flag:
@@ -89,10 +89,10 @@ func (s *session) splitSAMPairs(arg string) []string {
 	samFlag := slices.ContainsFunc(s.typed, func(word string) bool { return nameOf(word) == "--parameter-overrides" })
 	switch {
 	case strings.HasPrefix(arg, "ParameterKey="):
-		return strings.Split(nextSAMKey.ReplaceAllString(arg, "\x00$1"), "\x00") // no argument has a NUL
-	case samFlag && samPairs.MatchString(arg):
-		return lists.Map(samPair.FindAllString(arg, -1), func(pair string) string {
-			return samPair.ReplaceAllString(pair, "ParameterKey=$1,ParameterValue=$2") // this form loses its quotes
+		return strings.Split(nextSAMKey().ReplaceAllString(arg, "\x00$1"), "\x00") // no argument has a NUL
+	case samFlag && samPairs().MatchString(arg):
+		return lists.Map(samPair().FindAllString(arg, -1), func(pair string) string {
+			return samPair().ReplaceAllString(pair, "ParameterKey=$1,ParameterValue=$2") // this form loses its quotes
 		})
 	}
 	return []string{arg}

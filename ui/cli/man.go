@@ -8,13 +8,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/cobra/doc"
 
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -81,7 +81,7 @@ func visibleCommands(c *cobra.Command) []*cobra.Command {
 
 func manName(c *cobra.Command) string { return strings.ReplaceAll(c.CommandPath(), " ", "-") }
 
-var indentedLines = regexp.MustCompile(`(?m)(^  .*\n)+`)
+var indentedLines = lazy.Regexp(`(?m)(^  .*\n)+`)
 
 // manPage renders one page. The library reads descriptions as Markdown, so tables go into code blocks.
 func (s *session) manPage(c *cobra.Command) ([]byte, error) {
@@ -91,7 +91,7 @@ func (s *session) manPage(c *cobra.Command) ([]byte, error) {
 	}
 	defer func(long string) { c.Long = long }(c.Long)
 	description := strings.TrimSuffix(cmp.Or(c.Long, c.Short), exitHelp) + "\n\n# EXIT STATUS\n" + exitHelp
-	c.Long = indentedLines.ReplaceAllString(description, "\n```\n$0```\n\n")
+	c.Long = indentedLines().ReplaceAllString(description, "\n```\n$0```\n\n")
 	var page bytes.Buffer
 	err := doc.GenMan(c, header, &page)
 	return page.Bytes(), err

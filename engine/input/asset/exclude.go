@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+
+	"reclaim/engine/support/lazy"
 )
 
 // isState reports whether a path is a store or git's folder. "CodeUri: ." must not upload them: they have keys and change all the time.
@@ -21,23 +23,23 @@ func isState(at string) bool {
 }
 
 var (
-	planHeader   = regexp.MustCompile(`^\x{feff}?\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*("stack":\s*\{|"stacks":\s*\[)`)
-	bundleHeader = regexp.MustCompile(`^\x{feff}?\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stacks":`)
-	eventHeader  = regexp.MustCompile(`^\{"n":1,"at":"[^"]*","execution":"e-`)
-	traceHeader  = regexp.MustCompile(`^\{"trace":\d+,"time":"`)
+	planHeader   = lazy.Regexp(`^\x{feff}?\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*("stack":\s*\{|"stacks":\s*\[)`)
+	bundleHeader = lazy.Regexp(`^\x{feff}?\s*\{\s*"schema":\s*\d+,\s*"fingerprint":\s*"\w*",\s*"stacks":`)
+	eventHeader  = lazy.Regexp(`^\{"n":1,"at":"[^"]*","execution":"e-`)
+	traceHeader  = lazy.Regexp(`^\{"trace":\d+,"time":"`)
 )
 
 // IsPlanFile reports whether a file starts like a saved plan.
-func IsPlanFile(path string) bool { return startsLike(path, planHeader) }
+func IsPlanFile(path string) bool { return startsLike(path, planHeader()) }
 
 // IsBundleFile reports whether a file starts like the saved plans of several stacks.
-func IsBundleFile(path string) bool { return startsLike(path, bundleHeader) }
+func IsBundleFile(path string) bool { return startsLike(path, bundleHeader()) }
 
 // IsEventFile reports whether a file starts like the events of a run.
-func IsEventFile(path string) bool { return startsLike(path, eventHeader) }
+func IsEventFile(path string) bool { return startsLike(path, eventHeader()) }
 
 // IsTraceFile reports whether a file starts like a trace.
-func IsTraceFile(path string) bool { return startsLike(path, traceHeader) }
+func IsTraceFile(path string) bool { return startsLike(path, traceHeader()) }
 
 // IsNoCode reports whether a file or folder is left out of the local code that it lies in.
 func IsNoCode(path string) bool { return isState(path) || isOwnOutput(path) }

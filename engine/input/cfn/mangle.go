@@ -3,13 +3,13 @@ package cfn
 import (
 	"context"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 
 	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/support/lazy"
 )
 
 // Mangle returns a text as GetTemplate shows it, with ? in place of each character outside ASCII. The CDK's mangleLikeCloudFormation
@@ -57,7 +57,7 @@ func (s *Stack) Unmangle(texts map[string][]string) (err error) {
 }
 
 // literalPart matches what stands between the variables of a Fn::Sub, and the names of those, which have no ?.
-var literalPart = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[^${}]+`) })
+var literalPart = lazy.Regexp(`[^${}]+`)
 
 // unmangle restores the scalars below a node, and reports whether it changed any.
 func unmangle(n *yaml.Node, texts []string) (changed bool) {

@@ -11,11 +11,11 @@ import (
 // Doubts point out what another tool would have read differently. They are no errors, because the user may mean it.
 func (s *Set) Doubts(declared []template.Parameter, getenv func(string) string) (doubts words.Facts) {
 	for _, arg := range s.Given {
-		if !assignment.MatchString(arg) {
+		if !assignment().MatchString(arg) {
 			continue
 		}
 		name, v, _ := strings.Cut(plainAssignment(arg), "=")
-		if isQuoted(v) {
+		if whollyQuoted().MatchString(v) {
 			doubts = append(doubts, words.ParameterQuoted.With(name))
 		}
 		if slices.ContainsFunc(declared, func(p template.Parameter) bool { return strings.Contains(v, " "+p.Name+"=") }) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 )
 
 // The forms below are those of sam's --parameter-overrides and --tags. The source is samcli/cli/types.py in aws/aws-sam-cli.
@@ -17,10 +18,10 @@ const (
 )
 
 var (
-	pairForms = []*regexp.Regexp{
-		regexp.MustCompile(`^ParameterKey=([^\s,]+),ParameterValue=` + pairValue + `(?:\s+|$)`),
-		regexp.MustCompile(`^Key=([^\s,]+),Value=` + pairValue + `(?:\s+|$)`),
-		regexp.MustCompile(`^` + pairKey + `=` + pairValue + `(?:\s+|$)`),
+	pairForms = []func() *regexp.Regexp{
+		lazy.Regexp(`^ParameterKey=([^\s,]+),ParameterValue=` + pairValue + `(?:\s+|$)`),
+		lazy.Regexp(`^Key=([^\s,]+),Value=` + pairValue + `(?:\s+|$)`),
+		lazy.Regexp(`^` + pairKey + `=` + pairValue + `(?:\s+|$)`),
 	}
 	unescape = strings.NewReplacer(`\ `, " ", `\"`, `"`, `\'`, "'")
 )
@@ -80,7 +81,7 @@ func assignmentsOf(item value.Value, inList bool) (map[string]string, error) {
 
 func firstPair(text string) []string {
 	for _, form := range pairForms {
-		if match := form.FindStringSubmatch(text); match != nil {
+		if match := form().FindStringSubmatch(text); match != nil {
 			return match
 		}
 	}
@@ -88,7 +89,7 @@ func firstPair(text string) []string {
 }
 
 func unquote(text string) string {
-	if isQuoted(text) {
+	if whollyQuoted().MatchString(text) {
 		text = text[1 : len(text)-1]
 	}
 	return unescape.Replace(text)

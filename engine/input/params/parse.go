@@ -3,23 +3,23 @@ package params
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
 )
 
-var assignment = regexp.MustCompile(`^[A-Za-z0-9]+=`)
+var assignment = lazy.Regexp(`^[A-Za-z0-9]+=`)
 
-var qualifiedAssignment = regexp.MustCompile(`^[\w./-]+:[A-Za-z0-9]+=`)
+var qualifiedAssignment = lazy.Regexp(`^[\w./-]+:[A-Za-z0-9]+=`)
 
 // FilePrefix starts an argument that names a file.
 const FilePrefix = "file://"
 
 // IsArgument reports whether an argument has the form NAME=VALUE or file://FILE.
 func IsArgument(arg string) bool {
-	return assignment.MatchString(arg) || strings.HasPrefix(arg, FilePrefix)
+	return assignment().MatchString(arg) || strings.HasPrefix(arg, FilePrefix)
 }
 
 var errPreviousValue = errors.New("leave the parameter out instead of setting UsePreviousValue. " +
@@ -27,21 +27,21 @@ var errPreviousValue = errors.New("leave the parameter out instead of setting Us
 
 // plainAssignment turns the aws CLI's ParameterKey=NAME,ParameterValue=VALUE into NAME=VALUE.
 func plainAssignment(arg string) string {
-	arg = valueFirst.ReplaceAllString(arg, "$2,$1")
+	arg = valueFirst().ReplaceAllString(arg, "$2,$1")
 	rest, ok := strings.CutPrefix(strings.TrimSuffix(arg, ",UsePreviousValue=false"), "ParameterKey=")
 	name, v, both := strings.Cut(rest, ",ParameterValue=")
-	if !ok || !both || !assignment.MatchString(name+"=") {
+	if !ok || !both || !assignment().MatchString(name+"=") {
 		return arg
 	}
-	if isQuoted(v) {
+	if whollyQuoted().MatchString(v) {
 		return name + "=" + strings.ReplaceAll(v[1:len(v)-1], `\`+v[:1], v[:1])
 	}
 	return name + "=" + strings.ReplaceAll(v, `\,`, ",")
 }
 
-var valueFirst = regexp.MustCompile(`^(?s)(ParameterValue=.*),(ParameterKey=[A-Za-z0-9]+)$`)
+var valueFirst = lazy.Regexp(`^(?s)(ParameterValue=.*),(ParameterKey=[A-Za-z0-9]+)$`)
 
-var isQuoted = regexp.MustCompile(`^("(\\.|[^"\\])*"|'(\\.|[^'\\])*')$`).MatchString
+var whollyQuoted = lazy.Regexp(`^("(\\.|[^"\\])*"|'(\\.|[^'\\])*')$`)
 
 // parsed collects parameters. Its errors never quote a value, which may be a secret.
 type parsed map[string]string
@@ -66,9 +66,9 @@ func Read(args []string) (values map[string]string, files []File, _ error) {
 		}
 		name, v, _ := strings.Cut(plainAssignment(arg), "=")
 		switch {
-		case qualifiedAssignment.MatchString(arg):
+		case qualifiedAssignment().MatchString(arg):
 			return nil, nil, fmt.Errorf("--parameters: argument %d: write NAME=VALUE. STACK: is only for a stack of the app that the command names", i+1)
-		case !assignment.MatchString(arg):
+		case !assignment().MatchString(arg):
 			return nil, nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
 		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
 			return nil, nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
@@ -95,7 +95,7 @@ func (s parsed) add(name string, v value.Value) (err error) {
 }
 
 func (s parsed) addItem(n int, item value.Value) error {
-	if pair, ok := item.Str(); ok && assignment.MatchString(pair) {
+	if pair, ok := item.Str(); ok && assignment().MatchString(pair) {
 		name, v, _ := strings.Cut(pair, "=")
 		return s.add(name, value.Of(v))
 	}

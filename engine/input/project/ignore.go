@@ -2,7 +2,6 @@ package project
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -112,8 +112,8 @@ const (
 )
 
 var (
-	pathShape = regexp.MustCompile(`^` + plainName + `(?:\.` + plainName + `|` + bracketed + `)*$`)
-	pathStep  = regexp.MustCompile(`\.?(` + plainName + `)|` + bracketed)
+	pathShape = lazy.Regexp(`^` + plainName + `(?:\.` + plainName + `|` + bracketed + `)*$`)
+	pathStep  = lazy.Regexp(`\.?(` + plainName + `)|` + bracketed)
 )
 
 // misfit says why a type has no such path, and what to write instead. Both are "" if it has.
@@ -123,7 +123,7 @@ func misfit(schema *resource.Schema, path value.Path) (text, hint string) {
 	}
 	field := &resource.Field{Type: resource.TObject, Fields: schema.Params}
 	reached := ""
-	for _, match := range pathStep.FindAllStringSubmatch(string(path), -1) {
+	for _, match := range pathStep().FindAllStringSubmatch(string(path), -1) {
 		step := match[0]
 		name := match[1]
 		itemKey := match[2]
@@ -174,7 +174,7 @@ func (r *reader) ignores(n *yaml.Node, where string, everyStack bool) Ignores {
 			paths = v.Content
 		}
 		for _, path := range paths {
-			if path.Kind != yaml.ScalarNode || path.Tag == "!!null" || !pathShape.MatchString(path.Value) {
+			if path.Kind != yaml.ScalarNode || path.Tag == "!!null" || !pathShape().MatchString(path.Value) {
 				r.fail(path, in, hint, "expected the path of a property, found %s", describe(path))
 				continue
 			}

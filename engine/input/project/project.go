@@ -14,13 +14,13 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -82,13 +82,13 @@ func Find(dir string) (File, error) {
 	return parse(file.Name(), src)
 }
 
-var storeLine = regexp.MustCompile(`(?i)\bstore["']?\s*:|(s3|file)://`)
+var storeLine = lazy.Regexp(`(?i)\bstore["']?\s*:|(s3|file)://`)
 
 // FindStore is like Find for File.Store. A broken file that cannot name a store is no error: a typo must not stop status.
 func FindStore(dir string) (string, error) {
 	f, err := Find(dir)
 	readWithoutStore := f.Store == "" && f.Path != "" && len(f.source) <= maxBytes
-	if readWithoutStore && !storeLine.Match(template.AsUTF8(f.source)) {
+	if readWithoutStore && !storeLine().Match(template.AsUTF8(f.source)) {
 		return "", nil
 	}
 	return f.Store, err
@@ -99,10 +99,12 @@ func IsURL(location string) bool {
 	return strings.Contains(location, "://") || strings.HasPrefix(location, "s3:")
 }
 
-var stackNamePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
+var stackNamePattern = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
 
 // ValidStackName is strict because the name becomes part of resource names and tags.
-func ValidStackName(name string) bool { return len(name) <= 128 && stackNamePattern.MatchString(name) }
+func ValidStackName(name string) bool {
+	return len(name) <= 128 && stackNamePattern().MatchString(name)
+}
 
 // Names returns the names of the stacks, sorted.
 func (f File) Names() []string { return slices.Sorted(maps.Keys(f.Stacks)) }

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"net/url"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -162,7 +162,7 @@ func describe(n *yaml.Node) string {
 	}
 }
 
-var scopeShape = regexp.MustCompile(`^(?:[0-9]{12}/([a-z0-9-]+)(?:\+\S+)?|local(?:/\S+)?)?$`)
+var scopeShape = lazy.Regexp(`^(?:[0-9]{12}/([a-z0-9-]+)(?:\+\S+)?|local(?:/\S+)?)?$`)
 
 func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 	where := "stacks." + name
@@ -179,7 +179,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		case "scope":
 			out.scope = r.text(v, in)
 			out.scopeAt = r.place(v, in)
-			if m := scopeShape.FindStringSubmatch(out.scope); m != nil {
+			if m := scopeShape().FindStringSubmatch(out.scope); m != nil {
 				out.Region = m[1]
 			} else {
 				r.fail(v, in, "Write ACCOUNT/REGION, such as 123456789012/eu-west-1, or local", "invalid scope %q", out.scope)

@@ -3,10 +3,11 @@ package template
 import (
 	"bytes"
 	"encoding/binary"
-	"regexp"
 	"slices"
 	"strconv"
 	"unicode/utf16"
+
+	"reclaim/engine/support/lazy"
 )
 
 // AsUTF8 returns a file's text without a byte order mark, and converts UTF-16, which Windows PowerShell writes for ">".
@@ -37,10 +38,10 @@ func AsUTF8(src []byte) []byte {
 // oddSpaces are the characters that look like a space, but are none to YAML and JSON.
 const oddSpaces = `[\x{a0}\x{2000}-\x{200b}\x{202f}\x{3000}]`
 
-var startsOddly = regexp.MustCompile(`^` + oddSpaces)
+var startsOddly = lazy.Regexp(`^` + oddSpaces)
 
 // OddSpace returns the first character of a text in quotes, if it only looks like a space.
 func OddSpace(text []byte) (quoted string, ok bool) {
-	space := startsOddly.Find(text)
+	space := startsOddly().Find(text)
 	return strconv.QuoteToASCII(string(space)), space != nil
 }

@@ -121,7 +121,7 @@ func (e *evaluation) within(f *resource.Field, r result, n int64, unit string) b
 
 func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
 	n, ok := r.v.Int()
-	if !ok || !number.MatchString(r.v.Reveal()) {
+	if !ok || !number().MatchString(r.v.Reveal()) {
 		return e.wrong(f, r, "", "a whole number")
 	}
 	if len(f.Ints) > 0 && !slices.Contains(f.Ints, n) {
@@ -140,7 +140,7 @@ func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
 // fitNumber keeps a number as written. The service decides its precision.
 func (e *evaluation) fitNumber(f *resource.Field, r result) value.Value {
 	text := r.v.Reveal()
-	if !r.isStringOr(value.Number) || !number.MatchString(text) {
+	if !r.isStringOr(value.Number) || !number().MatchString(text) {
 		return e.wrong(f, r, "", "a number")
 	}
 	return value.Num(text)

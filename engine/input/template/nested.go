@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"net/url"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -234,7 +234,7 @@ func lastText(n *node) string {
 	return n.text
 }
 
-var s3Host = regexp.MustCompile(`^(?:(.+)\.)?s3(?:[.-][a-z0-9.-]+)?\.amazonaws\.(?:com|com\.cn|eu)$`)
+var s3Host = lazy.Regexp(`^(?:(.+)\.)?s3(?:[.-][a-z0-9.-]+)?\.amazonaws\.(?:com|com\.cn|eu)$`)
 
 // s3Location turns each form of an object's URL into s3://BUCKET/KEY.
 func s3Location(text string) (string, bool) {
@@ -245,7 +245,7 @@ func s3Location(text string) (string, bool) {
 	if u.Scheme == "s3" {
 		return text, true
 	}
-	m := s3Host.FindStringSubmatch(u.Hostname())
+	m := s3Host().FindStringSubmatch(u.Hostname())
 	if m == nil {
 		return "", false
 	}

@@ -200,7 +200,7 @@ func (p *parser) defaultOf(n *node, d *parameter) {
 // decimal reads a number as JSON writes it.
 func decimal(text string) (float64, bool) {
 	f, err := strconv.ParseFloat(text, 64)
-	return f, err == nil && number.MatchString(text)
+	return f, err == nil && number().MatchString(text)
 }
 
 // check returns what is wrong with a value, and the next step. It never quotes a NoEcho value.

@@ -1,19 +1,19 @@
 package template
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
 // plainReference is a reference to an SSM parameter that is no secret: {{resolve:ssm:NAME}} or {{resolve:ssm:NAME:VERSION}}.
-var plainReference = regexp.MustCompile(`\{\{resolve:ssm:([^{}]+)\}\}`)
+var plainReference = lazy.Regexp(`\{\{resolve:ssm:([^{}]+)\}\}`)
 
-var pinnedVersion = regexp.MustCompile(`:\d+$`)
+var pinnedVersion = lazy.Regexp(`:\d+$`)
 
 // resolved replaces {{resolve:ssm:…}} in r. References to secrets stay until the call is sent.
 func (e *evaluation) resolved(r result) result {
@@ -63,8 +63,8 @@ func join(items []value.Value) string {
 func (e *evaluation) parameterIn(at *node, v value.Value) value.Value {
 	var m mix
 	m.sensitive = v.Sensitive()
-	text := plainReference.ReplaceAllStringFunc(v.Reveal(), func(ref string) string {
-		q := resource.Lookup{Kind: resource.LookupParameter, Name: plainReference.FindStringSubmatch(ref)[1]}
+	text := plainReference().ReplaceAllStringFunc(v.Reveal(), func(ref string) string {
+		q := resource.Lookup{Kind: resource.LookupParameter, Name: plainReference().FindStringSubmatch(ref)[1]}
 		if v.Sensitive() && !at.spells(ref) {
 			q = q.Hidden()
 		}

@@ -1,15 +1,15 @@
 package template
 
 import (
-	"regexp"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
 // subName matches a name between ${ and }.
-var subName = regexp.MustCompile(`^[A-Za-z0-9_:.]+$`)
+var subName = lazy.Regexp(`^[A-Za-z0-9_:.]+$`)
 
 // sub compiles Fn::Sub into the parts that are joined: literals, references and the variables' values.
 func (p *parser) sub(n, arg *node, in context) {
@@ -60,7 +60,7 @@ func (p *parser) subParts(n, text, vars *node, in context) []*node {
 			part(opLiteral, "${"+name[1:]+"}")
 		case v != nil:
 			parts = append(parts, v)
-		case !subName.MatchString(name):
+		case !subName().MatchString(name):
 			p.fail(text, words.HintLiteralSub, words.SubName.With(quote("${"+name+"}")))
 		default:
 			id, attr, dotted := strings.Cut(name, ".")

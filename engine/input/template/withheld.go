@@ -3,11 +3,11 @@ package template
 import (
 	"bytes"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -186,7 +186,7 @@ func (n *node) namesSecret() bool {
 }
 
 // subVariable matches what Fn::Sub does not take literally.
-var subVariable = regexp.MustCompile(`\$\{[^}]*\}`)
+var subVariable = lazy.Regexp(`\$\{[^}]*\}`)
 
 // withoutSecrets writes a file again with marks in place of its secrets. Comments go too, since nobody knows what is in them.
 func withoutSecrets(f readFile, secrets map[string]bool, sealer value.Sealer) string {
@@ -230,8 +230,8 @@ func (n *node) isSubText() bool {
 // aroundVariables rewrites the literal parts of an Fn::Sub's text. The variables stay, because they make dependencies.
 func aroundVariables(text string, rewrite func(string) string) string {
 	var out strings.Builder
-	variables := subVariable.FindAllString(text, -1)
-	for i, part := range subVariable.Split(text, -1) {
+	variables := subVariable().FindAllString(text, -1)
+	for i, part := range subVariable().Split(text, -1) {
 		out.WriteString(rewrite(part))
 		if i < len(variables) {
 			out.WriteString(variables[i])

@@ -25,12 +25,12 @@ type Written struct {
 }
 
 // ReadsParameter reports whether the value has a {{resolve:ssm:…}}.
-func (w Written) ReadsParameter() bool { return plainReference.MatchString(w.Form) }
+func (w Written) ReadsParameter() bool { return plainReference().MatchString(w.Form) }
 
 // Floats reports whether the value has a {{resolve:ssm:…}} without a version, and so may change without an edit.
 func (w Written) Floats() bool {
-	return slices.ContainsFunc(plainReference.FindAllStringSubmatch(w.Form, -1), func(match []string) bool {
-		return !pinnedVersion.MatchString(match[1])
+	return slices.ContainsFunc(plainReference().FindAllStringSubmatch(w.Form, -1), func(match []string) bool {
+		return !pinnedVersion().MatchString(match[1])
 	})
 }
 

@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -166,7 +166,7 @@ func (r *yamlReader) tag(n *node, y *yaml.Node, usual string) string {
 }
 
 // number is JSON's grammar. Other YAML numbers (0644, 0x1f, 1_000, .inf) stay text.
-var number = regexp.MustCompile(`^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?$`)
+var number = lazy.Regexp(`^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?$`)
 
 // scalar reads one scalar. Dates and versions stay text.
 func (r *yamlReader) scalar(n *node, y *yaml.Node) {
@@ -213,7 +213,7 @@ func plainKind(text string) value.Kind {
 		return value.Bool
 	case text == "" || text == "~" || text == "null":
 		return value.Null
-	case number.MatchString(text):
+	case number().MatchString(text):
 		return value.Number
 	default:
 		return value.String

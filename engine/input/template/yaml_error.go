@@ -14,6 +14,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -26,12 +27,12 @@ const (
 )
 
 var (
-	yamlLine    = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
-	indentTab   = regexp.MustCompile(`^[ -]*(\t)`)
-	oddIndent   = regexp.MustCompile(`^(?:[ -]*|[^#:]*:)(` + oddSpaces + `)`)
-	openQuote   = regexp.MustCompile(`(?:^|[\s\[{,:])("(?:[^"\\]|\\.)*\\?|'(?:[^']|'')*)$`)
-	openBracket = regexp.MustCompile(`([\[{])`)
-	firstWord   = regexp.MustCompile(`(\S)`)
+	yamlLine    = lazy.Regexp(`^yaml: (?:line (\d+): )?`)
+	indentTab   = lazy.Regexp(`^[ -]*(\t)`)
+	oddIndent   = lazy.Regexp(`^(?:[ -]*|[^#:]*:)(` + oddSpaces + `)`)
+	openQuote   = lazy.Regexp(`(?:^|[\s\[{,:])("(?:[^"\\]|\\.)*\\?|'(?:[^']|'')*)$`)
+	openBracket = lazy.Regexp(`([\[{])`)
+	firstWord   = lazy.Regexp(`(\S)`)
 )
 
 // inBrackets begins the library's errors about a list or object in flow style.
@@ -56,7 +57,7 @@ type yamlError struct {
 }
 
 func yamlErrorOf(err error) yamlError {
-	m := yamlLine.FindStringSubmatch(err.Error())
+	m := yamlLine().FindStringSubmatch(err.Error())
 	if m == nil {
 		return yamlError{text: err.Error()}
 	}
@@ -99,15 +100,15 @@ func (p *parser) yamlSyntax(src []byte, err error) {
 	got = tryYAML(lines)
 	stop := sort.Search(len(lines)-1, func(i int) bool { return tryYAML(lines[:i+1]) == got })
 	if at := unclosedQuote(lines[:stop+1], got); at > 0 {
-		fail(at, openQuote, words.HintCloseQuote, words.QuoteNotClosed.With())
+		fail(at, openQuote(), words.HintCloseQuote, words.QuoteNotClosed.With())
 	} else if at := oddlySpaced(lines[:stop+1], got); at > 0 {
-		fail(at, oddIndent, words.HintPlainSpaces, words.OddSpace.With(strconv.QuoteToASCII(oddIndent.FindStringSubmatch(lines[at])[1])))
+		fail(at, oddIndent(), words.HintPlainSpaces, words.OddSpace.With(strconv.QuoteToASCII(oddIndent().FindStringSubmatch(lines[at])[1])))
 	} else if strings.HasPrefix(got.text, inBrackets) { // every start that ends inside the brackets fails alike
-		fail(min(got.line, stop), openBracket, hint, fact)
-	} else if indentTab.MatchString(lines[stop]) {
-		fail(stop, indentTab, words.HintPlainSpaces, words.TabIndents.With())
+		fail(min(got.line, stop), openBracket(), hint, fact)
+	} else if indentTab().MatchString(lines[stop]) {
+		fail(stop, indentTab(), words.HintPlainSpaces, words.TabIndents.With())
 	} else {
-		fail(stop, firstWord, hint, fact)
+		fail(stop, firstWord(), hint, fact)
 	}
 }
 
@@ -139,12 +140,12 @@ func unclosedQuote(lines []string, got yamlError) int {
 func oddlySpaced(lines []string, got yamlError) int {
 	without := slices.Clone(lines)
 	for i, line := range lines {
-		if oddIndent.MatchString(line) {
+		if oddIndent().MatchString(line) {
 			without[i] = ""
 		}
 	}
 	if tryYAML(without) == got {
 		return 0
 	}
-	return slices.IndexFunc(lines, oddIndent.MatchString)
+	return slices.IndexFunc(lines, oddIndent().MatchString)
 }

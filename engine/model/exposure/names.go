@@ -1,8 +1,9 @@
 package exposure
 
 import (
-	"regexp"
 	"strings"
+
+	"reclaim/engine/support/lazy"
 )
 
 // Mention is how a text names a resource of the stack.
@@ -14,11 +15,11 @@ func Awaited(source string) string { return awaitedMark + source + "›" }
 const awaitedMark = "‹"
 
 // mention does not match a policy variable, such as ${aws:username} or ${*}.
-var mention = regexp.MustCompile(`\$\{[^${}:*?\s]+\}`)
+var mention = lazy.Regexp(`\$\{[^${}:*?\s]+\}`)
 
 // Mentioned returns the ID of the resource if the text is nothing but its mention.
 func Mentioned(text string) (id string, ok bool) {
-	if text == "" || mention.FindString(text) != text {
+	if text == "" || mention().FindString(text) != text {
 		return "", false
 	}
 	return text[len("${") : len(text)-len("}")], true
@@ -29,7 +30,7 @@ func Mentioned(text string) (id string, ok bool) {
 func Named(text string, nameOf func(id string) string) string {
 	var out strings.Builder
 	written := 0
-	for _, at := range mention.FindAllStringIndex(text, -1) {
+	for _, at := range mention().FindAllStringIndex(text, -1) {
 		start, end := at[0], at[1]
 		id, _ := Mentioned(text[start:end])
 		name := nameOf(id)

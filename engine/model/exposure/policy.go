@@ -1,11 +1,11 @@
 package exposure
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 )
 
 // Policy reads the policy documents at or below Path, as objects or as JSON texts. A statement alone counts as a document.
@@ -122,7 +122,7 @@ func isAttribute(text string) bool {
 }
 
 // accountRoot is how a service spells a principal that the template gives as an account ID.
-var accountRoot = regexp.MustCompile(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
+var accountRoot = lazy.Regexp(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
 
 func (p Policy) statementOf(r Resource, source value.Value, holder string) statement {
 	s := statement{
@@ -133,7 +133,7 @@ func (p Policy) statementOf(r Resource, source value.Value, holder string) state
 		principals: patterns(r.names(source, "Principal"), r.names(source, "NotPrincipal")),
 	}
 	for i, principal := range s.principals {
-		s.principals[i] = accountRoot.ReplaceAllString(principal, "$1")
+		s.principals[i] = accountRoot().ReplaceAllString(principal, "$1")
 	}
 	// In the policy of a resource, * is only that resource.
 	onlyItself := slices.Equal(s.resources, []string{"*"}) || slices.Equal(s.resources, []string{holder})

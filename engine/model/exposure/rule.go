@@ -1,11 +1,11 @@
 package exposure
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
 
@@ -114,15 +114,15 @@ func texts(v value.Value) []string {
 // secret is what a Change has in the place of one.
 const secret = "(secret)"
 
-var hashedSecret = regexp.MustCompile(`\(secret [^)]*\)`)
+var hashedSecret = lazy.Regexp(`\(secret [^)]*\)`)
 
 // hidden reports whether a text stands for a value that cannot be seen.
 func hidden(text string) bool {
-	return hashedSecret.MatchString(text) || mention.MatchString(text) || strings.Contains(text, awaitedMark)
+	return hashedSecret().MatchString(text) || mention().MatchString(text) || strings.Contains(text, awaitedMark)
 }
 
 func withoutHashes(c Change) Change {
-	strip := func(text string) string { return hashedSecret.ReplaceAllString(text, secret) }
+	strip := func(text string) string { return hashedSecret().ReplaceAllString(text, secret) }
 	for _, text := range []*string{&c.Subject, &c.Condition, &c.Ports, &c.Peer, &c.Old, &c.New, &c.Note} {
 		*text = strip(*text)
 	}

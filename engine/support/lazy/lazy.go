@@ -6,7 +6,7 @@ import (
 	"sync"
 )
 
-// Regexp is regexp.MustCompile on first use. It is for large expressions that most commands never need.
+// Regexp is regexp.MustCompile on first use. Most commands need few expressions, and would start slower for the others.
 func Regexp(expr string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
 }

@@ -8,13 +8,13 @@ package custom
 
 import (
 	"context"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"
@@ -23,7 +23,7 @@ import (
 // Type is the custom type that has no name of its own.
 const Type = "AWS::CloudFormation::CustomResource"
 
-var typeName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^Custom::[A-Za-z0-9_@-]{1,60}$`) })
+var typeName = lazy.Regexp(`^Custom::[A-Za-z0-9_@-]{1,60}$`)
 
 // Schema returns the schema of a custom type.
 func Schema(typ string) (*resource.Schema, bool) {

@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"
@@ -24,10 +23,8 @@ const (
 )
 
 var (
-	signature = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`(X-Amz-(Signature|Security-Token|Credential)=)[^&\s"'\\]+`)
-	})
-	noEcho = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?i)NoEcho\W+true`) })
+	signature = lazy.Regexp(`(X-Amz-(Signature|Security-Token|Credential)=)[^&\s"'\\]+`)
+	noEcho    = lazy.Regexp(`(?i)NoEcho\W+true`)
 )
 
 // hideSignatures makes a ResponseURL useless to whoever reads the text.

@@ -8,9 +8,10 @@ import (
 	"cmp"
 	_ "embed"
 	"fmt"
-	"regexp"
 	"strings"
 	"sync"
+
+	"reclaim/engine/support/lazy"
 )
 
 // Variant is the kind of endpoint that AWS_USE_FIPS_ENDPOINT and AWS_USE_DUALSTACK_ENDPOINT ask for.
@@ -54,7 +55,7 @@ func Find(id, label, region string, v Variant) (Endpoint, error) {
 }
 
 // hostLabel matches the bucket names that can start a host name. One with a dot cannot, because S3's certificate covers one label only.
-var hostLabel = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$`)
+var hostLabel = lazy.Regexp(`^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$`)
 
 // ForBucket moves the bucket from the start of an S3 request's path into its host, if its name allows that.
 // AWS's rules do so everywhere, and the FIPS endpoints serve no other form.
@@ -64,7 +65,7 @@ func ForBucket(host, path string) (bucketHost, rest string) {
 		rest = bucket[end:]
 		bucket = bucket[:end]
 	}
-	if !hostLabel.MatchString(bucket) {
+	if !hostLabel().MatchString(bucket) {
 		return host, path
 	}
 	return bucket + "." + host, "/" + strings.TrimPrefix(rest, "/")

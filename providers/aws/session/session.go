@@ -12,7 +12,6 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -24,6 +23,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/pace"
 	"reclaim/engine/support/trace"
 )
@@ -32,7 +32,7 @@ import (
 const SimHeader = "X-Reclaim-Sim"
 
 // simID restricts a simulator's name, because it ends up in keys and on screen.
-var simID = regexp.MustCompile(`^[A-Za-z0-9-]{1,64}$`)
+var simID = lazy.Regexp(`^[A-Za-z0-9-]{1,64}$`)
 
 // Config selects where calls go. Empty fields leave it to the SDK's own chain (environment, shared files).
 type Config struct {
@@ -194,7 +194,7 @@ func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) 
 		s.rateLimited.Store(true)
 	}
 	scope := resource.Scope{Partition: id.Partition, Account: id.AccountID, Region: s.cfg.Region, Endpoint: host}
-	if sim := reply.Header.Get(SimHeader); host != "" && simID.MatchString(sim) {
+	if sim := reply.Header.Get(SimHeader); host != "" && simID().MatchString(sim) {
 		scope.Endpoint = "sim-" + strings.TrimPrefix(sim, "sim-")
 	}
 	return scope, nil

@@ -3,12 +3,12 @@ package describe
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -34,7 +34,7 @@ func AccessRow(it *plan.Item, nameOf func(id string) string) string {
 	if len(opened) > 1 {
 		row += fmt.Sprintf(" and %d more", len(opened)-1)
 	}
-	return arnHead.ReplaceAllString(exposure.Named(row, nameOf), " …$1")
+	return arnHead().ReplaceAllString(exposure.Named(row, nameOf), " …$1")
 }
 
 // OpeningCount is "2 open access", or "" if nothing does. A row has only one heading, so those under the others count too,
@@ -55,7 +55,7 @@ func (r *Review) OpeningCount() string {
 }
 
 // arnHead is the start of an ARN that has a type and a name, up to the type. The sheet has the whole ARN.
-var arnHead = regexp.MustCompile(` arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]+:\d{12}:([a-zA-Z]+[/:])`)
+var arnHead = lazy.Regexp(` arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]+:\d{12}:([a-zA-Z]+[/:])`)
 
 func accessSummary(c exposure.Change) string {
 	what, reach := accessCells(c)

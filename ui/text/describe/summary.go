@@ -3,12 +3,12 @@ package describe
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
@@ -198,6 +198,6 @@ func shortenKnown(text string) string {
 	return shorten(known) + "‹" + rest
 }
 
-var hash = regexp.MustCompile(`\b([0-9a-f]{8})[0-9a-f]{24,}\b`)
+var hash = lazy.Regexp(`\b([0-9a-f]{8})[0-9a-f]{24,}\b`)
 
-func withShortHashes(text string) string { return hash.ReplaceAllString(text, "$1…") }
+func withShortHashes(text string) string { return hash().ReplaceAllString(text, "$1…") }
