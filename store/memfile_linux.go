@@ -14,6 +14,3 @@ func memFile() (*os.File, error) {
 	}
 	return os.NewFile(uintptr(fd), "store copy"), nil
 }
-
-// populate maps all pages at once. A copy is read whole, so that is cheaper than a fault per page.
-const populate = unix.MAP_POPULATE

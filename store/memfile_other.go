@@ -16,6 +16,3 @@ func memFile() (*os.File, error) {
 	}
 	return f, nil
 }
-
-// populate exists only on Linux.
-const populate = 0

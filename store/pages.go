@@ -238,23 +238,35 @@ func (w *walker) freelist(id uint64) error {
 	if err != nil {
 		return err
 	}
-	ids := p[headerSize:]
-	count := uint64(byteOrder.Uint16(p[10:]))
-	if count == 0xFFFF { // too many for the header: the first entry is the count
-		count = byteOrder.Uint64(ids)
-		ids = ids[8:]
-	}
-	if byteOrder.Uint16(p[8:]) != flagFreelist || count > uint64(len(ids))/8 {
+	ids, ok := parseFreelist(p)
+	if !ok {
 		return fmt.Errorf("page %d: wrong header of the list of free pages", id)
 	}
-	for i := range count {
-		free := byteOrder.Uint64(ids[i*8:])
+	for _, free := range ids {
 		if free >= uint64(len(w.seen)) || w.seen[free] {
 			return fmt.Errorf("page %d is wrongly listed as free", free)
 		}
 		w.seen[free] = true
 	}
 	return nil
+}
+
+// parseFreelist returns the numbers of the free pages, or false if the list has a wrong header.
+func parseFreelist(p []byte) ([]uint64, bool) {
+	entries := p[headerSize:]
+	count := uint64(byteOrder.Uint16(p[10:]))
+	if count == 0xFFFF { // too many for the header: the first entry is the count
+		count = byteOrder.Uint64(entries)
+		entries = entries[8:]
+	}
+	if byteOrder.Uint16(p[8:]) != flagFreelist || count > uint64(len(entries))/8 {
+		return nil, false
+	}
+	ids := make([]uint64, count)
+	for i := range ids {
+		ids[i] = byteOrder.Uint64(entries[i*8:])
+	}
+	return ids, true
 }
 
 // checkFile runs checkPages on a locked file.

@@ -180,37 +180,3 @@ func stableMeta(f io.ReaderAt) (m meta, err error) {
 	}
 	return m, err
 }
-
-// copyPages copies the state m of f into a nameless file and returns it with its memory. The other meta page is left
-// empty: it may belong to a transaction whose pages are not in the copy.
-func copyPages(f *os.File, m meta) (copied *os.File, data []byte, err error) {
-	info, err := f.Stat()
-	if err != nil {
-		return nil, nil, err
-	}
-	size := int64(m.high) * pageSize
-	if m.high < 2 || m.high > uint64(info.Size())/pageSize {
-		return nil, nil, fmt.Errorf("it is %d bytes long and should be %d: it is truncated", info.Size(), size)
-	}
-	copied, err = memFile()
-	if err != nil {
-		return nil, nil, fmt.Errorf("allocate a copy: %w", err)
-	}
-	fail := func(err error) (*os.File, []byte, error) {
-		copied.Close()
-		return nil, nil, err
-	}
-	if err := copied.Truncate(size); err != nil {
-		return fail(err)
-	}
-	data, err = unix.Mmap(int(copied.Fd()), 0, int(size), unix.PROT_READ|unix.PROT_WRITE, unix.MAP_SHARED|populate)
-	if err != nil {
-		return fail(err)
-	}
-	if _, err := f.ReadAt(data[2*pageSize:], 2*pageSize); err != nil {
-		unix.Munmap(data)
-		return fail(err)
-	}
-	copy(data[m.txid%2*pageSize:], m.page)
-	return copied, data, nil
-}
