@@ -75,7 +75,9 @@ var (
 // While CloudFormation still has an imported stack.
 var (
 	TrialEnds = define("import.trial-ends",
-		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. What you have deployed on trial is not undone. "+
+		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. The resources keep their updates. "+
+			"If the trial has changed deletion policies, parameters or guards, CloudFormation still has the old ones. "+
+			"Set the new ones there before you remove or replace anything. "+
 			"To delete the resources, finish the import first: %1")
 	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
