@@ -44,7 +44,7 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	leftOut := p.leftOut(approved)
 	s := Selection{Ready: make([]*Item, 0, len(p.Items)-len(leftOut)), Waits: map[*Item]Wait{}, LeftOut: leftOut}
 	held := p.heldBackBy(leftOut, approved, chosen)
-	missing := map[string]bool{}
+	missing := make(map[string]bool, len(leftOut))
 	next := map[string]string{} // by ID: what a resource waits for
 	for i := range p.Items {
 		it := &p.Items[i]

@@ -24,7 +24,11 @@ func (s *planScreen) counted() *tally {
 		return s.tally
 	}
 	waiting := map[*describe.Entry]bool{}
-	leftOut := map[*describe.Entry]bool{}
+	most := 0
+	for _, st := range s.stacks {
+		most += len(st.selection.LeftOut)
+	}
+	leftOut := make(map[*describe.Entry]bool, most)
 	for _, st := range s.stacks {
 		s.units.mark(waiting, maps.Keys(st.selection.Waits))
 		s.units.mark(leftOut, slices.Values(st.selection.LeftOut))
