@@ -77,10 +77,12 @@ func repeatTagsFlag(args []string) (out []string) {
 	return out
 }
 
+const samPairForm = `([A-Za-z0-9]+)=("(?:\\.|[^"\\])*"|'[^']*'|[^\s"']*)`
+
 var (
 	nextSAMKey = lazy.Regexp(`\s+(ParameterKey=\w+,)`)
-	samPair    = lazy.Regexp(`([A-Za-z0-9]+)=("(?:\\.|[^"\\])*"|'[^']*'|[^\s"']*)`)
-	samPairs   = lazy.Regexp(fmt.Sprintf(`^\s*%s(\s+%[1]s)+\s*$`, samPair))
+	samPair    = lazy.Regexp(samPairForm)
+	samPairs   = lazy.Regexp(fmt.Sprintf(`^\s*%s(\s+%[1]s)+\s*$`, samPairForm))
 )
 
 // splitSAMPairs accepts several parameters in one argument, as sam does. Plain "A=1 B=2" counts only with sam's own flag:
