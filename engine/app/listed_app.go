@@ -82,8 +82,11 @@ func (a *App) lackingExporters(ctx context.Context, file project.File, s *Step) 
 
 // hintAtLeftExporters replaces the advice to deploy a listed exporter, if that was left to CloudFormation.
 func (a *App) hintAtLeftExporters(ctx context.Context, s *Step) {
+	problems, hasProblems := errors.AsType[template.Problems](s.Err)
+	if !hasProblems {
+		return
+	}
 	file, _ := a.Project() // the plan has reported its problems
-	problems, _ := errors.AsType[template.Problems](s.Err)
 	for _, lack := range a.lackedOutputs(ctx, file, s) {
 		for i := range problems {
 			if problems[i].Lookup == lack.lookup && record.LeftToCloudFormation(lack.runs) {

@@ -222,7 +222,9 @@ func (r review) startedByYes() (started []*describe.Stack) {
 	staysBehind := func(s *describe.Stack) bool {
 		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
 	}
-	if r.Refused || r.failsWhole || slices.ContainsFunc(r.Stacks, staysBehind) || r.yesOnlyLetsGo() {
+	importerStays := slices.ContainsFunc(r.Stacks, staysBehind)
+	wouldBeRefused := r.Refused || r.failsWhole || importerStays
+	if wouldBeRefused || r.yesOnlyLetsGo() {
 		return nil
 	}
 	var unfinished []string

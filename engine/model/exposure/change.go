@@ -92,7 +92,7 @@ func (c Change) Opens() bool {
 
 // ownSource matches a condition that only the template's own resource fulfils: the source's ARN is that resource's, or lies below it.
 var ownSource = lazy.Regexp(`^((ArnEquals|ArnLike|StringEquals|StringLike) (?i:aws):)?SourceArn = (arn:([^: ]*:){4})?` +
-	mention().String() + `([/:]\S*)?$`)
+	mentionForm + `([/:]\S*)?$`)
 
 // isWiring reports whether the change only lets a service call on behalf of the template's own resource, as an API calls its function.
 // Who may reach that resource is judged where that is set.

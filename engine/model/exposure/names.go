@@ -15,7 +15,9 @@ func Awaited(source string) string { return awaitedMark + source + "›" }
 const awaitedMark = "‹"
 
 // mention does not match a policy variable, such as ${aws:username} or ${*}.
-var mention = lazy.Regexp(`\$\{[^${}:*?\s]+\}`)
+var mention = lazy.Regexp(mentionForm)
+
+const mentionForm = `\$\{[^${}:*?\s]+\}`
 
 // Mentioned returns the ID of the resource if the text is nothing but its mention.
 func Mentioned(text string) (id string, ok bool) {
