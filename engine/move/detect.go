@@ -32,6 +32,7 @@ const (
 	SameUsers              // The users of the old resource switch to the new one.
 	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
 	SameID                 // Another stack has gained the logical ID, and an update would turn the one into the other.
+	SameType               // Nothing else explains the two. Only MatchOrphans goes by so little.
 )
 
 // Guessed reports whether neither the record nor the settings tie the resources together.

@@ -89,8 +89,9 @@ type maker struct {
 	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
 
 	moves      move.Choice
-	departures []plan.Item  // of the resources that go to other stacks
-	unmoved    record.Store // env.Store shows the moves as done
+	orphans    map[string]move.OrphanMatch // by logical ID
+	departures []plan.Item                 // of the resources that go to other stacks
+	unmoved    record.Store                // env.Store shows the moves as done
 
 	guards *stackGuards
 
@@ -188,6 +189,9 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.decisions.AwaitUsers(m.awaitedUsers(ctx))
 	if err := m.readHistory(ctx); err != nil {
+		return nil, err
+	}
+	if err := m.matchOrphans(ctx); err != nil {
 		return nil, err
 	}
 	items := m.templateItems(ctx, m.planResource)

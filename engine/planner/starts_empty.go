@@ -180,6 +180,7 @@ func (m *maker) guardSecondOne(own ends, it *plan.Item) {
 	if len(others) > 0 {
 		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
 	}
+	m.doubtOrphan(it)
 	if startsEmpty && (isOfTrial || m.isStillNamed(own, retained)) {
 		needLossInsteadOfYes(it)
 	}

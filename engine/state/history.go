@@ -231,6 +231,12 @@ func (h *History) isUndone(run string) bool {
 // Retained returns the notes of the objects that a policy has kept and no record has, in all stacks of the scope.
 func (h *History) Retained() []*record.Tombstone { return h.retained }
 
+// Assign makes a retained object the fate of a new resource that stands for it. runs are those of the note's stack.
+func (h *History) Assign(id string, note *record.Tombstone, runs []record.Execution) {
+	h.traces[id] = append(h.traces[id], Fate{Kind: Retained, Note: note, Run: note.DroppedBy()})
+	h.runs[note.Stack] = runs
+}
+
 // AnyType asks about an object of whatever type.
 const AnyType = ""
 

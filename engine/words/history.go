@@ -55,6 +55,7 @@ var (
 	UsersSwitch     = defineRow("data.users-switch", "its users switch to %1",
 		"Its users switch to %1, which is another object. What is in this one (%2) stays behind.")
 	EmptyBeside    = defineRow("data.empty-beside", "starts empty", "What is in the retained %1 (%2) stays behind.")
+	MayBeOrphan    = define("data.may-be-orphan", "It may stand for %1, which an ended trial has left as an orphan. If it is really new, add --move none.")
 	EarlierOneFits = define("data.earlier-one-fits", "It had the object %1 before, which was retained and fits this template. To return to that: %2")
 	EarlierOne     = define("data.earlier-one", "%1 had the object %2 before, which run %3 retained. To return to that: %4")
 	LeftUnused     = defineRow("data.left-unused", "left unused", "It may only have moved. If it leaves the stack, what is in it (%1) stays behind.")

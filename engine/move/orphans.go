@@ -1,0 +1,103 @@
+package move
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// A retained object has no record, so it cannot move. A new resource may still stand for it, and must not start empty unnoticed (S74).
+
+// OrphanMatch has the retained objects that a new resource may stand for under another address.
+type OrphanMatch struct {
+	Notes []*record.Tombstone
+	// Certain is set if there is one, and it would move to this resource if it had a record.
+	Certain bool
+}
+
+// MatchOrphans returns the matches of the first stack's new resources, by logical ID. The stacks' records are those after the moves.
+func MatchOrphans(ctx context.Context, env Env, r Request, stacks []Stack, retained []*record.Tombstone) map[string]OrphanMatch {
+	own := stacks[0]
+	revived, notes := withOrphans(env, stacks, retained)
+	c := newChooser(revived, r)
+	for place, p := range r.Pairs {
+		if p.Standing {
+			_ = c.add(p, place) // Choose has reported what is wrong with an entry.
+		}
+	}
+	found := map[string]OrphanMatch{}
+	for _, m := range c.moves {
+		if notes[m.From] != nil && m.To.Stack == own.ID.Name {
+			found[m.To.ID] = OrphanMatch{Notes: []*record.Tombstone{notes[m.From]}, Certain: true}
+		}
+	}
+	isStillMeant := func(at record.Address) bool { return notes[at] != nil && c.isFreshFromTrial(notes[at]) }
+	if r.None || !slices.ContainsFunc(retained, func(note *record.Tombstone) bool { return isStillMeant(note.Address()) }) {
+		return found
+	}
+	d := newDetector(env, c.stacksAfterMoves())
+	matches := d.detect(ctx)
+	for _, m := range append(matches, d.matchByType(own, matches)...) {
+		meant := lists.Map(lists.Filter(m.Old, isStillMeant), func(at record.Address) *record.Tombstone { return notes[at] })
+		for _, at := range m.New {
+			if len(meant) > 0 && at.Stack == own.ID.Name {
+				found[at.ID] = OrphanMatch{Notes: meant, Certain: m.Certain() && m.Evidence != SameType}
+			}
+		}
+	}
+	return found
+}
+
+// withOrphans returns the stacks as if the newest retained object at each free address had its record again, and the notes of those.
+func withOrphans(env Env, stacks []Stack, retained []*record.Tombstone) ([]Stack, map[record.Address]*record.Tombstone) {
+	stacks = slices.Clone(stacks)
+	notes := map[record.Address]*record.Tombstone{}
+	for i := range stacks {
+		s := &stacks[i]
+		s.Records = slices.Clip(s.Records)
+		for _, note := range slices.Backward(retained) {
+			p, known := env.Cloud.Provider(note.Type)
+			isMovable := known && note.Stack == s.ID && KeepsItsObject(p.Schema())
+			if !isMovable || slices.ContainsFunc(s.Records, func(r record.Record) bool { return r.ID == note.ID }) {
+				continue
+			}
+			r := record.Record{Stack: note.Stack, ID: note.ID, Type: note.Type, Gen: note.Gen, Status: record.Created,
+				Params: note.Params, Construct: note.Construct}
+			r.SetKey(p.Schema(), note.Key)
+			r.Inherit(note)
+			s.Records = append(s.Records, r)
+			notes[note.Address()] = note
+		}
+	}
+	return stacks, notes
+}
+
+// isFreshFromTrial reports whether the end of a trial has retained an object, and the planned stack has had no complete deploy since.
+// Such a deploy shows that it does without the object. Guessing any longer would hold up each new resource of that type.
+func (c *chooser) isFreshFromTrial(note *record.Tombstone) bool {
+	deployedSince := slices.ContainsFunc(c.own().Runs, func(run record.Execution) bool { return run.Began.After(note.At) && run.DeploysAll() })
+	return !deployedSince && record.EndsTrial(c.stack(note.Stack.Name).Runs, note.DroppedBy())
+}
+
+// matchByType pairs what other matches have left of a stack's new and removed resources.
+func (d *detector) matchByType(s Stack, others []Match) (matches []Match) {
+	explained := endsOf(others)
+	for _, r := range s.Graph.Resources {
+		at := s.address(r.ID)
+		if d.current[at] != nil || explained[at] {
+			continue
+		}
+		match := Match{New: []record.Address{at}, Evidence: SameType}
+		for _, old := range d.left {
+			if old.Stack == s.ID && old.Type == r.Type && !explained[old.Address()] {
+				match.Old = append(match.Old, old.Address())
+			}
+		}
+		if len(match.Old) > 0 {
+			matches = append(matches, match)
+		}
+	}
+	return matches
+}

@@ -1,0 +1,54 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// matchOrphans tells the history which retained objects the template may mean under new addresses (S74).
+func (m *maker) matchOrphans(ctx context.Context) (err error) {
+	retained := m.history.Retained()
+	mayMeanOne := func(r *template.Resource) bool {
+		isNew := m.state.Peek(r.ID) == nil && move.KeepsItsObject(r.Schema)
+		return isNew && slices.ContainsFunc(retained, func(note *record.Tombstone) bool { return note.Type == r.Type })
+	}
+	isEarlierTemplate := m.opts.Stored != nil // The history knows which objects that had.
+	if len(retained) == 0 || isEarlierTemplate || !slices.ContainsFunc(m.graph.Resources, mayMeanOne) {
+		return nil
+	}
+	var neighbours Neighbours
+	if m.opts.Neighbours != nil {
+		if neighbours, err = m.opts.Neighbours(ctx, nil); err != nil {
+			return err
+		}
+	}
+	stacks, err := m.movableStacks(ctx, neighbours)
+	if err != nil {
+		return err
+	}
+	m.orphans = move.MatchOrphans(ctx, m.moveEnv(), m.opts.Move, stacks, retained)
+	for id, match := range m.orphans {
+		note := match.Notes[0]
+		holder := slices.IndexFunc(stacks, func(s move.Stack) bool { return s.ID == note.Stack })
+		m.history.Assign(id, note, stacks[holder].Runs)
+	}
+	return nil
+}
+
+// doubtOrphan keeps a take-over out of the suggested command, if it is only a guess that the item stands for a retained object.
+func (m *maker) doubtOrphan(it *plan.Item) {
+	match, found := m.orphans[it.ID]
+	if !found || match.Certain {
+		return
+	}
+	candidates := lists.Map(match.Notes, func(note *record.Tombstone) string { return note.Address().In(m.stack.Name) })
+	it.BesideRetained = false
+	it.Also(words.MayBeOrphan.With(words.Some(candidates, maxNamed)))
+}
