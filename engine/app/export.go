@@ -55,6 +55,7 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 			return err
 		}
 		runs, err := a.runs(ctx, id)
+		isDeployed := isRecorded && (record.LastDeploy(runs) != nil || record.HalfImported(runs))
 		switch {
 		case err != nil:
 			return err
@@ -67,7 +68,7 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 		case s.OfApp && record.TrialEnded(runs):
 			a.notify(words.LeaveTrialEnded.With(m.Path))
 			undeployed++
-		case s.OfApp && (!isRecorded || record.LastDeploy(runs) == nil):
+		case s.OfApp && !isDeployed:
 			a.notify(words.NotDeployed.With(m.Path))
 			undeployed++
 		default:
@@ -126,6 +127,8 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 		e.request.Leave = *begun.Basis.Leave
 	case record.TrialEnded(runs):
 		return nil, words.LeaveTrialEnded.With(m.Path).AsRefusal()
+	case last < 0 && record.HalfImported(runs): // Its import has stopped half way.
+		return nil, a.wayOutOfTrial(ctx, m.ID).AsRefusal()
 	case last < 0:
 		return nil, words.LeaveNotDeployed.With(m.Path).AsRefusal()
 	default:

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/params"
 	"reclaim/engine/leave"
@@ -236,13 +237,27 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		case it.Action == action.Blocked && v.records.Current(it.ID) != nil: // One that has left the stack needs only a deploy.
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
-			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With())
+			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With(whatDiffers(it)))
 		}
 	}
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
 	return v.checkImportedValues(ctx, p)
+}
+
+// whatDiffers names the properties that an item would change. Its advice is to deploy, which undoes a change by hand.
+func whatDiffers(it *plan.Item) string {
+	changed := lists.Filter(it.Fields, diff.Field.Changes)
+	switch {
+	case it.Removal:
+		return "that deploy did not have it"
+	case it.Action == action.Create:
+		return "it is missing"
+	case len(changed) == 0:
+		return "see the plan"
+	}
+	return ShortList(lists.Map(changed, func(f diff.Field) string { return string(f.Path) }))
 }
 
 // checkImportedValues refuses an imported export that would get another value in CloudFormation, as from an edited SSM parameter.

@@ -139,7 +139,7 @@ func (a *App) addEndingTrials(ctx context.Context, advice *command.Advice, p pro
 	isMixed := len(onTrial) > 0 && len(onTrial) < len(p.parts)
 	if isMixed {
 		destroys := a.destroyEach(ctx, a.withTrialImporters(ctx, onTrial...))
-		a.offerEndOfTrial(ctx, advice, onTrial, words.TrialEndsAlone.With(destroys).String())
+		a.offerEndOfTrial(ctx, advice, onTrial, destroys)
 	}
 }
 
@@ -150,7 +150,7 @@ func (a *App) offerEndOfTrial(ctx context.Context, advice *command.Advice, ids [
 		a.notify(obstacle)
 	}
 	if len(obstacles) == 0 {
-		advice.Add(line)
+		advice.Add(words.TrialEndsAlone.With(line).String())
 	}
 }
 

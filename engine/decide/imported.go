@@ -31,6 +31,9 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 		it.Act(action.Retain, plan.GrantChange, whyStays(s.Record))
 	case s.needsVerdict():
 		s.remove(it, record.PolicyRetain)
+		if it.Action == action.Retain { // No policy is the reason.
+			it.Explain(append(it.Why.Without(words.Retained), words.AddedSinceImport.With())...)
+		}
 	default:
 		it.Act(action.Retain, plan.GrantChange, words.AddedSinceImport.With())
 	}

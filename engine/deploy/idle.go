@@ -3,7 +3,6 @@ package deploy
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"reclaim/engine/input/cfn"
@@ -125,7 +124,7 @@ func NoChanges(p *plan.Plan) Outcome {
 		r.Name = table.IfOther(it.ID)
 		if it.Action == action.Blocked {
 			r.Result = event.Blocked
-			r.Reason = BlockedReason(it)
+			r.Reason = it.Detail
 			o.Exits = append(o.Exits, BlockedExit(it))
 		}
 		o.Items = append(o.Items, r)
@@ -147,9 +146,4 @@ func BlockedExit(it *plan.Item) int {
 		return ExitUncertain
 	}
 	return ExitBlocked
-}
-
-// BlockedReason returns "REASON: DETAIL" for a blocked item.
-func BlockedReason(it *plan.Item) string {
-	return strings.TrimSuffix(string(it.Reason)+": "+it.Detail, ": ")
 }

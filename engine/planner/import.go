@@ -188,6 +188,14 @@ func (im *Import) mayBeMangled(place string) bool {
 	return stack != nil && stack.MayBeMangled(path.Base(id), keys...)
 }
 
+// secretHint is for a stack with NoEcho parameters, where a mistyped value shows as drift.
+func (im *Import) secretHint() string {
+	if !slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked) {
+		return ""
+	}
+	return ". Check the NoEcho values that you gave first"
+}
+
 // Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
 func (im *Import) Check(p *plan.Plan) error {
 	var changed, updated []string
@@ -201,7 +209,7 @@ func (im *Import) Check(p *plan.Plan) error {
 		}
 	}
 	if len(changed) > 0 {
-		return words.ImportDiffers.With(strings.Join(changed, ", "), cmp.Or(strings.Join(updated, ","), "ID")).AsRefusal()
+		return words.ImportDiffers.With(strings.Join(changed, ", "), cmp.Or(strings.Join(updated, ","), "ID"), im.secretHint()).AsRefusal()
 	}
 	// Only exports are compared, because other stacks may import them. A plain output may just be outdated.
 	for _, o := range p.Outputs {

@@ -20,7 +20,7 @@ var (
 	ImportNotFound   = define("import.not-found", "cannot find %1 (%2) by its ID %3. If it was deleted, remove it from the stack first")
 	ImportOwned      = define("import.owned", "%1 (%2) already belongs to %3")
 	ImportDiffers    = define("import.differs",
-		"a deploy would change %1. Undo any drift, or accept an update with --allow-drift %2. If you gave a NoEcho value, check that first")
+		"a deploy would change %1. Undo any drift, or accept an update with --allow-drift %2%3")
 	ImportOutput  = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
 	ImportOpenAPI = define("import.openapi",
 		"CloudFormation does not list the routes in the Body of %1. Remove that API from the stack with Retain, and use --take-over afterwards")
@@ -29,7 +29,8 @@ var (
 // Taking a stack over.
 var (
 	ImportFirst = define("import.first", "CloudFormation has a stack named %1, so a deploy would create its resources a second time. "+
-		"If you want that, add --ignore-cloudformation. To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
+		"If you want that, add --ignore-cloudformation. To leave it out, name the other stacks (CDK: with --exclusively). "+
+		"To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
 	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Name that store with --store. "+
@@ -83,7 +84,7 @@ var (
 	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
 	TrialFinishes   = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
-	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # only ends the trial; it deletes nothing")
+	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
 	TrialHeld = define("import.trial-held", "The trial of %3 cannot end while %2 imports %1, a value that CloudFormation does not have. "+

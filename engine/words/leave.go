@@ -52,7 +52,7 @@ var (
 	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. To leave it there, which deletes nothing: %1")
 	LeaveUnfinished     = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
 	LeaveDiffers        = define("leave.differs",
-		"It is not as the last complete deploy says, and an import compares no values. Deploy the stack first")
+		"It is not as the last complete deploy says (%1), and an import compares no values. Deploy the stack first")
 	LeaveExportUnfinished = define("leave.export-unfinished",
 		"An incomplete deploy has added or changed the export %1. Deploy the stack first")
 	LeaveExportOutdated = define("leave.export-outdated",

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 )
@@ -197,7 +198,7 @@ func (s *session) replyWithPlan(c *app.Change, next command.Advice) (*plan.Plan,
 	s.rep.result = planJSON{p, c.OnlyOutputs, orEmpty(next.Next), next.Loses, s.standingGrants(p)}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Action == action.Blocked {
-			s.rep.shown(deploy.BlockedExit(it), it.ID, deploy.BlockedReason(it))
+			s.rep.shown(deploy.BlockedExit(it), it.ID, words.Join(": ", string(it.Reason), it.Detail))
 		}
 	}
 	if s.opt.detailedExit && (p.HasChanges() || c.OnlyOutputs || p.ChangesGuards()) {

@@ -2,11 +2,10 @@ package trace
 
 import (
 	"net/url"
-	"regexp"
 	"strings"
-	"sync"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 )
 
 // What stands in a trace in place of content.
@@ -18,22 +17,17 @@ const (
 // longestText keeps inline code and the like from filling the file.
 const longestText = 8 << 10
 
-// lazy compiles a pattern at its first use, because most runs have no trace.
-func lazy(pattern string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
-}
-
 var (
 	// secretBearing matches the operations, and the types of a generic operation, whose purpose is to carry a secret or free text.
-	secretBearing = lazy(`Secret|Password|AccessKey|ApiKey|LoginProfile|Credential|Token|KeyPair|Parameters?$|` +
+	secretBearing = lazy.Regexp(`Secret|Password|AccessKey|ApiKey|LoginProfile|Credential|Token|KeyPair|Parameters?$|` +
 		`^(Invoke|Publish)$|LogEvents|Template|Stacks?$|ChangeSet`)
 	// secretMember matches the members that may hold somebody's secret, also in a stranger's object.
-	secretMember = lazy(`(?i)secret|password|passphrase|credential|private_?key|api_?key|(auth|access|refresh|session|source|security)_?token|` +
+	secretMember = lazy.Regexp(`(?i)secret|password|passphrase|credential|private_?key|api_?key|(auth|access|refresh|session|source|security)_?token|` +
 		`^token$|variables|^environment$|^userdata$|^zipfile$|^presharedkey$|^headervalue$`)
 	// stateMember matches the members whose values are words of the service.
-	stateMember = lazy(`(Status|ErrorCode|^TypeName|^Operation)$`)
-	signedURL   = lazy(`(?i)X-Amz-(Signature|Security-Token|Credential)|[?&]Signature=`)
-	pathPart    = lazy(`[^/?&=]+`)
+	stateMember = lazy.Regexp(`(Status|ErrorCode|^TypeName|^Operation)$`)
+	signedURL   = lazy.Regexp(`(?i)X-Amz-(Signature|Security-Token|Credential)|[?&]Signature=`)
+	pathPart    = lazy.Regexp(`[^/?&=]+`)
 )
 
 // documentMembers hold a resource's properties as JSON in a text.

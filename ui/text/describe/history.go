@@ -28,6 +28,12 @@ func Partial(e *record.Execution) bool {
 	return e.LeftOut > 0 && e.LeftOut == count(e, event.Blocked)+count(e, event.Stale)
 }
 
+// onlyDroppedRecords reports whether a finished destroy has kept every object, as the end of a trial does.
+func onlyDroppedRecords(e *record.Execution) bool {
+	isFinishedDestroy := e.Verb == record.VerbDestroy && e.Exit == deploy.ExitDone
+	return isFinishedDestroy && count(e, event.Kept) > 0 && count(e, event.Done) == 0
+}
+
 // Ended is Ending for a stored run.
 func Ended(e *record.Execution) string {
 	switch {
@@ -41,6 +47,8 @@ func Ended(e *record.Execution) string {
 		return "not approved"
 	case Partial(e):
 		return "done in part"
+	case onlyDroppedRecords(e):
+		return "nothing deleted"
 	}
 	return Ending(Verb(e), e.Exit)
 }

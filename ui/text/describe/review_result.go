@@ -36,7 +36,7 @@ func (t Tally) Result(done func(StackItem) bool) string {
 	ending := Ending(string(t.verb), deploy.ExitDone)
 	isRemoved := func(s StackItem) bool { return done(s) && s.Item.Action != action.Retain }
 	if t.verb == plan.VerbDestroy && !slices.ContainsFunc(slices.Concat(t.edits...), isRemoved) {
-		ending = "given up, and nothing deleted" // as at the end of a trial
+		ending = "no longer managed by Reclaim, and nothing deleted" // as at the end of a trial
 	}
 	return words.Join(" ", t.app, ending) + ": " + partOf(t.size, t.edits, done)
 }
