@@ -183,6 +183,35 @@ func (m *maker) relateAccess(items []plan.Item) {
 		}
 	}
 	exposure.SettleMoves(all)
+	m.settleRevoked(items)
+}
+
+// settleRevoked keeps the sheet from saying that a permission ends, if an unchanged or blocked resource goes on giving it.
+func (m *maker) settleRevoked(items []plan.Item) {
+	standing := sync.OnceValue(func() []exposure.Change { return m.standingAccess(items) })
+	for i := range items {
+		it := &items[i]
+		switch {
+		case it.Action == action.Blocked:
+			it.Access = slices.DeleteFunc(it.Access, exposure.Change.Revokes)
+		case slices.ContainsFunc(it.Access, exposure.Change.Revokes):
+			it.Access = exposure.SettleStanding(it.Access, standing())
+		}
+	}
+}
+
+// standingAccess returns what the resources declare that the plan leaves as they are.
+func (m *maker) standingAccess(items []plan.Item) (declared []exposure.Change) {
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return !it.CanRun() }) {
+		r := m.state.Generation(it.Ref())
+		p, known := m.env.Cloud.Provider(it.Type)
+		isDeployed := r != nil && r.Status == record.Created && r.Type == it.Type
+		if isDeployed && known && len(p.Schema().Exposure) > 0 {
+			whole := exposure.Resource{ID: r.ID, Aliases: m.aliases(r.ID, nil), New: r.Params}
+			declared = append(declared, exposure.Compare(p.Schema().Exposure, whole)...)
+		}
+	}
+	return declared
 }
 
 // isNew reports whether the plan brings a resource into being, or finishes the create that an earlier run began.
