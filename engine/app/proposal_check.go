@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
@@ -120,6 +121,8 @@ func (p *Proposal) LeftOut() string {
 	return words.SomeLeftOut.With(missing).String()
 }
 
+func (p *Part) endsTrial() bool { return slices.ContainsFunc(p.Plan.Notes, words.TrialEnds.IsSentence) }
+
 // HowToAllow says which flags would let the rest run, or is "".
 func (p *Proposal) HowToAllow() string {
 	if p.Plan.Verb == plan.VerbRollback && allWaitsForBlocked(p.Plan) {
@@ -129,6 +132,10 @@ func (p *Proposal) HowToAllow() string {
 		return ""
 	}
 	how := p.howToAllow(p.Plan)
+	if onTrial := lists.Filter(p.Parts, (*Part).endsTrial); how != "" && len(onTrial) > 0 {
+		paths := lists.Map(onTrial, func(part *Part) string { return part.Path })
+		return how + "\n" + words.TrialNeedsNoApproval.With(strings.Join(paths, ", ")).String()
+	}
 	mayBeRenamed := func(it *plan.Item) bool { return it.MayBecome != "" && it.CanRun() && !isTurnedDown(it, p.Given) }
 	if how == "" || p.needsMove(p.Plan) || !p.Plan.Any(mayBeRenamed) {
 		return how

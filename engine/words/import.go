@@ -83,8 +83,10 @@ var (
 			"To delete the resources, finish the import first: %1")
 	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
-	TrialFinishes   = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
-	TrialEndsAlone  = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
+	TrialFinishes        = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
+	TrialEndsAlone       = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
+	TrialNeedsNoApproval = define("import.trial-needs-no-approval",
+		"Those approvals delete the resources of stacks that are not on trial. To only end the trial, destroy just these stacks: %1")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
 	TrialHeld = define("import.trial-held", "The trial of %3 cannot end while %2 imports %1, a value that CloudFormation does not have. "+
