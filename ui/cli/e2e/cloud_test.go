@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -56,7 +57,11 @@ func (c *cloud) stall(operation string) (release func()) {
 	return sync.OnceFunc(func() { close(g.open) })
 }
 
-// serve puts the gate before the cloud. It recognizes only operations of the query protocol, such as IAM's.
+func (g *gate) holds(r *http.Request, body []byte) bool {
+	return bytes.Contains(body, []byte("Action="+g.operation+"&")) || strings.HasSuffix(r.Header.Get("X-Amz-Target"), "."+g.operation)
+}
+
+// serve puts the gate before the cloud. It recognizes the operations of the query and JSON protocols, but none of a REST API.
 func (c *cloud) serve(rw http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
@@ -64,7 +69,7 @@ func (c *cloud) serve(rw http.ResponseWriter, r *http.Request) {
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	g := c.gate.Load()
-	if g == nil || !bytes.Contains(body, []byte("Action="+g.operation+"&")) {
+	if g == nil || !g.holds(r, body) {
 		c.ServeHTTP(rw, r)
 		return
 	}
