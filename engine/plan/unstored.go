@@ -64,6 +64,9 @@ func LastWithOutputs(runs []record.Execution) *record.Execution {
 		if runs[i].Outputs != nil {
 			return &runs[i]
 		}
+		if runs[i].Verb == record.VerbImport && runs[i].Complete() { // CloudFormation's stack had none, whatever an earlier trial had.
+			break
+		}
 	}
 	return nil
 }

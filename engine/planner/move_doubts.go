@@ -57,6 +57,7 @@ func (m *maker) questionMoves(items []plan.Item) {
 			m.holdBothEnds(own, match)
 		}
 	}
+	m.blockRenamesUndoneByImport(own)
 	m.guardData(own)
 	m.raiseDoubts(own)
 	m.warnOfMovedRevisions(own)

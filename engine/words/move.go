@@ -29,7 +29,10 @@ var (
 	PlanOlderThanMove = define("move.plan-older", "the plan is stale: %1 was created since, and has moved to %2. Make a new plan")
 	MoveNotApplied    = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
 
-	MovedBackTo       = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
+	MovedBackTo          = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")
+	RenameUndoneByImport = defineRow("move.undone-by-import", "renamed on trial",
+		"A trial renamed %1 to %2, and the import has recorded it as %1 again. If the template still calls it %2, deploy with %3. "+
+			"If not, add --move none.")
 	MovedBackFrom     = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
 	RenamedIfTo       = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, a move keeps it, unless an edit replaces it: %2")
 	RenamedIfFrom     = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, a move keeps that one, unless an edit replaces it: %2")

@@ -1,0 +1,48 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// blockRenamesUndoneByImport is for a template that has both the ID which a trial gave an object, and the one which the next import has
+// given back to it. Nothing leaves that template, so no move is detected, and the users of each ID would get other data (S67).
+func (m *maker) blockRenamesUndoneByImport(own ends) {
+	takesIDsAsTheyAre := m.opts.importing || m.opts.Stored != nil || m.opts.Move.None
+	if takesIDsAsTheyAre {
+		return
+	}
+	for i := range m.state.Records() {
+		r := &m.state.Records()[i]
+		onTrial, isUndone := m.addressOnLastTrial(r)
+		if !isUndone || !m.inTemplate(r.ID) || !m.inTemplate(onTrial.ID) {
+			continue
+		}
+		again := record.Move{From: r.Address(), To: onTrial}
+		for _, it := range own.among(again.From, again.To) {
+			it.Block(verdict.ClaimedTwice, words.RenameUndoneByImport.With(r.ID, onTrial.ID, m.moveFlag(again)))
+			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{Move: again, Typed: m.moves.Typed(again), Certain: true})
+		}
+	}
+}
+
+// addressOnLastTrial returns where an ended trial had renamed an imported object to, unless a complete deploy has run since.
+func (m *maker) addressOnLastTrial(r *record.Record) (_ record.Address, found bool) {
+	if len(r.MovedFrom) == 0 {
+		return record.Address{}, false
+	}
+	last := r.MovedFrom[len(r.MovedFrom)-1]
+	for _, run := range slices.Backward(m.runs) {
+		if run.DeploysAll() {
+			break
+		}
+		if run.ID == last.Execution {
+			return last.From, record.EndsTrial(m.runs, run.ID)
+		}
+	}
+	return record.Address{}, false
+}
