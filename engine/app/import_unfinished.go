@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
@@ -46,18 +47,22 @@ func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
 	}
 }
 
-// checkCanLeaveToCloudFormation refuses to drop a stack's records if CloudFormation has given it up meanwhile, as when an import was
-// killed after it had deleted the stack. Nobody would know the resources afterwards (S50).
-func (a *App) checkCanLeaveToCloudFormation(ctx context.Context, w *workspace) error {
-	if !a.halfImported(ctx, w.stack) {
-		return nil
+// stacksOfTrial reads what CloudFormation has of a stack whose trial is to end. It refuses if that stack is gone, as when an import was
+// killed after it had deleted it. Nobody would know the resources afterwards (S50).
+func (a *App) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {
+	if !a.halfImported(ctx, id) {
+		return nil, nil
 	}
-	found, err := w.cloud.InCloudFormation(ctx, w.stack.Name)
+	w, err := a.connect(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	stacks, err := cfn.ReadRemaining(ctx, w.cloud.CloudFormation(), id.Name)
 	switch {
 	case err != nil:
-		return fmt.Errorf("ask CloudFormation whether it still has %s: %w", w.stack.Name, err)
-	case !found:
-		return words.TrialIsOver.With(w.stack.Name, a.finishImportCommand(ctx, w.stack)).AsRefusal()
+		return nil, fmt.Errorf("ask CloudFormation what it still has of %s: %w", id.Name, err)
+	case len(stacks) == 0:
+		return nil, words.TrialIsOver.With(id.Name, a.finishImportCommand(ctx, id)).AsRefusal()
 	}
-	return nil
+	return stacks, nil
 }

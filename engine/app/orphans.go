@@ -105,7 +105,8 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 // storedOrphans is recovery.Orphans without what another stack has taken over.
 func (a *App) storedOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
 	found, err := recovery.Orphans(v, id, named, a.alive)
-	return slices.DeleteFunc(found, func(o recovery.Orphan) bool { return recovery.TakenOver(v, o.Tombstone, a.Types.Lookup) }), err
+	isTakenOver := recovery.TakenOver(v, a.Types.Lookup)
+	return slices.DeleteFunc(found, func(o recovery.Orphan) bool { return isTakenOver(o.Tombstone) }), err
 }
 
 // orphansOf includes unconfirmed deletes and late requests.

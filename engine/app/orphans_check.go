@@ -117,18 +117,8 @@ func (a *App) lastOwnerInCloudFormation(ctx context.Context, w *workspace, o *Or
 
 // exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.
 func (a *App) exporterOf(ctx context.Context, o *Orphan) string {
-	isHandover := func(t record.Tombstone) bool {
-		return t.Why == record.WhyHandedOver && t.Type == o.Type && t.Key.Equal(o.Seen.Object.Key) && t.At.After(o.Tombstone.At)
-	}
 	stack, _ := read(ctx, a, func(v record.View) (string, error) { // the caller's next read reports an unreadable store
-		ids, err := v.Stacks()
-		for _, id := range ids {
-			notes, _ := v.Tombstones(id)
-			if id.Scope == o.Stack.Scope && slices.ContainsFunc(notes, isHandover) {
-				return id.Name, nil
-			}
-		}
-		return "", err
+		return recovery.ReadHandovers(v).ExporterOf(o.Tombstone, o.Seen.Object.Key), nil
 	})
 	return stack
 }

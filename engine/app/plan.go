@@ -394,14 +394,15 @@ func (a *App) planDestroy(ctx context.Context, id record.StackID, earlier plan.E
 	if err := a.checkUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
+	present, err := a.stacksOfTrial(ctx, id)
+	if err != nil {
+		return nil, err
+	}
 	c, err := a.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
 		env.Earlier = earlier
 		env.IgnoreProtection = a.Asked.IgnoreProtection
-		return planner.MakeDestroy(ctx, env, id)
+		return planner.MakeDestroy(ctx, env, id, present...)
 	})
-	if err == nil {
-		err = a.checkCanLeaveToCloudFormation(ctx, c.workspace)
-	}
 	if err != nil {
 		return nil, err
 	}

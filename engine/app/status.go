@@ -135,7 +135,8 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	moving := record.Moving(notes)
 	_, unconfirmed := record.SplitTombstones(notes)
 	notes = recovery.OrphanNotes(notes, records)
-	notes = slices.DeleteFunc(notes, func(t record.Tombstone) bool { return recovery.TakenOver(v, &t, a.Types.Lookup) })
+	isTakenOver := recovery.TakenOver(v, a.Types.Lookup)
+	notes = slices.DeleteFunc(notes, func(t record.Tombstone) bool { return isTakenOver(&t) })
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	s.mayHaveOrphans = slices.ContainsFunc(notes, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
 	for i := range records {

@@ -29,6 +29,8 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 	switch {
 	case s.inCloudFormation():
 		it.Act(action.Retain, plan.GrantChange, whyStays(s.Record))
+	case slices.Contains(s.shared.atStart.Disowned, s.Record.Ref()):
+		it.Act(action.Retain, plan.GrantChange, words.Disowned.With())
 	case s.needsVerdict():
 		s.remove(it, record.PolicyRetain)
 		if it.Action == action.Retain { // No policy is the reason.

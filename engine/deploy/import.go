@@ -31,9 +31,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Template = p.Template.Path
 	lock.Basis = p.Basis
-	for _, r := range im.Records {
-		lock.Basis.ImportedObjects = append(lock.Basis.ImportedObjects, record.ImportedObject{ID: r.ID, Type: r.Type, Physical: r.Physical})
-	}
+	lock.Basis.ImportedObjects = im.Objects()
 	env.addSource(&lock, im.Graph)
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {

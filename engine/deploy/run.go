@@ -60,6 +60,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.journal.wrote.Store(moved)
 	sh.plan = r.part()
 	sh.atStart.Removes = r.Plan.Removes
+	sh.atStart.Disowned = planner.DisownedIn(r.Plan)
 	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
 	d := newDeployment(sh, r)
 	d.owesWatch = owed

@@ -59,6 +59,14 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	return nil
 }
 
+// Objects returns what the import's run keeps of CloudFormation's resources.
+func (im *Import) Objects() []record.ImportedObject {
+	return lists.Map(im.Records, func(r record.Record) record.ImportedObject {
+		_, listed := im.source(r.ID)
+		return record.ImportedObject{ID: r.ID, Type: r.Type, Physical: r.Physical, Listed: listed.Physical}
+	})
+}
+
 // planWith plans a deploy as if the store had these records. With nil, it takes the store's own.
 func (im *Import) planWith(ctx context.Context, env decide.Env, stack record.StackID, records []record.Record) (*plan.Plan, error) {
 	o := im.Options

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -15,18 +16,18 @@ import (
 	"reclaim/engine/words"
 )
 
-// MakeDestroy plans the destruction of a stack, from records alone.
-func MakeDestroy(ctx context.Context, env decide.Env, stack record.StackID) (*plan.Plan, error) {
-	return makeRemovals(ctx, env, stack, nil)
+// MakeDestroy plans the destruction of a stack, from records alone. For a stack on trial, present is what CloudFormation has now.
+func MakeDestroy(ctx context.Context, env decide.Env, stack record.StackID, present ...*cfn.Stack) (*plan.Plan, error) {
+	return makeRemovals(ctx, env, stack, nil, present)
 }
 
 // MakeRemoval plans the removal of one or more generations, from records alone. Its run is limited to them too.
 func MakeRemoval(ctx context.Context, env decide.Env, stack record.StackID, refs ...record.Ref) (*plan.Plan, error) {
-	return makeRemovals(ctx, env, stack, refs)
+	return makeRemovals(ctx, env, stack, refs, nil)
 }
 
 // makeRemovals plans the removal of the given generations, or of all if none is given.
-func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, only []record.Ref) (*plan.Plan, error) {
+func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, only []record.Ref, present []*cfn.Stack) (*plan.Plan, error) {
 	m, err := newMaker(ctx, env, stack, nil)
 	if err != nil {
 		return nil, err
@@ -35,6 +36,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 		return nil, err
 	}
 	m.state.Removes = only
+	m.state.Disowned = m.disownedBy(present)
 	var records []*record.Record
 	for i := range m.state.Records() {
 		if r := &m.state.Records()[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {

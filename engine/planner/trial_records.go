@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -73,6 +74,30 @@ func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string) error {
 		return nil
 	}
 	return m.refuseUnrecorded(ctx, stacks[0].ID, gained)
+}
+
+// disownedBy returns the imported objects that CloudFormation's stacks no longer list, as after an update there. The end of the trial
+// must keep notes of them (S50).
+func (m *maker) disownedBy(stacks []*cfn.Stack) (refs []record.Ref) {
+	if len(stacks) == 0 {
+		return nil
+	}
+	present := Import{Stacks: stacks}
+	isStillListed := func(o record.ImportedObject) bool {
+		_, now := present.source(o.ID)
+		return o.Listed == "" || o.Listed == now.Physical
+	}
+	for _, r := range m.state.Records() {
+		if seen := m.state.ImportedAs(&r); len(seen) > 0 && !slices.ContainsFunc(seen, isStillListed) {
+			refs = append(refs, r.Ref())
+		}
+	}
+	return refs
+}
+
+// DisownedIn returns the objects of which a plan says that CloudFormation has given them up.
+func DisownedIn(p *plan.Plan) []record.Ref {
+	return lists.Map(lists.Where(p.Items, func(it *plan.Item) bool { return it.Why.Has(words.Disowned) }), (*plan.Item).Ref)
 }
 
 // refuseUnrecorded names resources of CloudFormation's stack that have no record, and the way to record them.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"reclaim/engine/model/record"
@@ -108,8 +109,11 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 		}
 		o := OrphanOf(t)
 		o.StackLeft = record.LeftToCloudFormation(runs)
-		o.AddedInTrial = t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy())
-		if o.AddedInTrial {
+		switch {
+		case words.Disowned.IsSentence(t.Note):
+			o.Why = t.Note
+		case t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy()):
+			o.AddedInTrial = true
 			o.Why = words.OrphanAddedInTrial.With().String()
 		}
 		out = append(out, o)
@@ -140,17 +144,20 @@ func TakenOverBy(t *record.Tombstone, r *record.Record) bool {
 	return isManaged && onlyRetained(t)
 }
 
-// TakenOver is TakenOverBy for the records of all stacks. The note may be nil.
-func TakenOver(v record.View, t *record.Tombstone, lookup func(typ string) (*resource.Schema, bool)) bool {
-	if t == nil || !onlyRetained(t) {
-		return false
+// TakenOver returns TakenOverBy for the records of all stacks, also for those that have been exported since. A note may be nil.
+func TakenOver(v record.View, lookup func(typ string) (*resource.Schema, bool)) func(*record.Tombstone) bool {
+	handovers := sync.OnceValue(func() Handovers { return ReadHandovers(v) })
+	return func(t *record.Tombstone) bool {
+		if t == nil || !onlyRetained(t) {
+			return false
+		}
+		schema, known := lookup(t.Type)
+		if !known {
+			return false
+		}
+		claimant, claimed, _ := v.Claimant(schema.Claim(t.Stack.Scope, t.Key)) // With an unreadable claim, the note stays listed.
+		return (claimed && TakenOverBy(t, &claimant)) || handovers().ExporterOf(t, t.Key) != ""
 	}
-	schema, known := lookup(t.Type)
-	if !known {
-		return false
-	}
-	claimant, claimed, _ := v.Claimant(schema.Claim(t.Stack.Scope, t.Key)) // With an unreadable claim, the note stays listed.
-	return claimed && TakenOverBy(t, &claimant)
 }
 
 // withoutRepeats keeps only the newest tombstone of an object that was retained, taken over, and then retained again or exported.

@@ -13,22 +13,25 @@ func (s *Stack) InCloudFormation() bool { return len(s.openImports) > 0 }
 func (s *Stack) CloudFormationHas(r *record.Record) bool {
 	addedBeforeRebuild := s.TrialRebuilt && r.Origin != record.ByAdopt
 	_, isImported := s.openImports[r.CreatedBy]
-	return (isImported && !addedBeforeRebuild) || s.hasImportedName(r)
+	wasThere := (isImported && !addedBeforeRebuild) || len(s.ImportedAs(r)) > 0
+	return wasThere && !slices.Contains(s.Disowned, r.Ref())
 }
 
-// hasImportedName reports whether a resource has the name that it had at the import. CloudFormation knows only that name, so it also has
+// ImportedAs returns what the open imports have seen under a record's ID and name. CloudFormation knows only that name, so it also has
 // an object that a deploy has made again after somebody deleted it.
-func (s *Stack) hasImportedName(r *record.Record) bool {
+func (s *Stack) ImportedAs(r *record.Record) (seen []record.ImportedObject) {
 	if !s.InCloudFormation() || r.Status == record.Creating { // An unfinished create may have made nothing.
-		return false
+		return nil
 	}
-	object := record.ImportedObject{ID: r.IDAtImport(), Type: r.Type, Physical: r.Physical}
+	id := r.IDAtImport()
 	for _, objects := range s.openImports {
-		if slices.Contains(objects, object) {
-			return true
+		for _, o := range objects {
+			if o.ID == id && o.Type == r.Type && o.Physical == r.Physical {
+				seen = append(seen, o)
+			}
 		}
 	}
-	return false
+	return seen
 }
 
 // openImports returns the stack's imports with their objects, if CloudFormation has not let go since the last one.

@@ -39,6 +39,8 @@ type Stack struct {
 	LeftToCloudFormation bool
 	// Removes has the generations that the user removes by name; see plan.Plan.
 	Removes []record.Ref
+	// Disowned has the imported objects that CloudFormation's stack no longer lists. Only the end of a trial asks for them.
+	Disowned []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
 	TrialImporters []string
 	TrialRebuilt   bool        // see record.TrialRebuilt
@@ -87,7 +89,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
-		TrialObstacles: s.TrialObstacles, templateDirs: s.templateDirs, openImports: s.openImports}
+		TrialObstacles: s.TrialObstacles, Disowned: s.Disowned, templateDirs: s.templateDirs, openImports: s.openImports}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }

@@ -106,10 +106,13 @@ var (
 	TrialRecordAgain      = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
 	TrialWayBack          = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
 	TrialRestart          = define("import.trial-restart",
-		"An import cannot replace the records after a deploy or a rebuild. End the trial, which deletes nothing: %1. Then import again: %2")
+		"An import cannot replace the records after a deploy or a rebuild, or if CloudFormation's stack is a new one. "+
+			"End the trial, which deletes nothing: %1. Then import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",
 		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")
+	Disowned = defineRow("import.disowned", "no longer in CloudFormation",
+		"CloudFormation has removed or replaced it during the trial. If it still exists, it stays as an orphan.")
 	AddedSinceImport = defineRow("import.added-since", "stays; added on trial",
 		"A deploy added it after the import. It stays, and is listed as an orphan. "+
 			"If you deploy the same template with CloudFormation, that creates a second one, or fails if the name is fixed.")

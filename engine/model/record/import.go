@@ -19,6 +19,8 @@ type ImportedObject struct {
 	ID       string `json:"id"`
 	Type     string `json:"type"`
 	Physical string `json:"physical"`
+	// Listed is CloudFormation's own physical ID, which for some types is another. Earlier releases stored none.
+	Listed string `json:"listed,omitempty"`
 }
 
 // Imported returns the stacks of the last import, parents first. It is nil if that import did not end well,
