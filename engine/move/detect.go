@@ -32,11 +32,14 @@ const (
 	SameUsers              // The users of the old resource switch to the new one.
 	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
 	SameID                 // Another stack has gained the logical ID, and an update would turn the one into the other.
+	OtherTags              // Only the tags differ, which an edit of the stack changes on all resources.
 	SameType               // Nothing else explains the two. Only MatchOrphans goes by so little.
 )
 
 // Guessed reports whether neither the record nor the settings tie the resources together.
-func (e Evidence) Guessed() bool { return e == SameUsers || e == MissedEntry || e == SameID }
+func (e Evidence) Guessed() bool {
+	return e == SameUsers || e == MissedEntry || e == SameID || e == OtherTags
+}
 
 // Certain reports whether each of the two resources fits only the other.
 func (m Match) Certain() bool { return len(m.Old) == 1 && len(m.New) == 1 }
@@ -58,6 +61,7 @@ type side struct {
 	unnamed  string // like settings, without a generated name
 	place    string // type and digest of its resource.Schema.Footprint, or ""
 	namesake string // see namesakeOf
+	untagged string // see untaggedOf
 	pathless pathless
 }
 
@@ -77,6 +81,7 @@ var likenesses = []struct {
 	{func(s side) string { return within(s.at.Stack, s.pathless.settings) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.place) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.namesake) }, SameID},
+	{func(s side) string { return within(s.at.Stack, s.untagged) }, OtherTags},
 }
 
 // within limits a likeness to one stack, stage or type.
@@ -239,6 +244,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 		s.unnamed = digest(r.Type, params)
 	}
 	s.namesake = namesakeOf(r.ID, schema, params)
+	s.untagged = untaggedOf(schema, params)
 	return s
 }
 
@@ -248,6 +254,14 @@ func namesakeOf(id string, schema *resource.Schema, sealed value.Map) string {
 		return ""
 	}
 	return within(id, digest(schema.Type, schema.CreateOnly(sealed)))
+}
+
+// untaggedOf is like a side's settings, without the tags. It is "" unless data is at stake.
+func untaggedOf(schema *resource.Schema, sealed value.Map) string {
+	if !holdsData(schema) {
+		return ""
+	}
+	return digest(schema.Type, sealed.Without(schema.TagParam))
 }
 
 func placeOf(schema *resource.Schema, sealed value.Map) string {
@@ -282,6 +296,7 @@ func (d *detector) added(ctx context.Context) (sides []side) {
 				settings: digest(r.Type, sealed),
 				place:    placeOf(r.Schema, sealed),
 				namesake: namesakeOf(r.ID, r.Schema, sealed),
+				untagged: untaggedOf(r.Schema, sealed),
 				pathless: pathlessOf(r.Schema, sealed),
 			}
 			added.unnamed = added.settings
