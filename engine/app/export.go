@@ -132,7 +132,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	case last < 0:
 		return nil, words.LeaveNotDeployed.With(m.Path).AsRefusal()
 	default:
-		e.request.Leave = record.Leave{Name: deploy.NewExportName(), Of: runs[last].ID}
+		e.request.Leave = record.Leave{Name: deploy.NewExportName(), Of: cmp.Or(newestOnTrial(runs), runs[last].ID)}
 	}
 	e.request.LastRun = runs[len(runs)-1].ID
 	if e.Cancels {
@@ -143,6 +143,17 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	e.request.Leave.Then = lists.Map(later, func(m *Member) string { return m.ID.String() })
 	e.request.Leave.ThenSecrets = slices.Concat(lists.Map(later, func(m *Member) []string { return a.secretsOfExport(ctx, m.ID) })...)
 	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
+}
+
+// newestOnTrial returns the last deploy of a trial if its source is stored, or "". One blocked removal keeps all deploys of a trial
+// incomplete, and the review must still show what they have put in the way back.
+func newestOnTrial(runs []record.Execution) string {
+	last := record.LastDeploy(runs)
+	isStored := last != nil && last.Basis.Source != "" && slices.Contains(record.KeptSources(runs), last.Basis.Source)
+	if !isStored || !record.HalfImported(runs) {
+		return ""
+	}
+	return last.ID
 }
 
 // secretsOfExport names the parameters that a stack's export must be given, as STACK:NAME. That stack's own review reports any error.

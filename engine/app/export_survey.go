@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
@@ -207,6 +208,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
 	}
 	if record.HalfImported(v.runs) { // The way out of a trial needs no deploy, and the trial may block one.
+		v.noteUnreviewed()
 		return nil
 	}
 	named := map[string]bool{}
@@ -223,9 +225,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		v.Notes = append(v.Notes, words.LeaveNotCompared.With(inspect).String())
 		return nil
 	}
-	o := v.source.options(w)
-	o.Exporting = true
-	p, err := planner.Make(ctx, v.planEnv(w), w.graph, w.stack, o)
+	p, err := v.planWithoutLateReads(ctx)
 	if err != nil {
 		return fmt.Errorf("plan %s: %w", w.stack, err)
 	}
@@ -244,6 +244,38 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
 	return v.checkImportedValues(ctx, p)
+}
+
+// noteUnreviewed names the resources of a trial that the reviewed template lacks.
+func (v *exportSurvey) noteUnreviewed() {
+	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.workspace.graph.Resource(r.ID) == nil })
+	if len(lacking) > 0 {
+		ids := lists.Map(lacking, func(r record.Record) string { return r.ID })
+		v.Notes = append(v.Notes, words.LeaveUnreviewed.With(v.request.Leave.Of, ShortList(ids)).String())
+	}
+}
+
+// lateReadPause is the time between two plans while a read shows what a recent write has replaced.
+const lateReadPause = 2 * time.Second
+
+// planWithoutLateReads plans the exported deploy again. A value from before a recent write plans no change and proves nothing, so this
+// waits until the read has caught up, or counts as drift.
+func (v *exportSurvey) planWithoutLateReads(ctx context.Context) (*plan.Plan, error) {
+	w := v.workspace
+	o := v.source.options(w)
+	o.Exporting = true
+	isLate := func(it *plan.Item) bool {
+		return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Code == words.FieldLate })
+	}
+	for {
+		p, err := planner.Make(ctx, v.planEnv(w), w.graph, w.stack, o)
+		if err != nil || !p.Any(isLate) {
+			return p, err
+		}
+		if err := v.Clock.Sleep(ctx, lateReadPause); err != nil {
+			return nil, err
+		}
+	}
 }
 
 // whatDiffers names the properties that an item would change. Its advice is to deploy, which undoes a change by hand.

@@ -87,6 +87,7 @@ func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
 		others := slices.DeleteFunc(slices.Clone(im.importers), func(name string) bool { return name == im.Stack.Name })
 		if len(others) > 0 {
 			first := a.Line(a.inRegion(im.Stack.Scope, slices.Concat([]string{"import", "--from-cloudformation"}, others))...)
+			first = words.ImportOfImporters.With(first).String()
 			if !slices.Contains(advice.Next, first) {
 				advice.Add(first)
 			}

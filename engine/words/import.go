@@ -6,7 +6,8 @@ var (
 	ImportNested    = define("import.nested", "%1 is a nested stack. Import its parent, %2")
 	ImportUnstable  = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
 	ImportProtected = define("import.protected",
-		"stack %1 has termination protection. Turn it off in CloudFormation only once the resources are recorded, so that the store keeps it")
+		"stack %1 has termination protection. If its resources are recorded, turn that off in CloudFormation. "+
+			"If not, record them first, so that the store keeps it")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
 		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+
@@ -83,6 +84,7 @@ var (
 			"To delete the resources, finish the import first: %1")
 	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
+	ImportOfImporters    = define("import.of-importers", "%1  # only needed to finish; it takes these importers out of CloudFormation")
 	TrialFinishes        = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
 	TrialEndsAlone       = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
 	TrialNeedsNoApproval = define("import.trial-needs-no-approval",
@@ -111,7 +113,7 @@ var (
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",
 		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")
-	Disowned = defineRow("import.disowned", "no longer in CloudFormation",
+	Disowned = defineRow("import.disowned", "stays as an orphan",
 		"CloudFormation has removed or replaced it during the trial. If it still exists, it stays as an orphan.")
 	AddedSinceImport = defineRow("import.added-since", "stays; added on trial",
 		"A deploy added it after the import. It stays, and is listed as an orphan. "+

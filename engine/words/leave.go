@@ -49,9 +49,11 @@ var (
 	LeaveProducerLocked = define("leave.producer-locked", "It uses a value of %1, which must go first and is locked")
 	LeaveNoSource       = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
 	LeaveNamesake       = define("leave.namesake", "CloudFormation has a stack named %1 already, and an export keeps the stack's name")
-	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. To leave it there, which deletes nothing: %1")
-	LeaveUnfinished     = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
-	LeaveDiffers        = define("leave.differs",
+	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. An export needs the import finished first. "+
+		"To end the trial instead, which deletes nothing: %1")
+	LeaveUnreviewed = define("leave.unreviewed", "This review goes by the template of run %1. It does not cover what that lacks: %2")
+	LeaveUnfinished = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
+	LeaveDiffers    = define("leave.differs",
 		"It is not as the last complete deploy says (%1), and an import compares no values. Deploy the stack first")
 	LeaveExportUnfinished = define("leave.export-unfinished",
 		"An incomplete deploy has added or changed the export %1. Deploy the stack first")

@@ -25,7 +25,8 @@ func (pg Page) Export(e *app.Export) string {
 	stack := e.Member.ID.String()
 	if e.Cancels {
 		w.para(0, bold, "cancel the export of "+stack)
-		w.para(0, plain, "CloudFormation's stack will be deleted. All its resources stay, and Reclaim goes on managing them.")
+		w.para(0, plain, "The stack that this export has made in CloudFormation will be deleted. "+
+			"All its resources stay, and Reclaim goes on managing them.")
 		return w.String()
 	}
 	w.para(0, bold, "export "+stack+" to CloudFormation")
