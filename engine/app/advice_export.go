@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // adviseOnLeaving offers both ways out of an export that has stopped.
@@ -125,4 +126,15 @@ func (s *stored) isOnDisk() bool {
 func (s *stored) isSAM() bool {
 	text, _ := os.ReadFile(s.file) // Without the file, it counts as any other template.
 	return bytes.Contains(text, []byte("AWS::Serverless-"))
+}
+
+// WarnIfExporting corrects the advice of an inspection, which knows only CloudFormation. For example, to create a failed stack again
+// would double the resources of an export.
+func (a *App) WarnIfExporting(ctx context.Context, name string) {
+	for _, id := range a.named(ctx, name) {
+		runs, _ := a.runs(ctx, id) // An inspection needs no store.
+		if record.Leaving(runs) != nil {
+			a.notify(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))
+		}
+	}
 }

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -119,6 +120,8 @@ func (a *App) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) 
 			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
 			case grantEffects[grant] != "" && p.Any(isBlocked):
 				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
+			case grant == plan.GrantAdopt && hasAnother && planner.IsOfTrial(p):
+				notes = append(notes, words.TrialTakeOver.With(id, cmp.Or(it.Old, it.Physical)))
 			case grant == plan.GrantAdopt && hasAnother:
 				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), a.Line("state", "forget", p.Stack.Name, id)))
 			case grantEffects[grant] != "":

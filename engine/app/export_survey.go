@@ -20,7 +20,6 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
-	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -444,12 +443,10 @@ func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackI
 
 // noteTrialOrphans names what an ended trial has added, and no deploy has taken back. The user's template may still have it.
 func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
-	orphans, err := read(ctx, v.App, func(view record.View) ([]recovery.Orphan, error) {
-		return v.storedOrphans(view, v.workspace.stack, nil)
-	})
+	orphans, err := v.trialOrphans(ctx, v.workspace.stack)
 	var added []string
 	for _, o := range orphans {
-		if o.AddedInTrial && v.records.Current(o.ID) == nil {
+		if v.records.Current(o.ID) == nil {
 			added = append(added, o.ID)
 		}
 	}

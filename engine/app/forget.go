@@ -67,6 +67,9 @@ func (a *App) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, 
 		if err := a.checkMayForget(ctx, found[0], state.Records); err != nil {
 			return nil, err
 		}
+		if !r.Note && a.halfImported(ctx, r.Stack) {
+			a.notify(words.TrialForget.With(a.finishImportCommand(ctx, r.Stack)))
+		}
 		found[0].Names = table
 		found[0].request.Why = cmp.Or(r.Why, "no reason given")
 		return found[0], a.CheckUnlocked(ctx, r.Stack)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/review"
 	"reclaim/engine/support/command"
@@ -26,6 +27,8 @@ type Review struct {
 	Selection *Selection
 	Steps     []ReviewStep
 	Compared  bool // the resources are read, and not only the templates
+
+	app *App
 }
 
 // A ReviewStep has a stack's forecast, or why there is none.
@@ -51,7 +54,7 @@ func (a *App) Review(ctx context.Context, r ReviewRequest) (*Review, error) {
 			return nil, err
 		}
 	}
-	v := &Review{Selection: sel, Steps: make([]ReviewStep, len(sel.Members))}
+	v := &Review{Selection: sel, Steps: make([]ReviewStep, len(sel.Members)), app: a}
 	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
 		step := &v.Steps[i]
 		step.Path = sel.Members[i].Path
@@ -95,9 +98,20 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 	}
 	step.Path = cmp.Or(step.Path, step.stack.Name())
 	if !step.stack.Exists() && r.ChangeSet == "" && len(a.named(ctx, t.name)) > 0 {
-		return words.ReviewOwnStack.With(t.name, a.Command(r.As(command.Plan)))
+		return words.ReviewOwnStack.With(t.name, a.planInsteadOfReview(ctx, r, step))
 	}
 	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.checkScope(step.stack.Scope()))
+}
+
+// planInsteadOfReview plans a stack of an app alone, since CloudFormation may have the others.
+func (a *App) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *ReviewStep) string {
+	listed, _ := a.listed(step.target.name) // The review has read the file.
+	isOfApp := step.target.cdk != nil || listed.Template != ""
+	status, err := a.Status(ctx, record.StackID{Name: step.target.name, Scope: step.stack.Scope()})
+	if isOfApp && err == nil && status.PlanArgs != nil {
+		return a.Line(status.PlanArgs...)
+	}
+	return a.Command(r.As(command.Plan))
 }
 
 func (a *App) reviewedTarget(ctx context.Context, m *Member) (*target, error) {
@@ -113,13 +127,16 @@ func (a *App) reviewedTarget(ctx context.Context, m *Member) (*target, error) {
 
 // Compare reads the resources, and returns the forecasts that have what those show. It leaves the plans of v as they are.
 func (v *Review) Compare(ctx context.Context) (*Review, error) {
-	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true}
+	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true, app: v.app}
 	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
 		if step := &compared.Steps[i]; step.Err == nil {
 			step.Err = step.stack.Compare(ctx)
 		}
 	})
 	compared.forecast(ctx)
+	for _, forecast := range compared.Forecasts() {
+		v.app.noteOrphansBeside(ctx, forecast.Plan, isCreate, words.ReviewBesideOrphan)
+	}
 	return compared, ctx.Err()
 }
 

@@ -54,7 +54,7 @@ func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.R
 func (res *Resource) identify(ctx context.Context, cloud resource.Cloud, rec *record.Record) words.Fact {
 	p, supported := cloud.Provider(res.Type)
 	if rec == nil || !supported {
-		return words.LeaveGone.With()
+		return words.LeaveNoRecord.With()
 	}
 	look := decide.At(ctx, cloud, p, rec.Stack.Scope, rec.Key)
 	switch {

@@ -28,6 +28,13 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 	return words.ImportUnfinished.With(finish, endTrialCommand(flags, stack, importers))
 }
 
+// IsOfTrial reports whether a plan has the note of UnfinishedImport.
+func IsOfTrial(p *plan.Plan) bool {
+	return slices.ContainsFunc(p.Notes, func(note string) bool {
+		return words.ImportUnfinished.IsSentence(note) || words.TrialUnfinishedHeld.IsSentence(note) || words.ImportLettingGo.IsSentence(note)
+	})
+}
+
 // endTrialCommand ends the trials of a stack's importers, and then its own.
 func endTrialCommand(flags command.Flags, stack record.StackID, importers []string) string {
 	var destroys []string

@@ -203,7 +203,9 @@ var (
 
 	ReviewMacros = define("review.macros", "%1 has macros, such as SAM, and to expand them is a write. "+
 		"Create a change set, as sam deploy --no-execute-changeset does, and give it: reclaim review %2 --change-set NAME")
-	ReviewNested      = define("review.nested", "%1 is nested in %2. Review that one, with its template")
+	ReviewNested       = define("review.nested", "%1 is nested in %2. Review that one, with its template")
+	ReviewBesideOrphan = define("review.beside-orphan", "A trial of Reclaim has created %1 already, as %2. "+
+		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. To keep the first, import it there.")
 	ReviewOwnStack    = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
 	ChangeSetObsolete = define("change-set.obsolete", "the stack has been updated since the change set %1 was made. Create another")
 	ChangeSetExecuted = define("change-set.executed", "the change set %1 has been executed already. Create another, or see how the stack is now: reclaim inspect %2")

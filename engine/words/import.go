@@ -46,7 +46,9 @@ var (
 	ImportUnfinished = define("import.unfinished",
 		"Until the import is finished, CloudFormation still manages this stack too. To finish it: %1. "+
 			"Only until then, a destroy deletes nothing and leaves the stack to CloudFormation: %2")
-	ImportLettingGo   = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted this stack or an importer already. To finish it: %1")
+	ImportLettingGo    = define("import.letting-go", "The import is unfinished, and CloudFormation may have deleted this stack or an importer already. To finish it: %1")
+	ImportBesideOrphan = define("import.beside-orphan", "CloudFormation has created %1 a second time, and this import records that one. "+
+		"The one of the earlier trial, %2, stays an orphan with its data. To use it instead, finish the import, and then plan with --take-over.")
 	ImportStackTags   = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
 	ImportLacksTags   = define("import.lacks-tags", "Some of the stack's tags are missing or have other values on %1. The next deploy sets them.")
 	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so it is left out")
@@ -79,8 +81,8 @@ var (
 var (
 	TrialEnds = define("import.trial-ends",
 		"CloudFormation still manages this stack, so this only drops Reclaim's records, and deletes nothing. The resources keep their updates. "+
-			"If the trial has changed deletion policies, parameters or guards, CloudFormation still has the old ones. "+
-			"Set the new ones there before you remove or replace anything. "+
+			"If the trial has changed deletion policies, parameters or guards, CloudFormation does not have those changes. "+
+			"Make them there before you remove or replace anything. "+
 			"To delete the resources, finish the import first: %1")
 	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
@@ -106,8 +108,12 @@ var (
 	TrialUnchecked        = define("import.trial-unchecked", "could not check whether CloudFormation's stack has got %1 since the import: %2")
 	TrialOutdated         = define("import.trial-outdated", "the records may no longer match CloudFormation's stack. %1")
 	TrialRecordAgain      = define("import.trial-record-again", "To go on with the trial, import again: %1. To end it, which deletes nothing: %2")
-	TrialWayBack          = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
-	TrialRestart          = define("import.trial-restart",
+	TrialForget           = define("import.trial-forget", "this stack is on trial, so a deploy needs the record of each imported resource. "+
+		"To give one up, or to use another object in its place, finish the import before you forget it: %1")
+	TrialTakeOver = define("import.trial-take-over", "--take-over %1 has no effect, because %1 is %2. "+
+		"To use another, finish the import first, and then plan with this flag again")
+	TrialWayBack = define("import.trial-way-back", "to see the obstacles on the way back, of which the trial itself is one for now: %1")
+	TrialRestart = define("import.trial-restart",
 		"An import cannot replace the records after a deploy or a rebuild, or if CloudFormation's stack is a new one. "+
 			"End the trial, which deletes nothing: %1. Then import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")

@@ -51,6 +51,8 @@ var (
 	LeaveNamesake       = define("leave.namesake", "CloudFormation has a stack named %1 already, and an export keeps the stack's name")
 	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. An export needs the import finished first. "+
 		"To end the trial instead, which deletes nothing: %1")
+	LeaveInspected = define("leave.inspected", "the export of %1 is unfinished, so do not repair, delete or create that stack by hand. "+
+		"Its resources exist. To go on or to cancel, see: %2")
 	LeaveUnreviewed = define("leave.unreviewed", "This review goes by the template of run %1. It does not cover what that lacks: %2")
 	LeaveUnfinished = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
 	LeaveDiffers    = define("leave.differs",
@@ -74,6 +76,7 @@ var (
 		"Take it out of the template and deploy. Or finish the trial, and then export both stacks. To finish it: %3")
 	LeaveUnread   = define("leave.unread", "It cannot be read: %1")
 	LeaveGone     = define("leave.gone", "Its object is gone, or is another one than was deployed")
+	LeaveNoRecord = define("leave.no-record", "It is not deployed")
 	LeaveNoID     = define("leave.no-id", "AWS does not show its %1, by which an import names it")
 	LeaveRefused  = define("leave.refused", "%1 cannot be exported as it is: it has %2. Nothing was changed")
 	LeaveNoSuchID = define("leave.no-such-id", "%1 %2: the stack has no %3 of that name")

@@ -47,6 +47,9 @@ func (s *session) inspect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if name != "" { // It comes last, so that a slow team store does not hold up the diagnosis.
+		defer s.app.WarnIfExporting(ctx, cfn.NameOf(name))
+	}
 	if s.interactive() && !s.plain && !s.opt.detailedExit {
 		err := s.openScreen(ctx, tui.Options{Inspect: &tui.Inspect{Env: env, Stack: name, Orphans: s.opt.inspectOrphans}})
 		if !errors.Is(err, tui.ErrNoTerminal) {
