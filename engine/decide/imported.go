@@ -36,6 +36,8 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 		if it.Action == action.Retain { // No policy is the reason.
 			it.Explain(append(it.Why.Without(words.Retained), words.AddedSinceImport.With())...)
 		}
+	case s.shared.atStart.SucceedsImported(s.Record):
+		it.Act(action.Retain, plan.GrantChange, words.RemadeSinceImport.With())
 	default:
 		it.Act(action.Retain, plan.GrantChange, words.AddedSinceImport.With())
 	}

@@ -34,6 +34,20 @@ func (s *Stack) ImportedAs(r *record.Record) (seen []record.ImportedObject) {
 	return seen
 }
 
+// SucceedsImported reports whether a record has the ID of an imported object that no record has any more.
+func (s *Stack) SucceedsImported(r *record.Record) bool {
+	isPredecessor := func(o record.ImportedObject) bool {
+		hasRecord := func(other record.Record) bool { return other.Type == o.Type && other.Physical == o.Physical }
+		return o.ID == r.IDAtImport() && o.Type == r.Type && !slices.ContainsFunc(s.Records(), hasRecord)
+	}
+	for _, objects := range s.openImports {
+		if slices.ContainsFunc(objects, isPredecessor) {
+			return true
+		}
+	}
+	return false
+}
+
 // openImports returns the stack's imports with their objects, if CloudFormation has not let go since the last one.
 func openImports(v record.View, stack record.StackID, records []record.Record) (map[string][]record.ImportedObject, error) {
 	runs, err := v.Executions(stack)

@@ -121,6 +121,8 @@ var (
 		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")
 	Disowned = defineRow("import.disowned", "stays as an orphan",
 		"CloudFormation has removed or replaced it during the trial. If it still exists, it stays as an orphan.")
+	RemadeSinceImport = defineRow("import.remade-since", "stays; made again",
+		"A deploy made it again after the imported one was gone. It stays as an orphan, and CloudFormation's stack still names the old one.")
 	AddedSinceImport = defineRow("import.added-since", "stays; added on trial",
 		"A deploy added it after the import. It stays, and is listed as an orphan. "+
 			"If you deploy the same template with CloudFormation, that creates a second one, or fails if the name is fixed.")

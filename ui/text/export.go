@@ -42,6 +42,7 @@ func (pg Page) Export(e *app.Export) string {
 		return []string{cmp.Or(string(r.Way), "blocked"), r.Name, describe.Noun(r.Type), r.Physical}
 	}))
 	w.blank()
+	w.para(0, plain, "CloudFormation gets the template as it was deployed, without later edits.")
 	w.ways(e.Route)
 	w.notes(e.Notes)
 	w.para(0, warn, words.LeaveUntried.With().String()+".")
