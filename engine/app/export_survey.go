@@ -286,7 +286,7 @@ func whatDiffers(it *plan.Item) string {
 	case it.Action == action.Create:
 		return "it is missing"
 	case len(changed) == 0:
-		return "see the plan"
+		return strings.TrimSuffix(it.Detail, ".")
 	}
 	return ShortList(lists.Map(changed, func(f diff.Field) string { return string(f.Path) }))
 }

@@ -254,7 +254,11 @@ func notApproved(it *plan.Item, missing []plan.Grant) ending {
 	if len(flags) == 0 {
 		flags = []string{plan.GrantChange.Flag()}
 	}
-	return ends(event.Blocked, words.RunNotApproved.With(command.Shell(flags...)))
+	why := words.RunNotApproved.With(command.Shell(flags...))
+	if slices.Contains(missing, plan.GrantOverwrite) { // An automatic rollback shows no plan that would give the reason.
+		return ends(event.Blocked, append(slices.Clip(it.Why), why))
+	}
+	return ends(event.Blocked, why)
 }
 
 // consented reports whether the user has allowed the task to destroy data.

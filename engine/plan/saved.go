@@ -37,7 +37,8 @@ func Find(v record.View, prefix string) (p *Plan, err error) {
 		p, err = Load(v, found[0])
 	}
 	if err == nil && p == nil {
-		err = fmt.Errorf("no plan %s in this store, which keeps only the newest ones. Plan again", prefix)
+		err = fmt.Errorf("no plan %s in this store, which keeps only the newest ones, each under the ID of one stack's plan. "+
+			"Plan again, and save an app's plan with --out", prefix)
 	}
 	return p, err
 }

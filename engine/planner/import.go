@@ -63,7 +63,8 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 func (im *Import) Objects() []record.ImportedObject {
 	return lists.Map(im.Records, func(r record.Record) record.ImportedObject {
 		_, listed := im.source(r.ID)
-		return record.ImportedObject{ID: r.ID, Type: r.Type, Physical: r.Physical, Listed: listed.Physical}
+		drifted := slices.Contains(im.AllowDrift, r.ID)
+		return record.ImportedObject{ID: r.ID, Type: r.Type, Physical: r.Physical, Listed: listed.Physical, Drifted: drifted}
 	})
 }
 

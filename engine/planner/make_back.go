@@ -199,6 +199,11 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 			it.Also(words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed)))
 		}
 	}
+	hadDrifted := func(o record.ImportedObject) bool { return o.ID == it.ID && o.Drifted }
+	if slices.ContainsFunc(m.back.Target.Basis.ImportedObjects, hadDrifted) && slices.ContainsFunc(it.Fields, diff.Field.Changes) {
+		it.Need(plan.GrantOverwrite)
+		it.Also(words.BackToDriftedImport.With())
+	}
 	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
 	if len(it.Leaves) > 0 && m.plannedEarlier(ctx, it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)

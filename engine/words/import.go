@@ -6,8 +6,8 @@ var (
 	ImportNested    = define("import.nested", "%1 is a nested stack. Import its parent, %2")
 	ImportUnstable  = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
 	ImportProtected = define("import.protected",
-		"stack %1 has termination protection. If its resources are recorded, turn that off in CloudFormation. "+
-			"If not, record them first, so that the store keeps it")
+		"stack %1 has termination protection. Turn it off in CloudFormation for the last step. "+
+			"The store keeps this guard only if the resources were recorded before that")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
 		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+

@@ -198,7 +198,7 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 	case plan.GrantReclaim:
 		return fmt.Sprintf("Reclaim %s? %s", name, table.In(it.Detail))
 	case plan.GrantOverwrite:
-		return fmt.Sprintf("Somebody has changed %s since the deploy. Overwrite that?", name)
+		return fmt.Sprintf("This undoes more of %s than the deploy has changed. Overwrite that?", name)
 	case plan.GrantUnguarded:
 		return fmt.Sprintf("%s: %s Go on without %s?", name, table.In(it.Unguarded.String()), it.GivesUp())
 	case plan.GrantPresumed:

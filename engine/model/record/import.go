@@ -21,6 +21,8 @@ type ImportedObject struct {
 	Physical string `json:"physical"`
 	// Listed is CloudFormation's own physical ID, which for some types is another. Earlier releases stored none.
 	Listed string `json:"listed,omitempty"`
+	// Drifted is set if the object was not as CloudFormation's template says.
+	Drifted bool `json:"drifted,omitempty"`
 }
 
 // Imported returns the stacks of the last import, parents first. It is nil if that import did not end well,
