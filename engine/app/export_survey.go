@@ -285,6 +285,8 @@ func whatDiffers(it *plan.Item) string {
 		return "that deploy did not have it"
 	case it.Action == action.Create:
 		return "it is missing"
+	case it.Action == action.Blocked:
+		return "it has left the stack"
 	case len(changed) == 0:
 		return strings.TrimSuffix(it.Detail, ".")
 	}

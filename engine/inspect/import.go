@@ -52,7 +52,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 		}
 	}
 	if len(drifted) > 0 {
-		refuse(words.ImportDiffers, strings.Join(drifted, ", "), strings.Join(drifted, ","), "")
+		refuse(words.ImportDiffers, strings.Join(drifted, ", "), words.ImportAllowDrift.With(strings.Join(drifted, ",")))
 	}
 	if !allRead {
 		refuse(words.InspectImportUnsure)

@@ -197,28 +197,42 @@ func (im *Import) mayBeMangled(place string) bool {
 	return stack != nil && stack.MayBeMangled(path.Base(id), keys...)
 }
 
-// secretHint is for a stack with NoEcho parameters, where a mistyped value shows as drift.
-func (im *Import) secretHint() string {
-	if !slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked) {
-		return ""
+// differsInPlace reports whether an item is the template's object with other settings. That includes an update that cannot be sent, as
+// to a table that has got an index: the user's own template may fit it.
+func differsInPlace(it *plan.Item) bool {
+	cannotBeSent := it.Why.Has(words.CannotDo) && !slices.ContainsFunc(it.Fields, diff.Field.Replaces)
+	return it.Action == action.Update || cannotBeSent
+}
+
+// waysPast says what to do about the resources that differ. No flag accepts the unfit ones.
+func (im *Import) waysPast(drifted, unfit []string) (ways words.Facts) {
+	if slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked) { // A mistyped value shows as drift.
+		ways = append(ways, words.ImportCheckSecrets.With())
 	}
-	return ". Check the NoEcho values that you gave first"
+	if len(unfit) > 0 {
+		ways = append(ways, words.ImportUnfit.With(strings.Join(unfit, ", ")))
+	}
+	if len(drifted) > 0 {
+		ids := lists.Map(drifted, func(id string) string { return im.FlagPrefix + id })
+		ways = append(ways, words.ImportAllowDrift.With(strings.Join(ids, ",")))
+	}
+	return ways
 }
 
 // Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
 func (im *Import) Check(p *plan.Plan) error {
-	var changed, updated []string
+	var drifted, unfit []string
 	for _, it := range p.Items {
-		isAllowed := it.Action == action.Update && slices.Contains(im.AllowDrift, it.ID)
-		if it.Action != action.Noop && !isAllowed && !im.onlyAddsStackTags(&it) {
-			changed = append(changed, it.ID)
-			if it.Action == action.Update { // The flag accepts nothing else.
-				updated = append(updated, im.FlagPrefix+it.ID)
-			}
+		switch {
+		case it.Action == action.Noop, im.onlyAddsStackTags(&it):
+		case !differsInPlace(&it):
+			unfit = append(unfit, it.ID)
+		case !slices.Contains(im.AllowDrift, it.ID):
+			drifted = append(drifted, it.ID)
 		}
 	}
-	if len(changed) > 0 {
-		return words.ImportDiffers.With(strings.Join(changed, ", "), cmp.Or(strings.Join(updated, ","), "ID"), im.secretHint()).AsRefusal()
+	if len(drifted)+len(unfit) > 0 {
+		return words.ImportDiffers.With(strings.Join(slices.Concat(drifted, unfit), ", "), im.waysPast(drifted, unfit)).AsRefusal()
 	}
 	// Only exports are compared, because other stacks may import them. A plain output may just be outdated.
 	for _, o := range p.Outputs {

@@ -12,16 +12,19 @@ var (
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
 		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+
 		"Destroy Reclaim's only if it is an unwanted copy with other IDs. Then import again")
-	ImportFileExists = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
-	ImportNoEcho     = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %2=…")
-	ImportParameter  = define("import.parameter", "an import keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
-	ImportAttribute  = define("import.attribute", "CloudFormation does not show this attribute. Give it with --attribute %1.NAME=VALUE")
-	ImportNotCustom  = define("import.not-custom", "--attribute %1: the stack has no such custom resource. Write ID.NAME=VALUE")
-	ImportUnmatched  = define("import.unmatched", "the stack and its template disagree about %1. Update the stack in CloudFormation first")
-	ImportNotFound   = define("import.not-found", "cannot find %1 (%2) by its ID %3. If it was deleted, remove it from the stack first")
-	ImportOwned      = define("import.owned", "%1 (%2) already belongs to %3")
-	ImportDiffers    = define("import.differs",
-		"a deploy would change %1. Undo any drift, or accept an update with --allow-drift %2%3")
+	ImportFileExists   = define("import.file-exists", "%1 exists and is not the stack's template. Move it, or choose another folder with --out")
+	ImportNoEcho       = define("import.no-echo", "CloudFormation hides the parameter %1. Give its present value with --parameters %2=…")
+	ImportParameter    = define("import.parameter", "an import keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
+	ImportAttribute    = define("import.attribute", "CloudFormation does not show this attribute. Give it with --attribute %1.NAME=VALUE")
+	ImportNotCustom    = define("import.not-custom", "--attribute %1: the stack has no such custom resource. Write ID.NAME=VALUE")
+	ImportUnmatched    = define("import.unmatched", "the stack and its template disagree about %1. Update the stack in CloudFormation first")
+	ImportNotFound     = define("import.not-found", "cannot find %1 (%2) by its ID %3. If it was deleted, remove it from the stack first")
+	ImportOwned        = define("import.owned", "%1 (%2) already belongs to %3")
+	ImportDiffers      = define("import.differs", "a deploy would change %1. %2")
+	ImportCheckSecrets = define("import.check-secrets", "First check the NoEcho values that you gave.")
+	ImportAllowDrift   = define("import.allow-drift", "Undo any drift, or accept it with --allow-drift %1")
+	ImportUnfit        = define("import.unfit", "No flag accepts %1. Mend what the plan shows, or remove that from CloudFormation's stack with Retain, "+
+		"and take it over after the import.")
 	ImportOutput  = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
 	ImportOpenAPI = define("import.openapi",
 		"CloudFormation does not list the routes in the Body of %1. Remove that API from the stack with Retain, and use --take-over afterwards")

@@ -73,7 +73,7 @@ var (
 	MoveOtherType  = define("move.other-type", "move %1: a move keeps the object, so it cannot turn %2 into %3")
 	MoveUnfinished = define("move.unfinished", "move %1: a create or delete of %2 is unfinished. Recover the stack, or deploy its earlier template first")
 	MoveOccupied   = define("move.occupied",
-		"move %1: %2 is already deployed. Deploy a template without it first, or choose another logical ID")
+		"move %1: %2 is already deployed. Roll back the run that created it, deploy a template without it, or choose another logical ID")
 	MoveStillWanted = define("move.still-wanted", "move %1: the template of %2 still has %3. Remove it there first")
 	MoveStillUsed   = define("move.still-used",
 		"move %1: %2 stays in %3 and uses it. Import the value from %4 there, so that %4 cannot delete what is in use")
