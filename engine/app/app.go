@@ -31,6 +31,7 @@ type App struct {
 	samProfiles sync.Map // stack name → the profile in its samconfig.toml
 	cdkRoutes   sync.Map // stack name → the choice between its cdk.json and the shell
 	outputs     outputsFiles
+	said        sync.Map // has the lines of notifyOnce
 	supplied    sync.Map // parameterKey → value
 
 	movedChecked sync.Once // see checkMovedTargets
@@ -104,6 +105,13 @@ func (a *App) Who() string {
 }
 
 func (a *App) notify(f words.Fact) { a.passOn(f.String()) }
+
+// notifyOnce is notify for what each plan of a command would repeat.
+func (a *App) notifyOnce(f words.Fact) {
+	if _, isSaid := a.said.LoadOrStore(f.String(), true); !isSaid {
+		a.notify(f)
+	}
+}
 
 // passOn is notify for a line that somebody else has worded.
 func (a *App) passOn(line string) {

@@ -36,7 +36,7 @@ func (a *App) loadTemplate(t *target) (err error) {
 	t.listSAMParameters()
 	variables, err := t.params.Merge(t.template.Parameters(), a.Getenv)
 	if len(variables) > 0 {
-		a.notify(words.UsingVariables.With(ShortList(variables)))
+		a.notifyOnce(words.UsingVariables.With(ShortList(variables)))
 	}
 	for _, doubt := range t.params.Doubts(t.template.Parameters(), a.Getenv) {
 		a.notify(doubt)

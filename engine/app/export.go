@@ -145,7 +145,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
 }
 
-// newestOnTrial returns the last deploy of a trial if its source is stored, or "". One blocked removal keeps all deploys of a trial
+// newestOnTrial returns the last deploy of a trial if its source is stored, or "". One blocked replacement keeps all deploys of a trial
 // incomplete, and the review must still show what they have put in the way back.
 func newestOnTrial(runs []record.Execution) string {
 	last := record.LastDeploy(runs)

@@ -45,6 +45,7 @@ type activeRun struct {
 	// For the run's summary; see record.Execution.
 	outputSources map[string][]record.Ref
 	staleOutputs  []string
+	awaitImport   []record.Ref // see removalsAwaitingImport
 	watchPassed   bool
 
 	alarmStop *AlarmStop // nil unless the alarms have failed the deploy

@@ -78,8 +78,11 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain)
 	o.Summary = summary(counts, s.halt.draining())
-	onlyFailed := !slices.ContainsFunc(o.Exits, func(exit int) bool { return exit != ExitError })
-	if left := s.leftToDelete(items); onlyFailed && len(left) > 0 {
+	isBeyondCleanUp := func(exit int) bool {
+		mayBeOfTrial := exit == ExitBlocked && len(s.awaitImport) > 0
+		return exit != ExitError && !mayBeOfTrial
+	}
+	if left := s.leftToDelete(items); !slices.ContainsFunc(o.Exits, isBeyondCleanUp) && len(left) > 0 {
 		o.LeftToDelete = left
 		sentence := words.RunIsLive
 		if len(o.Exits) == 0 { // Nothing has failed here, so it is the importers that lack the release.

@@ -191,6 +191,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.unfinished = d.deletesWaitFor()
 	d.stripping = d.strippingDeletes()
 	d.live = d.isLive()
+	d.awaitImport = d.removalsAwaitingImport()
 	d.awaitUsers(ctx)
 	d.runNodes(ctx, d.cleanupNodes())
 	at := map[string]int{}

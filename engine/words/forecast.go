@@ -205,7 +205,8 @@ var (
 		"Create a change set, as sam deploy --no-execute-changeset does, and give it: reclaim review %2 --change-set NAME")
 	ReviewNested       = define("review.nested", "%1 is nested in %2. Review that one, with its template")
 	ReviewBesideOrphan = define("review.beside-orphan", "A trial of Reclaim has created %1 already, as %2. "+
-		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. To keep the first, import it there.")
+		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. "+
+		"To keep the first, import the stack again, deploy with the suggested --take-over, and export it.")
 	ReviewOwnStack    = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
 	ChangeSetObsolete = define("change-set.obsolete", "the stack has been updated since the change set %1 was made. Create another")
 	ChangeSetExecuted = define("change-set.executed", "the change set %1 has been executed already. Create another, or see how the stack is now: reclaim inspect %2")

@@ -18,13 +18,14 @@ var (
 	OrphanUsedAgain     = define("orphan.used-again", "%1 exists, and %2 of stack %3 has it again.")
 	OrphanCopy          = define("orphan.copy", "%1 exists with your tags. It is probably somebody's copy: %2 chose another one.")
 	OrphanFound         = define("orphan.found", "%1 exists, and it is yours.")
-	OrphanUnproven      = define("orphan.unproven", "%1 exists. It was retained, and nothing proves whose it is now.")
-	OrphanSeveral       = define("orphan.several", "%1 carry its one-time tag, and nothing tells the copy from the original.")
-	OrphanUnsearchable  = define("orphan.unsearchable", "It has no name and no one-time tag to search for. Check by hand.")
-	OrphanEarly         = define("orphan.early", "Nothing is there yet. It could still appear until %1.")
-	OrphanDeletedEarly  = define("orphan.deleted-early", "It was deleted, and nothing is there. A check after %1 can confirm that.")
-	OrphanGone          = define("orphan.gone", "Nothing has its name or its one-time tag.")
-	OrphanPartial       = define("orphan.partial-template",
+	OrphanUnproven      = define("orphan.unproven", "%1 exists. It was retained, and nothing proves whose it is now. "+
+		"If it is yours, a deploy with --take-over gets it back. Or delete it by hand, and check again.")
+	OrphanSeveral      = define("orphan.several", "%1 carry its one-time tag, and nothing tells the copy from the original.")
+	OrphanUnsearchable = define("orphan.unsearchable", "It has no name and no one-time tag to search for. Check by hand.")
+	OrphanEarly        = define("orphan.early", "Nothing is there yet. It could still appear until %1.")
+	OrphanDeletedEarly = define("orphan.deleted-early", "It was deleted, and nothing is there. A check after %1 can confirm that.")
+	OrphanGone         = define("orphan.gone", "Nothing has its name or its one-time tag.")
+	OrphanPartial      = define("orphan.partial-template",
 		"only a plan can list the resources of %1, which has a macro or a template in S3. Plan it, then leave out --file")
 	OrphanUnplaced = define("orphan.unplaced",
 		"It may exist: this note has too little to search by. Search AWS for the one-time tag %1. If nothing has it, use state forget --note.")

@@ -41,6 +41,8 @@ func Ended(e *record.Execution) string {
 		return "did not finish"
 	case e.CleanUpLeft && e.Exit == deploy.ExitError:
 		return "live, clean-up failed"
+	case e.CleanUpLeft && e.Exit == deploy.ExitBlocked:
+		return "live, clean-up left"
 	case Failed(e):
 		return Ending(e.Verb, deploy.ExitError)
 	case Partial(e) && e.Refused:
