@@ -149,11 +149,17 @@ func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
 	if note.Nonce != "" {
 		r.Origin = record.ByCreate
 	}
-	if last := note.LastAddress(); last != r.Address() {
+	if last := note.LastAddress(); last != r.Address() || s.wasAwaySince(note) {
 		r.MovedFrom = slices.Concat(r.MovedFrom, s.movesFrom(last, r.Gen))
 		r.TagsBehind = true
 	}
 	return r
+}
+
+// wasAwaySince reports whether the resource has moved away from a noted object's address after that was retained, even if it is back.
+func (s *Subject) wasAwaySince(note *record.Tombstone) bool {
+	hasMovedSince := s.Record != nil && len(s.Record.MovedFrom) > len(note.MovedFrom)
+	return hasMovedSince && slices.ContainsFunc(s.Record.Arrivals(), func(d record.Departure) bool { return d.From == note.LastAddress() })
 }
 
 // movesFrom returns the moves that bring a noted object from its last address. If the resource has moved on from there, the object
