@@ -153,6 +153,7 @@ func (m *maker) holdBothEnds(own ends, match move.Match) {
 	withinStack := len(ours) == len(match.Old)+len(match.New)
 	losesAddress := withinStack && slices.ContainsFunc(match.Old, m.deletesAddress)
 	if !declared && !losesData && !losesAddress {
+		m.blockTwinOnTrial(own, match)
 		return
 	}
 	if withinStack {

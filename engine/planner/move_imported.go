@@ -3,8 +3,10 @@ package planner
 import (
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -45,4 +47,18 @@ func (m *maker) addressOnLastTrial(r *record.Record) (_ record.Address, found bo
 		}
 	}
 	return record.Address{}, false
+}
+
+// blockTwinOnTrial blocks the new end of what looks moved, if a trial keeps the old one. Both would work side by side until the import is
+// finished, such as two consumers of a queue, and it would be too late for the move.
+func (m *maker) blockTwinOnTrial(own ends, match move.Match) {
+	staysForTrial := func(it *plan.Item) bool { return it.Why.Has(words.StillInCloudFormation) }
+	if !slices.ContainsFunc(own.among(match.Old...), staysForTrial) {
+		return
+	}
+	for _, it := range own.among(match.New...) {
+		if it.Action == action.Create && move.KeepsItsObject(m.schemaOf(it.Type)) {
+			it.Block(verdict.ClaimedTwice, slices.Concat(words.Facts{words.TwinOnTrial.With()}, aboutMove(it, match))...)
+		}
+	}
 }

@@ -132,7 +132,7 @@ var (
 	ImporterOnTrial = define("import.importer-on-trial",
 		"%1 cannot be removed, replaced or given other members during a trial. Leave that edit out of this release, or finish the import first: %2")
 	StillInCloudFormation = defineRow("import.still-there", "finish the import first",
-		"CloudFormation's stack still has it. Finish the import first: %1")
+		"CloudFormation's stack may still count on it, so it stays as it is and goes on working. Finish the import first: %1")
 	OtherMembersOnTrial = defineRow("import.other-members", "finish the import first",
 		"This edit adds or removes a member, such as a policy's role or a group's record, and CloudFormation's stack would not know. "+
 			"Put additions into a new resource, or finish the import first: %1")

@@ -36,6 +36,7 @@ var (
 	MovedBackFrom     = defineRow("move.back-from", "is %1 now", "It was moved to %1, which leaves the template. To keep that one, deploy with %2")
 	RenamedIfTo       = defineRow("move.if-to", "renamed to %1?", "If %1 is its new name, a move keeps it, unless an edit replaces it: %2")
 	RenamedIfFrom     = defineRow("move.if-from", "renamed from %1?", "If it is %1 under a new name, a move keeps that one, unless an edit replaces it: %2")
+	TwinOnTrial       = defineRow("move.twin-on-trial", "a second one", "The trial keeps the old one in service. To have both, add --move none.")
 	NotMovedAtAll     = define("move.not-moved", "If it is another resource, say so with --move none.")
 	AsOfWithoutMoves  = define("move.as-of-without-moves", "To deploy this resource under the IDs as they are now, add --move none.")
 	CameFromStack     = defineRow("move.came-from-stack", "came from %1", "It was moved here from %1, so it is older than its place in this stack.")

@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// CloudFormation does not know what an ended trial has added, so only the store can warn of a second one.
+// CloudFormation does not know what an ended trial has added or updated, so only the store can warn of that.
 
 // trialOrphans returns what ended trials have added to a stack, and no deploy has taken back.
 func (a *App) trialOrphans(ctx context.Context, id record.StackID) ([]recovery.Orphan, error) {
@@ -34,6 +34,25 @@ func (a *App) noteOrphansBeside(ctx context.Context, p *plan.Plan, concerns func
 		if known && p.Any(isAnother) {
 			p.Note(note.With(p.Names().Of(o.ID), schema.Physical(o.Tombstone.Key)))
 		}
+	}
+}
+
+// noteTrialUpdates tells a forecast what the last trial has deployed. No read would show that of a function's code.
+func (a *App) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
+	runs, _ := a.runs(ctx, p.Stack) // A review needs no store.
+	if !record.TrialEnded(runs) {
+		return
+	}
+	notes, _ := read(ctx, a, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) })
+	var updated []string
+	for _, note := range notes {
+		id := (&record.Record{ID: note.ID, MovedFrom: note.MovedFrom}).IDAtImport()
+		if note.Why == record.WhyHandedOver && len(note.Params) > 0 && p.Item(id, 0) != nil {
+			updated = append(updated, p.Names().Of(id))
+		}
+	}
+	if len(updated) > 0 {
+		p.Note(words.ReviewAfterTrial.With(ShortList(lists.Unique(updated))))
 	}
 }
 
