@@ -84,14 +84,52 @@ func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackI
 		return basis, err
 	}
 	kept, err := keptImports(ctx, env, stack)
+	if err != nil {
+		return basis, err
+	}
 	for _, a := range outputs {
 		_, isComing := env.Earlier.Answer(stack.Scope, a.Lookup)
 		hasStayed := !isComing && kept.Has(*a)
-		if present := now[a.Lookup]; present.Found() && !hasStayed {
+		switch present := now[a.Lookup]; {
+		case hasStayed:
+		case present.Found():
 			a.Answer = present
+		default:
+			if err := checkNotDeleted(ctx, env, stack.Scope, *a); err != nil {
+				return basis, err
+			}
 		}
 	}
-	return basis, err
+	return basis, nil
+}
+
+// checkNotDeleted refuses the old value of an output that has ended, if its stack has since deleted a resource that it was made of.
+func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, old resource.Answered) error {
+	if old.From == "" { // CloudFormation gave that value.
+		return nil
+	}
+	scope.Region = cmp.Or(old.Region, scope.Region)
+	producer := record.StackID{Name: old.From, Scope: scope}
+	return env.Store.Read(ctx, func(v record.View) error {
+		runs, runsErr := v.Executions(producer)
+		steps, stepsErr := v.Steps(producer, 0, 0)
+		var sources []record.Ref
+		since := map[string]bool{}
+		isOld := func(o record.Output) bool { return o.Name == old.Output && o.Value.Equal(old.Value) }
+		for _, run := range slices.Backward(runs) {
+			if slices.ContainsFunc(run.Outputs, isOld) {
+				sources = run.OutputSources[old.Output]
+				break
+			}
+			since[run.ID] = true
+		}
+		for _, step := range steps {
+			if since[step.Execution] && step.Deletes() && slices.Contains(sources, record.Ref{ID: step.ID, Gen: step.Gen}) {
+				return words.BackOutputDeleted.With(producer.Name, step.ID).AsRefusal()
+			}
+		}
+		return cmp.Or(runsErr, stepsErr)
+	})
 }
 
 // Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports, imports or creates

@@ -19,9 +19,6 @@ var (
 	StaysForHeirs   = define("network.stays-for-heirs", "What moves from its list to %1 is not revoked, and stays in force.")
 	TakesIn         = defineRow("network.takes-in", "takes in somebody's rule",
 		"Somebody has added a rule that it now lists. That rule becomes yours, and is revoked when it leaves the list.")
-	BackToDriftedImport = define("back.to-drifted-import",
-		"It was imported with drift, so this brings the values of CloudFormation's template, and not those that it had then. "+
-			"To get those, deploy a template that has them.")
 	BackRevokesTakenIn = define("network.back-revokes-taken-in", "This revokes a rule that somebody had added before the list took it in.")
 	RunLeaves          = define("network.leaves", "about to leave what another stack has too")
 	RunShares          = define("network.shares", "shares it with %1")

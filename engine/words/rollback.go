@@ -33,15 +33,20 @@ var (
 
 // What a rollback to an earlier deploy does, and what it cannot do.
 var (
-	BackTo            = define("back.to", "the stack goes back to %1, which ended at %2")
-	BackUndoesMore    = define("back.undoes-more", "this also undoes %1")
-	BackNotCreated    = define("back.not-created", "%1: kept, because the runs that are undone did not create it")
-	BackReplacedStays = define("back.replaced-stays", "%1: a replaced version is kept until the next deploy, because nothing shows that the runs that are undone created it")
-	BackNoSource      = define("back.no-source", "the stack cannot go back to %1, because %2. This only removes what %3 created")
-	BackCurrentAgain  = defineRow("back.current-again", "current again", "The old one, %1, is current again.")
-	BackUntouched     = define("back.untouched", "The runs that are undone did not touch it, so it stays as it is.")
-	BackLeavesDrift   = define("back.leaves-drift", "others (a rollback leaves drift alone)")
-	BackThirdValue    = defineRow("back.third-value", "%1 was changed outside",
+	BackTo              = define("back.to", "the stack goes back to %1, which ended at %2")
+	BackUndoesMore      = define("back.undoes-more", "this also undoes %1")
+	BackNotCreated      = define("back.not-created", "%1: kept, because the runs that are undone did not create it")
+	BackReplacedStays   = define("back.replaced-stays", "%1: a replaced version is kept until the next deploy, because nothing shows that the runs that are undone created it")
+	BackNoSource        = define("back.no-source", "the stack cannot go back to %1, because %2. This only removes what %3 created")
+	BackCurrentAgain    = defineRow("back.current-again", "current again", "The old one, %1, is current again.")
+	BackUntouched       = define("back.untouched", "The runs that are undone did not touch it, so it stays as it is.")
+	BackLeavesDrift     = define("back.leaves-drift", "others (a rollback leaves drift alone)")
+	BackToDriftedImport = define("back.to-drifted-import",
+		"It was imported with drift, so this brings the values of CloudFormation's template, and not those that it had then. "+
+			"To get those, deploy a template that has them.")
+	BackOutputDeleted = define("back.output-deleted", "this would go back to an output of %1 that names %2, which is deleted. "+
+		"Check out the app's earlier templates, and deploy them")
+	BackThirdValue = defineRow("back.third-value", "%1 was changed outside",
 		"%1 is %2, which is neither the old value nor one that was deployed since. Somebody may have repaired it.")
 	BackReadsSecrets = define("back.reads-secrets", "Its references to secrets give today's values, so no rotation is undone.")
 	BackGone         = defineRow("back.gone", "was deleted", "It was deleted, and a rollback creates nothing.")
