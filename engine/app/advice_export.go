@@ -132,9 +132,14 @@ func (s *stored) isSAM() bool {
 // would double the resources of an export.
 func (a *App) WarnIfExporting(ctx context.Context, name string) {
 	for _, id := range a.named(ctx, name) {
-		runs, _ := a.runs(ctx, id) // An inspection needs no store.
-		if record.Leaving(runs) != nil {
-			a.notify(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))
-		}
+		a.tellOfExport(ctx, id, a.notify)
+	}
+}
+
+// tellOfExport says if a stack's export is unfinished.
+func (a *App) tellOfExport(ctx context.Context, id record.StackID, say func(words.Fact)) {
+	runs, _ := a.runs(ctx, id) // An inspection and a review need no store.
+	if record.Leaving(runs) != nil {
+		say(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))
 	}
 }

@@ -228,6 +228,10 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("plan %s: %w", w.stack, err)
 	}
+	if run := v.halfRolledBack(ctx); run != "" && !p.Unchanged() { // A deploy like the last would bring that release back.
+		v.Block("", words.LeaveHalfBack.With(run, v.Line("status", v.ShortName(ctx, w.stack))))
+		return nil
+	}
 	for i := range p.Items {
 		it := &p.Items[i]
 		switch {
@@ -243,6 +247,15 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
 	return v.checkImportedValues(ctx, p)
+}
+
+// halfRolledBack returns the run whose rollback is unfinished, or "".
+func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
+	status, _ := v.Status(ctx, v.workspace.stack) // The plan has read the store.
+	if status.Unfinished == nil {
+		return ""
+	}
+	return status.Unfinished.Of
 }
 
 // noteUnreviewed names the resources of a trial that the reviewed template lacks.

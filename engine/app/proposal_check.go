@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -123,6 +124,13 @@ func (p *Proposal) LeftOut() string {
 
 func (p *Part) endsTrial() bool { return slices.ContainsFunc(p.Plan.Notes, words.TrialEnds.IsSentence) }
 
+func (p *Part) seemsToMoveOutOfTrial() bool {
+	movesOut := func(it *plan.Item) bool {
+		return it.Removal && slices.ContainsFunc(it.LooksMoved, plan.Suggestion.BetweenStacks)
+	}
+	return planner.IsOfTrial(p.Plan) && p.Plan.Any(movesOut)
+}
+
 // HowToAllow says which flags would let the rest run, or is "".
 func (p *Proposal) HowToAllow() string {
 	if p.Plan.Verb == plan.VerbRollback && allWaitsForBlocked(p.Plan) {
@@ -149,6 +157,9 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	missing := MissingFlags(p.Given, merged)
 	if p.needsMove(merged) && p.Rollout.selection.IsSaved() {
 		return words.MoveAndPlan.With(missing).String()
+	}
+	if p.needsMove(merged) && slices.ContainsFunc(p.Parts, (*Part).seemsToMoveOutOfTrial) {
+		return missing + "\n" + words.TrialHoldsMove.With().String()
 	}
 	namesApprovals := missing != "" && !p.needsMove(merged)
 	if namesApprovals && merged.Verb == plan.VerbDeploy && tearsDownInVain(merged) {

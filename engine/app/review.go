@@ -136,6 +136,7 @@ func (v *Review) Compare(ctx context.Context) (*Review, error) {
 	compared.forecast(ctx)
 	for _, forecast := range compared.Forecasts() {
 		v.app.noteOrphansBeside(ctx, forecast.Plan, isCreate, words.ReviewBesideOrphan)
+		v.app.tellOfExport(ctx, forecast.Plan.Stack, forecast.Plan.Note)
 		v.app.noteTrialUpdates(ctx, forecast.Plan)
 	}
 	return compared, ctx.Err()

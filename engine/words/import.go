@@ -93,7 +93,9 @@ var (
 	TrialFinishes        = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
 	TrialEndsAlone       = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
 	TrialNeedsNoApproval = define("import.trial-needs-no-approval",
-		"Those approvals delete the resources of stacks that are not on trial. To only end the trial, destroy just these stacks: %1")
+		"Those approvals delete the resources of stacks that are not on trial. "+
+			"To only end the trial, first take out their imports of any value that it has added or changed. Then destroy just these stacks: %1")
+	TrialHoldsMove  = define("import.trial-holds-move", "A resource can leave a stack on trial only once its import is finished, so do that first.")
 	TrialExportUsed = define("import.trial-export-used", "stack %2 imports the export %1, and CloudFormation's stack does not have that value. "+
 		"Take it out of the template of %2 and deploy that, or finish the import: %3")
 	TrialHeld = define("import.trial-held", "The trial of %3 cannot end while %2 imports %1, a value that CloudFormation does not have. "+

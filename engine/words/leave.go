@@ -51,8 +51,9 @@ var (
 	LeaveNamesake       = define("leave.namesake", "CloudFormation has a stack named %1 already, and an export keeps the stack's name")
 	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. An export needs the import finished first. "+
 		"To end the trial instead, which deletes nothing: %1")
-	LeaveInspected = define("leave.inspected", "the export of %1 is unfinished, so do not repair, delete or create that stack by hand. "+
+	LeaveInspected = define("leave.inspected", "the export of %1 is unfinished, so do not update, delete or create that stack yourself. "+
 		"Its resources exist. To go on or to cancel, see: %2")
+	LeaveHalfBack   = define("leave.half-back", "The rollback of %1 is unfinished. Finish it, or deploy the release that you want. This shows how: %2")
 	LeaveUnreviewed = define("leave.unreviewed", "This review goes by the template of run %1. It does not cover what that lacks: %2")
 	LeaveUnfinished = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
 	LeaveDiffers    = define("leave.differs",
