@@ -84,6 +84,9 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
+	if slices.ContainsFunc(v.Obstacles, func(o leave.Obstacle) bool { return o.Code == words.LeaveGone }) {
+		v.needsDeploy = true // A resumed export makes no plan that would have found it.
+	}
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
 	switch {
 	case v.needsDeploy && v.Resumes:

@@ -60,7 +60,8 @@ var (
 	ImportUnchecked   = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 
 	ImportMaybeMangled = define("import.maybe-mangled", "There is a ? in %1, and CloudFormation shows one for each character outside ASCII. "+
-		"If it stands for such a character, correct the saved template, or the import's last step will be blocked.")
+		"If it stands for such a character, correct the saved template, or the import's last step will be blocked. "+
+		"If it is recorded with the ?, deploy your own template before an export, and do not roll back to this import.")
 )
 
 // Letting go of it.
