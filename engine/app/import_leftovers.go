@@ -29,7 +29,8 @@ func (a *App) noteOrphansBeside(ctx context.Context, p *plan.Plan, concerns func
 		schema, known := a.Types.Lookup(o.Type)
 		isAnother := func(it *plan.Item) bool {
 			isSameObject := !isCreate(it) && it.Key.Equal(o.Tombstone.Key)
-			return it.ID == o.ID && it.Type == o.Type && !isSameObject && concerns(it)
+			isSameResource := it.ID == o.ID && it.Type == o.Type
+			return isSameResource && !isSameObject && concerns(it)
 		}
 		if known && p.Any(isAnother) {
 			p.Note(note.With(p.Names().Of(o.ID), schema.Physical(o.Tombstone.Key)))

@@ -38,7 +38,7 @@ const (
 
 // Guessed reports whether neither the record nor the settings tie the resources together.
 func (e Evidence) Guessed() bool {
-	return e == SameUsers || e == MissedEntry || e == SameID || e == OtherTags
+	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags}, e)
 }
 
 // Certain reports whether each of the two resources fits only the other.
