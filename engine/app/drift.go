@@ -38,7 +38,10 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 		return d, next, nil
 	}
 	status, err := a.Status(ctx, id)
-	if status.PlanArgs != nil {
+	switch {
+	case status.Unfinished != nil: // A plan would bring back what that rollback or destroy is taking away.
+		next = append(next, a.Line("status", a.ShortName(ctx, id)))
+	case status.PlanArgs != nil:
 		next = append(next, a.Line(status.PlanArgs...))
 	}
 	return d, next, err

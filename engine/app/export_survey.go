@@ -249,7 +249,22 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
+	v.noteSetOutside(p)
 	return v.checkImportedValues(ctx, p)
+}
+
+// noteSetOutside names the values that the template does not set, which an empty plan passes over.
+func (v *exportSurvey) noteSetOutside(p *plan.Plan) {
+	table := p.Names()
+	var paths []string
+	for _, it := range p.Items {
+		for _, f := range plan.Outside(it.Fields) {
+			paths = append(paths, table.Of(it.ID)+"."+string(f.Path))
+		}
+	}
+	if len(paths) > 0 {
+		v.Notes = append(v.Notes, words.LeaveSetOutside.With(strings.Join(paths, ", ")).String())
+	}
 }
 
 // halfRolledBack returns the run whose rollback is unfinished, or "".
@@ -303,8 +318,8 @@ func whatDiffers(it *plan.Item) string {
 		return "it is missing"
 	case it.Action == action.Blocked:
 		return "it has left the stack"
-	case len(changed) == 0:
-		return strings.TrimSuffix(it.Detail, ".")
+	case len(changed) == 0: // The item's own text describes the way back to that deploy.
+		return "its policies or other attributes differ"
 	}
 	return ShortList(lists.Map(changed, func(f diff.Field) string { return string(f.Path) }))
 }

@@ -89,7 +89,8 @@ var (
 	LeaveShownSecrets = define("leave.shown-secrets", "CloudFormation will show the values of these secret parameters, since they lack NoEcho: %1")
 	LeaveNotCompared  = define("leave.not-compared",
 		"CloudFormation has begun to take the resources, so this review does not check for drift. After the export, this shows any: %1")
-	LeaveLeftAlone = define("leave.left-alone",
+	LeaveSetOutside = define("leave.set-outside", "These values are set outside the template, and an update by CloudFormation can remove them: %1")
+	LeaveLeftAlone  = define("leave.left-alone",
 		"These values may differ from the template, since a deploy leaves them alone. An update by CloudFormation can set them back: %1")
 	LeaveProtection = define("leave.protection", "CloudFormation's stack gets termination protection.")
 	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. Nothing takes their place, unless you set a stack policy or rollback triggers yourself.")

@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -136,7 +137,7 @@ func (r *liveRun) Emit(e event.Envelope) {
 	name := r.name
 	switch ev := e.Event.(type) {
 	case event.Began:
-		l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, words.Count(len(ev.Items), "resource"), e.Execution))
+		l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, sizeOfRun(ev), e.Execution))
 		if !ev.Waits.IsZero() {
 			l.paragraph(warn, "  ", words.Join(" ", "waiting", howLong(e.At, ev.Waits))+": a last request of the earlier run could still reach AWS")
 		}
@@ -231,4 +232,13 @@ func (l *Live) print(t tone, text string) {
 	}
 	l.erase()
 	fmt.Fprintln(l.w, l.page.paint(t, strings.TrimRight(text, " ")))
+}
+
+// sizeOfRun counts a run's resources. A hand-over to or from CloudFormation has one item for them all.
+func sizeOfRun(run event.Began) string {
+	switch run.Verb {
+	case record.VerbLetGo, record.VerbExport, record.VerbCancel:
+		return "the whole stack"
+	}
+	return words.Count(len(run.Items), "resource")
 }
