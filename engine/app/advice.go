@@ -191,6 +191,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	if len(p.parts) == 1 { // One stack cannot go back without those that it takes along.
 		advice.Join(a.adviseOnRecreating(ctx, p.parts[0].Plan))
 	}
+	if len(advice.Next) == 0 {
+		a.addFinishingTrials(ctx, &advice, p)
+	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
 	if stoppedAtBlock && len(advice.Next) == 0 { // The same deploy would stop there again, and lifting the block changes the plan.
 		advice.Add(words.AfterUnblocking.With(a.Command(p.inv.As(command.Plan)), blockers(merged)).String())

@@ -32,6 +32,10 @@ func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
 	case state == verdict.OrphanSeveral, state == verdict.OrphanAnother && o.Tombstone == nil:
 		return nil
 	}
+	if o.AddedInTrial && o.StackLeft && o.Seen.State == verdict.OrphanFound {
+		again := append(a.inRegion(o.Stack.Scope, record.ImportArgs(o.Stack.Name)), "--keep-stack")
+		next = append(next, words.TrialAgainToKeep.With(a.Line(again...)).String())
+	}
 	for _, to := range o.Resolutions(o.Seen) {
 		if to != action.Abandon && (to != action.Reclaim || !o.superseded) {
 			next = append(next, a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))

@@ -138,7 +138,8 @@ func (a *App) alreadyImported(ctx context.Context, im *Import, name string) (boo
 		return sameStack, nil
 	}
 	stacks, err := cfn.Read(ctx, im.service, top.ID)
-	return slices.EqualFunc(stacks, imported, func(s *cfn.Stack, was record.ImportedStack) bool { return s.Digest() == was.Digest }), err
+	sameResources := slices.EqualFunc(stacks, imported, func(s *cfn.Stack, was record.ImportedStack) bool { return s.Digest() == was.Digest })
+	return sameResources && !takesCorrection(ctx, im, runs, stacks), err
 }
 
 // surveyImport finds the resources, and plans as if they were recorded.
@@ -213,6 +214,7 @@ func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
 	}
 	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
 	source := planner.Source{BesideStore: a.sourceOf(ctx, w, absolute(t.file)).BesideStore}
+	im.survey.Files = im.Files
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.params.Values)), Tags: t.storedTags()}
 	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)
 	return err

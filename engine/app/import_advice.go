@@ -24,7 +24,8 @@ func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results Import
 	allRecorded := len(lists.Filter(set.Stacks, isRecorded)) == len(set.Stacks)
 	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return a.halfImported(ctx, im.Stack) })
 	switch {
-	case len(set.readable()) < len(set.Stacks): // Each error has its own next step.
+	case len(set.readable()) < len(set.Stacks):
+		a.addAllowingDrift(&advice, set)
 	case results == nil && !allRecorded: // Protection must not be lifted yet, or the store would never have it.
 		advice.Add(a.importAgain(set, true))
 	case !allRecorded, !results.Succeeded() && set.records():
@@ -40,6 +41,40 @@ func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results Import
 		a.addFinishing(&advice, set)
 	}
 	return advice
+}
+
+// addAllowingDrift has one command for all stacks, if only drift has them refused. Any other error has its own next step.
+func (a *App) addAllowingDrift(advice *command.Advice, set *ImportSet) {
+	allowing := *set
+	for _, im := range lists.Filter(set.Stacks, func(im *Import) bool { return im.Err != nil }) {
+		if im.Plan == nil {
+			return
+		}
+		drifted := lists.Map(im.survey.DriftToAllow(), im.qualify)
+		if len(drifted) == 0 {
+			return
+		}
+		allowing.request.AllowDrift = slices.Concat(allowing.request.AllowDrift, drifted)
+	}
+	keepStack := set.request.KeepStack || set.request.DryRun
+	advice.Add(words.ImportAcceptsDrift.With(a.importAgain(&allowing, keepStack)).String())
+}
+
+// addFinishingTrials is the way on for plans that have nothing left but what their trials block.
+func (a *App) addFinishingTrials(ctx context.Context, advice *command.Advice, p prospect) {
+	var finished []record.StackID
+	for _, part := range p.plans() {
+		if part.Any(isBlockedByTrial) && a.halfImported(ctx, part.Stack) && !slices.Contains(finished, part.Stack) {
+			advice.Add(words.TrialFinishUnblocks.With(a.finishImportCommand(ctx, part.Stack)).String())
+			finished = append(finished, a.withTrialImporters(ctx, part.Stack)...)
+		}
+	}
+}
+
+func isBlockedByTrial(it *plan.Item) bool { return slices.ContainsFunc(it.Why, isTrialsBlock) }
+
+func isTrialsBlock(why words.Fact) bool {
+	return why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
 }
 
 // importArgs name a set's stacks as the user did.

@@ -17,14 +17,18 @@ func (a *App) originalsOf(im *Import, out string) (templates [][]byte) {
 	if s := im.member.request.cdk; s != nil {
 		files = []string{s.Template}
 	}
-	files = slices.Concat(files, im.savedIn(im.folderOfScope(out)), im.savedIn(out))
-	for _, file := range files {
+	for _, file := range append(files, im.savedFiles(out)...) {
 		text, err := os.ReadFile(file)
 		if err == nil { // An import needs none of these files.
 			templates = append(templates, text)
 		}
 	}
 	return templates
+}
+
+// savedFiles returns the templates that imports of the stack have saved with that --out.
+func (im *Import) savedFiles(out string) []string {
+	return slices.Concat(im.savedIn(im.folderOfScope(out)), im.savedIn(out))
 }
 
 // savedIn returns the files that imports of the stack have saved in a folder or set aside there, newest first.

@@ -246,6 +246,8 @@ func (a *App) reviewImport(ctx context.Context, set *ImportSet, im *Import) erro
 	var surveyErr error
 	if im.survey != nil {
 		surveyErr = a.surveyImport(ctx, im)
+	} else {
+		a.warnOfQuestionMarks(ctx, im, set.request.Folder)
 	}
 	if set.request.DryRun && im.Plan != nil {
 		a.surveyWayBack(ctx, im)

@@ -196,8 +196,7 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 func whyLeftOut(p *plan.Plan, it *plan.Item) words.Fact {
 	name := p.Names().Typed(it.ID)
 	for _, why := range it.Why {
-		blockedByTrial := why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
-		if blockedByTrial && len(it.LooksMoved) == 0 {
+		if isTrialsBlock(why) && len(it.LooksMoved) == 0 {
 			finishImport := why.Args[0]
 			return words.ImporterOnTrial.With(name, finishImport)
 		}

@@ -23,6 +23,7 @@ import (
 // Import is the take-over of a CloudFormation stack (S50). Make fills in Records and Plan.
 type Import struct {
 	Stacks     []*cfn.Stack
+	Files      []string // their saved templates
 	Graph      *template.Graph
 	Options    Options
 	Attributes map[string]string // of custom resources, by ID.NAME
@@ -168,9 +169,7 @@ func (im *Import) addNotes() {
 	if len(unchecked) > 0 {
 		p.Note(words.ImportUnchecked.With(strings.Join(unchecked, ", ")))
 	}
-	if doubtful := lists.Filter(unchecked, im.mayBeMangled); len(doubtful) > 0 {
-		p.Note(words.ImportMaybeMangled.With(strings.Join(doubtful, ", ")))
-	}
+	im.noteQuestionMarks(unchecked)
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		p.Note(words.ImportLeftAlone.With(strings.Join(paths, ", ")))
 	}
@@ -186,15 +185,18 @@ func (im *Import) addNotes() {
 	}
 }
 
-// mayBeMangled reports whether the template has a ? in a place, which is ID or ID.PROPERTY.
-func (im *Import) mayBeMangled(place string) bool {
-	id, property, isProperty := strings.Cut(place, ".")
-	keys := []string{"Properties"}
-	if isProperty {
-		keys = append(keys, property)
+// noteQuestionMarks warns of the unchecked places that have a ?, and keeps their counts for later reviews.
+func (im *Import) noteQuestionMarks(unchecked []string) {
+	counts := map[string]int{}
+	for _, place := range unchecked {
+		if n := cfn.QuestionMarksAt(im.Stacks, place); n > 0 {
+			counts[place] = n
+		}
 	}
-	stack, _ := im.source(id)
-	return stack != nil && stack.MayBeMangled(path.Base(id), keys...)
+	if len(counts) > 0 {
+		im.Plan.Basis.QuestionMarks = counts
+		im.Plan.Note(words.ImportMaybeMangled.With(strings.Join(lists.SortedKeys(counts), ", "), strings.Join(im.Files, ", ")))
+	}
 }
 
 // differsInPlace reports whether an item is the template's object with other settings. That includes an update that cannot be sent, as
@@ -219,18 +221,33 @@ func (im *Import) waysPast(drifted, unfit []string) (ways words.Facts) {
 	return ways
 }
 
-// Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
-func (im *Import) Check(p *plan.Plan) error {
-	var drifted, unfit []string
+// differences names the resources that a plan changes without consent: in place, and otherwise.
+func (im *Import) differences(p *plan.Plan) (drifted, unfit []string) {
+	table := p.Names()
 	for _, it := range p.Items {
 		switch {
 		case it.Action == action.Noop, im.onlyAddsStackTags(&it):
 		case !differsInPlace(&it):
-			unfit = append(unfit, it.ID)
+			unfit = append(unfit, table.Typed(it.ID))
 		case !slices.Contains(im.AllowDrift, it.ID):
-			drifted = append(drifted, it.ID)
+			drifted = append(drifted, table.Typed(it.ID))
 		}
 	}
+	return drifted, unfit
+}
+
+// DriftToAllow returns the further values of --allow-drift that the plan needs. It is nil if they would not be enough.
+func (im *Import) DriftToAllow() []string {
+	drifted, unfit := im.differences(im.Plan)
+	if len(unfit) > 0 {
+		return nil
+	}
+	return drifted
+}
+
+// Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
+func (im *Import) Check(p *plan.Plan) error {
+	drifted, unfit := im.differences(p)
 	if len(drifted)+len(unfit) > 0 {
 		return words.ImportDiffers.With(strings.Join(slices.Concat(drifted, unfit), ", "), im.waysPast(drifted, unfit)).AsRefusal()
 	}

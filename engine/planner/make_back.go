@@ -8,11 +8,13 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -204,6 +206,7 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.BackToDriftedImport.With())
 	}
+	m.guardQuestionMarks(it)
 	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
 	if len(it.Leaves) > 0 && m.plannedEarlier(ctx, it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)
@@ -272,5 +275,23 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 	}
 	if len(replaced) > 0 {
 		p.Note(words.BackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
+	}
+}
+
+// guardQuestionMarks warns before an import's ? goes back. Code has many real ones, so it needs an approval only if it would
+// overwrite a character that CloudFormation loses.
+func (m *maker) guardQuestionMarks(it *plan.Item) {
+	counts := m.back.Target.Basis.QuestionMarks
+	for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {
+		isUnchecked := counts[it.ID]+counts[it.ID+"."+f.Path.Top()] > 0
+		imported := strings.Join(state.Scalars(f.Desired), "")
+		deployed := strings.Join(state.Scalars(f.Recorded), "")
+		if !isUnchecked || !strings.Contains(imported, "?") {
+			continue
+		}
+		it.Also(words.BackToMangledImport.With(f.Path))
+		if cfn.Mangle(imported) == imported && cfn.Mangle(deployed) != deployed {
+			it.Need(plan.GrantOverwrite)
+		}
 	}
 }

@@ -7,7 +7,7 @@ var (
 	ImportUnstable  = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
 	ImportProtected = define("import.protected",
 		"stack %1 has termination protection. Turn it off in CloudFormation for the last step. "+
-			"The store keeps this guard only if the resources were recorded before that")
+			"Once the resources are recorded, the store keeps this guard")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
 		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+
@@ -60,8 +60,7 @@ var (
 	ImportUnchecked   = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 
 	ImportMaybeMangled = define("import.maybe-mangled", "There is a ? in %1, and CloudFormation shows one for each character outside ASCII. "+
-		"If it stands for such a character, correct the saved template, or the import's last step will be blocked. "+
-		"If it is recorded with the ?, deploy your own template before an export, and do not roll back to this import.")
+		"If it stands for such a character, correct it in %2, or the import's last step will be blocked.")
 )
 
 // Letting go of it.
@@ -92,6 +91,9 @@ var (
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
 	ImportOfImporters    = define("import.of-importers", "%1  # only needed to finish; it takes these importers out of CloudFormation")
 	TrialFinishes        = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
+	ImportAcceptsDrift   = define("import.accepts-drift", "%1  # the next deploy then sets those resources as its template says")
+	TrialFinishUnblocks  = define("import.finish-unblocks", "%1  # only if you are done with the trial: it deletes CloudFormation's stack. Then plan again")
+	TrialAgainToKeep     = define("import.trial-again-to-keep", "%1  # to keep it in Reclaim; a plan of a template that has it then suggests --take-over")
 	TrialEndsAlone       = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
 	TrialNeedsNoApproval = define("import.trial-needs-no-approval",
 		"Those approvals delete the resources of stacks that are not on trial. "+

@@ -41,6 +41,9 @@ var (
 	BackCurrentAgain    = defineRow("back.current-again", "current again", "The old one, %1, is current again.")
 	BackUntouched       = define("back.untouched", "The runs that are undone did not touch it, so it stays as it is.")
 	BackLeavesDrift     = define("back.leaves-drift", "others (a rollback leaves drift alone)")
+	BackToMangledImport = define("back.to-mangled-import",
+		"The imported %1 has a ?, which CloudFormation shows for each character outside ASCII. It would be deployed as ?. "+
+			"To get the text that ran then, deploy your own template of that time.")
 	BackToDriftedImport = define("back.to-drifted-import",
 		"It was imported with drift, so this brings the values of CloudFormation's template, and not those that it had then. "+
 			"To get those, deploy a template that has them.")

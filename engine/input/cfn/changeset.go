@@ -76,7 +76,7 @@ func (c ChangeSet) Check() error {
 func (c ChangeSet) CheckFor(s *Stack) error {
 	mayBeMangled := func(change Change) bool {
 		what := c.beyond(change, onlyPolicies) // a property, or an attribute such as Metadata
-		return what != "" && (s.MayBeMangled(change.ID, "Properties", what) || s.MayBeMangled(change.ID, what))
+		return what != "" && s.questionMarks(change.ID, "Properties", what)+s.questionMarks(change.ID, what) > 0
 	}
 	if slices.ContainsFunc(c.Changes, mayBeMangled) {
 		return words.LetGoMangled.With(strings.Join(c.BeyondPolicies(), ", "))

@@ -3,6 +3,7 @@ package cfn
 import (
 	"context"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"unicode"
@@ -23,18 +24,39 @@ func Mangle(text string) string {
 	}, text)
 }
 
-// MayBeMangled reports whether a resource has a ? in the template. keys lead to a part of it, such as "Properties", "Code".
-func (s *Stack) MayBeMangled(id string, keys ...string) bool {
+// QuestionMarksAt counts the ? in a resource's properties. place is ID or ID.PROPERTY, with the path of a nested stack.
+func QuestionMarksAt(stacks []*Stack, place string) int {
+	dir, place := path.Split(place)
+	id, property, isProperty := strings.Cut(place, ".")
+	i := slices.IndexFunc(stacks, func(s *Stack) bool { return s.Path == dir })
+	switch {
+	case i < 0:
+		return 0
+	case isProperty:
+		return stacks[i].questionMarks(id, "Properties", property)
+	}
+	return stacks[i].questionMarks(id, "Properties")
+}
+
+// questionMarks counts the ? in a part of a resource. keys lead to that part, such as "Properties", "Code".
+func (s *Stack) questionMarks(id string, keys ...string) int {
 	root, _ := parse(s.Template) // Whoever edits the template reports that.
 	n := child(child(root, "Resources"), id)
 	for _, key := range keys {
 		n = child(n, key)
 	}
-	return n != nil && hasQuestionMark(n)
+	return questionMarksBelow(n)
 }
 
-func hasQuestionMark(n *yaml.Node) bool {
-	return strings.Contains(n.Value, "?") || slices.ContainsFunc(n.Content, hasQuestionMark)
+func questionMarksBelow(n *yaml.Node) int {
+	if n == nil {
+		return 0
+	}
+	count := strings.Count(n.Value, "?")
+	for _, item := range n.Content {
+		count += questionMarksBelow(item)
+	}
+	return count
 }
 
 // Unmangle puts back the characters that GetTemplate has lost, where texts that were read show them. texts are by logical ID.

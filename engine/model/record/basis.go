@@ -36,6 +36,8 @@ type Basis struct {
 	Imported []ImportedStack `json:"imported,omitempty"`
 	// ImportedObjects are those that an import has recorded. Imports of earlier releases lack them.
 	ImportedObjects []ImportedObject `json:"importedObjects,omitempty"`
+	// QuestionMarks counts the ? in each imported value that no read shows, by ID or ID.PROPERTY. Each may stand for another character.
+	QuestionMarks map[string]int `json:"questionMarks,omitempty"`
 	// ImportedWith names the other stacks of the scope that the same command was to import.
 	ImportedWith []string `json:"importedWith,omitempty"`
 	// ImportFlags are the arguments that the stacks need which were not recorded when this import began. They have no secret parameter's value.

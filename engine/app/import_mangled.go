@@ -1,0 +1,56 @@
+package app
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/record"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Only the user knows what a ? stands for in a value that no read shows, and may correct the saved template until the import's last step.
+
+// splitDoubts sorts the places that the last import has recorded with a ? by whether the templates have fewer there now.
+func splitDoubts(runs []record.Execution, stacks []*cfn.Stack) (corrected, open []string) {
+	var recorded map[string]int
+	for _, e := range runs {
+		if e.BeginsTrial() {
+			recorded = e.Basis.QuestionMarks
+		}
+	}
+	for _, place := range lists.SortedKeys(recorded) {
+		if cfn.QuestionMarksAt(stacks, place) < recorded[place] {
+			corrected = append(corrected, place)
+		} else {
+			open = append(open, place)
+		}
+	}
+	return corrected, open
+}
+
+// takesCorrection reports whether to record the resources again, so that a rollback or an export has the corrected template.
+func takesCorrection(ctx context.Context, im *Import, runs []record.Execution, stacks []*cfn.Stack) bool {
+	corrected, _ := splitDoubts(runs, stacks)
+	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && planner.CanImport(ctx, im.workspace.store, im.Stack, stacks[0].ID) == nil
+}
+
+// hasPassedCheck reports whether the last step has set Retain. CloudFormation's template then lacks the user's deletion policies.
+func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
+	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbLetGo })
+}
+
+// warnOfQuestionMarks repeats the first review's warning, since the last step may delete other stacks before it is blocked.
+func (a *App) warnOfQuestionMarks(ctx context.Context, im *Import, out string) {
+	runs, _ := a.runs(ctx, im.Stack) // alreadyImported has read them
+	_, open := splitDoubts(runs, im.stacks)
+	if len(open) == 0 || hasPassedCheck(runs, im.stacks) {
+		return
+	}
+	files := firstGiven(im.savedFiles(out), []string{filepath.Join(out, im.Stack.Name+".json")})
+	a.notify(words.ImportMaybeMangled.With(strings.Join(open, ", "), ShortList(files)))
+}
