@@ -156,6 +156,11 @@ func (v *exportSurvey) takeSecrets() error {
 		}
 	}
 	v.giveSecrets(v.workspace, s, secrets{typed: given})
+	for _, name := range lists.SortedKeys(given) {
+		if deployed, isKnown := s.params.Values[name]; isKnown && deployed != given[name] {
+			v.notify(words.SecretNotTheOld.With(name, s.run.ID))
+		}
+	}
 	v.request.Leave.Secrets = s.withheld.Keys()
 	v.lacking = map[string]words.Fact{}
 	for _, p := range s.template.Parameters() {

@@ -128,12 +128,16 @@ func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
 			}
 		}
 		if len(im.stacks) > 0 && im.stacks[0].Protected {
-			advice.Add(a.unprotectCommand(im))
+			advice.Add(words.OnlyToFinish.With(a.unprotectCommand(im)).String())
 		}
 		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
 		loses = words.Join(", ", loses, im.consentLoses)
 	}
-	advice.AddLosing(a.Line(args...), loses)
+	line := a.Line(args...)
+	if set.StaysOnTrial() { // Nobody has asked to finish yet.
+		line = words.TrialFinishes.With(line).String()
+	}
+	advice.AddLosing(line, loses)
 }
 
 func (a *App) unprotectCommand(im *Import) string {

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"slices"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -38,23 +39,37 @@ func (a *App) noteOrphansBeside(ctx context.Context, p *plan.Plan, concerns func
 	}
 }
 
-// noteTrialUpdates tells a forecast what the last trial has deployed. No read would show that of a function's code.
+// noteTrialUpdates tells a forecast what ended trials have deployed. No read would show that of a function's code.
 func (a *App) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 	runs, _ := a.runs(ctx, p.Stack) // A review needs no store.
 	if !record.TrialEnded(runs) {
 		return
 	}
 	notes, _ := read(ctx, a, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) })
-	var updated []string
+	var updated, renamed []string
 	for _, note := range notes {
 		id := (&record.Record{ID: note.ID, MovedFrom: note.MovedFrom}).IDAtImport()
-		if note.Why == record.WhyHandedOver && len(note.Params) > 0 && p.Item(id, 0) != nil {
-			updated = append(updated, p.Names().Of(id))
+		isOfTrial := note.Why == record.WhyHandedOver && len(note.Params) > 0
+		if !isOfTrial || p.Item(id, 0) == nil || exportedSince(runs, note.DroppedBy()) {
+			continue
+		}
+		updated = append(updated, p.Names().Of(id))
+		if id != note.ID {
+			renamed = append(renamed, id)
 		}
 	}
 	if len(updated) > 0 {
 		p.Note(words.ReviewAfterTrial.With(ShortList(lists.Unique(updated))))
 	}
+	if len(renamed) > 0 {
+		p.Note(words.ReviewRenamedOnTrial.With(ShortList(lists.Unique(renamed))))
+	}
+}
+
+// exportedSince reports whether CloudFormation has got the deployed template after a run.
+func exportedSince(runs []record.Execution, run string) bool {
+	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
+	return slices.ContainsFunc(runs[i+1:], func(e record.Execution) bool { return e.HandsOver() })
 }
 
 func isCreate(it *plan.Item) bool { return it.Action == action.Create }

@@ -249,7 +249,10 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 func (a *App) addRestOfImport(v record.View, s *Status, runs []record.Execution) {
 	finish := a.inRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
 	stopped := stoppedImport(runs)
+	ofImporter := stoppedImportOfImporter(v, s.ID)
 	switch {
+	case s.LettingGo && stopped == nil && ofImporter != nil: // That command may have been meant to leave this stack on trial.
+		s.ResumeArgs = a.inRegion(s.ID.Scope, ofImporter.ResumeArgs(ofImporter.Stack.Name))
 	case s.LettingGo:
 		s.ResumeArgs = finish
 	case stopped != nil:
@@ -268,6 +271,17 @@ func stoppedImport(runs []record.Execution) *record.Execution {
 		}
 		if isOfImport || r.Plan != "" {
 			break
+		}
+	}
+	return nil
+}
+
+// stoppedImportOfImporter is stoppedImport for the stacks on trial that import from one.
+func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution {
+	for _, name := range record.TrialImporters(v, id) {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: id.Scope}) // Its own status reports an error.
+		if stopped := stoppedImport(runs); stopped != nil {
+			return stopped
 		}
 	}
 	return nil

@@ -125,7 +125,7 @@ func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Grap
 func (m *maker) firstImportCommand() string {
 	app := m.opts.Template.App
 	if app == nil {
-		return decide.ImportCommand(m.env.Flags, m.stack)
+		return decide.ImportCommand(m.env.Flags, m.stack) + " --dry-run"
 	}
 	return m.env.Flags.Line(slices.Concat(record.ImportArgs(app.Dir), command.Each("--context", app.Context), []string{"--dry-run"})...)
 }

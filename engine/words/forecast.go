@@ -207,10 +207,11 @@ var (
 	ReviewBesideOrphan = define("review.beside-orphan", "A trial of Reclaim has created %1 already, as %2. "+
 		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. "+
 		"To keep the first, import the stack again, deploy with the suggested --take-over, and export it.")
-	ReviewAfterTrial = define("review.after-trial", "A trial of Reclaim has updated or renamed %1, and CloudFormation knows nothing of that. "+
-		"Unless a deploy has changed them since, they keep the trial's code and settings. The template must use their old logical IDs.")
-	ReviewOwnStack    = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
-	ChangeSetObsolete = define("change-set.obsolete", "the stack has been updated since the change set %1 was made. Create another")
-	ChangeSetExecuted = define("change-set.executed", "the change set %1 has been executed already. Create another, or see how the stack is now: reclaim inspect %2")
-	ChangeSetUnusable = define("change-set.unusable", "the change set %1 says nothing yet of what an update would do. It is %2")
+	ReviewAfterTrial = define("review.after-trial", "A trial of Reclaim has deployed to %1 without CloudFormation. "+
+		"Unless a deploy has changed them since, they keep the trial's code and settings. Those may show as drift.")
+	ReviewRenamedOnTrial = define("review.renamed-on-trial", "CloudFormation has not seen a trial's renames, so the template must use these logical IDs: %1")
+	ReviewOwnStack       = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
+	ChangeSetObsolete    = define("change-set.obsolete", "the stack has been updated since the change set %1 was made. Create another")
+	ChangeSetExecuted    = define("change-set.executed", "the change set %1 has been executed already. Create another, or see how the stack is now: reclaim inspect %2")
+	ChangeSetUnusable    = define("change-set.unusable", "the change set %1 says nothing yet of what an update would do. It is %2")
 )

@@ -34,7 +34,7 @@ var (
 var (
 	ImportFirst = define("import.first", "CloudFormation has a stack named %1, so a deploy would create its resources a second time. "+
 		"If you want that, add --ignore-cloudformation. To leave it out, name the other stacks (CDK: with --exclusively). "+
-		"To see what CloudFormation would change, use reclaim review. To take the stack over: %2")
+		"To see what CloudFormation would change, use reclaim review. To take the stack over, begin with: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
 	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Name that store with --store. "+
@@ -68,7 +68,7 @@ var (
 	LetGoMoved           = define("let-go.moved", "CloudFormation changed the resources of %1 after the import. Run the import again")
 	LetGoChangeSetFailed = define("let-go.change-set-failed", "CloudFormation refused the update that sets Retain: %1")
 	LetGoWouldChange     = define("let-go.would-change", "setting Retain would also change %1. Update the stack in CloudFormation first")
-	LetGoNotRetained     = define("let-go.not-retained", "stack %1 is %2 and still lacks Retain on some resource, so it was not deleted")
+	LetGoNotRetained     = define("let-go.not-retained", "stack %1 is %2 and still lacks Retain on some resource, so it was not deleted. Its events say why")
 	LetGoNotDeleted      = define("let-go.not-deleted", "CloudFormation did not delete stack %1: %2")
 	LetGoWaiting         = define("let-go.waiting", "waiting for CloudFormation")
 	LetGoStopped         = define("let-go.stopped", "stopped before CloudFormation had let go. Run the same command again")
@@ -90,6 +90,7 @@ var (
 	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
 	ImportOfImporters    = define("import.of-importers", "%1  # only needed to finish; it takes these importers out of CloudFormation")
+	OnlyToFinish         = define("import.only-to-finish", "%1  # only needed to finish")
 	TrialFinishes        = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
 	ImportAcceptsDrift   = define("import.accepts-drift", "%1  # the next deploy then sets those resources as its template says")
 	TrialFinishUnblocks  = define("import.finish-unblocks", "%1  # only if you are done with the trial: it deletes CloudFormation's stack. Then plan again")
@@ -137,7 +138,7 @@ var (
 	ImporterOnTrial = define("import.importer-on-trial",
 		"%1 cannot be removed, replaced or given other members during a trial. Leave that edit out of this release, or finish the import first: %2")
 	StillInCloudFormation = defineRow("import.still-there", "finish the import first",
-		"CloudFormation's stack may still count on it, so it stays as it is and goes on working. Finish the import first: %1")
+		"CloudFormation's stack may still count on it, so it stays as it is and goes on working. To remove or replace it, finish the import first: %1")
 	OtherMembersOnTrial = defineRow("import.other-members", "finish the import first",
 		"This edit adds or removes a member, such as a policy's role or a group's record, and CloudFormation's stack would not know. "+
 			"Put additions into a new resource, or finish the import first: %1")

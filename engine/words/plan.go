@@ -67,6 +67,6 @@ var (
 	ParameterChanged      = define("plan.parameter-changed", "parameter %1 was %2 and is now %3")
 	SourcesChanged        = define("plan.sources-changed", "a nested template, local code or a stack tag has changed")
 	PlanWasDeployed       = define("plan.was-deployed", "%1  # the saved plan is deployed already")
-	PlanHasRun            = define("plan.has-run", "run %1 has carried out a part of it")
+	PlanHasRun            = define("plan.has-run", "run %1 has carried out some or all of it")
 	NowIgnored            = define("plan.now-ignored", "it changes %1 of %2, which reclaim.yaml now ignores")
 )

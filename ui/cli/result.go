@@ -88,6 +88,8 @@ func (r *runReport) fateOf(step *app.Step) string {
 		return "not started"
 	case !run.Succeeded():
 		return "not finished"
+	case run.Result.Exit != deploy.ExitDone && run.Result.Execution == "":
+		return "unchanged with work left"
 	case run.Result.Exit != deploy.ExitDone:
 		return "live with work left"
 	case run.Result.Execution == "":
