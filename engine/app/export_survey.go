@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -245,6 +246,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		switch {
 		case it.Action == action.Noop, named[it.ID]:
 		case it.Action == action.Blocked && len(v.lacking) > 0: // The secret may be all that it lacks.
+		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0: // The next review judges it, once the cause is gone.
 		case it.Action == action.Blocked && v.records.Current(it.ID) != nil: // One that has left the stack needs only a deploy.
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
@@ -281,8 +283,11 @@ func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
 	return status.Unfinished.Of
 }
 
-// noteUnreviewed names the resources of a trial that the reviewed template lacks.
+// noteUnreviewed says where the reviewed template is not what a trial has deployed.
 func (v *exportSurvey) noteUnreviewed() {
+	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
+		v.Notes = append(v.Notes, words.LeaveOfIncomplete.With(v.request.Leave.Of).String())
+	}
 	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.workspace.graph.Resource(r.ID) == nil })
 	if len(lacking) > 0 {
 		ids := lists.Map(lacking, func(r record.Record) string { return r.ID })

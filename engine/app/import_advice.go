@@ -200,7 +200,7 @@ func (a *App) wayOutOfTrial(ctx context.Context, id record.StackID) words.Fact {
 	if len(obstacles) > 0 {
 		return words.TrialUnfinishedHeld.With(a.finishImportCommand(ctx, id), obstacles)
 	}
-	return words.LeaveOnTrial.With(a.destroyEach(ctx, a.withTrialImporters(ctx, id)))
+	return words.LeaveOnTrial.With(a.finishImportCommand(ctx, id), a.destroyEach(ctx, a.withTrialImporters(ctx, id)))
 }
 
 // withTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.

@@ -49,8 +49,8 @@ var (
 	LeaveProducerLocked = define("leave.producer-locked", "It uses a value of %1, which must go first and is locked")
 	LeaveNoSource       = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
 	LeaveNamesake       = define("leave.namesake", "CloudFormation has a stack named %1 already, and an export keeps the stack's name")
-	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. An export needs the import finished first. "+
-		"To end the trial instead, which deletes nothing: %1")
+	LeaveOnTrial        = define("leave.on-trial", "CloudFormation still manages this stack. An export needs the import finished first: %1. "+
+		"To end the trial instead, which deletes nothing: %2")
 	LeaveInspected = define("leave.inspected", "the export of %1 is unfinished, so do not update, delete or create that stack yourself. "+
 		"Its resources exist. To go on or to cancel, see: %2")
 	LeaveHalfBack   = define("leave.half-back", "The rollback of %1 is unfinished. Finish it, or deploy the release that you want. This shows how: %2")
@@ -89,8 +89,9 @@ var (
 	LeaveShownSecrets = define("leave.shown-secrets", "CloudFormation will show the values of these secret parameters, since they lack NoEcho: %1")
 	LeaveNotCompared  = define("leave.not-compared",
 		"CloudFormation has begun to take the resources, so this review does not check for drift. After the export, this shows any: %1")
-	LeaveSetOutside = define("leave.set-outside", "These values are set outside the template, and an update by CloudFormation can remove them: %1")
-	LeaveLeftAlone  = define("leave.left-alone",
+	LeaveOfIncomplete = define("leave.of-incomplete", "This reviews the template of %1, which did not get through. An export needs a complete deploy.")
+	LeaveSetOutside   = define("leave.set-outside", "These values are set outside the template, and an update by CloudFormation can remove them: %1")
+	LeaveLeftAlone    = define("leave.left-alone",
 		"These values may differ from the template, since a deploy leaves them alone. An update by CloudFormation can set them back: %1")
 	LeaveProtection = define("leave.protection", "CloudFormation's stack gets termination protection.")
 	LeaveGuardsEnd  = define("leave.guards-end", "These guards end: %1. Nothing takes their place, unless you set a stack policy or rollback triggers yourself.")

@@ -119,8 +119,11 @@ func (w *page) next(commands []string) { w.advice(command.Advice{Next: commands}
 func (w *page) advice(advice command.Advice) {
 	f := w.facts(0, 9)
 	label := "next:"
-	for _, line := range advice.Next {
+	for i, line := range advice.Next {
 		if lost := advice.Loses[line]; lost != "" {
+			if i > 0 { // Or the loss would seem to belong to the command above.
+				w.blank()
+			}
 			f.toned(bad, "loses:", lost)
 			label = "next:"
 		}

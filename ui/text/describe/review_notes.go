@@ -84,24 +84,23 @@ func (r *Review) notes() (notes []Note) {
 			notes = append(notes, r.newNote(s, text))
 		}
 	}
-	explainTrialOnce(notes)
+	r.foldTrialNotes(notes)
 	return notes
 }
 
-// explainTrialOnce leaves the long note of a trial to the first stack. The others are only named, unless all notes are asked for.
-func explainTrialOnce(notes []Note) {
+// foldTrialNotes only names the stacks on trial, unless all notes are asked for. Except in a release, the first keeps its long note.
+func (r *Review) foldTrialNotes(notes []Note) {
 	ofTrials := lists.Where(notes, func(n *Note) bool {
 		isOfTrial := words.ImportUnfinished.IsSentence(n.Text) || words.TrialEnds.IsSentence(n.Text)
 		return isOfTrial && n.Stack != nil
 	})
-	if len(ofTrials) < 2 {
-		return
-	}
-	further := ofTrials[1:]
-	paths := lists.Map(further, func(n *Note) string { return n.Stack.Path })
-	for _, n := range further {
-		n.Kind = Repeats
-		n.short = strings.Join(paths, ", ") + " on trial too"
+	paths := lists.Map(ofTrials, func(n *Note) string { return n.Stack.Path })
+	for i, n := range ofTrials {
+		isOfRelease := r.Size.Resources > 0 && words.ImportUnfinished.IsSentence(n.Text)
+		if i > 0 || isOfRelease {
+			n.Kind = Repeats
+			n.short = strings.Join(paths, ", ") + " on trial"
+		}
 	}
 }
 
