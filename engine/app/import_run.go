@@ -109,6 +109,7 @@ func (results ImportResults) add(im *Import, r Result, err error) bool {
 // What the run stores as its template is still CloudFormation's.
 func (a *App) linkToOwnTemplate(ctx context.Context, im *Import) {
 	p := im.survey.Plan
+	saved := p.Template.Path
 	listed, _ := a.listed(im.Stack.Name) // Opening the stack has read the file.
 	if listed.Template != "" && im.member.request.cdk == nil {
 		p.Template.Path = listed.Template
@@ -117,7 +118,11 @@ func (a *App) linkToOwnTemplate(ctx context.Context, im *Import) {
 		p.Template.Path = s.Template
 		p.Basis.CDK = record.CDK{Stack: s.Name, Rerun: hasApp && len(s.Assembly.Context) == 0}
 	}
-	p.Basis.Template = a.sourceOf(ctx, im.workspace, p.Template.Path).BesideStore
+	source := a.sourceOf(ctx, im.workspace, p.Template.Path)
+	p.Basis.Template = source.BesideStore
+	if p.Template.Path != saved {
+		p.Basis.Repository = source.Repository()
+	}
 }
 
 // stackOfNearbyApp finds a stack in the CDK app that was named, or else in that of the current folder. It is nil if it is in neither.

@@ -24,15 +24,21 @@ type Source struct {
 	Accepted bool
 }
 
+// Repository is what a run records of the source.
+func (s Source) Repository() record.Repository {
+	if len(s.Names) == 0 {
+		return record.Repository{Path: s.Path}
+	}
+	return record.Repository{Name: s.Names[0], Path: s.Path}
+}
+
 // checkSource records the plan's source, and marks the plan if the stack belongs to another. last may be nil.
 func (m *maker) checkSource(p *plan.Plan, last *record.Execution) {
 	source := m.opts.Source
 	p.Basis.Template = source.BesideStore
-	p.Basis.Repository = record.Repository{Path: source.Path}
-	if len(source.Names) > 0 {
-		p.Basis.Repository.Name = source.Names[0]
-	}
-	known := last != nil && last.Basis.Repository.Path != "" && source.Path != ""
+	p.Basis.Repository = source.Repository()
+	hasOwner := last != nil && (last.Basis.Repository.Path != "" || last.Verb == record.VerbImport)
+	known := hasOwner && source.Path != ""
 	if !known || m.opts.Stored != nil || m.state.Empty() {
 		return
 	}
@@ -67,6 +73,8 @@ func (m *maker) displaces(p *plan.Plan, last *record.Execution) bool {
 		return true
 	case sameFile(last.Template, p.Template.Path):
 		return false
+	case last.Verb == record.VerbImport: // Its file may be a stand-in for the user's own, which can have any path and any edits.
+		return m.affectsMost(p, goes)
 	case was.Path != source.Path && (bothNamed || neitherNamed): // A copy without git, such as a build's artifact, has paths of its own.
 		return m.affectsMost(p, goesOrChanges)
 	}
