@@ -30,6 +30,9 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(missing, ", ")))
 	case ours:
 		it.Act(action.Reclaim, plan.GrantReclaim, words.YoursByTags.With())
+		if stack := obs.Owner[resource.TagCloudFormation]; stack != "" {
+			it.Also(words.AlsoInCloudFormation.With(stack))
+		}
 		if s.Gone != nil {
 			it.Also(words.RecordedOneGone.With(s.Gone.Physical))
 		}

@@ -3,6 +3,7 @@ package decide
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -207,7 +208,7 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 		return obstacle(verdict.Foreign, words.KeptByPerson.With(physical))
 	case fate.Note.Stack != s.Stack: // No transaction spans two stacks, so this one cannot drop that note.
 		return obstacle(verdict.Foreign, words.KeptByOtherStack.With(physical, fate.Note.Stack.Name))
-	case !s.provesRetained(obs):
+	case !s.provesRetained(ctx, obs):
 		return obstacle(verdict.Foreign, words.KeptUnproven.With(physical))
 	case it.Action == action.Blocked && it.Reason != verdict.NotRolledBack:
 		return obstacle(it.Reason, words.KeptButBlocked.With(physical, it.Detail))
@@ -216,16 +217,30 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 }
 
 // provesRetained reports whether a read shows the very object that was retained, and that nobody else has marked it since.
-func (s *Subject) provesRetained(obs *resource.Observation) bool {
+func (s *Subject) provesRetained(ctx context.Context, obs *resource.Observation) bool {
 	r := s.Record
 	if s.isStranger(obs) {
 		return false
 	}
 	if s.Provider.Schema().HasTags() {
-		return slices.Contains(s.stores, obs.Owner[resource.TagStore]) && len(obs.Owner.Foreign()) == 0
+		return slices.Contains(s.stores, obs.Owner[resource.TagStore]) && !s.isMarkedByOther(ctx, obs.Owner)
 	}
 	hasOurNonce := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
 	return hasOurNonce || r.Identity.Matches(obs.Identity)
+}
+
+// isMarkedByOther reports whether another tool's tags claim an object. Those of CloudFormation stay for good on an imported one, so
+// they count unless its stack is known to be gone.
+func (s *Subject) isMarkedByOther(ctx context.Context, tags resource.Tags) bool {
+	marks := tags.Foreign()
+	stack := tags[resource.TagCloudFormation]
+	cloud, canAsk := s.shared.env.Cloud.(resource.StackFinder)
+	isOfOtherTool := func(mark string) bool { return !strings.HasPrefix(mark, "aws:cloudformation:") }
+	if stack == "" || !canAsk || slices.ContainsFunc(marks, isOfOtherTool) {
+		return len(marks) > 0
+	}
+	exists, err := cloud.InCloudFormation(ctx, stack)
+	return exists || err != nil
 }
 
 // Retaken returns the record that the object of TakesBack gets, with the read that has proved it.

@@ -7,17 +7,13 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A copy of the store from before an export still has the stack's records. Only the objects' tags show whose they are now (S4).
-
-// stackFinder is a cloud that has CloudFormation.
-type stackFinder interface {
-	InCloudFormation(ctx context.Context, stack string) (bool, error)
-}
 
 // A loss is a recorded object that a plan removes or replaces.
 type loss struct {
@@ -52,7 +48,7 @@ func (m *maker) lossesOfTemplate() (losses []loss) {
 // checkNotExported refuses to delete anything if one of the objects is CloudFormation's now. It refuses the whole plan, since
 // an object without tags, such as a policy, cannot show that it has gone the same way.
 func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
-	cloud, canAsk := m.env.Cloud.(stackFinder)
+	cloud, canAsk := m.env.Cloud.(resource.StackFinder)
 	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting
 	deletes := slices.ContainsFunc(losses, func(l loss) bool { return l.deletes })
 	if !canAsk || bothHaveIt || !deletes {

@@ -22,6 +22,8 @@ var (
 	TwinRetained         = defineRow("change.twin-retained", "a second one", "An earlier run retained %1. This creates a new, empty one.")
 	TwinBySettings       = defineRow("change.twin-by-settings", "a second one",
 		"%1 has the same settings and no record. This creates a second one.")
+	AlsoInCloudFormation = define("change.also-in-cloudformation",
+		"It also has the tags of CloudFormation's stack %1. If that stack still has it, do not reclaim it.")
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
 		"It exists and has the tags of this resource, but no record. Reclaiming keeps it.")
 	RecordedOneGone      = define("change.recorded-one-gone", "The recorded one, %1, is gone.")

@@ -95,3 +95,8 @@ type Vault interface {
 	// Secrets returns what each reference stands for: {{resolve:secretsmanager:…}} and {{resolve:ssm-secure:…}}, as a template has them.
 	Secrets(ctx context.Context, references []string) (map[string]string, error)
 }
+
+// StackFinder is a Cloud that has CloudFormation. stack is a name or an ID.
+type StackFinder interface {
+	InCloudFormation(ctx context.Context, stack string) (bool, error)
+}
