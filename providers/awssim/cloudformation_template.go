@@ -178,6 +178,10 @@ func (r *stackRun) function(name string, arg any) any {
 		}
 	case name == "Fn::Base64":
 		return base64.StdEncoding.EncodeToString([]byte(text))
+	case name == "Fn::GetStackOutput":
+		if v := r.outputOfOther(asObject(arg)); v != nil {
+			return v
+		}
 	case name == "Fn::ImportValue":
 		if e := r.s.export(r.c, text); e != nil {
 			if r.creates { // a change set imports nothing yet
@@ -187,6 +191,21 @@ func (r *stackRun) function(name string, arg any) any {
 		}
 	}
 	return r.fail("the simulated cloud cannot evaluate %s of %v", name, arg)
+}
+
+// outputOfOther is Fn::GetStackOutput within one account. It returns nil if there is no such output.
+func (r *stackRun) outputOfOther(reference map[string]any) any {
+	asking := &call{service: r.c.service, account: r.c.account, region: orText(reference["Region"], r.c.region), now: r.c.now, params: reference}
+	other, f := r.s.stack(asking)
+	if f != nil {
+		return nil
+	}
+	for _, o := range mapped(several(map[string]any(other.Parts), "Outputs"), asObject) {
+		if o["OutputKey"] == reference["OutputName"] {
+			return o["OutputValue"]
+		}
+	}
+	return nil
 }
 
 // splitRange is Fn::Cidr. It returns nil unless the whole range has room for count parts with that many host bits.

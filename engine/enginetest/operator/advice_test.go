@@ -103,7 +103,7 @@ func hasAdvice(text string, a advice) bool {
 		if lost != "" || i == 0 {
 			want = append(want, "next:")
 		}
-		want = append(want, s)
+		want = append(want, strings.Fields(s)...)
 	}
 	hasMore := len(want) == 0 && strings.Contains(text, " next: ")
 	return !hasMore && strings.Contains(text, strings.Join(want, " "))

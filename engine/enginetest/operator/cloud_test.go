@@ -57,6 +57,9 @@ func pictureOf(cloud *awssim.Server) picture {
 		p[g.Name] = object{madeBy: g.MadeBy, settings: encode(tree{"tags": g.Tags, "retention": g.RetentionInDays})}
 	}
 	for _, r := range state.Resources {
+		if r.Type == "AWS::CloudFormation::Stack" {
+			continue
+		}
 		p[r.ID] = object{madeBy: r.MadeBy, settings: encode(r.Model), hasData: r.Type == "AWS::SecretsManager::Secret", user: userOf(r)}
 	}
 	return p

@@ -23,6 +23,9 @@
 // deploy --as-of, give a --move too late, delete by hand, or deploy a preview or the second app. A command may be killed, or have a call
 // or its deletes refused. story_test.go has the odds.
 //
+// Some stories export the app to CloudFormation, take it on trial, try a release there and finish the import. No hand-over may create
+// or delete an object, or leave other records. The later steps then work on imported resources.
+//
 // # The operator
 //
 // It gives its own command with the moves that it means, a careful operator as a plan and a hasty one with --yes alone. After each stop it

@@ -58,6 +58,10 @@ func (op *operator) take(s step) {
 		op.planBranch(s.edits)
 		return
 	}
+	if s.action == roundTrip {
+		op.settled = op.roundTrip(s)
+		return
+	}
 	before := op.repo.head()
 	op.commit(s.edits)
 	settled := false
@@ -191,7 +195,11 @@ func (op *operator) goBack(s step) {
 func (op *operator) stackWithPast(n int) (stack string, deploys []run) {
 	for i := range stacks {
 		stack = choose(stacks, n%len(stacks)+i)
-		deploys = lists.Filter(op.history(stack), func(r run) bool { return r.Verb == "deploy" })
+		runs := op.history(stack)
+		if i := slices.IndexFunc(runs, func(r run) bool { return r.Verb == "import" }); i >= 0 { // No way leads back past an export.
+			runs = runs[:i+1]
+		}
+		deploys = lists.Filter(runs, func(r run) bool { return r.Verb == "deploy" || r.Verb == "import" })
 		if len(deploys) > 1 {
 			break
 		}

@@ -38,6 +38,7 @@ const (
 	preview
 	deployNamesake // the second app gets a stack with the name of one of ours
 	wantStrangers  // a new table gets the name of a stranger's
+	roundTrip      // to CloudFormation and back, with a release on trial
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
@@ -95,6 +96,11 @@ func drawStory(seed uint64) story {
 	s.guarded = s.traits%4 == 0
 	for range 2 + d.IntN(3) {
 		s.steps = append(s.steps, d.step(s.steps))
+	}
+	if d.oneIn(5) {
+		trip := step{action: roundTrip, edits: []edit{d.edit(choose(usualEdits, d.Int()))}, manner: manner{quits: d.oneIn(3)}}
+		trip.mishap = choose([]mishap{{}, {killed, d.IntN(60)}, {refused, d.IntN(12)}}, d.Int())
+		s.steps = slices.Insert(s.steps, d.IntN(len(s.steps)), trip)
 	}
 	return s
 }

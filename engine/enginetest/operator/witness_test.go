@@ -62,6 +62,20 @@ func (w *witness) observe(l licence) {
 	w.now.markUsedTables(w.cloud)
 }
 
+// observeHandover is observe for a command that may only change the tags of the app's objects.
+func (w *witness) observeHandover() {
+	before := w.now
+	w.now = pictureOf(w.cloud)
+	for _, id := range slices.Concat(before.ids(), w.now.ids()) {
+		switch {
+		case !w.now.keeps(before, id):
+			fail("a hand-over has created or deleted an object", "%s", id)
+		case w.owners[id] != shop && w.now[id].settings != before[id].settings:
+			fail("somebody else's object was touched", "%s", id)
+		}
+	}
+}
+
 func (w *witness) giveUp(items []item) {
 	for _, it := range items {
 		w.givenUp[it.dropped()] = true

@@ -81,8 +81,8 @@ func (w *world) reclaim(in folder, args []string, m mishap) reply {
 	for _, problem := range r.problems() {
 		w.note("      ! %s", problem.Message)
 	}
-	for _, s := range r.advice().suggestions() {
-		w.note("      > %s %s", s, s.loses)
+	for _, text := range r.advice().Next {
+		w.note("      > %s %s", text, r.advice().Loses[text])
 	}
 	w.latest = r
 	return r
