@@ -161,12 +161,6 @@ func (a *App) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
 	return read(ctx, a, p.OutputsDiffer)
 }
 
-// onlyOutputs reports whether a plan changes no resource, but an output. Without its store, as for a copied file, that is false.
-func (a *App) onlyOutputs(ctx context.Context, p *plan.Plan) bool {
-	runs, err := a.runs(ctx, p.Stack)
-	return err == nil && changesOnlyOutputs(p, runs)
-}
-
 func changesOnlyOutputs(p *plan.Plan, runs []record.Execution) bool {
 	return len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output
 }

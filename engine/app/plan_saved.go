@@ -59,7 +59,8 @@ func (a *App) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, 
 // ChangeAsSaved returns a saved plan for reading, without checking that it still fits.
 func (a *App) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
 	a.warnIfImportedSince(ctx, p)
-	return &Change{Plan: p, OnlyOutputs: a.onlyOutputs(ctx, p)}
+	runs, err := a.runs(ctx, p.Stack) // A copied file can be read without its store.
+	return &Change{Plan: p, OnlyOutputs: err == nil && changesOnlyOutputs(p, runs), storedOutputs: record.LastOutputs(runs)}
 }
 
 // warnIfImportedSince corrects a plan of a trial, whose notes say that a destroy deletes nothing. The plan itself must stay as it was saved.
@@ -115,6 +116,8 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 		a.notify(fact)
 	}
 	c := &Change{Plan: p, workspace: w, target: t, params: t.params.Values, takeOver: takeOver, onlySaved: t.deploysOnlySaved()}
+	runs, _ := a.runs(ctx, p.Stack) // Without them all outputs count as new, and later stacks wait.
+	c.storedOutputs = record.LastOutputs(runs)
 	if err == nil {
 		c.impacts, err = planner.Impacts(ctx, w.store, p)
 	}

@@ -286,7 +286,7 @@ func (c *Change) addsOutputs() bool {
 	return len(c.NewOutputs(c.Plan.Outputs)) > 0
 }
 
-// NewOutputs leaves out the outputs that the stack had already when it was planned. A saved plan knows of none.
+// NewOutputs leaves out the outputs that the stack had already when the plan was made or loaded.
 func (c *Change) NewOutputs(outputs []plan.Output) []plan.Output {
 	return lists.Filter(outputs, func(o plan.Output) bool {
 		return !slices.ContainsFunc(c.storedOutputs, func(stored record.Output) bool {
