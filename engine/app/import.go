@@ -82,7 +82,7 @@ func (a *App) openImport(ctx context.Context, im *Import, typed, out string) (er
 	im.workspace = w
 	im.Stack = w.stack
 	unmangling := inspect.Unmangling{Service: w.cloud.CloudFormation(), Cloud: w.cloud, Scope: w.stack.Scope, Schemas: a.Types.Lookup}
-	im.service = cfn.Remembering{Service: unmangling, Originals: a.originalsOf(im, out)}
+	im.service = cfn.Remembering{Service: unmangling, Originals: a.originalsOf(ctx, im, out)}
 	if err := cmp.Or(im.member.checkScope(w.stack.Scope), a.CheckUnlocked(ctx, w.stack)); err != nil {
 		return err
 	}

@@ -1,8 +1,8 @@
 package app
 
 import (
+	"cmp"
 	"context"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -17,12 +17,11 @@ import (
 
 // splitDoubts sorts the places that the last import has recorded with a ? by whether the templates have fewer there now.
 func splitDoubts(runs []record.Execution, stacks []*cfn.Stack) (corrected, open []string) {
-	var recorded map[string]int
-	for _, e := range runs {
-		if e.BeginsTrial() {
-			recorded = e.Basis.QuestionMarks
-		}
+	run := record.OpenImport(runs)
+	if run == nil {
+		return nil, nil
 	}
+	recorded := run.Basis.QuestionMarks
 	for _, place := range lists.SortedKeys(recorded) {
 		if cfn.QuestionMarksAt(stacks, place) < recorded[place] {
 			corrected = append(corrected, place)
@@ -51,6 +50,9 @@ func (a *App) warnOfQuestionMarks(ctx context.Context, im *Import, out string) {
 	if len(open) == 0 || hasPassedCheck(runs, im.stacks) {
 		return
 	}
-	files := firstGiven(im.savedFiles(out), []string{filepath.Join(out, im.Stack.Name+".json")})
-	a.notify(words.ImportMaybeMangled.With(strings.Join(open, ", "), ShortList(files)))
+	files := im.savedFiles(out)
+	if len(files) == 0 { // as in a colleague's clone
+		files, _ = cfn.SaveTemplates(out, im.stacks) // A real ? needs no file, so a read-only folder must not stop the import.
+	}
+	a.notify(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(ShortList(files), "the saved template")))
 }

@@ -1,17 +1,21 @@
 package app
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 
 	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
-// originalsOf returns the templates that may have the characters which GetTemplate loses: the user's own, and then those that an import
-// has saved and the user may have corrected. A wrong one changes no resource, since the last step checks its change set (S50).
-func (a *App) originalsOf(im *Import, out string) (templates [][]byte) {
+// originalsOf returns the templates that may have the characters which GetTemplate loses: the user's own, the saved
+// files, which the user may have corrected, and then the stored ones. A wrong one changes no resource, since the last step checks its
+// change set (S50).
+func (a *App) originalsOf(ctx context.Context, im *Import, out string) (templates [][]byte) {
 	listed, _ := a.listed(im.Stack.Name) // Opening the stack has read the file.
 	files := []string{listed.Template}
 	if s := im.member.request.cdk; s != nil {
@@ -22,6 +26,23 @@ func (a *App) originalsOf(im *Import, out string) (templates [][]byte) {
 		if err == nil { // An import needs none of these files.
 			templates = append(templates, text)
 		}
+	}
+	return append(templates, a.importedTemplates(ctx, im)...)
+}
+
+// importedTemplates returns those that an unfinished import has stored. Releases may have edited every file since.
+func (a *App) importedTemplates(ctx context.Context, im *Import) (templates [][]byte) {
+	runs, _ := a.runs(ctx, im.Stack) // The import reports an unreadable store.
+	run := record.OpenImport(runs)
+	if run == nil {
+		return nil
+	}
+	s, err := a.loadStored(ctx, im.workspace, run)
+	if err != nil { // Most templates have lost nothing, and the files may do for the others.
+		return nil
+	}
+	for _, prefix := range lists.SortedKeys(s.source.Templates) {
+		templates = append(templates, []byte(s.source.Templates[prefix].Text))
 	}
 	return templates
 }

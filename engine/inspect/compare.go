@@ -151,7 +151,7 @@ func (c sides) fields(params value.Map, obs *resource.Observation) map[value.Pat
 			f.Verdict = diff.Differs
 		case f.Verdict == diff.Differs && hasHiddenPart(f.Desired) && !c.isMissing(f, params, obs):
 			f.Verdict = diff.Unknown // Any item of the read may be this one.
-		case f.Verdict == diff.Differs && cfn.Mangle(f.Observed.String()) == f.Desired.String() && !f.Desired.HasSensitive():
+		case f.Verdict == diff.Differs && cfn.MayShowAs(f.Observed.String(), f.Desired.String()) && !f.Desired.HasSensitive():
 			f.Verdict = diff.Unverified
 			f.Reason = words.InspectMangled.With().String()
 		}

@@ -61,6 +61,10 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 		p.Note(words.LeaveAlready.With(stack.Name))
 		return finish(p)
 	}
+	if m.state.LeftToCloudFormation && len(items) == 0 {
+		p.Note(words.LeaveTrialEnded.With(stack.Name))
+		return finish(p)
+	}
 	m.noteGuards(p)
 	m.noteInCloudFormation(p)
 	if err := m.noteImportsFromReclaim(ctx, p); err != nil {

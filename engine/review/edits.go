@@ -153,7 +153,7 @@ func (f *forecaster) compare(old, next side) (edits []edit) {
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		e := edit{name: name, own: was[name].Form != unmoved[name].Form}
-		e.mangled = e.own && was[name].Form == cfn.Mangle(unmoved[name].Form)
+		e.mangled = e.own && cfn.MayShowAs(unmoved[name].Form, was[name].Form)
 		e.own = e.own && !e.mangled
 		e.unseen = e.own && !slices.Equal(was[name].HiddenForms, unmoved[name].HiddenForms)
 		e.sure = e.own && (!mayBeRespelled(was[name].Value, unmoved[name].Value) || differsWhereKnown(was[name].Value, unmoved[name].Value))

@@ -71,7 +71,8 @@ var (
 	ImportPolicyUnread = define("guard.import-policy-unread",
 		"the stack policy of %1 cannot be read (%2), and would end with CloudFormation's stack. So the stack stays until you add %3")
 	ImportHasPolicy = define("guard.import-has-policy",
-		"Its stack policy becomes the lists under never. They name today's resources, so later ones are not covered.")
+		"Its stack policy becomes the lists under never. They name today's resources, so later ones are not covered. "+
+			"Lists in reclaim.yaml replace them. A policy that denies all updates can block the last step.")
 	ImportHasAlarms = define("guard.import-has-alarms",
 		"An alarm fails a deploy, but rolls it back only with --on-failure rollback --undo-updates.")
 	LetGoPolicy = define("guard.let-go-policy",

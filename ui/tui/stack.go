@@ -171,6 +171,8 @@ func (m *model) summary(s *stack) string {
 
 func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
+	case s.HalfImported && s.ResumeArgs == nil:
+		return "on trial"
 	case s.HalfImported:
 		return "import unfinished"
 	case s.Leaving:

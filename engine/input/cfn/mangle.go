@@ -24,6 +24,11 @@ func Mangle(text string) string {
 	}, text)
 }
 
+// MayShowAs reports whether only lost characters tell two texts apart. shown may keep some, since a parameter's value loses none.
+func MayShowAs(text, shown string) bool {
+	return slices.EqualFunc([]rune(text), []rune(shown), func(r, as rune) bool { return r == as || (r > unicode.MaxASCII && as == '?') })
+}
+
 // QuestionMarksAt counts the ? in a resource's properties. place is ID or ID.PROPERTY, with the path of a nested stack.
 func QuestionMarksAt(stacks []*Stack, place string) int {
 	dir, place := path.Split(place)
@@ -150,7 +155,7 @@ func restore(shown, sent *yaml.Node) (changed bool) {
 	if shown == nil || sent == nil || shown.Kind != sent.Kind {
 		return false
 	}
-	if shown.Value != sent.Value && shown.Value == Mangle(sent.Value) {
+	if shown.Value != sent.Value && MayShowAs(sent.Value, shown.Value) {
 		shown.Value = sent.Value
 		return true
 	}

@@ -42,14 +42,7 @@ func Imported(runs []Execution) []ImportedStack {
 }
 
 // HalfImported reports whether an import has begun and CloudFormation has not let go yet.
-func HalfImported(runs []Execution) bool {
-	for _, e := range slices.Backward(runs) {
-		if e.BeginsTrial() || e.EndsImport() {
-			return e.BeginsTrial()
-		}
-	}
-	return false
-}
+func HalfImported(runs []Execution) bool { return OpenImport(runs) != nil }
 
 // TrialOutputs returns the outputs that CloudFormation's stack had at the import, as long as it has not let go.
 func TrialOutputs(runs []Execution) []Output {
@@ -166,6 +159,19 @@ func TrialRebuilt(v View, id StackID) bool {
 
 // EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
+
+// OpenImport returns the run that began a stack's trial, or nil if it is not on trial.
+func OpenImport(runs []Execution) *Execution {
+	for i, e := range slices.Backward(runs) {
+		if e.BeginsTrial() {
+			return &runs[i]
+		}
+		if e.EndsImport() {
+			break
+		}
+	}
+	return nil
+}
 
 // TrialImporters names the stacks that import a stack's exports, however indirectly, and that CloudFormation has not let go of either.
 // Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.

@@ -12,6 +12,7 @@ type Source struct {
 const KeptDeploys = 5
 
 // KeptSources returns the digests of the sources that a stack keeps: those of its newest complete deploys, and of its last run.
+// An unfinished import keeps its own, since its last step needs the characters that CloudFormation does not show.
 func KeptSources(runs []Execution) []string {
 	var digests []string
 	for _, e := range slices.Backward(runs) {
@@ -22,6 +23,9 @@ func KeptSources(runs []Execution) []string {
 		if e.Complete() && digest != "" && !slices.Contains(digests, digest) {
 			digests = append(digests, digest)
 		}
+	}
+	if e := OpenImport(runs); e != nil {
+		digests = append(digests, e.Basis.Source)
 	}
 	if len(runs) > 0 {
 		digests = append(digests, runs[len(runs)-1].Basis.Source)
