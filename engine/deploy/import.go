@@ -50,6 +50,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 		s.out.emit(event.Warning{Text: err.Error()})
 		items = append(items, ItemResult{ID: p.Stack.Name, Action: record.VerbImport, Result: event.Stale, Reason: err.Error()})
 	}
+	s.noteOutputSources(unresolvedOutputs(im.Graph))
 	return s.finish(ctx, items, p.Outputs), nil
 }
 

@@ -27,21 +27,32 @@ func (d *deployment) outputs() []plan.Output {
 		return nil
 	}
 	outputs := plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
+	unresolved := unresolvedOutputs(d.req.Graph)
 	if len(outputs)+len(d.stored.list) > 0 {
-		d.outputSources = map[string][]record.Ref{}
-	}
-	unresolved, _ := d.req.Graph.ResolveOutputs(nil) // Without facts, each output waits for all its sources, which names them.
-	for _, o := range unresolved {
-		for _, id := range slices.Compact(plan.Awaited(o.Value)) {
-			if r := d.records.Current(id); r != nil {
-				d.outputSources[o.Name] = append(d.outputSources[o.Name], r.Ref())
-			}
-		}
+		d.noteOutputSources(unresolved)
 	}
 	if unfinished := d.firstUnfinished(); unfinished != "" {
 		return d.partialOutputs(outputs, unresolved, unfinished)
 	}
 	return outputs
+}
+
+// unresolvedOutputs gives no facts, so each output waits for all its sources, which names them.
+func unresolvedOutputs(g *template.Graph) []template.ResolvedOutput {
+	unresolved, _ := g.ResolveOutputs(nil) // Resolving them with facts reports any error.
+	return unresolved
+}
+
+// noteOutputSources keeps for the run's summary which resources each output is made of.
+func (s *activeRun) noteOutputSources(unresolved []template.ResolvedOutput) {
+	s.outputSources = map[string][]record.Ref{}
+	for _, o := range unresolved {
+		for _, id := range slices.Compact(plan.Awaited(o.Value)) {
+			if r := s.records.Current(id); r != nil {
+				s.outputSources[o.Name] = append(s.outputSources[o.Name], r.Ref())
+			}
+		}
+	}
 }
 
 // firstUnfinished returns a resource that is not yet as the template says, or "".

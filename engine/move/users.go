@@ -152,7 +152,7 @@ func HoldsAppData(schema *resource.Schema) bool { return holdsData(schema) && !s
 func newUsedStack(s Stack) *usedStack {
 	u := &usedStack{Stack: s, state: state.New(s.Records, nil), recent: map[string]bool{}}
 	if last := plan.LastWithOutputs(s.Runs); last != nil {
-		u.sources = last.OutputSources
+		u.sources = sourcesOf(last, s.Records)
 	}
 	for _, run := range slices.Backward(s.Runs) {
 		if run.Complete() {
@@ -161,6 +161,19 @@ func newUsedStack(s Stack) *usedStack {
 		u.recent[run.ID] = true
 	}
 	return u
+}
+
+// sourcesOf goes by the outputs' values where a run has stored no sources, as the imports of earlier releases have not.
+func sourcesOf(run *record.Execution, records []record.Record) map[string][]record.Ref {
+	if run.OutputSources != nil {
+		return run.OutputSources
+	}
+	sources := map[string][]record.Ref{}
+	for _, o := range run.Outputs {
+		named := lists.Where(records, func(r *record.Record) bool { return Mentions(o.Value, r) })
+		sources[o.Name] = lists.Map(named, (*record.Record).Ref)
+	}
+	return sources
 }
 
 func (f *switchFinder) stack(name string) *usedStack {
