@@ -404,7 +404,7 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 	var staying []record.StackID
 	var fromTrials []resource.Answered
 	for _, used := range lists.Filter(v.workspace.graph.Answers, resource.Answered.IsFromStack) {
-		id := v.producerOf(used)
+		id := producerOf(used, v.workspace.stack)
 		if slices.Contains(staying, id) {
 			continue
 		}
@@ -431,8 +431,8 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 	return v.checkTrialValues(ctx, fromTrials)
 }
 
-func (v *exportSurvey) producerOf(used resource.Answered) record.StackID {
-	id := record.StackID{Name: used.From, Scope: v.workspace.stack.Scope}
+func producerOf(used resource.Answered, reader record.StackID) record.StackID {
+	id := record.StackID{Name: used.From, Scope: reader.Scope}
 	id.Scope.Region = cmp.Or(used.Region, id.Scope.Region)
 	return id
 }
@@ -454,7 +454,7 @@ func (v *exportSurvey) checkTrialValues(ctx context.Context, values []resource.A
 		if given[used.Lookup].Value.Reveal() == used.Value.Reveal() {
 			continue
 		}
-		id := v.producerOf(used)
+		id := producerOf(used, v.workspace.stack)
 		v.Block("", words.LeaveTrialValue.With(used.Lookup, id.Name, v.finishImportCommand(ctx, id)))
 		v.needsDeploy = true
 	}

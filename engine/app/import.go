@@ -57,8 +57,9 @@ type Import struct {
 	target    *target     // set by bindImport
 	workspace *workspace
 	service   cfn.Service
-	stacks    []*cfn.Stack    // parents first; none if an earlier import has deleted them
-	survey    *planner.Import // nil if the resources are recorded already
+	stacks    []*cfn.Stack        // parents first; none if an earlier import has deleted them
+	answers   []resource.Answered // what CloudFormation's template looks up; set by the review
+	survey    *planner.Import     // nil if the resources are recorded already
 
 	consent      []string // the values of --allow-unguarded that deleting CloudFormation's stack needs
 	consentLoses string   // what that consent gives up

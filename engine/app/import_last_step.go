@@ -8,6 +8,8 @@ import (
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/inspect"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -43,7 +45,39 @@ func (a *App) checkLastStep(ctx context.Context, set *ImportSet, im *Import) err
 	if top.Protected {
 		im.strand(words.ImportProtected.With(top.Name))
 	}
-	return set.checkExports(ctx, im)
+	if err := set.checkExports(ctx, im); err != nil {
+		return err
+	}
+	a.checkReaders(ctx, set, im)
+	return nil
+}
+
+// checkReaders strands a stack whose outputs are read by one that stays on trial. The update that sets Retain there would fail without them.
+func (a *App) checkReaders(ctx context.Context, set *ImportSet, im *Import) {
+	for _, name := range a.trialImporters(ctx, im.Stack) {
+		reader := record.StackID{Name: name, Scope: im.Stack.Scope}
+		goesFirst := slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other.Stack == reader })
+		if !goesFirst && readsOutputOf(a.answersInCloudFormation(ctx, reader), reader, im.Stack) {
+			im.strand(words.ImportOutputRead.With(name))
+			im.importers = lists.Unique(slices.Concat(im.importers, a.trialImporters(ctx, reader), []string{name}))
+		}
+	}
+}
+
+// answersInCloudFormation returns what the imported template of a stack on trial looks up.
+func (a *App) answersInCloudFormation(ctx context.Context, id record.StackID) []resource.Answered {
+	runs, _ := a.runs(ctx, id) // The import reports an unreadable store.
+	if run := record.OpenImport(runs); run != nil {
+		return run.Basis.Answers
+	}
+	return nil
+}
+
+// readsOutputOf reports whether a reader's answers have a Fn::GetStackOutput of a stack. CloudFormation does not list such readers.
+func readsOutputOf(answers []resource.Answered, reader, stack record.StackID) bool {
+	return slices.ContainsFunc(answers, func(a resource.Answered) bool {
+		return a.Kind == resource.LookupOutput && producerOf(a, reader) == stack
+	})
 }
 
 // checkExports strands a stack whose export is imported by one that this import does not delete before it.

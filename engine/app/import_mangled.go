@@ -3,10 +3,12 @@ package app
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
 	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
@@ -55,4 +57,17 @@ func (a *App) warnOfQuestionMarks(ctx context.Context, im *Import, out string) {
 		files, _ = cfn.SaveTemplates(out, im.stacks) // A real ? needs no file, so a read-only folder must not stop the import.
 	}
 	a.notify(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(ShortList(files), "the saved template")))
+}
+
+// warnOfMangledLogic is for a refused import. A lost character in a condition shows as drift, or as a resource too many.
+func (a *App) warnOfMangledLogic(im *Import, refusal error) {
+	suspects := []string{"Conditions", "Mappings"}
+	if _, isInvalid := errors.AsType[template.Problems](refusal); isInvalid {
+		suspects = append(suspects, "Parameters", "Rules")
+	}
+	for i, s := range im.stacks {
+		if sections := s.WithQuestionMarks(suspects...); len(sections) > 0 {
+			a.notify(words.ImportMangledLogic.With(strings.Join(sections, ", "), im.Files[i]))
+		}
+	}
 }

@@ -79,6 +79,7 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet, erro
 	for _, im := range set.readable() {
 		im.Err = a.reviewImport(ctx, set, im)
 	}
+	set.order() // Only the reviews know who reads whose outputs.
 	for _, im := range set.Stacks {
 		if im.Err != nil && len(set.Stacks) > 1 {
 			im.Err = fmt.Errorf("%s: %w", im.Path, im.Err)
@@ -141,7 +142,7 @@ func (a *App) openImports(ctx context.Context, set *ImportSet) error {
 func (set *ImportSet) order() {
 	set.Stacks = lists.Postorder(set.Stacks, func(im *Import) []*Import {
 		return lists.Filter(set.Stacks, func(other *Import) bool {
-			return slices.Contains(im.member.needs, other.Path) || other.isImportedBy(im)
+			return other.isImportedBy(im) || readsOutputOf(im.answers, im.Stack, other.Stack)
 		})
 	})
 	set.Selection.Members = lists.Map(set.Stacks, func(im *Import) *Member { return im.member })
@@ -248,6 +249,13 @@ func (a *App) reviewImport(ctx context.Context, set *ImportSet, im *Import) erro
 		surveyErr = a.surveyImport(ctx, im)
 	} else {
 		a.warnOfQuestionMarks(ctx, im, set.request.Folder)
+	}
+	if surveyErr != nil {
+		a.warnOfMangledLogic(im, surveyErr)
+	}
+	im.answers = a.answersInCloudFormation(ctx, im.Stack)
+	if im.Plan != nil {
+		im.answers = im.Plan.Basis.Answers
 	}
 	if set.request.DryRun && im.Plan != nil {
 		a.surveyWayBack(ctx, im)

@@ -221,7 +221,7 @@ func (s *stack) read(ctx context.Context, from cfn.Reader, enough func(cfn.Event
 	err := s.readEvents(ctx, from, enough)
 	reading.Wait()
 	s.noteUnread("the list of resources", resourcesErr)
-	s.noteUnread("the template", templateErr)
+	s.noteUnread("the template", cmp.Or(templateErr, s.UnmangleLogic()))
 	return err
 }
 

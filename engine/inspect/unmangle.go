@@ -26,6 +26,9 @@ func (u Unmangling) Inspect(ctx context.Context, described *cfn.Stack) error {
 	if err := u.Service.Inspect(ctx, described); err != nil || !bytes.ContainsRune(described.Template, '?') {
 		return err
 	}
+	if err := described.UnmangleLogic(); err != nil {
+		return err
+	}
 	env := Env{Cloud: u.Cloud, Schemas: u.Schemas}
 	s := &stack{Stack: described}
 	s.graph, s.unbound = s.bind(env, u.Scope, nil) // the import reports a template that cannot be bound

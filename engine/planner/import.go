@@ -169,7 +169,7 @@ func (im *Import) addNotes() {
 	if len(unchecked) > 0 {
 		p.Note(words.ImportUnchecked.With(strings.Join(unchecked, ", ")))
 	}
-	im.noteQuestionMarks(unchecked)
+	im.noteQuestionMarks(slices.Concat(unchecked, im.driftedPlaces()))
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		p.Note(words.ImportLeftAlone.With(strings.Join(paths, ", ")))
 	}
@@ -183,6 +183,16 @@ func (im *Import) addNotes() {
 		table := p.Names()
 		p.Note(words.ImportLacksTags.With(strings.Join(lists.Map(untagged, func(it *plan.Item) string { return table.Of(it.ID) }), ", ")))
 	}
+}
+
+// driftedPlaces are unchecked too, since no read shows the template's value there.
+func (im *Import) driftedPlaces() (places []string) {
+	for _, it := range im.Plan.Items {
+		for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {
+			places = append(places, it.ID+"."+f.Path.Top())
+		}
+	}
+	return places
 }
 
 // noteQuestionMarks warns of the unchecked places that have a ?, and keeps their counts for later reviews.

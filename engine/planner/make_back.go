@@ -286,11 +286,12 @@ func (m *maker) guardQuestionMarks(it *plan.Item) {
 		isUnchecked := counts[it.ID]+counts[it.ID+"."+f.Path.Top()] > 0
 		imported := strings.Join(state.Scalars(f.Desired), "")
 		deployed := strings.Join(state.Scalars(f.Recorded), "")
-		if !isUnchecked || !strings.Contains(imported, "?") {
+		wasRestored := cfn.Mangle(imported) != imported
+		if !isUnchecked || wasRestored || !strings.Contains(imported, "?") {
 			continue
 		}
 		it.Also(words.BackToMangledImport.With(f.Path))
-		if cfn.Mangle(imported) == imported && cfn.Mangle(deployed) != deployed {
+		if cfn.Mangle(deployed) != deployed {
 			it.Need(plan.GrantOverwrite)
 		}
 	}

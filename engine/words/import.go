@@ -9,6 +9,7 @@ var (
 		"stack %1 has termination protection. Turn it off in CloudFormation for the last step. "+
 			"Once the resources are recorded, the store keeps this guard")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
+	ImportOutputRead = define("import.output-read", "stack %1 reads an output of this one in CloudFormation. Finish its import first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
 		"Compare their resources' IDs. If they are the same, as in a backup from before an export, drop the records with state forget. "+
 		"Destroy Reclaim's only if it is an unwanted copy with other IDs. Then import again")
@@ -59,6 +60,8 @@ var (
 	ImportLeftAlone   = define("import.left-alone", "These values may differ from the template, and a deploy leaves them alone: %1.")
 	ImportUnchecked   = define("import.unchecked", "AWS does not show these values, so the template is trusted: %1.")
 
+	ImportMangledLogic = define("import.mangled-logic", "There is a ? in %1 of %2, and CloudFormation shows one for each character outside ASCII. "+
+		"That can be why the import is refused, so correct any such character there first.")
 	ImportMaybeMangled = define("import.maybe-mangled", "There is a ? in %1, and CloudFormation shows one for each character outside ASCII. "+
 		"If it stands for such a character, correct it in %2, or the import's last step will be blocked.")
 )
@@ -107,7 +110,7 @@ var (
 	TrialUnfinishedHeld = define("import.unfinished-held",
 		"Until the import is finished, CloudFormation still manages this stack too. %2 To finish the import: %1")
 	TrialImportLost = define("import.trial-import-lost", "%1 imports %2 from %3, and CloudFormation does not have that value. "+
-		"Before you deploy %1 there, take the import out, or give CloudFormation that export. Until then keep it in %3: nothing protects it after the trial")
+		"Before you deploy %1 there, take the import out, or give CloudFormation that value. Until then keep it in %3: nothing protects it after the trial")
 	TrialIsOver = define("import.trial-is-over",
 		"CloudFormation no longer has the stack %1, but its import is unfinished. Nothing was changed. Finish it first: %2")
 	TrialLacksRecords = define("import.trial-lacks-records", "Reclaim has no record of what CloudFormation's stack has as %1. %2")

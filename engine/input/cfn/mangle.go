@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/support/lazy"
+	"reclaim/engine/support/lists"
 )
 
 // Mangle returns a text as GetTemplate shows it, with ? in place of each character outside ASCII. The CDK's mangleLikeCloudFormation
@@ -83,6 +84,57 @@ func (s *Stack) Unmangle(texts map[string][]string) (err error) {
 	return err
 }
 
+// logicSections decide which resources and values a template has, by comparing texts with the parameters.
+var logicSections = []string{"Parameters", "Rules", "Conditions", "Mappings"}
+
+// UnmangleLogic restores the texts in those sections that are a parameter's value. That keeps its characters, so it would equal none of them.
+func (s *Stack) UnmangleLogic() (err error) {
+	originals := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(s.Parameters)) {
+		whole := s.Parameters[name]
+		for _, text := range append(strings.Split(whole, ","), whole) {
+			shown := Mangle(text)
+			isRecognizable := len(shown) > 1 && !strings.Contains(shown, "??") // In Japanese, all words of one length show alike.
+			if shown != text && isRecognizable {
+				originals[shown] = text
+			}
+		}
+	}
+	if len(originals) == 0 {
+		return nil
+	}
+	root, _ := parse(s.Template) // Whoever uses the template reports that.
+	changed := false
+	for _, section := range logicSections {
+		changed = replaceTexts(child(root, section), originals) || changed
+	}
+	if changed {
+		s.Template, err = s.encode(root)
+	}
+	return err
+}
+
+// replaceTexts reports whether it has replaced any.
+func replaceTexts(n *yaml.Node, originals map[string]string) (changed bool) {
+	if n == nil {
+		return false
+	}
+	for _, item := range n.Content {
+		if text, found := originals[item.Value]; found {
+			item.Value = text
+			changed = true
+		}
+		changed = replaceTexts(item, originals) || changed
+	}
+	return changed
+}
+
+// WithQuestionMarks returns those of some sections of the template that have a ?.
+func (s *Stack) WithQuestionMarks(sections ...string) []string {
+	root, _ := parse(s.Template) // Whoever uses the template reports that.
+	return lists.Filter(sections, func(section string) bool { return questionMarksBelow(child(root, section)) > 0 })
+}
+
 // literalPart matches what stands between the variables of a Fn::Sub, and the names of those, which have no ?.
 var literalPart = lazy.Regexp(`[^${}]+`)
 
@@ -152,6 +204,7 @@ func (r Remembering) Inspect(ctx context.Context, s *Stack) (err error) {
 
 // restore gives each text the one that was sent in its place, if only mangling tells them apart. It reports whether it changed any.
 func restore(shown, sent *yaml.Node) (changed bool) {
+	shown, sent = argumentOf(shown), argumentOf(sent)
 	if shown == nil || sent == nil || shown.Kind != sent.Kind {
 		return false
 	}
@@ -169,4 +222,12 @@ func restore(shown, sent *yaml.Node) (changed bool) {
 		}
 	}
 	return changed
+}
+
+// argumentOf skips the long form of functions, so that it lines up with YAML's short one.
+func argumentOf(n *yaml.Node) *yaml.Node {
+	for n != nil && n.Kind == yaml.MappingNode && len(n.Content) == 2 && strings.HasPrefix(n.Content[0].Value, "Fn::") {
+		n = n.Content[1]
+	}
+	return n
 }

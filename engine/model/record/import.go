@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -173,7 +174,7 @@ func OpenImport(runs []Execution) *Execution {
 	return nil
 }
 
-// TrialImporters names the stacks that import a stack's exports, however indirectly, and that CloudFormation has not let go of either.
+// TrialImporters names the stacks that import a stack's exports or read its outputs, however indirectly, and that CloudFormation has not let go of either.
 // Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.
 // It serves only advice, so it passes over what cannot be read.
 func TrialImporters(v View, id StackID) (names []string) {
@@ -186,7 +187,7 @@ func TrialImporters(v View, id StackID) (names []string) {
 		}
 		// CloudFormation's stack still has the imports that a deploy on trial has dropped.
 		for _, a := range slices.Concat(Used(runs), answersAtImport(runs)) {
-			if a.Kind == resource.LookupExport {
+			if a.IsFromStack() && cmp.Or(a.Region, id.Scope.Region) == id.Scope.Region {
 				importers[a.From] = append(importers[a.From], other.Name)
 			}
 		}

@@ -100,6 +100,8 @@ func (r *Review) foldTrialNotes(notes []Note) {
 		if i > 0 || isOfRelease {
 			n.Kind = Repeats
 			n.short = strings.Join(paths, ", ") + " on trial"
+		} else if words.TrialEnds.IsSentence(n.Text) { // Its warning is for all of them.
+			n.paths = paths
 		}
 	}
 }
@@ -117,7 +119,7 @@ func (r *Review) Sentence(n Note) string {
 	if n.Stack == nil || !r.Several() || words.AssemblyWarning.IsSentence(n.Text) {
 		return n.Text
 	}
-	return n.Stack.Path + ": " + n.Text
+	return strings.Join(n.paths, ", ") + ": " + n.Text
 }
 
 // Rest sums up in one line what is no news: the given notes, and the stacks that do not change. It is "" if there is nothing of either.
