@@ -221,7 +221,7 @@ func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines []str
 	}
 	for _, im := range set.Stacks {
 		status, _ := a.Status(ctx, im.Stack) // The import counts even if this read fails.
-		if args := status.PlanArgs; len(args) > 1 {
+		if args := firstGiven(status.presentArgs, status.PlanArgs); len(args) > 1 {
 			args[1] = relative(args[1])
 			unnamed := lists.Filter(a.secretsOfImport(ctx, im), func(secret string) bool { return !slices.Contains(args, secret) })
 			lines = append(lines, a.Line(append(args, command.Each("--parameters", unnamed)...)...))

@@ -1,9 +1,11 @@
 package app
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"strings"
 
@@ -46,15 +48,15 @@ func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
 }
 
 // warnOfQuestionMarks repeats the first review's warning, since the last step may delete other stacks before it is blocked.
-func (a *App) warnOfQuestionMarks(ctx context.Context, im *Import, out string) {
+func (a *App) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im *Import) {
 	runs, _ := a.runs(ctx, im.Stack) // alreadyImported has read them
 	_, open := splitDoubts(runs, im.stacks)
 	if len(open) == 0 || hasPassedCheck(runs, im.stacks) {
 		return
 	}
-	files := im.savedFiles(out)
+	files := lists.Filter(im.savedFiles(set.request.Folder), hasQuestionMark)
 	if len(files) == 0 { // as in a colleague's clone
-		files, _ = cfn.SaveTemplates(out, im.stacks) // A real ? needs no file, so a read-only folder must not stop the import.
+		files, _ = a.saveTemplates(set, im) // A real ? needs no file, so a read-only folder must not stop the import.
 	}
 	a.notify(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(ShortList(files), "the saved template")))
 }
@@ -70,4 +72,9 @@ func (a *App) warnOfMangledLogic(im *Import, refusal error) {
 			a.notify(words.ImportMangledLogic.With(strings.Join(sections, ", "), im.Files[i]))
 		}
 	}
+}
+
+func hasQuestionMark(file string) bool {
+	text, _ := os.ReadFile(file) // Nobody can correct an unreadable one.
+	return bytes.ContainsRune(text, '?')
 }

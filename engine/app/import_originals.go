@@ -30,14 +30,14 @@ func (a *App) originalsOf(ctx context.Context, im *Import, out string) (template
 	return append(templates, a.importedTemplates(ctx, im)...)
 }
 
-// importedTemplates returns those that an unfinished import has stored. Releases may have edited every file since.
+// importedTemplates returns those that the last import has stored. Releases may have edited every file since.
 func (a *App) importedTemplates(ctx context.Context, im *Import) (templates [][]byte) {
 	runs, _ := a.runs(ctx, im.Stack) // The import reports an unreadable store.
-	run := record.OpenImport(runs)
-	if run == nil {
+	imports := lists.Where(runs, (*record.Execution).BeginsTrial)
+	if len(imports) == 0 {
 		return nil
 	}
-	s, err := a.loadStored(ctx, im.workspace, run)
+	s, err := a.loadStored(ctx, im.workspace, imports[len(imports)-1])
 	if err != nil { // Most templates have lost nothing, and the files may do for the others.
 		return nil
 	}

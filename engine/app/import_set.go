@@ -71,7 +71,9 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet, erro
 	}
 	set.order()
 	for _, im := range set.readable() {
-		im.Err = a.saveTemplates(set, im)
+		if im.survey != nil {
+			im.Files, im.Err = a.saveTemplates(set, im)
+		}
 	}
 	if err := a.distributeImportFlags(ctx, set); err != nil {
 		return nil, err
@@ -173,28 +175,25 @@ func (set *ImportSet) readable() []*Import {
 }
 
 // saveTemplates gives stacks of one name a folder each. An app may have such stacks in several regions.
-func (a *App) saveTemplates(set *ImportSet, im *Import) (err error) {
-	if im.survey == nil {
-		return nil
-	}
+func (a *App) saveTemplates(set *ImportSet, im *Import) (files []string, err error) {
 	folder := set.request.Folder
 	if slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.Stack.Name == im.Stack.Name }) {
 		folder = im.folderOfScope(folder)
 	}
-	im.Files, err = cfn.SaveTemplates(folder, im.stacks)
+	files, err = cfn.SaveTemplates(folder, im.stacks)
 	inTheWay, isTaken := errors.AsType[cfn.FileTakenError](err)
 	if !isTaken || set.request.Folder != "" {
-		return err
+		return files, err
 	}
 	// The file may be an earlier import's, but the user may also have written or edited it, so it stays.
 	for n := firstAside; isTaken; n++ {
-		im.Files, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
+		files, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
 		_, isTaken = errors.AsType[cfn.FileTakenError](err)
 	}
 	if err == nil {
-		a.notify(words.ImportSavedAside.With(inTheWay.File, filepath.Dir(im.Files[0])))
+		a.notify(words.ImportSavedAside.With(inTheWay.File, filepath.Dir(files[0])))
 	}
-	return err
+	return files, err
 }
 
 // distributeImportFlags gives each stack its share of the flags. It goes by CloudFormation's templates, not by the app's.
@@ -248,7 +247,7 @@ func (a *App) reviewImport(ctx context.Context, set *ImportSet, im *Import) erro
 	if im.survey != nil {
 		surveyErr = a.surveyImport(ctx, im)
 	} else {
-		a.warnOfQuestionMarks(ctx, im, set.request.Folder)
+		a.warnOfQuestionMarks(ctx, set, im)
 	}
 	if surveyErr != nil {
 		a.warnOfMangledLogic(im, surveyErr)

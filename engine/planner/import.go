@@ -216,9 +216,14 @@ func differsInPlace(it *plan.Item) bool {
 	return it.Action == action.Update || cannotBeSent
 }
 
+// hasSecrets reports whether the user had to give a value. A mistyped one shows as drift.
+func (im *Import) hasSecrets() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked)
+}
+
 // waysPast says what to do about the resources that differ. No flag accepts the unfit ones.
 func (im *Import) waysPast(drifted, unfit []string) (ways words.Facts) {
-	if slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked) { // A mistyped value shows as drift.
+	if im.hasSecrets() {
 		ways = append(ways, words.ImportCheckSecrets.With())
 	}
 	if len(unfit) > 0 {
@@ -246,10 +251,14 @@ func (im *Import) differences(p *plan.Plan) (drifted, unfit []string) {
 	return drifted, unfit
 }
 
-// DriftToAllow returns the further values of --allow-drift that the plan needs. It is nil if they would not be enough.
+// DriftToAllow returns the further values of --allow-drift that the plan needs. It is nil if they would not be enough,
+// or if the user must check a secret first.
 func (im *Import) DriftToAllow() []string {
 	drifted, unfit := im.differences(im.Plan)
-	if len(unfit) > 0 {
+	secretDiffers := func(it *plan.Item) bool {
+		return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && f.Desired.HasSensitive() })
+	}
+	if len(unfit) > 0 || (im.hasSecrets() && im.Plan.Any(secretDiffers)) {
 		return nil
 	}
 	return drifted

@@ -211,8 +211,8 @@ func (m *maker) isStillNamed(own ends, physical string) bool {
 
 // retainedBeside names the further objects that the stack has retained under an item's ID. Only a person knows which has the data.
 func (m *maker) retainedBeside(it *plan.Item, named string) (others []string) {
-	for _, note := range m.state.Tombstones() {
-		if note.ID != it.ID || note.Type != it.Type || note.Why != record.WhyRetained {
+	for _, note := range m.history.Retained() {
+		if note.Address() != m.address(it.ID) || note.Type != it.Type {
 			continue
 		}
 		if physical := m.schemaOf(it.Type).Physical(note.Key); physical != named {

@@ -175,6 +175,9 @@ func (h *History) traceNote(note *record.Tombstone) {
 		h.trace(Fate{Kind: CannotTell}, r.CreatedBy, r.MovedFrom, r.DroppedFrom)
 	case len(note.Key) == 0: // Its create was never answered, so nothing says that there is an object.
 	case note.Why == record.WhyRetained, note.Why == record.WhyLetGo:
+		if !h.isUndone(note.DroppedBy()) && h.hasMovedOn(note) { // Its record tells the rest.
+			return
+		}
 		fate := Fate{Kind: Retained, Note: note}
 		if note.Why == record.WhyLetGo {
 			fate.Kind = LetGo
@@ -188,14 +191,22 @@ func (h *History) traceNote(note *record.Tombstone) {
 	}
 }
 
-// isRecorded reports whether a record has a note's object again, as after a take-over.
-func (h *History) isRecorded(note *record.Tombstone) bool {
+// recordOf returns the record that has a note's object again, as after a take-over, or nil.
+func (h *History) recordOf(note *record.Tombstone) *record.Record {
 	for r := range h.stack.All {
 		if r.Type == note.Type && r.Key.Equal(note.Key) {
-			return true
+			return r
 		}
 	}
-	return false
+	return nil
+}
+
+func (h *History) isRecorded(note *record.Tombstone) bool { return h.recordOf(note) != nil }
+
+// hasMovedOn reports whether a note's object has come back to its address, and has then moved to another.
+func (h *History) hasMovedOn(note *record.Tombstone) bool {
+	r := h.recordOf(note)
+	return r != nil && r.Address() != note.Address() && r.WasAt(note.Address())
 }
 
 // trace files an object under each address of this stack that it has left.

@@ -4,7 +4,7 @@ package words
 var (
 	ImportNoStack   = define("import.no-stack", "CloudFormation has no stack %1 here. Check the name, --region and --profile. A deleted stack is found only by its ID")
 	ImportNested    = define("import.nested", "%1 is a nested stack. Import its parent, %2")
-	ImportUnstable  = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first")
+	ImportUnstable  = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first. reclaim inspect explains it")
 	ImportProtected = define("import.protected",
 		"stack %1 has termination protection. Turn it off in CloudFormation for the last step. "+
 			"Once the resources are recorded, the store keeps this guard")

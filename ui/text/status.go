@@ -102,7 +102,7 @@ func (pg Page) stack(s app.Status) string {
 	case s.Removed:
 		f.toned(warn, "app", "no longer has this stack (a CDK app may have it in another context)")
 	}
-	if s.Unconfirmed > 0 {
+	if s.Unconfirmed > 0 && !s.HandedOver {
 		f.add("deleted", words.Count(s.Unconfirmed, "resource")+"; the next run checks that AWS has finished")
 	}
 	if s.Notes > 0 {

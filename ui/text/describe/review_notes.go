@@ -96,12 +96,15 @@ func (r *Review) foldTrialNotes(notes []Note) {
 	})
 	paths := lists.Map(ofTrials, func(n *Note) string { return n.Stack.Path })
 	for i, n := range ofTrials {
-		isOfRelease := r.Size.Resources > 0 && words.ImportUnfinished.IsSentence(n.Text)
-		if i > 0 || isOfRelease {
-			n.Kind = Repeats
-			n.short = strings.Join(paths, ", ") + " on trial"
-		} else if words.TrialEnds.IsSentence(n.Text) { // Its warning is for all of them.
-			n.paths = paths
+		endsTrial := words.TrialEnds.IsSentence(n.Text)
+		isOfRelease := r.Size.Resources > 0 && !endsTrial
+		if i == 0 && !isOfRelease {
+			continue
+		}
+		n.Kind = Repeats
+		n.short = strings.Join(paths, ", ") + " on trial"
+		if endsTrial {
+			n.short = "the note on " + paths[0] + " holds for " + strings.Join(paths[1:], ", ") + " too"
 		}
 	}
 }
@@ -119,7 +122,7 @@ func (r *Review) Sentence(n Note) string {
 	if n.Stack == nil || !r.Several() || words.AssemblyWarning.IsSentence(n.Text) {
 		return n.Text
 	}
-	return strings.Join(n.paths, ", ") + ": " + n.Text
+	return n.Stack.Path + ": " + n.Text
 }
 
 // Rest sums up in one line what is no news: the given notes, and the stacks that do not change. It is "" if there is nothing of either.
