@@ -206,7 +206,7 @@ func (h *History) isRecorded(note *record.Tombstone) bool { return h.recordOf(no
 // hasMovedOn reports whether a note's object has come back to its address, and has then moved to another.
 func (h *History) hasMovedOn(note *record.Tombstone) bool {
 	r := h.recordOf(note)
-	return r != nil && r.Address() != note.Address() && r.WasAt(note.Address())
+	return r != nil && r.Address() != note.LastAddress() && r.WasAt(note.LastAddress())
 }
 
 // trace files an object under each address of this stack that it has left.

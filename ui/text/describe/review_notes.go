@@ -104,7 +104,7 @@ func (r *Review) foldTrialNotes(notes []Note) {
 		n.Kind = Repeats
 		n.short = strings.Join(paths, ", ") + " on trial"
 		if endsTrial {
-			n.short = "the note on " + paths[0] + " holds for " + strings.Join(paths[1:], ", ") + " too"
+			n.short = "the note on " + paths[0] + " applies to " + strings.Join(paths[1:], ", ") + " too"
 		}
 	}
 }
