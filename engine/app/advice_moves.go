@@ -89,7 +89,7 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		err := p.planAgain(ctx)
 		var onTrial planner.MoveOnTrialError
 		if errors.As(err, &onTrial) { // Until the import is finished, even the plan would be refused.
-			advice.Add(onTrial.Finish)
+			advice.Add(words.TrialFinishes.With(onTrial.Finish).String())
 		}
 		if err != nil {
 			break

@@ -70,6 +70,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	var matches []Match
 	if slices.ContainsFunc(after, Stack.losesResource) {
 		matches = withRivals(env, after, c.withMissedEntries(ctx, newDetector(env, after)))
+		matches = c.withoutTrialOrphans(matches)
 	}
 	if r.Detected {
 		matches = c.acceptDetected(matches, r.Pairs)

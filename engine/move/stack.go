@@ -23,7 +23,7 @@ type Stack struct {
 	// Left is set if the app no longer has the stack. Its graph is empty then.
 	Left bool
 
-	// These are read only for a typed move, or if the stack has been exported.
+	// These are read only for a typed move, or if the stack has been exported or has ended a trial.
 	Notes    []record.Tombstone
 	MovedIDs []string // those that have ever taken part in a move
 }

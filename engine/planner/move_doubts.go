@@ -270,7 +270,9 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 	unexplained := func(it *plan.Item) bool { return len(it.LooksMoved) == 0 }
 	added := map[string][]string{} // by type
 	for i := range items {
-		if it := &items[i]; it.Action == action.Create && it.Status == "" && unexplained(it) {
+		it := &items[i]
+		isNew := it.Action == action.Create && it.Status == "" && !m.moves.HasTrialOrphan(m.address(it.ID))
+		if isNew && unexplained(it) {
 			added[it.Type] = append(added[it.Type], it.ID)
 		}
 	}

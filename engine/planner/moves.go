@@ -83,10 +83,11 @@ func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]mov
 	})
 }
 
-// readPast fills in a stack's runs, and what only a typed move or an exported stack needs.
+// readPast fills in a stack's runs, and what only a typed move, an export or an ended trial needs.
 func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 	s.Runs, err = v.Executions(s.ID)
-	needsMore := m.moveIsTyped() || record.HandedOver(s.Runs)
+	hadTrial := slices.ContainsFunc(s.Runs, func(e record.Execution) bool { return e.Verb == record.VerbDestroy && record.EndsTrial(s.Runs, e.ID) })
+	needsMore := m.moveIsTyped() || record.HandedOver(s.Runs) || hadTrial
 	if err != nil || !needsMore {
 		return err
 	}

@@ -26,6 +26,7 @@ func (m *maker) matchesByUsers(own ends) (matches []move.Match) {
 	for _, s := range m.moves.Switches {
 		suggested := slices.ContainsFunc(m.moves.Matches, func(match move.Match) bool { return slices.Contains(match.Old, s.Old) })
 		news := lists.Filter(s.New, func(at record.Address) bool { return m.recordAt(at) == nil && !existsAlready(own[at]) })
+		news = slices.DeleteFunc(news, m.moves.HasTrialOrphan)
 		goesAnyway := s.Auxiliary && m.deletesData(s.Old) // Its delete asks by name, and mostly the new one needs another name.
 		isWorthKeeping := s.SurelyLeaves() && !goesAnyway && !isGone(own[s.Old])
 		if suggested || !isWorthKeeping || len(news) == 0 {

@@ -22,7 +22,7 @@ var flagHints = []hint{
 	{"debug,v,verbose", "Use --trace FILE for every call to AWS, or plan --all"},
 	{"destroy", "Use the destroy command"},
 	{"disable-rollback,no-rollback", "Leave it out: only --on-failure rollback rolls back"},
-	{"dry-run,no-execute-changeset", "Use the plan command"},
+	{"dry-run,no-execute-changeset", "Use the plan command. Without --yes, a destroy or a rollback first shows its plan"},
 	{"endpoint-url", "Set AWS_ENDPOINT_URL"},
 	{"expect-no-changes,fail", "Use plan --detailed-exitcode"},
 	{"f,force,require-approval", "Use --yes, and --allow-* for deletes and replacements"},
