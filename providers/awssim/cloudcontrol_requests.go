@@ -168,6 +168,9 @@ func (s *Server) accept(c *call, r *ResourceRequest) progress {
 	r.Body = digest(c, r.Operation)
 	r.Fate = c.fate
 	pending, running := s.requestTimes(r)
+	if c.stranger { // An Action counts as done when it returns, so the next read must show it.
+		pending = 0
+	}
 	r.StartsAt = r.At.Add(pending)
 	r.EndsAt = r.StartsAt.Add(running)
 	r.EndUnknown = s.cfg.LikeAWS

@@ -174,9 +174,9 @@ func OpenImport(runs []Execution) *Execution {
 	return nil
 }
 
-// TrialImporters names the stacks that import a stack's exports or read its outputs, however indirectly, and that CloudFormation has not let go of either.
+// TrialImporters names the stacks that import a stack's exports or read its outputs, however indirectly, and that are on trial too.
 // Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.
-// It serves only advice, so it passes over what cannot be read.
+// No resource is lost if one is missing, so it passes over what cannot be read.
 func TrialImporters(v View, id StackID) (names []string) {
 	importers := map[string][]string{} // by exporter
 	ids, _ := v.Stacks()
