@@ -122,7 +122,7 @@ func (p *Proposal) LeftOut() string {
 	return words.SomeLeftOut.With(missing).String()
 }
 
-func (p *Part) endsTrial() bool { return slices.ContainsFunc(p.Plan.Notes, words.TrialEnds.IsSentence) }
+func (p *Part) endsTrial() bool { return p.Plan.EndsTrial() }
 
 func (p *Part) seemsToMoveOutOfTrial() bool {
 	movesOut := func(it *plan.Item) bool {

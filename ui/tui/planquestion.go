@@ -56,7 +56,12 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	if s.whole.Size.Resources == 0 {
 		return "Save the outputs and parameters of " + subject + "?"
 	}
-	return fmt.Sprintf("%s %s?   %s", capital(sending[0].verb()), subject, s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+	verb := capital(sending[0].verb())
+	doesMore := func(st *stackPlan) bool { return !st.plan.EndsTrial() }
+	if !slices.ContainsFunc(sending, doesMore) {
+		verb = "End the trial of"
+	}
+	return fmt.Sprintf("%s %s?   %s", verb, subject, s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
 }
 
 // listSent fills a question with what would be sent, the dangers apart from the rest.

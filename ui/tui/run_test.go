@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/app"
 	"reclaim/providers/awssim"
 )
 
@@ -77,6 +78,21 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
 		w.open("").sees("Payer").press("X space D Y").enters("shop").finish().press("esc").sees("EMPTY").seesNo("Payer")
+	})
+}
+
+func TestTheEndOfATrialIsNotCalledADestruction(t *testing.T) {
+	inWorld(t, func(w *world) {
+		stack := map[string]any{"StackName": "shop", "TemplateBody": `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup"}}}`}
+		w.must(w.cloud.Do(awssim.Action{Op: "CreateStack", Params: stack}))
+		a := w.open("").m.app
+		set, err := a.PlanImport(w.Context(), app.ImportRequest{Targets: []string{"shop"}, KeepStack: true})
+		w.must(err)
+		_, err = a.Import(w.Context(), set, func(string) app.Control { return app.Control{} })
+		w.must(err)
+
+		u := w.open("").press("X D").sees("End the trial of shop?")
+		u.press("Y").enters("shop").finish().sees("nothing deleted").seesNo("destroyed")
 	})
 }
 

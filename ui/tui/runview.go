@@ -77,7 +77,7 @@ func (r *runScreen) frame() widget.Frame {
 		f.Status.Text = "took " + f.Status.Text
 		f.Place = place(r.name(), r.ending(), r.scope())
 		if r.series.doneTogether() {
-			f.Place = place(r.series.app, good(describe.Ending(r.verb, deploy.ExitDone)+": "+r.series.size), r.scope())
+			f.Place = place(r.series.app, good(describe.Success(r.verb, r.series.tasks())+": "+r.series.size), r.scope())
 			f.Title = capital(r.verb) + " of " + r.name() + ": timeline"
 		}
 		return f
@@ -146,7 +146,7 @@ func (r *runScreen) ending() widget.Span {
 	case r.failure != nil:
 		return bad("failed" + soFar)
 	case r.succeeded():
-		return good(describe.Ending(r.verb, deploy.ExitDone) + soFar)
+		return good(describe.Success(r.verb, r.timeline.Tasks) + soFar)
 	case len(r.outcome.LeftToDelete) > 0:
 		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
 	case r.in(describe.StageFailed) > 0:

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app"
+	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -246,4 +247,12 @@ func (s *series) keys(shown *runScreen) widget.Keys {
 		{Names: "]", Show: "] [", Word: "other stack", Help: "next, previous stack", Off: off, Do: turn(1)},
 		{Names: "[", Off: off, Do: turn(-1)},
 	}
+}
+
+// tasks are those of all its runs.
+func (s *series) tasks() (all []*follow.Task) {
+	for _, r := range s.runs {
+		all = append(all, r.timeline.Tasks...)
+	}
+	return all
 }

@@ -3,10 +3,12 @@ package describe
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/words"
@@ -34,6 +36,19 @@ func onlyDroppedRecords(e *record.Execution) bool {
 	return isFinishedDestroy && count(e, event.Kept) > 0 && count(e, event.Done) == 0
 }
 
+const nothingDeleted = "nothing deleted"
+
+// Success is Ending for runs that have succeeded with these tasks.
+func Success(verb string, tasks []*follow.Task) string {
+	has := func(r event.Result) bool {
+		return slices.ContainsFunc(tasks, func(t *follow.Task) bool { return t.Result == r })
+	}
+	if verb == record.VerbDestroy && has(event.Kept) && !has(event.Done) {
+		return nothingDeleted
+	}
+	return Ending(verb, deploy.ExitDone)
+}
+
 // Ended is Ending for a stored run.
 func Ended(e *record.Execution) string {
 	switch {
@@ -50,7 +65,7 @@ func Ended(e *record.Execution) string {
 	case Partial(e):
 		return "done in part"
 	case onlyDroppedRecords(e):
-		return "nothing deleted"
+		return nothingDeleted
 	}
 	return Ending(Verb(e), e.Exit)
 }
