@@ -143,6 +143,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		p.inv.Out = cmp.Or(p.inv.Out, suggestedPlanFile)
 	}
 	advice := command.Advice{Next: a.preparations(ctx, p)}
+	a.addTrialParameters(&advice, p)
 	if moves := p.stackMoves(); len(moves) > 0 { // Once the new stack has its own resources, it is too late for that.
 		a.addStackMoves(&advice, p, moves)
 		return advice

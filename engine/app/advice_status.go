@@ -111,6 +111,9 @@ func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
 			advice.Add(a.Command(s.retry.As(command.Plan)))
 		}
 		advice.AddLosing(a.Line(s.ResumeArgs...), s.resumeLoses)
+		if s.cancelArgs != nil {
+			advice.Add(words.LeaveCancelInstead.With(a.Line(s.cancelArgs...)).String())
+		}
 	case s.TrialEnded && s.mayHaveOrphans:
 		advice.Add(a.Line("orphans", "--stack", name))
 	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.

@@ -71,6 +71,20 @@ func (a *App) addFinishingTrials(ctx context.Context, advice *command.Advice, p 
 	}
 }
 
+// addTrialParameters offers the plan that keeps the parameters of an ended trial, where this one would undo them.
+func (a *App) addTrialParameters(advice *command.Advice, p prospect) {
+	var values []string
+	for _, part := range p.parts {
+		for _, assignment := range part.Plan.TrialParameters {
+			values = append(values, p.parts.Qualify(part, assignment))
+		}
+	}
+	if len(values) > 0 && p.inv.Verb == command.Deploy {
+		p.inv.Parameters = slices.Concat(p.inv.Parameters, values)
+		advice.Add(words.TrialKeepsParameters.With(a.Command(p.inv.As(command.Plan))).String())
+	}
+}
+
 func isBlockedByTrial(it *plan.Item) bool { return slices.ContainsFunc(it.Why, isTrialsBlock) }
 
 func isTrialsBlock(why words.Fact) bool {

@@ -56,6 +56,7 @@ type Status struct {
 	mayHaveOrphans bool                // it has a note that does more than watch for a late create of what was deleted
 	presentArgs    []string            // plan the template in reclaim.yaml, if PlanArgs plan a stored one
 	finishArgs     []string            // finish the import of a stack on trial
+	cancelArgs     []string            // cancel an unfinished export, unless ResumeArgs do
 	resumeLoses    string              // the data that ResumeArgs would leave behind
 	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
 	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
@@ -223,6 +224,9 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	if export := record.Leaving(runs); export != nil {
 		s.Leaving = true
 		s.ResumeArgs = export.ResumeArgs(shortName(v, s.ID))
+		if export.Verb == record.VerbExport {
+			s.cancelArgs = export.Basis.Leave.Args(shortName(v, s.ID), true)
+		}
 	}
 	s.HandedOver = record.HandedOver(runs)
 	if s.HandedOver {

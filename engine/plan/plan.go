@@ -64,6 +64,8 @@ type Plan struct {
 	Forecast *Forecast `json:"forecast,omitempty"`
 	// Locked says that a run had the stack's lock while this process made the plan.
 	Locked bool `json:"-"`
+	// TrialParameters are the values of --parameters that would keep what an ended trial has deployed.
+	TrialParameters []string `json:"-"`
 }
 
 // FormatVersion is Plan.Schema of this program. Later versions only add members, such as the order of deletes or what waits for

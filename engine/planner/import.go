@@ -34,6 +34,8 @@ type Import struct {
 	Records []record.Record
 	// Plan is what a deploy would do after the import.
 	Plan *plan.Plan
+
+	afterTrial bool // an ended trial has deployed to these resources
 }
 
 // Make finds every resource, and plans as if they were recorded. It writes nothing.
@@ -42,6 +44,10 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 		return err
 	}
 	notes, err := handoverNotes(ctx, env.Store, stack)
+	if err != nil {
+		return err
+	}
+	im.afterTrial, err = followsTrial(ctx, env.Store, stack)
 	if err != nil {
 		return err
 	}
@@ -231,7 +237,11 @@ func (im *Import) waysPast(drifted, unfit []string) (ways words.Facts) {
 	}
 	if len(drifted) > 0 {
 		ids := lists.Map(drifted, func(id string) string { return im.FlagPrefix + id })
-		ways = append(ways, words.ImportAllowDrift.With(strings.Join(ids, ",")))
+		allow := words.ImportAllowDrift
+		if im.afterTrial {
+			allow = words.ImportAfterTrial
+		}
+		ways = append(ways, allow.With(strings.Join(ids, ",")))
 	}
 	return ways
 }

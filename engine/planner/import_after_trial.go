@@ -27,6 +27,20 @@ func handoverNotes(ctx context.Context, st record.Store, stack record.StackID) (
 	return notes, nil
 }
 
+// followsTrial reports whether an ended trial has deployed to a stack's resources.
+func followsTrial(ctx context.Context, st record.Store, stack record.StackID) (bool, error) {
+	var deployed *record.Execution
+	err := st.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(stack)
+		_, deployed = record.LastTrialWithDeploy(runs)
+		return err
+	})
+	if err != nil {
+		return false, fmt.Errorf("read the history of %s: %w", stack, err)
+	}
+	return deployed != nil, nil
+}
+
 func isNoteOf(note record.Tombstone, rec *record.Record) bool {
 	return note.Type == rec.Type && note.Key.Equal(rec.Key) && !note.Identity.Differs(rec.Identity)
 }

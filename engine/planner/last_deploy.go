@@ -15,13 +15,14 @@ import (
 // compareWithLastDeploy compares the plan's source and parameters with those of the last deploy.
 func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	var last *record.Execution
-	var previous value.Map
+	var previous, ofTrial value.Map
 	var halfImported bool
 	var source []byte
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
 		halfImported = record.HalfImported(runs) && !m.opts.importing
 		last = record.LastWithParameters(runs)
+		ofTrial = leftByTrial(runs)
 		mayLosePolicies := !m.stack.Scope.IsLocal() // No local type has any, and unpacking a large source is slow.
 		if mayLosePolicies && last != nil && last.Basis.Source != "" {
 			source, _ = v.Source(m.stack, last.Basis.Source) // Only a note depends on it, so a damaged one must stop no plan.
@@ -42,7 +43,10 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		p.Basis.AppStacks = last.Basis.AppStacks
 	}
 	m.checkSource(p, last)
-	m.noteParameters(p, previous)
+	m.noteParameters(p, last, previous)
+	if !m.opts.importing && m.opts.Stored == nil { // Neither an import nor a rollback chooses its parameters.
+		noteTrialParameters(p, ofTrial)
+	}
 	m.noteLostPolicies(p, source)
 	if err := m.checkMovesIntoNamesakes(ctx, p); err != nil {
 		return err
@@ -51,7 +55,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 }
 
 // noteParameters records which are set, and notes those that are kept and those that go back to their defaults.
-func (m *maker) noteParameters(p *plan.Plan, previous value.Map) {
+func (m *maker) noteParameters(p *plan.Plan, last *record.Execution, previous value.Map) {
 	now := p.Template.Parameters
 	if len(now) == 0 {
 		return
@@ -69,8 +73,12 @@ func (m *maker) noteParameters(p *plan.Plan, previous value.Map) {
 		}
 	}
 	p.Basis.Encrypted = Encrypted(m.graph, p.Basis.Parameters, m.env.Sealer)
+	kept := words.ParametersKept
+	if last != nil && last.Verb == record.VerbImport {
+		kept = words.ParametersImported
+	}
 	if len(p.Template.Kept) > 0 {
-		p.Note(words.ParametersKept.With(plan.Assignments(now, p.Template.Kept)))
+		p.Note(kept.With(plan.Assignments(now, p.Template.Kept)))
 	}
 	if len(reset) > 0 {
 		p.Note(words.ParametersLeft.With(plan.Assignments(previous, reset)))

@@ -24,7 +24,9 @@ var (
 	ImportDiffers      = define("import.differs", "a deploy would change %1. %2")
 	ImportCheckSecrets = define("import.check-secrets", "First check the NoEcho values that you gave.")
 	ImportAllowDrift   = define("import.allow-drift", "Undo any drift, or accept it with --allow-drift %1")
-	ImportUnfit        = define("import.unfit", "No flag accepts %1. Mend what the plan shows, or remove that from CloudFormation's stack with Retain, "+
+	ImportAfterTrial   = define("import.after-trial",
+		"An ended trial has left its updates in place. Accept them, and any drift, with --allow-drift %1")
+	ImportUnfit = define("import.unfit", "No flag accepts %1. Mend what the plan shows, or remove that from CloudFormation's stack with Retain, "+
 		"and take it over after the import.")
 	ImportOutput  = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
 	ImportOpenAPI = define("import.openapi",
@@ -34,8 +36,8 @@ var (
 // Taking a stack over.
 var (
 	ImportFirst = define("import.first", "CloudFormation has a stack named %1, so a deploy would create its resources a second time. "+
-		"If you want that, add --ignore-cloudformation. To leave it out, name the other stacks (CDK: with --exclusively). "+
-		"To see what CloudFormation would change, use reclaim review. To take the stack over, begin with: %2")
+		"To leave it out, name the other stacks (CDK: with --exclusively). To see what CloudFormation would change, use reclaim review. "+
+		"Only for a second copy, add --ignore-cloudformation. To take the stack over, begin with: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
 	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Name that store with --store. "+
@@ -90,7 +92,10 @@ var (
 			"If the trial has changed deletion policies, parameters or guards, CloudFormation does not have those changes. "+
 			"Make them there before you remove or replace anything. "+
 			"To delete the resources, finish the import first: %1")
-	TrialNoRollback = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
+	TrialParameters = define("import.trial-parameters",
+		"An ended trial has deployed other parameters, which the import did not take over. To keep them, add --parameters %1")
+	TrialKeepsParameters = define("import.trial-keeps-parameters", "%1  # keeps the values that the ended trial has deployed")
+	TrialNoRollback      = define("import.trial-no-rollback", "the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. "+
 		"To undo an update, take the stack on trial again, and then deploy the earlier template: %2")
 	ImportOfImporters    = define("import.of-importers", "%1  # only needed to finish; it takes these importers out of CloudFormation")
 	OnlyToFinish         = define("import.only-to-finish", "%1  # only needed to finish")

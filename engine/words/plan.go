@@ -31,9 +31,10 @@ var (
 	OlderCopyMoved = define("store.older-copy-moved",
 		"this store is an older copy, and after a move nothing would stop a second create. Put a newer copy in its place if you have one. "+
 			"Otherwise take over what the missing runs created, then move their event files away: %1")
-	ParametersKept = define("parameter.kept", "kept from the last deploy: %1")
-	ParametersLeft = define("parameter.reset", "back to the default: the last deploy had %1")
-	SecretNeeded   = define("parameter.secret-needed",
+	ParametersKept     = define("parameter.kept", "kept from the last deploy: %1")
+	ParametersImported = define("parameter.imported", "kept from CloudFormation's stack: %1")
+	ParametersLeft     = define("parameter.reset", "back to the default: the last deploy had %1")
+	SecretNeeded       = define("parameter.secret-needed",
 		"the last deploy set the NoEcho parameter %1, and the store keeps no secrets. "+
 			"Give it again with --parameters %1=…, or use its default with --reset-parameter %1")
 	SecretListHashedWhole = define("parameter.secret-list-hashed-whole",

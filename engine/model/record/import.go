@@ -104,6 +104,23 @@ func TrialEnded(runs []Execution) bool {
 	return false
 }
 
+// LastTrialWithDeploy returns the first run and the last deploy of the newest ended trial that had one.
+// Both are nil if there is none, or if the stack has been exported or deleted since.
+func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
+	for i, e := range slices.Backward(runs) {
+		if !e.endsStack() {
+			continue
+		}
+		if !e.givesUpTrial(runs[:i]) {
+			break
+		}
+		if last := LastWithParameters(runs[:i]); last != nil && !last.BeginsTrial() {
+			return OpenImport(runs[:i]), last
+		}
+	}
+	return nil, nil
+}
+
 // LeftToCloudFormation reports whether an export or the end of a trial has made the stack CloudFormation's alone.
 func LeftToCloudFormation(runs []Execution) bool { return HandedOver(runs) || TrialEnded(runs) }
 

@@ -171,7 +171,7 @@ func driftSummary(d plan.Drifted) string {
 	areBothShort := d.Template.IsScalar() && d.Now.IsScalar() && isShort(c.Old) && isShort(c.New)
 	switch {
 	case !areBothShort: // The bare change would read like an edit of this release.
-		return c.Row + " (by somebody)"
+		return c.Row + " (outside CloudFormation)"
 	case d.Fate == plan.DriftOverwritten: // The new template may say something else.
 		return c.Label + " is " + c.New + ", and the deployed template says " + c.Old
 	}
@@ -204,6 +204,6 @@ func DriftOf(it *plan.Item, all bool) []DriftPart {
 	}
 	return lists.Map(lists.GroupBy(it.Outlook.Drift, func(d plan.Drifted) plan.DriftFate { return d.Fate }), func(alike []plan.Drifted) DriftPart {
 		changes := lists.Map(alike, func(d plan.Drifted) Change { return DriftChange(d.Path, d.Template, d.Now) })
-		return DriftPart{Title: "Changed by somebody, " + driftFates[alike[0].Fate] + ":", Lines: Lines(changes, all)}
+		return DriftPart{Title: "Changed outside CloudFormation, " + driftFates[alike[0].Fate] + ":", Lines: Lines(changes, all)}
 	})
 }

@@ -36,6 +36,7 @@ var quietNotes = []struct {
 	{words.ChangeTogether, Explains, ""},
 	{words.PlanAwaits, Explains, ""},
 	{words.ParametersKept, Explains, ""},
+	{words.ParametersImported, Explains, ""},
 	{words.Watches, Explains, ""},
 	{words.WatchesAfter, Explains, ""},
 	{words.ForecastNoDrift, Explains, ""},
@@ -116,7 +117,8 @@ func (r *Review) NotesOf(kinds ...NoteKind) []Note {
 
 // Sentence is a note with its stack, where that needs saying. An app's warning has the path of its construct.
 func (r *Review) Sentence(n Note) string {
-	if words.ParametersKept.IsSentence(n.Text) && len(n.paths) < len(r.Stacks) { // The others may keep other values.
+	keepsParameters := words.ParametersKept.IsSentence(n.Text) || words.ParametersImported.IsSentence(n.Text)
+	if keepsParameters && len(n.paths) < len(r.Stacks) { // The others may keep other values.
 		return words.Some(n.paths, 4) + ": " + n.Text
 	}
 	if n.Stack == nil || !r.Several() || words.AssemblyWarning.IsSentence(n.Text) {

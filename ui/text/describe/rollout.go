@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app"
@@ -138,6 +139,9 @@ func parameters(p *plan.Plan) string {
 			if p.Template.Origins[name] == o.origin {
 				assignments = append(assignments, plan.Assignments(p.Template.Parameters, []string{name}))
 			}
+		}
+		if o.origin == plan.FromLastDeploy && slices.ContainsFunc(p.Notes, words.ParametersImported.IsSentence) {
+			o.words = "from CloudFormation"
 		}
 		shown := len(assignments)
 		if o.origin == plan.FromDefault {
