@@ -100,6 +100,7 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 	if isNoted && !isClaimed {
 		it.Retained = it.Physical
 		it.RetainedDiffers = s.wouldReplace(note)
+		it.Also(words.RetainedNamesake.With())
 	}
 }
 

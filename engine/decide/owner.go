@@ -47,9 +47,9 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		if s.TaggedByAStore(obs.Owner) && s.shared.atStart.Empty() {
 			it.Also(words.RebuildAdvised.With())
 		}
+		s.recogniseRetained(it, obs)
 		it.Also(takeOver(s.ID, it.Physical))
 		it.Fields = s.compare(obs).Fields
-		s.recogniseRetained(it, obs)
 		return
 	}
 	if it.Action != action.Blocked {

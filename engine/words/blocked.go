@@ -6,7 +6,7 @@ var (
 		"%1 was replaced and is being deleted. To finish that, deploy the template that replaced it. Then this one can create it again.")
 	OldOneInTheWay = defineRow("blocked.old-one-in-the-way", "old one still there",
 		"%1 was replaced and is not deleted yet. To delete it, deploy the template that replaced it. To use it again: %2")
-	InStack         = defineRow("blocked.in-stack", "in stack %3", "%1 belongs to %2 of stack %3. Give this one another name.")
+	InStack         = defineRow("blocked.in-stack", "in stack %3", "%1 belongs to %2 of stack %3. If this is another resource, give it another name.")
 	MayBeRenamed    = define("blocked.may-be-renamed", "If %1 has only become %2, add --move %1=%2, and a move for each other ID that has changed.")
 	MeantThatStack  = define("blocked.meant-that-stack", "If you meant that stack, add %1.")
 	NamedTwice      = defineRow("blocked.named-twice", "named twice", "%1 and %2 have the same name in the template. Change one.")
@@ -17,11 +17,12 @@ var (
 		"You asked to take over %1, and it does not exist. Correct the ID, or leave out --take-over to create it.")
 	ParentMissing = defineRow("blocked.parent-missing", "parent is missing",
 		"%1 exists without a record, but it depends on %2, which is yet to be created. If that exists too, take both over.")
-	NameTaken       = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
-	TakeOverWith    = define("blocked.take-over-with", "To take it over: %1")
-	OwnerUntaggable = define("blocked.owner-untaggable", "This type has no tags.")
-	OwnerUnreadable = define("blocked.owner-unreadable", "Its tags cannot be read.")
-	OwnerStore      = define("blocked.owner-store",
+	NameTaken        = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
+	RetainedNamesake = define("blocked.retained-namesake", "An earlier run retained one of that name, and this is probably the same.")
+	TakeOverWith     = define("blocked.take-over-with", "To take it over: %1")
+	OwnerUntaggable  = define("blocked.owner-untaggable", "This type has no tags.")
+	OwnerUnreadable  = define("blocked.owner-unreadable", "Its tags cannot be read.")
+	OwnerStore       = define("blocked.owner-store",
 		"Store %1 tagged it for %2 of %3. If you have that store, open it with --store.")
 	OwnerThisStore   = define("blocked.owner-this-store", "This store tagged it for %1 of %2.")
 	OwnerTags        = define("blocked.owner-tags", "It is tagged %1.")

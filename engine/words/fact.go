@@ -168,9 +168,12 @@ func (list Facts) String() string {
 	return strings.Join(texts, " ")
 }
 
-// endsInCommand reports whether the fact's text ends in a suggested command, with no full stop.
+// endsInCommand reports whether the fact's text ends in a suggested command or flag, with no full stop.
 func (f Fact) endsInCommand(text string) bool {
-	isLastCommand := func(arg string) bool { return strings.HasPrefix(arg, "reclaim ") && strings.HasSuffix(text, arg) }
+	isLastCommand := func(arg string) bool {
+		isToType := strings.HasPrefix(arg, "reclaim ") || strings.HasPrefix(arg, "--")
+		return isToType && strings.HasSuffix(text, arg)
+	}
 	return !strings.HasSuffix(text, ".") && slices.ContainsFunc(f.Args, isLastCommand)
 }
 
