@@ -32,12 +32,16 @@ func lastAsked(v record.View, runs []record.Execution) *record.Execution {
 // completesEarlierDeploy reports whether a deploy without changes follows one that has stopped or was of a part. It must be recorded
 // then, or a status would repeat the old request for good, and a later rollback would go back past this release.
 func completesEarlierDeploy(v record.View, p *plan.Plan) bool {
-	if p.Verb != plan.VerbDeploy || !p.Unchanged() {
+	if !p.IsComplete() {
 		return false
 	}
 	runs, _ := v.Executions(p.Stack) // "state check" reports what cannot be read
 	last := lastAsked(v, runs)
-	return isOfDeploy(last) && (hasStoppedShort(last) || len(last.Only) > 0)
+	if !isOfDeploy(last) {
+		return false
+	}
+	getsNoFurther := last.Complete() && !p.Unchanged() // The same clean-up is left.
+	return !getsNoFurther && (hasStoppedShort(last) || len(last.Only) > 0)
 }
 
 // isAutomatic reports whether a rollback was started by the deploy that it undoes.

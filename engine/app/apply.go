@@ -46,7 +46,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 			}
 			return deploy.HasUnstoredTemplate(v, c.Plan, w.graph, w.sealer)
 		})
-		needed = needed || (awaitsImports && part.Unchanged()) // an output may have one of them
+		needed = needed || (awaitsImports && part.IsLive()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
 			o.Advice = a.adviseOnIdle(ctx, c, part, approved.outlast)

@@ -230,7 +230,7 @@ func (r *StackRun) leavesOnlyCleanUp() bool {
 	find := p.Finder()
 	holdsUp := func(it deploy.ItemResult) bool {
 		planned := find(it.ID, it.Gen)
-		mayStay := planned != nil && isCleanUp(planned)
+		mayStay := planned != nil && planned.IsCleanUp()
 		return !mayStay && !it.Result.Succeeded()
 	}
 	return p.Verb == plan.VerbDeploy && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)
@@ -245,26 +245,19 @@ func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
 		if c.hasFollowers() {
 			return !it.Removal
 		}
-		return part.Verb != plan.VerbDeploy || !isCleanUp(it)
+		return part.Verb != plan.VerbDeploy || !it.IsCleanUp()
 	})
 }
 
 // mayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a deploy's clean-up.
 func (c *Change) mayBePassed(part *plan.Plan) bool {
-	isOther := func(it *plan.Item) bool { return isChange(it) && !isCleanUp(it) }
+	isOther := func(it *plan.Item) bool { return isChange(it) && !it.IsCleanUp() }
 	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
 	return part.Verb == plan.VerbDeploy && !doesMore
 }
 
-// isCleanUp reports whether later stacks can do without an item. They cannot if a guard forbids the removal, or if its resource moves
-// or may have moved, since one of them would create it again.
-func isCleanUp(it *plan.Item) bool {
-	mayMove := it.InDoubt() || it.MovesTo.ID != ""
-	return it.Removal && !mayMove && !it.Forbidden()
-}
-
 // holdsUpOthers reports whether an item is blocked in a way that keeps later stacks from starting.
-func holdsUpOthers(it *plan.Item) bool { return it.Action == action.Blocked && !isCleanUp(it) }
+func holdsUpOthers(it *plan.Item) bool { return it.Action == action.Blocked && !it.IsCleanUp() }
 
 func (r *StackRun) state() stepState {
 	switch {

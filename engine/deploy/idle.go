@@ -27,10 +27,10 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if owed, err := owesWatch(v, p, ""); owed || err != nil {
 		return true, err
 	}
-	if !p.Unchanged() {
+	if !p.IsLive() {
 		return false, nil
 	}
-	if p.LoosensGuards() {
+	if p.LoosensGuards() && p.Unchanged() { // Only a run that ends well lifts a guard.
 		return true, nil
 	}
 	if p.Verb == plan.VerbRollback {
@@ -52,9 +52,8 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 // HasUnstoredTemplate reports whether a deploy without changes must run to store its templates, because an export and a rollback
 // go by those of the last complete deploy. For example, another stack's deploy may have moved a resource out of this one.
 func HasUnstoredTemplate(v record.View, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
-	isIdleDeploy := p.Verb == plan.VerbDeploy && p.Unchanged()
 	canStore := g != nil && sealer.HasKey()
-	if !isIdleDeploy || !canStore {
+	if !p.IsComplete() || !canStore {
 		return false, nil
 	}
 	runs, err := v.Executions(p.Stack)
@@ -91,7 +90,7 @@ func wantsDropped(v record.View, p *plan.Plan) bool {
 		return false
 	}
 	dropped := deployed.Dropped()
-	return p.Any(func(it *plan.Item) bool { return dropped[it.ID] })
+	return p.Any(func(it *plan.Item) bool { return dropped[it.ID] && !it.Removal })
 }
 
 // endsRollback reports whether a rollback without changes must still store its target's outputs and parameters.

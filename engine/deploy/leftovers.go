@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // A deploy whose creates and updates are all done has made its release, whatever becomes of its clean-up (S60). Nothing rolls it back.
@@ -19,13 +18,8 @@ func (d *deployment) isLive() bool {
 	return d.req.Plan.Verb == plan.VerbDeploy && d.halt.draining() == "" && !d.part.Any(unfinished)
 }
 
-// removalsAwaitingImport returns the removals that only a trial blocks. No approval lets them run, and they stay for as long as the trial.
-// For example, each release of a function would otherwise be incomplete because of its imported version.
 func (d *deployment) removalsAwaitingImport() []record.Ref {
-	awaits := func(it *plan.Item) bool {
-		return it.Removal && it.Why.Has(words.StillInCloudFormation) && !it.InDoubt()
-	}
-	return lists.Map(lists.Where(d.part.Items, awaits), (*plan.Item).Ref)
+	return lists.Map(lists.Where(d.part.Items, (*plan.Item).AwaitsImport), (*plan.Item).Ref)
 }
 
 // leftToDelete names what the clean-up of a live release could not remove. It is nil if a person has still to approve or mend a

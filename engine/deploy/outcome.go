@@ -181,7 +181,8 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 		e.OutputSources = s.outputSources
 	}
 	onlyBlocked := slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0
-	e.Refused = e.Plan != "" && onlyBlocked && !s.journal.wrote.Load()
+	onlySaves := s.live && len(e.Only) == 0 && s.plan.IsLive() // It ran for the sake of its outputs or its template.
+	e.Refused = e.Plan != "" && onlyBlocked && !s.journal.wrote.Load() && !onlySaves
 	e.Basis.NeedsWatch = e.Basis.NeedsWatch && s.journal.wrote.Load()
 	e.WatchPassed = s.watchPassed
 	e.Counts = map[string]int{}

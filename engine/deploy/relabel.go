@@ -14,7 +14,7 @@ import (
 // relabel gives the records of unchanged resources their construct paths and what their policies hand over, in one commit. Whatever
 // works without a template needs them: names on the screens, what reclaim.yaml ignores by path, and drift.
 func (d *deployment) relabel(ctx context.Context) {
-	if !d.journal.wrote.Load() && !d.req.Plan.Unchanged() {
+	if !d.journal.wrote.Load() && !d.req.Plan.IsLive() {
 		return // A run that was refused leaves the records as they are.
 	}
 	var changes []change

@@ -50,12 +50,13 @@ func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
 		stored = last.Outputs
 	}
 	used, _ := record.UsedApart(runs)
-	return p.outputsAreFinal() && (!sameOutputs(stored, p.Outputs) || importsMore(used, p.Basis.Answers))
+	dropsImport := p.IsComplete() && importsMore(used, p.Basis.Answers)
+	return p.outputsAreFinal() && (dropsImport || !sameOutputs(stored, p.Outputs))
 }
 
 // outputsAreFinal reports whether the outputs are those that a deploy would store, because nothing is left to change.
 func (p *Plan) outputsAreFinal() bool {
-	return p.Verb == VerbDeploy && p.Unchanged() && !slices.ContainsFunc(p.Outputs, func(o Output) bool { return o.Value.HasUnknown() })
+	return p.Verb == VerbDeploy && p.IsLive() && !slices.ContainsFunc(p.Outputs, func(o Output) bool { return o.Value.HasUnknown() })
 }
 
 // LastWithOutputs returns the newest run that stored outputs, or nil.

@@ -538,7 +538,7 @@ func (r review) total() string {
 	switch {
 	case size.Resources == 0:
 		total = r.noChanges()
-	case size.Runnable() == 0:
+	case size.Runnable() == 0 && len(r.OnlyOutputs) == 0:
 		total = "Nothing can run: " + words.Plural(r.sum((*plan.Plan).CountBlocked), "resource is", "resources are") + " blocked."
 	case size.Blocked > 0:
 		total = words.Join("; ", size.String()+": "+r.fates(), r.sends()) + "."

@@ -29,7 +29,7 @@ func (s *stackPlan) verb() string {
 func (s *planScreen) sending() (stacks []*stackPlan) {
 	for _, st := range s.stacks {
 		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
-		onlyGetsValues := awaited && st.plan.Unchanged()
+		onlyGetsValues := awaited && st.plan.IsLive()
 		if len(st.selection.Ready) > 0 || st.onlyOutputs || onlyGetsValues || st.savesGuards() {
 			stacks = append(stacks, st)
 		}

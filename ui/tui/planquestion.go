@@ -53,7 +53,7 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	if s.whole.Size.Resources == 0 && slices.ContainsFunc(sending, (*stackPlan).savesGuards) {
 		return "Deploy the guards of " + subject + "?"
 	}
-	if s.whole.Size.Resources == 0 {
+	if s.whole.Size.Runnable() == 0 {
 		return "Save the outputs and parameters of " + subject + "?"
 	}
 	verb := capital(sending[0].verb())
