@@ -64,10 +64,15 @@ func (a *App) addAllowingDrift(advice *command.Advice, set *ImportSet) {
 func (a *App) addFinishingTrials(ctx context.Context, advice *command.Advice, p prospect) {
 	var finished []record.StackID
 	for _, part := range p.plans() {
-		if part.Any(isBlockedByTrial) && a.halfImported(ctx, part.Stack) && !slices.Contains(finished, part.Stack) {
-			advice.Add(words.TrialFinishUnblocks.With(a.finishImportCommand(ctx, part.Stack)).String())
-			finished = append(finished, a.withTrialImporters(ctx, part.Stack)...)
+		if !part.Any(isBlockedByTrial) || slices.Contains(finished, part.Stack) {
+			continue
 		}
+		if !a.halfImported(ctx, part.Stack) { // The plan was saved, and the import has been finished since.
+			advice.Add(a.Command(p.inv.As(command.Plan)))
+			return
+		}
+		advice.Add(words.TrialFinishUnblocks.With(a.finishImportCommand(ctx, part.Stack)).String())
+		finished = append(finished, a.withTrialImporters(ctx, part.Stack)...)
 	}
 }
 
