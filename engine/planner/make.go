@@ -175,11 +175,11 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err := m.checkTrialRecords(ctx); err != nil {
 		return nil, err
 	}
-	if err := m.checkGainedOnTrial(ctx, idsOf(m.graph)); err != nil {
-		return nil, err
-	}
 	items, err := m.deployItems(ctx)
 	if err != nil {
+		return nil, err
+	}
+	if err := m.checkGainedOnTrial(ctx, idsOf(m.graph), items); err != nil {
 		return nil, err
 	}
 	return m.assemble(ctx, append(items, m.departures...))

@@ -117,7 +117,7 @@ func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Grap
 	getsRecordByMove := func(id string) bool {
 		return slices.ContainsFunc(p.Moves, func(move record.Move) bool { return move.To.Stack == p.Stack.Name && move.To.ID == id })
 	}
-	err = m.checkGainedOnTrial(ctx, slices.DeleteFunc(idsOf(g), getsRecordByMove))
+	err = m.checkGainedOnTrial(ctx, slices.DeleteFunc(idsOf(g), getsRecordByMove), p.Items)
 	return m.opts.Notes, err
 }
 

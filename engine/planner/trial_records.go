@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -45,27 +46,35 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 // trialReadGrace is how long a plan waits for CloudFormation's stacks. Reading them takes several calls for each.
 const trialReadGrace = 6 * namesakeGrace
 
-// checkGainedOnTrial refuses a new resource that CloudFormation's stack has got since the import, as from a pipeline that still runs.
-// A deploy would create a second one (S5).
-func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string) error {
+// checkGainedOnTrial refuses to create what CloudFormation's stack has added or replaced since the import, as from a pipeline that
+// still runs. There would be two of it (S5).
+func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string, items []plan.Item) error {
 	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
 		return nil
 	}
 	added := unrecorded(wanted, m.state.Records())
-	if len(added) == 0 {
+	missing := m.missingImported(items)
+	unsure := append(lists.Map(missing, (*record.Record).IDAtImport), added...)
+	if len(unsure) == 0 {
 		return nil
 	}
 	asking, cancel := context.WithTimeout(ctx, trialReadGrace)
 	defer cancel()
 	stacks, err := cfn.ReadRemaining(asking, m.opts.CloudFormation(), m.stack.Name)
 	if err != nil {
-		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(added, 10), err).String())
+		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(unsure, 10), err).String())
 		return nil
 	}
 	if len(stacks) > 0 && stacks[0].Busy() { // It may be about to create them.
 		return words.ImportUnstable.With(stacks[0].Name, stacks[0].Status).AsRefusal()
 	}
 	present := Import{Stacks: stacks}
+	disowned := m.disownedBy(stacks)
+	for _, r := range missing {
+		if slices.Contains(disowned, r.Ref()) {
+			added = append(added, r.IDAtImport())
+		}
+	}
 	gained := lists.Filter(added, func(id string) bool {
 		_, listed := present.source(id)
 		return listed.Type != "" && listed.Status != "DELETE_COMPLETE"
@@ -74,6 +83,19 @@ func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string) error {
 		return nil
 	}
 	return m.refuseUnrecorded(ctx, stacks[0].ID, gained)
+}
+
+// missingImported returns the records of imported objects that a deploy may create again. A wait can end in that too.
+func (m *maker) missingImported(items []plan.Item) (missing []*record.Record) {
+	mayCreate := func(it *plan.Item) bool {
+		return !it.Removal && (it.Action == action.Create || it.Action == action.Wait)
+	}
+	for _, it := range lists.Where(items, mayCreate) {
+		if r := m.state.Current(it.ID); r != nil && m.state.CloudFormationHas(r) {
+			missing = append(missing, r)
+		}
+	}
+	return missing
 }
 
 // disownedBy returns the imported objects that CloudFormation's stacks no longer list, as after an update there. The end of the trial
