@@ -78,7 +78,7 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 	}
 	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
 	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && a.halfImported(ctx, o.Stack) { // it would be refused
-		o.Next[at] = a.finishImportCommand(ctx, o.Stack)
+		o.Next[at] = words.TrialFinishes.With(a.finishImportCommand(ctx, o.Stack)).String()
 	}
 	return nil
 }

@@ -130,7 +130,7 @@ func (w *rewrite) notes() error {
 		return err
 	}
 	for _, note := range notes {
-		after, changed := move.Note(note, w.moves)
+		after, changed := move.Note(note, notes, w.moves)
 		if !changed {
 			continue
 		}

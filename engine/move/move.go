@@ -43,10 +43,10 @@ func Record(r *record.Record, moves []record.Move, execution string) (after *rec
 	return after, by, moved || !slices.Equal(after.DependsOn, r.DependsOn)
 }
 
-// Note is Record for a note. Notes stay in their stack, so only a move within it changes them.
-func Note(t record.Tombstone, moves []record.Move) (after record.Tombstone, changed bool) {
+// Note is Record for one of a stack's notes. Notes stay in their stack, so only a move within it changes them.
+func Note(t record.Tombstone, all []record.Tombstone, moves []record.Move) (after record.Tombstone, changed bool) {
 	after = t
-	if by, moved := destination(moves, record.Address{Stack: t.Stack.Name, ID: t.ID}); moved && !by.BetweenStacks() {
+	if by, moved := destination(moves, t.Address()); moved && !by.BetweenStacks() && !hasReusedID(t, all) {
 		after.ID = by.To.ID
 	}
 	after.DependsOn = Refs(t.DependsOn, t.Stack.Name, t.Stack.Name, moves)

@@ -94,7 +94,7 @@ func (v previewView) Tombstones(stack record.StackID) ([]record.Tombstone, error
 	notes, err := v.View.Tombstones(stack)
 	if stack.Scope == v.preview.scope {
 		for i := range notes {
-			notes[i], _ = Note(notes[i], v.preview.moves)
+			notes[i], _ = Note(notes[i], notes, v.preview.moves)
 		}
 	}
 	return notes, err

@@ -35,3 +35,13 @@ func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 	}
 	return kept
 }
+
+// hasReusedID reports whether a trial has added a noted object under the ID of an imported resource that it had renamed. The next import
+// gives that resource its old ID again, but the noted object is no version of it.
+func hasReusedID(note record.Tombstone, all []record.Tombstone) bool {
+	hasLeftID := func(d record.Departure) bool { return d.From == note.Address() }
+	return note.Why == record.WhyRetained && slices.ContainsFunc(all, func(other record.Tombstone) bool {
+		wentBackThen := other.Why == record.WhyHandedOver && other.DroppedBy() == note.DroppedBy()
+		return wentBackThen && slices.ContainsFunc(other.MovedFrom, hasLeftID)
+	})
+}

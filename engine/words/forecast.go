@@ -208,7 +208,7 @@ var (
 		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. "+
 		"To keep the first, import the stack again, deploy with the suggested --take-over, and export it.")
 	ReviewAfterTrial = define("review.after-trial", "A trial of Reclaim has deployed to %1 without CloudFormation. "+
-		"Unless a deploy has changed them since, they keep the trial's code and settings. Those may show as drift.")
+		"The trial's code and settings stay until a deploy changes them, and may show as drift.")
 	ReviewRenamedOnTrial = define("review.renamed-on-trial", "CloudFormation has not seen a trial's renames, so the template must use these logical IDs: %1")
 	ReviewOwnStack       = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
 	ChangeSetObsolete    = define("change-set.obsolete", "the stack has been updated since the change set %1 was made. Create another")

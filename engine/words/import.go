@@ -135,7 +135,7 @@ var (
 			"End the trial, which deletes nothing: %1. Then import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation", "It stays, and CloudFormation goes on managing it.")
 	StaysRenamed          = defineRow("import.stays-renamed", "stays; undo the rename",
-		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation removes it and creates an empty one.")
+		"It stays, but CloudFormation knows it as %1. Undo the rename before you deploy there, or CloudFormation creates an empty one, and removes or reuses this one.")
 	Disowned = defineRow("import.disowned", "stays as an orphan",
 		"CloudFormation has removed or replaced it during the trial. If it still exists, it stays as an orphan.")
 	RemadeSinceImport = defineRow("import.remade-since", "stays; made again",
