@@ -243,11 +243,13 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	}
 	for i := range p.Items {
 		it := &p.Items[i]
+		// Only a plan may say how to get a removal done, since it shows what would be lost. What has left the stack needs only a deploy.
+		staysInStack := !it.Removal && v.records.Current(it.ID) != nil
 		switch {
 		case it.Action == action.Noop, named[it.ID]:
 		case it.Action == action.Blocked && len(v.lacking) > 0: // The secret may be all that it lacks.
 		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0: // The next review judges it, once the cause is gone.
-		case it.Action == action.Blocked && v.records.Current(it.ID) != nil: // One that has left the stack needs only a deploy.
+		case it.Action == action.Blocked && staysInStack:
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 		default:
 			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With(whatDiffers(it)))
@@ -323,7 +325,7 @@ func whatDiffers(it *plan.Item) string {
 	changed := lists.Filter(it.Fields, diff.Field.Changes)
 	switch {
 	case it.Removal:
-		return "that deploy did not have it"
+		return "that deploy did not have it, so the next may delete it"
 	case it.Action == action.Create:
 		return "it is missing"
 	case it.Action == action.Blocked:
