@@ -55,7 +55,7 @@ func (a *App) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 		}
 		updated = append(updated, p.Names().Of(id))
 		if id != note.ID {
-			renamed = append(renamed, id)
+			renamed = append(renamed, id+" in place of "+note.ID)
 		}
 	}
 	if len(updated) > 0 {

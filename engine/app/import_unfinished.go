@@ -47,6 +47,22 @@ func (a *App) warnIfHalfImported(ctx context.Context, id record.StackID) {
 	}
 }
 
+// warnBeforeRecovery is warnIfHalfImported, but names no command that would go another way than the run that has stopped.
+func (a *App) warnBeforeRecovery(ctx context.Context, id record.StackID) {
+	runs, _ := a.runs(ctx, id) // The recovery reports an unreadable store.
+	stopped := stoppedImport(runs)
+	wasEndingTrial := len(runs) > 0 && runs[len(runs)-1].Verb == record.VerbDestroy
+	wasRecording := stopped != nil && stopped.Verb == record.VerbImport // It may be meant as a trial.
+	switch {
+	case wasEndingTrial, wasRecording:
+	case stopped != nil && a.lettingGo(ctx, id):
+		again := a.inRegion(id.Scope, stopped.ResumeArgs(id.Name))
+		a.notify(words.ImportLettingGo.With(a.Line(again...)))
+	default:
+		a.warnIfHalfImported(ctx, id)
+	}
+}
+
 // stacksOfTrial reads what CloudFormation has of a stack whose trial is to end. It refuses if that stack is gone, as when an import was
 // killed after it had deleted it. Nobody would know the resources afterwards (S50).
 func (a *App) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {

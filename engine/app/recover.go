@@ -23,12 +23,7 @@ func (a *App) Findings(ctx context.Context, id record.StackID, check bool) ([]re
 	if err != nil {
 		return nil, err
 	}
-	runs, _ := a.runs(ctx, id) // The survey reports an unreadable store.
-	stopped := stoppedImport(runs)
-	wasRecording := stopped != nil && stopped.Verb == record.VerbImport
-	if !wasRecording { // The warning says how to finish, and that import may be meant as a trial.
-		a.warnIfHalfImported(ctx, id)
-	}
+	a.warnBeforeRecovery(ctx, id)
 	findings, err := a.gatherer(w).Survey(ctx, id, check)
 	if err != nil {
 		return nil, fmt.Errorf("check %s: %w", id, err)

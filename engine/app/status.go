@@ -261,6 +261,7 @@ func (a *App) addRestOfImport(v record.View, s *Status, runs []record.Execution)
 		s.ResumeArgs = finish
 	case stopped != nil:
 		s.ResumeArgs = a.inRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))
+	case ofImporter != nil: // The status of that stack says how to go on.
 	case record.Imported(runs) != nil: // Otherwise records may be missing, and the plan says how to get them back.
 		s.finishArgs = finish
 	}

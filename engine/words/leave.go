@@ -54,7 +54,7 @@ var (
 	LeaveInspected = define("leave.inspected", "the export of %1 is unfinished, so do not update, delete or create that stack yourself. "+
 		"Its resources exist. To go on or to cancel, see: %2")
 	LeaveHalfBack   = define("leave.half-back", "The rollback of %1 is unfinished. Finish it, or deploy the release that you want. This shows how: %2")
-	LeaveUnreviewed = define("leave.unreviewed", "This review goes by the template of run %1. It does not cover what that lacks: %2")
+	LeaveUnreviewed = define("leave.unreviewed", "This review goes by the template of run %1. These resources are not in that template, so they are not reviewed: %2")
 	LeaveUnfinished = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
 	LeaveDiffers    = define("leave.differs",
 		"It is not as the last complete deploy says (%1), and an import compares no values. Deploy the stack first")
@@ -69,7 +69,7 @@ var (
 	LeaveWrongSecret   = define("leave.wrong-secret", "The value given for the parameter %1 is not that of the last deploy. Give that one, or deploy this one first")
 	LeaveCancelFirst   = define("leave.cancel-first", "It cannot be deployed while this export is unfinished. Cancel the export, deploy, and export again")
 	LeaveParameter     = define("leave.parameter", "an export keeps the stack's parameters, and %1 is not one of its NoEcho parameters")
-	LeaveBlocked       = define("leave.blocked", "A plan cannot show that it is as deployed: %1")
+	LeaveBlocked       = define("leave.blocked", "It may not be as deployed, and a deploy of it is blocked: %1")
 	LeaveProducer      = define("leave.producer", "The stack uses a value of %1, and CloudFormation cannot see the store. Export that stack first")
 	LeaveExportChanges = define("leave.export-changes",
 		"Stack %2 imports the export %1, which is made from %3, and that ID can change. Write the output's present value instead, and deploy")
