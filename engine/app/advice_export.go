@@ -27,9 +27,11 @@ func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending) (advice comm
 
 // cancelAndDeploy returns the commands after which an unfinished export can begin anew.
 func (a *App) cancelAndDeploy(ctx context.Context, e *Export) []string {
-	id := e.Member.ID
-	cancel := a.Line(e.request.Leave.Args(a.ShortName(ctx, id), true)...)
-	return append([]string{cancel}, a.deployAlone(ctx, id)...)
+	return append([]string{a.cancelCommand(ctx, e)}, a.deployAlone(ctx, e.Member.ID)...)
+}
+
+func (a *App) cancelCommand(ctx context.Context, e *Export) string {
+	return a.Line(e.request.Leave.Args(a.ShortName(ctx, e.Member.ID), true)...)
 }
 
 // deployAlone returns the command that deploys only this stack, since the rest of its app may be in CloudFormation already.

@@ -18,7 +18,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
@@ -52,11 +51,12 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if v.Resumes && len(v.records.Records())+len(v.records.Bad) == 0 {
 		return nil // A kill has come between the last commit and the end of its run.
 	}
-	namesake, err := v.request.Service.Describe(ctx, w.stack.Name)
+	namesake, isOurs, err := v.findStack(ctx)
 	if err != nil {
 		return fmt.Errorf("ask CloudFormation about %s: %w", w.stack.Name, err)
 	}
-	v.hasStack = v.Resumes && namesake != nil && !namesake.InReview() && !namesake.NeverMade()
+	nameIsTaken := namesake != nil && !isOurs
+	v.hasStack = isOurs && !namesake.InReview() && !namesake.NeverMade()
 	if err := v.bind(ctx); err != nil {
 		return err
 	}
@@ -75,7 +75,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		v.Block("", words.ImportLettingGo.With(v.finishImportCommand(ctx, w.stack)))
 	case record.HalfImported(v.runs):
 		v.Block("", v.wayOutOfTrial(ctx, w.stack))
-	case namesake != nil && !v.Resumes:
+	case nameIsTaken:
 		v.Block("", words.LeaveNamesake.With(w.stack.Name))
 	}
 	for _, name := range lists.SortedKeys(v.lacking) {
@@ -90,20 +90,24 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	}
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
 	switch {
+	case nameIsTaken && v.Resumes:
+		v.Notes = append(v.Notes, words.LeaveCancelBeside.With(v.cancelCommand(ctx, v.Export)).String())
 	case v.needsDeploy && v.Resumes:
 		v.Block("", words.LeaveCancelFirst.With())
 		v.remedy = v.cancelAndDeploy(ctx, v.Export)
 	case v.needsDeploy && deployIsEnough:
 		v.remedy = v.deployAlone(ctx, w.stack)
 	}
-	if shown := w.graph.ImpliedSecrets; len(shown) > 0 {
-		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(ShortList(shown)).String())
+	return v.addNotes(ctx)
+}
+
+// findStack returns CloudFormation's stack of the same name, or nil, and whether this export has made it.
+func (v *exportSurvey) findStack(ctx context.Context) (s *cfn.Stack, isOurs bool, err error) {
+	s, err = v.request.Service.Describe(ctx, v.workspace.stack.Name)
+	if err == nil && s != nil && v.Resumes {
+		isOurs, err = v.request.HasMade(ctx, v.workspace.store, s)
 	}
-	v.notePendingMoves()
-	if v.source.isSAM() {
-		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
-	}
-	return v.noteTrialOrphans(ctx)
+	return s, isOurs, err
 }
 
 func hasNoFlag(o leave.Obstacle) bool { return o.Flag == nil }
@@ -262,20 +266,6 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	return v.checkImportedValues(ctx, p)
 }
 
-// noteSetOutside names the values that the template does not set, which an empty plan passes over.
-func (v *exportSurvey) noteSetOutside(p *plan.Plan) {
-	table := p.Names()
-	var paths []string
-	for _, it := range p.Items {
-		for _, f := range plan.Outside(it.Fields) {
-			paths = append(paths, table.Of(it.ID)+"."+string(f.Path))
-		}
-	}
-	if len(paths) > 0 {
-		v.Notes = append(v.Notes, words.LeaveSetOutside.With(strings.Join(paths, ", ")).String())
-	}
-}
-
 // halfRolledBack returns the run whose rollback is unfinished, or "".
 func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
 	status, _ := v.Status(ctx, v.workspace.stack) // The plan has read the store.
@@ -283,18 +273,6 @@ func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
 		return ""
 	}
 	return status.Unfinished.Of
-}
-
-// noteUnreviewed says where the reviewed template is not what a trial has deployed.
-func (v *exportSurvey) noteUnreviewed() {
-	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
-		v.Notes = append(v.Notes, words.LeaveOfIncomplete.With(v.request.Leave.Of).String())
-	}
-	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.workspace.graph.Resource(r.ID) == nil })
-	if len(lacking) > 0 {
-		ids := lists.Map(lacking, func(r record.Record) string { return r.ID })
-		v.Notes = append(v.Notes, words.LeaveUnreviewed.With(v.request.Leave.Of, ShortList(ids)).String())
-	}
 }
 
 // lateReadPause is the time between two plans while a read shows what a recent write has replaced.
@@ -484,53 +462,6 @@ func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackI
 		v.Notes = append(v.Notes, words.LeaveUsersStay.With(ShortList(staying)).String())
 	}
 	return err
-}
-
-// noteTrialOrphans names what an ended trial has added, and no deploy has taken back. The user's template may still have it.
-func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
-	orphans, err := v.trialOrphans(ctx, v.workspace.stack)
-	var added []string
-	for _, o := range orphans {
-		if v.records.Current(o.ID) == nil {
-			added = append(added, o.ID)
-		}
-	}
-	if len(added) > 0 {
-		v.Notes = append(v.Notes, words.LeaveTrialOrphans.With(ShortList(added)).String())
-	}
-	return err
-}
-
-// notePendingMoves names the entries under moved: whose source is still in the stack. From the edited templates, CloudFormation would
-// remove that resource and create an empty one.
-func (v *exportSurvey) notePendingMoves() {
-	request, _ := v.moveRequest(nil) // The next plan reports an entry that cannot be parsed.
-	if pending := lists.Filter(request.Pairs, v.isPending); len(pending) > 0 {
-		v.Notes = append(v.Notes, words.LeaveEntriesPending.With(ShortList(lists.Map(pending, move.Pair.String))).String())
-	}
-}
-
-// isPending reports whether an entry names a resource of this stack that no deploy has moved.
-func (v *exportSurvey) isPending(entry move.Pair) bool {
-	stack := v.workspace.stack
-	if !slices.Contains([]string{"", stack.Name, v.Member.Path}, entry.Old.Stack) {
-		return false
-	}
-	if entry.Old.Resource == "*" {
-		return true
-	}
-	isRecorded := func(id string) bool { return v.records.Current(id) != nil }
-	id, err := record.Names(v.records.Records()).Resolve(entry.Old.Resource, isRecorded)
-	if err != nil || !isRecorded(id) {
-		return false
-	}
-	leftIt := func(d record.Departure) bool { return d.From == record.Address{Stack: stack.Name, ID: id} }
-	for r := range v.records.All {
-		if slices.ContainsFunc(r.MovedFrom, leftIt) { // Another resource has the old ID now.
-			return false
-		}
-	}
-	return true
 }
 
 // carryGuardsOut copies termination protection, and names the guards that end.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
@@ -15,7 +14,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// What an export and its cancelling share: the lock, the journal, and the search for CloudFormation's stack (S82).
+// What an export and its cancelling share: the lock, and the search for CloudFormation's stack (S82).
 
 // Leaving names one export of a stack.
 type Leaving struct {
@@ -31,25 +30,14 @@ type Leaving struct {
 // NewExportName returns a record.Leave.Name.
 func NewExportName() string { return "reclaim-export-" + random(6) }
 
-// What the journal notes of an export.
-const (
-	notedStack    = "stack"     // the ID of CloudFormation's
-	notedPolicies = "policies"  // policiesSwapped while an inline policy may be missing, or have a copy
-	notedTags     = "tags"      // set once Reclaim's may be gone
-	notedProtect  = "protected" // set once the stack may have termination protection from this export
-	notedSecret   = "secret:"   // with a logical ID: its version
-)
-
 // exporter is one run of an export, or of its cancelling.
 type exporter struct {
 	*handover
-	name       string            // see record.Leave
-	flagPrefix string            // see Leaving
-	noted      map[string]string // by all runs of the export; the last note counts
-	changeSets []string          // the names of those that its runs have sent, oldest first
-	executed   []string          // the IDs of those that they have asked to execute. CloudFormation no longer finds them by name
-	executing  bool              // CloudFormation may be carrying out a change set of this run
-	rolledBack bool              // it has tried one, and failed
+	exportJournal
+	name       string // see record.Leave
+	flagPrefix string // see Leaving
+	executing  bool   // CloudFormation may be carrying out a change set of this run
+	rolledBack bool   // it has tried one, and failed
 }
 
 // runLeaving takes the lock, which commits the export, and then calls do. It ends with finished if that returns nil.
@@ -72,8 +60,9 @@ func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished w
 	item := event.Item{ID: l.Stack.Name, Type: cfn.NestedType, Action: action.Kind(verb)}
 	return runLocked(ctx, env, lock, records, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
-		x := &exporter{handover: newHandover(s, l.Service), name: l.Leave.Name, flagPrefix: l.FlagPrefix, noted: map[string]string{}}
-		err := x.readJournal(ctx)
+		x := &exporter{handover: newHandover(s, l.Service), name: l.Leave.Name, flagPrefix: l.FlagPrefix}
+		var err error
+		x.exportJournal, err = l.readJournal(ctx, env.Store)
 		if err == nil {
 			err = do(ctx, x)
 		}
@@ -100,37 +89,6 @@ func (l Leaving) checkNoRunSince(ctx context.Context, st record.Store) error {
 	})
 }
 
-func (x *exporter) readJournal(ctx context.Context) error {
-	return x.env.Store.Read(ctx, func(v record.View) error {
-		steps, err := v.Steps(x.stack, 0, 0)
-		for _, step := range steps {
-			if what, isNote := strings.CutPrefix(step.Name, record.StepExport(x.name, "")); isNote {
-				x.noted[what] = step.Detail
-			}
-			switch {
-			case !strings.Contains(step.Detail, x.name):
-			case step.Name == record.StepCall(x.stack.Name, "CreateChangeSet", "before"):
-				x.changeSets = append(x.changeSets, step.Detail)
-			case step.Name == record.StepCall(x.stack.Name, "ExecuteChangeSet", "before"):
-				x.executed = append(x.executed, step.Detail)
-			}
-		}
-		return err
-	})
-}
-
-// note journals something for the export's later runs, unless they would find it already.
-func (x *exporter) note(ctx context.Context, what, detail string) error {
-	if x.noted[what] == detail {
-		return nil
-	}
-	if err := x.putStep(ctx, record.StepExport(x.name, what), detail); err != nil {
-		return err
-	}
-	x.noted[what] = detail
-	return nil
-}
-
 // earlierChangeSets waits until none that an earlier run has sent is at work, and returns those that can be executed, by name.
 // A stack's status may not show yet that one is being executed.
 func (x *exporter) earlierChangeSets(ctx context.Context) (map[string]*cfn.ChangeSet, error) {
@@ -154,21 +112,16 @@ func (x *exporter) earlierChangeSets(ctx context.Context) (map[string]*cfn.Chang
 // errStranger means that the stack of our name is somebody else's.
 var errStranger = errors.New("another stack")
 
-// claim accepts a stack that has the noted ID, or one of this export's change sets.
+// claim notes a stack that this export has made, and refuses any other.
 func (x *exporter) claim(ctx context.Context, s *cfn.Stack) error {
-	if s.ID == x.noted[notedStack] {
-		return nil
+	made, err := x.hasMade(ctx, x.service, s)
+	if err != nil {
+		return err
 	}
-	for _, name := range slices.Backward(x.changeSets) {
-		set, err := x.service.FindChangeSet(ctx, s.ID, name)
-		if err != nil {
-			return err
-		}
-		if set != nil {
-			return x.note(ctx, notedStack, s.ID)
-		}
+	if !made {
+		return errStranger
 	}
-	return errStranger
+	return x.note(ctx, notedStack, s.ID)
 }
 
 // awaitStack waits until CloudFormation does nothing to our stack, and a little longer unless it is as expected. It is nil if there is none.

@@ -123,7 +123,10 @@ var (
 		"Or drop the record of each resource that CloudFormation has, also of those without tags, as with: %3")
 	LeaveOwnerUnchecked = define("leave.owner-unchecked", "the tags of %1 name CloudFormation's stack %2 in place of this store, "+
 		"and CloudFormation cannot be asked whether that stack exists: %3. Try again once cloudformation:DescribeStacks works")
-	LeaveNoStacks       = define("leave.no-stacks", "this store has nothing to export in this account and region. Next: %1")
+	LeaveNoStacks = define("leave.no-stacks", "this store has nothing to export in this account and region. Next: %1")
+	LeaveKeptTags = define("leave.kept-tags", "The stack keeps its tags, but these may not be in your files: %1. "+
+		"Give them to CloudFormation's next deploy, since one with other tags removes them.")
+	LeaveCancelBeside   = define("leave.cancel-beside", "This export did not make CloudFormation's stack. To leave that alone and go on in Reclaim: %1")
 	LeaveEntriesPending = define("leave.entries-pending", "Not deployed yet under moved: %1. CloudFormation gets the resources where they are now, "+
 		"and does not read these entries. Deploy them first, or undo them in the templates.")
 	LeaveUnchecked     = define("leave.unchecked", "A check has failed: %1")

@@ -25,7 +25,7 @@ func (pg Page) Export(e *app.Export) string {
 	stack := e.Member.ID.String()
 	if e.Cancels {
 		w.para(0, bold, "cancel the export of "+stack)
-		w.para(0, plain, "The stack that this export has made in CloudFormation will be deleted. "+
+		w.para(0, plain, "If this export has made a stack in CloudFormation, that will be deleted. "+
 			"All its resources stay, and Reclaim goes on managing them.")
 		return w.String()
 	}

@@ -202,6 +202,7 @@ func TestAStrangersStackIsLeftAlone(t *testing.T) {
 		result, err := w.App.Export(w.Context(), reviewed, app.Control{})
 		w.Must(err)
 		w.ends(result, deploy.ExitBlocked, "did not create")
+		w.wantObstacles(exportOf("shop"), "leave.namesake")
 		w.ends(w.run(cancelOf("shop")), deploy.ExitDone)
 		if len(w.sent("CreateChangeSet"))+len(w.sent("DeleteStack")) > 0 || w.stack("shop") == nil {
 			t.Error("the stranger's stack was touched")
