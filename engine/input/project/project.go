@@ -144,12 +144,14 @@ func (f File) NoSuchStack(name string) error {
 		cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, name its template FILE"))
 }
 
-// Several returns the stacks that arguments name as one app: all for the file itself, or for no argument if it has several.
+// Several returns the stacks that arguments name as one app: all for the file alone, or for no argument if it has several.
 // It returns nil for arguments that mean one stack or a template.
 func (f File) Several(args []string) []string {
 	switch {
 	case len(args) == 0 && len(f.Stacks) > 1, len(args) == 1 && f.isAt(args[0]):
 		return f.Names()
+	case len(args) > 1 && f.isAt(args[0]):
+		return args[1:]
 	case len(args) > 1 && f.Stacks[args[0]].Name != "":
 		return args
 	}
