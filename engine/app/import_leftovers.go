@@ -14,10 +14,42 @@ import (
 
 // CloudFormation does not know what an ended trial has added or updated, so only the store can warn of that.
 
-// trialOrphans returns what ended trials have added to a stack, and no deploy has taken back.
+// trialOrphans returns what ended trials have added to a stack or moved out of it, and no deploy has taken back. Each has the logical ID
+// that it last had in that stack.
 func (a *App) trialOrphans(ctx context.Context, id record.StackID) ([]recovery.Orphan, error) {
-	orphans, err := read(ctx, a, func(v record.View) ([]recovery.Orphan, error) { return a.storedOrphans(v, id, nil) })
-	return lists.Filter(orphans, func(o recovery.Orphan) bool { return o.AddedInTrial }), err
+	stacks, err := a.StackIDs(ctx)
+	if err != nil {
+		return nil, err
+	}
+	stacks = lists.Filter(stacks, func(other record.StackID) bool { return other.Scope == id.Scope })
+	return read(ctx, a, func(v record.View) (found []recovery.Orphan, _ error) {
+		for _, stack := range stacks {
+			orphans, err := a.storedOrphans(v, stack, nil)
+			if err != nil && stack == id { // A damaged stack must not keep another from leaving.
+				return nil, err
+			}
+			for _, o := range lists.Filter(orphans, func(o recovery.Orphan) bool { return o.AddedInTrial }) {
+				o.ID = lastIDIn(id.Name, o.Tombstone)
+				if o.ID != "" {
+					found = append(found, o)
+				}
+			}
+		}
+		return found, nil
+	})
+}
+
+// lastIDIn returns the logical ID that a noted object last had in a stack, or "" if it has never been there.
+func lastIDIn(stack string, note *record.Tombstone) string {
+	if note.Stack.Name == stack {
+		return note.ID
+	}
+	for _, d := range slices.Backward(note.MovedFrom) {
+		if d.From.Stack == stack {
+			return d.From.ID
+		}
+	}
+	return ""
 }
 
 // noteOrphansBeside adds a note to a plan for each resource that is another object than a trial's orphan with its ID.

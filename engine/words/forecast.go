@@ -204,7 +204,7 @@ var (
 	ReviewMacros = define("review.macros", "%1 has macros, such as SAM, and to expand them is a write. "+
 		"Create a change set, as sam deploy --no-execute-changeset does, and give it: reclaim review %2 --change-set NAME")
 	ReviewNested       = define("review.nested", "%1 is nested in %2. Review that one, with its template")
-	ReviewBesideOrphan = define("review.beside-orphan", "A trial of Reclaim has created %1 already, as %2. "+
+	ReviewBesideOrphan = define("review.beside-orphan", "A trial of Reclaim has left %1 behind, as %2. "+
 		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. "+
 		"To keep the first, import the stack again, deploy with the suggested --take-over, and export it.")
 	ReviewAfterTrial = define("review.after-trial", "A trial of Reclaim has deployed to %1 without CloudFormation. "+

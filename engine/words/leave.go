@@ -57,7 +57,7 @@ var (
 	LeaveUnreviewed = define("leave.unreviewed", "This review goes by the template of run %1. These resources are not in that template, so they are not reviewed: %2")
 	LeaveUnfinished = define("leave.unfinished-record", "A run has left it unfinished. Deploy the stack first")
 	LeaveDiffers    = define("leave.differs",
-		"It is not as the last complete deploy says (%1), and an import compares no values. Deploy the stack first")
+		"It differs from the last complete deploy: %1. CloudFormation would not notice that, so deploy the stack first")
 	LeaveExportUnfinished = define("leave.export-unfinished",
 		"An incomplete deploy has added or changed the export %1. Deploy the stack first")
 	LeaveExportOutdated = define("leave.export-outdated",
