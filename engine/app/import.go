@@ -47,6 +47,8 @@ type Import struct {
 	Guards     record.Guards `json:"guards,omitempty"`
 	GuardLines []string      `json:"guardLines,omitempty"`
 	GuardNotes []string      `json:"guardNotes,omitempty"`
+	// LosesProtection says that CloudFormation's stack has termination protection, and no run of the import will store that.
+	LosesProtection bool `json:"-"`
 	// Advice is set only if the stack is not one of several.
 	command.Advice
 	// FlagPrefix stands before its resources and parameters in flags.

@@ -147,7 +147,7 @@ func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
 			}
 		}
 		if len(im.stacks) > 0 && im.stacks[0].Protected {
-			advice.Add(words.OnlyToFinish.With(a.unprotectCommand(im)).String())
+			advice.AddLosing(words.OnlyToFinish.With(a.unprotectCommand(im)).String(), im.unprotectingLoses())
 		}
 		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
 		loses = words.Join(", ", loses, im.consentLoses)
@@ -157,6 +157,13 @@ func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
 		line = words.TrialFinishes.With(line).String()
 	}
 	advice.AddLosing(line, loses)
+}
+
+func (im *Import) unprotectingLoses() string {
+	if !im.LosesProtection {
+		return ""
+	}
+	return "the protection of " + im.Stack.Name + ", unless reclaim.yaml has protect: true"
 }
 
 func (a *App) unprotectCommand(im *Import) string {

@@ -25,7 +25,10 @@ func (a *App) carryGuards(ctx context.Context, im *Import) error {
 	im.Guards = underPresentIDs(cfn.Guards(stacks), recorded.Records)
 	im.workspace.guards = record.GivenGuards{Guards: im.Guards}
 	runs, _ := a.runs(ctx, im.Stack) // alreadyImported has read them
-	if all := record.StoredGuards(runs).And(im.Guards...); len(all) > 0 {
+	stored := record.StoredGuards(runs)
+	onlyLastStepIsLeft := im.survey == nil // It cannot begin until the protection is off.
+	im.LosesProtection = onlyLastStepIsLeft && stacks[0].Protected && !slices.Contains(stored, record.Protection)
+	if all := stored.And(im.Guards...); len(all) > 0 {
 		im.GuardLines = project.GuardLines(im.Stack.Name, all)
 	}
 	if slices.ContainsFunc(stacks, func(s *cfn.Stack) bool { return s.Policy != nil }) {

@@ -6,8 +6,7 @@ var (
 	ImportNested    = define("import.nested", "%1 is a nested stack. Import its parent, %2")
 	ImportUnstable  = define("import.unstable", "stack %1 is %2. Let CloudFormation finish, or repair the stack there first. reclaim inspect explains it")
 	ImportProtected = define("import.protected",
-		"stack %1 has termination protection. Turn it off in CloudFormation for the last step. "+
-			"Once the resources are recorded, the store keeps this guard")
+		"stack %1 has termination protection. Turn it off in CloudFormation for the last step, once the resources are recorded")
 	ImportExportUsed = define("import.export-used", "the export %1 is imported by %2. Take over the stacks that import it first, or in the same command")
 	ImportOutputRead = define("import.output-read", "stack %1 reads an output of this one in CloudFormation. Finish its import first, or in the same command")
 	ImportNameTaken  = define("import.name-taken", "Reclaim already manages a stack named %1 here, and an import keeps the stack's name. "+
@@ -102,7 +101,7 @@ var (
 	TrialFinishes        = define("import.trial-finishes", "%1  # finishes the import; it deletes CloudFormation's stack")
 	ImportAcceptsDrift   = define("import.accepts-drift", "%1  # the next deploy then sets those resources as its template says")
 	TrialFinishUnblocks  = define("import.finish-unblocks", "%1  # only if you are done with the trial: it deletes CloudFormation's stack. Then plan again")
-	TrialAgainToKeep     = define("import.trial-again-to-keep", "%1  # to keep it in Reclaim; a plan of a template that has it then suggests --take-over")
+	TrialAgainToKeep     = define("import.trial-again-to-keep", "%1  # to keep it in Reclaim; a plan of a template that has it then shows how")
 	TrialEndsAlone       = define("import.trial-ends-alone", "%1  # ends the trial instead of finishing the import; it deletes nothing")
 	TrialNeedsNoApproval = define("import.trial-needs-no-approval",
 		"Those approvals delete the resources of stacks that are not on trial. "+

@@ -30,6 +30,8 @@ func (pg Page) Import(set *app.ImportSet) string {
 		return w.String()
 	case len(set.Open()) == 1:
 		w.para(0, plain, "The last step deletes CloudFormation's stack. All its resources stay.")
+	case len(paths) == 1:
+		w.para(0, plain, "The last step deletes CloudFormation's stack "+paths[0]+". All its resources stay.")
 	default:
 		w.para(0, plain, "The last step deletes CloudFormation's stacks, in this order: "+strings.Join(paths, ", ")+". All their resources stay.")
 	}
@@ -77,7 +79,11 @@ func (pg Page) Trial() string {
 // carriedGuards prints its lines unwrapped, so that they can be pasted.
 func (w *page) carriedGuards(im *app.Import) {
 	if len(im.GuardLines) > 0 {
-		w.section(plain, "The store keeps the stack's guards. To see and edit them, put them into reclaim.yaml:")
+		title := "The store keeps the stack's guards. To see and edit them, put them into reclaim.yaml:"
+		if im.LosesProtection {
+			title = "The store does not have the stack's protection. To keep it, put this into reclaim.yaml:"
+		}
+		w.section(plain, title)
 		for _, line := range im.GuardLines {
 			w.line(plain, line)
 		}
