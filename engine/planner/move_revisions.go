@@ -2,6 +2,7 @@ package planner
 
 import (
 	"slices"
+	"time"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
@@ -52,8 +53,19 @@ func (m *maker) isSameRevision(own ends, old *record.Record, create *plan.Item) 
 		if subject == nil || !state.Mentions(of, subject) || !m.changesOnlyTags(own[subject.Address()]) {
 			return false
 		}
-		return subject.TouchedAt.Before(old.AckedAt) || m.wasRefusedAsSame(create.ID)
+		return subject.TouchedAt.Before(m.currentAt(old)) || m.wasRefusedAsSame(create.ID)
 	})
+}
+
+// currentAt returns a time at which a revision had all edits of its resource. The CDK publishes one for each edit, so there that also
+// goes for the end of its import.
+func (m *maker) currentAt(revision *record.Record) time.Time {
+	for _, run := range m.runs {
+		if run.ID == revision.CreatedBy && run.Verb == record.VerbImport && revision.Construct != "" {
+			return run.Ended
+		}
+	}
+	return revision.AckedAt
 }
 
 // warnOfMovedRevisions marks each version that moves while its function is edited, since no new version then publishes the edit.
