@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
 	"reclaim/engine/input/template"
@@ -105,11 +106,21 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 
 // planInsteadOfReview plans a stack of an app alone, since CloudFormation may have the others.
 func (a *App) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *ReviewStep) string {
-	listed, _ := a.listed(step.target.name) // The review has read the file.
-	isOfApp := step.target.cdk != nil || listed.Template != ""
+	if s := step.target.cdk; s != nil {
+		file, _ := a.Project() // The review has read the file.
+		dir, _, _ := file.FindCDK(r.Targets)
+		var alone command.Invocation
+		isParameter := func(text string) bool {
+			return slices.Contains(slices.Collect(maps.Values(step.target.params.Values)), text)
+		}
+		ref := plan.AppRef{Stack: s.Path, HasNeeds: len(s.Needs) > 0, Context: printableContext(r.Context, isParameter)}
+		nameStackOfApp(&alone, &ref, dir)
+		return a.Command(alone.As(command.Plan))
+	}
+	listed, _ := a.listed(step.target.name)
 	status, err := a.Status(ctx, record.StackID{Name: step.target.name, Scope: step.stack.Scope()})
-	if isOfApp && err == nil && status.PlanArgs != nil {
-		return a.Line(status.PlanArgs...)
+	if listed.Template != "" && err == nil && status.PlanArgs != nil {
+		return a.Line(firstGiven(status.presentArgs, status.PlanArgs)...)
 	}
 	return a.Command(r.As(command.Plan))
 }
