@@ -73,6 +73,8 @@ var (
 	LeaveProducer      = define("leave.producer", "The stack uses a value of %1, and CloudFormation cannot see the store. Export that stack first")
 	LeaveExportChanges = define("leave.export-changes",
 		"Stack %2 imports the export %1, which is made from %3, and that ID can change. Write the output's present value instead, and deploy")
+	LeaveImportGone = define("leave.import-gone", "As it was last deployed, the stack uses the %1, which CloudFormation would not find. "+
+		"Deploy a template without that value first")
 	LeaveTrialValue = define("leave.trial-value", "The stack uses the %1 as the trial of %2 has it, and CloudFormation does not have that value. "+
 		"Take it out of the template and deploy. Or finish the trial, and then export both stacks. To finish it: %3")
 	LeaveUnread   = define("leave.unread", "It cannot be read: %1")
