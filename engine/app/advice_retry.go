@@ -65,6 +65,9 @@ func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation
 		return nil
 	}
 	inv.NoRefresh = false
+	if last.Complete() { // Its clean-up may wait for weeks, and the flag would hide the renames of later releases.
+		inv.Moves = lists.Filter(inv.Moves, func(value string) bool { return value != plan.MoveNone })
+	}
 	hasStoredParameters := !last.Refused && !inv.RollsBack()
 	if isOfSeveral(last) {
 		inv.Parameters = withNewerParameters(v, last, inv.Parameters)

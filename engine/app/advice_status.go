@@ -76,6 +76,7 @@ func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string
 	p.Selected = nil
 	p.NoRefresh = false
 	p.Moves = nil
+	p.NothingElseMoved = false
 	listed, _ := a.listed(s.ID.Name) // a plan reports a broken reclaim.yaml
 	if p.Basis.AsOf != "" && listed.Template != "" {
 		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}
