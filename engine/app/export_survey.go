@@ -305,7 +305,9 @@ func whatDiffers(it *plan.Item) string {
 	case it.Removal:
 		return "that deploy did not have it, so the next may delete it"
 	case it.Action == action.Create:
-		return "it is missing"
+		return "it is missing, so the next creates a new one"
+	case it.Action == action.Wait:
+		return "AWS does not show it as deployed yet"
 	case it.Action == action.Blocked:
 		return "it has left the stack"
 	case len(changed) == 0: // The item's own text describes the way back to that deploy.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -66,12 +67,33 @@ func (x *exporter) takeStackAway(ctx context.Context, s *cfn.Stack) error {
 	if err := x.checkRecorded(ctx, s); err != nil {
 		return err
 	}
-	if s.Protected && x.noted[notedProtect] != "" {
+	if err := x.checkNotImported(s); err != nil {
+		return err
+	}
+	imported := record.ImportedStack{ID: s.ID, Digest: s.Digest()}
+	x.liftsProtection = s.Protected && x.noted[notedProtect] != ""
+	if x.liftsProtection {
+		// Retain comes first, or a cancelling that stops would leave the resources with neither.
+		if retained, err := x.retainAll(ctx, imported); retained == nil {
+			return err
+		}
 		if err := x.protect(ctx, s, false); err != nil {
 			return err
 		}
 	}
-	return x.letGo(ctx, record.ImportedStack{ID: s.ID, Digest: s.Digest()})
+	return x.letGo(ctx, imported)
+}
+
+// checkNotImported refuses a stack whose exports keep CloudFormation from deleting it.
+func (x *exporter) checkNotImported(s *cfn.Stack) error {
+	for _, export := range s.Exports {
+		if users := s.Importers[export]; len(users) > 0 {
+			first := record.StackID{Name: users[0], Scope: x.stack.Scope}
+			takeOver := decide.ImportCommand(x.env.Flags, first, users[1:]...)
+			return words.LeaveCancelImported.With(export, strings.Join(users, ", "), takeOver)
+		}
+	}
+	return nil
 }
 
 // deleteEmpty deletes a stack that has executed no change set.

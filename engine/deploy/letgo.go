@@ -61,6 +61,8 @@ type handover struct {
 	*task
 	service cfn.Service
 	repeats bool // the run before it was stopped too, and this one has sent nothing
+	// liftsProtection is set if the stack has termination protection from an export, which this run cancels.
+	liftsProtection bool
 }
 
 func newHandover(s *activeRun, service cfn.Service) *handover {
@@ -98,24 +100,9 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 
 // letGo deletes one stack, but only once it has read back Retain on every resource.
 func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) error {
-	s, err := h.awaitIdle(ctx, imported, func(*cfn.Stack) bool { return true })
-	if err == nil && s != nil && !s.Retained() {
-		if err := h.setRetain(ctx, s); err != nil {
-			return err
-		}
-		before := s.Status
-		s, err = h.awaitIdle(ctx, imported, func(now *cfn.Stack) bool { return now.Retained() || (now.RolledBack() && now.Status != before) })
-	}
+	s, err := h.retainAll(ctx, imported)
 	if err != nil || s == nil {
 		return err
-	}
-	// After a failed update the template may say Retain although the resources do not.
-	settled := s.Stable() || s.NeverMade() || s.Status == "DELETE_FAILED"
-	if !s.Retained() && s.Policy != nil {
-		return words.LetGoPolicy.With(words.LetGoNotRetained.With(s.Name, s.Status))
-	}
-	if !s.Retained() || !settled {
-		return words.LetGoNotRetained.With(s.Name, s.Status)
 	}
 	err = h.change(ctx, record.CallDeleteStack, s, func(ctx context.Context) error { return h.service.DeleteStack(ctx, s.ID) })
 	if err != nil {
@@ -126,6 +113,30 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 		return err
 	}
 	return words.LetGoNotDeleted.With(s.Name, cmp.Or(s.Reason, s.Status))
+}
+
+// retainAll returns the stack once it has Retain on every resource, or nil if it is gone.
+func (h *handover) retainAll(ctx context.Context, imported record.ImportedStack) (*cfn.Stack, error) {
+	s, err := h.awaitIdle(ctx, imported, func(*cfn.Stack) bool { return true })
+	if err == nil && s != nil && !s.Retained() {
+		if err := h.setRetain(ctx, s); err != nil {
+			return nil, err
+		}
+		before := s.Status
+		s, err = h.awaitIdle(ctx, imported, func(now *cfn.Stack) bool { return now.Retained() || (now.RolledBack() && now.Status != before) })
+	}
+	if err != nil || s == nil {
+		return nil, err
+	}
+	// After a failed update the template may say Retain although the resources do not.
+	settled := s.Stable() || s.NeverMade() || s.Status == "DELETE_FAILED"
+	if !s.Retained() && s.Policy != nil {
+		return nil, words.LetGoPolicy.With(words.LetGoNotRetained.With(s.Name, s.Status))
+	}
+	if !s.Retained() || !settled {
+		return nil, words.LetGoNotRetained.With(s.Name, s.Status)
+	}
+	return s, nil
 }
 
 // awaitIdle waits until CloudFormation does nothing to the stack, and a little longer until it is as expected. It is nil once it is gone.
@@ -147,7 +158,9 @@ func (h *handover) awaitIdle(ctx context.Context, imported record.ImportedStack,
 	case s.Digest() != imported.Digest:
 		return nil, words.LetGoMoved.With(s.Name)
 	}
-	return s, s.Check()
+	checked := *s
+	checked.Protected = s.Protected && !h.liftsProtection
+	return s, checked.Check()
 }
 
 // inspect fills a stack in, and reports whether it has kept its status meanwhile. An update shows its template before it has applied it.

@@ -128,6 +128,8 @@ var (
 	LeaveNoStacks = define("leave.no-stacks", "this store has nothing to export in this account and region. Next: %1")
 	LeaveKeptTags = define("leave.kept-tags", "The stack keeps its tags, but these may not be in your files: %1. "+
 		"Give them to CloudFormation's next deploy, since one with other tags removes them.")
+	LeaveCancelImported = define("leave.cancel-imported", "CloudFormation keeps the stack while its export %1 is imported by %2. "+
+		"Finish this export, or first take the importers over: %3")
 	LeaveCancelBeside   = define("leave.cancel-beside", "This export did not make CloudFormation's stack. To leave that alone and go on in Reclaim: %1")
 	LeaveEntriesPending = define("leave.entries-pending", "Not deployed yet under moved: %1. CloudFormation gets the resources where they are now, "+
 		"and does not read these entries. Deploy them first, or undo them in the templates.")

@@ -26,7 +26,7 @@ func (pg Page) Export(e *app.Export) string {
 	if e.Cancels {
 		w.para(0, bold, "cancel the export of "+stack)
 		w.para(0, plain, "If this export has made a stack in CloudFormation, that will be deleted. "+
-			"All its resources stay, and Reclaim goes on managing them.")
+			"No resource is deleted, and Reclaim keeps its records.")
 		return w.String()
 	}
 	w.para(0, bold, "export "+stack+" to CloudFormation")

@@ -121,7 +121,8 @@ func (r *Review) Sentence(n Note) string {
 	if keepsParameters && len(n.paths) < len(r.Stacks) { // The others may keep other values.
 		return words.Some(n.paths, 4) + ": " + n.Text
 	}
-	if n.Stack == nil || !r.Several() || words.AssemblyWarning.IsSentence(n.Text) {
+	namesItsPlace := words.AssemblyWarning.IsSentence(n.Text) || words.LeaveAlready.IsSentence(n.Text)
+	if n.Stack == nil || !r.Several() || namesItsPlace {
 		return n.Text
 	}
 	return n.Stack.Path + ": " + n.Text
