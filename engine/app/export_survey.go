@@ -255,6 +255,10 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0: // The next review judges it, once the cause is gone.
 		case it.Action == action.Blocked && staysInStack:
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
+			isUnread := it.Reason == verdict.Denied || it.Reason == verdict.ReadFailed
+			if v.Resumes && !isUnread { // What its text suggests would be refused until the export is cancelled.
+				v.needsDeploy = true
+			}
 		default:
 			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With(whatDiffers(it)))
 		}

@@ -210,6 +210,20 @@ func TestAStrangersStackIsLeftAlone(t *testing.T) {
 	})
 }
 
+func TestABlockedResourceOfAnUnfinishedExportNeedsACancelling(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deploy("web", "Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: web}}}")
+		w.Cloud.AddFault(awssim.Fault{Operation: "CreateChangeSet", Kind: awssim.Denied})
+		w.ends(w.run(exportOf("web")), deploy.ExitError)
+		time.Sleep(time.Hour)
+		for _, op := range []string{"DeleteLogGroup", "CreateLogGroup"} {
+			w.Must(w.Cloud.Do(awssim.Action{Op: op, Params: map[string]any{"logGroupName": "web"}}))
+		}
+		time.Sleep(time.Hour)
+		w.wantObstacles(exportOf("web"), "Logs leave.blocked", "leave.cancel-first")
+	})
+}
+
 func TestADryRunNamesAllObstaclesAndOnlyReads(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.deploy("shop", shop)
