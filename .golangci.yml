@@ -59,7 +59,7 @@ linters:
       require-explanation: true
       require-specific: true
 
-    # The import rules; docs/architecture.md draws them. A file must pass every rule that lists it.
+    # The import rules; docs/dev/architecture.md draws them. A file must pass every rule that lists it.
     # A rule that denies "reclaim/" permits only those of our packages that it allows. Names are prefixes, unless they end in $.
     depguard:
       rules:

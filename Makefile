@@ -32,7 +32,7 @@ build:
 install:
 	$(GO) install -ldflags '-X main.version=$(RELEASE)' .
 
-# Archives, packages, checksums and a Homebrew formula in bin/dist. See docs/contributing.md.
+# Archives, packages, checksums and a Homebrew formula in bin/dist. See docs/dev/contributing.md.
 dist: build
 	rm -rf bin/share && mkdir -p bin/share/completions
 	bin/reclaim man --dir bin/share/man && gzip -n bin/share/man/*

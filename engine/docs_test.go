@@ -2,6 +2,7 @@
 package engine
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -19,7 +20,7 @@ var (
 	linkTarget  = regexp.MustCompile(`(?:\]\(|(?:src|href)=")([^)"\s]+)`)
 	heading     = regexp.MustCompile(`(?m)^#+ (.+)$`)
 	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
-	statedRule  = regexp.MustCompile(`(?m)^(?:### (S\d+) |\| (S\d+) \| .*\]\([^#])`)
+	statedRule  = regexp.MustCompile(`(?m)^### (S\d+) `)
 	comment     = regexp.MustCompile(`(?m)(?:^#|// ).*`)
 	citedRule   = regexp.MustCompile(`\bS\d{1,2}\b`)
 )
@@ -45,20 +46,20 @@ func TestLinksInTheDocsResolve(t *testing.T) {
 	}
 }
 
-// A rule has either a heading in docs/safety.md, or a row there that links to another page.
+// The rules stand in the order of their numbers, without a gap, so that a reader finds the one that a comment cites.
 func TestEveryCitedRuleIsStatedOnce(t *testing.T) {
 	stated := map[string]bool{}
-	for _, match := range statedRule.FindAllStringSubmatch(prose(t, "../docs/safety.md"), -1) {
-		rule := match[1] + match[2]
-		if stated[rule] {
-			t.Errorf("docs/safety.md has %s twice", rule)
+	for i, match := range statedRule.FindAllStringSubmatch(prose(t, "../docs/dev/rules.md"), -1) {
+		rule, want := match[1], fmt.Sprintf("S%d", i+1)
+		if rule != want {
+			t.Fatalf("docs/dev/rules.md has %s where %s belongs", rule, want)
 		}
 		stated[rule] = true
 	}
 	check := func(file, text string) {
 		for _, rule := range citedRule.FindAllString(text, -1) {
 			if !stated[rule] {
-				t.Errorf("%s cites %s, which docs/safety.md does not have", file, rule)
+				t.Errorf("%s cites %s, which docs/dev/rules.md does not have", file, rule)
 			}
 		}
 	}

@@ -8,7 +8,7 @@
 // The package must never send a call that changes something, and never show a value that CloudFormation hides. Start with Diagnose in
 // read.go.
 //
-// A read that fails costs its own detail and nothing else. docs/how-to/inspect.md has the sources of what is believed of CloudFormation.
+// A read that fails costs its own detail and nothing else. docs/dev/aws.md has the sources of what is believed of CloudFormation.
 package inspect
 
 import (

@@ -1,6 +1,6 @@
 // Package recovery finds out what became of a create that got no answer.
 //
-// A [Gatherer] reads the store and the cloud into [Evidence]. [Judge], a pure function, applies the verdict table of docs/safety.md and
+// A [Gatherer] reads the store and the cloud into [Evidence]. [Judge], a pure function, applies the verdict table of docs/dev/rules.md and
 // returns a [Finding]: whose the object is, why, and the options. [Orphans] lists what no stack manages any more,
 // and [Gatherer.CheckOrphan] searches for an orphan's object.
 //

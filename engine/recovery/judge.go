@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// row is one line of the verdict table in docs/safety.md. The first row that fits decides.
+// row is one line of the verdict table in docs/dev/rules.md. The first row that fits decides.
 type row struct {
 	name    string
 	verdict verdict.Kind

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Exclusion is the reason why a candidate cannot be ours. Its values are the letters of the table in docs/safety.md.
+// Exclusion is the reason why a candidate cannot be ours. Its values are the letters of the table in docs/dev/rules.md.
 type Exclusion string
 
 const (

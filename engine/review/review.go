@@ -7,7 +7,7 @@
 // [Open] reads what CloudFormation has. [Stack.Forecast] compares the templates, which takes no read of a resource. After
 // [Stack.Compare] has read those, a second forecast also has the drift, and the failures that only a read can show.
 //
-// Start with forecaster.item in forecast.go. docs/how-to/forecast.md has what is believed of CloudFormation.
+// Start with forecaster.item in forecast.go. docs/dev/aws.md has what is believed of CloudFormation.
 package review
 
 import (

@@ -7,7 +7,7 @@
 // except IAM roles, Lambda functions, log groups, rules, tables and HTTP APIs, which have dedicated structs.
 //
 // It must be at least as strict as AWS: real codes, statuses and paging, no extra data, and a refusal when in doubt.
-// docs/reference/simulated-cloud.md lists where it guesses.
+// docs/dev/simulated-cloud.md lists where it guesses.
 //
 // Start with exchange.go, which takes a request from the wire to its handler, and with operation.go. dlm.go is a small service.
 //

@@ -1,3 +1,14 @@
 # A SAM template with local code.
 cp -R "$SETUP/../stacks/sam/src" src
 cp "$SETUP/../stacks/sam/notes.yaml" template.yaml
+cat >samconfig.toml <<'END'
+version = 0.1
+[default.deploy.parameters]
+stack_name = "notes"
+END
+
+# sam stands in for "sam build", which has nothing to compile here.
+sam() {
+	mkdir -p .aws-sam/build
+	cp -R template.yaml src .aws-sam/build
+}

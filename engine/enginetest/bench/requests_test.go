@@ -9,7 +9,7 @@ import (
 	"reclaim/store/s3test"
 )
 
-// BenchmarkTeamRequests counts what first deploys of orders.yaml ask of S3, for the costs in docs/how-to/team-store.md.
+// BenchmarkTeamRequests counts what first deploys of orders.yaml ask of S3, for the costs in docs/performance.md.
 func BenchmarkTeamRequests(b *testing.B) {
 	binary(b)
 	orders, err := filepath.Abs("../../../testdata/stacks/orders.yaml")

@@ -95,7 +95,7 @@ func templates(t *testing.T) map[string]string {
 		}
 		return text
 	}
-	// moto neither serves authorizers whole nor keeps where a function logs, and cannot update a stage (docs/reference/simulated-cloud.md).
+	// moto neither serves authorizers whole nor keeps where a function logs, and cannot update a stage (docs/dev/simulated-cloud.md).
 	forMoto := change(first, authorizerOf(t, first), "", "      AuthorizationType: JWT\n      AuthorizerId: !Ref OrdersAuthorizer\n", "",
 		"      LoggingConfig: {LogFormat: JSON, LogGroup: !Ref OrdersLogs}\n", "")
 	updated := []string{"dev: {Days: 14}", "dev: {Days: 30}", "MaxSessionDuration: 3600", "MaxSessionDuration: 7200",

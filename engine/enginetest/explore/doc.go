@@ -1,5 +1,5 @@
 // Package explore runs the real engine and store through schedules of faults, on a virtual clock and a fake cloud, and checks the rules
-// of docs/safety.md at every call. It has only tests. `make explore` runs the long searches; these flags of go test run a part:
+// of docs/dev/rules.md at every call. It has only tests. `make explore` runs the long searches; these flags of go test run a part:
 //
 //	-run EverySchedule -scenario Upsert -faults 2 -timeout 0   some scenarios, to the end
 //	-run EverySchedule -scenario Upsert -faults 2 -at 2,36     a failed schedule again, by the numbers that it printed

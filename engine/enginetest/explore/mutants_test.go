@@ -12,7 +12,7 @@ type mutant struct {
 
 const operatorStories = "operator"
 
-// mutants each break one rule of docs/safety.md, or bring back a bug that the explorer found.
+// mutants each break one rule of docs/dev/rules.md, or bring back a bug that the explorer found.
 var mutants = []mutant{
 	{"S2: absence counts in another account", "verify-absence", skip, "^Generated/replace"},
 	{"S2: a denied read counts as absence", "read-error", skip, "^Named/(create|destroy)"},

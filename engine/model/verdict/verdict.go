@@ -24,7 +24,7 @@ const (
 // and any of them can find NotVisible.
 type Kind string
 
-// Whose an object is, with the rows of the table in docs/safety.md.
+// Whose an object is, with the rows of the table in docs/dev/rules.md.
 const (
 	Unknown      Kind = "unknown"               // 0
 	Adopting     Kind = "adopting"              // 1

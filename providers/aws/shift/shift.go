@@ -1,7 +1,7 @@
 // Package shift moves the traffic of a Lambda alias through CodeDeploy, as the UpdatePolicy CodeDeployLambdaAliasUpdate asks.
 //
 // It is the [resource.Follower] of AWS::Lambda::Alias. The pace, the alarms and the automatic rollback are the deployment group's own.
-// The sources are CodeDeploy's API model and its user guide on the AppSpec file. docs/reference/aws.md lists what they do not confirm.
+// The sources are CodeDeploy's API model and its user guide on the AppSpec file. docs/dev/aws.md lists what they do not confirm.
 //
 // Start with FollowUp in shift.go. start.go sends the deployment, and poll.go reads it.
 package shift

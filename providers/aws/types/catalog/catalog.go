@@ -2,7 +2,7 @@
 //
 // A type calls define with two functions. One corrects the registry's schema with the helpers of schema.go, and the other
 // returns its table of operations (see package native). The registry's schema is shared, so a correction must never change
-// it in place: reach nested properties through field. Start with glue_jobs.go, the smallest example, and see docs/contributing.md.
+// it in place: reach nested properties through field. Start with glue_jobs.go, the smallest example, and see docs/dev/contributing.md.
 package catalog
 
 import (
