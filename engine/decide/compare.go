@@ -30,6 +30,8 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 		return in
 	}
 	in.Echo = r.Echo
+	in.Output = r.Output
+	in.SecretsInDoubt = r.SecretsInDoubt()
 	in.Filled = r.Filled
 	in.Accepted = r.Accepted
 	in.Recent = s.inWindow()

@@ -34,6 +34,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteSharing(&it)
 	s.noteRetainedUser(&it)
 	s.noteReconnect(&it)
+	s.noteOthersRelease(&it)
 	s.noteListsHashedWhole(&it)
 	s.noteRefusedCreate(&it)
 	s.noteSideEffects(&it)

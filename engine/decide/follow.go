@@ -137,6 +137,14 @@ func (w Work) LeaveOut(c resource.Change) resource.Change {
 	return c
 }
 
+// carries returns the params that the work itself sets.
+func (w Work) carries() []string {
+	if w.Next == nil {
+		return nil
+	}
+	return w.Next.Carries
+}
+
 // hideOwnWork makes the read show the recorded values of all that our work changes. Those are neither drift, nor a sign that the object
 // is a stranger's, nor a reason for a plan to go stale. Once the work has ended, an update must see where it has left them.
 func (s *Subject) hideOwnWork() {

@@ -22,7 +22,9 @@ func (s *Subject) findManaged() []resource.Managed {
 		return s.run.Managed
 	}
 	managed := slices.Concat(s.handedOver(), s.ignored())
-	return append(managed, s.otherDrift(managed)...)
+	witness := s.Provider.Schema().Witness
+	managed = witness.Spread(managed)
+	return witness.Spread(append(managed, s.otherDrift(managed)...))
 }
 
 func (s *Subject) ignored() []resource.Managed {

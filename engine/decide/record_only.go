@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -29,7 +30,7 @@ func (s *Subject) recordOnly(it *plan.Item) string {
 		return "outputs"
 	}
 	// An edit that the object already shows needs no call, but the next edit is measured against it.
-	deployed := s.Deployed(it.Fields)
+	deployed := s.Deployed(it.Fields, s.Look.Obs)
 	var edits []string
 	for _, name := range diff.Edited(s.Provider.Schema(), deployed, r.Params, s.Sealer) {
 		edits = append(edits, paramChange(name, r.Params[name], deployed[name]))
@@ -67,12 +68,13 @@ func paramChange(name string, from, to value.Value) string {
 const maxShownEdit = 60
 
 // Deployed returns the params to record once the fields are written. What cannot be read, or cannot be removed, keeps its recorded value.
-func (s *Subject) Deployed(fields []diff.Field) value.Map {
+// latest is the newest read, since a write may end what could not be removed: a stream that turns on-demand has no ShardCount any more.
+func (s *Subject) Deployed(fields []diff.Field, latest *resource.Observation) value.Map {
 	out := s.Sealer.SealMap(s.Desired)
 	for _, f := range fields {
 		top := f.Path.Top()
 		dropped := f.By == diff.ByConfig && f.Path == value.Path(top) && !f.Desired.IsSet()
-		stays := dropped && f.Verdict == diff.Unverified && f.Observed.IsSet()
+		stays := dropped && f.Verdict == diff.Unverified && f.Observed.IsSet() && latest.Params[top].IsSet()
 		if stays || f.Verdict == diff.Blocked {
 			out = out.With(top, s.Record.Params[top])
 		}

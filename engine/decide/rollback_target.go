@@ -62,8 +62,11 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 	}
 	withManaged := *s
 	withManaged.managed = managed
+	schema := s.Provider.Schema()
 	for _, f := range withManaged.compare(s.Look.Obs).Fields {
-		if f.Verdict == diff.Differs && !f.Edited && value.Equal(f.Desired, f.Recorded) {
+		// Leaving a stranger's version of a launch template alone would hand it to every group that follows the latest one.
+		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
+		if f.Verdict == diff.Differs && !f.Edited && value.Equal(f.Desired, f.Recorded) && !spreads {
 			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
 		}
 	}
@@ -137,7 +140,9 @@ func (s *Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	for _, f := range it.Fields {
 		written := f.Changes() && !f.Immutable
 		notOurValue := overlaps(f.Path, notDeployed) && overlaps(f.Path, notSent)
-		if written && notOurValue && !s.halfWritten(f.Path.Top()) {
+		// No comparison can tell what an unfinished write of substitutions has made of an unedited definition.
+		followsOurWrite := s.Provider.Schema().Witness.Covers(f.Path) && !f.Overwrites && value.Equal(f.Desired, f.Recorded)
+		if written && notOurValue && !followsOurWrite && !s.halfWritten(f.Path.Top()) {
 			fields = append(fields, f)
 		}
 	}
@@ -161,6 +166,7 @@ func (s *Subject) notShowing(params value.Map) (paths []value.Path) {
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: s.Look.Obs, Sealer: s.Sealer}
 	if value.Equal(value.OfMap(params), value.OfMap(r.Params)) {
 		in.Echo = r.Echo
+		in.Output = r.Output
 		in.Deployed = true
 		in.Recent = s.inWindow()
 	}

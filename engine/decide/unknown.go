@@ -106,13 +106,16 @@ func (s *Subject) foreseenCauses(fields []diff.Field) []value.Path {
 	return causes
 }
 
+// preview is what a plan can tell of an update's calls.
+type preview struct {
+	names    []string
+	params   []string // those that the calls write, now or once their values are known
+	withheld []string // see SyncCalls
+}
+
 // previewCalls names the calls of an update. No request is built from an unknown value: in place of its calls, such a param is named
-// as one to write later. withheld is that of SyncCalls.
-func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (names, withheld []string, err error) {
-	if !value.OfMap(c.Desired).HasUnknown() {
-		calls, withheld, err := SyncCalls(s.Provider, c, fields)
-		return callNames(calls), withheld, err
-	}
+// as one to write later.
+func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (preview, error) {
 	known := c
 	known.Write = slices.DeleteFunc(slices.Clone(c.Write), func(param string) bool { return c.Desired[param].HasUnknown() })
 	for param, v := range c.Desired {
@@ -121,16 +124,23 @@ func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (names, w
 		}
 	}
 	calls, withheld, err := SyncCalls(s.Provider, known, fields)
+	waits := value.OfMap(c.Desired).HasUnknown()
+	if err != nil && !waits {
+		return preview{}, err
+	}
 	if err != nil { // The edits may make sense only together with the unknown values, so the run judges them.
 		known.Write = nil
 	}
-	names = callNames(calls)
+	p := preview{names: callNames(calls), params: resource.ParamsOf(calls), withheld: withheld}
 	for _, param := range c.Write {
 		if !slices.Contains(known.Write, param) {
-			names = append(names, callLater(param))
+			p.names = append(p.names, callLater(param))
 		}
 	}
-	return names, withheld, nil
+	if waits { // Only the run can tell which edits get a call.
+		p.params = c.Write
+	}
+	return p, nil
 }
 
 // callLater stands in Item.Calls for the calls that write a param, while its value is not known.

@@ -42,18 +42,23 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		return
 	}
 	work := s.Work(obs, res.Fields)
-	calls, withheld, err := s.previewCalls(work.LeaveOut(s.Change(obs, write)), res.Fields)
+	preview, err := s.previewCalls(work.LeaveOut(s.Change(obs, write)), res.Fields)
 	if err != nil {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
-	withheld = append(withheld, blockedEdits(res.Fields)...)
+	withheld := append(preview.withheld, blockedEdits(res.Fields)...)
 	if len(withheld) > 0 && it.Action == "" {
 		it.Block(verdict.Denied, words.PartUnreadable.With(strings.Join(withheld, ", ")))
 		return
 	}
-	it.Calls = append(it.Calls, calls...)
-	s.chooseAction(it, calls, work)
+	unsent := s.unsentEdits(res.Fields, slices.Concat(preview.params, work.carries(), res.Late)) // A late read is made again first.
+	if len(unsent) > 0 && it.Action == "" {
+		it.Block(verdict.Unsupported, words.NoCallForEdit.With(plan.JoinPaths(unsent)))
+		return
+	}
+	it.Calls = append(it.Calls, preview.names...)
+	s.chooseAction(it, preview.names, work)
 	if len(res.Late) > 0 && it.Action == action.Update && !work.Supersedes { // A call that is built from a late read would write the old value back.
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
 	}
@@ -105,9 +110,7 @@ func (s *Subject) describeChanges(fields []diff.Field) words.Facts {
 
 // chooseAction chooses between an update and nothing. An update without calls only brings the record up to date.
 func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
-	isCarried := func(f diff.Field) bool {
-		return f.Changes() && work.Next != nil && slices.Contains(work.Next.Carries, f.Path.Top())
-	}
+	isCarried := func(f diff.Field) bool { return f.Changes() && slices.Contains(work.carries(), f.Path.Top()) }
 	maySend := len(calls) > 0 || count(it.Fields, diff.Unknown) > 0 || slices.ContainsFunc(it.Fields, isCarried)
 	recordOnly := s.recordOnly(it)
 	switch {

@@ -93,7 +93,7 @@ func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resourc
 	return proceed
 }
 
-// runCall journals and sends one call on an existing object. It repeats the call only after a refusal that surely changed nothing (S40).
+// runCall journals and sends one call on an existing object. It repeats the call only after the service has refused it (S40).
 func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call) ending {
 	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt}
 	for {
@@ -121,9 +121,14 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		if resource.Is(err, resource.NeedsReplacement) && len(t.refusedInPlace) == 0 && !t.replaced {
 			return t.replaceInstead(ctx, rec, c)
 		}
-		if !resource.DefinitelyNotExecuted(err) { // The call stays on the record as in flight, so the next run waits it out and reads.
+		failedMidway := resource.RefusalOf(err) == resource.RefusedMidway
+		if !failedMidway && !resource.DefinitelyNotExecuted(err) { // The call stays on the record as in flight, so the next run waits it out and reads.
 			//seed:unanswered-call
 			return failed(words.RunUnanswered.With(err))
+		}
+		//seed:failed-midway
+		if failedMidway { // The request is over, but any of its values may have been written, so they stay pending (S86).
+			t.beforeUpdate = nil
 		}
 		rec.InFlight = nil
 		if end := retries.await(ctx, t.withRetainedUser(rec, err)); end.ended() {
@@ -132,13 +137,14 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 	}
 }
 
-// recordRejection commits that a call was not executed, and will not be sent again.
+// recordRejection commits that a call was refused, and will not be sent again.
 func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resource.Call, why string) ending {
 	rec.InFlight = nil
 	rec.DeleteRefused = t.intact
 	if t.beforeUpdate != nil { // A refused write has deployed nothing (S31).
 		rec.DependsOn = t.beforeUpdate.DependsOn
 		rec.Pending = t.beforeUpdate.Pending
+		rec.Resolved = t.beforeUpdate.Resolved
 		rec.Lasting = t.beforeUpdate.Lasting
 		rec.Follow = t.beforeUpdate.Follow
 		t.beforeUpdate = nil

@@ -209,16 +209,22 @@ func (t *task) shownParams(it *plan.Item) map[string]bool {
 			shown[param] = true
 		}
 	}
+	witness := t.provider.Schema().Witness
 	planned := map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
 		planned[f.Path] = f.Observed
 		//seed:shown-fields
-		if f.Verdict != diff.Match { // Nobody approved writing a field that matched.
+		seemedUnchanged := f.Verdict == diff.Match || (f.Verdict == diff.Unverified && witness.Covers(f.Path))
+		if !seemedUnchanged { // Nobody approved writing such a field, or undoing a hotfix that came after the plan.
 			shown[f.Path.Top()] = true
 		}
 	}
 	for _, f := range it.Fields {
-		if old, compared := planned[f.Path]; compared && f.Verdict == diff.Differs && value.Equal(old, f.Observed) {
+		old, compared := planned[f.Path]
+		readsAsPlanned := compared && value.Equal(old, f.Observed)
+		isDisproven := f.Overwrites && !f.Edited && witness.Covers(f.Path) // Its own read never moves.
+		getsNewValue := f.Verdict == diff.Differs || f.Verdict == diff.Changed
+		if readsAsPlanned && getsNewValue && !isDisproven {
 			shown[f.Path.Top()] = true // The object is unchanged, and a dependency gave the field a new value.
 		}
 		if t.follows && !value.Equal(f.Desired, f.Recorded) {

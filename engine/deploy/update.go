@@ -47,12 +47,14 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 			s.NoteLasting(rec, resource.WithUpdate)
 		}
 		rec.Pending = state.NextPending(rec, t.env.Sealer.SealMap(s.Desired))
+		rec.AddPendingSecrets(t.secretHashes(s.Desired, u.resolved, u.written, nil))
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the update ends, the object may use both the old and the new dependencies.
 	}
 	t.owe(s, u.work)
 	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
 		return end
 	}
+	u.Promised = promisedBy(u.calls)
 	if len(u.calls) > 0 {
 		rec.TouchedAt = t.now().UTC() // The visibility delay counts from the answer (S12).
 	}
@@ -61,6 +63,16 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	t.dropMembers(rec, s.Desired)
 	return t.finishUpdate(ctx, s, u)
+}
+
+// promisedBy returns what the type's witness must be after some calls that have succeeded, or Absent.
+func promisedBy(calls []resource.Call) value.Value {
+	for _, c := range slices.Backward(calls) {
+		if c.Promised != nil {
+			return c.Promised()
+		}
+	}
+	return value.Value{}
 }
 
 // preparedUpdate is an update before its first call.
@@ -147,13 +159,14 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
 	rec := s.Record
 	notApplied := lists.Map(u.Unmoved(diff.Lost), value.Path.Top)
-	params := s.Deployed(u.Fields)
+	params := s.Deployed(u.Fields, cmp.Or(u.After, u.Observed))
 	for _, name := range slices.Concat(u.withheld, notApplied) {
 		params = params.With(name, u.Recorded[name])
 	}
 	rec.Echo = u.Echo(params)
 	rec.Params = params
-	rec.Resolved = t.secretHashes(s.Desired, u.resolved, u.written, rec.Resolved)
+	applied := slices.DeleteFunc(slices.Clone(u.written), func(param string) bool { return slices.Contains(notApplied, param) })
+	rec.Resolved = t.secretHashes(s.Desired, u.resolved, applied, rec.Resolved)
 	if len(notApplied) == 0 { // Otherwise the write may still arrive, and what it adds is ours.
 		rec.Pending = s.PendingForHeirs(params)
 	}

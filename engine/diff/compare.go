@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -22,7 +23,8 @@ func Compare(in Input) Result {
 			w.emit(place{path: value.Path("").Child(name), f: free, want: in.Desired[name]}, Unverified, plain(words.FieldUnknown.With()))
 		}
 	}
-	w.judgeByDerived()
+	w.proveByDerived()
+	w.judgeByWitness()
 	slices.SortStableFunc(w.fields, func(a, b Field) int { return cmp.Compare(setterOrder(a), setterOrder(b)) })
 	invalid := slices.ContainsFunc(w.fields, func(f Field) bool { return f.Verdict == Invalid })
 	return Result{Fields: w.fields, Invalid: invalid, Late: w.late}
@@ -78,49 +80,43 @@ func (w *walker) top(f *resource.Field) place {
 	return p
 }
 
-// visitParam compares one param, unless the read is late. Shortly after a write, a service may still show the old value, as IAM does for
-// some seconds. The echo has a hash of that old value. A read that matches it is treated as no read at all, and not as drift.
+// visitParam compares one param. A read that is late is treated as no read at all, and not as drift.
 func (w *walker) visitParam(p place) {
-	before := ""
-	if w.in.Recent && w.echo.Echo != nil {
-		before = w.echo.Before[p.f.Name]
-	}
-	if before == "" || before != w.echo.hashes.short(canonical(p.read)) {
+	switch {
+	case w.isOnlyWitness(p):
+		w.visitWitness(p)
+	case w.isLate(p.f.Name, p.read):
+		w.late = append(w.late, p.f.Name)
+		p.read = value.Value{}
+		w.unread(p, lateRead.reason())
+	default:
 		w.visit(p)
-		return
 	}
-	w.late = append(w.late, p.f.Name)
-	p.read = value.Value{}
-	w.unread(p, lateRead.reason())
 }
 
-// judgeByDerived judges a field that no read returns by a value that is derived from it. For example, Lambda does not return a function's
-// code, but does return its hash. If the hash matches, so does the code. If the hash has changed since our last write, somebody has
-// uploaded other code: the code is then marked as differing, so that the next deploy uploads ours again.
-func (w *walker) judgeByDerived() {
+// isLate reports whether a read shows a value as it was before our last write. Shortly after a write, a service may still do that, as
+// IAM does for some seconds. The echo has a hash of the old value.
+func (w *walker) isLate(name string, read value.Value) bool {
+	if !w.in.Recent || w.echo.Echo == nil {
+		return false
+	}
+	before := w.echo.Before[name]
+	return before != "" && before == w.echo.hashes.short(canonical(read))
+}
+
+// proveByDerived confirms a field that no read returns by a value that the template's side derives from it. For example, Lambda does
+// not return a function's inline code, but does return its hash. If the hash matches, so does the code.
+func (w *walker) proveByDerived() {
 	for name, sources := range w.in.Schema.Derived {
-		i := slices.IndexFunc(w.fields, func(f Field) bool { return f.Path == value.Path(name) })
-		if i < 0 {
+		matches := slices.ContainsFunc(w.fields, func(f Field) bool { return f.Path == value.Path(name) && f.Verdict == Match })
+		if !matches {
 			continue
 		}
-		derived := &w.fields[i]
-		moved := derived.Outside && w.top(w.in.Schema.Param(name)).drifted()
-		for j := range w.fields {
-			f := &w.fields[j]
-			unreadable := f.Verdict == Unverified && f.By == ByConfig && f.ManagedBy == ""
-			if !unreadable || !slices.Contains(sources, f.Path.Top()) {
-				continue
-			}
-			switch {
-			case derived.Verdict == Match:
+		for _, f := range lists.Where(w.fields, func(f *Field) bool { return f.By == ByConfig && slices.Contains(sources, f.Path.Top()) }) {
+			f.AlreadySo = true
+			if f.Verdict == Unverified && f.ManagedBy == "" {
 				f.Verdict = Match
 				f.setReason(plain(words.FieldProven.With(name)))
-			case moved && !f.Immutable:
-				f.Verdict = Differs
-				f.setReason(plain(words.FieldDisproven.With(name)))
-				// The next deploy undoes the change, so it must neither be listed as left alone nor be repeated in the write.
-				derived.Outside = false
-				derived.Keep = false
 			}
 		}
 	}
@@ -141,7 +137,9 @@ func (w *walker) emit(p place, v Verdict, why reason) {
 	w.fields = append(w.fields, Field{Path: p.path, Verdict: v, Desired: seal(desired), Observed: seal(observed), Recorded: seal(recorded),
 		By: ByConfig, Immutable: p.immutable})
 	w.lastField().setReason(why)
-	if f := w.lastField(); v != Unknown && (v == Match || f.Changes()) {
+	f := w.lastField()
+	f.Overwrites = f.Changes() && !p.read.IsNil() && p.drifted() && !w.isUnfinished(p)
+	if v != Unknown && (v == Match || f.Changes()) {
 		f.Edited = w.edited(p)
 		f.Immutable = f.Immutable || (f.Changes() && w.editsImmutable(p))
 	}
@@ -350,6 +348,9 @@ func (w *walker) differs(p place) {
 		why = w.compare.unresolved(p.f, p.read)
 	}
 	w.emit(p, Differs, plain(why.With()))
+	if res, _ := w.sameByMeaning(p); res == yes && !p.want.HasReference() {
+		w.lastField().AlreadySo = true
+	}
 	if w.provesLoss(p) {
 		w.lastField().IfUnchanged = Lost
 	}

@@ -157,7 +157,7 @@ func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 		values = []value.Value{p.read}
 	}
 	for _, v := range values {
-		mark := w.echo.hashes.short(withoutSubscripts(p.path) + "=" + canonical(v))
+		mark := w.mark(p.path, v)
 		f.Marks = append(f.Marks, mark)
 		if slices.Contains(w.in.Accepted, mark) {
 			continue
@@ -172,6 +172,11 @@ func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 		f.Folded = true
 		f.setReason(plain(words.FieldAccepted.With()))
 	}
+}
+
+// mark is the hash by which a record remembers a value that was accepted.
+func (w *walker) mark(path value.Path, v value.Value) string {
+	return w.echo.hashes.short(withoutSubscripts(path) + "=" + canonical(v))
 }
 
 // subscript matches [3] and [Key="a"] in a path.

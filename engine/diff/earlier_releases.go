@@ -67,3 +67,14 @@ func (w *walker) addUnfilled(c *change, f *resource.Field, path value.Path, v va
 		c.other = true
 	}
 }
+
+// wasAcceptedEarlier reports whether the user has accepted a witness as it is now. Releases up to 9a74cc00 took one that had moved for
+// a value that was set outside, and let `drift --accept` keep it. That consent holds until the template edits the source.
+func (w *walker) wasAcceptedEarlier(witness place) bool {
+	return witness.drifted() && slices.Contains(w.in.Accepted, w.mark(witness.path, witness.read))
+}
+
+// isWitnessAccepted is wasAcceptedEarlier for the type's witness.
+func (w *walker) isWitnessAccepted() bool {
+	return w.anyOfWitness(func(p place) bool { return w.isOnlyWitness(p) && w.wasAcceptedEarlier(p) })
+}

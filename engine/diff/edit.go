@@ -87,6 +87,9 @@ func (w *walker) edited(p place) bool {
 	if !w.in.Deployed {
 		return false
 	}
+	if !p.immutable && p.want.HasReference() && slices.Contains(w.in.SecretsInDoubt, p.path.Top()) {
+		return true
+	}
 	differsFromLast := w.compare.identical(p.f, p.want, p.last) == no
 	if w.in.Sending == nil {
 		return differsFromLast
@@ -98,6 +101,11 @@ func (w *walker) edited(p place) bool {
 		return differsFromLast && (differsFromSent || p.sent.IsNil())
 	}
 	return differsFromLast || differsFromSent
+}
+
+// isUnfinished reports whether an unfinished write was changing a place.
+func (w *walker) isUnfinished(p place) bool {
+	return w.in.Sending != nil && w.compare.identical(p.f, p.last, p.sent) == no
 }
 
 // editedLeaf handles an edit of a value that can be read. It is sent unless the read already shows it.

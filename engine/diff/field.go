@@ -80,6 +80,12 @@ type Field struct {
 	IfUnchanged Unchanged `json:"-"`
 	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.
 	Keep bool `json:"-"`
+	// LeaveOut is set if a write of other fields must not repeat the template's value, because that would undo somebody's change.
+	LeaveOut bool `json:"-"`
+	// Overwrites is set if writing the field replaces what somebody else has put there since the last deploy.
+	Overwrites bool `json:"-"`
+	// AlreadySo is set if the read proves that the object has the template's value, although in another form.
+	AlreadySo bool `json:"-"`
 	// Caveat says why the verdict proves less than it seems. Reason is its sentence.
 	Caveat Caveat `json:"-"`
 }
@@ -104,6 +110,9 @@ func (f Field) Changes() bool {
 // StoredDifferently reports whether the service shows what it made of our value, and no known equivalence explains that.
 func (f Field) StoredDifferently() bool { return f.Caveat == storedDifferently }
 
+// AcceptedEarlier reports whether somebody has changed the field, and an earlier release has let the user accept that.
+func (f Field) AcceptedEarlier() bool { return f.Caveat == acceptedEarlier }
+
 // Replaces reports whether the field is evidence for a replacement (S28): an edit, or a value that is there and differs.
 func (f Field) Replaces() bool {
 	if !f.Immutable || f.Verdict == Unknown || !f.Changes() {
@@ -118,12 +127,15 @@ type Input struct {
 	Desired  value.Map // resolved; sensitive values still readable, or sealed
 	Recorded value.Map // sealed; nil when nothing was acknowledged
 	Sending  value.Map // sealed; what an unfinished write was sending
-	Observed *resource.Observation
-	Sealer   value.Sealer // compares sensitive values; without a key they are unverified
+	// SecretsInDoubt names the params whose references an unfinished write was sending with other secrets than before.
+	SecretsInDoubt []string
+	Observed       *resource.Observation
+	Sealer         value.Sealer // compares sensitive values; without a key they are unverified
 
 	// Deployed says that Recorded is all that the last deploy asked for. Only then is a difference from it an edit.
 	Deployed bool
 	Echo     *record.Echo // nil where there is none
+	Output   value.Map    // the record's outputs, which are the echo of a witness that is an output
 	Filled   Filled       // what an earlier version kept in place of an echo
 	Accepted []string     // the Marks of values that were set outside and accepted
 	// Own says which values of the read can only be what our create made of its params. The read is their echo.

@@ -8,10 +8,13 @@ import (
 )
 
 // WithKept adds the values of the fields marked Keep to desired, because many services replace a whole map or object (S26, S29).
-// The result is for one call, and must not be stored.
+// It takes out the params marked LeaveOut. The result is for one call, and must not be stored.
 func WithKept(desired, read value.Map, fields []Field) value.Map {
 	for i := range fields {
-		if f := &fields[i]; f.Keep {
+		switch f := &fields[i]; {
+		case f.LeaveOut:
+			desired = desired.Without(f.Path.Top())
+		case f.Keep:
 			desired = graft("", f.Path, value.OfMap(desired), value.OfMap(read), masked).Fields()
 		}
 	}

@@ -29,6 +29,7 @@ const (
 	filledMembers     // we never set it, and it has members that are no known default
 	appearedLater     // we never set it, and the echo lacks it
 	vanished          // we never set it, and only the echo has it
+	acceptedEarlier   // its witness has moved, and the user has accepted that
 )
 
 var caveatSentences = map[Caveat]words.Code{
@@ -48,6 +49,7 @@ var caveatSentences = map[Caveat]words.Code{
 	filledMembers:     words.FieldAdded,
 	appearedLater:     words.FieldLater,
 	vanished:          words.FieldVanished,
+	acceptedEarlier:   words.FieldAcceptedEarlier,
 }
 
 // reason explains a field's verdict: to people by its sentence, and to this package by its caveat, if it has one.

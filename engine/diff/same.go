@@ -65,7 +65,7 @@ func Unequal(in Input) (paths []value.Path) {
 // noEvidence are the differences that a service may have made by itself.
 var noEvidence = []Caveat{
 	filledMembers, appearedLater, vanished, lateRead,
-	storedDifferently, assumed, hiddenByAWS, canonicalUser,
+	storedDifferently, assumed, hiddenByAWS, canonicalUser, acceptedEarlier,
 }
 
 func neverReturned(gaps map[value.Path]resource.Gap, f Field) bool {

@@ -16,6 +16,7 @@ import (
 // service is a type whose schema says as little as the registry's do.
 var service = &resource.Schema{
 	Derived: map[string][]string{"Hash": {"Code"}},
+	Witness: resource.Witness{Name: "Hash", Sources: []string{"Code"}},
 	Params: []resource.Field{
 		{Name: "Name", Type: resource.TString, Mode: resource.KeyParam, Loose: true},
 		{Name: "Text", Type: resource.TString, Mode: resource.Mutable, Loose: true},

@@ -55,23 +55,28 @@ type Write struct {
 	Fields []Field
 	// After is a read of the ready object after the last call. It is nil if there is none.
 	After *resource.Observation
+	// Promised is what the calls have said that the type's witness becomes, or Absent.
+	Promised value.Value
 	// Asked reports whether the two reads asked for a param. If it is nil, they asked for all.
 	Asked func(param string) bool
 }
 
 // Unmoved returns the written fields that the read after the write shows as before, if that has a meaning of this kind.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
+	if meaning == Lost {
+		paths = w.unarrived()
+	}
 	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
 	//seed:unmoved
 	if len(written) == 0 || w.After == nil {
-		return nil
+		return paths
 	}
 	again := w.Input
 	again.Observed = w.After
 	again.Recent = false
 	for _, after := range Compare(again).Fields {
 		same := func(before Field) bool { return before.Path == after.Path && sameRead(before.Observed, after.Observed) }
-		if after.Changes() && slices.ContainsFunc(written, same) {
+		if after.Changes() && slices.ContainsFunc(written, same) && !slices.Contains(paths, after.Path) {
 			paths = append(paths, after.Path)
 		}
 	}
@@ -107,8 +112,15 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	r.after = newWalker(Input{Schema: w.Schema, Desired: w.Desired, Recorded: deployed, Observed: w.After, Sealer: w.Sealer})
 	hashes := r.before.echo.hashes
 	echo := &record.Echo{Key: hashes.short(keyCheck), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}
+	renewsWitness := r.renewsWitness()
+	if renewsWitness {
+		r.addRenewedWitness(echo)
+	}
 	for i := range w.Schema.Params {
-		r.addParam(echo, param(w.Schema, i))
+		f := param(w.Schema, i)
+		if f.Name != w.Schema.Witness.Name || !renewsWitness {
+			r.addParam(echo, f)
+		}
 	}
 	echo.Lacks = append(echo.Lacks, r.kept...)
 	return echo
@@ -162,12 +174,18 @@ func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
 		echo.Before[f.Name] = r.before.echo.hashes.short(canonical(before.read))
 	}
 	shown, known := r.shown(before, after, lost)
-	deployed := after.last
 	switch {
-	case !known && (f.Loose || !deployed.IsNil()):
+	case known:
+		r.addShown(echo, f, shown)
+	case f.Loose || !after.last.IsNil():
 		echo.Lacks = append(echo.Lacks, before.path)
-	case !known:
-	case deployed.HasSensitive() || !sameRead(shown, deployed):
+	}
+}
+
+// addShown stores what the service shows of a param, unless that is the deployed value.
+func (r renewal) addShown(echo *record.Echo, f *resource.Field, shown value.Value) {
+	deployed := r.after.in.Recorded[f.Name]
+	if deployed.HasSensitive() || !sameRead(shown, deployed) {
 		echo.Shown[f.Name] = r.before.echo.seal(f, shown, deployed)
 	}
 }

@@ -39,6 +39,9 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	schedule.Each(ctx, len(d.Items), m.parallel(), func(i int) { d.Items[i] = m.drift(ctx, &records[i]) })
 	m.concludeDrift(records, d.Items)
 	d.NoteCustom()
+	for _, it := range d.Items {
+		d.Notes = append(d.Notes, lists.Map(acceptedEarlier(it.ID, it.Fields), words.Fact.String)...)
+	}
 	if m.state.Leaving != nil {
 		d.Notes = append(d.Notes, words.LeaveDriftMeanwhile.With().String())
 	}

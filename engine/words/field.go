@@ -28,6 +28,8 @@ var (
 	FieldLate              = define("field.late", "AWS still shows the value from before the last deploy")
 	FieldNotApplied        = define("field.not-applied", "the last deploy sent it, and AWS did not apply it")
 	FieldDisproven         = define("field.disproven", "%1 has changed since the last deploy")
+	FieldDerived           = define("field.derived", "AWS derives it from %1")
+	FieldAcceptedEarlier   = define("field.accepted-earlier", "somebody changed it, and that was accepted; it is sent when the template edits it")
 	FieldVanished          = define("field.vanished", "somebody removed what AWS had filled in")
 	FieldAccepted          = define("field.accepted", "set outside the template, and accepted")
 	FieldManaged           = define("field.managed", "managed by %1")

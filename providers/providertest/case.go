@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // Case is one type on one backend.
@@ -194,6 +195,12 @@ func (c *Case) along(name string, v value.Value) value.Map {
 // sync writes params as desired and returns the names of the calls.
 func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map, write ...string) []string {
 	t.Helper()
+	return lists.Map(c.send(t, key, desired, recorded, write...), func(call resource.Call) string { return call.Name })
+}
+
+// send writes params as desired and returns the calls.
+func (c *Case) send(t *testing.T, key resource.Key, desired, recorded value.Map, write ...string) []resource.Call {
+	t.Helper()
 	calls, err := c.Provider.Sync(resource.Change{
 		Key:      key,
 		Desired:  desired,
@@ -204,7 +211,6 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 	if err != nil {
 		t.Fatalf("sync %v: %v", write, err)
 	}
-	var names []string
 	before := c.changes()
 	defer func() {
 		if sent := c.changes() - before; c.simulated() && sent != len(calls) {
@@ -220,10 +226,9 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 		if err := call.Run(t.Context()); err != nil {
 			t.Fatalf("run %s: %v", call.Name, err)
 		}
-		names = append(names, call.Name)
 		c.settleBefore(t, key, calls[i+1:])
 	}
-	return names
+	return calls
 }
 
 func (c *Case) read(t *testing.T, key resource.Key) *resource.Observation {

@@ -24,8 +24,12 @@ func changedInPlace(t *testing.T, c *Case) {
 			o := c.make(t)
 			was := c.read(t, o.key)
 			desired := c.with(t, o.params, f.Name, v)
-			if calls := c.sync(t, o.key, desired, o.params, c.differing(o.params, desired)...); len(calls) == 0 {
-				t.Fatal("no call was made")
+			edited := c.differing(o.params, desired)
+			sent := resource.ParamsOf(c.send(t, o.key, desired, o.params, edited...))
+			for _, param := range edited {
+				if desired[param].IsSet() && c.Provider.Schema().NeedsCall(param) && !slices.Contains(sent, param) {
+					t.Fatalf("no call names %s among its params, so a plan would block that edit", param)
+				}
 			}
 			is := c.check(t, o.key, desired)
 			for _, out := range c.Provider.Schema().Outputs {

@@ -55,6 +55,7 @@ func TestDependentsFollowAMovedAttributeInTheSameRun(t *testing.T) {
 func TestAnAttributeThatMovesByItselfIsAChangeOnlyIfItIsUsed(t *testing.T) {
 	withStack(t, func(s *stack) {
 		template := fmt.Sprintf(launchTemplate, "t3.micro")
+		s.write("reclaim.yaml", "ignore: {Template: LaunchTemplateData}")
 		s.deploy(template)
 		s.move("AWS::EC2::LaunchTemplate", "LaunchTemplateData", map[string]any{"InstanceType": "t3.large"}) // which no read returns
 		s.wantProperty("AWS::EC2::LaunchTemplate", "LatestVersionNumber", "2")

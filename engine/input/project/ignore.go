@@ -34,7 +34,8 @@ func (f File) Ignores(stack string) Ignores { return slices.Concat(f.ignores, f.
 func (all Ignores) For(id, construct string, schema *resource.Schema) []resource.Managed {
 	var managed []resource.Managed
 	for _, ignore := range all {
-		if ignore.selects(id, construct, schema.Type) && schema.Param(ignore.Path.Top()) != nil {
+		hasPath := schema.Param(ignore.Path.Top()) != nil || schema.Witness.Covers(ignore.Path)
+		if hasPath && ignore.selects(id, construct, schema.Type) {
 			managed = append(managed, resource.Managed{Path: ignore.Path, By: words.ManagedByOthers.With().String()})
 		}
 	}
@@ -120,6 +121,9 @@ var (
 func misfit(schema *resource.Schema, path value.Path) (text, hint string) {
 	if resource.IsCustom(schema.Type) {
 		return "a custom resource is never read, so there is nothing to ignore", "Remove the entry"
+	}
+	if string(path) == schema.Witness.Name { // It may be an output, which stands for its sources.
+		return "", ""
 	}
 	field := &resource.Field{Type: resource.TObject, Fields: schema.Params}
 	reached := ""

@@ -120,7 +120,7 @@ type Record struct {
 	Echo *Echo `json:"echo,omitempty"`
 	// Accepted are keyed hashes of the values that were set outside the template and that the user has accepted.
 	Accepted []string `json:"accepted,omitempty"`
-	// Resolved has a keyed hash of each param with secret references, as it was last sent. It is never changed in place.
+	// Resolved has a keyed hash of each param with secret references, as it was last sent; see secrets.go. It is never changed in place.
 	Resolved map[string]string `json:"resolved,omitempty"`
 
 	Intent *Intent `json:"intent,omitempty"` // of the create; kept after it was acknowledged

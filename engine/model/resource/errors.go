@@ -42,12 +42,13 @@ type Error struct {
 	Blockers  []string  // for InUse: what is in the way
 	Final     bool      // of a refusal or denial: no new dependency can be the cause, as with a quota (S14)
 	ServedAt  time.Time // the service's Date of the answer, where there was one
-	Refusal   Refusal   // of a create that was accepted and then failed
+	Refusal   Refusal   // of a request that was accepted and then failed
 	Err       error     // the cause; never match on its text
 }
 
 // Refusal says that the service turned down a create that it had accepted. One create can be several steps, and an earlier one may have
 // left an object. So it counts as not executed only once a search has found nothing (S10).
+// An update can end so too. It is over, but any of its values may have been written (S86).
 type Refusal string
 
 const (

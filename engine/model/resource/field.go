@@ -26,6 +26,8 @@ type Field struct {
 	// Loose marks a field from the inexact registry, which the service may respell. It is compared by meaning: see Matches and
 	// engine/diff.
 	Loose bool `json:",omitempty"`
+	// NeedsNoCall marks a param whose edit alone changes nothing in the service, such as one that only says how other edits are made.
+	NeedsNoCall bool `json:"-"`
 	// Mirror marks a field in which a read may repeat another one. It then says nothing, unless the template sets it.
 	Mirror bool `json:"-"`
 

@@ -69,6 +69,16 @@ type Call struct {
 	Detail string   // its subject: "inline policy table"
 	Params []string // top-level params that it sends; a blocked one stops the call (S30)
 	Run    func(context.Context) error
+	// Promised returns what the type's Witness must be once Run has succeeded, or Absent if that is unknown. It may be nil.
+	Promised func() value.Value
+}
+
+// ParamsOf returns the params that some calls send.
+func ParamsOf(calls []Call) (params []string) {
+	for _, c := range calls {
+		params = append(params, c.Params...)
+	}
+	return params
 }
 
 // Delete asks for the deletion of exactly the object that Expect names (S20).

@@ -126,6 +126,10 @@ type Schema struct {
 	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
 	// fills in such a param; a template cannot set it.
 	Derived map[string][]string
+	// Witness shows what has become of params that no read returns. Most types have none.
+	Witness Witness `json:"-"`
+	// Released names the param that says which code the object runs. Other tools release by changing it. It may be "".
+	Released string `json:"-"`
 
 	DataBearing bool   // deleting it destroys user data (S25)
 	Data        string // what that is: "log events"
@@ -235,6 +239,12 @@ func (s *Schema) Param(name string) *Field {
 		}
 	}
 	return nil
+}
+
+// NeedsCall reports whether a new value of a param is deployed only if a call carries it (S85). A derived one goes with its sources.
+func (s *Schema) NeedsCall(param string) bool {
+	f := s.Param(param)
+	return f != nil && !f.NeedsNoCall && s.Derived[param] == nil
 }
 
 // HasOutput reports whether GetAtt can name it.

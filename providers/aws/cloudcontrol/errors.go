@@ -131,6 +131,18 @@ func (p *provider) createFailed(s status) *resource.Error {
 	return e
 }
 
+// updateFailed is the error of an accepted update that did not succeed. A handler makes several calls and undoes none, so some of the
+// values may have been written (S86). Only a hook, and the check of what can be updated, come before its first call.
+func (p *provider) updateFailed(s status) *resource.Error {
+	e := p.failed("UpdateResource", s)
+	_, stoppedByHook := refusal(s.hooks)
+	if !stoppedByHook && e.Kind != resource.NeedsReplacement {
+		e.Executed = resource.Perhaps
+		e.Refusal = resource.RefusedMidway
+	}
+	return e
+}
+
 // refusal finds a hook that stopped the request before the handler ran. A later hook leaves the object behind.
 func refusal(hooks []value.Value) (words.Fact, bool) {
 	for _, hook := range hooks {

@@ -66,6 +66,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		TokenLife:   tokenLife,
 		DeleteFirst: t.DeleteFirst,
 		MemberOf:    memberOf[t.Name],
+		Witness:     witnesses[t.Name].Witness,
 		Deadlines: resource.Deadlines{
 			Call:   2 * time.Minute,
 			Settle: minutes(t, "create", "update"),

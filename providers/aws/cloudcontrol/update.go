@@ -28,10 +28,11 @@ func (p *provider) Sync(c resource.Change) (calls []resource.Call, _ error) {
 		}
 		b.followsAnother = len(calls) > 0
 		calls = append(calls, resource.Call{
-			Name:   "UpdateResource",
-			Detail: strings.Join(b.params, ", ") + s.detail,
-			Params: b.params,
-			Run:    func(ctx context.Context) error { return b.send(ctx, identifier) },
+			Name:     "UpdateResource",
+			Detail:   strings.Join(b.params, ", ") + s.detail,
+			Params:   b.params,
+			Run:      func(ctx context.Context) error { return b.send(ctx, identifier) },
+			Promised: p.promised(s.Change),
 		})
 	}
 	return calls, nil
@@ -108,6 +109,9 @@ func (p *provider) finish(ctx context.Context, operation string, s status, limit
 	s, err := p.await(resource.AfterAccepted(ctx), operation, s, limit, func(s status) bool { return begun(ctx, s) })
 	if err != nil || !s.over() || s.event.Text("OperationStatus") == "SUCCESS" {
 		return err
+	}
+	if operation == "UpdateResource" {
+		return p.updateFailed(s)
 	}
 	return p.failed(operation, s)
 }

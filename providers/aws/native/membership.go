@@ -175,15 +175,17 @@ func (p *membership) Sync(c resource.Change) (calls []resource.Call, err error) 
 		return calls, nil
 	}
 	leaving, _ := p.Schema().Beyond(c.Key, want)
-	return append(calls, p.removals(c.Key, strings.Fields(leaving[p.members]))...), nil
+	return append(calls, p.removals(c.Key, strings.Fields(leaving[p.members]), written)...), nil
 }
 
 // removals returns one call for each member to remove. A member that is gone already counts as removed.
-func (p *membership) removals(key resource.Key, members []string) (calls []resource.Call) {
+// written are the params that list the members, if an update changes them.
+func (p *membership) removals(key resource.Key, members, written []string) (calls []resource.Call) {
 	for _, member := range members {
 		calls = append(calls, resource.Call{
 			Name:   p.Schema().Delete,
 			Detail: member,
+			Params: written,
 			Run: func(ctx context.Context) error {
 				_, err := sendOnce(ctx, p.table.Client, p.Remove(key[p.owner], member))
 				return session.SkipGone(err)
@@ -199,7 +201,7 @@ func (p *membership) Unmake(d resource.Delete, o *resource.Observation) ([]resou
 		return nil, nil
 	}
 	members := wire.Strings(o.Params[p.members])
-	return p.removals(d.Key, members[:len(members)-1]), nil
+	return p.removals(d.Key, members[:len(members)-1], nil), nil
 }
 
 // Delete implements resource.Provider. A member has no identity and no settings, so a record that names it is all the evidence (S20).

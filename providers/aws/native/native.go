@@ -139,6 +139,8 @@ type Step struct {
 	Detail  string
 	Params  []string // what the call writes; nil for the write's changed params and those in Members
 	Members value.Map
+	// ShowsWitness is set if the answer has the new value of the schema's Witness.
+	ShowsWitness bool
 }
 
 // Provider implements resource.Provider, resource.Finder and resource.Expander.

@@ -158,6 +158,7 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 		calls = append(calls, resource.Call{
 			Name:   p.Drop(at).Operation,
 			Detail: at.Name,
+			Params: []string{at.Over},
 			Run: func(ctx context.Context) error {
 				return session.SkipGone(p.leave(ctx, c, at))
 			},

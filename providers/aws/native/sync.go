@@ -198,7 +198,8 @@ func merged(f *resource.Field, desired, recorded value.Value) value.Value {
 
 // change turns a step into a call.
 func (p *Provider) change(c resource.Change, s Step) resource.Call {
-	return resource.Call{
+	var answer value.Map
+	call := resource.Call{
 		Name:   s.Op.Name,
 		Detail: s.Detail,
 		Params: s.Params,
@@ -207,8 +208,13 @@ func (p *Provider) change(c resource.Change, s Step) resource.Call {
 			if err != nil {
 				return err
 			}
-			_, reply, err := p.call(ctx, s.Op, Join(at, s.Members), false)
+			out, reply, err := p.call(ctx, s.Op, Join(at, s.Members), false)
+			answer = out
 			return wire.Conceal(p.explain(ctx, err, reply, Join(c.Desired, s.Members)), c.Desired)
 		},
 	}
+	if s.ShowsWitness {
+		call.Promised = func() value.Value { return answer[p.Type.Schema.Witness.Name] }
+	}
+	return call
 }

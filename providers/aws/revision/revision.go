@@ -16,8 +16,16 @@ var of = map[string]string{
 	"AWS::StepFunctions::StateMachineVersion": "StateMachineArn",
 }
 
-// Describe marks the schema of a revision.
+// released has the property by which each type is given the code that it runs.
+var released = map[string]string{
+	"AWS::Lambda::Function": "Code",
+	"AWS::ECS::Service":     "TaskDefinition",
+	"AWS::Lambda::Alias":    "FunctionVersion",
+}
+
+// Describe marks the schema of a revision, or of what runs released code.
 func Describe(s *resource.Schema) {
 	s.RevisionOf, s.Revision = of[s.Type]
+	s.Released = released[s.Type]
 	s.OnePerEdit = s.Type == "AWS::Lambda::Version" // Its handler says "A version for this Lambda function exists".
 }

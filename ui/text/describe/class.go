@@ -94,7 +94,9 @@ func routineClass(it *plan.Item, changes []Change) Class {
 		return OpensAccess
 	case it.OpensAccess():
 		return DropsProtection
-	case it.Why.Has(words.DeletedOutside) || slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):
+	case it.Why.Has(words.DeletedOutside), it.Why.Has(words.OverwritesRelease):
+		return UndoesDrift
+	case slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):
 		return UndoesDrift
 	}
 	return Ordinary

@@ -32,6 +32,7 @@ func natSchema(s *resource.Schema) {
 	s.TokenLife = tokenLife
 	s.Deadlines.Settle = natDeadline
 	s.Deadlines.Delete = natDeadline
+	s.Param(drainSeconds).NeedsNoCall = true // it only goes with later removals
 	s.Replaces = func(have, want value.Map) []value.Path {
 		// A regional gateway either chooses its addresses or is given them, for life.
 		isGiven, toBeGiven := wire.Set(have[zoneAddresses]), !wire.Empty(want[zoneAddresses])

@@ -37,7 +37,7 @@ func natAddressWrite(c *api.Client) native.Write {
 		Steps: func(c resource.Change, write []string) []native.Step {
 			change := addressChange{have: c.Observed.Params, want: c.Desired, disassociate: disassociate}
 			switch {
-			case slices.Equal(write, []string{drainSeconds}): // it only goes with later removals
+			case slices.Equal(write, []string{drainSeconds}):
 				return nil
 			case change.have.Text("AvailabilityMode") == "regional":
 				return change.regional()

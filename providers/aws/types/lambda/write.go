@@ -124,8 +124,9 @@ func codeSteps(c resource.Change, params []string) []native.Step {
 		return in.With("Code", code), err
 	}
 	return []native.Step{{
-		Op:      op,
-		Detail:  strings.Join(params, ", "),
-		Members: wire.Pick(c.Desired, params).Without("CodeSha256"),
+		Op:           op,
+		Detail:       strings.Join(params, ", "),
+		Members:      wire.Pick(c.Desired, params).Without("CodeSha256"),
+		ShowsWitness: true,
 	}}
 }

@@ -1,0 +1,31 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// noteOthersRelease says that an update takes back code which somebody else has released. Teams often leave releases to another tool,
+// and then want an entry under ignore:. That would not hold back an edit, so it is named only where there is none.
+func (s *Subject) noteOthersRelease(it *plan.Item) {
+	schema := s.Provider.Schema()
+	if it.Action != action.Update || schema.Released == "" || s.shared.goesBack() {
+		return
+	}
+	released := slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool {
+		isReleased := f.Path.Top() == schema.Released || schema.Witness.Covers(f.Path)
+		return !isReleased || !f.Overwrites
+	})
+	isEdit := func(f diff.Field) bool { return f.Edited || f.Verdict == diff.Unknown }
+	switch {
+	case slices.ContainsFunc(released, isEdit):
+		it.Also(words.OverwritesRelease.With())
+	case len(released) > 0:
+		it.Also(words.UndoesRelease.With(cmp.Or(s.construct, s.ID), schema.Released))
+	}
+}
