@@ -22,11 +22,7 @@ func eachApp(t *testing.T, test func(p *pinned)) {
 
 func TestTheStoreOfAnAppOpensWhole(t *testing.T) {
 	eachApp(t, func(p *pinned) {
-		check, err := p.app.CheckStore(p.Context())
-		must(p.T, err)
-		if len(check.Flaws) > 0 || check.Stacks != 3 {
-			p.Errorf("the check gives %+v", check)
-		}
+		p.wantWhole(3)
 		want := map[string][]string{
 			"data": {"Carts", "Jobs", "Purchases"},
 			"api":  {"Logins", "Release", "Tables"},
@@ -79,12 +75,7 @@ func TestTheSavedPlanOfAnAppIsDeployed(t *testing.T) {
 
 func TestOneStackOfASavedAppIsDeployed(t *testing.T) {
 	eachApp(t, func(p *pinned) {
-		saved, err := p.app.LoadPlan(p.Context(), p.path("app.data.plan"))
-		must(p.T, err)
-		saved.Template.Path = p.path("data.yaml")
-		change, err := rig.Reopen(p.Context(), p.app, saved)
-		must(p.T, err)
-		p.deploy(change)
+		p.deploy(p.reopen("app.data.plan", "data.yaml"))
 		p.wantSettled(p.plan("data", "Version=5"))
 	})
 }

@@ -7,6 +7,10 @@
 // Its folder typical has the stacks of testdata/stacks/typical, and two with values that are recorded differently today, as far as the
 // release had their types. The script testdata/releases/pin-typical makes that one. The first release, 64306b7, has only this folder.
 //
+// Its folder underway has a guarded stack, a trial, a finished export to CloudFormation and a killed one, the failed release of an app,
+// and the export of that store. The folder lost-code of 9a74cc00 has functions whose records name code that never arrived. They are the
+// one case in which an upgrade plans a change. The script pin makes these too.
+//
 // testdata/networks has networks that releases made through Cloud Control, whose types are native now. Its script pin makes them.
 //
 // Package store has a store and a plan of the first release, which had no team stores and no Cloud Control.

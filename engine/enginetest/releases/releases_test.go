@@ -19,11 +19,7 @@ const password = "Password=swordfish"
 
 func TestAStoreOpensWhole(t *testing.T) {
 	eachPinned(t, func(p *pinned) {
-		check, err := p.app.CheckStore(p.Context())
-		must(p.T, err)
-		if len(check.Flaws) > 0 || check.Stacks != 2 {
-			p.Errorf("the check gives %+v", check)
-		}
+		p.wantWhole(2)
 		state, err := p.app.State(p.Context(), p.stack("shop"))
 		must(p.T, err)
 		if len(state.Unreadable) > 0 {
@@ -76,16 +72,12 @@ func TestTheCreatesOfAKilledReleaseAreFinished(t *testing.T) {
 
 func TestASavedPlanIsDeployed(t *testing.T) {
 	eachPinned(t, func(p *pinned) {
-		saved, err := p.app.LoadPlan(p.Context(), p.path("shop.plan"))
-		must(p.T, err)
+		change := p.reopen("shop.plan", "shop.yaml", password)
 		for _, kind := range []action.Kind{action.Create, action.Update, action.Replace, action.Delete} {
-			if saved.Counts()[kind] == 0 {
+			if change.Plan.Counts()[kind] == 0 {
 				p.Errorf("the plan has no %s", kind)
 			}
 		}
-		saved.Template.Path = p.path("shop.yaml") // A plan names its template by the path on the machine that made it.
-		change, err := rig.Reopen(p.Context(), p.app, saved, password)
-		must(p.T, err)
 		p.deploy(change)
 		p.wantSettled(p.planShop("3"))
 		p.wantOutput("Logs", "/shop/orders")
@@ -145,12 +137,21 @@ func (p *pinned) planShop(version string) *app.Change {
 	return p.plan("shop", "Version="+version, password)
 }
 
+// reopen checks a saved plan as its deploy does.
+func (p *pinned) reopen(file, template string, secrets ...string) *app.Change {
+	p.Helper()
+	saved, err := p.app.LoadPlan(p.Context(), p.path(file))
+	must(p.T, err)
+	saved.Template.Path = p.path(template) // A plan names its template by the path on the machine that made it.
+	change, err := rig.Reopen(p.Context(), p.app, saved, secrets...)
+	must(p.T, err)
+	return change
+}
+
 // planRollback plans to undo all that a stack's last run did.
 func (p *pinned) planRollback(stack string, secrets ...string) *app.Change {
 	p.Helper()
-	status, err := p.app.Status(p.Context(), p.stack(stack))
-	must(p.T, err)
-	change, err := rig.PlanRollback(p.Context(), p.app, status.Last.ID, true, secrets...)
+	change, err := rig.PlanRollback(p.Context(), p.app, p.status(stack).Last.ID, true, secrets...)
 	must(p.T, err)
 	return change
 }
@@ -178,6 +179,16 @@ func (p *pinned) finishJobs() {
 	_, err = p.app.Recover(p.Context(), deploy.RecoverRequest{Stack: jobs, TakeLock: status.Lock.Execution, Auto: true}, app.Control{})
 	must(p.T, err)
 	p.deploy(p.plan("jobs"))
+}
+
+// wantWhole checks that the store has no flaw, and so many stacks.
+func (p *pinned) wantWhole(stacks int) {
+	p.Helper()
+	check, err := p.app.CheckStore(p.Context())
+	must(p.T, err)
+	if len(check.Flaws) > 0 || check.Stacks != stacks {
+		p.Errorf("the check gives %+v", check)
+	}
 }
 
 // wantSettled checks that a plan is empty, and that its stack has no drift.
@@ -210,6 +221,14 @@ func (p *pinned) wantOutput(name, want string) {
 		}
 	}
 	p.Errorf("want the output %s = %s, got %+v", name, want, outputs.Run.Outputs)
+}
+
+// wantSent checks all changing calls of this version, in their order.
+func (p *pinned) wantSent(want ...string) {
+	p.Helper()
+	if sent := p.changingCalls(); !slices.Equal(sent, want) {
+		p.Errorf("sent %v, want %v", sent, want)
+	}
 }
 
 // changingCalls lists the changing operations that this version has sent.
