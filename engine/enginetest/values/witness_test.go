@@ -122,7 +122,7 @@ func TestAPlanSaysWhoseReleaseItTakesBack(t *testing.T) {
 		s.write("reclaim.yaml", "ignore: {Fn: Code}")
 		s.hotfix("fix")
 		s.deploy(withCode("two", "") + version)
-		s.write("reclaim.yaml", "")
+		s.write("reclaim.yaml", "ignore: {}")
 		notes := strings.Join(s.plan(withCode("two", "")+version).Plan.Notes, " ")
 		if !testtool.Says(notes, words.RevisionKeepsCode.With("Live", "Fn")) {
 			s.Errorf("the plan does not say that the version keeps the hotfix: %s", notes)
@@ -183,7 +183,7 @@ func TestIgnoringAWitnessOrItsSourceCoversBoth(t *testing.T) {
 			s.deploy("\n  Launch: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateData: {InstanceType: t3.micro}}}")
 			s.move(launchType, "LaunchTemplateData", map[string]any{"InstanceType": "t3.large"})
 			s.wantSettled()
-			s.write("reclaim.yaml", "")
+			s.write("reclaim.yaml", "ignore: {}")
 			if !s.drift().Drifted() {
 				s.Error("somebody's version is no drift")
 			}
