@@ -51,6 +51,9 @@ func Changes(it *plan.Item) []Change {
 			continue
 		}
 		c.Drift = true
+		if isSeenByWitness(c.Field) { // Its reason names the evidence.
+			continue
+		}
 		c.Why = "somebody changed it since the last deploy"
 		if was := Value(c.Field.Recorded); isShort(was) && was != c.New {
 			c.Why += ", which set " + was
@@ -146,6 +149,9 @@ func isContent(p value.Path) bool {
 // sides returns the old and the new value of a field in the form in which people know them: inline code, a tag's value, a decoded script.
 // The recorded value stands for the old one where a read does not return it.
 func sides(f *diff.Field) (old, new value.Value) {
+	if isSeenByWitness(f) {
+		return f.Recorded, f.Recorded
+	}
 	old = f.Observed
 	new = f.Desired
 	comparedWithRecord := f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
@@ -165,6 +171,9 @@ func sides(f *diff.Field) (old, new value.Value) {
 	}
 	return old, new
 }
+
+// isSeenByWitness reports whether only a derived value, such as a hash, shows that a field differs. No read has its other side.
+func isSeenByWitness(f *diff.Field) bool { return f.Code == words.FieldDisproven }
 
 // script decodes a text from Base64. Any other value stays as it is.
 func script(v value.Value) value.Value {

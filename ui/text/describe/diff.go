@@ -75,6 +75,9 @@ func (d *differ) change(c Change) {
 
 // invisible says what changes where both sides mean the same.
 func (c Change) invisible() string {
+	if isSeenByWitness(c.Field) {
+		return "not as the template says"
+	}
 	old, new := sides(c.Field)
 	if old.HasSensitive() || new.HasSensitive() || !IsSet(old) {
 		return c.Old + arrow.Text + c.New
