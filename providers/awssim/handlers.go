@@ -7,6 +7,7 @@ import (
 // typeHandler is what a type's handlers do beyond models/habits.txt, because it takes a calculation or other objects. Each part may be nil.
 type typeHandler struct {
 	write   func(s *Server, c *call, model map[string]any) *failure // refuses or rewrites the model of a create or an update
+	made    func(s *Server, c *call, r *Resource)
 	read    func(s *Server, c *call, r *Resource, shown map[string]any)
 	keep    func(s *Server, c *call, r *Resource) *failure // refuses a delete
 	deleted func(s *Server, c *call, r *Resource)
@@ -35,12 +36,14 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).assembleDefinition}
 	case dbInstanceType, dbClusterType:
 		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
+	case secretType:
+		return typeHandler{write: (*Server).keepNewestValue}
 	case scalingGroupType:
 		return typeHandler{write: (*Server).advanceBeforeUpdate}
 	case aliasType:
 		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
 	case versionType:
-		return typeHandler{write: (*Server).refuseUnchangedFunction, keep: (*Server).refuseWithAlias}
+		return typeHandler{write: (*Server).refuseUnchangedFunction, made: (*Server).freezeCode, keep: (*Server).refuseWithAlias}
 	case "AWS::Lambda::Url":
 		return typeHandler{write: (*Server).setURLTarget}
 	case globalTableType:

@@ -42,6 +42,14 @@ func (s *Server) refuseUnchangedFunction(c *call, model map[string]any) *failure
 	return nil
 }
 
+// freezeCode gives a new version the code that its function has now. No later update of the function changes it.
+func (s *Server) freezeCode(c *call, version *Resource) {
+	name, _ := splitFunction(version.ID)
+	if fn := s.findFunction(c.account, c.region, name); fn != nil {
+		version.Parts = properties{"CodeSha256": fn.CodeSha256}
+	}
+}
+
 // refuseWithAlias keeps a version to which an alias sends traffic.
 func (s *Server) refuseWithAlias(c *call, version *Resource) *failure {
 	function, number := splitFunction(version.ID)

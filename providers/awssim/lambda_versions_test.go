@@ -3,6 +3,8 @@ package awssim
 import (
 	"testing"
 	"time"
+
+	"reclaim/providers/awssim/models"
 )
 
 func TestAVersionNeedsAChangeAndOutlastsItsAliases(t *testing.T) {
@@ -25,6 +27,10 @@ func TestAVersionNeedsAChangeAndOutlastsItsAliases(t *testing.T) {
 	k.want("of an unchanged function", k.createCode(versionType, version), "AlreadyExists")
 	do("UpdateFunctionConfiguration", map[string]any{"FunctionName": "shop", "Timeout": 9})
 	second := k.made(versionType, version)
+
+	published := k.cloud.State().Functions[0].CodeSha256
+	do("UpdateFunctionCode", map[string]any{"FunctionName": "shop", "ZipFile": zipped("main = 2")})
+	k.want("the code of a version", models.Text(k.cloud.State().Resources[0].Parts, "CodeSha256"), published)
 
 	alias := k.made(aliasType, `{"FunctionName":"shop","Name":"live","FunctionVersion":"1",
 		"RoutingConfig":{"AdditionalVersionWeights":[{"FunctionVersion":"2","FunctionWeight":0.1}]}}`)

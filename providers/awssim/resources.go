@@ -97,6 +97,9 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 				"The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
 		}
 	}
+	if made := handlerOf(t.Name).made; made != nil {
+		made(s, c, r)
+	}
 	s.pruneDeleted(c.now)
 	s.state.Resources = append(s.state.Resources, r)
 	return r, nil

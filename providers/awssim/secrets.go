@@ -67,6 +67,20 @@ func (s *Server) secret(c *call) (*Resource, *failure) {
 	return r, nil
 }
 
+// keepNewestValue lets an update's value take the place of the old one, which may have been given in the other form.
+// A secret has one current value, and an edit of GenerateSecretString generates a new one.
+func (s *Server) keepNewestValue(c *call, model map[string]any) *failure {
+	old := s.resource(c, secretType, models.Text(model, "Id"))
+	switch {
+	case old == nil:
+	case models.Text(model, "SecretString") != models.Text(old.Model, "SecretString"):
+		delete(model, "GenerateSecretString")
+	case models.Text(model, "GenerateSecretString") != models.Text(old.Model, "GenerateSecretString"):
+		delete(model, "SecretString")
+	}
+	return nil
+}
+
 // secretVersion changes with the value, whichever call has changed that.
 func secretVersion(r *Resource) string {
 	sum := sha256.Sum256([]byte(r.ID + models.Text(r.Model, "SecretString")))
