@@ -98,7 +98,14 @@ func isTrialsBlock(why words.Fact) bool {
 
 // importArgs name a set's stacks as the user did.
 func (set *ImportSet) importArgs() []string {
-	return slices.Concat([]string{"import", "--from-cloudformation"}, set.request.Targets, set.contextArgs())
+	return slices.Concat([]string{"import", "--from-cloudformation"}, set.request.Targets, set.contextArgs(), set.ignoringArgs())
+}
+
+func (set *ImportSet) ignoringArgs() []string {
+	if !set.request.IgnoreCloudFormation {
+		return nil
+	}
+	return []string{"--ignore-cloudformation"}
 }
 
 func (set *ImportSet) contextArgs() []string {

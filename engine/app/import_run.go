@@ -31,7 +31,7 @@ func (a *App) Import(ctx context.Context, set *ImportSet, controlOf func(label s
 	recordStack := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
 		a.linkToOwnTemplate(ctx, im)
 		im.survey.Plan.Basis.ImportedWith = set.namesBeside(im)
-		im.survey.Plan.Basis.ImportFlags = set.flagsFrom(im)
+		im.survey.Plan.Basis.ImportFlags = append(set.flagsFrom(im), set.ignoringArgs()...)
 		return deploy.Import(ctx, env, im.survey, a.Parallel)
 	}
 	letGo := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
@@ -142,9 +142,5 @@ func (a *App) stackOfNearbyApp(ctx context.Context, im *Import) *assembly.Stack 
 	if err != nil {
 		return nil
 	}
-	i := slices.IndexFunc(all.Stacks, func(s *assembly.Stack) bool { return s.Name == im.Stack.Name && s.CheckScope(im.Stack.Scope) == nil })
-	if i < 0 {
-		return nil
-	}
-	return all.Stacks[i]
+	return stackIn(all, im.Stack)
 }

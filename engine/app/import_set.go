@@ -29,6 +29,8 @@ type ImportRequest struct {
 	ImportFlags
 	DryRun    bool
 	KeepStack bool
+	// IgnoreCloudFormation takes over stacks that a pipeline of their app deploys.
+	IgnoreCloudFormation bool
 }
 
 // ImportFlags are those that name something in a stack. Among several stacks, each value may begin with STACK:.
@@ -70,6 +72,9 @@ func (a *App) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet, erro
 		return nil, err
 	}
 	set.order()
+	for _, im := range set.readable() {
+		im.Err = a.checkPipelineOfImport(ctx, set, im)
+	}
 	for _, im := range set.readable() {
 		if im.survey != nil {
 			im.Files, im.Err = a.saveTemplates(set, im)

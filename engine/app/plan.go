@@ -141,6 +141,10 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	if err != nil {
 		return nil, err
 	}
+	ofPipeline, err := a.checkPipeline(ctx, w.stack, t.cdk)
+	if err != nil {
+		return nil, err
+	}
 	c := &Change{workspace: w, target: t, params: t.params.Values, takeOver: o.Adopt}
 	outdated, err := missingRuns(ctx, w.store, w.stack)
 	if err != nil {
@@ -183,7 +187,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	o.Template.Tags = t.tagArgs
 	o.Tags = t.storedTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	for _, note := range slices.Concat(t.notes, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
+	for _, note := range slices.Concat(t.notes, ofPipeline, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
 		o.Notes = append(o.Notes, note.String())
 	}
 	a.addCloudFormationOptions(&o, w)

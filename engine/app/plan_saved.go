@@ -107,6 +107,11 @@ func (a *App) reopen(ctx context.Context, p *plan.Plan, r request) (*Change, err
 	if err := a.checkCanRun(ctx, p, w, t); err != nil {
 		return nil, err
 	}
+	if p.AsksCloudFormation { // The app may have gained its pipeline since.
+		if _, err := a.checkPipeline(ctx, w.stack, t.cdk); err != nil {
+			return nil, err
+		}
+	}
 	takeOver, err := takeOversByID(w.graph, r.TakeOver)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -16,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -211,7 +213,13 @@ func (a *App) makeAsOf(ctx context.Context, r request) (*Change, error) {
 	if err := a.checkMayDeployUnsaved(&s.target, r, asked); err != nil {
 		return nil, err
 	}
+	_, inApp, _ := assembly.Owning(s.file) // A stored source does without its assembly.
+	ofPipeline, err := a.checkPipeline(ctx, w.stack, inApp)
+	if err != nil {
+		return nil, err
+	}
 	o := s.options(w)
+	o.Notes = append(o.Notes, lists.Map(ofPipeline, words.Fact.String)...)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {
 		r.Only = a.withoutRemoved(ctx, w, r.Only)

@@ -41,6 +41,19 @@ var (
 	StackRemoved     = define("assembly.stack-removed", "%1 is no longer in the app, but is still deployed. If you removed it for good: %2")
 )
 
+// Stacks that a pipeline of their app deploys.
+var (
+	PipelineDeploys       = define("pipeline.deploys", "the pipeline in %2 deploys %1 through CloudFormation")
+	PipelineUpdatesItself = define("pipeline.updates-itself", "the pipeline in %1 updates its own stack through CloudFormation")
+	PipelineCreates       = define("pipeline.creates", "%1. A deploy from here would pass none of its approvals, "+
+		"and the pipeline would create the resources a second time. To leave the stack out, name the other stacks, with --exclusively. "+
+		"To see what CloudFormation would change, use reclaim review. To create it all the same, add --ignore-cloudformation")
+	PipelineImport = define("pipeline.import", "%1. After an import, deploys from here would pass none of its approvals, "+
+		"and the pipeline would create the resources a second time. Take that step out of the pipeline first, or add --ignore-cloudformation")
+	PipelineToo = define("pipeline.too", "warning: %1. A deploy from here passes none of its approvals, and the resources may exist twice. "+
+		"Take that step out of the pipeline, or leave the stack to it")
+)
+
 // Assets.
 var (
 	AssetCommand   = define("asset.command", "%1: the asset %2 is built by an external command, which Reclaim does not support")

@@ -119,7 +119,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.Throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
 	f.BoolFunc("all-or-nothing", "send nothing unless every change is approved and none is blocked", o.setAllOrNothing)
 	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "also destroy what termination protection or never.delete guards")
-	f.BoolVar(&o.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation has a stack of this name")
+	f.BoolVar(&o.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation or a CDK pipeline deploys this stack")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
 	f.StringVar(&o.takeLock, "take-lock", "", "in place of --resume, for a `RUN` elsewhere that has ended")
 	f.BoolVar(&o.force, "force", false, "remove it even if the process may be running")

@@ -33,12 +33,13 @@ No resource is deleted. If an import is cut off, run it again.`,
 	example: `  reclaim import --from-cloudformation shop --dry-run
   reclaim import --from-cloudformation . --keep-stack
   reclaim import --from-cloudformation shop --yes --scope 123456789012/eu-west-1`,
-	flags: runFlags + "from-cloudformation context out parameters attribute allow-drift allow-unguarded dry-run keep-stack",
+	flags: runFlags + "from-cloudformation context out parameters attribute allow-drift allow-unguarded dry-run keep-stack ignore-cloudformation",
 	flagHelp: flagHelp{
-		"out":             "save the templates in `FOLDER` (default: this one)",
-		"parameters":      "NoEcho parameters: `NAME=VALUE`, or file://FILE",
-		"allow-unguarded": "delete the stack although cfn-init on `ID`, a type or a pattern reads from it; or, given its name, although its policy cannot be read",
-		"yes":             "do not ask",
+		"out":                   "save the templates in `FOLDER` (default: this one)",
+		"parameters":            "NoEcho parameters: `NAME=VALUE`, or file://FILE",
+		"allow-unguarded":       "delete the stack although cfn-init on `ID`, a type or a pattern reads from it; or, given its name, although its policy cannot be read",
+		"yes":                   "do not ask",
+		"ignore-cloudformation": "go on although a pipeline of the CDK app deploys the stack",
 	},
 	anyArgs: true,
 	writes:  true,
@@ -84,7 +85,7 @@ func (s *session) importRequest() (r app.ImportRequest, _ error) {
 		return r, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
 	}
 	r = app.ImportRequest{Targets: slices.Concat([]string{o.cloudFormation}, more), Context: o.Context, Folder: o.out,
-		DryRun: o.dryRun, KeepStack: o.keepStack}
+		DryRun: o.dryRun, KeepStack: o.keepStack, IgnoreCloudFormation: o.IgnoreCloudFormation}
 	r.ImportFlags = app.ImportFlags{Parameters: parameters, Attributes: o.attributes, AllowDrift: o.allowDrift, AllowUnguarded: o.Unguarded}
 	return r, nil
 }

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"reclaim/engine/words"
 )
@@ -28,6 +29,9 @@ type Assembly struct {
 	// AppDir and Context say how the app was run. They are empty for an assembly that was only read.
 	AppDir  string
 	Context []string
+
+	findPipelines sync.Once
+	pipelines     map[string]*Stack // see deployedByPipelines
 }
 
 // Repeatable reports whether running the app above the assembly, with no flags, gives it again.
@@ -144,10 +148,7 @@ func Owning(template string) (*Assembly, *Stack, error) {
 	if !lists(dir, filepath.Base(template)) {
 		return nil, nil, nil
 	}
-	for dir != filepath.Dir(dir) && lists(filepath.Dir(dir), filepath.Base(dir)) {
-		dir = filepath.Dir(dir)
-	}
-	a, err := Read(dir)
+	a, err := Read(outermost(dir))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -157,6 +158,14 @@ func Owning(template string) (*Assembly, *Stack, error) {
 		}
 	}
 	return nil, nil, nil
+}
+
+// outermost returns the folder of the assembly that a folder is a stage of, however deep, or else that folder.
+func outermost(dir string) string {
+	for dir != filepath.Dir(dir) && lists(filepath.Dir(dir), filepath.Base(dir)) {
+		dir = filepath.Dir(dir)
+	}
+	return dir
 }
 
 // lists reports whether dir has a manifest with this template or stage. Other tools also write files named manifest.json.

@@ -33,7 +33,7 @@ func Apps(templates []Template) (apps []App) {
 	stacks := map[App]int{}
 	for _, t := range templates {
 		app := App{FileName}
-		if t.Path == CDKFile || t.Path == cdkOutput {
+		if t.Path == CDKFile || t.Path == CDKOutput {
 			app.Path = t.Path
 		}
 		if t.Stack != "" {
@@ -50,7 +50,7 @@ func Apps(templates []Template) (apps []App) {
 // The paths of the CDK apps that are found in a folder: one that must be run, and one that has been.
 const (
 	CDKFile   = "cdk.json"
-	cdkOutput = "cdk.out"
+	CDKOutput = "cdk.out"
 )
 
 // maxScanned is the size of the largest file that Templates reads.
@@ -96,9 +96,9 @@ func IsSource(path string) bool {
 
 // cdkTemplates lists the stacks of a folder's app as of its last run, or else the app itself.
 func cdkTemplates(dir string) []Template {
-	out := filepath.Join(dir, cdkOutput)
+	out := filepath.Join(dir, CDKOutput)
 	if !assembly.IsApp(dir) {
-		return assemblyStacks(out, cdkOutput)
+		return assemblyStacks(out, CDKOutput)
 	}
 	if found := assemblyStacks(out, CDKFile); found != nil {
 		return found

@@ -1,0 +1,81 @@
+package app
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/words"
+)
+
+// A pipeline in a CDK app deploys its stacks through CloudFormation, which knows nothing of Reclaim's. So such a stack would exist twice,
+// and Reclaim's copy would pass none of the pipeline's approvals (S5).
+
+// checkPipeline refuses to create a stack that a pipeline deploys. It only warns if the stack has records, or if the user wants it all
+// the same. s is nil for a plain template.
+func (a *App) checkPipeline(ctx context.Context, id record.StackID, s *assembly.Stack) (warnings words.Facts, err error) {
+	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
+	if s == nil || isCopy || s.Pipeline() == nil {
+		return nil, nil
+	}
+	state, err := a.Records(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := a.runs(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	isManaged := len(state.Records)+len(state.Unreadable) > 0 && !record.LeftToCloudFormation(runs)
+	if !isManaged && !a.Asked.IgnoreCloudFormation {
+		return nil, words.PipelineCreates.With(deployedByPipeline(s)).AsRefusal()
+	}
+	return words.Facts{words.PipelineToo.With(deployedByPipeline(s))}, nil
+}
+
+func deployedByPipeline(s *assembly.Stack) words.Fact {
+	if s.Pipeline().Template == s.Template {
+		return words.PipelineUpdatesItself.With(s.Name)
+	}
+	return words.PipelineDeploys.With(s.Name, s.Pipeline().Path)
+}
+
+// checkPipelineOfImport refuses to begin or finish the import of a stack that a pipeline deploys.
+func (a *App) checkPipelineOfImport(ctx context.Context, set *ImportSet, im *Import) error {
+	staysAsItIs := len(im.stacks) == 0 || (im.survey == nil && set.request.KeepStack)
+	if staysAsItIs || set.request.IgnoreCloudFormation {
+		return nil
+	}
+	s := a.stackOfNearbyApp(ctx, im)
+	if s == nil {
+		s = a.stackOfKnownAssembly(ctx, im.Stack)
+	}
+	if s == nil || s.Pipeline() == nil {
+		return nil
+	}
+	return words.PipelineImport.With(deployedByPipeline(s)).AsRefusal()
+}
+
+// stackOfKnownAssembly finds a stack in the assembly that its trial was begun from, or in the cdk.out of the current folder. It may be nil.
+func (a *App) stackOfKnownAssembly(ctx context.Context, id record.StackID) *assembly.Stack {
+	dir := absolute(project.CDKOutput)
+	if last, _ := a.lastDeploy(ctx, id); last.Basis.CDK.Stack != "" { // Opening the stack has read its runs.
+		dir = assembly.Root(last.Template)
+	}
+	all, err := assembly.Read(dir)
+	if err != nil {
+		return nil
+	}
+	return stackIn(all, id)
+}
+
+// stackIn returns the stack of an assembly that has an ID's name, account and region, or nil.
+func stackIn(all *assembly.Assembly, id record.StackID) *assembly.Stack {
+	i := slices.IndexFunc(all.Stacks, func(s *assembly.Stack) bool { return s.Name == id.Name && s.CheckScope(id.Scope) == nil })
+	if i < 0 {
+		return nil
+	}
+	return all.Stacks[i]
+}
