@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
@@ -23,9 +24,17 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	if err != nil {
 		return nil, nil, err
 	}
+	asking, cancel := context.WithTimeout(ctx, twinTimeout)
+	defer cancel()
+	twin := make(chan bool, 1)
+	go func() { twin <- w.hasTwin(asking, runs) }()
 	d, err = planner.FindDrift(ctx, a.planEnv(w), id)
 	if err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
+	}
+	hasTwin := <-twin
+	if hasTwin && len(d.Items) > 0 {
+		d.Notes = append(d.Notes, words.DriftTwin.With(id.Name, a.Line(a.inRegion(id.Scope, []string{"inspect", id.Name})...)).String())
 	}
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, id)))
@@ -45,6 +54,19 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 		next = append(next, a.Line(status.PlanArgs...))
 	}
 	return d, next, err
+}
+
+// twinTimeout is how long a check for drift waits for CloudFormation, which a private network may not reach.
+const twinTimeout = 5 * time.Second
+
+// hasTwin reports whether CloudFormation has a second stack of this name. During a trial or an export, its stack is the same one.
+// A role that only checks for drift may not be allowed to ask, so an error counts as no.
+func (w *workspace) hasTwin(ctx context.Context, runs []record.Execution) bool {
+	if w.stack.Scope.IsLocal() || record.HalfImported(runs) || record.Leaving(runs) != nil {
+		return false
+	}
+	found, err := w.cloud.InCloudFormation(ctx, w.stack.Name)
+	return found && err == nil
 }
 
 // AcceptDrift records what a drift check found set outside the template, so that later checks no longer report those values.

@@ -15,8 +15,10 @@ var (
 	DriftLeadsTo     = define("drift.leads-to", "It now leads to %1.")
 	DriftHalfUpdated = define("drift.half-updated", "An interrupted update may be the cause.")
 	DriftOwesWork    = define("drift.owes-work", "No run has finished %1, so two releases may be in service. A plan shows what is left to do.")
-	Moved            = define("drift.moved", "%1 was %2, is %3")
-	SecretMoved      = define("drift.secret-moved", "%1 (sensitive) has another value now")
+	DriftTwin        = define("drift.twin", "CloudFormation has a second stack named %1, so its resources may exist twice. "+
+		"Stop whatever deploys it there, such as a pipeline. To see what it has: %2")
+	Moved       = define("drift.moved", "%1 was %2, is %3")
+	SecretMoved = define("drift.secret-moved", "%1 (sensitive) has another value now")
 )
 
 // What the read after a write has shown.
