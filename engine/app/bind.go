@@ -24,6 +24,9 @@ func (a *App) loadTemplate(t *target) (err error) {
 		return err
 	}
 	a.readsTemplate(t)
+	if err := t.checkBuildExists(); err != nil {
+		return err
+	}
 	t.template, err = template.ParseFile(absolute(t.file))
 	if t.template == nil {
 		return err

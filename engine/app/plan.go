@@ -187,7 +187,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	o.Template.Tags = t.tagArgs
 	o.Tags = t.storedTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	for _, note := range slices.Concat(t.notes, ofPipeline, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
+	for _, note := range slices.Concat(t.notes, a.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), a.warnOfCleanUp(ctx, w.stack, o.CDK)) {
 		o.Notes = append(o.Notes, note.String())
 	}
 	a.addCloudFormationOptions(&o, w)

@@ -93,7 +93,7 @@ func (a *App) resolveTarget(ctx context.Context, r request) (*target, error) {
 	}
 	namesTemplate := r.target != "" || len(file.Stacks) > 0
 	if r.ConfigEnv != "" && !namesTemplate {
-		r.target, err = a.templateOfConfig(r.ConfigEnv)
+		r.target, err = a.templateOfConfig(ctx, r)
 	}
 	if err != nil {
 		return nil, err
@@ -203,12 +203,14 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 	stacks = slices.DeleteFunc(stacks, func(s Status) bool { return s.Template == "" })
 	stacks = slices.CompactFunc(stacks, func(x, y Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
 	if len(stacks) == 1 && isInside(absolute("."), stacks[0].Template) { // never a colleague's checkout
-		file = relative(stacks[0].Template)
-		a.notify(words.UsingRecorded.With(file, stacks[0].ID.Name))
-		return file, stacks[0].ID.Name, nil
+		return a.recordedTemplate(stacks[0]), stacks[0].ID.Name, nil
 	}
 	if len(stacks) > 1 {
 		return "", "", words.NameFileOrStack.With(ShortList(lists.Map(stacks, func(s Status) string { return s.ID.Name })))
+	}
+	if built := samconfig.BuiltByDefault(absolute(".")); built != "" && len(stacks) == 0 {
+		a.notify(words.UsingAsSAM.With(relative(built)))
+		return relative(built), "", nil
 	}
 	templates, err := a.Templates(ctx)
 	paths := lists.Map(templates, func(t project.Template) string { return t.Path })
@@ -218,7 +220,7 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 	case len(paths) == 0:
 		return "", "", words.NameFileNoneHere.With()
 	case len(paths) == 1 && len(stacks) > 0:
-		return "", "", words.NameFileLike.With(a.Line("plan", paths[0]))
+		return "", "", words.NameFileLike.With(a.Line("plan", builtAlike(paths[0], stacks[0])))
 	case len(paths) > 1:
 		return "", "", words.NameFileAmong.With(ShortList(paths))
 	}
@@ -250,14 +252,23 @@ func (a *App) resolveRecorded(ctx context.Context, t *target, r request, stack S
 	case !isInside(absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
 		return words.NameFileOfStack.With(name, command.Shell(stack.PlanArgs[1:]...))
 	}
-	t.file = relative(stack.Template)
+	t.file = a.recordedTemplate(stack)
 	t.name = stack.ID.Name
 	t.typed = []string{r.target}
 	t.typedStack = ""
 	t.recorded = stack.ID
 	t.region = stack.ID.Scope.Region
-	a.notify(words.UsingRecorded.With(t.file, t.name))
 	return nil
+}
+
+// recordedTemplate returns the template for a stack of the store, and tells the user which it is.
+func (a *App) recordedTemplate(stack Status) string {
+	if built := builtInstead(stack); built != "" {
+		a.notify(words.UsingAsSAM.With(relative(built)))
+		return relative(built)
+	}
+	a.notify(words.UsingRecorded.With(relative(stack.Template), stack.ID.Name))
+	return relative(stack.Template)
 }
 
 // waits returns what reclaim.yaml says about waiting, or its mistakes.

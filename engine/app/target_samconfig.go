@@ -21,16 +21,20 @@ import (
 )
 
 // templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
-func (a *App) templateOfConfig(env string) (string, error) {
+func (a *App) templateOfConfig(ctx context.Context, r request) (string, error) {
 	path := samconfig.In(absolute("."))
 	if path == "" {
 		return "", nil
 	}
-	c, err := samconfig.Read(path, env)
+	c, err := samconfig.Read(path, r.ConfigEnv)
 	if err != nil || c.DefaultTemplate() == "" {
 		return "", err
 	}
 	file := relative(c.DefaultTemplate())
+	if kept := a.keptTemplate(ctx, c, r.Stack); kept != "" && kept != c.DefaultTemplate() {
+		a.notify(words.UsingKept.With(relative(kept)))
+		return relative(kept), nil
+	}
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // it would be taken for the name of a stack
 		return "", words.ConfigNoTemplate.With(relative(path), file)
 	}

@@ -8,6 +8,16 @@ var (
 	ParameterVariable = define("parameter.variable", "warning: %1 is ignored. Name it %2")
 )
 
+// The template that sam build writes.
+var (
+	BuildPassedOver = define("sam-build.passed-over", "warning: %1 is not built, so its code lacks the dependencies that sam build has added in %2. "+
+		"To switch the stack to that template, begin with %3")
+	BuildNotListed = define("sam-build.not-listed", "warning: %1 is not built, so its code lacks the dependencies that sam build has added in %2. "+
+		"To switch the stack to that template, name it in reclaim.yaml")
+	BuildOutdated = define("sam-build.outdated", "warning: %1 is older than %2, so a deploy lacks that edit. Run sam build first")
+	BuildMissing  = define("sam-build.missing", "%1 does not exist. Run sam build first")
+)
+
 // samconfig.toml.
 var (
 	ConfigMissing      = define("samconfig.missing", "--config-env needs a samconfig.toml, .yaml or .yml, in this folder or beside the template")

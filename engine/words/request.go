@@ -7,6 +7,7 @@ var (
 	UsingRecorded     = define("request.using-recorded", "using %1, the template of stack %2")
 	UsingOnlyTemplate = define("request.using-only-template", "using %1, the only template here")
 	UsingAsSAM        = define("request.using-as-sam", "using %1, as sam would")
+	UsingKept         = define("request.using-kept", "using %1, from which the stack was deployed")
 	UsingConfigEnv    = define("request.using-config-env", "using [%1] of %2")
 	UsingVariables    = define("request.using-variables", "using %1 from the environment")
 	NameListed        = define("request.name-listed", "name a template FILE or a STACK from %1: %2")

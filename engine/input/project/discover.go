@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
 )
 
@@ -57,6 +58,7 @@ const (
 const maxScanned = 8 << 20
 
 // Templates lists the file's stacks, then those of the CDK app in dir, then the other templates in dir.
+// A template that sam build has written stands for its source.
 // local reports whether resources of these types need no AWS account.
 func (f File) Templates(ctx context.Context, dir string, local func(types []string) bool) (found []Template, _ error) {
 	seen := map[string]bool{}
@@ -71,6 +73,13 @@ func (f File) Templates(ctx context.Context, dir string, local func(types []stri
 		add(f.Stacks[name].Template, name)
 	}
 	found = append(found, cdkTemplates(dir)...)
+	built := samconfig.BuiltByDefault(dir)
+	if source := samconfig.Unbuilt(dir); built != "" && !seen[source] {
+		seen[source] = true
+		if !seen[built] {
+			add(built, "")
+		}
+	}
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		path := filepath.Join(dir, e.Name())

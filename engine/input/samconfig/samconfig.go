@@ -20,12 +20,8 @@ import (
 	"reclaim/engine/words"
 )
 
-const (
-	// DefaultEnv is the environment without --config-env.
-	DefaultEnv = "default"
-	// buildFolder is where sam build writes its template, below the file's folder.
-	buildFolder = ".aws-sam/build"
-)
+// DefaultEnv is the environment without --config-env.
+const DefaultEnv = "default"
 
 // Config is one environment of a file. Any setting may be empty.
 type Config struct {
@@ -41,13 +37,7 @@ type Config struct {
 }
 
 // Beside returns the file that belongs to a template, or "".
-func Beside(templateFile string) string {
-	dir := filepath.Dir(templateFile)
-	if above := filepath.Join(dir, "..", ".."); filepath.Join(above, buildFolder) == dir {
-		dir = above
-	}
-	return In(dir)
-}
+func Beside(templateFile string) string { return In(ProjectOf(templateFile)) }
 
 // In returns the file of a folder that sam would use, or "".
 func In(dir string) string {
@@ -61,11 +51,6 @@ func firstFile(dir string, names ...string) string {
 		}
 	}
 	return ""
-}
-
-// DefaultTemplate returns the template that sam would deploy without an argument, or "".
-func (c *Config) DefaultTemplate() string {
-	return cmp.Or(c.Template, firstFile(filepath.Dir(c.Path), buildFolder+"/template.yaml", "template.yaml", "template.yml", "template.json"))
 }
 
 // Read reads one environment. Its settings for deploy win over its global ones, and those for package add their guards.

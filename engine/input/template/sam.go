@@ -30,8 +30,8 @@ func (p *parser) prepareSAM(root *node) {
 		if typ.text == samPrefix+"HttpApi" {
 			p.inlineDefinition(props.get("DefinitionUri"))
 		}
-		if typ.text == samPrefix+"Function" && !hasCode(props) && !hasCode(root.get("Globals").get("Function")) {
-			props.set("CodeUri", typ.member("", ".")) // as the SAM CLI does
+		if takesWholeFolder(root, n) {
+			props.set("CodeUri", typ.member("", "."))
 		}
 		p.localCode(typ.text, props)
 		switch typ.text {
@@ -46,6 +46,12 @@ func (p *parser) prepareSAM(root *node) {
 			p.checkBuilt(n)
 		}
 	})
+}
+
+// takesWholeFolder reports whether a resource is a function that names no code. The SAM CLI gives it the template's folder.
+func takesWholeFolder(root, resource *node) bool {
+	isFunction := resource.get("Type").is(samPrefix + "Function")
+	return isFunction && !hasCode(resource.get("Properties")) && !hasCode(root.get("Globals").get("Function"))
 }
 
 func hasCode(props *node) bool {
