@@ -212,6 +212,10 @@ func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
 		r.rep.text += r.page().StackHeading(run.Step.Path)
 	}
 	if run.Result != nil {
+		foundNothingToDo := run.Result.Execution == "" && run.Result.Exit == deploy.ExitDone
+		if foundNothingToDo && run.Part.Plan.Any(describe.HasUnread) {
+			run.Result.Summary = describe.NothingToChange + "."
+		}
 		pg := r.page()
 		pg.AdviceFollows = r.several
 		pg.KnownOutputs = r.several && !pg.All && len(run.Part.Change.NewOutputs(run.Result.Outputs)) == 0

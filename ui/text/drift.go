@@ -29,19 +29,28 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 			outside = addOutsider(outside, table.Of(it.ID), it.Type, it.Fields)
 			managed = addManaged(managed, table.Of(it.ID), describe.Managed(it.Fields))
 		}
-		switch {
-		case len(items) == 0:
-		case state == verdict.DriftNone && len(items) == len(d.Items):
-			counts = append(counts, "No drift: "+words.Plural(len(items), "resource is", "resources are")+" as recorded")
+		switch n := len(items) - len(lists.Filter(items, isNotCompared)); {
+		case n == 0:
+		case state == verdict.DriftNone && n == len(d.Items):
+			counts = append(counts, "No drift: "+words.Plural(n, "resource is", "resources are")+" as recorded")
 		default:
-			counts = append(counts, fmt.Sprint(len(items), " ", state))
+			counts = append(counts, fmt.Sprint(n, " ", state))
 		}
+	}
+	if n := len(lists.Where(d.Items, isNotCompared)); n > 0 {
+		counts = append(counts, notCompared(n))
 	}
 	w.outside(outside)
 	w.managed(managed)
 	w.section(plain, cmp.Or(words.Join(", ", counts...), "Nothing is recorded")+".")
+	w.unread(describe.UnreadOfDrift(d))
 	w.next(next)
 	return w.String()
+}
+
+// isNotCompared reports whether a resource is as recorded only as far as it could be read.
+func isNotCompared(it *plan.DriftItem) bool {
+	return it.State == verdict.DriftNone && describe.HasUnreadDrift(it)
 }
 
 var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn, verdict.DriftOwesWork: warn}
@@ -51,7 +60,11 @@ func (w *page) drifted(it *plan.DriftItem, table *names.Table) {
 		return
 	}
 	w.blank()
-	w.line(cmp.Or(driftTones[it.State], bad), fit(string(it.State), 16), words.Join("  ", table.Of(it.ID), it.Type, it.Physical))
+	state := string(it.State)
+	if isNotCompared(it) {
+		state = "not compared"
+	}
+	w.line(cmp.Or(driftTones[it.State], bad), fit(state, 16), words.Join("  ", table.Of(it.ID), it.Type, it.Physical))
 	w.para(3, plain, table.In(it.Detail))
 	w.details(append(w.fields(it.Fields, describe.DriftChanges(it.Fields)), equalSettings(it.Matches))...)
 }

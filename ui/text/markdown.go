@@ -45,6 +45,9 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	}
 	m.linef("### %s: %s\n\n%s", inert(title), subject, markdownCounts(r))
 	m.unplanned(r.Errors)
+	if r.Unread.Any() {
+		m.linef("\n**Not compared:** <code>%s</code>", inertUpTo(r.Unread.What(), commandRunes))
+	}
 	list(m, "", r.Refusals, func(why string) {
 		m.linef("\n**Nothing can be sent:** <code>%s</code>", inertUpTo(why, commandRunes))
 	})
@@ -246,6 +249,9 @@ func markdownCounts(r review) string {
 		}
 		return strong(count)
 	})
+	if r.Size.NotCompared > 0 {
+		actions = append(actions, strong(notCompared(r.Size.NotCompared)))
+	}
 	counts = append(counts, cmp.Or(strings.Join(actions, " · "), "No resources."))
 	if outside := r.sum((*plan.Plan).CountOutside); outside > 0 {
 		counts = append(counts, strong(OutsideCount(outside)))

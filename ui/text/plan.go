@@ -45,13 +45,14 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	w.managed(managedOf(of))
 	w.plannedOutputs(of)
 	w.section(plain, r.total())
+	w.unread(r.Unread)
 	w.rest(r)
 	proposesNames := !r.Several() && r.Stacks[0].Plan.ProposesNames()
 	if len(next.Next) > 0 && proposesNames { // a deploy shows its own plan without next
 		w.para(0, faint, words.NamesProposed.With(r.fingerprint()).String())
 	}
 	w.advice(next)
-	return pg.PlanHead(of) + w.String()
+	return pg.planHead(of) + w.String()
 }
 
 // PlanRows shows a review in a line for each edit. Only what needs attention has its details.
@@ -70,7 +71,15 @@ func (pg Page) PlanRows(of *describe.Review) string {
 		}
 		folded(w, s.Entries, screenful, "and %d more", func(e **describe.Entry) { w.entryLine(r, *e, 0) })
 	}
+	w.unread(r.Unread)
 	return w.String()
+}
+
+// unread writes the line about what could not be read, if there is any of that.
+func (w *page) unread(u describe.Unread) {
+	if u.Any() {
+		w.para(0, warn, w.sign("! ", "")+u.Sentence())
+	}
 }
 
 // guards writes a row for each change of a stack's guards.
@@ -289,8 +298,14 @@ func (w *page) plannedOutputs(r *describe.Review) {
 	w.outputs(outputs)
 }
 
-// PlanHead shows the heading, the parameters and the counts of a review.
+// PlanHead shows a review that the user has seen before: its heading, parameters and counts, and what could not be read.
 func (pg Page) PlanHead(r *describe.Review) string {
+	w := pg.open()
+	w.unread(r.Unread)
+	return pg.planHead(r) + w.String()
+}
+
+func (pg Page) planHead(r *describe.Review) string {
 	w := pg.open()
 	var hint string
 	switch {
@@ -360,6 +375,9 @@ func (w *page) actionCounts(r *describe.Review, hint string) {
 		}
 		return w.paint(actionTones[a], w.sign(describe.Sign(&plan.Item{Action: a})+" ", "")+count)
 	})
+	if r.Size.NotCompared > 0 {
+		counts = append(counts, w.paint(warn, w.sign("! ", "")+notCompared(r.Size.NotCompared)))
+	}
 	if len(counts) > 0 {
 		w.write(strings.Join(counts, w.sign("  ", ", ")))
 	}
@@ -373,6 +391,7 @@ func countActions(r *describe.Review, format func(a action.Kind, count string) s
 			n[a] += count
 		}
 	}
+	n[action.Noop] = r.Size.Unchanged
 	for _, a := range plan.Actions() {
 		if n[a] > 0 {
 			out = append(out, format(a, fmt.Sprint(n[a], " ", describe.Action(a))))
@@ -381,6 +400,8 @@ func countActions(r *describe.Review, format func(a action.Kind, count string) s
 	return out
 }
 
+func notCompared(resources int) string { return fmt.Sprint(resources, " not compared") }
+
 // NotBegun is the heading of a run that did not begin, since nothing of its plan can run.
 func (pg Page) NotBegun(p *plan.Plan) string {
 	w := pg.open()
@@ -388,6 +409,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 	r := pg.review(describe.NewReview(describe.Alone(p)))
 	w.notes(r.sentences(w.notesInFull(r)))
 	w.outside(outsideOf(r.Review))
+	w.unread(r.Unread)
 	w.rest(r)
 	return w.String()
 }
@@ -398,7 +420,12 @@ func (pg Page) Idle(of *describe.Review) string {
 	r := pg.review(of)
 	w.notes(r.sentences(w.notesInFull(r)))
 	w.outside(outsideOf(of))
-	w.para(0, good, "No changes in "+words.Count(len(r.Stacks), "stack")+".")
+	if stacks := words.Count(len(r.Stacks), "stack"); r.Unread.Any() {
+		w.para(0, plain, describe.NothingToChange+" of "+stacks+".")
+	} else {
+		w.para(0, good, "No changes in "+stacks+".")
+	}
+	w.unread(r.Unread)
 	w.rest(r)
 	return w.String()
 }
@@ -438,7 +465,7 @@ func (w *page) planSection(r review, s describe.Section) {
 			w.entryLine(r, e, 0)
 			continue
 		}
-		if i > 0 && detailed && s.Class != describe.Unchanged {
+		if i > 0 && detailed && !s.Class.IsIdle() {
 			w.blank()
 		}
 		if e.Kind == describe.OneConstruct {
@@ -478,7 +505,7 @@ func (w *page) sumsUp(r review, e *describe.Entry) bool {
 // entry writes a row with its details.
 func (w *page) entry(r review, e *describe.Entry, detailed bool) {
 	w.entryLine(r, e, 0)
-	if e.Class == describe.Unchanged {
+	if e.Class.IsIdle() {
 		w.details(w.fields(e.Item().Fields, nil)...)
 		return
 	}
@@ -568,6 +595,9 @@ func (r review) outputsOnlyIn() string {
 
 func (r review) noChanges() string {
 	text := "No changes."
+	if r.Unread.Any() {
+		text = describe.NothingToChange + "."
+	}
 	if len(r.OnlyOutputs) > 0 {
 		text = r.onlyOutputs()
 	}

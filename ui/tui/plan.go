@@ -186,6 +186,8 @@ func (s *planScreen) title() string {
 		return "Only guards need a deploy"
 	case size.Resources == 0 && len(s.sending()) > 0:
 		return onlyOutputsTitle
+	case size.Resources == 0 && s.whole.Unread.Any():
+		return describe.NothingToChange
 	case size.Resources == 0:
 		return "Nothing to change: " + words.Count(size.Unchanged, "resource")
 	case first.plan.Verb == plan.VerbDeploy:

@@ -226,6 +226,7 @@ func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Tex
 	for _, note := range s.whole.NotesOf(describe.News, describe.Explains) {
 		out.Fact("note", s.noteText(note))
 	}
+	out.Fact("not compared", s.whole.Unread.What())
 	out.Fact("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
 	out.Fact("if killed", "everything sent is written down; the next start shows it")
 	return out

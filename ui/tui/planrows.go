@@ -61,6 +61,7 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
 	describe.TakesOver:       {theme.Warn, "tick them yourself"},
 	describe.UndoesDrift:     {theme.Warn, "ticked from the start"},
+	describe.PartlyRead:      {theme.Warn, ""},
 	describe.Ordinary:        {theme.Plain, "ticked from the start"},
 }
 
@@ -72,7 +73,7 @@ func (s *planScreen) rows() []widget.Row {
 		text := s.noteText(note)
 		return widget.Row{Key: text, Mark: "    i", Name: "note", Text: text, Data: text}
 	})
-	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), notes, s.restRows())
+	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows())
 }
 
 // refusalRows come first, so that nobody confirms losses for a deploy that cannot start.
@@ -121,7 +122,7 @@ func (s *planScreen) resourceRows() []widget.Row {
 	sections := s.whole.Sections
 	if s.listing.unchanged {
 		idle := s.whole.Flat(func(it *plan.Item) bool { return it.Action == action.Noop })
-		sections = slices.Concat(sections, lists.Filter(idle, func(section describe.Section) bool { return section.Class == describe.Unchanged }))
+		sections = slices.Concat(sections, lists.Filter(idle, func(section describe.Section) bool { return section.Class.IsIdle() }))
 	}
 	for _, section := range sections {
 		var tree []widget.Row
@@ -190,13 +191,26 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 	return row
 }
 
+// unreadRows has one row for all that could not be read, if there is any of that.
+func (s *planScreen) unreadRows() []widget.Row {
+	unread := s.whole.Unread
+	if !unread.Any() {
+		return nil
+	}
+	return []widget.Row{{Key: "unread", Mark: "    !", Name: "not compared", Text: unread.What(), Data: unread.Sentence(), Role: theme.Warn}}
+}
+
 // restRows has one row for the quiet notes and for what does not change, if there is any of that.
 func (s *planScreen) restRows() []widget.Row {
-	var unchanged string
-	if n := s.whole.Size.Unchanged; n > 0 && !s.listing.unchanged {
-		unchanged = words.Plural(n, "resource does not change", "resources do not change")
+	var idle string
+	if n := s.whole.Size.Unchanged; n > 0 {
+		idle = words.Plural(n, "resource does not change", "resources do not change")
 	}
-	text := words.Join("; ", unchanged, s.whole.Rest(s.quietNotes()))
+	idle = words.Join(", ", idle, counted("%d not compared", s.whole.Size.NotCompared))
+	if s.listing.unchanged { // They have their own rows then.
+		idle = ""
+	}
+	text := words.Join("; ", idle, s.whole.Rest(s.quietNotes()))
 	if text == "" {
 		return nil
 	}
@@ -215,7 +229,7 @@ func (s *planScreen) quietNotes() []describe.Note {
 
 func (s *planScreen) restDetail() widget.Detail {
 	d := widget.Detail{Title: "The rest"}
-	if s.whole.Size.Unchanged > 0 && !s.listing.unchanged {
+	if s.whole.Size.Idle() > 0 && !s.listing.unchanged {
 		d.Lead.Say(theme.Plain, "x lists the resources that do not change.")
 	}
 	for _, line := range s.whole.Parameters() {
@@ -249,7 +263,7 @@ func refreshPlanRow(row *widget.Row) {
 	}
 	row.Mark = words.Join(" ", p.box, p.sign())
 	row.Aside = p.aside
-	row.Urgent = p.box != tickedBox && p.Class != describe.Unchanged && (p.Kind == describe.OneResource || p.box == emptyBox)
+	row.Urgent = p.box != tickedBox && !p.Class.IsIdle() && (p.Kind == describe.OneResource || p.box == emptyBox)
 }
 
 const (

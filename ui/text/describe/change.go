@@ -105,7 +105,7 @@ func Unverified(fields []diff.Field) []Change {
 
 // BlockedFields lists the settings that may not be read, or that came back with an impossible value.
 func BlockedFields(fields []diff.Field) []Change {
-	return changesWhere(fields, func(f *diff.Field) bool { return f.Verdict == diff.Blocked || f.Verdict == diff.Invalid })
+	return changesWhere(fields, func(f *diff.Field) bool { return isUnread(*f) })
 }
 
 // FitsOnALine reports whether the new value is short enough for a list of settings.

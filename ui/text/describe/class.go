@@ -26,8 +26,12 @@ const (
 	UndoesDrift
 	DriftStays
 	Ordinary
+	PartlyRead // nothing is sent, but some of its settings could not be read
 	Unchanged
 )
+
+// IsIdle reports whether nothing is to be done with the items of the class.
+func (c Class) IsIdle() bool { return c == PartlyRead || c == Unchanged }
 
 // Title is the heading of the class.
 func (c Class) Title() string {
@@ -44,6 +48,7 @@ func (c Class) Title() string {
 		TakesOver:       "TAKES OVER",
 		UndoesDrift:     "UNDOES WHAT SOMEBODY CHANGED",
 		Ordinary:        "ORDINARY",
+		PartlyRead:      "NOT COMPARED",
 		Unchanged:       "DOES NOT CHANGE",
 	}[c]
 }
@@ -55,6 +60,9 @@ func ClassOf(it *plan.Item) Class { return classOf(it, rowChanges(it)) }
 func classOf(it *plan.Item, changes []Change) Class {
 	if it.Outlook != nil {
 		return forecastClass(it, plannedClass(it, changes))
+	}
+	if isNotCompared(it) {
+		return PartlyRead
 	}
 	return plannedClass(it, changes)
 }

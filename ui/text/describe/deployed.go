@@ -41,7 +41,7 @@ func StandingOf(r *app.Resource) Standing {
 		return ChangedOutside
 	case r.Status != record.Created || r.Record.RolledBack:
 		return NotFinished
-	case r.Drift != nil && r.Drift.State != verdict.DriftNone:
+	case r.Drift != nil && (r.Drift.State != verdict.DriftNone || HasUnreadDrift(r.Drift)):
 		return NotCompared
 	}
 	return AsDeployed
@@ -64,6 +64,9 @@ func DeployedRow(r *app.Resource, table *names.Table) string {
 	case ChangedOutside:
 		return driftRow(r.Drift, table)
 	case NotCompared:
+		if r.Drift.State == verdict.DriftNone {
+			return unreadRow(r.Drift)
+		}
 		return table.In(r.Drift.Detail)
 	case NotFinished:
 		return words.Join(": ", RecordStatus(r.Record), r.Physical)

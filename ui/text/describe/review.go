@@ -20,6 +20,7 @@ type Review struct {
 	Sections []Section
 	Size     Size
 	Notes    []Note
+	Unread   Unread
 }
 
 // Stack is one stack of a review.
@@ -56,6 +57,7 @@ func NewReview(of Rollout) *Review {
 	r.Size = r.sizeOf(edits)
 	r.Sections = sections(slices.Concat(edits, r.remarks()), r.Size.Of)
 	r.Notes = r.notes()
+	r.Unread = r.unread()
 	return r
 }
 

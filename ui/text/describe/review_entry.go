@@ -122,7 +122,7 @@ func (e *Entry) Action() string {
 	if e.Item().Action == action.Retain && e.Item().MovesTo.ID != "" {
 		return Moves
 	}
-	if e.Item().Action == action.Noop && e.Class != Unchanged { // A forecast remarks on it.
+	if e.Item().Action == action.Noop && e.Class != Unchanged { // A forecast remarks on it, or it was only partly read.
 		return ""
 	}
 	return Action(e.Item().Action)

@@ -131,7 +131,8 @@ func (r *Review) Sentence(n Note) string {
 // Rest sums up in one line what is no news: the given notes, and the stacks that do not change. It is "" if there is nothing of either.
 func (r *Review) Rest(notes []Note) string {
 	var parts []string
-	if idle := lists.Filter(r.Stacks, func(s *Stack) bool { return !s.Changes }); len(idle) > 0 && len(idle) < len(r.Stacks) {
+	isIdle := func(s *Stack) bool { return !s.Changes && !s.Plan.Any(HasUnread) }
+	if idle := lists.Filter(r.Stacks, isIdle); len(idle) > 0 && len(idle) < len(r.Stacks) {
 		parts = append(parts, "no changes in "+words.Some(lists.Map(idle, func(s *Stack) string { return s.Path }), 4))
 	}
 	var warnings, others int

@@ -15,6 +15,8 @@ type Size struct {
 	Resources int // that change or are blocked
 	Blocked   int
 	Unchanged int
+	// NotCompared would be unchanged, but some of their settings could not be read.
+	NotCompared int
 
 	allNew bool
 }
@@ -25,15 +27,22 @@ func (r *Review) sizeOf(edits []*Entry) (size Size) {
 		counts := s.Plan.Counts()
 		size.Resources += len(s.Plan.Items) - counts[action.Noop]
 		size.Blocked += counts[action.Blocked]
-		size.Unchanged += counts[action.Noop]
+		notCompared := len(lists.Where(s.Plan.Items, isNotCompared))
+		size.NotCompared += notCompared
+		size.Unchanged += counts[action.Noop] - notCompared
 		creates += counts[action.Create]
 	}
-	size.allNew = creates > 0 && creates == size.Resources && size.Unchanged == 0
+	size.allNew = creates > 0 && creates == size.Resources && size.Idle() == 0
 	if size.Resources > 0 && (r.Verb() == plan.VerbDeploy || r.IsForecast()) && !size.allNew {
 		size.Edits = len(edits)
 	}
 	return size
 }
+
+func isNotCompared(it *plan.Item) bool { return !changes(it) && HasUnread(it) }
+
+// Idle is how many resources get no row, whether or not they could be compared.
+func (s Size) Idle() int { return s.Unchanged + s.NotCompared }
 
 // Runnable is how many resources can change once they are approved.
 func (s Size) Runnable() int { return s.Resources - s.Blocked }
