@@ -43,10 +43,11 @@ func (s *Server) refuseUnchangedFunction(c *call, model map[string]any) *failure
 }
 
 // freezeCode gives a new version the code that its function has now. No later update of the function changes it.
+// A read shows its hash, as in the recordings of github.com/go-to-k/cdk-real-drift.
 func (s *Server) freezeCode(c *call, version *Resource) {
 	name, _ := splitFunction(version.ID)
 	if fn := s.findFunction(c.account, c.region, name); fn != nil {
-		version.Parts = properties{"CodeSha256": fn.CodeSha256}
+		version.Model["CodeSha256"] = fn.CodeSha256
 	}
 }
 

@@ -30,7 +30,7 @@ func TestAVersionNeedsAChangeAndOutlastsItsAliases(t *testing.T) {
 
 	published := k.cloud.State().Functions[0].CodeSha256
 	do("UpdateFunctionCode", map[string]any{"FunctionName": "shop", "ZipFile": zipped("main = 2")})
-	k.want("the code of a version", models.Text(k.cloud.State().Resources[0].Parts, "CodeSha256"), published)
+	k.want("the code of a version", models.Text(k.cloud.State().Resources[0].Model, "CodeSha256"), published)
 
 	alias := k.made(aliasType, `{"FunctionName":"shop","Name":"live","FunctionVersion":"1",
 		"RoutingConfig":{"AdditionalVersionWeights":[{"FunctionVersion":"2","FunctionWeight":0.1}]}}`)
