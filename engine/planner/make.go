@@ -253,7 +253,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	if o.NoRefresh {
 		p.Note(words.NoRefresh.With())
 	}
-	m.noteCodeThatStays(p)
+	noteCodeThatStays(p)
 	if o.Uploads != nil {
 		hashes, notes := o.Uploads(p)
 		p.Template.Assets = hashes

@@ -136,6 +136,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.foreseeReplacement(&it, s)
 	it.Superseded = (it.Action == action.Replace || it.MayBeReplaced()) && s.Superseded()
 	noteNotKept(&it, s.Provider.Schema())
+	m.noteUndoneCode(&it, s)
 	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
 	m.findAccess(&it, s)

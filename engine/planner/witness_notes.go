@@ -3,6 +3,7 @@ package planner
 import (
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
@@ -11,14 +12,16 @@ import (
 )
 
 // noteCodeThatStays names what goes on running other code than the template's after the deploy (S84).
-func (m *maker) noteCodeThatStays(p *plan.Plan) {
+func noteCodeThatStays(p *plan.Plan) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		for _, note := range acceptedEarlier(it.ID, it.Fields) {
 			p.Note(note)
 		}
-		if it.Why.Has(words.UndoesRelease) {
-			m.noteRevisionsOf(it, p)
+		for _, why := range it.Why { // Nothing shows the reasons of an unchanged item.
+			if why.Code == words.RevisionKeepsCode {
+				p.Note(why)
+			}
 		}
 	}
 }
@@ -33,22 +36,22 @@ func acceptedEarlier(id string, fields []diff.Field) (notes words.Facts) {
 	return notes
 }
 
-// noteRevisionsOf names the versions that have the code which an update takes back. A version never changes, so its alias goes on
-// serving that code.
-func (m *maker) noteRevisionsOf(function *plan.Item, p *plan.Plan) {
-	witness := value.Path(m.graph.Resource(function.ID).Schema.Witness.Name)
-	shown := func(it *plan.Item) value.Value {
-		if i := slices.IndexFunc(it.Fields, func(f diff.Field) bool { return f.Path == witness }); i >= 0 {
-			return it.Fields[i].Observed
-		}
-		return value.Value{}
+// noteUndoneCode says that a version has the code which the update of its function takes back. A version never changes, so its alias
+// goes on serving that code.
+func (m *maker) noteUndoneCode(version *plan.Item, s *decide.Subject) {
+	if version.Action != action.Noop || !s.Provider.Schema().Revision {
+		return
 	}
-	code := shown(function)
-	for i := range p.Items {
-		it := &p.Items[i]
-		staysBeside := it.Action == action.Noop && !it.Removal && slices.Contains(it.DependsOn, function.ID)
-		if staysBeside && code.IsSet() && m.graph.Resource(it.ID).Schema.Revision && value.Equal(shown(it), code) {
-			p.Note(words.RevisionKeepsCode.With(it.ID, function.ID))
+	for _, id := range version.DependsOn {
+		function := m.items[id]
+		if function == nil || !function.Why.Has(words.UndoesRelease) {
+			continue
+		}
+		witness := m.graph.Resource(id).Schema.Witness
+		published := witness.In(s.Look.Obs)
+		runsIt := func(f diff.Field) bool { return f.Path == value.Path(witness.Name) && value.Equal(f.Observed, published) }
+		if published.IsSet() && slices.ContainsFunc(function.Fields, runsIt) {
+			version.Also(words.RevisionKeepsCode.With(version.ID, id))
 		}
 	}
 }

@@ -53,6 +53,8 @@ type Change struct {
 	Acknowledged value.Map
 	// Write names the top-level params to write, as the diff decided. Sync touches no other.
 	Write []string
+	// Overwrites is set if somebody else has changed one of them since the last deploy.
+	Overwrites bool
 	// Own are ownership tags to add (adoption); nil to leave them.
 	Own Tags
 	// Disown names the ownership tags to remove.

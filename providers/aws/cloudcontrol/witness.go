@@ -26,7 +26,7 @@ var witnesses = map[string]witness{
 	// Source: DefinitionProcessor in aws-cloudformation-resource-providers-stepfunctions.
 	"AWS::StepFunctions::StateMachine": {
 		Witness: resource.Witness{Name: "DefinitionString", Sources: []string{"Definition", "DefinitionS3Location", "DefinitionSubstitutions"}},
-		after:   assembledDefinition,
+		after:   nextDefinition,
 	},
 }
 
@@ -47,15 +47,26 @@ func nextVersion(c resource.Change) value.Value {
 	return value.Of(strconv.Itoa(latest + 1))
 }
 
-// assembledDefinition fills the substitutions into a definition that is an object in the template.
-func assembledDefinition(c resource.Change) value.Value {
-	definition := c.Desired["Definition"]
+// nextDefinition promises nothing if the service has made something else of the deployed definition than we would. The write would
+// then count as lost in every deploy.
+func nextDefinition(c resource.Change) value.Value {
+	deployed := assembledDefinition(c.Acknowledged)
+	readsOtherwise := deployed.IsSet() && !wire.SameDocument(deployed, c.Observed.Params["DefinitionString"])
+	if readsOtherwise && !c.Overwrites {
+		return value.Value{}
+	}
+	return assembledDefinition(c.Desired)
+}
+
+// assembledDefinition fills the substitutions into a definition that is an object in the template. It is Absent for any other.
+func assembledDefinition(params value.Map) value.Value {
+	definition := params["Definition"]
 	if !wire.Set(definition) {
 		return value.Value{}
 	}
 	encoded, err := encode(typed(&resource.Field{Type: resource.TJSON}, definition))
 	text := string(encoded)
-	for name, v := range c.Desired["DefinitionSubstitutions"].Fields() {
+	for name, v := range params["DefinitionSubstitutions"].Fields() {
 		text = strings.ReplaceAll(text, "${"+name+"}", v.Reveal())
 	}
 	hasOtherPlaceholders := strings.Contains(text, "${") // The handler knows more forms, such as ${a,b}.
