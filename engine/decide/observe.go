@@ -80,7 +80,8 @@ func (s *Subject) mayRemake() bool {
 // judge adds the verdict on an unfinished create, and returns the subject to go on with.
 func (s *Subject) judge(ctx context.Context) (*Subject, error) {
 	env := s.shared.env
-	g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted}
+	g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted,
+		HasTemplate: s.shared.graph != nil}
 	e, err := g.Enter(ctx, *s.Record, s.runState().TypedID)
 	if err != nil {
 		return s, fmt.Errorf("gather evidence on %s: %w", s.ID, err)

@@ -99,8 +99,11 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 		Schema: t.provider.Schema(), Desired: desired, Recorded: rec.Params, Observed: read, Sealer: t.env.Sealer,
 		Deployed: true, Echo: rec.Echo, Stored: true,
 	}
+	witness := in.Schema.Witness
+	hasSubstitutions := slices.ContainsFunc(witness.Sources, func(source string) bool { return desired[source].IsSet() })
 	for _, f := range diff.Compare(in).Fields {
-		if f.StoredDifferently() && written(f.Path.Top()) {
+		isExpected := hasSubstitutions && witness.Covers(f.Path)
+		if f.StoredDifferently() && written(f.Path.Top()) && !isExpected {
 			t.warn(words.StoredDifferently.With(f.Path, plan.ValueWords(f.Desired), plan.ValueWords(f.Observed)))
 		}
 	}

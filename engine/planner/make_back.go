@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -191,6 +192,14 @@ func renumbersOnly(it *plan.Item, s *decide.Subject) bool {
 	return sendsNothing && !slices.Equal(s.Record.DependsOn, s.Refs)
 }
 
+// thirdValue says that a field has somebody else's value. Of code, no read shows which.
+func thirdValue(f diff.Field, schema *resource.Schema) words.Fact {
+	if schema.Witness.HasSource(f.Path) && f.Observed.IsNil() {
+		return words.BackThirdContent.With(f.Path)
+	}
+	return words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed))
+}
+
 // guardRepairs asks for an approval by name before a value goes back that the undone runs did not write.
 func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subject) {
 	for _, f := range s.ChangedSince(it) {
@@ -198,7 +207,7 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 		isExplained := func(p *plan.Plan, earlier *plan.Item) bool { return explains(p, earlier, f) }
 		if !m.plannedEarlier(ctx, it.ID, isExplained) {
 			it.Need(plan.GrantOverwrite)
-			it.Also(words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed)))
+			it.Also(thirdValue(f, s.Provider.Schema()))
 		}
 	}
 	hadDrifted := func(o record.ImportedObject) bool { return o.ID == it.ID && o.Drifted }

@@ -17,7 +17,7 @@ import (
 //
 //   - Every plan reads what is removed, and what has an unfinished record.
 //   - With --only it reads the selection. It reads the rest, as --no-refresh would, only if needsOthers says so.
-//   - With --no-refresh it reads what is edited and what depends on that: of the selection, if there is one.
+//   - With --no-refresh it reads what is edited or about to be published, and what depends on that: of the selection, if there is one.
 type reading struct {
 	noRefresh  bool
 	selected   map[string]bool // with their dependencies; nil without --only
@@ -94,10 +94,24 @@ func (m *maker) mustRead(r *template.Resource, in decide.Input, follows bool) bo
 	switch {
 	case !in.Settled(), selected && !choice.noRefresh:
 		return true
-	case follows || in.Edited():
+	case follows || in.Edited() || m.isAboutToBePublished(r):
 		return selected || !choice.othersWait
 	}
 	return m.referenced[r.ID] && in.LacksOutputs()
+}
+
+// isAboutToBePublished reports whether a new version is to be made of a resource's code. Without a read, that could be a hotfix.
+func (m *maker) isAboutToBePublished(r *template.Resource) bool {
+	if r.Schema.Witness.Name == "" {
+		return false
+	}
+	return slices.ContainsFunc(m.graph.Resources, func(version *template.Resource) bool {
+		if !version.Schema.Captures || !slices.Contains(version.DependsOn, r.ID) {
+			return false
+		}
+		recorded := m.state.Peek(version.ID)
+		return recorded == nil || recorded.Uncertain()
+	})
 }
 
 // costsNoCall reports whether a resource is planned without a call to the cloud anyway.

@@ -49,7 +49,9 @@ func (m *maker) noteUndoneCode(version *plan.Item, s *decide.Subject) {
 		}
 		witness := m.graph.Resource(id).Schema.Witness
 		published := witness.In(s.Look.Obs)
-		runsIt := func(f diff.Field) bool { return f.Path == value.Path(witness.Name) && value.Equal(f.Observed, published) }
+		runsIt := func(f diff.Field) bool {
+			return f.Path == value.Path(witness.Name) && value.Equal(f.Observed, published)
+		}
 		if published.IsSet() && slices.ContainsFunc(function.Fields, runsIt) {
 			version.Also(words.RevisionKeepsCode.With(version.ID, id))
 		}

@@ -26,21 +26,22 @@ type Evidence struct {
 	Entered string        // a physical ID that the user typed; its object is always a candidate
 
 	// Candidates are all objects found. For a taggable type, a nil Owner means that the tags could not be read.
-	Candidates []resource.Candidate
-	Unread     []resource.Key           // objects that a search listed and could not read
-	Partial    bool                     // a search may have missed objects
-	Searches   int                      // how often the searches were made
-	OwnEnds    bool                     // the create is of a link, and records prove all objects that it connects to be ours
-	Claims     map[string]record.Record // by physical ID: the live record of another resource that claims it
-	Retired    []record.Record          // earlier generations of this resource
-	Rivals     []record.Record          // other unfinished records of the type, which a candidate may fit as well (S13)
-	Tombstones []record.Tombstone       // the tombstones of this resource
-	Stray      []record.Evidence        // acknowledgements from runs that could not commit them (S34, S36)
-	Requests   []Request                // the service's status of each asynchronous create
-	Reply      Reply                    // the reply to a custom resource's open request
-	Repeatable bool                     // the last create can be repeated exactly, and the resource is still wanted
-	Removes    bool                     // the resource is being removed, so no create is repeated
-	Steps      []record.Step            // journal of this resource, for the timeline; may be empty
+	Candidates    []resource.Candidate
+	Unread        []resource.Key           // objects that a search listed and could not read
+	Partial       bool                     // a search may have missed objects
+	Searches      int                      // how often the searches were made
+	OwnEnds       bool                     // the create is of a link, and records prove all objects that it connects to be ours
+	Claims        map[string]record.Record // by physical ID: the live record of another resource that claims it
+	Retired       []record.Record          // earlier generations of this resource
+	Rivals        []record.Record          // other unfinished records of the type, which a candidate may fit as well (S13)
+	Tombstones    []record.Tombstone       // the tombstones of this resource
+	Stray         []record.Evidence        // acknowledgements from runs that could not commit them (S34, S36)
+	Requests      []Request                // the service's status of each asynchronous create
+	Reply         Reply                    // the reply to a custom resource's open request
+	Repeatable    bool                     // the last create can be repeated exactly, and the resource is still wanted
+	Removes       bool                     // the resource is being removed, so no create is repeated
+	CapturesOther bool                     // a repeat may publish other code than the first try would have
+	Steps         []record.Step            // journal of this resource, for the timeline; may be empty
 }
 
 // has reports whether a read found an object at key.

@@ -24,6 +24,8 @@ type Gatherer struct {
 	Config value.Map
 	// Removes is set if the resource is being removed, so that no create is repeated.
 	Removes bool
+	// HasTemplate is set in a plan or a deploy, which first brings the dependencies of a create up to date.
+	HasTemplate bool
 	// Parallel is how many records Survey reads at once. Zero means schedule.DefaultParallel.
 	Parallel int
 }
@@ -126,7 +128,12 @@ func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, enter
 	}
 	e.Removes = g.Removes
 	_, same := Identical(p, g.Sealer, e.StoreID, &r, g.Config)
-	e.Repeatable = same && !g.Removes
+	var err error
+	e.CapturesOther, err = g.capturesOtherState(ctx, &r, e.Schema)
+	if err != nil {
+		return Evidence{}, fmt.Errorf("read what %s depends on: %w", r.ID, err)
+	}
+	e.Repeatable = same && !g.Removes && !e.CapturesOther
 	s := searcher{Reader: resource.Reader{Cloud: g.Cloud, Provider: p, Scope: r.Stack.Scope}, e: &e}
 	if entered != "" {
 		key, err := e.Schema.ParsePhysical(entered, g.Cloud.Machine())

@@ -81,6 +81,7 @@ func Judge(e Evidence) Finding {
 			break
 		}
 	}
+	q.withholdRetry(&f)
 	q.noteTakenName(&f)
 	f.NeverRan = r.Refused()
 	f.Refused = q.failedWithoutTrace()

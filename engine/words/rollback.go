@@ -51,6 +51,7 @@ var (
 		"Check out the app's earlier templates, and deploy them")
 	BackThirdValue = defineRow("back.third-value", "%1 was changed outside",
 		"%1 is %2, which is neither the old value nor one that was deployed since. Somebody may have repaired it.")
+	BackThirdContent = defineRow("back.third-content", "overwrites a hotfix", "%1 is not what the last deploy has left. Somebody may have repaired it.")
 	BackReadsSecrets = define("back.reads-secrets", "Its references to secrets give today's values, so no rotation is undone.")
 	BackGone         = defineRow("back.gone", "was deleted", "It was deleted, and a rollback creates nothing.")
 	BackOldOneGone   = defineRow("back.old-one-gone", "old one is gone", "The one that it replaced is gone, and a rollback creates nothing.")

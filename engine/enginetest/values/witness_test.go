@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -309,5 +310,53 @@ func TestASettingThatAWriteEndsLeavesTheRecordWithIt(t *testing.T) {
 	withStack(t, func(s *stack) {
 		s.deploy("\n  Clicks: {Type: AWS::Kinesis::Stream, Properties: {ShardCount: 1, StreamModeDetails: {StreamMode: PROVISIONED}}}")
 		s.deploy("\n  Clicks: {Type: AWS::Kinesis::Stream, Properties: {StreamModeDetails: {StreamMode: ON_DEMAND}}}")
+	})
+}
+
+// withVersion is withCode with a version of that very code, as the CDK and SAM write it.
+func withVersion(key string) string {
+	return withCode(key, "") + "\n  Of" + key + ": {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Fn}}"
+}
+
+// S19, S69
+func TestAVersionHasTheCodeOfItsRelease(t *testing.T) {
+	const versionType = "AWS::Lambda::Version"
+	// stopAtVersion leaves the release "one" with its code sent, and its version not made.
+	stopAtVersion := func(s *stack, kind awssim.FaultKind) (code string, id record.StackID) {
+		s.deploy(withCode("zero", ""))
+		s.cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: kind, Times: -1})
+		change := s.plan(withVersion("one"))
+		s.run(change)
+		s.cloud.ClearFaults()
+		return s.code(), change.Plan.Stack
+	}
+	meanwhile := map[string]func(*stack){
+		"nothing":  func(*stack) {},
+		"a hotfix": func(s *stack) { s.hotfix("fix") },
+		"a revert": func(s *stack) { s.run(s.plan(withCode("zero", ""))) },
+	}
+	for name, happen := range meanwhile {
+		t.Run("a recovery after "+name, func(t *testing.T) {
+			withStack(t, func(s *stack) {
+				released, id := stopAtVersion(s, awssim.NotExecutedUnanswered)
+				happen(s)
+				result, err := s.app.Recover(s.Context(), deploy.RecoverRequest{Stack: id, Auto: true}, app.Control{})
+				s.must(err)
+				if isDone := result.Exit == deploy.ExitDone; isDone != (name == "nothing") {
+					s.Errorf("the recovery exits %d: %+v", result.Exit, result.Items)
+				}
+				s.deploy(withVersion("one"))
+				s.wantProperty(versionType, "CodeSha256", released)
+			})
+		})
+	}
+	t.Run("a deploy that reads less", func(t *testing.T) {
+		withStack(t, func(s *stack) {
+			released, _ := stopAtVersion(s, awssim.Denied)
+			s.hotfix("fix")
+			s.app.Asked.NoRefresh = true
+			s.deploy(withVersion("one"))
+			s.wantProperty(versionType, "CodeSha256", released)
+		})
 	})
 }

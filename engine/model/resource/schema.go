@@ -144,6 +144,8 @@ type Schema struct {
 	Revision bool `json:",omitempty"`
 	// RevisionOf names the param that says of what. It may be empty.
 	RevisionOf string `json:",omitempty"`
+	// Captures is set if the create of a revision publishes what its dependencies have at that moment, which its params do not say.
+	Captures bool `json:"-"`
 	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
 	OnePerEdit bool `json:"-"`
 

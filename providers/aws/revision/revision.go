@@ -3,7 +3,11 @@
 // The source is AWS's resource schemas: what such an object is a version of cannot be changed in place.
 package revision
 
-import "reclaim/engine/model/resource"
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+)
 
 // of has each type's property that says what it is a version of. Nothing ties two launch configurations together.
 var of = map[string]string{
@@ -16,6 +20,14 @@ var of = map[string]string{
 	"AWS::StepFunctions::StateMachineVersion": "StateMachineArn",
 }
 
+// capturing are the revisions whose content is not among their properties.
+var capturing = []string{
+	"AWS::ApiGateway::Deployment",
+	"AWS::ApiGatewayV2::Deployment",
+	"AWS::Lambda::Version",
+	"AWS::StepFunctions::StateMachineVersion",
+}
+
 // released has the property by which each type is given the code that it runs.
 var released = map[string]string{
 	"AWS::Lambda::Function": "Code",
@@ -26,6 +38,7 @@ var released = map[string]string{
 // Describe marks the schema of a revision, or of what runs released code.
 func Describe(s *resource.Schema) {
 	s.RevisionOf, s.Revision = of[s.Type]
+	s.Captures = slices.Contains(capturing, s.Type)
 	s.Released = released[s.Type]
 	s.OnePerEdit = s.Type == "AWS::Lambda::Version" // Its handler says "A version for this Lambda function exists".
 }

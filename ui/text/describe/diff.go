@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -77,6 +78,9 @@ func (d *differ) change(c Change) {
 func (c Change) invisible() string {
 	if isSeenByWitness(c.Field) {
 		return "not as the template says"
+	}
+	if f := c.Field; f.Verdict == diff.Changed && value.Equal(f.Recorded, f.Desired) {
+		return "sent again, since an unfinished deploy may have changed it"
 	}
 	old, new := sides(c.Field)
 	if old.HasSensitive() || new.HasSensitive() || !IsSet(old) {
