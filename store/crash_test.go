@@ -17,6 +17,7 @@ import (
 )
 
 func init() {
+	crash.Enable()
 	// whole locks the stack, writes one record and unlocks it.
 	childVerbs["whole"] = func(dir string) error {
 		s, f, err := openAndLock(dir, "child")

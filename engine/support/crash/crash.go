@@ -1,11 +1,14 @@
-// Package crash names the points at which tests can kill a run. Without the build tag "crash", its functions do nothing.
+// Package crash names the points at which tests can kill a run. Its functions do nothing unless the build tag "crash" has enabled them.
 //
 // An instance is written point@ID#n: the n-th time that a resource passed the point ("-" is the whole run). RECLAIM_CRASH_AT names the
 // instance at which the process sends itself SIGKILL. RECLAIM_CRASH_RECORD names a file that collects every instance passed.
 // RECLAIM_TIME_SCALE, such as 0.01, shortens windows, deadlines and delays.
 package crash
 
-import "context"
+import (
+	"context"
+	"time"
+)
 
 // Point is a kind of crash point.
 type Point string
@@ -25,6 +28,18 @@ const (
 func Points() []Point {
 	return []Point{LockTaken, BeforeCommit, AfterCommit, BeforeSend, AfterExecuted, FileStep, BeforeRelease}
 }
+
+// [Enable] replaces these.
+var (
+	at    = func(context.Context, Point) {}
+	scale = func(d time.Duration) time.Duration { return d }
+)
+
+// At marks a point.
+func At(ctx context.Context, p Point) { at(ctx, p) }
+
+// Scale returns d, which only a crash build shortens.
+func Scale(d time.Duration) time.Duration { return scale(d) }
 
 type key struct{}
 

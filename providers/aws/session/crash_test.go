@@ -14,6 +14,8 @@ import (
 	"reclaim/engine/support/crash"
 )
 
+func init() { crash.Enable() }
+
 // Only changing calls pass crash points. A child process records them, because the environment is read at startup.
 func TestChangingCallsPassCrashPoints(t *testing.T) {
 	if os.Getenv("RECLAIM_CRASH_RECORD") != "" {

@@ -21,6 +21,8 @@ import (
 // What the child process does, and to which file.
 const envDo, envPath = "FS_TEST_DO", "FS_TEST_PATH"
 
+func init() { crash.Enable() }
+
 func TestMain(m *testing.M) {
 	if act := changes[os.Getenv(envDo)]; act != nil {
 		if err := act(crash.With(context.Background(), "File"), os.Getenv(envPath)); err != nil {
