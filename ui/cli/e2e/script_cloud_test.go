@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 	"syscall"
 
@@ -45,6 +46,17 @@ func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
 	var a awssim.Action
 	ts.Check(json.Unmarshal([]byte(args[0]), &a))
 	ts.Check(cloudOf(ts).Do(a))
+}
+
+// settled waits until CloudFormation has executed its change sets and deleted its stacks.
+func awaitStacks(ts *testscript.TestScript, _ bool, _ []string) {
+	isBusy := func(r *awssim.Resource) bool {
+		hasWork := r.Parts["Executing"] != nil || !r.GoneAt.IsZero()
+		return r.Type == "AWS::CloudFormation::Stack" && hasWork
+	}
+	if !eventually(func() bool { return !slices.ContainsFunc(cloudOf(ts).State().Resources, isBusy) }) {
+		ts.Fatalf("a stack of CloudFormation stays in progress")
+	}
 }
 
 // sent N OPERATION checks how many such requests the cloud got.

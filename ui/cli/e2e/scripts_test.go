@@ -58,7 +58,7 @@ func TestScripts(t *testing.T) {
 			"exits": exits, "json": jsonHolds, "same": storeSame, "lock": makeLock, "sim": useCloud, "fault": addFault, "sent": wasSent,
 			"mode": hasMode, "execution": setExecution, "says": says, "interrupts": interrupts, "loses-store": losesStore,
 			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs,
-			"unusable": makeUnusable, "torn": makeTornLock, "capture": capture,
+			"unusable": makeUnusable, "torn": makeTornLock, "capture": capture, "settled": awaitStacks, "until": repeatUntil,
 		},
 	})
 }
@@ -78,6 +78,18 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("exit code is %d, want %d\nstdout: %s\nstderr: %s", got, want, ts.ReadFile("stdout"), ts.ReadFile("stderr"))
 	}
 	ts.Check(checkAgainstReference(ts.ReadFile("stdout")))
+}
+
+// until REGEXP COMMAND ARGS… repeats a command until its stdout has a match.
+func repeatUntil(ts *testscript.TestScript, _ bool, args []string) {
+	wanted := regexp.MustCompile(args[0])
+	matches := func() bool {
+		err := ts.Exec(args[1], args[2:]...)
+		return err == nil && wanted.MatchString(ts.ReadFile("stdout"))
+	}
+	if !eventually(matches) {
+		ts.Fatalf("stdout never has a match for %s", wanted)
+	}
 }
 
 // says FILE CODE ARGS… checks for the sentence of a code in engine/words. A missing argument, or * in one, matches anything.
