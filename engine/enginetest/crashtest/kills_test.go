@@ -232,15 +232,16 @@ func (w *world) prepareFor(p phase) {
 // begin starts a command and waits until it has the lock or has exited.
 func (w *world) begin(verb string) (*run, time.Time) {
 	w.t.Helper()
+	const patience = 5 * time.Minute // It only ends a hang. moto loads each service at its first call.
 	must(w.t, os.RemoveAll(w.path("points")))
 	r := w.start([]string{"RECLAIM_CRASH_RECORD=" + w.path("points")}, w.verb(verb)...)
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
 		if len(w.passed()) > 0 { // the first point is taking the lock
 			return r, time.Now()
 		}
 	}
 	r.cmd.Process.Kill()
-	w.t.Fatalf("the run did not begin within a minute:\n%s", r.wait().text)
+	w.t.Fatalf("the run did not begin within %s:\n%s", patience, r.wait().text)
 	return nil, time.Time{}
 }
 
