@@ -26,7 +26,7 @@ jobs:
           # The newest patch, because govulncheck also reports what Go has mended since.
           go-version: 1.26.x
           check-latest: true
-      # .ci/run installs MinIO with micromamba, for the tests of the team store.
+      # .ci/run installs MinIO and the linters with micromamba.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
