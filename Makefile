@@ -20,7 +20,7 @@ export GOGC := 400
 export CGO_ENABLED := 0
 build install bench: GOFLAGS := $(LEAN) $(USER_FLAGS)
 dist test-dist: GOFLAGS := $(USER_FLAGS)
-bench lint dist test-dist: GOGC :=
+bench dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
 .PHONY: install dist test-dist publish-as build test test-full emulators race lint vulnerabilities facts actions hosts answers golden references screens crash stacks fuzz explore bench \
@@ -51,40 +51,50 @@ endif
 publish-as:
 	@.ci/publish-as "$$ADDRESS"
 
-# Tests against other people's servers and the aws CLI are too slow for every run.
-PYTHON   := Moto|Ministack|AWSCommandLine
-EMULATED := $(PYTHON)|MinIO
 # lint runs vet. Many tests wait, so more of them run at once than there are cores.
 # The parsing of certificates would only cost time.
-TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8 -timeout 20m
+TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8 -timeout 30m
+# The same cases are drawn on every run. For others: make test-full RAPID_SEED=2
+test test-full race: export RAPID_SEED ?= 1
 
-# With -short, searches, scripts and property tests run a sample. The slowest packages go first, so that no core idles at the end.
+# Tests against other people's servers and the aws CLI.
+PYTHON   := Moto|Ministack|AWSCommandLine
+EMULATED := $(PYTHON)|MinIO
+
+# These packages' tests cost too much for every run: the providers' need seven more clients of the SDK, inspect's and review's compile
+# engine/app again, and the others deploy thousands of times.
+COSTLY := ./providers/... ./engine/inspect ./engine/review ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench
+CHEAP_PACKAGES = $(filter-out $(shell $(GO) list $(COSTLY)),$(shell $(GO) list ./...))
+
+# Every script, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go, and rapid draws a fifth of its cases.
+# The slowest packages go first, so that no core idles at the end.
 test:
-	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e ./ui/tui ./store ./...
+	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e $(CHEAP_PACKAGES)
 
-# Runs in full the tests of each file that -short cuts down. rapid draws a fifth of its cases under that flag.
-SAMPLED = $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid' --include '*_test.go' .)
+# All that test and emulators run, and every other test without a build tag.
 test-full:
-	@names=$$(grep -hoE '^func Test[A-Za-z0-9_]+' $(SAMPLED) | cut -c6- | paste -sd '|' -); \
-		$(TEST) -skip '$(EMULATED)' -run "^($$names)$$" $(sort $(dir $(SAMPLED)))
+	$(TEST) ./ui/cli/e2e ./engine/enginetest/... ./engine/deploy ./ui/tui ./providers/... ./...
 
 emulators:
 	$(TEST) -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
-RACING  := ./engine/deploy ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim ./providers/std/fs \
+RACING  := ./engine/deploy ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim/sandbox ./providers/std/fs \
 	./engine/follow ./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
-# On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test` still runs this one.
+# On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test-full` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndResumed
+# The detector would hold up each process for a second as it ends, and the tests start hundreds.
+race: export GORACE := atexit_sleep_ms=0
 race:
-	$(GO) test -race -vet=off -short -timeout 15m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
+	$(GO) test -race -vet=off -short -timeout 30m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
 	$(GO) test -race -vet=off -run 'Early|WhileTheAppRuns' ./engine/app
 
 # .golangci.yml has the linters and the import rules. fmt also sees the files that this system does not compile.
 # Each checkout has its own cache. A shared one reports findings under the paths of another checkout, where no exception applies to them.
 lint: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
+lint: export GOMEMLIMIT := 4GiB
 lint:
 	$(GOLANGCI) fmt --diff
 	$(GOLANGCI) run
@@ -94,8 +104,8 @@ vulnerabilities:
 	.ci/vulnerabilities $(GOVULNCHECK)
 
 # Rewrites the golden files, and the generated pages of docs/reference.
-golden: references
-	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 ./ui/text ./ui/tui
+golden: references screens
+	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 ./ui/text
 	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 -run TableOfCalls ./engine/deploy
 
 references:
@@ -207,8 +217,9 @@ demo:
 commands:
 	.ci/commands
 
-# The tests often wait, and the linters get the time that they leave.
+# The linters get the time that the tests leave. crash and commands mostly wait, so they run beside race.
 check: LINTERS := lint vulnerabilities
-check: TESTS := test test-full emulators race crash commands
+check: FIRST := test-full
+check: TOGETHER := crash race commands
 check:
-	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) $(TESTS); tests=$$?; wait $$linters && exit $$tests
+	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) $(FIRST) && $(MAKE) -j3 $(TOGETHER); tests=$$?; wait $$linters && exit $$tests

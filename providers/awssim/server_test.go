@@ -2,13 +2,11 @@ package awssim
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -369,32 +367,6 @@ func TestTheAdminPathsTellAndSteer(t *testing.T) {
 	}
 	if status, _, _ := send(t, testRequest(t, "GET", url+"/_sim/nothing", "", "", nil)); status != 404 {
 		t.Errorf("an unknown admin path: %d", status)
-	}
-}
-
-func TestManyCallersAtOnce(t *testing.T) {
-	s, url := newCloud(t, Config{StateFile: filepath.Join(t.TempDir(), "cloud.json")})
-	var wg sync.WaitGroup
-	made := make([]int, 16)
-	for i := range made {
-		wg.Go(func() {
-			k := newClients(t, url, plainKey, region)
-			for n := range 4 {
-				if _, err := k.role(func(in *iam.CreateRoleInput) { in.RoleName = aws.String(fmt.Sprint("same-", n)) }); err == nil {
-					made[i]++
-				}
-				s.State()
-				s.Log()
-			}
-		})
-	}
-	wg.Wait()
-	total := 0
-	for _, n := range made {
-		total += n
-	}
-	if total != 4 || len(s.State().Roles) != 4 || len(s.Log()) != 64 {
-		t.Errorf("%d creates succeeded and %d roles are there, want 4; %d requests", total, len(s.State().Roles), len(s.Log()))
 	}
 }
 

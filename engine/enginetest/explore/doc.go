@@ -6,7 +6,7 @@
 //	-run Random -rapid.seed=N                                  a failed random schedule again
 //	-run Mutants -mutants S20 -faults 2                        some seeded bugs
 //
-// `make test` runs a tenth of the schedules that `make test-full` runs, and searches for no seeded bug.
+// With -short it runs a tenth of the schedules that `make test-full` runs, and searches for no seeded bug.
 //
 // # Schedules
 //

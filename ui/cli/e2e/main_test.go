@@ -23,26 +23,31 @@ import (
 // program is the built binary; its folder is first on PATH.
 var program string
 
-var buildFlags []string
-
 func TestMain(m *testing.M) {
 	flag.Parse()
-	flag.Set("test.parallel", "256") // takeTurn limits the load instead
+	flag.Set("test.parallel", "256") // turns limit the load instead
 	// Under nohup the program would inherit an ignored SIGHUP. Handling it here restores the default for children.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	testtool.Run(m, func() (err error) {
-		program, err = testtool.Build(buildFlags...)
+		program, err = testtool.Build(fmt.Sprint("-race=", racing))
 		os.Setenv("PATH", filepath.Dir(program)+string(os.PathListSeparator)+os.Getenv("PATH"))
 		return err
 	})
 }
 
-var turns = make(chan struct{}, 3*runtime.GOMAXPROCS(0))
+// turns limits how many tests run at once, so that none of them misses a deadline of the program.
+type turns chan struct{}
 
-// takeTurn waits until few enough tests are running, so that none of them misses a deadline of the program.
-func takeTurn() (done func()) {
-	turns <- struct{}{}
-	return func() { <-turns }
+var (
+	worldTurns = make(turns, 3*runtime.GOMAXPROCS(0))
+	// A script waits for the simulated cloud about ten times as long as it computes.
+	scriptTurns = make(turns, 12*runtime.GOMAXPROCS(0))
+)
+
+// take waits for a free turn.
+func (t turns) take() (done func()) {
+	t <- struct{}{}
+	return func() { <-t }
 }
 
 // wired returns the program as main wires it, without streams.

@@ -2,5 +2,5 @@
 
 package e2e
 
-// Build the program with -race too.
-func init() { buildFlags = append(buildFlags, "-race") }
+// racing builds the program with -race too.
+const racing = true

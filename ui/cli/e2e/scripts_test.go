@@ -36,7 +36,7 @@ func TestScripts(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Files:               testtool.Sample(t, 8, scripts),
+		Files:               scripts,
 		RequireExplicitExec: true,
 		ContinueOnError:     true,
 		RequireUniqueNames:  true,
@@ -46,7 +46,7 @@ func TestScripts(t *testing.T) {
 			env.Setenv("LIBRARY", releases)
 			env.Setenv("CANARY", canaries)
 			env.Setenv("ROLLING", filepath.Join(canaries, "../rolling"))
-			env.Defer(takeTurn())
+			env.Defer(scriptTurns.take())
 			cloud, err := startCloud("sim-script")
 			if err == nil {
 				env.Values[cloudKey{}] = cloud

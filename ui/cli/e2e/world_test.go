@@ -38,13 +38,16 @@ type world struct {
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	t.Cleanup(takeTurn())
+	t.Cleanup(worldTurns.take())
 	return newSlowWorld(t)
 }
 
 // newSlowWorld is for tests that mostly wait, such as for the 30 s deadline of a dead run's call. They all start at once.
 func newSlowWorld(t *testing.T) *world {
 	t.Helper()
+	if testing.Short() && !racing {
+		t.Skip("-short runs only the scripts. make test-full runs this")
+	}
 	cloud, err := startCloud("sim-e2e")
 	must(t, err)
 	w := &world{t: t, dir: t.TempDir(), cloud: cloud}
