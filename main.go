@@ -19,6 +19,7 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/deploy"
+	_ "reclaim/engine/support/crash/armed" // empty without the build tag "crash"
 	"reclaim/engine/support/trace"
 	"reclaim/providers"
 	"reclaim/providers/awssim"

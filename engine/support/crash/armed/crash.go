@@ -1,0 +1,7 @@
+//go:build crash
+
+package armed
+
+import "reclaim/engine/support/crash"
+
+func init() { crash.Enable() }
