@@ -1,5 +1,7 @@
 package edits
 
+import "strings"
+
 // A kind is a resource type with the values that its properties take in the stories.
 type kind struct {
 	name, typ  string
@@ -29,6 +31,8 @@ const (
 	immutable        // a change may replace the resource
 	unique           // no two objects can have the same value at once
 	naming           // AWS or Reclaim generates a value if there is none
+	opaque           // no read shows the value, or only in another shape
+	inForms          // the template has several properties for it, so each value begins with the name of one
 
 	optional  traits = 0
 	fixedName        = immutable | unique | naming
@@ -38,13 +42,42 @@ func (p property) is(t traits) bool { return p.traits&t != 0 }
 
 func has(name string, t traits, values ...string) property { return property{name, t, values} }
 
+// setting returns a value with its property's name.
+func (p property) setting(value string) string {
+	if p.is(inForms) {
+		return value
+	}
+	return p.name + ": " + value
+}
+
 func named(name string) property { return has(name, fixedName, "fixed-%n-a", "fixed-%n-b") }
 
 var (
 	tags = has("Tags", optional, "[{Key: team, Value: shop}]", "[{Key: team, Value: Shop}]", `[{Key: team, Value: ""}]`,
 		"[{Key: stage, Value: test}, {Key: team, Value: shop}]")
 	description = has("Description", optional, "first", "First", "second")
+	concurrency = has("ReservedConcurrentExecutions", optional, "5", "0")
 )
+
+const repository = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop"
+
+// archives are the forms of a function's code and a layer's content that both can take. artifacts_test.go makes what they name.
+var archives = []string{
+	"{S3Bucket: artifacts, S3Key: one.zip}",
+	"{S3Bucket: artifacts, S3Key: copy-of-one.zip}",
+	"{S3Bucket: artifacts, S3Key: two.zip}",
+	"{S3Bucket: artifacts, S3Key: latest.zip, S3ObjectVersion: version-of-one.zip}",
+	"{S3Bucket: artifacts, S3Key: latest.zip, S3ObjectVersion: version-of-two.zip}",
+	"./artifacts/one",
+	"./artifacts/two",
+}
+
+// signIn returns a listener's actions, of which the first has a client's secret.
+func signIn(secret string) string {
+	return `[{Type: authenticate-oidc, Order: 1, AuthenticateOidcConfig: {ClientId: shop, ClientSecret: ` + secret + `, ` +
+		`Issuer: "https://id.example", AuthorizationEndpoint: "https://id.example/a", TokenEndpoint: "https://id.example/t", ` +
+		`UserInfoEndpoint: "https://id.example/u"}}, {Type: fixed-response, Order: 2, FixedResponseConfig: {StatusCode: "200"}}]`
+}
 
 // policy returns a document that allows one thing. The rest of the statement is YAML.
 func policy(statement string) string {
@@ -85,7 +118,9 @@ var catalog = []*kind{
 	}},
 	{name: "Key", typ: "AWS::KMS::Key", retainable: true, properties: []property{
 		description,
-		has("EnableKeyRotation", optional, "true", "false"),
+		has("EnableKeyRotation", optional, "true", "false", "true\nRotationPeriodInDays: 180"),
+		has("PendingWindowInDays", optional, "7", "14"),
+		has("BypassPolicyLockoutSafetyCheck", optional, "true", "false"),
 		tags,
 	}},
 	{name: "Table", typ: "AWS::DynamoDB::Table", retainable: true, properties: []property{
@@ -103,7 +138,10 @@ var catalog = []*kind{
 		named("BucketName"),
 		has("VersioningConfiguration", required, "{Status: Enabled}", "{Status: Suspended}"),
 		has("LifecycleConfiguration", optional, "{Rules: [{Id: old, Status: Enabled, ExpirationInDays: 30}]}",
-			"{Rules: [{Id: old, Status: Enabled, ExpirationInDays: 7, Prefix: tmp/}]}"),
+			"{Rules: [{Id: old, Status: Enabled, ExpirationInDays: 7, Prefix: tmp/}]}",
+			"{Rules: [{Id: old, Status: Enabled, ExpiredObjectDeleteMarker: true, NoncurrentVersionExpirationInDays: 90}]}",
+			"{TransitionDefaultMinimumObjectSize: varies_by_storage_class, Rules: [{Id: old, Status: Enabled, "+
+				"Transition: {StorageClass: GLACIER, TransitionInDays: 30}, NoncurrentVersionTransition: {StorageClass: GLACIER, TransitionInDays: 7}}]}"),
 		has("CorsConfiguration", optional, `{CorsRules: [{AllowedMethods: [GET], AllowedOrigins: ["*"]}]}`,
 			`{CorsRules: [{AllowedMethods: [GET, PUT], AllowedOrigins: ["*"], MaxAge: 0}]}`),
 		has("OwnershipControls", required, "{Rules: [{ObjectOwnership: ObjectWriter}]}"),
@@ -127,6 +165,7 @@ var catalog = []*kind{
 		has("Protocol", required|immutable|unique, "sqs\nEndpoint: !GetAtt <Queue>.Arn"),
 		has("RawMessageDelivery", optional, "true", "false"),
 		has("FilterPolicy", optional, "{kind: [order]}", "{kind: [order, refund]}"),
+		has("Region", optional, "eu-west-1"),
 	}},
 	{name: "Access", typ: "AWS::IAM::Policy", properties: []property{
 		has("PolicyName", required|immutable|unique, "access-%n-a", "access-%n-b"),
@@ -138,7 +177,8 @@ var catalog = []*kind{
 	}},
 	{name: "Secret", typ: "AWS::SecretsManager::Secret", properties: []property{
 		has("Name", naming), // A deleted secret keeps its name for days, so it has no fixed one here.
-		has("SecretString", required, "swordfish", "Swordfish"),
+		has("Value", required|opaque|inForms, "SecretString: swordfish", "SecretString: Swordfish", "SecretString: "+rotatedSecret,
+			"GenerateSecretString: {PasswordLength: 32}", "GenerateSecretString: {PasswordLength: 40}"),
 		description,
 		tags,
 	}},
@@ -149,7 +189,7 @@ var catalog = []*kind{
 	}},
 	{name: "Layer", typ: "AWS::Lambda::LayerVersion", properties: []property{
 		has("LayerName", immutable|naming, "fixed-%n-a", "fixed-%n-b"),
-		has("Content", required|immutable, "{S3Bucket: code, S3Key: one.zip}", "{S3Bucket: code, S3Key: two.zip}"),
+		has("Content", required|immutable|opaque, archives...),
 		has("Description", immutable, "first", "second"),
 	}},
 	{name: "Function", typ: "AWS::Lambda::Function", properties: []property{
@@ -157,16 +197,51 @@ var catalog = []*kind{
 		has("Role", required, "!GetAtt <Role>.Arn"),
 		has("Runtime", required, "python3.13"),
 		has("Handler", required, "index.handler"),
-		has("Code", required, "{ZipFile: pass}", `{ZipFile: "print(1)"}`),
+		has("Code", required|opaque, append([]string{"{ZipFile: pass}", `{ZipFile: "print(1)"}`, "{LocalPath: ./artifacts/one.zip}",
+			"{S3Bucket: artifacts, S3Key: one.zip, SourceKMSKeyArn: !GetAtt <Key>.Arn}",
+			"{S3Bucket: artifacts, S3Key: latest.zip, S3ObjectVersion: version-of-two.zip, S3ObjectStorageMode: COPY}"}, archives...)...),
 		has("MemorySize", optional, "128", "256"),
 		has("Layers", optional, "[!Ref <Layer>]", "[]"),
 		has("Environment", optional, "{Variables: {MODE: a}}", `{Variables: {MODE: a, EMPTY: ""}}`, "{Variables: {}}",
 			"{Variables: {MODE: b, QUEUE: !Ref <Queue>}}", "{Variables: {TABLE: !Ref <Table>}}",
-			`{Variables: {PASSWORD: !Sub "{{resolve:secretsmanager:${<Login>}}}"}}`),
-		has("ReservedConcurrentExecutions", optional, "5", "0"),
+			`{Variables: {PASSWORD: !Sub "{{resolve:secretsmanager:${<Login>}}}"}}`, "{Variables: {PASSWORD: "+rotatedSecret+"}}"),
+		concurrency,
+		has("SnapStart", optional, "{ApplyOn: PublishedVersions}", "{ApplyOn: None}"),
 		has("TracingConfig", optional, "{Mode: Active}", "{Mode: PassThrough}"),
 		description,
 		tags,
+	}},
+	{name: "Container", typ: "AWS::Lambda::Function", properties: []property{
+		has("FunctionName", naming),
+		has("Role", required, "!GetAtt <Role>.Arn"),
+		has("PackageType", required, "Image"),
+		has("Code", required|opaque, `{ImageUri: "`+repository+`:one"}`, `{ImageUri: "`+repository+`:two"}`,
+			`{ImageUri: "`+repository+`@sha256:`+strings.Repeat("3", 64)+`"}`),
+		has("Environment", required, "{Variables: {PASSWORD: "+rotatedSecret+"}}"),
+		concurrency,
+		description,
+	}},
+	{name: "Repackaged", typ: "AWS::Lambda::Function", properties: []property{
+		named("FunctionName"),
+		has("Role", required, "!GetAtt <Role>.Arn"),
+		has("Code", required|immutable|opaque, archives[0]+"\nRuntime: python3.13\nHandler: index.handler",
+			`{ImageUri: "`+repository+`:one"}`+"\nPackageType: Image"),
+	}},
+	// No two of its values are the same code, because Lambda publishes no version of a function that has not changed.
+	{name: "Published", typ: "AWS::Lambda::Function", single: true, properties: []property{
+		has("FunctionName", naming),
+		has("Role", required, "!GetAtt <Role>.Arn\nRuntime: python3.13\nHandler: index.handler"),
+		has("Code", required|opaque, archives[0], "{S3Bucket: artifacts, S3Key: two.zip}", "./artifacts/one", "{ZipFile: pass}"),
+		concurrency,
+	}},
+	// Its logical ID follows the function's code: see published.
+	{name: "Version", typ: "AWS::Lambda::Version", single: true, properties: []property{
+		has("FunctionName", required|immutable, "!Ref <Published>"),
+	}},
+	{name: "Alias", typ: "AWS::Lambda::Alias", properties: []property{
+		has("FunctionName", required|immutable, "!Ref <Published>"),
+		has("Name", required|immutable|unique, "live-%n", "test-%n"),
+		has("FunctionVersion", required, "!GetAtt <Version>.Version"),
 	}},
 	// It stays as it is, because CloudFormation refuses another ServiceToken.
 	{name: "Handler", typ: "AWS::Lambda::Function", single: true, properties: []property{
@@ -202,7 +277,8 @@ var catalog = []*kind{
 	}},
 	{name: "Api", typ: "AWS::ApiGatewayV2::Api", single: true, properties: []property{
 		has("Name", required, "shop", "store"),
-		has("ProtocolType", required|immutable, "HTTP", "WEBSOCKET\nRouteSelectionExpression: $request.body.action"),
+		has("ProtocolType", required|immutable, "HTTP", "WEBSOCKET\nRouteSelectionExpression: $request.body.action",
+			"WEBSOCKET\nRouteSelectionExpression: $request.body.action\nDisableSchemaValidation: true"),
 		description,
 	}},
 	{name: "Stage", typ: "AWS::ApiGatewayV2::Stage", retainable: true, properties: []property{
@@ -224,15 +300,28 @@ var catalog = []*kind{
 	}},
 	{name: "RestApi", typ: "AWS::ApiGateway::RestApi", properties: []property{
 		has("Name", required, "orders", "invoices"),
-		has("Body", required, `{openapi: "3.0.1", paths: {/a: {}}}`, `{openapi: "3.0.1", paths: {/b: {}}}`),
+		has("Body", required|opaque|inForms, "Body: "+apiBody("one"), "Body: "+apiBody("two"),
+			"BodyS3Location: {Bucket: artifacts, Key: one.api.json}", "BodyS3Location: {Bucket: artifacts, Key: two.api.json}",
+			"BodyS3Location: {Bucket: artifacts, Key: latest.api.json, Version: version-of-one.api.json}",
+			"BodyS3Location: ./artifacts/two.api.json"),
+		has("Mode", optional, "overwrite", "merge"),
+		has("FailOnWarnings", optional, "true", "false"),
+		has("Parameters", optional, "{basepath: ignore}", "{basepath: prepend}"),
 		description,
+		tags,
 	}},
 	{name: "Machine", typ: "AWS::StepFunctions::StateMachine", properties: []property{
 		named("StateMachineName"),
 		has("StateMachineType", immutable, "STANDARD", "EXPRESS"),
 		has("RoleArn", required, "!GetAtt <Role>.Arn"),
-		has("DefinitionString", required, `'{"StartAt": "A", "States": {"A": {"Type": "Succeed"}}}'`,
-			`'{"Comment": "${Queue}", "StartAt": "A", "States": {"A": {"Type": "Succeed"}}}'`+"\nDefinitionSubstitutions: {Queue: !Ref <Queue>}"),
+		has("Definition", required|opaque|inForms, "DefinitionString: '"+definition("one")+"'", "DefinitionString: '"+definition("two")+"'",
+			"Definition: "+definition("one"), "Definition: "+definition("two"),
+			"DefinitionS3Location: {Bucket: artifacts, Key: one.asl.json}", "DefinitionS3Location: {Bucket: artifacts, Key: copy-of-one.asl.json}",
+			"DefinitionS3Location: {Bucket: artifacts, Key: latest.asl.json, Version: version-of-two.asl.json}",
+			"DefinitionS3Location: ./artifacts/one.asl.json"),
+		has("DefinitionSubstitutions", opaque, "{Word: first}", "{Word: second}", "{Word: second, Unused: other}", "{Word: !Ref <Queue>}",
+			"{Word: "+rotatedSecret+"}"),
+		has("Tags", optional, "[{Key: team, Value: shop}]", "[{Key: team, Value: store}]"), // It takes no empty value.
 	}},
 	{name: "Vpc", typ: "AWS::EC2::VPC", single: true, properties: []property{
 		has("CidrBlock", required|immutable, "10.0.0.0/16", "10.0.0.0/17"),
@@ -310,17 +399,29 @@ var catalog = []*kind{
 		has("SubnetId", required|immutable, "!Ref <Subnet>"),
 		has("SecurityGroupIds", required, "[!Ref <Group>]"),
 		has("KeyName", immutable, "ann", "bob"),
+		has("UserData", required|opaque, "!Base64 echo one", "!Base64 echo two"),
 		tags,
 	}},
 	{name: "Launch", typ: "AWS::EC2::LaunchTemplate", properties: []property{
 		named("LaunchTemplateName"),
-		has("LaunchTemplateData", required, "{InstanceType: t3.micro}", "{InstanceType: t3.small}",
+		has("LaunchTemplateData", required|opaque, "{InstanceType: t3.micro}", "{InstanceType: t3.small}",
+			"{ImageId: ami-11111111, UserData: !Base64 echo one}", "{ImageId: ami-11111111, UserData: !Base64 echo two}",
 			"{InstanceType: t3.small, SecurityGroupIds: [!Ref <Group>]}"),
+		has("VersionDescription", optional, "first", "second"),
+		has("TagSpecifications", optional, "[{ResourceType: launch-template, Tags: [{Key: team, Value: shop}]}]",
+			"[{ResourceType: launch-template, Tags: [{Key: team, Value: store}]}]"),
+	}},
+	{name: "Follower", typ: "AWS::AutoScaling::AutoScalingGroup", properties: []property{
+		has("LaunchTemplate", required, "{LaunchTemplateId: !Ref <Launch>, Version: !GetAtt <Launch>.LatestVersionNumber}"),
+		has("AvailabilityZones", required, "[eu-west-1a]"),
+		has("MinSize", required, `"0"`),
+		has("MaxSize", required, `"1"`, "2"),
 	}},
 	{name: "LaunchConfiguration", typ: "AWS::AutoScaling::LaunchConfiguration", properties: []property{
 		has("ImageId", required|immutable, "ami-11111111", "ami-22222222"),
 		has("InstanceType", required, "t3.micro"),
 		has("SecurityGroups", immutable, "[!Ref <Group>]"),
+		has("UserData", immutable|opaque, "!Base64 echo one", "!Base64 echo two"),
 	}},
 	{name: "Fleet", typ: "AWS::AutoScaling::AutoScalingGroup", properties: []property{
 		has("LaunchConfigurationName", required, "!Ref <LaunchConfiguration>"),
@@ -345,13 +446,13 @@ var catalog = []*kind{
 		has("Protocol", required, "HTTP"),
 		has("Port", required|unique, "80%n", "90%n"),
 		has("DefaultActions", required, `[{Type: fixed-response, FixedResponseConfig: {StatusCode: "404"}}]`,
-			"[{Type: forward, TargetGroupArn: !Ref <Targets>}]"),
+			"[{Type: forward, TargetGroupArn: !Ref <Targets>}]", signIn("swordfish1"), signIn("swordfish2")),
 	}},
 	{name: "ListenerRule", typ: "AWS::ElasticLoadBalancingV2::ListenerRule", properties: []property{
 		has("ListenerArn", required|immutable, "!Ref <Listener>"),
 		has("Priority", required|unique, "1%n", "2%n"),
 		has("Conditions", required, "[{Field: path-pattern, Values: [/a]}]", "[{Field: path-pattern, Values: [/b]}]"),
-		has("Actions", required, `[{Type: fixed-response, FixedResponseConfig: {StatusCode: "200"}}]`),
+		has("Actions", required, `[{Type: fixed-response, FixedResponseConfig: {StatusCode: "200"}}]`, signIn("swordfish1"), signIn("swordfish2")),
 	}},
 	{name: "Task", typ: "AWS::ECS::TaskDefinition", properties: []property{
 		has("Family", immutable|naming, "fixed-%n-a", "fixed-%n-b"),
@@ -362,6 +463,7 @@ var catalog = []*kind{
 	}},
 	{name: "Cluster", typ: "AWS::ECS::Cluster", properties: []property{
 		named("ClusterName"),
+		has("ServiceConnectDefaults", optional, "{Namespace: shop}", "{Namespace: store}"),
 		tags,
 	}},
 	{name: "Service", typ: "AWS::ECS::Service", properties: []property{
@@ -369,6 +471,9 @@ var catalog = []*kind{
 		has("Cluster", required|immutable, "!Ref <Cluster>", "!GetAtt <Cluster>.Arn"),
 		has("TaskDefinition", required, "!Ref <Task>"),
 		has("DesiredCount", required, "1", "2"),
+		has("ServiceConnectConfiguration", optional, "{Enabled: true, Namespace: shop}", "{Enabled: false}"),
+		has("ForceNewDeployment", optional, "{EnableForceNewDeployment: true, ForceNewDeploymentNonce: one}",
+			"{EnableForceNewDeployment: true, ForceNewDeploymentNonce: two}"),
 	}},
 	{name: "Subnets", typ: "AWS::RDS::DBSubnetGroup", properties: []property{
 		has("DBSubnetGroupName", fixedName, "Fixed-%n-A", "fixed-%n-b"), // RDS stores it in small letters.
@@ -380,7 +485,9 @@ var catalog = []*kind{
 		has("Engine", required, "postgres\nAllocatedStorage: \"20\""),
 		has("DBInstanceClass", required, "db.t3.micro", "db.t3.small"),
 		has("MasterUsername", required|immutable, "ann", "bob"),
-		has("MasterUserPassword", required, "swordfish1", "swordfish2", `!Sub "{{resolve:secretsmanager:${<Login>}}}"`),
+		has("MasterUserPassword", required|opaque, "swordfish1", "swordfish2", `!Sub "{{resolve:secretsmanager:${<Login>}}}"`, rotatedSecret),
+		has("ApplyImmediately", optional, "true", "false"),
+		has("AllowMajorVersionUpgrade", optional, "true", "false"),
 		has("DBSubnetGroupName", immutable, "!Ref <Subnets>"),
 	}},
 	{name: "Zone", typ: "AWS::Route53::HostedZone", single: true, properties: []property{
@@ -391,6 +498,7 @@ var catalog = []*kind{
 		has("HostedZoneId", required|immutable, "!Ref <Zone>"),
 		has("Name", required|immutable|unique, "a%n.shop.example", "B%n.shop.example."),
 		has("Type", required, "CNAME"),
+		has("Comment", optional, "first", "second"),
 		has("TTL", required, "60", `"300"`),
 		has("ResourceRecords", required, "[one.example]", "[!GetAtt <Balancer>.DNSName]"),
 	}},
@@ -413,6 +521,8 @@ var catalog = []*kind{
 			"!Ref <Logs>", "!GetAtt <Key>.Arn", "!GetAtt <Role>.RoleId", "!Ref <Secret>", "!GetAtt <Api>.ApiEndpoint", "!Ref <Task>",
 			"!GetAtt <Database>.Endpoint.Address", "!Ref <Custom>", `!Sub "content ${<Custom>.Content}"`,
 			`!Sub "${<Launch>}@${<Launch>.LatestVersionNumber}"`),
+		has("Tier", required, "Standard", "Intelligent-Tiering"),
+		has("AllowedPattern", optional, `".*"`, `".+"`),
 		description,
 	}},
 }

@@ -5,6 +5,7 @@
 //	-run Random -kinds 'Queue|Alarm'               stories about some kinds of resources
 //	-run Random -mishaps 'killed|lost'             stories with some kinds of mishaps
 //	-run Random -rollbacks 1                       stories in which every step is rolled back
+//	-run Random -releases 1                        only stories of releases
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
 // # Stories
@@ -21,6 +22,16 @@
 //
 // A sixth of the deploys are then rolled back. Most of those were stopped first. Half of the rollbacks are stopped too, and repeated.
 //
+// # Stories of releases
+//
+// Half of the stories are about opaque values, which no read shows as they were sent: code inline, in S3, in a folder or as an image, with
+// a version and an alias; a layer's content; a state machine's definition; an API's body; secrets and passwords; user data, and the launch
+// template that a group follows. The catalog has each form of them, and a test fails for a write-only property that it lacks.
+//
+// A step releases another value or form, changes a setting beside it, takes the last edit back, or edits nothing. Before it, somebody may
+// change such a value by hand, or rotate a secret, also back. Most deploys meet a mishap that leaves a write applied: a kill, a lost
+// answer, a denial after the code was sent, or a handler that fails after its work. The last deploy meets none.
+//
 // # Checks
 //
 //   - The plan is blocked, or deletes first, only if a new object needs a value that an old one has. It replaces only what an edit
@@ -32,6 +43,8 @@
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
 //   - While a resource is held back, no other moves away from an object that both were to leave.
 //   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
+//   - A hotfix is drift, and a deploy undoes it. Only one that no read shows may stay, until the template edits that value.
+//   - A resource that a deploy has written has the present value of a rotated secret.
 //   - A rollback creates nothing, and deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt,
 //     or if it would need a secret or a new object. Afterwards the cloud is that of the earlier deploy,
 //     apart from the resources that its plan has named.
@@ -43,5 +56,6 @@
 //
 //   - Properties that AWS keeps when they are dropped, the order of lists, and the description of a rule that is shared.
 //   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
+//   - The rollback of a stack with a hotfix, and an HTTP API's Body, which becomes resources of its own.
 //   - Other parameters than NoEcho ones, and nested stacks, which have their own tests.
 package edits

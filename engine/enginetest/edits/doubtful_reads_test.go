@@ -20,7 +20,7 @@ func TestAReadThatHasNotMovedIsNotTrusted(t *testing.T) {
 		"no read shows a definition's substitutions": {func(word string) template {
 			return template{role, resourceOf("Machine", "Machine2", settings{
 				"RoleArn":                 "!GetAtt <Role1>.Arn",
-				"DefinitionString":        `'{"Comment": "${Word}", "StartAt": "A", "States": {"A": {"Type": "Succeed"}}}'`,
+				"Definition":              "DefinitionString: '" + definition("one") + "'",
 				"DefinitionSubstitutions": "{Word: " + word + "}",
 			})}
 		}, "one", "two", lagging},

@@ -21,6 +21,7 @@ var (
 	onlyKinds   = flag.String("kinds", ".", "regular expression of the kinds of resources in the random stories")
 	onlyMishaps = flag.String("mishaps", ".", "regular expression of the mishaps in the random stories")
 	rollbacks   = flag.Int("rollbacks", 6, "one in this many steps of the random stories is rolled back")
+	releases    = flag.Int("releases", 2, "one in this many of the random stories is a story of releases; 0 is none")
 )
 
 func TestMain(m *testing.M) {
@@ -59,11 +60,18 @@ func TestRandomEdits(t *testing.T) {
 // chosenSubject returns the subject that the flags name.
 func chosenSubject(t *testing.T) subject {
 	kinds, mishaps := regexp.MustCompile(*onlyKinds), regexp.MustCompile(*onlyMishaps)
+	isChosenKind := func(k *kind) bool { return kinds.MatchString(k.name) }
+	isChosenMishap := func(m mishapKind) bool { return mishaps.MatchString(string(m)) }
 	about := subject{
-		kinds:   lists.Filter(catalog, func(k *kind) bool { return kinds.MatchString(k.name) }),
-		mishaps: lists.Filter(usualMishaps, func(m mishapKind) bool { return mishaps.MatchString(string(m)) }),
-
+		kinds:         lists.Filter(catalog, isChosenKind),
+		mishaps:       lists.Filter(usualMishaps, isChosenMishap),
 		rollbackEvery: *rollbacks,
+
+		releasedKinds:  lists.Filter(lists.Map(releasedKinds, kindNamed), isChosenKind),
+		releaseMishaps: lists.Filter(releaseMishaps, isChosenMishap),
+	}
+	if len(about.releasedKinds) > 0 && len(about.releaseMishaps) > 0 {
+		about.releasesEvery = *releases
 	}
 	if len(about.kinds) == 0 || len(about.mishaps) == 0 {
 		t.Fatal("-kinds or -mishaps matches nothing")
@@ -82,7 +90,7 @@ func TestEveryValueOfEveryProperty(t *testing.T) {
 			}
 		}
 	}
-	for _, name := range testtool.Sample(t, 24, slices.Sorted(maps.Keys(tours))) {
+	for _, name := range testtool.Sample(t, 30, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if failed, log := play(t, tours[name]); failed != nil {

@@ -28,6 +28,10 @@ const (
 	lagging      mishapKind = "reads lag behind each write"         // the whole run
 	withheld     mishapKind = "a replacement is not approved"       // a replacement in the plan
 	meddled      mishapKind = "a stranger changed a resource first" // a meddling that fits a resource
+
+	halfApplied     mishapKind = "a handler applies an update and fails" // an update through Cloud Control; all later ones fail too
+	deniedAfterCode mishapKind = "the call after the code is denied"     // a changing call that follows a function's new code
+	failsAfterWrite mishapKind = "a write is applied and fails"          // a changing call
 )
 
 // faults has the mishaps that the simulated cloud brings about.
@@ -36,11 +40,16 @@ var faults = map[mishapKind]awssim.FaultKind{
 	handlerFails: awssim.HandlerFails,
 	requestLost:  awssim.NotExecutedUnanswered,
 	answerLost:   awssim.ExecutedUnanswered,
+
+	halfApplied:     awssim.HalfMade,
+	deniedAfterCode: awssim.Denied,
+	failsAfterWrite: awssim.ErrorAfterExecute,
 }
 
 // usualMishaps has each kind as often as it is worth trying.
 var usualMishaps = []mishapKind{
 	killed, killed, killed, denied, denied, handlerFails, requestLost, answerLost, ignored, lagging, withheld, meddled, meddled,
+	halfApplied, deniedAfterCode, failsAfterWrite,
 }
 
 func drawMishap(t *rapid.T, kinds []mishapKind) mishap {
@@ -48,7 +57,7 @@ func drawMishap(t *rapid.T, kinds []mishapKind) mishap {
 	switch kind {
 	case killed:
 		return mishap{kind, pick(t, upTo(16))}
-	case ignored, lagging:
+	case ignored, lagging, deniedAfterCode:
 		return mishap{kind: kind}
 	default:
 		return mishap{kind, pick(t, []int{0, 0, 0, 1, 1, 2, 3})}

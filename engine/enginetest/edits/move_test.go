@@ -38,7 +38,9 @@ func (pl *player) renames(t template) (moves []record.Move) {
 	for _, r := range t {
 		i := slices.IndexFunc(records, func(rec record.Record) bool { return versions(pl.all, rec.ID)[0].number == r.number })
 		recorded := slices.ContainsFunc(records, func(rec record.Record) bool { return rec.ID == r.id })
-		if i < 0 || recorded || r.kind == kindNamed("Custom") { // its handler knows it by its first ID
+		// A handler knows its custom resource by the first ID, and a version with another ID is of other code.
+		mayMove := r.kind != kindNamed("Custom") && r.kind != kindNamed("Version")
+		if i < 0 || recorded || !mayMove {
 			continue
 		}
 		unfinished := func(rec record.Record) bool { return rec.ID == records[i].ID && (rec.Uncertain() || rec.DeleteBegun()) }

@@ -11,7 +11,6 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/providers/aws/registry"
-	"reclaim/providers/awssim"
 )
 
 // An object is one thing in the simulated cloud, as its state has it.
@@ -35,9 +34,9 @@ var idMembers = map[string]string{
 var assignedMembers = []string{"id", "arn", "roleId", "tableId", "apiId", "routeId", "integrationId"}
 
 // objectsOf lists what a cloud has. The records only say whose an object without tags is.
-func objectsOf(state awssim.State, records []record.Record) []object {
-	state.Requests = nil
-	objects := takeObjects(decode(encode(state)))
+func objectsOf(state map[string]any, records []record.Record) []object {
+	objects := takeObjects(state)
+	followVersions(objects)
 	for i := range objects {
 		o := &objects[i]
 		o.owner = taggedOwner(o.fields)
@@ -54,6 +53,27 @@ func objectsOf(state awssim.State, records []record.Record) []object {
 		o.owner = cmp.Or(o.owner, "(no record)")
 	}
 	return objects
+}
+
+// followVersions says what a version's number stands for where an alias or a group has one, since it depends on the history.
+func followVersions(objects []object) {
+	for _, user := range objects {
+		launch, _ := user.model()["LaunchTemplate"].(map[string]any)
+		for _, used := range objects {
+			if used.id == fmt.Sprint(user.model()["FunctionName"], ":", user.model()["FunctionVersion"]) {
+				user.model()["FunctionVersion"] = used.id
+			}
+			if used.id == launch["LaunchTemplateId"] && used.assigned["LatestVersionNumber"] == launch["Version"] {
+				launch["Version"] = "the latest"
+			}
+		}
+	}
+}
+
+// model returns the properties of an object whose type has no struct of its own, or nil.
+func (o object) model() map[string]any {
+	model, _ := o.fields["model"].(map[string]any)
+	return model
 }
 
 // takeObjects removes the lists of objects from a state or a parent.
@@ -74,11 +94,12 @@ func takeObjects(parent map[string]any) []object {
 	return objects
 }
 
-// isByProduct reports whether no template describes an object: a snapshot, the bucket for the answers of custom resources, or what the
-// cloud makes itself, such as a VPC's default group.
+// isByProduct reports whether no template describes an object: a snapshot, Reclaim's buckets for answers and for code, the artifacts,
+// or what the cloud makes itself, such as a VPC's default group.
 func isByProduct(fields map[string]any) bool {
 	id, _ := fields["id"].(string)
-	return fields["type"] == "AWS::RDS::DBSnapshot" || strings.HasPrefix(id, "reclaim-answers-") || fields["madeBy"] == 0.0
+	isReclaims := strings.HasPrefix(id, "reclaim-answers-") || strings.HasPrefix(id, "reclaim-assets-")
+	return fields["type"] == "AWS::RDS::DBSnapshot" || isReclaims || fields["madeBy"] == 0.0
 }
 
 func newObject(fields map[string]any, idMember string) object {
@@ -141,11 +162,10 @@ func taggedOwner(fields map[string]any) string {
 
 // name returns the value of a naming property.
 func (o object) name(property string) string {
-	model, ok := o.fields["model"].(map[string]any)
-	if !ok {
+	if o.model() == nil {
 		return o.id
 	}
-	name, _ := model[property].(string)
+	name, _ := o.model()[property].(string)
 	return name
 }
 
@@ -167,7 +187,7 @@ func pictureOf(objects []object, outputs []record.Output, t template) picture {
 	symbols := symbolsOf(objects, t)
 	for _, part := range []lines{p.settings, p.outputs} {
 		for i := range part {
-			part[i] = symbols.Replace(part[i])
+			part[i] = rotatedValue.ReplaceAllString(symbols.Replace(part[i]), "<the rotated secret>")
 		}
 		slices.Sort(part)
 	}
@@ -265,7 +285,7 @@ func meansUnset(path string, value any) bool {
 }
 
 // unsetByEmptyText matches the settings for which AWS has no other way to remove them.
-var unsetByEmptyText = regexp.MustCompile(`([dD]escription|\.DisplayName|\.Policy|\.part acl)$`)
+var unsetByEmptyText = regexp.MustCompile(`([dD]escription|\.DisplayName|\.AllowedPattern|\.Policy|\.part acl)$`)
 
 // minus returns the lines that the others lack, or have less often.
 func (l lines) minus(other lines) lines {

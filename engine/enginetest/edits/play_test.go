@@ -27,6 +27,8 @@ type player struct {
 	all []template
 	// good is the last complete deploy, to which a rollback returns. It is nil if the story does not know it.
 	good *goodDeploy
+	// hotfixed is set while the cloud may have a hotfix that a deploy has to undo. A rollback would leave it, as it leaves all drift.
+	hotfixed bool
 }
 
 // play returns how a story failed, or nil, and what happened in it.
@@ -62,6 +64,12 @@ func (pl *player) play(s story) {
 			continue
 		}
 		good, earlierRuns := pl.good, len(pl.runs())
+		if step.rotates {
+			pl.rotate()
+		}
+		if step.hotfix > 0 {
+			pl.hotfix(step.hotfix)
+		}
 		moved := func() {}
 		if step.moves {
 			moved = pl.askForMoves(step.template)
@@ -73,7 +81,7 @@ func (pl *player) play(s story) {
 			pl.deploy(step.template, mishap{}, grants, nil)
 		}
 		moved()
-		if step.rollback != nil && good != nil && len(pl.runs()) > earlierRuns {
+		if step.rollback != nil && good != nil && !pl.hotfixed && len(pl.runs()) > earlierRuns {
 			pl.note("step %d is rolled back", i+1)
 			pl.rollBack(pl.runs()[earlierRuns].ID, good, *step.rollback)
 		}
@@ -132,6 +140,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		return nil // Whatever the run said, the next one has to send it again. That may need another approval.
 	case result.Exit == deploy.ExitDone:
 		pl.unmeddle(meddled)
+		pl.checkSecretsArrived(change.Plan)
 		pl.checkDeployed(t, before)
 		pl.tried = []template{t}
 		if result.Execution != "" { // a plan without changes makes no run
@@ -194,6 +203,7 @@ func withhold(m mishap, change *app.Change, grants plan.Grants) (given plan.Gran
 
 // checkDeployed checks all that must hold after a deploy that succeeded.
 func (pl *player) checkDeployed(t template, before []object) {
+	pl.expectHotfixesUndone(t)
 	p := pl.start()
 	defer p.end()
 	objects := pl.objects(p)
@@ -205,15 +215,14 @@ func (pl *player) checkDeployed(t template, before []object) {
 		}
 		return
 	}
-	pl.checkNextPlanIsEmpty(p, t)
-	pl.checkNoDrift(p)
-
 	got := pictureOf(objects, pl.outputs(p), t).whole().withoutInheritedDescriptions(objects)
 	want := freshPicture(t).whole().withoutInheritedDescriptions(objects)
 	if !slices.Equal(got, want) {
 		fail("the cloud differs from a fresh deploy", "only after the edits:\n%sonly in the fresh deploy:\n%s",
 			indent(strings.Join(got.minus(want), "\n"), "  "), indent(strings.Join(want.minus(got), "\n"), "  "))
 	}
+	pl.checkNextPlanIsEmpty(p, t)
+	pl.checkNoDrift(p)
 }
 
 // freshPictures has the picture of each template so far, by its text. Going back and shrinking ask for the same ones again.

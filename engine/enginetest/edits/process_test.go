@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
+	"strings"
 	"sync"
 
 	"reclaim/engine/app"
@@ -16,9 +18,10 @@ import (
 // A process is one start of the program. It stands between the application and both cloud and store, to let a mishap happen.
 type process struct {
 	*app.App
-	ctx   context.Context
-	life  *rig.Life
-	cloud *awssim.Server
+	ctx          context.Context
+	life         *rig.Life
+	cloud        *awssim.Server
+	earlierCalls int // how many the cloud had logged when the mishap was armed
 	// turn lets one call at a time through while a fault is due. The cloud may sleep in a call, and a mutex would stop the clock.
 	turn chan struct{}
 
@@ -48,6 +51,7 @@ func (p *process) end() {
 // expect arms a mishap. If it counts calls, they go out one at a time, so that it hits the same one in each run of a story.
 func (p *process) expect(m mishap) {
 	p.mishap = m
+	p.earlierCalls = len(p.cloud.Log())
 	if !m.harmless() {
 		p.Parallel = 1
 	}
@@ -99,12 +103,33 @@ func mayBeIgnored(r *http.Request) bool {
 	return ignorable.MatchString(r.Header.Get("X-Amz-Target")) && !bytes.Contains(rig.BodyOf(r), []byte(`"Policy":""`))
 }
 
+// faultFor counts a changing call if it is an occasion for the process's fault, and reports whether that strikes now.
+func (p *process) faultFor(r *http.Request) (fault awssim.Fault, strikes bool) {
+	kind := p.mishap.kind
+	fault = awssim.Fault{Operation: "*", Kind: faults[kind]}
+	switch kind {
+	case halfApplied:
+		fault.Code = "AccessDenied" // It sounds as if nothing had been done.
+		isUpdate := strings.HasSuffix(r.Header.Get("X-Amz-Target"), ".UpdateResource")
+		return fault, isUpdate && (p.struck() || p.due(kind))
+	case deniedAfterCode:
+		return fault, p.hasSentCode() && p.due(kind)
+	}
+	return fault, fault.Kind != "" && p.due(kind)
+}
+
+func (p *process) hasSentCode() bool {
+	return slices.ContainsFunc(p.cloud.LogAfter(p.earlierCalls), func(call awssim.Request) bool {
+		return call.Operation == "UpdateFunctionCode" && call.Executed
+	})
+}
+
 func (p *process) write(r *http.Request) (*http.Response, error) {
 	if mayBeIgnored(r) && p.due(ignored) {
 		return answer{http.StatusOK, http.Header{awssim.SimHeader: {p.cloud.ID()}}, []byte("{}")}.response(r), nil
 	}
-	if fault, isFault := faults[p.mishap.kind]; isFault && p.due(p.mishap.kind) {
-		p.cloud.AddFault(awssim.Fault{Operation: "*", Kind: fault})
+	if fault, strikes := p.faultFor(r); strikes {
+		p.cloud.AddFault(fault)
 		defer p.cloud.ClearFaults()
 	}
 	if p.mishap.kind == lagging {

@@ -109,6 +109,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	case result.Exit != deploy.ExitDone:
 		fail("the plan's approvals did not roll it back", "%s", result.Summary)
 	default:
+		pl.checkSecretsArrived(change.Plan)
 		pl.checkDeployed(good.template, before)
 		pl.tried = []template{good.template}
 		pl.rememberGood(good.template)

@@ -28,7 +28,7 @@ func TestEveryValueOfEveryPropertyAsASecret(t *testing.T) {
 			}
 		}
 	}
-	for _, name := range testtool.Sample(t, 40, slices.Sorted(maps.Keys(tours))) {
+	for _, name := range testtool.Sample(t, 50, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			mustPlay(t, tours[name])
@@ -65,6 +65,8 @@ func (s secrets) hide(text string) string {
 
 func (s secrets) hideIn(n *yaml.Node) {
 	switch {
+	case strings.HasPrefix(n.Value, "./"), strings.HasPrefix(n.Value, "{{resolve:"):
+		// A local path cannot be a parameter, and a reference is no secret.
 	case n.Kind == yaml.ScalarNode && n.Tag == "!!str":
 		name := fmt.Sprintf("Hidden%x", crc32.ChecksumIEEE([]byte(n.Value)))
 		s[name] = n.Value

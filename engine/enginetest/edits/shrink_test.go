@@ -15,10 +15,11 @@ func shrink(t *testing.T, s story, failed failure) story {
 	}
 	for shrunk := true; shrunk; {
 		shrunk = false
-		for _, simplify := range []func(story) iter.Seq[story]{fewerSteps, fewerRollbacks, fewerMishaps, fewerResources, fewerSettings} {
+		for _, simplify := range []func(story) iter.Seq[story]{fewerSteps, fewerRollbacks, fewerMishaps, fewerHandChanges, fewerResources, fewerSettings} {
 			for progress := true; progress; {
 				progress = false
 				for simpler := range simplify(s) {
+					simpler = simpler.edited(template.published)
 					if simpler.valid() && simpler.String() != s.String() && failsAlike(simpler) {
 						s = simpler
 						progress = true
@@ -54,6 +55,19 @@ func fewerMishaps(s story) iter.Seq[story] {
 			simpler[i].repeated = false
 			simpler[i].team = false
 			if !yield(simpler) {
+				return
+			}
+		}
+	}
+}
+
+func fewerHandChanges(s story) iter.Seq[story] {
+	return func(yield func(story) bool) {
+		for i := range s {
+			withoutHotfix, withoutRotation := slices.Clone(s), slices.Clone(s)
+			withoutHotfix[i].hotfix = 0
+			withoutRotation[i].rotates = false
+			if !yield(withoutHotfix) || !yield(withoutRotation) {
 				return
 			}
 		}

@@ -25,6 +25,10 @@ type step struct {
 	changesStack bool
 	// rollback is set if the user then goes back to the last complete deploy. It has the mishap of that rollback.
 	rollback *mishap
+	// hotfix, unless it is 0, chooses an opaque value that somebody changes by hand before the deploy.
+	hotfix int
+	// rotates gives the secret outside the stack its other value before the deploy.
+	rotates bool
 	// team, in the first step, gives the story a team store.
 	team bool
 }
@@ -34,6 +38,12 @@ func (s story) String() string {
 	var out strings.Builder
 	for i, step := range s {
 		fmt.Fprintf(&out, "step %d", i+1)
+		if step.hotfix > 0 {
+			fmt.Fprintf(&out, ", after hotfix %d", step.hotfix)
+		}
+		if step.rotates {
+			out.WriteString(", after a rotation")
+		}
 		if step.mishap != (mishap{}) {
 			fmt.Fprintf(&out, ": %s", step.mishap)
 		}
@@ -74,9 +84,22 @@ type subject struct {
 	mishaps []mishapKind
 	// rollbackEvery is the number of steps for each one that is rolled back.
 	rollbackEvery int
+
+	// releasesEvery is the number of stories for each one of releases, or 0 for none. Those have kinds and mishaps of their own.
+	releasesEvery  int
+	releasedKinds  []*kind
+	releaseMishaps []mishapKind
 }
 
 func (about subject) drawStory(t *rapid.T) story {
+	draw := about.drawEdits
+	if about.releasesEvery > 0 && pick(t, upTo(about.releasesEvery)) == 0 {
+		draw = about.drawReleases
+	}
+	return draw(t).edited(template.published)
+}
+
+func (about subject) drawEdits(t *rapid.T) story {
 	a := &author{t: t, kinds: about.kinds}
 	for range rapid.IntRange(1, 3).Draw(t, "resources") {
 		a.addAny()
@@ -156,8 +179,9 @@ func (a *author) change() { a.setAny(property.varies) }
 
 func (a *author) replace() { a.setAny(func(p property) bool { return p.varies() && p.is(immutable) }) }
 
-func (a *author) setAny(fits func(property) bool) {
-	r := a.anyResource()
+func (a *author) setAny(fits func(property) bool) { a.setAnyOf(a.anyResource(), fits) }
+
+func (a *author) setAnyOf(r resource, fits func(property) bool) {
 	p, ok := a.anyProperty(r, fits)
 	if !ok {
 		return

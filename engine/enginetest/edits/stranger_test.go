@@ -52,10 +52,15 @@ func call(operation, idMember, member string, value any) func(id string) awssim.
 
 // patch sets one property through Cloud Control.
 func patch(typ, property string, value any) func(id string) awssim.Action {
-	document := encode([]map[string]any{{"op": "add", "path": "/" + property, "value": value}})
-	return func(id string) awssim.Action {
-		return awssim.Action{Op: "UpdateResource", Params: map[string]any{"TypeName": typ, "Identifier": id, "PatchDocument": document}}
+	return func(id string) awssim.Action { return patchAll(typ, id, map[string]any{property: value}) }
+}
+
+func patchAll(typ, id string, values map[string]any) awssim.Action {
+	var steps []map[string]any
+	for property, value := range values {
+		steps = append(steps, map[string]any{"op": "add", "path": "/" + property, "value": value})
 	}
+	return awssim.Action{Op: "UpdateResource", Params: map[string]any{"TypeName": typ, "Identifier": id, "PatchDocument": encode(steps)}}
 }
 
 // A meddled object is one that a stranger has changed.

@@ -156,7 +156,7 @@ func (t template) String() string {
 			if !ok {
 				continue
 			}
-			setting := p.name + ": " + reference.ReplaceAllString(value, "$1")
+			setting := p.setting(reference.ReplaceAllString(value, "$1"))
 			if p.name == r.secret {
 				setting = parameters.hide(setting)
 			}

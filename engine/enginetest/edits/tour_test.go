@@ -44,5 +44,5 @@ func tour(k *kind, p property) story {
 			s = append(s, step{template: t.clone()})
 		}
 	}
-	return append(s, s[0])
+	return append(s, s[0]).edited(template.published)
 }

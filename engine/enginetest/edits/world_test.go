@@ -36,6 +36,10 @@ type world struct {
 
 	moves      []string // the values of --move for the next plans
 	otherStack otherStack
+
+	objectVersions map[string]string // the IDs in the bucket of artifacts, by the catalog's names; nil until there is one
+	rotations      int               // of the secret outside the stack
+	unseen         []unseenHotfix
 }
 
 // rest is longer than every delay of the cloud.
@@ -81,7 +85,10 @@ func (w *world) plan(p *process, t template) *app.Change {
 }
 
 func (w *world) planText(p *process, stack, text string, moves ...string) (*app.Change, error) {
-	return rig.Plan(p.ctx, p.App, rig.Request{Target: w.write(stack+".yaml", text), Moves: moves})
+	if strings.Contains(text, artifacts) {
+		w.provideArtifacts()
+	}
+	return rig.Plan(p.ctx, p.App, rig.Request{Target: w.write(stack+".yaml", w.withVersionIDs(text)), Moves: moves})
 }
 
 // apply runs a plan, and notes the changing calls and the result.
@@ -92,6 +99,10 @@ func (w *world) apply(p *process, change *app.Change, request rig.Consent) app.R
 	if p.ctx.Err() != nil {
 		w.note("  killed")
 		return app.Result{Outcome: deploy.Outcome{Exit: deploy.ExitInterrupted}}
+	}
+	if err != nil && p.struck() && strings.HasPrefix(err.Error(), "upload ") { // Uploads come before the run, so it has no result.
+		w.note("  %v", err)
+		return app.Result{Outcome: deploy.Outcome{Exit: deploy.ExitError}}
 	}
 	check(err)
 	w.noteResult(result)
@@ -148,8 +159,18 @@ func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.
 	return result
 }
 
+// objects lists what the cloud has, as if the hotfixes that may stay had not been made.
 func (w *world) objects(p *process) []object {
-	return append(objectsOf(w.cloud.State(), must(p.Records(p.ctx, w.stack)).Records), w.handler.objects()...)
+	state := w.cloud.State()
+	state.Requests = nil
+	state.Resources = slices.DeleteFunc(state.Resources, func(r *awssim.Resource) bool { return r.ID == artifacts }) // It is large.
+	objects := objectsOf(decode(w.withVersionNames(encode(state))), must(p.Records(p.ctx, w.stack)).Records)
+	for _, o := range objects {
+		for _, u := range w.unseen {
+			u.overlook(o)
+		}
+	}
+	return append(objects, w.handler.objects()...)
 }
 
 // outputs is nil for a stack whose first deploy was killed after its last change, if no later one had anything to store.
