@@ -95,7 +95,9 @@ func (w Write) UnmovedOutputs() (paths []value.Path) {
 			unread := param != nil && param.WriteOnly
 			return unread && f.Changes() && slices.ContainsFunc(o.Follows, f.Path.Overlaps)
 		}
-		if slices.ContainsFunc(w.Fields, movesIt) && value.Equal(w.Observed.Output[o.Name], w.After.Output[o.Name]) {
+		isPromised := o.Name == w.Schema.Witness.Name && w.Promised.IsSet() // A write of other params has repeated its source.
+		isToMove := isPromised || slices.ContainsFunc(w.Fields, movesIt)
+		if isToMove && value.Equal(w.Observed.Output[o.Name], w.After.Output[o.Name]) {
 			paths = append(paths, value.Path(o.Name))
 		}
 	}

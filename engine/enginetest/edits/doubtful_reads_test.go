@@ -17,6 +17,12 @@ func TestAReadThatHasNotMovedIsNotTrusted(t *testing.T) {
 				resourceOf("Parameter", "Parameter2", settings{"Type": "String", "Value": `!Sub "${<Launch1>}@${<Launch1>.LatestVersionNumber}"`}),
 			}
 		}, "t3.micro", "t3.small", lagging},
+		"each update of a launch template adds a version": {func(description string) template {
+			return template{
+				resourceOf("Launch", "Launch1", settings{"LaunchTemplateData": "{InstanceType: t3.micro}", "VersionDescription": description}),
+				resourceOf("Parameter", "Parameter2", settings{"Type": "String", "Value": `!Sub "${<Launch1>}@${<Launch1>.LatestVersionNumber}"`}),
+			}
+		}, "first", "second", lagging},
 		"no read shows a definition's substitutions": {func(word string) template {
 			return template{role, resourceOf("Machine", "Machine2", settings{
 				"RoleArn":                 "!GetAtt <Role1>.Arn",
