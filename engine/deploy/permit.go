@@ -213,8 +213,8 @@ func (t *task) shownParams(it *plan.Item) map[string]bool {
 	planned := map[value.Path]value.Value{}
 	for _, f := range t.planned.Fields {
 		planned[f.Path] = f.Observed
-		//seed:shown-fields
 		seemedUnchanged := f.Verdict == diff.Match || (f.Verdict == diff.Unverified && witness.Covers(f.Path))
+		//seed:shown-fields
 		if !seemedUnchanged { // Nobody approved writing such a field, or undoing a hotfix that came after the plan.
 			shown[f.Path.Top()] = true
 		}
