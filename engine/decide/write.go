@@ -43,6 +43,7 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 		c.Desired = diff.WithKept(c.Desired, c.Observed.Params, fields)
 	}
 	c.Overwrites = slices.ContainsFunc(fields, func(f diff.Field) bool { return f.Overwrites })
+	//seed:sync
 	all, err := p.Sync(c)
 	if err != nil {
 		return nil, nil, err

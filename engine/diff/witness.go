@@ -142,6 +142,7 @@ func (w Write) unarrived() (paths []value.Path) {
 	if w.Promised.IsNil() || after.IsNil() || !value.Equal(witness.In(w.Observed), after) {
 		return nil
 	}
+	//seed:as-promised
 	if Equal(&resource.Field{Type: resource.TJSON}, w.Promised, after, w.Sealer) {
 		return nil
 	}

@@ -115,6 +115,7 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	hashes := r.before.echo.hashes
 	echo := &record.Echo{Key: hashes.short(keyCheck), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}
 	renewsWitness := r.renewsWitness()
+	//seed:renew-witness
 	if renewsWitness {
 		r.addRenewedWitness(echo)
 	}

@@ -7,10 +7,14 @@ type mutant struct {
 	// where is a pattern of the scenarios that show the bug soonest. If it begins with "Test", it names the test of engine/deploy that must fail.
 	// If it begins with "-", it has the flags with which the random stories of package edits must fail.
 	// If it is operatorStories, a story of package operator must fail.
+	// If it is secondPart, the change belongs to the other bug of its name.
 	where string
 }
 
-const operatorStories = "operator"
+const (
+	operatorStories = "operator"
+	secondPart      = ""
+)
 
 // mutants each break one rule of docs/dev/rules.md, or bring back a bug that the explorer found.
 var mutants = []mutant{
@@ -82,6 +86,14 @@ var mutants = []mutant{
 	{"S62: an export is not withdrawn before its resource is deleted", "withdraw", always, "-kinds Logs|Key|Alarm -mishaps killed"},
 	{"S63: the approval of a replacement does not finish it in a later run", "finish-replacement", skip, "-kinds Vpc|Logs -mishaps denied"},
 	{"S63: an approval that the plan did not list is dropped", "pass-approvals", after("out[len(out)-1].Grants = it.Needs"), "-kinds Custom"},
+	{"S84: a hotfix does not make the code differ", "witness", never, "-releases 1 -kinds Function|Container|Machine"},
+	{"S84: our own write does not renew the witness", "renew-witness", before("renewsWitness = false"), "-releases 1 -kinds Function|Container"},
+	{"S85: new code is recorded without a call", "sync",
+		after(`all = slices.DeleteFunc(all, func(c resource.Call) bool { return c.Name == "UpdateFunctionCode" })`), "-releases 1 -kinds Container"},
+	{"S85: new code is recorded without a call", "unsent", never, secondPart},
+	{"S85: the same code under a new key counts as a lost write", "as-promised", never, "-releases 1 -kinds Function"},
+	{"S86: an update that failed midway has written nothing", "failed-midway", never, "-releases 1 -kinds RestApi|Secret -mishaps applies"},
+	{"S86: a secret's hash is stored only after the write", "pending-secrets", skip, "-releases 1 -kinds Container|Database"},
 	{"strike c: what was there before the create may be ours", "preflight", never, "^two/parent and child are made"},
 	{"row 2: a name counts as our nonce", "nonce-match", after("o.hasNonce = o.hasNonce || c.ByName || q.atKey()"), "^Named/create"},
 	{"row 2: a copy is ours while the original is not visible", "awaited", when("candidate"), "^Key/create"},

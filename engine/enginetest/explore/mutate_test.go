@@ -33,7 +33,7 @@ func TestMutants(t *testing.T) {
 	if testing.Short() {
 		t.Skip("-short checks only the markers, because the search needs a second build. make test-full runs it")
 	}
-	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) })
+	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) || m.where == secondPart })
 	build := []string{"test", "-c", "-vet=off", "-ldflags=-s", "-overlay", o.write(t), "-o", bin + "/", "."}
 	if slices.ContainsFunc(chosen, mutant.byTest) {
 		build = append(build, "../../deploy")
