@@ -47,7 +47,7 @@
 //   - A resource that a deploy has written has the present value of a rotated secret.
 //   - A rollback creates nothing, and deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt,
 //     or if it would need a secret or a new object. Afterwards the cloud is that of the earlier deploy,
-//     apart from the resources that its plan has named.
+//     apart from the resources that its plan has named, and those with a hotfix.
 //   - The destroy leaves only what is retained.
 //
 // A failure prints the simplest story that fails in the same way, with each plan, changing call and result.
@@ -56,6 +56,6 @@
 //
 //   - Properties that AWS keeps when they are dropped, the order of lists, and the description of a rule that is shared.
 //   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
-//   - The rollback of a stack with a hotfix, and an HTTP API's Body, which becomes resources of its own.
+//   - An HTTP API's Body, which becomes resources of its own.
 //   - Other parameters than NoEcho ones, and nested stacks, which have their own tests.
 package edits

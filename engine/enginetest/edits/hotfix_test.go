@@ -103,8 +103,8 @@ func (pl *player) hotfix(number int) {
 		pl.unseen = append(pl.unseen, unseenHotfix{before, after, r.number, h.unseen, withoutIDs(r.settings[h.unseen])})
 		return
 	}
-	hadHotfix := pl.hotfixed // A second one may bring the deployed value back.
-	pl.hotfixed = true
+	hadHotfix := slices.ContainsFunc(pl.hotfixed, before.isSame) // A second one may bring the deployed value back.
+	pl.hotfixed = append(pl.hotfixed, before)
 	changed := len(appendSettings(nil, "", after.fields).minus(appendSettings(nil, "", before.fields))) > 0
 	if isWhole && changed && !hadHotfix && !pl.hasDrift(p, before.owner) {
 		fail("a hotfix is no drift", "%s", before.owner)
@@ -116,7 +116,7 @@ func withoutIDs(setting string) string { return reference.ReplaceAllString(setti
 
 // expectHotfixesUndone is called when a template was deployed whole. Only the unseen hotfixes whose values it has not edited may stay.
 func (pl *player) expectHotfixesUndone(t template) {
-	pl.hotfixed = false
+	pl.hotfixed = nil
 	pl.unseen = slices.DeleteFunc(pl.unseen, func(u unseenHotfix) bool {
 		r := t.numbered(u.number)
 		return r != nil && withoutIDs(r.settings[u.property]) != u.setting

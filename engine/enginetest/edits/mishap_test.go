@@ -31,6 +31,7 @@ const (
 
 	halfApplied     mishapKind = "a handler applies an update and fails" // an update through Cloud Control; all later ones fail too
 	deniedAfterCode mishapKind = "the call after the code is denied"     // a changing call that follows a function's new code
+	codeFails       mishapKind = "new code is accepted and then fails"   // a call that sends a function's code
 	failsAfterWrite mishapKind = "a write is applied and fails"          // a changing call
 )
 
@@ -43,6 +44,7 @@ var faults = map[mishapKind]awssim.FaultKind{
 
 	halfApplied:     awssim.HalfMade,
 	deniedAfterCode: awssim.Denied,
+	codeFails:       awssim.NeverReady,
 	failsAfterWrite: awssim.ErrorAfterExecute,
 }
 
@@ -57,10 +59,19 @@ func drawMishap(t *rapid.T, kinds []mishapKind) mishap {
 	switch kind {
 	case killed:
 		return mishap{kind, pick(t, upTo(16))}
-	case ignored, lagging, deniedAfterCode:
+	case ignored, lagging, deniedAfterCode, codeFails:
 		return mishap{kind: kind}
 	default:
 		return mishap{kind, pick(t, []int{0, 0, 0, 1, 1, 2, 3})}
+	}
+}
+
+// reviveFunctions saves each function again whose update has failed. Until some update succeeds, every deploy rightly fails for it (S41).
+func (w *world) reviveFunctions() {
+	for _, f := range w.cloud.State().Functions {
+		if f.Broken != "" {
+			w.act(call("UpdateFunctionConfiguration", "FunctionName", "MemorySize", f.MemorySize)(f.Name))
+		}
 	}
 }
 

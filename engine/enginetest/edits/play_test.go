@@ -27,8 +27,8 @@ type player struct {
 	all []template
 	// good is the last complete deploy, to which a rollback returns. It is nil if the story does not know it.
 	good *goodDeploy
-	// hotfixed is set while the cloud may have a hotfix that a deploy has to undo. A rollback would leave it, as it leaves all drift.
-	hotfixed bool
+	// hotfixed has the objects that may have a hotfix which a deploy has to undo. A rollback may leave it, as it leaves other drift.
+	hotfixed []object
 }
 
 // play returns how a story failed, or nil, and what happened in it.
@@ -81,7 +81,7 @@ func (pl *player) play(s story) {
 			pl.deploy(step.template, mishap{}, grants, nil)
 		}
 		moved()
-		if step.rollback != nil && good != nil && !pl.hotfixed && len(pl.runs()) > earlierRuns {
+		if step.rollback != nil && good != nil && len(pl.runs()) > earlierRuns {
 			pl.note("step %d is rolled back", i+1)
 			pl.rollBack(pl.runs()[earlierRuns].ID, good, *step.rollback)
 		}
@@ -130,6 +130,9 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 	result := pl.apply(p, change, rig.Consent{Approvals: given.Approvals(change.Plan)})
 	p.end()
 	time.Sleep(rest)
+	if m.kind == codeFails {
+		pl.reviveFunctions()
+	}
 
 	if len(result.LeftToDelete) > 0 { // A rollback returns to this deploy, which has left more than its template says.
 		pl.good = nil

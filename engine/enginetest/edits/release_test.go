@@ -17,7 +17,7 @@ var releasedKinds = []string{
 
 // releaseMishaps are mostly those after which a write may have been applied.
 var releaseMishaps = []mishapKind{
-	killed, killed, killed, halfApplied, halfApplied, halfApplied, deniedAfterCode, deniedAfterCode, answerLost, failsAfterWrite,
+	killed, killed, killed, halfApplied, halfApplied, halfApplied, deniedAfterCode, deniedAfterCode, codeFails, answerLost, failsAfterWrite,
 	denied, handlerFails, requestLost, lagging,
 }
 

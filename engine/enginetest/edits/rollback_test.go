@@ -88,7 +88,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	change := must(rig.PlanRollback(p.ctx, p.App, run, true))
 	pl.notePlan(change)
 	before := pl.objects(p)
-	checkRollbackPlan(change.Plan, good, before, must(p.Records(p.ctx, pl.stack)).Records)
+	pl.checkRollbackPlan(change.Plan, good, before, must(p.Records(p.ctx, pl.stack)).Records)
 
 	p.expect(m)
 	result := pl.apply(p, change, rig.Consent{Approvals: grantsFor(change).Approvals(change.Plan)})
@@ -101,7 +101,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 		pl.recover()
 		pl.note("the rollback again")
 		pl.rollBack(run, good, mishap{})
-	case change.Plan.CountBlocked() > 0 || keepsWhatItDidNotCreate(change.Plan):
+	case change.Plan.CountBlocked() > 0 || keepsWhatItDidNotCreate(change.Plan) || len(pl.hotfixed) > 0:
 		pl.checkRestWentBack(change.Plan, result, good.template)
 		if result.Exit == deploy.ExitDone {
 			pl.good = nil // The next rollback returns to this one, which has left more than any template says.
@@ -116,7 +116,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	}
 }
 
-func checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []record.Record) {
+func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []record.Record) {
 	if !p.HasTemplate() {
 		fail("the rollback has no source", "%v", p.Notes)
 	}
@@ -124,7 +124,8 @@ func checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object, records []r
 	mayBeRewritten := func(it *plan.Item) bool {
 		return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == it.ID && r.Pending["DefinitionSubstitutions"].IsSet() })
 	}
-	if p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) && !mayBeRewritten(it) }) {
+	overwrites := p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) && !mayBeRewritten(it) })
+	if overwrites && len(pl.hotfixed) == 0 {
 		fail("a rollback takes a deployed value for a stranger's", "nobody has changed anything")
 	}
 	// A resource that is retained, or that has no object of its own in the cloud, is lost without a trace there.
@@ -171,7 +172,7 @@ func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	}
 }
 
-// checkRestWentBack checks the resources that have nothing to do with those that a rollback could not take back.
+// checkRestWentBack checks the resources that have nothing to do with those that a rollback could not take back, or with a hotfix.
 func (pl *player) checkRestWentBack(planned *plan.Plan, result app.Result, t template) {
 	left := map[string]bool{}
 	for _, item := range result.Items {
@@ -192,7 +193,11 @@ func (pl *player) checkRestWentBack(planned *plan.Plan, result app.Result, t tem
 	}
 	p := pl.start()
 	defer p.end()
-	missing := freshPicture(t).settings.minus(pictureOf(pl.objects(p), nil, t).settings)
+	objects := pl.objects(p)
+	for _, o := range objects {
+		left[o.owner] = left[o.owner] || slices.ContainsFunc(pl.hotfixed, o.isSame)
+	}
+	missing := freshPicture(t).settings.minus(pictureOf(objects, nil, t).settings)
 	for _, line := range missing {
 		owner, _, _ := strings.Cut(line, ".")
 		mentionsLeft := planned.Any(func(it *plan.Item) bool { return left[it.ID] && strings.Contains(line, "<"+it.ID+".") })
