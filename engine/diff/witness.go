@@ -87,6 +87,7 @@ func (w *walker) judgeByWitness() {
 			f.setReason(acceptedEarlier.reason())
 		}
 	case isEdited:
+		w.disprove(declared, main)
 		w.noteOverwritten(declared)
 	default:
 		w.disprove(declared, main)
@@ -118,9 +119,12 @@ func (w *walker) noteOverwritten(declared []*Field) {
 	}
 }
 
-// disprove marks the main source as differing, unless a comparison of its own has found the change.
+// disprove marks the main source as differing, unless a comparison of its own has found the change, or could have.
+// A hash that we compute could have. A definition that equals the template's text cannot, since it lacks the substitutions.
 func (w *walker) disprove(declared []*Field, main string) {
-	if slices.ContainsFunc(declared, (*Field).Changes) || w.in.Desired[w.in.Schema.Witness.Name].IsSet() {
+	name := w.in.Schema.Witness.Name
+	isComputed := w.in.Schema.Derived[name] != nil && w.in.Desired[name].IsSet()
+	if isComputed || slices.ContainsFunc(declared, (*Field).Changes) {
 		return
 	}
 	for _, f := range declared {
@@ -129,7 +133,7 @@ func (w *walker) disprove(declared []*Field, main string) {
 		if f.Path.Top() == main && seemsUnchanged {
 			f.Verdict = Differs
 			f.Overwrites = true
-			f.setReason(plain(words.FieldDisproven.With(w.in.Schema.Witness.Name)))
+			f.setReason(plain(words.FieldDisproven.With(name)))
 		}
 	}
 }

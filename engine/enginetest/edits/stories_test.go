@@ -205,3 +205,20 @@ func TestAMovedBucketKeepsItsNewOwnerWhenItsTagsChange(t *testing.T) {
 		{template: bucket("Bucket2", settings{}), moves: true, mishap: mishap{lagging, 1}},
 	})
 }
+
+// S84: the definition that somebody has pasted is the template's text, but without its substitutions.
+func TestADefinitionWithUnfilledPlaceholdersIsAHotfix(t *testing.T) {
+	t.Parallel()
+	role := tour(kindNamed("Role"), property{})[0].template[0]
+	machine := func(build string) template {
+		return template{role, resourceOf("Machine", "Machine2", settings{
+			"RoleArn":                 "!GetAtt <Role1>.Arn",
+			"Definition":              "DefinitionString: '" + definition(build) + "'",
+			"DefinitionSubstitutions": "{Word: first}",
+		})}
+	}
+	const pasted = 1
+	for _, deployed := range builds[:2] { // The second template is an edit to the pasted text, and then no edit.
+		mustPlay(t, story{{template: machine(deployed)}, {template: machine(builds[pasted]), hotfix: pasted}})
+	}
+}
