@@ -293,6 +293,7 @@ func subscriptionSchema(s *resource.Schema) {
 	s.Identity = resource.Upsert
 	s.Natural = subscriptionKey
 	s.Parent = []string{"TopicArn"}
+	s.Param("Region").NeedsNoCall = true // It only says where the topic is, and another topic is a replacement.
 	documents(s, "DeliveryPolicy", "FilterPolicy", "RedrivePolicy", "ReplayPolicy")
 	defaults(s, map[string]any{"FilterPolicyScope": "MessageAttributes", "RawMessageDelivery": false})
 }
