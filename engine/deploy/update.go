@@ -92,25 +92,37 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 	u.Write = diff.Write{Input: s.Comparison(obs), Fields: it.Fields, Asked: s.Asks()}
 	u.written = decide.ClassifyChanges(it.Fields).Write
 	u.resolved = s.Desired
-	if len(u.written) > 0 {
+	u.work = s.Work(obs, it.Fields)
+	if len(u.written) > 0 || t.repeatsSecret(s, u) {
 		u.resolved, err = t.withSecrets(ctx, s.Desired)
 		if err != nil {
 			return u, err
 		}
 		u.written = union(u.written, t.rotatedSecrets(s, u.resolved))
 	}
-	change := s.Change(obs, u.written)
-	change.Desired = u.resolved
-	if s.FromSource() {
-		change.Desired = s.WithoutHashes(u.resolved)
-	}
-	u.work = s.Work(obs, it.Fields)
-	u.calls, u.withheld, err = decide.SyncCalls(t.provider, u.work.LeaveOut(change), it.Fields)
+	u.calls, u.withheld, err = t.callsOf(s, u)
 
 	isWithheld := func(param string) bool { return slices.Contains(u.withheld, param) }
 	u.written = slices.DeleteFunc(slices.Clone(u.written), isWithheld)
 	u.Fields = slices.DeleteFunc(slices.Clone(u.Fields), func(f diff.Field) bool { return f.Changes() && isWithheld(f.Path.Top()) })
 	return u, err
+}
+
+// callsOf returns the calls that write an update's params, as decide.SyncCalls does.
+func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Call, withheld []string, err error) {
+	change := s.Change(s.Look.Obs, u.written)
+	change.Desired = u.resolved
+	if s.FromSource() {
+		change.Desired = s.WithoutHashes(u.resolved)
+	}
+	return decide.SyncCalls(t.provider, u.work.LeaveOut(change), u.Fields)
+}
+
+// repeatsSecret reports whether a call carries a reference to a secret although no param is edited. Cloud Control needs the write-only
+// values again even to change our tags, and would take the reference for the secret.
+func (t *task) repeatsSecret(s *decide.Subject, u preparedUpdate) bool {
+	calls, _, _ := t.callsOf(s, u) // An error comes again when the calls are built for good.
+	return slices.ContainsFunc(resource.ParamsOf(calls), func(param string) bool { return s.Desired[param].HasReference() })
 }
 
 // finishUpdate waits until the object is ready, and records what was deployed and what the service shows of it.

@@ -222,3 +222,15 @@ func TestADefinitionWithUnfilledPlaceholdersIsAHotfix(t *testing.T) {
 		mustPlay(t, story{{template: machine(deployed)}, {template: machine(builds[pasted]), hotfix: pasted}})
 	}
 }
+
+// An update through Cloud Control repeats write-only values, also if it only changes our tags.
+func TestAMoveSendsNoReferenceInPlaceOfItsSecret(t *testing.T) {
+	t.Parallel()
+	role := tour(kindNamed("Role"), property{})[0].template[0]
+	machine := template{role, resourceOf("Machine", "Machine2", settings{
+		"RoleArn":                 "!GetAtt <Role1>.Arn",
+		"Definition":              "Definition: " + definition("one"),
+		"DefinitionSubstitutions": "{Word: " + rotatedSecret + "}",
+	})}
+	mustPlay(t, story{{template: machine}, {template: machine.renamed("Machine2", "Machine3"), moves: true}})
+}
