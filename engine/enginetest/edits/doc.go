@@ -56,6 +56,6 @@
 //
 //   - Properties that AWS keeps when they are dropped, the order of lists, and the description of a rule that is shared.
 //   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
-//   - An HTTP API's Body, which becomes resources of its own.
+//   - An HTTP API's Body, which becomes resources of its own, and a hotfix that only changes the KMS key of a function's archive.
 //   - Other parameters than NoEcho ones, and nested stacks, which have their own tests.
 package edits

@@ -35,8 +35,9 @@ func userData(build string) any { return base64.StdEncoding.EncodeToString([]byt
 
 func handMadePassword(build string) any { return "by-hand-" + build }
 
+// replaceCode keeps the key that encrypts the archive. Reclaim judges code by its hash, so it misses the same code under another key.
 func replaceCode(o object, build string) awssim.Action {
-	params := map[string]any{"FunctionName": o.id, "S3Bucket": artifacts, "S3Key": build + ".zip"}
+	params := map[string]any{"FunctionName": o.id, "S3Bucket": artifacts, "S3Key": build + ".zip", "SourceKMSKeyArn": o.fields["sourceKmsKeyArn"]}
 	if o.fields["imageUri"] != nil {
 		params = map[string]any{"FunctionName": o.id, "ImageUri": repository + ":" + build}
 	}
