@@ -76,6 +76,7 @@ func (w *walker) judgeByWitness() {
 	}
 	isEdited := w.anyOfWitness(w.edited)
 	declared := lists.Where(w.fields, func(f *Field) bool { return f.By == ByConfig && witness.Covers(f.Path) })
+	w.allowSameResult(declared)
 	switch {
 	case !isEdited && slices.ContainsFunc(w.in.Managed, func(m resource.Managed) bool { return witness.Covers(m.Path) }):
 		w.spareSources(declared)
@@ -91,6 +92,18 @@ func (w *walker) judgeByWitness() {
 		w.noteOverwritten(declared)
 	default:
 		w.disprove(declared, main)
+	}
+}
+
+// allowSameResult is for a template that now sets the witness itself, beside a source that is filled into it. A definition that moves
+// from S3 into the template may give the same text as before, so an unchanged read does not prove that the write was lost.
+func (w *walker) allowSameResult(declared []*Field) {
+	name := w.in.Schema.Witness.Name
+	if w.in.Schema.Derived[name] != nil || w.in.Recorded[name].IsSet() {
+		return
+	}
+	for _, f := range lists.Filter(declared, func(f *Field) bool { return f.Path.Top() == name }) {
+		f.IfUnchanged = Harmless
 	}
 }
 

@@ -234,3 +234,18 @@ func TestAMoveSendsNoReferenceInPlaceOfItsSecret(t *testing.T) {
 	})}
 	mustPlay(t, story{{template: machine}, {template: machine.renamed("Machine2", "Machine3"), moves: true}})
 }
+
+// S85: the read after the write is as before, because both forms give the same definition.
+func TestTheSameDefinitionAsATextIsNoLostWrite(t *testing.T) {
+	t.Parallel()
+	role := tour(kindNamed("Role"), property{})[0].template[0]
+	machine := func(form string) template {
+		return template{role, resourceOf("Machine", "Machine2", settings{
+			"RoleArn": "!GetAtt <Role1>.Arn", "Definition": form, "DefinitionSubstitutions": "{Word: first}",
+		})}
+	}
+	mustPlay(t, story{
+		{template: machine("DefinitionS3Location: {Bucket: artifacts, Key: one.asl.json}")},
+		{template: machine("DefinitionString: '" + definition("one") + "'")},
+	})
+}
