@@ -132,6 +132,8 @@ func (w *walker) readShowsEdit(p place) bool {
 	switch {
 	case p.want.HasReference(): // the read has the secret, which says nothing about the reference
 		return false
+	case !p.immutable && w.lastWriteFailed(): // only another write can end that state
+		return false
 	case c.identical(p.f, p.want, p.read) == yes:
 		return true
 	case p.immutable && namesSame(p.want, p.read):
@@ -141,6 +143,11 @@ func (w *walker) readShowsEdit(p place) bool {
 		return res == yes
 	}
 	return false
+}
+
+// lastWriteFailed reports whether the service has accepted an unfinished write and then given up on it, as Lambda may (S86).
+func (w *walker) lastWriteFailed() bool {
+	return w.in.Sending != nil && w.in.Own == OwnsNothing && w.in.Observed != nil && w.in.Observed.Failed
 }
 
 // namesSame reports whether one value is the ARN of what the other names.

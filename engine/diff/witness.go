@@ -95,14 +95,14 @@ func (w *walker) judgeByWitness() {
 	}
 }
 
-// allowSameResult is for a template that now sets the witness itself, beside a source that is filled into it. A definition that moves
-// from S3 into the template may give the same text as before, so an unchanged read does not prove that the write was lost.
+// allowSameResult is for a template that sets the witness itself, beside a source that is filled into it. An edit may give the same
+// text as before, as when a literal becomes a placeholder, so an unchanged read does not prove that the write was lost.
 func (w *walker) allowSameResult(declared []*Field) {
 	name := w.in.Schema.Witness.Name
-	if w.in.Schema.Derived[name] != nil || w.in.Recorded[name].IsSet() {
+	if w.in.Schema.Derived[name] != nil {
 		return
 	}
-	for _, f := range lists.Filter(declared, func(f *Field) bool { return f.Path.Top() == name }) {
+	for _, f := range lists.Filter(declared, func(f *Field) bool { return f.Path.Top() == name && f.Edited }) {
 		f.IfUnchanged = Harmless
 	}
 }

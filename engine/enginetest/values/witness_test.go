@@ -247,6 +247,15 @@ func TestNothingWaitsForAnUpdateThatHasFailed(t *testing.T) {
 	})
 }
 
+// S86
+func TestAnUpdateThatLambdaHasGivenUpOnIsSentAgain(t *testing.T) {
+	withStack(t, func(s *stack) {
+		s.deploy(withCode("one", ""))
+		s.wantFailure(withCode("one", "MemorySize: 256"), awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.NeverReady})
+		s.deploy(withCode("one", "MemorySize: 256"))
+	})
+}
+
 // losesCode answers the next UpdateFunctionCode with a new hash, and does not pass it on.
 type losesCode struct {
 	cloud http.RoundTripper

@@ -107,7 +107,7 @@ func validate(c resource.Change) error {
 func sendsCode(c resource.Change) bool {
 	const key = "Code.SourceKMSKeyArn"
 	sum := wire.Name(c.Desired["CodeSha256"])
-	deployed := sum != "" && sum == wire.Name(c.Observed.Params["CodeSha256"]) &&
+	deployed := !c.Observed.Failed && sum != "" && sum == wire.Name(c.Observed.Params["CodeSha256"]) &&
 		value.Equal(native.Get(c.Desired, key), native.Get(c.Recorded, key))
 	changed := slices.Contains(c.Write, "Code") || slices.Contains(c.Write, "CodeSha256")
 	return (changed && !deployed) || slices.Contains(c.Write, "Architectures")
