@@ -61,6 +61,7 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 			add(leave.GapFlag, e.neededGap)
 		}
 		add(leave.RecreateFlag, e.Member.request.Recreates...)
+		add(leave.OverwriteFlag, e.Member.request.Overwrites...)
 		advice.Add(e.remedy...)
 		for _, o := range e.Obstacles {
 			switch {

@@ -94,11 +94,13 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 func (a *App) distributeConsent(ctx context.Context, s *Selection) error {
 	gaps, gapErr := a.byResource(ctx, s, leave.GapFlag, s.asked.Gaps)
 	recreates, recreateErr := a.byResource(ctx, s, leave.RecreateFlag, s.asked.Recreates)
+	overwrites, overwriteErr := a.byResource(ctx, s, leave.OverwriteFlag, s.asked.Overwrites)
 	for _, m := range s.Members {
+		m.request.Overwrites = overwrites[m]
 		m.request.Gaps = gaps[m]
 		m.request.Recreates = recreates[m]
 	}
-	return cmp.Or(gapErr, recreateErr)
+	return cmp.Or(gapErr, recreateErr, overwriteErr)
 }
 
 // PlanExport reviews one stack of an ordered selection. It changes nothing.

@@ -3,7 +3,6 @@ package app
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
@@ -28,20 +27,6 @@ func (v *exportSurvey) addNotes(ctx context.Context) error {
 		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
 	}
 	return v.noteTrialOrphans(ctx)
-}
-
-// noteSetOutside names the values that the template does not set, which an empty plan passes over.
-func (v *exportSurvey) noteSetOutside(p *plan.Plan) {
-	table := p.Names()
-	var paths []string
-	for _, it := range p.Items {
-		for _, f := range plan.Outside(it.Fields) {
-			paths = append(paths, table.Of(it.ID)+"."+string(f.Path))
-		}
-	}
-	if len(paths) > 0 {
-		v.Notes = append(v.Notes, words.LeaveSetOutside.With(strings.Join(paths, ", ")).String())
-	}
 }
 
 // noteUnreviewed says where the reviewed template is not what a trial has deployed.
@@ -99,9 +84,16 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 
 // isCalled reports whether a stack has a name, or has been deployed from that path of a CDK app.
 func isCalled(v record.View, id record.StackID, name string) bool {
+	if name == id.Name {
+		return true
+	}
 	runs, _ := v.Executions(id) // "state check" reports what cannot be read.
-	hasPath := func(run record.Execution) bool { return name != "" && run.Basis.CDK.Stack == name }
-	return name == id.Name || slices.ContainsFunc(runs, hasPath)
+	last := record.LastWholeDeploy(runs)
+	if last == nil {
+		return false
+	}
+	p, _ := plan.Load(v, last.Plan)
+	return p != nil && p.Template.App != nil && p.Template.App.Stack == name
 }
 
 // isPendingIn reports whether an entry names a resource of a stack that no deploy has moved.

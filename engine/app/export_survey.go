@@ -34,7 +34,9 @@ type exportSurvey struct {
 	runs      []record.Execution
 	dryRun    bool
 
-	records *state.Stack
+	records    *state.Stack
+	emptyPlan  *plan.Plan // nil if none was made
+	overwrites []string   // the logical IDs that --allow-overwrite names
 	// hasStack is set if CloudFormation has resources of an export that has begun. Policies may then be missing, so no plan is made.
 	hasStack    bool
 	lacking     map[string]words.Fact // the secret parameters without their deployed values, and why
@@ -85,6 +87,9 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		return err
 	}
 	v.Route.Identify(ctx, v.planEnv(w), v.records.Records())
+	if v.emptyPlan != nil && !v.Resumes { // An export that has begun has had this consent, or had no need of it.
+		v.CheckOutside(v.emptyPlan, w.ignores.For, v.overwrites)
+	}
 	if slices.ContainsFunc(v.Obstacles, func(o leave.Obstacle) bool { return o.Code == words.LeaveGone }) {
 		v.needsDeploy = true // A resumed export makes no plan that would have found it.
 	}
@@ -207,10 +212,11 @@ func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
 	}
 	kept := &v.request.Leave
 	typed := v.Member.request.Allow
-	var gapErr, recreateErr error
+	var gapErr, recreateErr, overwriteErr error
 	kept.Gaps, gapErr = add(kept.Gaps, leave.GapFlag, typed.Gaps, cfn.Swapped, "inline policy")
 	kept.Recreates, recreateErr = add(kept.Recreates, leave.RecreateFlag, typed.Recreates, cfn.Recreated, "custom resource")
-	return leave.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr)
+	v.overwrites, overwriteErr = add(nil, leave.OverwriteFlag, typed.Overwrites, cfn.Imported, "importable resource")
+	return leave.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr, overwriteErr)
 }
 
 // checkDeployed needs finished records and an empty plan. CloudFormation compares no values, so that plan is the only proof.
@@ -266,7 +272,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if paths := p.LeftAlone(); len(paths) > 0 {
 		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
-	v.noteSetOutside(p)
+	v.emptyPlan = p
 	return v.checkImportedValues(ctx, p)
 }
 

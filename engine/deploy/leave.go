@@ -34,10 +34,11 @@ func NewExportName() string { return "reclaim-export-" + random(6) }
 type exporter struct {
 	*handover
 	exportJournal
-	name       string // see record.Leave
-	flagPrefix string // see Leaving
-	executing  bool   // CloudFormation may be carrying out a change set of this run
-	rolledBack bool   // it has tried one, and failed
+	name        string // see record.Leave
+	flagPrefix  string // see Leaving
+	executing   bool   // CloudFormation may be carrying out a change set of this run
+	hasExecuted bool   // it has come to the end of one
+	rolledBack  bool   // it has tried one, and failed
 }
 
 // runLeaving takes the lock, which commits the export, and then calls do. It ends with finished if that returns nil.
@@ -63,6 +64,9 @@ func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished w
 		x := &exporter{handover: newHandover(s, l.Service), name: l.Leave.Name, flagPrefix: l.FlagPrefix}
 		var err error
 		x.exportJournal, err = l.readJournal(ctx, env.Store)
+		if err == nil {
+			err = x.recallSecrets(ctx)
+		}
 		if err == nil {
 			err = do(ctx, x)
 		}

@@ -3,15 +3,12 @@ package deploy
 import (
 	"context"
 	"errors"
-	"slices"
 	"strings"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/value"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -32,8 +29,14 @@ func CancelExport(ctx context.Context, env Env, l Leaving) (Outcome, error) {
 		if err == nil {
 			err = x.putPoliciesBack(ctx)
 		}
+		if err == nil {
+			err = x.journalMade(ctx, s)
+		}
 		if err == nil && s != nil {
 			err = x.takeStackAway(ctx, s)
+		}
+		if err == nil {
+			err = x.orphanMade(ctx, &cfn.Stack{})
 		}
 		if err != nil || x.noted[notedTags] == "" {
 			return err
@@ -64,7 +67,7 @@ func (x *exporter) takeStackAway(ctx context.Context, s *cfn.Stack) error {
 	if s.InReview() {
 		return x.deleteEmpty(ctx, s)
 	}
-	if err := x.checkRecorded(ctx, s); err != nil {
+	if err := x.checkRecorded(s); err != nil {
 		return err
 	}
 	if err := x.checkNotImported(s); err != nil {
@@ -108,37 +111,13 @@ func (x *exporter) deleteEmpty(ctx context.Context, s *cfn.Stack) error {
 	return words.LetGoNotDeleted.With(left.Name, left.Status)
 }
 
-// checkRecorded refuses a stack with a resource that nobody would know afterwards. It names the objects that CloudFormation has made
-// for recorded resources, because nothing else can end an export that has stopped at one.
-func (x *exporter) checkRecorded(ctx context.Context, s *cfn.Stack) error {
-	var unrecorded []string
-	var made words.Facts
-	for _, id := range lists.Filter(lists.SortedKeys(s.Resources), s.Has) {
-		listed := s.Resources[id]
-		r := x.records.Current(id)
-		switch way := x.service.Importing(ctx, listed.Type).Way; {
-		case template.MakesNothing(listed.Type):
-		case r == nil:
-			unrecorded = append(unrecorded, id)
-		case way == cfn.Swapped, way == cfn.Overwritten: // CloudFormation makes their IDs up.
-		case !goesBy(r, listed.Physical):
-			made = append(made, words.LeaveStays.With(x.names.Of(id), listed.Physical))
-		}
-	}
+// checkRecorded refuses a stack with a resource that nobody would know afterwards.
+func (x *exporter) checkRecorded(s *cfn.Stack) error {
+	unrecorded := lists.Filter(lists.SortedKeys(s.Resources), func(id string) bool {
+		return s.Has(id) && !template.MakesNothing(s.Resources[id].Type) && x.records.Current(id) == nil
+	})
 	if len(unrecorded) > 0 {
 		return words.LeaveUnrecorded.With(words.Some(unrecorded, 5))
 	}
-	for _, f := range made {
-		x.warn(f)
-		if err := x.note(ctx, "made:"+f.Args[0], f.String()); err != nil {
-			return err
-		}
-	}
 	return nil
-}
-
-// goesBy reports whether a record has each part of a physical ID.
-func goesBy(r *record.Record, physical string) bool {
-	has := state.NamedIn(value.Of([]any{map[string]string(r.Key), r.Physical, r.Output, r.Params}))
-	return has(physical) || !slices.ContainsFunc(strings.Split(physical, "|"), func(part string) bool { return !has(part) })
 }

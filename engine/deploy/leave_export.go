@@ -34,7 +34,11 @@ func Export(ctx context.Context, env Env, r ExportRequest) (Outcome, error) {
 		if r.Route == nil {
 			return nil
 		}
+		x.secrets = append(x.secrets, r.Route.Parameters())
 		s, err := x.handOver(ctx, r)
+		if x.hasExecuted && !x.executing { // A rollback does not undo what a handler has written.
+			x.warn(r.Route.CompareReads(ctx, x.env.forPlan())...)
+		}
 		if errors.Is(err, errStranger) {
 			return words.LeaveNotOurs.With(x.stack.Name)
 		}
@@ -106,7 +110,6 @@ func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage
 	if stage.Kind != leave.Import && cfn.ChangesNothing(set.Reason) { // Outputs alone may not count, and then come with the next stage.
 		return s, x.discard(ctx, &set)
 	}
-	set.Reason = r.Route.Mask(set.Reason)
 	if err := stage.Check(set, s); err != nil {
 		return nil, errors.Join(err, x.discard(ctx, &set))
 	}
@@ -118,7 +121,7 @@ func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage
 			return nil, err
 		}
 	}
-	return x.execute(ctx, r.Route, stage, set)
+	return x.execute(ctx, stage, set)
 }
 
 // propose returns the stage's change set that an earlier run has left, or else a new one.
@@ -152,7 +155,7 @@ func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *leave.St
 }
 
 // execute returns the stack once it has reached the stage.
-func (x *exporter) execute(ctx context.Context, route *leave.Route, stage *leave.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
+func (x *exporter) execute(ctx context.Context, stage *leave.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
 	err := x.change(ctx, "ExecuteChangeSet", &cfn.Stack{Name: x.stack.Name, ID: set.ID}, func(ctx context.Context) error {
 		err := x.service.ExecuteChangeSet(ctx, set.ID)
 		x.executing = err == nil || !resource.DefinitelyNotExecuted(err)
@@ -166,12 +169,13 @@ func (x *exporter) execute(ctx context.Context, route *leave.Route, stage *leave
 		return nil, err
 	}
 	x.executing = false
+	x.hasExecuted = true
 	if stage.ReachedBy(s) {
 		return s, nil
 	}
 	x.rolledBack = true
 	s = cmp.Or(s, &cfn.Stack{ID: x.noted[notedStack], Status: "deleted"})
-	return nil, words.LeaveUndone.With(stage.Name, s.Status, route.Mask(x.causeOf(ctx, s)))
+	return nil, words.LeaveUndone.With(stage.Name, s.Status, x.mask(x.causeOf(ctx, s)))
 }
 
 // causeOf says why a stack's last operation has failed.
@@ -221,6 +225,9 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 	if err := x.awaitExports(ctx, s); err != nil {
 		return err
 	}
+	if err := x.journalMade(ctx, s); err != nil {
+		return err
+	}
 	if protect && !s.Protected {
 		if err := x.note(ctx, notedProtect, "yes"); err != nil {
 			return err
@@ -235,8 +242,11 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 	if err := x.removeTags(ctx); err != nil {
 		return err
 	}
+	if err := x.orphanMade(ctx, s); err != nil {
+		return err
+	}
 	return x.journal.commit(ctx, lists.Map(x.records.Records(), func(r record.Record) change {
-		note := x.handoverNote(&r, s.ID)
+		note := x.lastNote(&r, s)
 		return change{rec: &r, step: record.StepDropped(r.ID), why: record.WhyHandedOver, drop: true, tomb: note}
 	})...)
 }

@@ -16,6 +16,7 @@ const (
 	notedTags     = "tags"      // set once Reclaim's may be gone
 	notedProtect  = "protected" // set once the stack may have termination protection from this export
 	notedSecret   = "secret:"   // with a logical ID: its version
+	notedMade     = "object:"   // with a logical and a physical ID: the type of an object that CloudFormation has made
 )
 
 // exportJournal is what all runs of one export have written down.

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/crash"
@@ -63,6 +64,7 @@ type handover struct {
 	repeats bool // the run before it was stopped too, and this one has sent nothing
 	// liftsProtection is set if the stack has termination protection from an export, which this run cancels.
 	liftsProtection bool
+	secrets         []value.Value // see recallSecrets
 }
 
 func newHandover(s *activeRun, service cfn.Service) *handover {
@@ -81,7 +83,7 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 		}
 		return err
 	})
-	if err != nil {
+	if err := cmp.Or(err, h.recallSecrets(ctx)); err != nil {
 		return nil, err
 	}
 	if len(stacks) == 0 {
@@ -112,7 +114,7 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 	if err != nil || s == nil {
 		return err
 	}
-	return words.LetGoNotDeleted.With(s.Name, cmp.Or(s.Reason, s.Status))
+	return words.LetGoNotDeleted.With(s.Name, cmp.Or(h.mask(s.Reason), s.Status))
 }
 
 // retainAll returns the stack once it has Retain on every resource, or nil if it is gone.
@@ -205,6 +207,7 @@ func (h *handover) awaitChangeSet(ctx context.Context, id string) (set cfn.Chang
 		set, err = h.service.DescribeChangeSet(ctx, id)
 		return !set.Pending(), err
 	})
+	set.Reason = h.mask(set.Reason)
 	return set, err
 }
 
@@ -225,7 +228,7 @@ func (h *handover) call(ctx context.Context, subject string, c resource.Call) er
 	}
 	h.repeats = false
 	began := h.now()
-	err := c.Run(resource.WithRun(bounded, ctx))
+	err := h.maskError(c.Run(resource.WithRun(bounded, ctx)))
 	h.emitCall(c.Name, subject, began, err)
 	return err
 }

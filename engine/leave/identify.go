@@ -3,6 +3,7 @@ package leave
 import (
 	"cmp"
 	"context"
+	"maps"
 	"strings"
 
 	"reclaim/engine/decide"
@@ -15,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Identify reads the objects that are to be imported, and takes their identifiers from those reads.
+// Identify reads the objects that are to be imported, and works out their identifiers.
 func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.Record) {
 	byID := map[string]*record.Record{}
 	for i := range records {
@@ -31,13 +32,13 @@ func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.R
 			res.Physical = rec.Physical
 		}
 		if res.Way == cfn.Imported && !r.Blocks(res.ID) {
-			problems[i] = res.identify(ctx, env.Cloud, rec)
+			problems[i] = r.identify(ctx, env.Cloud, res, rec)
 		}
 	})
 	first := map[string]string{}
 	for i := range r.Resources {
 		res := &r.Resources[i]
-		object := res.Type + " " + res.joinedIdentifier()
+		object := res.Type + " " + res.object
 		switch {
 		case !problems[i].IsZero():
 			r.Block(res.ID, problems[i])
@@ -51,7 +52,7 @@ func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.R
 }
 
 // identify returns the zero fact if it succeeds.
-func (res *Resource) identify(ctx context.Context, cloud resource.Cloud, rec *record.Record) words.Fact {
+func (r *Route) identify(ctx context.Context, cloud resource.Cloud, res *Resource, rec *record.Record) words.Fact {
 	p, supported := cloud.Provider(res.Type)
 	if rec == nil || !supported {
 		return words.LeaveNoRecord.With()
@@ -70,17 +71,34 @@ func (res *Resource) identify(ctx context.Context, cloud resource.Cloud, rec *re
 			return words.LeaveNoID.With(part)
 		}
 	}
+	res.read = look.Obs
+	res.object = res.join(identifier)
+	maps.Copy(identifier, r.writtenIdentifier(res))
 	res.identifier = identifier
 	res.goesBy = func(physical string) bool {
-		return physical == res.joinedIdentifier() || planner.HasID(p.Schema(), look.Obs, physical)
+		return physical == res.object || physical == res.join(identifier) || planner.HasID(p.Schema(), look.Obs, physical)
 	}
 	return words.Fact{}
 }
 
-func (res *Resource) joinedIdentifier() string {
+// writtenIdentifier returns the parts that the template sets. CloudFormation refuses any other spelling of those, such as the name of a
+// function where the template has its ARN.
+func (r *Route) writtenIdentifier(res *Resource) map[string]string {
+	parts := map[string]string{}
+	written := r.graph.Resource(res.ID).WrittenProperties(r.known.Facts)
+	for _, part := range res.Importing.Identifier {
+		v := written[part].Value
+		if v.IsScalar() && v.Reveal() != "" && !strings.Contains(v.Reveal(), "{{resolve:") {
+			parts[part] = v.Reveal()
+		}
+	}
+	return parts
+}
+
+func (res *Resource) join(identifier map[string]string) string {
 	var parts []string
 	for _, part := range res.Importing.Identifier {
-		parts = append(parts, res.identifier[part])
+		parts = append(parts, identifier[part])
 	}
 	return strings.Join(parts, "|")
 }

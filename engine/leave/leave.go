@@ -11,15 +11,18 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // The flags that give Consent.
 const (
-	GapFlag      = "--allow-gap"
-	RecreateFlag = "--allow-recreate"
+	GapFlag       = "--allow-gap"
+	RecreateFlag  = "--allow-recreate"
+	OverwriteFlag = "--allow-overwrite"
 )
 
 // Route is how a stack gets to CloudFormation.
@@ -34,6 +37,7 @@ type Route struct {
 	portable template.Portable
 	declared map[string]*template.PortableResource
 	names    *names.Table
+	known    *plan.Known // what the records say
 }
 
 // Resource is one resource on its way.
@@ -48,7 +52,10 @@ type Resource struct {
 
 	Importing cfn.Importing `json:"-"`
 
-	identifier map[string]string // see Identify
+	// Identify sets the rest.
+	identifier map[string]string // as the template spells it
+	object     string            // the same as a read spells it
+	read       *resource.Observation
 	goesBy     func(physical string) bool
 }
 
@@ -97,10 +104,8 @@ func (r *Route) Taking(ways ...cfn.Way) []*Resource {
 	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(ways, res.Way) })
 }
 
-// Mask takes the values of secret parameters out of a text of CloudFormation's, which is then shown and stored (S32).
-func (r *Route) Mask(text string) string {
-	return value.OfMap(r.graph.Parameters).Mask(text, "(sensitive)")
-}
+// Parameters returns the values that CloudFormation gets. The secret ones are sensitive.
+func (r *Route) Parameters() value.Value { return value.OfMap(r.graph.Parameters) }
 
 func idsOf(resources []*Resource) []string {
 	return lists.Map(resources, func(res *Resource) string { return res.ID })

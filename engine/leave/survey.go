@@ -21,7 +21,8 @@ func Survey(g *template.Graph, records []record.Record, types Types, consent Con
 		r.declared[d.ID] = &r.portable.Declared[i]
 	}
 	r.addResources(types, consent)
-	facts := factsOf(g, records)
+	r.known = knownFrom(g, records)
+	facts := withUsualIDs(r.known)
 
 	r.checkWhole()
 	for i := range r.Resources {
@@ -62,11 +63,7 @@ func (r *Route) addResources(types Types, consent Consent) {
 	}
 }
 
-// usualID is about as long as an ARN.
-const usualID = 80
-
-// factsOf gives what the records know, and a text of the usual length for the rest.
-func factsOf(g *template.Graph, records []record.Record) template.Facts {
+func knownFrom(g *template.Graph, records []record.Record) *plan.Known {
 	known := plan.NewKnown()
 	for i := range records {
 		rec := &records[i]
@@ -74,6 +71,14 @@ func factsOf(g *template.Graph, records []record.Record) template.Facts {
 			known.Set(rec.ID, declared.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
 		}
 	}
+	return known
+}
+
+// usualID is about as long as an ARN.
+const usualID = 80
+
+// withUsualIDs gives a text of the usual length for what is not known.
+func withUsualIDs(known *plan.Known) template.Facts {
 	return func(id, attr string) (value.Value, bool) {
 		if v, ok := known.Facts(id, attr); ok {
 			return v, true

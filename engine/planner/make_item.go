@@ -273,7 +273,9 @@ func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 		m.desired[it.ID] = desired
 		m.mu.Unlock()
 	}
-	trim(it, s.Provider.Schema())
+	if !m.opts.Exporting { // An export must see the values that were accepted or ignored too, and its plan is never saved.
+		trim(it, s.Provider.Schema())
+	}
 }
 
 // factsFor returns the facts for a resource's params or, if user is nil, for the stack's outputs.

@@ -253,6 +253,8 @@ func whyDropped(t *record.Tombstone) string {
 		return words.OrphanRebuilt.With().String()
 	case t.Why == record.WhyAfterRestore:
 		return words.OrphanLater.With().String()
+	case t.Why == record.WhyLeftByExport:
+		return t.Note
 	case t.Why == record.WhyRetained:
 		return words.OrphanRetained.With().String()
 	case t.Note == record.NoteUnanswered:

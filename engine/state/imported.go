@@ -13,7 +13,8 @@ func (s *Stack) InCloudFormation() bool { return len(s.openImports) > 0 }
 func (s *Stack) CloudFormationHas(r *record.Record) bool {
 	addedBeforeRebuild := s.TrialRebuilt && r.Origin != record.ByAdopt
 	_, isImported := s.openImports[r.CreatedBy]
-	wasThere := (isImported && !addedBeforeRebuild) || len(s.ImportedAs(r)) > 0
+	hasNewID := r.Custom != nil && r.Gen > 1 // A handler's answer gives the imported record to another object.
+	wasThere := (isImported && !addedBeforeRebuild && !hasNewID) || len(s.ImportedAs(r)) > 0
 	return wasThere && !slices.Contains(s.Disowned, r.Ref())
 }
 

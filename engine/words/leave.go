@@ -77,6 +77,8 @@ var (
 		"Deploy a template without that value first")
 	LeaveTrialValue = define("leave.trial-value", "The stack uses the %1 as the trial of %2 has it, and CloudFormation does not have that value. "+
 		"Take it out of the template and deploy. Or finish the trial, and then export both stacks. To finish it: %3")
+	LeaveOverwrite = define("leave.overwrite", "CloudFormation updates what it imports, which can undo these values that are set outside the template: %1. "+
+		"To keep them, write them into the template and deploy")
 	LeaveUnread   = define("leave.unread", "It cannot be read: %1")
 	LeaveGone     = define("leave.gone", "Its object is gone, or is another one than was deployed")
 	LeaveNoRecord = define("leave.no-record", "It is not deployed")
@@ -158,6 +160,8 @@ var (
 	LeaveNotBack       = define("leave.not-back", "the policy %1 may be missing, and could not be put back: %2")
 	LeaveNewSecret     = define("leave.new-secret",
 		"the secret %1 has a new value. The one before has the version %2. Put it back if it is in use, and then go on")
+	LeaveChanged      = define("leave.changed", "these settings of %1 are not as they were before this run: %2")
+	LeaveNotReread    = define("leave.not-reread", "could not check whether %1 has kept its settings: %2")
 	LeaveSecretUnread = define("leave.secret-unread", "could not check whether the secret %1 keeps its value: %2")
 	LeaveExportLacks  = define("leave.export-differs", "CloudFormation does not list the export %1 with the value that it has in the store")
 	LeaveExportNew    = define("leave.export-new", "the export %1 has another value in CloudFormation. No stack of this store imports it")
@@ -168,9 +172,10 @@ var (
 	LeaveTagsFixed  = define("leave.tags-fixed", "its tags cannot be changed")
 	LeaveUnrecorded = define("leave.unrecorded",
 		"CloudFormation's stack has %1, which no record has. Finish the export, or remove that from the stack first")
-	LeaveStays     = define("leave.stays", "CloudFormation has made %2 for %1. It stays in AWS, and no record has it")
-	LeaveWaitsIAM  = define("leave.waits-for-iam", "waiting until IAM has spread the policies")
-	LeaveStopped   = define("leave.stopped", "stopped before the end. Run the same command again")
-	LeaveDone      = define("leave.done", "CloudFormation manages every resource now, and Reclaim has let go")
-	LeaveCancelled = define("leave.cancelled", "the export is cancelled, and Reclaim still manages every resource")
+	LeaveStays      = define("leave.stays", "CloudFormation has made %2 for %1. No stack has it, so it is an orphan")
+	LeaveFirstStays = define("leave.first-stays", "The handler of %1 has given CloudFormation the ID %2. No stack has %3, so it is an orphan")
+	LeaveWaitsIAM   = define("leave.waits-for-iam", "waiting until IAM has spread the policies")
+	LeaveStopped    = define("leave.stopped", "stopped before the end. Run the same command again")
+	LeaveDone       = define("leave.done", "CloudFormation manages every resource now, and Reclaim has let go")
+	LeaveCancelled  = define("leave.cancelled", "the export is cancelled, and Reclaim still manages every resource")
 )

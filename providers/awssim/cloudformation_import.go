@@ -50,7 +50,23 @@ func (s *Server) planImport(c *call, stack *Resource, template map[string]any) (
 	if run.err != nil {
 		return nil, invalid(c.service, "Template format error: %v", run.err)
 	}
-	return p, nil
+	return p, run.compareIdentifiers()
+}
+
+// compareIdentifiers refuses an identifier that differs from the same property in the template, once its references are resolved.
+func (r *stackRun) compareIdentifiers() *failure {
+	const differs = "The Identifier [%s] for resource [%s] does not match the identifier value for the resource in the template."
+	for _, entry := range mapped(several(r.c.params, "ResourcesToImport"), asObject) {
+		id := models.Text(entry, "LogicalResourceId")
+		resolved := asObject(r.resolveSSM(r.resource(id)["Properties"]))
+		given := queryMap(entry["ResourceIdentifier"])
+		for _, name := range sortedKeys(given) {
+			if resolved[name] != nil && fmt.Sprint(resolved[name]) != given[name] {
+				return invalid(r.c.service, differs, name, id)
+			}
+		}
+	}
+	return nil
 }
 
 // importIdentifiers reads ResourcesToImport, and checks it against the template and the registry.
@@ -89,11 +105,6 @@ func (r *stackRun) importIdentifiers() (map[string]any, *failure) {
 		names := typeOf(typ).Identifier
 		if !slices.Equal(sortedKeys(given), slices.Sorted(slices.Values(names))) {
 			return refuse("Invalid resource identifier for resource type %s. Expected [%s]", typ, strings.Join(names, ", "))
-		}
-		for _, name := range names {
-			if written, isLiteral := asObject(declared["Properties"])[name].(string); isLiteral && written != given[name] {
-				return refuse("The Identifier [%s] for resource [%s] does not match the identifier value for the resource in the template.", name, id)
-			}
 		}
 		identifiers[id] = strings.Join(mapped(names, func(name string) string { return given[name] }), "|")
 	}
@@ -179,6 +190,21 @@ func (r *stackRun) adopt(made map[string]any, identifier string) {
 	made["Identifier"] = identifier
 	made["Ref"] = o.ref
 	made["Attributes"] = o.attributes
+	if r.work != nil && o.generic != nil {
+		updateImported(o.generic, asObject(made["Properties"]))
+	}
+}
+
+// removedByUpdate has the properties that a type's update handler removes if the template lacks them.
+var removedByUpdate = map[string][]string{"AWS::ECR::Repository": {"LifecyclePolicy", "RepositoryPolicyText"}}
+
+// updateImported is the update that follows each import. As at AWS, no rollback undoes it.
+func updateImported(object *Resource, declared map[string]any) {
+	for _, name := range removedByUpdate[object.Type] {
+		if declared[name] == nil {
+			delete(object.Model, name)
+		}
+	}
 }
 
 // markImported tags an imported object as the stack's, if it is of a type that gets those tags from a create too.

@@ -26,10 +26,36 @@ func (s *Server) findObject(c *call, typ, id string) *stackObject {
 		return o
 	}
 	if r := s.resource(c, typ, id); r != nil {
-		return &stackObject{ref: r.ID, attributes: merged(r.Model, nil), generic: r}
+		return &stackObject{ref: refOf(r), attributes: merged(r.Model, nil), generic: r}
 	}
 	return nil
 }
+
+// refParts has the part that Ref gives, for the types whose identifier has several. Ref gives the whole identifier of any other.
+var refParts = map[string]string{
+	"AWS::ApiGateway::Authorizer":                "AuthorizerId",
+	"AWS::ApiGateway::Deployment":                "DeploymentId",
+	"AWS::ApiGateway::Model":                     "Name",
+	"AWS::ApiGateway::RequestValidator":          "RequestValidatorId",
+	"AWS::ApiGateway::Resource":                  "ResourceId",
+	"AWS::ApiGateway::Stage":                     "StageName",
+	"AWS::AppConfig::ConfigurationProfile":       "ConfigurationProfileId",
+	"AWS::AppConfig::Environment":                "EnvironmentId",
+	"AWS::AppConfig::HostedConfigurationVersion": "VersionNumber",
+	"AWS::ApplicationAutoScaling::ScalingPolicy": "Arn",
+	"AWS::CodeDeploy::DeploymentGroup":           "DeploymentGroupName",
+	"AWS::Cognito::UserPoolClient":               "ClientId",
+	"AWS::Cognito::UserPoolDomain":               "Domain",
+	"AWS::Cognito::UserPoolGroup":                "GroupName",
+	"AWS::Cognito::UserPoolUser":                 "Username",
+	"AWS::EC2::EIP":                              "PublicIp",
+	"AWS::ECS::Service":                          "ServiceArn",
+	"AWS::Logs::LogStream":                       "LogStreamName",
+	"AWS::Logs::MetricFilter":                    "FilterName",
+	"AWS::Logs::SubscriptionFilter":              "FilterName",
+}
+
+func refOf(r *Resource) string { return orText(r.Model[refParts[r.Type]], r.ID) }
 
 // findNamed finds an object that has a dedicated struct and a name of its own.
 func (s *Server) findNamed(c *call, typ, id string) *stackObject {
@@ -124,7 +150,7 @@ func (s *Server) findOfAPI(c *call, typ, id string) *stackObject {
 	return o
 }
 
-// objectOf finds the object of one of the stack's resources. Only an imported one has an identifier beside its Ref.
+// objectOf finds the object of one of the stack's resources. It has an identifier if its Ref may not be one.
 func (r *stackRun) objectOf(made map[string]any) *stackObject {
 	return r.s.findObject(r.c, models.Text(made, "Type"), orText(made["Identifier"], models.Text(made, "Ref")))
 }

@@ -64,7 +64,13 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	if f != nil {
 		return name, asObject(r.fail("%s: %s", id, f.Message))
 	}
-	return made.ID, merged(made.Model, nil)
+	r.setIdentifier(id, made.ID)
+	return refOf(made), merged(made.Model, nil)
+}
+
+// setIdentifier keeps the whole identifier of a new object, since its Ref may be only a part of that.
+func (r *stackRun) setIdentifier(id, identifier string) {
+	asObject(asObject(r.stack.Parts["Resources"])[id])["Identifier"] = identifier
 }
 
 // do runs an operation for the stack. The run keeps its first error.
@@ -158,7 +164,7 @@ func (r *stackRun) createRole(name string, p map[string]any, tags map[string]str
 	}
 }
 
-// createPermission adds a statement to a function's policy. Its Ref lacks the function, so the stack keeps the whole identifier too.
+// createPermission adds a statement to a function's policy.
 func (r *stackRun) createPermission(id, sid string, p map[string]any) {
 	function := models.Text(p, "FunctionName")
 	name, _, _ := strings.Cut(nameOf(function), ":")
@@ -169,8 +175,7 @@ func (r *stackRun) createPermission(id, sid string, p map[string]any) {
 	}
 	p["StatementId"] = sid
 	r.do("lambda", "AddPermission", p, nil)
-	made := asObject(asObject(r.stack.Parts["Resources"])[id])
-	made["Identifier"] = function + "|" + sid
+	r.setIdentifier(id, function+"|"+sid)
 }
 
 // createInlinePolicy refuses to overwrite a policy, although IAM itself would.

@@ -26,11 +26,12 @@ STACK:ID in flags where an ID or a parameter is in more than one.`,
 	example: `  reclaim export shop --to-cloudformation --dry-run
   reclaim export cdk.out --to-cloudformation --allow-recreate Api:Seed
   reclaim export shop --to-cloudformation --cancel`,
-	flags: runFlags + "to-cloudformation dry-run cancel allow-gap allow-recreate parameters context",
+	flags: runFlags + "to-cloudformation dry-run cancel allow-gap allow-recreate allow-overwrite parameters context",
 	flagHelp: flagHelp{
-		"dry-run":    "only show the review, with every obstacle",
-		"parameters": "NoEcho parameters, as last deployed: `NAME=VALUE`, or file://FILE",
-		"yes":        "do not ask",
+		"allow-overwrite": "allow the import of `ID` to remove values that are set outside the template",
+		"dry-run":         "only show the review, with every obstacle",
+		"parameters":      "NoEcho parameters, as last deployed: `NAME=VALUE`, or file://FILE",
+		"yes":             "do not ask",
 	},
 	completes: "STACK",
 	anyArgs:   true,

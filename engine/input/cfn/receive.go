@@ -59,6 +59,10 @@ type Importing struct {
 	CreateOnly []string // paths as in Replacing
 	NameParam  string   // of a Swapped type: the param in which its copy differs
 	IsSecret   bool     // see Receiver.SecretVersion
+	// An import runs the type's update handler. LeavesOutside is set if that is known to leave alone what the template does not set.
+	// Removes names the properties that it is known to remove then.
+	LeavesOutside bool
+	Removes       []string
 	// Refuses says why one resource cannot take that way, or returns the zero fact. It may be nil.
 	Refuses func(params value.Map) words.Fact
 	// Fills says what a resource takes of the room that IAM has for inline policies. ref is what Ref gives. It may be nil.

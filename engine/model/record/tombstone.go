@@ -60,6 +60,7 @@ const (
 	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
 	WhyMoving       = "moving between stacks"    // it has a Transit
 	WhyHandedOver   = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
+	WhyLeftByExport = "left by an export"        // neither CloudFormation's stack nor a record has the object (S82)
 	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 

@@ -3,6 +3,7 @@ package value
 import (
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // MadeOf returns v as a value that was computed from others. It is sensitive if one of them is, and Mask then also finds their
@@ -59,4 +60,39 @@ func (v Value) Mask(text, mask string) string {
 		text = strings.ReplaceAll(text, secret, mask)
 	}
 	return text
+}
+
+// Mask is Value.Mask for a value that may have only the hashes of its secrets. It finds one of those where it is no part of a longer
+// word. That takes a hash of every run of words, so it is meant for a short text such as an error.
+func (s Sealer) Mask(v Value, text, mask string) string {
+	hashes := map[string]bool{}
+	v.Walk("", func(_ Path, e Value) bool {
+		if e.keyed() {
+			hashes[e.text] = true
+		}
+		return true
+	})
+	found := []Value{v}
+	edges := wordEdges(text)
+	for i := 0; len(hashes) > 0 && i < len(edges); i++ {
+		for _, end := range edges[i+1:] {
+			if part := Of(text[edges[i]:end]); hashes[s.hash(part)] {
+				found = append(found, part.AsSensitive())
+			}
+		}
+	}
+	return ListOf(found...).Mask(text, mask)
+}
+
+// wordEdges returns the offsets in a text that do not lie between two letters or digits.
+func wordEdges(text string) (edges []int) {
+	inWord := false
+	for at, r := range text {
+		wasInWord := inWord
+		inWord = unicode.IsLetter(r) || unicode.IsDigit(r)
+		if !wasInWord || !inWord {
+			edges = append(edges, at)
+		}
+	}
+	return append(edges, len(text))
 }

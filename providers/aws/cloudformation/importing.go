@@ -2,6 +2,7 @@ package cloudformation
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"reclaim/engine/input/cfn"
@@ -45,12 +46,19 @@ func BuiltInImporting(typ string) cfn.Importing {
 	return importingOf(t)
 }
 
+// onlyTagged are the types whose import has written at most tags, by one user's CloudTrail. docs/dev/aws.md has the source.
+var onlyTagged = []string{
+	"AWS::DynamoDB::Table", "AWS::Events::Rule", "AWS::IAM::Role", "AWS::IAM::RolePolicy", "AWS::Lambda::Function",
+	"AWS::Lambda::Permission", "AWS::Lambda::Url", "AWS::S3::Bucket", "AWS::S3::BucketPolicy",
+}
+
 // importingOf takes the identifier from the registry. GetTemplateSummary also lists names that an import rejects.
 func importingOf(t *registry.Type) cfn.Importing {
 	if _, readable := t.Handlers["read"]; !readable {
 		return cfn.Importing{}
 	}
 	im := cfn.Importing{Way: cfn.Imported, Identifier: t.Identifier, CreateOnly: t.CreateOnly}
+	im.LeavesOutside = slices.Contains(onlyTagged, t.Name)
 	switch kind := strings.TrimPrefix(t.Name, "AWS::IAM::"); kind {
 	case "Role", "User", "Group":
 		im.Fills = func(ref string, params value.Map) (shares []cfn.Share) {
@@ -64,6 +72,8 @@ func importingOf(t *registry.Type) cfn.Importing {
 		im.Fills = func(_ string, params value.Map) []cfn.Share {
 			return []cfn.Share{share(kind, params.Text(kind+"Name"), params)}
 		}
+	case "AWS::ECR::Repository": // by the published source of its handler
+		im.Removes = []string{"LifecyclePolicy", "RepositoryPolicyText"}
 	case "AWS::SecretsManager::Secret":
 		im.IsSecret = true
 	case "AWS::Scheduler::Schedule":

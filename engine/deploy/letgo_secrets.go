@@ -1,0 +1,41 @@
+package deploy
+
+import (
+	"context"
+	"errors"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// CloudFormation may quote a NoEcho value in any error or reason, and those are shown and stored (S32).
+
+// recallSecrets takes the hashes of all secret parameters that the stack has had. A cancelling and the end of an import are given no values.
+func (h *handover) recallSecrets(ctx context.Context) error {
+	return h.env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(h.stack)
+		for _, run := range runs {
+			h.secrets = append(h.secrets, value.OfMap(run.Basis.Parameters))
+		}
+		return err
+	})
+}
+
+func (h *handover) mask(text string) string {
+	return h.env.Sealer.Mask(value.ListOf(h.secrets...), text, "(sensitive)")
+}
+
+// maskError keeps the kind and the code of an error, which may be nil.
+func (h *handover) maskError(err error) error {
+	if err == nil || h.mask(err.Error()) == err.Error() {
+		return err
+	}
+	typed, isTyped := errors.AsType[*resource.Error](err)
+	if !isTyped || typed.Err == nil {
+		return errors.New(h.mask(err.Error()))
+	}
+	masked := *typed
+	masked.Err = errors.New(h.mask(typed.Err.Error()))
+	return &masked
+}
