@@ -33,9 +33,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 		}
 		for _, r := range s.declared() {
 			attributes := func(attr string) bool { return attr != resource.CustomRef }
-			if api, _, isPart := strings.Cut(r.ID, "/"); isPart {
-				refuse(words.ImportOpenAPI, s.Path+api)
-			} else if r.Schema != nil && resource.IsCustom(r.Type) && slices.ContainsFunc(s.graph.UsedAttributes(r.ID), attributes) {
+			if r.Schema != nil && resource.IsCustom(r.Type) && slices.ContainsFunc(s.graph.UsedAttributes(r.ID), attributes) {
 				o.Needs = append(o.Needs, remark(words.InspectImportAttr, s.Path+r.ID))
 			}
 		}

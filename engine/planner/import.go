@@ -55,6 +55,9 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	if err != nil {
 		return err
 	}
+	if err := im.checkPartsDistinct(); err != nil {
+		return err
+	}
 	im.Plan, err = im.planWith(ctx, env, stack, im.Records)
 	if err != nil {
 		return err
@@ -127,10 +130,10 @@ func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
 func (im *Import) match() error {
 	var unmatched []string
 	for _, r := range im.Graph.Resources {
-		stack, listed := im.source(r.ID)
-		if stack == nil && im.Graph.Resource(path.Dir(r.ID)) != nil { // This is a part of an API, not of a nested stack.
-			return words.ImportOpenAPI.With(path.Dir(r.ID))
+		if im.Graph.WholeOf(r.ID) != "" { // CloudFormation lists only the whole.
+			continue
 		}
+		_, listed := im.source(r.ID)
 		exists := listed.Physical != "" && strings.HasSuffix(listed.Status, "_COMPLETE") && listed.Status != "DELETE_COMPLETE"
 		if listed.Type != r.Type || !exists {
 			unmatched = append(unmatched, r.ID)

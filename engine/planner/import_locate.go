@@ -18,8 +18,11 @@ import (
 
 // locate finds a resource of the stack, and refuses the import without it.
 func (im *importer) locate(ctx context.Context, p resource.Provider, id string, res decide.Resolved) (*resource.Observation, error) {
+	if im.Graph.WholeOf(id) != "" {
+		return im.locatePart(ctx, im.Graph.Resource(id))
+	}
 	_, listed := im.source(id)
-	found := Locate(ctx, resource.Reader{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}, listed.Physical, res)
+	found := Locate(ctx, im.reader(p), listed.Physical, res)
 	switch {
 	case found.Object != nil:
 		return found.Object, nil
@@ -27,6 +30,10 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 		return nil, fmt.Errorf("read %s (%s): %w", id, listed.Physical, found.Err)
 	}
 	return nil, words.ImportNotFound.With(id, p.Schema().Type, listed.Physical).AsRefusal()
+}
+
+func (im *importer) reader(p resource.Provider) resource.Reader {
+	return resource.Reader{Cloud: im.env.Cloud, Provider: p, Scope: im.stack.Scope}
 }
 
 // Located is the result of Locate.
@@ -132,7 +139,7 @@ func HasID(schema *resource.Schema, o *resource.Observation, physical string) bo
 
 // checkOwner refuses what another stack or store has (S3, S4).
 func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *resource.Observation) error {
-	stack, _ := im.source(rec.ID)
+	stack, _ := im.source(cmp.Or(im.Graph.WholeOf(rec.ID), rec.ID))
 	by, err := record.ClaimantIn(ctx, im.env.Store, rec.Claim)
 	tagged := obs.Owner[resource.TagCloudFormation]
 	store := obs.Owner[resource.TagStore]

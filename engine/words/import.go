@@ -27,9 +27,11 @@ var (
 		"An ended trial has left its updates in place. Accept them, and any drift, with --allow-drift %1")
 	ImportUnfit = define("import.unfit", "No flag accepts %1. Mend what the plan shows, or remove that from CloudFormation's stack with Retain, "+
 		"and take it over after the import.")
-	ImportOutput  = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
-	ImportOpenAPI = define("import.openapi",
-		"CloudFormation does not list the routes in the Body of %1. Remove that API from the stack with Retain, and use --take-over afterwards")
+	ImportOutput      = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
+	ImportPartMissing = define("import.part-missing",
+		"the Body of %2 declares %1, but the API does not have it. Deploy an edit of that Body with CloudFormation, which puts it back, and import again")
+	ImportPartShared = define("import.openapi", "%1 and %2 are one object, and Reclaim gives each route its own integration. "+
+		"Write it out for each route in the Body of %3, deploy that with CloudFormation, and import again")
 )
 
 // Taking a stack over.

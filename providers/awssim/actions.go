@@ -27,13 +27,19 @@ func (s *Server) Do(a Action) error {
 
 // act carries an action out. The caller holds the lock.
 func (s *Server) act(a Action, at *call) error {
+	_, err := s.answerTo(a, at)
+	return err
+}
+
+// answerTo is act for a caller who needs the operation's answer.
+func (s *Server) answerTo(a Action, at *call) (any, error) {
 	service, op, err := findOperation(a.Service, a.Op)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	params, err := actionParams(service, a)
 	if err != nil {
-		return fmt.Errorf("act %s: %w", a.Op, err)
+		return nil, fmt.Errorf("act %s: %w", a.Op, err)
 	}
 	c := &call{
 		service:  service,
@@ -46,11 +52,12 @@ func (s *Server) act(a Action, at *call) error {
 	}
 	c.account = cmp.Or(a.Account, c.account)
 	c.region = cmp.Or(a.Region, c.region)
-	if _, f := op.run(s, c); f != nil {
-		return fmt.Errorf("act %s: %s: %s", a.Op, f.Code, f.Message)
+	answer, f := op.run(s, c)
+	if f != nil {
+		return nil, fmt.Errorf("act %s: %s: %s", a.Op, f.Code, f.Message)
 	}
 	s.save()
-	return nil
+	return answer, nil
 }
 
 // findOperation returns an operation and its service. service may be "" if only one has the name.

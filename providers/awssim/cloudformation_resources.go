@@ -49,6 +49,10 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case typ == "AWS::Lambda::Permission":
 		r.createPermission(id, name, p)
 		return name, map[string]any{"Id": name}
+	case typ == httpAPIType:
+		return r.createAPI(id, p)
+	case slices.Contains(apiChildTypes, typ):
+		return r.createAPIChild(id, typ, p)
 	case typ == recordType:
 		r.changeRecord("CREATE", p)
 		return models.Text(p, "Name"), nil

@@ -30,6 +30,14 @@ func (d *declared) hasOpenAPI() bool {
 	return d.typ == apiV2+"Api" && !d.badProps && d.props.get("Body") != nil
 }
 
+// WholeOf returns the ID of the API whose Body declares a resource, or "" if the template itself does.
+func (g *Graph) WholeOf(id string) string {
+	if r := g.Resource(id); r == nil || !strings.Contains(r.declared.id, "/") {
+		return ""
+	}
+	return id[:strings.LastIndex(id, "/")]
+}
+
 // openAPI converts the Body of one API. It changes the template, which is parsed again for each Bind.
 type openAPI struct {
 	*binder
