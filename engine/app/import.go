@@ -162,7 +162,7 @@ func (a *App) surveyImport(ctx context.Context, im *Import) error {
 		return im.askForAttributes(err)
 	}
 	p := im.survey.Plan
-	a.noteOrphansBeside(ctx, p, isImported, words.ImportBesideOrphan)
+	a.noteOrphansBeside(ctx, p)
 	table := p.Names()
 	for _, name := range im.flags.AllowDrift {
 		id, err := table.Resolve(name, nil)

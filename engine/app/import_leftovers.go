@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/review"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -52,21 +52,28 @@ func lastIDIn(stack string, note *record.Tombstone) string {
 	return ""
 }
 
-// noteOrphansBeside adds a note to a plan for each resource that is another object than a trial's orphan with its ID.
-func (a *App) noteOrphansBeside(ctx context.Context, p *plan.Plan, concerns func(*plan.Item) bool, note words.Code) {
-	if !p.Any(concerns) {
-		return
+// leftByTrial returns a stack's trial orphans for its forecast.
+func (a *App) leftByTrial(ctx context.Context, id record.StackID) (left []review.Leftover) {
+	orphans, _ := a.trialOrphans(ctx, id) // A review needs no store.
+	for _, o := range orphans {
+		if schema, known := a.Types.Lookup(o.Type); known {
+			left = append(left, review.Leftover{ID: o.ID, Type: o.Type, Physical: schema.Physical(o.Tombstone.Key)})
+		}
 	}
-	orphans, _ := a.trialOrphans(ctx, p.Stack) // A review and a dry run need no store.
+	return left
+}
+
+// noteOrphansBeside adds a note to an import's plan for each resource that is another object than a trial's orphan with its ID.
+func (a *App) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
+	orphans, _ := a.trialOrphans(ctx, p.Stack) // A dry run needs no store.
 	for _, o := range orphans {
 		schema, known := a.Types.Lookup(o.Type)
 		isAnother := func(it *plan.Item) bool {
-			isSameObject := !isCreate(it) && it.Key.Equal(o.Tombstone.Key)
 			isSameResource := it.ID == o.ID && it.Type == o.Type
-			return isSameResource && !isSameObject && concerns(it)
+			return isSameResource && it.Status == record.Created && !it.Key.Equal(o.Tombstone.Key)
 		}
 		if known && p.Any(isAnother) {
-			p.Note(note.With(p.Names().Of(o.ID), schema.Physical(o.Tombstone.Key)))
+			p.Note(words.ImportBesideOrphan.With(p.Names().Of(o.ID), schema.Physical(o.Tombstone.Key)))
 		}
 	}
 }
@@ -103,7 +110,3 @@ func exportedSince(runs []record.Execution, run string) bool {
 	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
 	return slices.ContainsFunc(runs[i+1:], func(e record.Execution) bool { return e.HandsOver() })
 }
-
-func isCreate(it *plan.Item) bool { return it.Action == action.Create }
-
-func isImported(it *plan.Item) bool { return it.Status == record.Created }

@@ -3,11 +3,15 @@ package app
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 
+	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/review"
 	"reclaim/engine/support/command"
@@ -93,15 +97,42 @@ func (a *App) openReview(ctx context.Context, step *ReviewStep, m *Member, r Rev
 	if err != nil {
 		return err
 	}
+	if t.cdk != nil && a.Role+listed.Role == "" {
+		cloud, err = a.throughLookupRole(ctx, cloud, t, listed)
+		if err != nil {
+			return err
+		}
+	}
 	step.stack, err = review.Open(ctx, a.inspectorOf(cloud), request)
 	if err != nil {
 		return err
 	}
 	step.Path = cmp.Or(step.Path, step.stack.Name())
+	step.stack.LeftByTrial = a.leftByTrial(ctx, record.StackID{Name: step.stack.Name(), Scope: step.stack.Scope()})
 	if !step.stack.Exists() && r.ChangeSet == "" && len(a.named(ctx, t.name)) > 0 {
 		return words.ReviewOwnStack.With(t.name, a.planInsteadOfReview(ctx, r, step))
 	}
 	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.checkScope(step.stack.Scope()))
+}
+
+// throughLookupRole reaches a CDK stack in another account as cdk diff does. For any other it returns the cloud as it is.
+func (a *App) throughLookupRole(ctx context.Context, cloud Cloud, t *target, listed project.Stack) (Cloud, error) {
+	if t.cdk.Account == "" || t.cdk.LookupRole == "" {
+		return cloud, nil
+	}
+	own, err := verify(ctx, cloud)
+	if err != nil || own.Account == t.cdk.Account {
+		return cloud, err
+	}
+	listed.Role = t.cdk.LookupRoleFrom(own)
+	assumed, err := a.openCloudOf(ctx, t.name, listed, t.fallbackRegion(), a.Types.anyCloudType())
+	if err == nil {
+		_, err = assumed.Verify(ctx)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w. %s", t.cdk.CheckScope(own), words.ReviewLookupRole.With(listed.Role, err))
+	}
+	return assumed, nil
 }
 
 // planInsteadOfReview plans a stack of an app alone, since CloudFormation may have the others.
@@ -109,7 +140,7 @@ func (a *App) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *Re
 	if s := step.target.cdk; s != nil {
 		file, _ := a.Project() // The review has read the file.
 		dir, _, _ := file.FindCDK(r.Targets)
-		var alone command.Invocation
+		alone := command.Invocation{Inputs: command.Inputs{Parameters: step.target.givenParameterArgs(), Tags: step.target.tagArgs}}
 		isParameter := func(text string) bool {
 			return slices.Contains(slices.Collect(maps.Values(step.target.params.Values)), text)
 		}
@@ -122,7 +153,19 @@ func (a *App) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *Re
 	if listed.Template != "" && err == nil && status.PlanArgs != nil {
 		return a.Line(firstGiven(status.presentArgs, status.PlanArgs)...)
 	}
+	r.Parameters = step.target.givenParameterArgs()
 	return a.Command(r.As(command.Plan))
+}
+
+// givenParameterArgs repeats --parameters for a template that is not bound, without the values of the NoEcho ones.
+func (t *target) givenParameterArgs() []string {
+	secret := value.Map{}
+	for _, p := range t.template.Parameters() {
+		if p.NoEcho {
+			secret[p.Name] = value.Of("").AsSensitive()
+		}
+	}
+	return t.params.GivenArgs(secret, filepath.Clean)
 }
 
 func (a *App) reviewedTarget(ctx context.Context, m *Member) (*target, error) {
@@ -146,7 +189,6 @@ func (v *Review) Compare(ctx context.Context) (*Review, error) {
 	})
 	compared.forecast(ctx)
 	for _, forecast := range compared.Forecasts() {
-		v.app.noteOrphansBeside(ctx, forecast.Plan, isCreate, words.ReviewBesideOrphan)
 		v.app.tellOfExport(ctx, forecast.Plan.Stack, forecast.Plan.Note)
 		v.app.noteTrialUpdates(ctx, forecast.Plan)
 	}

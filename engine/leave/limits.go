@@ -4,17 +4,16 @@ import (
 	"encoding/json"
 	"strings"
 
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// CloudFormation's limits for one stack, from its page of quotas and its API model. A deploy already keeps to those for logical IDs,
+// CloudFormation's further limits for one stack, from its page of quotas and its API model. A deploy already keeps to those for logical IDs,
 // and for the lengths of tags and of the stack's name.
 const (
-	maxResources   = 500
-	maxBytes       = 1 << 20
 	maxEntries     = 200 // of Parameters, Outputs and Mappings, and of one mapping
 	maxTags        = 50
 	maxDescription = 1024
@@ -50,11 +49,11 @@ func validStackName(name string) string {
 }
 
 func (r *Route) checkSizes() {
-	if n := len(r.portable.Declared); n > maxResources {
-		r.Block("", words.LeaveTooMany.With(n, maxResources))
+	if n := len(r.portable.Declared); n > cfn.MaxResources {
+		r.Block("", words.LeaveTooMany.With(n, cfn.MaxResources))
 	}
-	if n := len(r.portable.JSON); n > maxBytes {
-		r.Block("", words.LeaveTooLong.With(n, maxBytes))
+	if n := len(r.portable.JSON); n > cfn.MaxTemplateBytes {
+		r.Block("", words.LeaveTooLong.With(n, cfn.MaxTemplateBytes))
 	}
 	var sections struct {
 		Description         string

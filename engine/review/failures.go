@@ -35,7 +35,10 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 		f.checkPolicy(r, denied)
 		f.checkGone(r)
 		f.checkSnapshot(r)
+		f.checkRefusals(r)
 	}
+	f.checkSizes()
+	f.checkRoom(rows)
 	if f.live != nil {
 		schedule.Each(ctx, len(changing), f.env.Parallel, func(i int) { f.checkName(ctx, changing[i]) })
 	}

@@ -190,6 +190,21 @@ func (f *forecaster) create(r *row) {
 	if name := r.fixedName(); name != "" {
 		r.Physical = name
 	}
+	f.weighLeftovers(r)
+}
+
+// weighLeftovers is for a create beside the object that a trial has made for the same resource. The new one lacks what that holds.
+func (f *forecaster) weighLeftovers(r *row) {
+	for _, left := range lists.Filter(f.LeftByTrial, func(left Leftover) bool { return left.ID == r.ID && left.Type == r.Type }) {
+		r.Also(words.ReviewBesideOrphan.With(r.ID, left.Physical))
+		switch {
+		case r.holdsAppData():
+			r.LeavesData = true
+			r.Lose(words.StartsEmpty.With(left.Physical, r.schema.Data))
+		case r.holdsData() || (r.schema != nil && r.schema.Address != ""):
+			r.risksLoss = true
+		}
+	}
 }
 
 func (f *forecaster) foresee(r *row) {

@@ -24,11 +24,22 @@ func (f *forecaster) noteProblem(r *row) {
 	case r.Action == action.Noop && refused && f.isHiddenEdit(r.ID):
 		f.addOwnRow(doubt("Resources."+r.ID, templateType, doubtOf(problem)))
 	case r.Action == action.Noop:
+	case refused && f.sendsInvalidValue(r):
+		r.fail(words.FailsInvalid.With(problem.Text, strings.TrimSuffix(problem.Message(), ".")))
 	case r.schema == nil:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastUnknownType.With(r.Type))
 	case refused:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastRefused.With(problem.Text))
 	}
+}
+
+// sendsInvalidValue reports whether the service surely gets a value that it refuses. If AWS has taken such a value at that place before,
+// it knows better than Reclaim.
+func (f *forecaster) sendsInvalidValue(r *row) bool {
+	problem := f.next.Refused[r.ID]
+	wasTaken := f.old != nil && f.old.Refused[r.ID].Kind == template.InvalidValue && f.old.Refused[r.ID].Where == problem.Where
+	isSent := r.next != nil && len(r.next.OpenConditions()) == 0 && r.Action != action.Adopt
+	return problem.Kind == template.InvalidValue && isSent && !wasTaken && !f.wasAccepted(r.ID)
 }
 
 // isHiddenEdit reports whether a resource has a new problem outside its properties. The parser drops a misspelt attribute or policy, so

@@ -192,6 +192,8 @@ func (f *forecaster) destroy(r *row) {
 	case blocker != "":
 		r.leaveBehind(blocker)
 		return
+	case resource.IsCustom(r.Type) && r.Removal && r.old != nil:
+		f.askHandlerForLoss(r)
 	case r.holdsData() && live != nil:
 		r.lose(decide.DataLoss(r.schema, live.Object))
 	case r.holdsData():

@@ -48,6 +48,9 @@ type Request struct {
 
 // A Stack is one stack under review.
 type Stack struct {
+	// LeftByTrial has the objects that CloudFormation does not know of, because a trial has added them. Set it before a forecast.
+	LeftByTrial []Leftover
+
 	env      inspect.Env
 	request  Request
 	deployed *inspect.Inspection
@@ -67,6 +70,9 @@ type Stack struct {
 	neighbours    []string // the region's other stacks, if this one does not exist
 	neighboursErr error
 }
+
+// A Leftover is an object that a trial has added under a logical ID.
+type Leftover struct{ ID, Type, Physical string }
 
 // Open reads the deployed stack, and the change set if the request names one.
 func Open(ctx context.Context, env inspect.Env, r Request) (*Stack, error) {

@@ -73,6 +73,24 @@ var (
 	FailsLacksValue = defineRow("fails.lacks-value", "%1", "It uses a value from outside the template, but %1.")
 )
 
+// Why a service would refuse what an update sends.
+var (
+	FailsInvalid        = defineRow("fails.invalid", "%1", "AWS refuses this value (%2).")
+	FailsRefused        = defineRow("fails.refused", "its service refuses this", "Its service refuses this update: %1.")
+	FailsSeveralIndexes = defineRow("fails.several-indexes", "%1 indexes at once",
+		"CloudFormation creates or deletes one index in an update, and this has %1. Deploy them one at a time. A new name counts as two.")
+	FailsSignIn = defineRow("fails.sign-in", "its sign-in is fixed",
+		"Cognito does not change the %1 of a user pool. Undo the edit, or add a second pool and move the users.")
+	FailsPoolAttribute = defineRow("fails.pool-attribute", "%1 is fixed",
+		"A user pool can only gain attributes that are not required, and keeps the others as they are. Undo the edit of %1.")
+	FailsVisibility = defineRow("fails.visibility", "visibility too short",
+		"Lambda refuses a queue whose VisibilityTimeout (%1) is less than the function's Timeout (%2). Raise that of the queue.")
+	FailsRuntime = defineRow("fails.runtime", "%1 is retired", "Lambda gives no further function the runtime %1. Use a newer one.")
+	FailsNoRoom  = defineRow("fails.no-room", "too much for one %1",
+		"The inline policies of its %1 would have at least %2 characters, and IAM takes %3. Move statements into a managed policy.")
+	FailsTooLarge = defineRow("fails.too-large", "too many %2", "Its template has %1 %2, and CloudFormation takes %3. Split the stack.")
+)
+
 // Why CloudFormation may refuse an update.
 var (
 	ForecastMayFail     = defineRow("forecast.may-fail", "FAILS if replaced", "If it is replaced, the update fails, because its name is fixed.")
@@ -168,8 +186,9 @@ var (
 	ForecastStaysGone   = define("forecast.stays-gone", "To get a new one, remove it and its uses in one deploy, and add them in the next.")
 	ForecastGoneAlready = defineRow("forecast.gone-already", "gone already", "It is gone already.")
 	ForecastRenamedTo   = defineRow("forecast.renamed-to", "seems renamed to %1",
-		"It seems renamed to %1. CloudFormation knows no rename, and creates that as a new one. If you want no new one, keep the logical ID.")
-	ForecastRenamedFrom   = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. CloudFormation knows no rename, and creates a new one.")
+		"It seems renamed to %1, which an update creates as a new one. To keep this one, keep its logical ID, or first rename it with a "+
+			"stack refactor (cdk refactor, or aws cloudformation create-stack-refactor).")
+	ForecastRenamedFrom   = defineRow("forecast.renamed-from", "in place of %1", "It seems to be %1 under another ID. An update creates a new one, unless a stack refactor renames that first.")
 	ForecastMayStayBehind = defineRow("forecast.may-stay-behind", "its data is not in %1",
 		"%1 seems to take its place. What is in this one (%2) stays behind.")
 	ForecastStartsWithout = defineRow("forecast.starts-without", "lacks the data of %1",
@@ -204,7 +223,8 @@ var (
 	ReviewMacros = define("review.macros", "%1 has macros, such as SAM, and to expand them is a write. "+
 		"Create a change set, as sam deploy --no-execute-changeset does, and give it: reclaim review %2 --change-set NAME")
 	ReviewNested       = define("review.nested", "%1 is nested in %2. Review that one, with its template")
-	ReviewBesideOrphan = define("review.beside-orphan", "A trial of Reclaim has left %1 behind, as %2. "+
+	ReviewLookupRole   = define("review.lookup-role", "Its lookup role %1 cannot be assumed: %2")
+	ReviewBesideOrphan = defineRow("review.beside-orphan", "a trial left one", "A trial of Reclaim has left %1 behind, as %2. "+
 		"CloudFormation does not know that one, so it creates a second, or fails if the name is fixed. "+
 		"To keep the first, import the stack again, deploy with the suggested --take-over, and export it.")
 	ReviewAfterTrial = define("review.after-trial", "A trial of Reclaim has deployed to %1 without CloudFormation. "+

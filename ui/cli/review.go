@@ -56,7 +56,9 @@ func (s *session) review(ctx context.Context) error {
 	}
 	isGate := s.cmd.Flags().Changed("fail-on") || s.opt.detailedExit
 	if s.interactive() && !s.plain && !s.opt.markdown && !isGate {
-		if err := s.openScreen(ctx, tui.Options{Review: &request}); !errors.Is(err, tui.ErrNoTerminal) {
+		reviewed := func(shown *app.Review, err error) { s.exitAsShown(shown, err, gate) }
+		err := s.openScreen(ctx, tui.Options{Review: &request, Reviewed: reviewed})
+		if !errors.Is(err, tui.ErrNoTerminal) {
 			return err
 		}
 	}
@@ -146,6 +148,28 @@ func (s *session) reportForecasts(v *app.Review, gate review.Gate) {
 	if s.opt.markdown {
 		s.rep.text += text.MarkdownGate(stops, lists.Unique(used))
 	}
+	s.noteStops(stops)
+}
+
+// exitAsShown gives the screen the exit code that a pipe would have for the same rows. shown may be nil.
+func (s *session) exitAsShown(shown *app.Review, err error, gate review.Gate) {
+	s.fail(err)
+	if shown == nil {
+		return
+	}
+	var stops []string
+	for _, step := range shown.Steps {
+		if step.Err != nil {
+			s.fail(step.Err)
+			continue
+		}
+		stopped, _ := gate.Check(step.Path, step.Plan)
+		stops = append(stops, s.replyWithForecast(step, stopped, len(shown.Steps) > 1)...)
+	}
+	s.noteStops(stops)
+}
+
+func (s *session) noteStops(stops []string) {
 	if len(stops) > 0 {
 		s.flushText()
 		s.note("--fail-on stops at %s. To excuse a row, add --allow with its name", app.ShortList(stops))

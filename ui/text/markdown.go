@@ -62,6 +62,9 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	}
 	m.body(r)
 	m.next(next)
+	if of.IsForecast() {
+		m.linef("\n%s", describe.ForecastCaveat)
+	}
 	m.linef("\n%s%s", footer, made)
 	return m.b.String()
 }
@@ -166,7 +169,7 @@ func (m *markdown) rest(r review) {
 	if len(notes) == 0 && rest != "" {
 		m.linef("\nAlso: %s.", rest)
 	}
-	foldedList(m, "Also: "+rest, notes, func(n describe.Note) { m.linef("- %s", code(n.Text)) })
+	foldedList(m, "Also: "+rest, notes, func(n describe.Note) { m.linef("- %s", sentence(n.Text)) })
 }
 
 // inDetail returns an entry for each resource that changes, or for several with the same change. An edit comes before its followers.
@@ -311,11 +314,15 @@ func (m *markdown) details(r review, e *describe.Entry) {
 		if d.level == ofSetting && d.label != "" {
 			d.label = code(d.label)
 		}
+		text := code(d.text)
+		if d.level == ofResource {
+			text = sentence(d.text)
+		}
 		indent := "  "
 		if d.level == ofValue {
 			indent = "    "
 		}
-		m.linef("%s- %s", indent, words.Join(": ", d.label, code(d.text)))
+		m.linef("%s- %s", indent, words.Join(": ", d.label, text))
 	}
 }
 
@@ -339,6 +346,9 @@ func (m *markdown) graph(r review, s *describe.Stack) {
 
 // code shows outside text as code, so that it triggers no mentions or issue links.
 func code(s string) string { return "<code>" + inert(s) + "</code>" }
+
+// sentence is code for Reclaim's own words, whose advice comes last.
+func sentence(s string) string { return "<code>" + inertUpTo(s, commandRunes) + "</code>" }
 
 // inert escapes everything that Markdown or HTML could interpret. It makes control characters visible and cuts long text.
 func inert(s string) string { return inertUpTo(s, inertRunes) }

@@ -47,6 +47,9 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	w.section(plain, r.total())
 	w.unread(r.Unread)
 	w.rest(r)
+	if of.IsForecast() {
+		w.para(0, faint, describe.ForecastCaveat)
+	}
 	proposesNames := !r.Several() && r.Stacks[0].Plan.ProposesNames()
 	if len(next.Next) > 0 && proposesNames { // a deploy shows its own plan without next
 		w.para(0, faint, words.NamesProposed.With(r.fingerprint()).String())

@@ -16,6 +16,7 @@ import (
 type forecastScreen struct {
 	*planScreen
 	request app.ReviewRequest
+	shown   *app.Review // nil until there are rows
 }
 
 // startReviewing makes a forecast the first screen. The store's screen is never opened.
@@ -23,6 +24,7 @@ func (m *model) startReviewing(request app.ReviewRequest) {
 	m.inspecting = true
 	m.home = &stacksScreen{view: m.newView(record.StackID{})}
 	s := &forecastScreen{planScreen: &planScreen{view: m.newView(record.StackID{})}, request: request}
+	m.forecast = s
 	m.open(s)
 	s.refresh()
 }
@@ -46,6 +48,7 @@ func withForecasts(v *app.Review, err error) (*app.Review, error) {
 
 func (s *forecastScreen) show(v *app.Review) {
 	s.uncover()
+	s.shown = v
 	s.whole = describe.NewReview(describe.RolloutOfReview(v))
 	for _, step := range lists.Filter(v.Steps, func(step app.ReviewStep) bool { return step.Err != nil }) {
 		s.whole.Notes = append(s.whole.Notes, describe.Note{Text: step.Path + ": " + step.Err.Error()})
@@ -67,6 +70,14 @@ func (s *forecastScreen) arrange() {
 		s.revision++
 		s.listRows()
 	}
+}
+
+// caveatRows closes the list of a forecast.
+func (s *planScreen) caveatRows() []widget.Row {
+	if !s.whole.IsForecast() {
+		return nil
+	}
+	return []widget.Row{widget.Heading(theme.Dim, describe.ForecastCaveat, "")}
 }
 
 func (s *forecastScreen) tick() {}

@@ -29,13 +29,14 @@ var wheelRows = map[tea.MouseButton]int{tea.MouseWheelUp: -3, tea.MouseWheelDown
 
 // model is the Bubble Tea model. It keeps the open screens and what they share.
 type model struct {
-	ctx     context.Context
-	app     *app.App
-	folder  string   // the working folder
-	screens []screen // the stacks first, the visible one last
-	home    *stacksScreen
-	runs    []*runScreen // started here and still going, visible or not
-	pending []tea.Cmd    // what the current update has started
+	forecast *forecastScreen // nil unless it is the first screen
+	ctx      context.Context
+	app      *app.App
+	folder   string   // the working folder
+	screens  []screen // the stacks first, the visible one last
+	home     *stacksScreen
+	runs     []*runScreen // started here and still going, visible or not
+	pending  []tea.Cmd    // what the current update has started
 
 	working sync.WaitGroup // the goroutines of runs
 	saved   chan struct{}  // closed once the latest ticks are saved

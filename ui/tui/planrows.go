@@ -73,7 +73,7 @@ func (s *planScreen) rows() []widget.Row {
 		text := s.noteText(note)
 		return widget.Row{Key: text, Mark: "    i", Name: "note", Text: text, Data: text}
 	})
-	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows())
+	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
 }
 
 // refusalRows come first, so that nobody confirms losses for a deploy that cannot start.

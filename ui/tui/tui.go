@@ -34,7 +34,9 @@ type Options struct {
 	Plan    *command.Invocation // opens these plans at once; may be nil
 	Inspect *Inspect            // shows CloudFormation's stacks in place of the store's; may be nil
 	// Review opens a forecast of CloudFormation's deploy, which needs no store either.
-	Review    *app.ReviewRequest
+	Review *app.ReviewRequest
+	// Reviewed gets what the screen of that forecast has shown last, once the user has left. Either argument may be nil.
+	Reviewed  func(*app.Review, error)
 	AfterDemo bool             // the first screen tells what the demo did
 	Demo      func() *exec.Cmd // runs the demo; may be nil
 	Theme     string           // auto, dark, light, none or a file; "" is auto
@@ -75,6 +77,9 @@ func Run(ctx context.Context, a *app.App, o Options) error {
 	m.finish()
 	if err != nil {
 		return fmt.Errorf("run the terminal UI: %w", err)
+	}
+	if m.forecast != nil {
+		o.Reviewed(m.forecast.shown, m.forecast.err)
 	}
 	return m.result
 }

@@ -33,6 +33,7 @@ type artifact struct {
 		TemplateFile, StackName string
 		Parameters, Tags        map[string]string
 		TerminationProtection   bool
+		LookupRole              struct{ Arn string }
 		NotificationArns        []string
 		File                    string // of an asset manifest
 		DirectoryName           string // of a stage

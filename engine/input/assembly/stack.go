@@ -19,6 +19,7 @@ type Stack struct {
 	Name            string // in the account: Prod-Base
 	Template        string
 	Account, Region string // empty for the caller's
+	LookupRole      string // the ARN of the bootstrap's role for reads, with placeholders; may be ""
 	Parameters      map[string]string
 	Tags            map[string]string
 	Protected       bool
@@ -34,7 +35,7 @@ type Stack struct {
 func newStack(dir, id string, art artifact) (*Stack, error) {
 	p := art.Properties
 	s := &Stack{Name: cmp.Or(p.StackName, id), Template: filepath.Join(dir, p.TemplateFile),
-		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection}
+		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection, LookupRole: p.LookupRole.Arn}
 	s.Path = strings.TrimSuffix(cmp.Or(art.DisplayName, id), " ("+s.Name+")")
 	account, region, _ := strings.Cut(strings.TrimPrefix(art.Environment, "aws://"), "/")
 	s.Account = strings.TrimPrefix(account, "unknown-account")
@@ -129,6 +130,12 @@ func (s *Stack) CheckScope(sc resource.Scope) error {
 		return words.StackElsewhere.With(s.Path, want, got)
 	}
 	return nil
+}
+
+// LookupRoleFrom returns the ARN of the lookup role, for a caller in another account.
+func (s *Stack) LookupRoleFrom(caller resource.Scope) string {
+	return strings.NewReplacer("${AWS::Partition}", caller.Partition, "${AWS::AccountId}", s.Account,
+		"${AWS::Region}", cmp.Or(s.Region, caller.Region)).Replace(s.LookupRole)
 }
 
 // assetsOutside names the assets that do not lie in the assembly. "cdk synth --no-staging" writes such paths, but so could somebody who hands over

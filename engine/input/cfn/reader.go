@@ -22,6 +22,8 @@ type Reader interface {
 	Proposal(ctx context.Context, stack, name string) (Proposal, error)
 	// Replacing says what CloudFormation's registry has on the replacement of a type. It calls nothing.
 	Replacing(typ string) Replacing
+	// Sending says what is checked when CloudFormation sends a resource of a type. It calls nothing.
+	Sending(typ string) Sending
 	// Owner returns the ID of the stack that has an object, or "".
 	Owner(ctx context.Context, typ, physical string) (string, error)
 	// FailedChangeSets leaves out those that failed only because they change nothing.

@@ -19,7 +19,7 @@ import (
 func (e *evaluation) fit(f *resource.Field, r result) value.Value {
 	for _, branch := range r.either {
 		if branch.v.IsSet() {
-			e.fit(f, branch)
+			e.fitPossible(f, branch)
 		}
 	}
 	v := r.v
@@ -35,6 +35,17 @@ func (e *evaluation) fit(f *resource.Field, r result) value.Value {
 		v = v.AsSensitive()
 	}
 	return v
+}
+
+// fitPossible checks a branch of an undecided Fn::If, which the service may never get.
+func (e *evaluation) fitPossible(f *resource.Field, branch result) {
+	before := len(*e.problems)
+	e.fit(f, branch)
+	for i := before; i < len(*e.problems); i++ {
+		if p := &(*e.problems)[i]; p.Kind == InvalidValue {
+			p.Kind = Mistake
+		}
+	}
 }
 
 func (e *evaluation) fitKnown(f *resource.Field, r result) value.Value {
@@ -70,6 +81,17 @@ func (e *evaluation) wrong(f *resource.Field, r result, hint, want string) value
 	return e.bad(r.at, cmp.Or(hint, forgottenSub(r.at)), words.WrongValue.With(name, want, show(r.v))).v
 }
 
+// invalid is wrong for a value that no service takes. An empty one is not known to be such, since CloudFormation often leaves it out.
+func (e *evaluation) invalid(f *resource.Field, r result, hint, want string) value.Value {
+	before := len(*e.problems)
+	placeholder := e.wrong(f, r, hint, want)
+	isText := r.v.IsScalar() && r.v.Reveal() != ""
+	if isText || len(r.parts()) > 0 {
+		e.problems.mark(before, InvalidValue)
+	}
+	return placeholder
+}
+
 func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
 	if !r.v.IsScalar() {
 		return e.wrong(f, r, "", "a string")
@@ -81,14 +103,17 @@ func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
 		if !r.v.Sensitive() {
 			hint = didYouMean(text, f.Enum)
 		}
-		return e.wrong(f, r, hint, "one of "+strings.Join(f.Enum, ", "))
+		return e.invalid(f, r, hint, "one of "+strings.Join(f.Enum, ", "))
 	case f.Loose && misspelled(f.Enum, text) != "":
 		return e.wrong(f, r, "Write "+misspelled(f.Enum, text), "upper and lower case as the service writes it")
 	case !f.Matches(text):
 		if e.refForARN(f, r) {
 			return value.Wait()
 		}
-		return e.wrong(f, r, "", "text that matches "+f.Pattern)
+		if f.Loose { // CloudFormation does not enforce all patterns of its registry.
+			return e.wrong(f, r, "", "text that matches "+f.Pattern)
+		}
+		return e.invalid(f, r, "", "text that matches "+f.Pattern)
 	case f.LocalPath && text == "":
 		return e.wrong(f, r, "", "a path")
 	case !e.within(f, r, int64(utf8.RuneCountInString(text)), "characters"):
@@ -110,10 +135,10 @@ func (e *evaluation) within(f *resource.Field, r result, n int64, unit string) b
 	}
 	switch {
 	case f.Min != nil && n < *f.Min:
-		e.wrong(f, r, "", "at least "+strconv.FormatInt(*f.Min, 10)+unit)
+		e.invalid(f, r, "", "at least "+strconv.FormatInt(*f.Min, 10)+unit)
 		return false
 	case f.Max != nil && n > *f.Max:
-		e.wrong(f, r, "", "at most "+strconv.FormatInt(*f.Max, 10)+unit)
+		e.invalid(f, r, "", "at most "+strconv.FormatInt(*f.Max, 10)+unit)
 		return false
 	}
 	return true
@@ -129,7 +154,7 @@ func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
 		for i, a := range f.Ints {
 			allowed[i] = strconv.FormatInt(a, 10)
 		}
-		return e.wrong(f, r, "", "one of "+strings.Join(allowed, ", "))
+		return e.invalid(f, r, "", "one of "+strings.Join(allowed, ", "))
 	}
 	if !e.within(f, r, n, "") {
 		return value.Wait()

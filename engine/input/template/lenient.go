@@ -19,12 +19,23 @@ var refusedByAll = []words.Code{
 // failsAnyDeploy are the problems that no limit of Reclaim's causes.
 var failsAnyDeploy = []words.Code{
 	words.RuleBroken, words.NoSuchMapping, words.UnknownMapping, words.NoSuchItem, words.LeftOutByCondition, words.ExportTwice,
-	words.UnknownParameter, words.NoValue, words.BadValue, words.NestedNoOutput, words.NoResources,
+	words.UnknownParameter, words.NoValue, words.BadValue, words.NestedNoOutput, words.NoResources, words.TextTooLong,
 }
 
 // StopsCloudFormation reports whether a deploy of CloudFormation's surely fails for the problem too.
 func (p Problem) StopsCloudFormation() bool {
 	return p.Kind == MissingOutsideValue || slices.Contains(failsAnyDeploy, p.Code)
+}
+
+// gravity is the higher, the surer a deploy of CloudFormation's fails for the problem.
+func (p Problem) gravity() int {
+	switch {
+	case p.StopsCloudFormation():
+		return 2
+	case p.Kind == InvalidValue:
+		return 1
+	}
+	return 0
 }
 
 // setAside turns the problems of a lenient binding into the graph's Refused, by resource. Those of the parameters stay, since the user's
@@ -48,8 +59,7 @@ func (b *binder) setAside() {
 		case len(steps) > 1:
 			id = b.prefix + steps[0].Name + "." + steps[1].Name
 		}
-		first, known := b.refused[id]
-		if isGraver := p.StopsCloudFormation() && !first.StopsCloudFormation(); !known || isGraver {
+		if first, known := b.refused[id]; !known || p.gravity() > first.gravity() {
 			b.refused[id] = p
 		}
 		return true

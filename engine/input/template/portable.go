@@ -119,3 +119,20 @@ func (o OutputDef) Refs() (names []string) {
 	}
 	return names
 }
+
+// Size has what CloudFormation limits of one template.
+type Size struct {
+	Stack     string // the ID of a nested stack; "" for the top one
+	Resources int    // also those that a condition leaves out
+	Bytes     int
+}
+
+// Sizes returns those of the top template and of each nested one that was read.
+func (g *Graph) Sizes() []Size {
+	b := g.bound
+	sizes := []Size{{Stack: strings.TrimSuffix(b.prefix, "/"), Resources: len(b.Template.resources), Bytes: len(b.file.text)}}
+	for _, id := range lists.SortedKeys(b.children) {
+		sizes = append(sizes, b.children[id].Sizes()...)
+	}
+	return sizes
+}

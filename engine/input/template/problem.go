@@ -46,6 +46,8 @@ const (
 	MissingCustomAttribute
 	// UnsupportedType is a resource's type that is refused, or unknown and no likely typo.
 	UnsupportedType
+	// InvalidValue is a value that the service is known to refuse, whoever sends it.
+	InvalidValue
 )
 
 // mark gives a kind to the problems from an index on. There may be none, if the list was full.

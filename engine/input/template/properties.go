@@ -64,8 +64,10 @@ func (e *evaluation) checkTogether(r *Resource, params value.Map) {
 			e.warnings = append(e.warnings, at.notice(r.ID, words.MayBeRefused.With(r.ID, p.Text, p.Hint)))
 		case p.Warning:
 			e.warnings = append(e.warnings, at.notice(r.ID, words.LikelyMistake.With(r.ID, p.Text, p.Hint)))
-		default:
+		case p.IsOwnRule, at.has(opIf) && about.HasUnknown():
 			e.fail(at, cmp.Or(forgottenSub(at), p.Hint), words.PropertiesDisagree.With(p.Text))
+		default:
+			e.badOfKind(InvalidValue, at, cmp.Or(forgottenSub(at), p.Hint), words.PropertiesDisagree.With(p.Text))
 		}
 	}
 }

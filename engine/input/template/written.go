@@ -202,7 +202,7 @@ func (e *evaluation) form(n *node) string {
 	if isPassedDown := n.op == opRef && e.args[n.text] != nil; isPassedDown && len(WithheldIn(v)) > 0 {
 		return e.in(e.parent).form(e.args[n.text])
 	}
-	parts := e.forms(n.items)
+	parts := e.argumentForms(n.items)
 	if len(n.items) == 0 {
 		parts = []string{formOfValue(v)}
 	}
@@ -210,6 +210,34 @@ func (e *evaluation) form(n *node) string {
 		parts = append(parts, e.selectableForm(n))
 	}
 	return "function " + strconv.Itoa(int(n.op)) + formOfList(parts)
+}
+
+// longestRepeated is the length up to which a form is spelled again for each use.
+const longestRepeated = 256
+
+// argumentForms spells a long argument only once. A variable of Fn::Sub may be used many times, and be an Fn::Sub itself.
+func (e *evaluation) argumentForms(nodes []*node) (forms []string) {
+	repeats := map[*node]string{}
+	firstAt := map[string]int{}
+	for i, n := range nodes {
+		if repeat, isSpelled := repeats[n]; isSpelled {
+			forms = append(forms, repeat)
+			continue
+		}
+		form := e.form(n)
+		repeats[n] = form
+		if len(form) > longestRepeated {
+			if _, isSpelled := firstAt[form]; !isSpelled {
+				firstAt[form] = i
+			}
+			repeats[n] = "as " + strconv.Itoa(firstAt[form])
+			if firstAt[form] != i {
+				form = repeats[n]
+			}
+		}
+		forms = append(forms, form)
+	}
+	return forms
 }
 
 // selectableForm spells the entries that a Fn::FindInMap with an unknown key may select, so that an edit of one of them is seen.
@@ -350,7 +378,7 @@ func (n *node) unevaluated() value.Value {
 		if n.text != "" {
 			items = append(items, value.Of(n.source()))
 		}
-		for _, item := range n.items {
+		for _, item := range lists.Unique(n.items) { // A compiled Fn::Sub has a variable's node at each use.
 			items = append(items, item.unevaluated())
 		}
 		v = value.ListOf(items...)

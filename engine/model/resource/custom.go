@@ -75,6 +75,13 @@ type Target struct {
 // String is the form in which records store a target.
 func (t Target) String() string { return t.Region + ":" + t.Name }
 
+// Foreseer is a Handler that knows what the template's own handler does, even where Reclaim would do that work in another way.
+type Foreseer interface {
+	// LostByDelete says what data that handler's Delete may destroy; "" for none. staying gives the params with which the resource that a
+	// property refers to outlasts the update, or nil.
+	LostByDelete(properties value.Map, staying func(property string) value.Map) string
+}
+
 // Handler is the ability of a custom type's provider. Nothing can read a custom resource, so the engine uses these calls instead of
 // Provider's (S47).
 type Handler interface {

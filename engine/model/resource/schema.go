@@ -70,6 +70,8 @@ type Schema struct {
 	Unsent func(params value.Map) []string `json:"-"`
 	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
 	Check func(params value.Map) []Problem `json:"-"`
+	// RefusesUpdate returns the error for a change that the service refuses, whoever sends it. It works offline, and may be nil.
+	RefusesUpdate func(Change) error `json:"-"`
 	// Key lists the address: names of params (Named, Upsert), or of outputs (Assigned), in display order. "Machine"
 	// is filled in with the ID of the machine for local types.
 	Key []string
@@ -218,6 +220,8 @@ type Problem struct {
 	// Warning is set if the service accepts it, so that the deploy can go on.
 	Warning bool
 	Unsure  bool // of a warning: the service may refuse it, but only the service knows
+	// IsOwnRule is set if only Reclaim is known to refuse it, so that a deploy of CloudFormation's may get through.
+	IsOwnRule bool
 }
 
 // Deadlines bound what the engine waits for, at full scale (see crash.Scale).

@@ -198,6 +198,22 @@ func (p *provider) MayDeleteContent(properties value.Map) bool {
 	return true
 }
 
+// LostByDelete implements resource.Foreseer.
+func (p *provider) LostByDelete(properties value.Map, staying func(property string) value.Map) string {
+	isOfCDK := resource.HandledByReclaim(properties)
+	switch {
+	case isOfCDK && p.schema.Type == autoDeleteType: // It empties any bucket that still has the tag, even a retained one.
+		if bucket := staying("BucketName"); bucket == nil || bucket["Tags"].HasUnknown() || mayEmpty(bucket) {
+			return "the objects in its bucket"
+		}
+	case isOfCDK && p.schema.Type == retentionType && properties.Text("RemovalPolicy") == "destroy":
+		return "log events"
+	case p.MayDeleteContent(properties):
+		return p.schema.Data
+	}
+	return ""
+}
+
 // IgnoresDelete implements resource.Handler. The CDK's handlers fail a Create with this ID, and do nothing for a Delete of it.
 func (*provider) IgnoresDelete(physical string) bool {
 	return physical == "AWSCDK::CustomResourceProviderFramework::CREATE_FAILED"

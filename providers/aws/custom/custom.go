@@ -118,7 +118,10 @@ type provider struct {
 	schema *resource.Schema
 }
 
-var _ resource.Handler = (*provider)(nil)
+var (
+	_ resource.Handler  = (*provider)(nil)
+	_ resource.Foreseer = (*provider)(nil)
+)
 
 func (p *provider) Schema() *resource.Schema { return p.schema }
 

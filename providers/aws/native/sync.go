@@ -17,6 +17,11 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	if err := wire.Whole("sync "+s.Type, wire.Pick(c.Desired, c.Write)); err != nil {
 		return nil, err
 	}
+	if s.RefusesUpdate != nil {
+		if err := s.RefusesUpdate(c); err != nil {
+			return nil, err
+		}
+	}
 	if p.Validate != nil {
 		if err := p.Validate(c); err != nil {
 			return nil, err

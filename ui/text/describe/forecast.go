@@ -20,6 +20,9 @@ import (
 // ForecastTitle stands on every page of a forecast, so that nobody takes it for a promise.
 const ForecastTitle = "forecast for CloudFormation"
 
+// ForecastCaveat closes every page of a forecast. It fits a narrow screen.
+const ForecastCaveat = "No forecast knows quotas, permissions, or all that a service refuses."
+
 // RolloutOfReview describes the forecasts of some stacks. At least one must have been made.
 func RolloutOfReview(v *app.Review) Rollout {
 	d := Rollout{App: v.Selection.AppName(), Plans: v.Forecasts(), OnlyOutputs: map[string]bool{}}
@@ -73,14 +76,33 @@ func (r *Review) VerdictCounts() (counts []string) {
 		counts = append(counts, opening)
 	}
 	for _, s := range r.Sections {
-		switch s.Class {
-		case NotChecked:
+		if s.Class == NotChecked {
 			counts = append(counts, words.Plural(s.Count, "is", "are")+" not checked")
-		case DriftStays:
+		}
+	}
+	return append(counts, r.driftCounts()...)
+}
+
+// driftCounts put what the deploy undoes before what it leaves. A row with such drift may stand in any section.
+func (r *Review) driftCounts() (counts []string) {
+	overwrites := func(it *plan.Item) bool { return hasDriftThat(it, plan.DriftOverwritten) }
+	mayOverwrite := func(it *plan.Item) bool { return hasDriftThat(it, plan.DriftMayBeOverwritten) && !overwrites(it) }
+	if n := len(r.Resources(overwrites)); n > 0 {
+		counts = append(counts, words.Plural(n, "overwrites", "overwrite")+" drift")
+	}
+	if n := len(r.Resources(mayOverwrite)); n > 0 {
+		counts = append(counts, strconv.Itoa(n)+" may overwrite drift")
+	}
+	for _, s := range r.Sections {
+		if s.Class == DriftStays {
 			counts = append(counts, words.Plural(s.Count, "keeps its", "keep their")+" drift")
 		}
 	}
 	return counts
+}
+
+func hasDriftThat(it *plan.Item, fate plan.DriftFate) bool {
+	return it.Outlook != nil && slices.ContainsFunc(it.Outlook.Drift, func(d plan.Drifted) bool { return d.Fate == fate })
 }
 
 func mayFail(it *plan.Item) bool { return it.Outlook != nil && len(it.Outlook.MayFail) > 0 }

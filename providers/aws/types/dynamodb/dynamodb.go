@@ -72,7 +72,7 @@ func newTable(c *api.Client, s *resource.Schema) resource.Provider {
 		Ready:        ready,
 		Adjust:       countItems,
 		Unavailable:  unavailable,
-		Validate:     validate,
+		Validate:     keepsKeyTypes,
 		Refused:      p.refused,
 		Protection:   protection,
 		BeforeDelete: p.beforeDelete,

@@ -46,29 +46,36 @@ func (l layout) writes(param string) bool { return slices.Contains(l.Write, para
 
 func indexName(index value.Value) string { return wire.Name(index.Get("IndexName")) }
 
-// validate refuses the changes that DynamoDB cannot make, before the first of several calls is sent.
-func validate(c resource.Change) error {
+// refusesUpdate refuses the changes that DynamoDB cannot make, before the first of several calls is sent.
+func refusesUpdate(c resource.Change) error {
 	const op = "UpdateTable"
 	l := newLayout(c)
 	for _, index := range l.kept {
-		if name := indexName(index); !value.Equal(fixedPart(index), fixedPart(l.live[name])) {
+		if name := indexName(index); l.writes(indexes) && !value.Equal(fixedPart(index), fixedPart(l.live[name])) {
 			return native.Rejected(op, "the keys and projection of index "+shown(c, indexes, name)+" cannot change; give it another name")
 		}
 	}
-	names := retyped(c.Observed.Params, l.target, keyAttributes(c.Observed.Params, l.kept))
 	hasUnits := !wire.Empty(c.Desired[capacity])
-	needsUnits := l.mode == provisioned && (l.writes(capacity) || l.newMode)
+	needsUnits := l.mode == provisioned && !c.Desired[billing].HasUnknown() && (l.writes(capacity) || l.newMode)
 	switch {
 	case l.mode == onDemand && l.writes(capacity) && hasUnits:
 		return native.Rejected(op, "ProvisionedThroughput is not allowed with BillingMode "+onDemand+"; take it out")
 	case needsUnits && !hasUnits:
 		return native.Rejected(op, "BillingMode "+provisioned+" needs ProvisionedThroughput; add it, or set BillingMode to "+onDemand)
-	case len(names) > 0:
-		return native.Rejected(op, "the type of "+names[0]+" cannot change while a key uses it; use a new table, or a new index and attribute")
 	case l.writes(timeToLive) && on(c.Desired[timeToLive], "Enabled") && ttlAttribute(c.Desired[timeToLive]) == "":
 		return native.Rejected("UpdateTimeToLive", "TimeToLiveSpecification is enabled without an AttributeName; add one")
 	}
 	return nil
+}
+
+// keepsKeyTypes refuses another type for an attribute of a key that stays. CloudFormation may replace the table instead.
+func keepsKeyTypes(c resource.Change) error {
+	l := newLayout(c)
+	names := retyped(c.Observed.Params, l.target, keyAttributes(c.Observed.Params, l.kept))
+	if len(names) == 0 {
+		return nil
+	}
+	return native.Rejected("UpdateTable", "the type of "+names[0]+" cannot change while a key uses it; use a new table, or a new index and attribute")
 }
 
 // fixedPart is what cannot change in an index.

@@ -51,8 +51,11 @@ func tableSchema() *resource.Schema {
 		Identity: resource.Named,
 		Unsent:   afterCreate,
 		Check:    check,
-		Key:      []string{"TableName"},
-		Params:   slices.Concat(keyAndCapacityParams(), settingParams()),
+
+		RefusesUpdate: refusesUpdate,
+
+		Key:    []string{"TableName"},
+		Params: slices.Concat(keyAndCapacityParams(), settingParams()),
 		Outputs: []resource.Output{
 			{Name: "Arn", Doc: "ARN of the table."},
 			{

@@ -91,7 +91,7 @@ func checkCode(m value.Map) []resource.Problem {
 		return nil
 	}
 	if why := sourceProblem(code); why != "" {
-		return []resource.Problem{{Param: "Code", Text: why}}
+		return []resource.Problem{{Param: "Code", Text: why, IsOwnRule: true}}
 	}
 	var out []resource.Problem
 	for _, name := range []string{"Runtime", "Handler"} {
