@@ -68,7 +68,7 @@ var namespaceWithZone = map[string][]string{
 // refreshActions are those of an instance refresh, and of the wait for a new group's health.
 var refreshActions = map[string][]string{
 	"read":   {"autoscaling:DescribeAutoScalingGroups", "autoscaling:DescribeInstanceRefreshes"},
-	"update": {"autoscaling:CancelInstanceRefresh", "autoscaling:StartInstanceRefresh"},
+	"update": {"autoscaling:CancelInstanceRefresh", "autoscaling:StartInstanceRefresh", "ec2:DescribeLaunchTemplateVersions"},
 }
 
 // members are the actions of a type that adds to a list of another object.

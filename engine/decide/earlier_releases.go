@@ -245,3 +245,14 @@ func (s *Subject) noteListsHashedWhole(it *plan.Item) {
 		}
 	}
 }
+
+// keepsGeneratedName reports whether an object has a name that was generated although a nested property may name it, as earlier releases
+// did. Taking the nested name now would replace the object. pinned is the name in its record.
+func keepsGeneratedName(r *template.Resource, params value.Map, stack, pinned string) bool {
+	rule := r.Schema.Name
+	if rule == nil || !rule.Nested || params[rule.Param].IsSet() {
+		return false
+	}
+	head, end := NameParts(stack, r.ID, rule)
+	return strings.HasPrefix(pinned, head) && len(pinned) == len(head)+NameDigits+len(end)
+}

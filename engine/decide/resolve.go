@@ -28,6 +28,7 @@ func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f t
 		return Resolved{}, err
 	}
 	trace.From(ctx).Notice(params)
+	keepsName := keepsGeneratedName(r, params, stack, name)
 	if e, ok := p.(resource.Expander); ok {
 		params, err = expand(ctx, e, r, params, writers)
 		if err != nil {
@@ -37,7 +38,7 @@ func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f t
 	params = secretByMember(r.Schema, params)
 	out := Resolved{Desired: params}
 	if rule := r.Schema.Name; rule != nil {
-		if _, set := params[rule.Param]; !set {
+		if _, set := params[rule.Param]; !set || keepsName {
 			out.Generated = true
 			out.Name = name
 			if name == "" {

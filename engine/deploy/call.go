@@ -101,7 +101,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		if end.ended() {
 			return end
 		}
-		err := t.journalAndSend(ctx, c.Name, func() (time.Time, bool) {
+		err := t.journalAndSend(t.listening(ctx, rec), c.Name, func() (time.Time, bool) {
 			end = t.journalCall(ctx, rec, c.Name)
 			return rec.TouchedAt, !end.ended()
 		}, func(ctx context.Context) error { return t.sendCall(ctx, rec, c) })

@@ -250,6 +250,7 @@ func (t *task) onAccepted(ctx context.Context, rec *record.Record) func(string) 
 		//seed:request-name
 		rec.Intent.Last().Request = name
 		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name) // A failure halts the run.
+		t.askPerson(rec)
 	}
 }
 

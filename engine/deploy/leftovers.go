@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // A deploy whose creates and updates are all done has made its release, whatever becomes of its clean-up (S60). Nothing rolls it back.
@@ -30,6 +32,7 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 	}
 	for _, it := range items {
 		switch {
+		case it.Replicated:
 		case it.Result == event.Failed, it.Result == event.Skipped, slices.Contains(s.awaitImport, record.Ref{ID: it.ID, Gen: it.Gen}):
 			names = append(names, cmp.Or(it.Name, it.ID))
 		case !succeeded(it.Result):
@@ -37,4 +40,20 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 		}
 	}
 	return slices.Compact(names)
+}
+
+// mayLeaveRevision reports whether a run is complete without the task's delete: the object is a superseded revision that is in nobody's way.
+func (t *task) mayLeaveRevision(s *decide.Subject) bool { return s.Superseded() && !t.makesWay }
+
+// leaveRevision ends the delete of a revision that AWS keeps for its replicas. Every release meets that refusal, so it is no failure.
+// The record stays, and the next plan has the delete again.
+func (t *task) leaveRevision() ending {
+	t.replicated = true
+	t.warn(words.ReplicasRemain.With())
+	return ends(event.Skipped, words.ReplicasRemain.With())
+}
+
+// leftToReplicas counts the deletes that leaveRevision has ended.
+func leftToReplicas(items []ItemResult) int {
+	return len(lists.Filter(items, func(it ItemResult) bool { return it.Replicated }))
 }

@@ -76,7 +76,7 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs}
 	counts := asPlanned(items)
 	uncertain := s.records.Find((*record.Record).Uncertain)
-	o.Exits = s.exits(counts, uncertain)
+	o.Exits = s.exits(counts, uncertain, leftToReplicas(items))
 	o.Summary = summary(counts, s.halt.draining())
 	isBeyondCleanUp := func(exit int) bool {
 		mayBeOfTrial := exit == ExitBlocked && len(s.awaitImport) > 0
@@ -114,8 +114,8 @@ func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Re
 	return o
 }
 
-// exits returns all exit codes that apply to the run.
-func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record) []int {
+// exits returns all exit codes that apply to the run. excused is how many of its skipped items are no reason for one.
+func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record, excused int) []int {
 	var codes []int
 	add := func(applies bool, code int) {
 		if applies && !slices.Contains(codes, code) {
@@ -135,7 +135,7 @@ func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record
 	add(s.halt.draining() == whyExpired, ExitError)
 	add(s.halt.draining() == whyInterrupted, ExitInterrupted)
 	leftForOthers := s.live && s.awaitedOthers // The stack that has not moved on gives the deploy its exit code.
-	add(len(codes) == 0 && counts[event.Skipped] > 0 && !leftForOthers, ExitBlocked)
+	add(len(codes) == 0 && counts[event.Skipped] > excused && !leftForOthers, ExitBlocked)
 	return codes
 }
 
@@ -173,7 +173,8 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.Ended = s.now().UTC()
 	e.Result = o.Summary
 	e.Exit = o.Exit
-	e.CleanUpLeft = len(o.LeftToDelete) > 0
+	onlyReplicasLeft := s.live && o.Exit == ExitDone && leftToReplicas(o.Items) > 0
+	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyReplicasLeft
 	e.Outputs = s.keptOutputs(o.Outputs)
 	if e.Outputs == nil {
 		e.StaleOutputs = s.staleOutputs

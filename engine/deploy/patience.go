@@ -147,7 +147,7 @@ func (t *task) finishRunning(ctx context.Context) ending {
 			t.publish(plan.Readable(rec.Params), plan.Readable(rec.Output))
 			return ends(event.Done, words.NotAwaited.With())
 		}
-		if end := t.awaitRequest(ctx, rec.Running); end.ended() {
+		if end := t.awaitRequest(ctx, rec, rec.Running); end.ended() {
 			return end
 		}
 		r, err = t.reader().Request(ctx, rec.Running)

@@ -61,6 +61,8 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	switch {
 	case t.expiring: // Somebody may still confirm it, so a tombstone keeps it in sight (S18).
 		return t.dropRecord(ctx, rec, t.tombstone(rec, "left to expire", ""), words.LeftToExpire.With().String(), event.Kept)
+	case resource.Is(end.why, resource.Replicated) && t.mayLeaveRevision(s):
+		return t.leaveRevision()
 	case end.ended():
 		return end
 	//seed:confirm-delete

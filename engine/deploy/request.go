@@ -148,6 +148,8 @@ type ItemResult struct {
 	Moved bool `json:"-"`
 	// SameRevision is for record.Problem.
 	SameRevision bool `json:"-"`
+	// Replicated is set if the delete of a superseded revision is left for a later run, because AWS still has replicas of it.
+	Replicated bool `json:"-"`
 }
 
 // Outcome is the result of a run.

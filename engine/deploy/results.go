@@ -56,7 +56,7 @@ func (s *activeRun) announce(began event.Began, table *names.Table) {
 func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	r.Name = s.names.IfOther(r.ID)
 	neverBegan := r.Result == event.Skipped && !acted
-	if !r.Result.Succeeded() && !neverBegan {
+	if !r.Result.Succeeded() && !neverBegan && !r.Replicated {
 		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
 			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC(), SameRevision: r.SameRevision})
 	}

@@ -46,7 +46,7 @@ func runLocked(ctx context.Context, env Env, lock record.Lock, records *state.St
 		record.Names(records.Records()))
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}
-	o := Outcome{Execution: lock.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil)}
+	o := Outcome{Execution: lock.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil, 0)}
 	o.NeededGap = s.neededGap
 	if end.result == event.Done {
 		o.Outputs = outputs

@@ -85,10 +85,11 @@ type making struct {
 
 // deleting is what a task remembers of its delete.
 type deleting struct {
-	makesWay  bool // a successor waits for it
-	intact    bool // no call of this or an earlier delete can have run
-	expiring  bool // it was refused as resource.Expiring
-	keyReused bool // the read after it found another object at the key
+	makesWay   bool // a successor waits for it
+	intact     bool // no call of this or an earlier delete can have run
+	expiring   bool // it was refused as resource.Expiring
+	replicated bool // it is left for a later run; see leaveRevision
+	keyReused  bool // the read after it found another object at the key
 }
 
 // progress is what any task carries from one round to the next.
@@ -287,7 +288,8 @@ func (t *task) end(e ending) ItemResult {
 		reason = words.Join("; ", reason, words.RunOldIsGone.With(t.deletedFirst).String())
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
-		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision}
+		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
+		Replicated: t.replicated}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
 		r.Answer = t.refusal.Answer()
 	}

@@ -24,7 +24,7 @@ func minWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Mil
 // wait sleeps until the resource can be judged again.
 func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if f := s.Finding; f != nil && f.Request != "" {
-		return t.awaitRequest(ctx, f.Request)
+		return t.awaitRequest(ctx, s.Record, f.Request)
 	}
 	until := t.now().Add(minWait())
 	if f := s.Finding; f != nil {
@@ -48,10 +48,12 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 }
 
 // awaitRequest polls a running request until it ends. A failed poll says nothing about the request.
-func (t *task) awaitRequest(ctx context.Context, name string) ending {
+func (t *task) awaitRequest(ctx context.Context, rec *record.Record, name string) ending {
 	until := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
 	status := words.RequestRunning.With(name).String()
 	t.phase("wait", status, until)
+	t.askPerson(rec)
+	ctx = t.listening(ctx, rec)
 	for n := 0; ; n++ {
 		if !t.sleep(ctx, pace.Pause(n)) {
 			return ends(event.Uncertain, words.RunStoppedWaiting.With(status))

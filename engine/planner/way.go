@@ -81,6 +81,8 @@ type way struct {
 	after   []string
 	later   []*plan.Item // replacements that must wait for the successor, although the template does not say so
 	staying []string     // dependents that prevent a delete
+
+	optional bool // the delete at hand can wait until the end; see addDeleteIfFree
 }
 
 // clear fits the plan to the successor's needs, or blocks the successor.
@@ -215,12 +217,14 @@ func (w *way) addDelete(ref record.Ref) {
 }
 
 // addDeleteIfFree is addDelete for a dependent that only waits for the deleted object. If something that stays needs the dependent, it is
-// left until the end. The CDK makes a function's security group wait for routes, for example, and the function holds that group.
+// left until the end. The CDK makes an API's deployment wait for its paths, for example, and the stage uses that deployment.
 func (w *way) addDeleteIfFree(ref record.Ref) {
 	before := *w // Its lists only grow, so they need no copy.
 	before.seen = maps.Clone(w.seen)
 	before.downstream = maps.Clone(w.downstream)
+	w.optional = true
 	w.addDelete(ref)
+	w.optional = before.optional
 	if len(w.staying) > len(before.staying) {
 		*w = before
 	}
@@ -260,7 +264,7 @@ func (w *way) addDependents(s *decide.Subject) {
 			}
 		case it.Action == action.Update && movesAway && !isChild[ref]:
 			w.after = append(w.after, it.ID)
-		case prevents:
+		case prevents, w.optional && state.ParamsName(w.state.Generation(ref).Params, s.Record):
 			w.stays(ref.ID)
 		}
 	}

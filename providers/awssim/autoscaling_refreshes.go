@@ -41,6 +41,9 @@ func (s *Server) startRefresh(c *call, group *Resource) (any, *failure) {
 	if strategy == "ReplaceRootVolume" && asObject(c.params["DesiredConfiguration"])["MixedInstancesPolicy"] == nil {
 		return nil, invalid(c.service, "ReplaceRootVolume needs a desired configuration with a mixed instances policy.")
 	}
+	if preferences["SkipMatching"] == true && s.takesImageFromParameter(c, group) {
+		return nil, invalid(c.service, "SkipMatching is not supported with a launch template whose image is a Systems Manager parameter.")
+	}
 	if group.Fleet.active() != nil {
 		return nil, reject("InstanceRefreshInProgress", "An Instance Refresh is already in progress and blocks the execution of this Instance Refresh.")
 	}

@@ -3,8 +3,10 @@ package awssim
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/providers/aws/registry"
@@ -108,11 +110,26 @@ func (r *ResourceRequest) event(now time.Time) progressEvent {
 			e.ResourceModel = string(mustJSON(r.Event))
 		}
 	case "PENDING", "IN_PROGRESS":
+		e.StatusMessage = r.statusMessage()
 		if !r.EndUnknown {
 			e.RetryAfter = seconds(r.EndsAt.Add(time.Millisecond))
 		}
 	}
 	return e
+}
+
+// statusMessage is what a handler says while it runs. That of a certificate names the record that proves its domain.
+func (r *ResourceRequest) statusMessage() string {
+	isCertificate := r.Type == "AWS::CertificateManager::Certificate" && r.Operation == "CREATE"
+	switch {
+	case r.Fate != nil && r.Fate.Kind == Slow && r.Fate.Message != "":
+		return r.Fate.Message
+	case isCertificate && models.Text(r.Model, "ValidationMethod") == "DNS":
+		domain := strings.TrimPrefix(models.Text(r.Model, "DomainName"), "*.")
+		sum := sha256.Sum256([]byte(r.Account + domain))
+		return fmt.Sprintf("Content of DNS Record is: {Name: _%x.%s.,Type: CNAME,Value: _%x.acm-validations.aws.}", sum[:16], domain, sum[16:])
+	}
+	return ""
 }
 
 type progress struct{ ProgressEvent progressEvent }

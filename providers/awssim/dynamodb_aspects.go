@@ -71,7 +71,7 @@ func (s *Server) updateTimeToLive(c *call) (any, *failure) {
 	case !complete || len(spec.AttributeName) > 255:
 		return nil, validation("1 validation error detected: Value at 'timeToLiveSpecification' failed to satisfy constraint: " +
 			"AttributeName and Enabled must be given")
-	case c.now.Before(t.TTL.Till):
+	case c.now.Before(t.TTL.Till.Add(s.takes("ttl-rest"))):
 		return nil, validation("Time to live has been modified multiple times within a fixed interval")
 	case *spec.Enabled && t.TTL.On && spec.AttributeName != t.TTL.Attribute:
 		return nil, validation("TimeToLive is active on a different AttributeName: current AttributeName is %s", t.TTL.Attribute)

@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"maps"
 
 	"reclaim/providers/awssim/models"
@@ -8,13 +9,27 @@ import (
 
 const globalTableType = "AWS::DynamoDB::GlobalTable"
 
-// refuseTwoIndexChanges lets an update add or remove one index (aws/aws-cdk#12246). What it leaves must fit the indexes that are left.
-func (s *Server) refuseTwoIndexChanges(c *call, model map[string]any) *failure {
+// admitGlobalTable refuses the updates that the handler cannot make in one request.
+func (s *Server) admitGlobalTable(c *call, model map[string]any) *failure {
 	table := s.resource(c, globalTableType, models.Text(model, "TableName"))
 	isUpdate := table != nil && model["Arn"] != nil
 	if !isUpdate {
 		return nil
 	}
+	return cmp.Or(refuseOtherExpiry(table.Model, model), refuseTwoIndexChanges(table, model))
+}
+
+func refuseOtherExpiry(before, after map[string]any) *failure {
+	const enabled, attribute = "TimeToLiveSpecification/Enabled", "TimeToLiveSpecification/AttributeName"
+	staysOn := models.Text(before, enabled) == "true" && models.Text(after, enabled) == "true"
+	if staysOn && models.Text(before, attribute) != models.Text(after, attribute) {
+		return fail("InvalidRequest", 0, "The attribute of time to live cannot change while it is enabled")
+	}
+	return nil
+}
+
+// refuseTwoIndexChanges lets an update add or remove one index (aws/aws-cdk#12246). What it leaves must fit the indexes that are left.
+func refuseTwoIndexChanges(table *Resource, model map[string]any) *failure {
 	before := namesIn(several(map[string]any(table.Model), "GlobalSecondaryIndexes"), "IndexName")
 	after := namesIn(several(model, "GlobalSecondaryIndexes"), "IndexName")
 	all := len(merged(before, after))

@@ -15,6 +15,7 @@ func networkOperations() []operation {
 	own := []operation{
 		{"DescribeAvailabilityZones", nil, (*Server).describeZones},
 		{"DescribeNetworkInterfaces", nil, (*Server).describeNetworkInterfaces},
+		{"DescribeLaunchTemplateVersions", nil, (*Server).describeLaunchTemplateVersions},
 		{"DescribeNetworkAcls", acl, (*Server).describeNetworkAcls},
 		{"CreateNetworkAclEntry", acl, on((*Server).entryOf, (*Server).createAclEntry)},
 		{"ReplaceNetworkAclEntry", acl, (*Server).replaceAclEntry},

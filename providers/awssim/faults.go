@@ -37,7 +37,7 @@ const (
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
 	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left
 	HalfMadeUnnamed FaultKind = "half-made-unnamed" // the same without the identifier
-	Slow            FaultKind = "slow"              // Delay longer than usual, then as usual
+	Slow            FaultKind = "slow"              // Delay longer than usual, with Message as its status, then as usual
 )
 
 // FaultKinds lists every kind that breaks something.

@@ -43,17 +43,21 @@ func handlerOf(typeName string) typeHandler {
 	case aliasType:
 		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
 	case versionType:
-		return typeHandler{write: (*Server).refuseUnchangedFunction, made: (*Server).freezeCode, keep: (*Server).refuseWithAlias}
+		return typeHandler{write: (*Server).refuseUnchangedFunction, made: (*Server).freezeCode, keep: (*Server).refuseVersionInUse}
 	case "AWS::Lambda::Url":
 		return typeHandler{write: (*Server).setURLTarget}
 	case globalTableType:
-		return typeHandler{write: (*Server).refuseTwoIndexChanges}
+		return typeHandler{write: (*Server).admitGlobalTable}
 	case "AWS::Cognito::UserPool":
 		return typeHandler{write: (*Server).refuseRepeatedAttribute, read: (*Server).showAttributeNames}
 	case "AWS::ElastiCache::CacheCluster":
 		return typeHandler{read: (*Server).showMemcachedVersion}
 	case "AWS::KinesisFirehose::DeliveryStream":
 		return typeHandler{read: (*Server).showProcessorRetries}
+	case "AWS::Glue::Database":
+		return typeHandler{write: (*Server).nameDatabase}
+	case distributionType:
+		return typeHandler{write: (*Server).noteEdgeUse, deleted: (*Server).endEdgeUse}
 	case repositoryType:
 		return typeHandler{keep: (*Server).refuseWithImages}
 	}

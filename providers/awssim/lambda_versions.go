@@ -51,6 +51,10 @@ func (s *Server) freezeCode(c *call, version *Resource) {
 	}
 }
 
+func (s *Server) refuseVersionInUse(c *call, version *Resource) *failure {
+	return cmp.Or(s.refuseWithAlias(c, version), s.refuseReplicated(c, version))
+}
+
 // refuseWithAlias keeps a version to which an alias sends traffic.
 func (s *Server) refuseWithAlias(c *call, version *Resource) *failure {
 	function, number := splitFunction(version.ID)

@@ -20,6 +20,8 @@ type Resource struct {
 	Parts   properties `json:"parts,omitempty"` // service state that is no property
 	GoneAt  time.Time  `json:"goneAt,omitzero"` // from then on it is deleted; kept as long as its name stays taken
 
+	ReplicatedTill time.Time `json:"replicatedTill,omitzero"` // of a function's version that has run at the edge
+
 	Fleet   *Fleet   `json:"fleet,omitempty"`   // of an Auto Scaling group
 	Refusal *failure `json:"refusal,omitempty"` // Cloud Control lists the object, but answers every other call with this
 }

@@ -28,6 +28,8 @@ const (
 	NeedsReplacement Kind = "needs replacement"
 	// Expiring means that the service refuses a delete because nobody has confirmed the object, and will remove it by itself.
 	Expiring Kind = "not confirmed"
+	// Replicated means that the service refuses a delete until it has removed its own copies of the object, which takes hours.
+	Replicated Kind = "still replicated"
 	// IdentityMismatch means that an unexpected object is at the key (S20). Nothing was changed.
 	IdentityMismatch Kind = "another object"
 )

@@ -38,6 +38,7 @@ type NameRule struct {
 	NoDot    bool
 	Reserved []string          `json:",omitempty"` // what a plain name must not begin with, in lower case
 	Under    bool              `json:",omitempty"` // names use "_" instead of "-"
+	Nested   bool              `json:"-"`          // a nested property can give the name too
 	Fixed    string            // a required prefix
 	End      string            `json:",omitempty"` // what every name ends in
 	Ends     map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
@@ -124,6 +125,9 @@ type Schema struct {
 
 	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
 	Settles bool
+
+	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
+	AwaitsPerson func(params value.Map) string `json:"-"`
 
 	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
 	// fills in such a param; a template cannot set it.

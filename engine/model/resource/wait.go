@@ -52,3 +52,17 @@ func PatienceOf(ctx context.Context) Patience {
 	p, _ := ctx.Value(patienceKey{}).(Patience)
 	return p
 }
+
+type listenerKey struct{}
+
+// WithListener lets listen hear what services say about the requests that are waited for with the result.
+func WithListener(ctx context.Context, listen func(status string)) context.Context {
+	return context.WithValue(ctx, listenerKey{}, listen)
+}
+
+// TellStatus passes on a service's own words about a request that is still running. They may quote a secret of the request.
+func TellStatus(ctx context.Context, status string) {
+	if listen, ok := ctx.Value(listenerKey{}).(func(string)); ok && status != "" {
+		listen(status)
+	}
+}

@@ -3,6 +3,7 @@ package cloudcontrol
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -75,7 +76,11 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 	if _, err := p.Read(resource.AfterAccepted(ctx), key); session.Gone(err) {
 		return err
 	}
-	if inUse().MatchString(e.Err.Error()) {
+	switch {
+	case strings.Contains(e.Err.Error(), "is a replicated function"):
+		e.Kind = resource.Replicated
+		e.Executed = resource.No
+	case inUse().MatchString(e.Err.Error()):
 		e.Kind = resource.Busy
 		e.Executed = resource.No
 		if p.schema.FreedLate {

@@ -5,6 +5,8 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/lossy"
 	"reclaim/providers/aws/wire"
 )
 
@@ -57,6 +59,15 @@ func indexStages(c resource.Change) (stages []stage) {
 		write = indexParams
 	}
 	return stages
+}
+
+// otherExpiry refuses another attribute for a global table's time to live, as its handler does.
+func otherExpiry(c resource.Change) error {
+	const param = "TimeToLiveSpecification"
+	if slices.Contains(c.Write, param) && lossy.SwitchesExpiry(c.Observed.Params[param], c.Desired[param]) {
+		return words.ExpiryInTwoSteps.With()
+	}
+	return nil
 }
 
 func indexNames(indexes value.Value) (names []value.Value) {

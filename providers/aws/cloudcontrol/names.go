@@ -2,9 +2,11 @@ package cloudcontrol
 
 import (
 	"cmp"
+	"context"
 	"strings"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // usualNameLength is a name length that nearly every service accepts. Shorter limits come from quirks or the registry.
@@ -55,6 +57,29 @@ func nameRule(s *resource.Schema, q quirk) *resource.NameRule {
 		}
 	}
 	return nil
+}
+
+// nestedName returns a Normalize that gives the name param the name from a nested property, so that none is generated beside it.
+func nestedName(param, path string) func(value.Map) value.Map {
+	holder, member, _ := strings.Cut(path, "/")
+	return func(params value.Map) value.Map {
+		name := params[holder].Get(member)
+		if params[holder].Kind() == value.Unknown {
+			name = params[holder]
+		}
+		if !params[param].IsNil() || name.IsNil() {
+			return params
+		}
+		return params.With(param, name)
+	}
+}
+
+// normalizing is the provider of a type whose schema has a Normalize.
+type normalizing struct{ *provider }
+
+// Expand implements resource.Expander.
+func (p normalizing) Expand(_ context.Context, params value.Map) (value.Map, error) {
+	return p.schema.Normalize(params), nil
 }
 
 // sample is a name of the greatest length that a rule makes.

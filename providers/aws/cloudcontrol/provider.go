@@ -48,7 +48,11 @@ func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
 		Codes:    codes(),
 		Ceilings: ceilings,
 	}
-	return &provider{schema: schema, facts: facts, session: s, client: api.Open(s, service)}
+	p := &provider{schema: schema, facts: facts, session: s, client: api.Open(s, service)}
+	if schema.Normalize != nil {
+		return normalizing{p}
+	}
+	return p
 }
 
 // Schema implements resource.Provider.

@@ -19,6 +19,7 @@ type quirk struct {
 	undeletable bool
 
 	nameKey string // the key param that can be generated although it is not called a name
+	nameIn  string // the path of a nested property that names the object too
 	given   bool   // the name has to be given
 	longest int    // of a name
 	lower   bool   // names are in lower case
@@ -32,6 +33,8 @@ type quirk struct {
 
 	// stages splits a change that the handler takes only in steps. It returns nil if one patch will do.
 	stages func(resource.Change) []stage
+	// refuses says why the service cannot make a change, or returns nil.
+	refuses func(resource.Change) error
 }
 
 // field corrects or completes one property.
@@ -163,7 +166,7 @@ var quirks = map[string]quirk{
 	"AWS::Cognito::UserPoolUser":             {ref: "Username"},
 	"AWS::Config::AggregationAuthorization":  {ref: "AggregationAuthorizationArn"},
 	"AWS::Config::ConfigRule":                {texts: "InputParameters"},
-	"AWS::DynamoDB::GlobalTable":             {stages: indexStages},
+	"AWS::DynamoDB::GlobalTable":             {stages: indexStages, refuses: otherExpiry},
 	"AWS::EC2::EIP":                          {ref: "PublicIp"},
 	"AWS::EC2::Instance": {fields: map[string]field{
 		"MetadataOptions":     {stays: true},
@@ -210,7 +213,7 @@ var quirks = map[string]quirk{
 	"AWS::ElasticLoadBalancingV2::Listener":    {fields: map[string]field{"Certificates": shared}},
 	"AWS::ElasticLoadBalancingV2::TargetGroup": {fields: map[string]field{"Targets": shared}},
 	"AWS::Events::EventBusPolicy":              {given: true},
-	"AWS::Glue::Database":                      {lower: true},
+	"AWS::Glue::Database":                      {lower: true, nameIn: "DatabaseInput/Name"},
 	"AWS::GuardDuty::Filter":                   {ref: "Name"},
 	"AWS::GuardDuty::IPSet":                    {ref: "Id"},
 	"AWS::GuardDuty::Master":                   {ref: "MasterId"},

@@ -31,6 +31,13 @@ func (s status) over() bool {
 	return false
 }
 
+// tell passes on what the handler says while it runs.
+func (s status) tell(ctx context.Context) {
+	if !s.over() {
+		resource.TellStatus(ctx, s.event.Text("StatusMessage"))
+	}
+}
+
 // poll reads the status of a request.
 func (p *provider) poll(ctx context.Context, request string) (status, error) {
 	in := value.Map{"RequestToken": value.Of(request)}
@@ -41,11 +48,9 @@ func (p *provider) poll(ctx context.Context, request string) (status, error) {
 	case answer["ProgressEvent"].Fields() == nil:
 		return status{}, session.Invalid("GetResourceRequestStatus", words.NoRequest.With().String())
 	}
-	return status{
-		event: answer["ProgressEvent"].Fields(),
-		hooks: answer["HooksProgressEvent"].Items(),
-		reply: reply,
-	}, nil
+	s := status{event: answer["ProgressEvent"].Fields(), hooks: answer["HooksProgressEvent"].Items(), reply: reply}
+	s.tell(ctx)
+	return s, nil
 }
 
 // await polls until a request ends, or until enough accepts its status; enough may be nil.
@@ -55,6 +60,7 @@ func (p *provider) await(ctx context.Context, operation string, s status, limit 
 	if request == "" && !s.over() {
 		return s, uncertain(operation, s.reply, words.NoRequest.With())
 	}
+	s.tell(ctx)
 	ctx, cancel := context.WithTimeout(ctx, crash.Scale(limit))
 	defer cancel()
 	for n := 0; !s.over() && (enough == nil || !enough(s)); n++ {

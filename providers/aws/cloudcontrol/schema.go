@@ -76,6 +76,10 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Identity = cmp.Or(q.identity, identity(t, s))
 	_, listed := t.Handlers["list"]
 	s.Name = nameRule(s, q)
+	if q.nameIn != "" {
+		s.Name.Nested = true
+		s.Normalize = nestedName(s.Name.Param, q.nameIn)
+	}
 	s.Unlisted = t.Managed() && !listed
 	isOptional := func(name string) bool { return !s.Param(name).Required }
 	if s.Identity != resource.Assigned && s.Name == nil && slices.ContainsFunc(s.Key, isOptional) {
@@ -103,6 +107,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Losses = lossy.Of(t.Name)
 	s.Address = addresses[t.Name]
 	s.DataBearing = s.Data != ""
+	s.AwaitsPerson = awaitsPerson[t.Name]
 	s.RefOf = q.refOf
 	s.Undeletable = q.undeletable
 	s.FreedLate = slices.Contains(freedLate, t.Name)

@@ -14,6 +14,11 @@ import (
 
 // Sync implements resource.Provider: all changes of an object are one patch, unless its handler takes them only in stages.
 func (p *provider) Sync(c resource.Change) (calls []resource.Call, _ error) {
+	if refuses := quirks[p.schema.Type].refuses; refuses != nil {
+		if err := refuses(c); err != nil {
+			return nil, err
+		}
+	}
 	for _, s := range p.stages(c) {
 		b := p.build(s.Change)
 		if len(b.params) == 0 {

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/wire"
 )
 
 // A table and a global table share these. The latter has its restore points in each replica.
@@ -40,4 +41,13 @@ func replicaRestoresLess(have, want value.Value) bool {
 	return slices.ContainsFunc(have.Items(), func(replica value.Value) bool {
 		return restoresLess(replica.Get(RestorePoints.Param), wanted[replica.Get("Region").Reveal()])
 	})
+}
+
+// SwitchesExpiry reports whether a table's items expire by one attribute, and are to expire by another. That takes two calls an hour
+// apart, and no item would expire between them.
+func SwitchesExpiry(have, want value.Value) bool {
+	from := wire.Name(have.Get("AttributeName"))
+	to := wire.Name(want.Get("AttributeName"))
+	staysOn := have.Get("Enabled").IsTrue() && want.Get("Enabled").IsTrue()
+	return staysOn && from != "" && to != "" && from != to
 }

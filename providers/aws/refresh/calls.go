@@ -35,7 +35,11 @@ func (f *follower) prepareRefresh(ctx context.Context, work resource.FollowUp) (
 	if err != nil {
 		return resource.Prepared{}, err
 	}
-	prepared := resource.Prepared{Busy: busyWith(earlier), Before: value.Map{"Preferences": value.OfMap(preferencesFor(work.Request, g))}}
+	preferences := preferencesFor(work.Request, g)
+	if preferences["SkipMatching"].IsTrue() && !f.canSkipMatching(ctx, g) {
+		preferences["SkipMatching"] = value.Of(false)
+	}
+	prepared := resource.Prepared{Busy: busyWith(earlier), Before: value.Map{"Preferences": value.OfMap(preferences)}}
 	if len(earlier) > 0 {
 		prepared.Before["Newest"] = value.Of(earlier[0].id())
 	}

@@ -16,6 +16,8 @@ type group struct {
 	maintenance value.Map // nil without a policy
 	suspended   []string
 
+	launchTemplates []value.Map
+
 	// healthy counts the instances that are in service and healthy. healthyUnits adds up their weights, as the desired capacity does.
 	healthy, healthyUnits int64
 }
@@ -36,7 +38,7 @@ func (f *follower) readGroup(ctx context.Context, name string) (*group, error) {
 	if !ok {
 		return nil, session.Invalid(operation, "the answer does not give the size of the group")
 	}
-	g := &group{desired: desired, grace: number(shown["HealthCheckGracePeriod"], 0)}
+	g := &group{desired: desired, grace: number(shown["HealthCheckGracePeriod"], 0), launchTemplates: launchTemplatesOf(shown)}
 	g.warmUp = g.grace
 	if own := number(shown["DefaultInstanceWarmup"], -1); own >= 0 { // -1 is how a setting is cleared.
 		g.warmUp = own

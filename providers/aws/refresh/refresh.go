@@ -27,11 +27,11 @@ var service = api.Service{
 // nameParam is a group's key, and its name in every request.
 const nameParam = "AutoScalingGroupName"
 
-type follower struct{ client *api.Client }
+type follower struct{ client, ec2 *api.Client }
 
 // Open returns the follower of groups. It reads them through Auto Scaling, since Cloud Control shows no instances.
 func Open(s *session.Session, _ resource.Provider) resource.Follower {
-	return &follower{client: api.Open(s, service)}
+	return &follower{client: api.Open(s, service), ec2: api.Open(s, ec2Service)}
 }
 
 // Prepare implements resource.Follower.

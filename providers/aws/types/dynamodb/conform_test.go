@@ -133,7 +133,7 @@ func onDemandCase(b *providertest.Backend) providertest.Case {
 			"SSESpecification":                 encrypted(2),
 			"StreamSpecification":              streamOf("NEW_AND_OLD_IMAGES", lets("dynamodb:GetShardIterator", "777788889999")),
 			"KinesisStreamSpecification":       writesTo("archive", "MILLISECOND"),
-			"TimeToLiveSpecification":          expires("forgotten"),
+			"TimeToLiveSpecification":          value.Of(map[string]any{"Enabled": false}),
 			"PointInTimeRecoverySpecification": recovers(14),
 			"ContributorInsightsSpecification": insights("ACCESSED_AND_THROTTLED_KEYS"),
 			"ResourcePolicy":                   lets("dynamodb:Query", "777788889999"),

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/pace"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
@@ -89,7 +90,7 @@ func (p *table) Sync(c resource.Change) ([]resource.Call, error) {
 			if err := p.awaitIdle(ctx, call.Name, c.Key, c.Observed.Identity); err != nil {
 				return wire.Conceal(err, c.Desired)
 			}
-			return overQuota(call.Run(ctx))
+			return tooSoon(overQuota(call.Run(ctx)))
 		}
 	}
 	return calls, err
@@ -100,6 +101,16 @@ func overQuota(err error) error {
 	return native.Retype(err, "LimitExceededException", func(e *resource.Error) {
 		if text := e.Err.Error(); strings.HasPrefix(text, "Subscriber limit exceeded") && !strings.Contains(text, "simultaneously") {
 			e.Kind = resource.Rejected
+		}
+	})
+}
+
+// tooSoon explains the refusal of a second change of time to live within an hour. No status shows that limit.
+func tooSoon(err error) error {
+	return native.Retype(err, "ValidationException", func(e *resource.Error) {
+		if strings.Contains(e.Err.Error(), "modified multiple times") {
+			e.Err = words.ExpiryTooSoon.With(e.Err)
+			e.Final = true
 		}
 	})
 }

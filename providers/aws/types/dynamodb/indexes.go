@@ -7,6 +7,8 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/lossy"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
@@ -64,6 +66,8 @@ func refusesUpdate(c resource.Change) error {
 		return native.Rejected(op, "BillingMode "+provisioned+" needs ProvisionedThroughput; add it, or set BillingMode to "+onDemand)
 	case l.writes(timeToLive) && on(c.Desired[timeToLive], "Enabled") && ttlAttribute(c.Desired[timeToLive]) == "":
 		return native.Rejected("UpdateTimeToLive", "TimeToLiveSpecification is enabled without an AttributeName; add one")
+	case l.writes(timeToLive) && lossy.SwitchesExpiry(current(c, timeToLive), c.Desired[timeToLive]):
+		return words.ExpiryInTwoSteps.With()
 	}
 	return nil
 }

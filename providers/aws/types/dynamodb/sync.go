@@ -185,6 +185,7 @@ func ttlAttribute(spec value.Value) string {
 }
 
 // ttlSteps never turns off what is off, which DynamoDB refuses. Turning off takes the name of the live attribute.
+// There is at most one step, because validate refuses a change that needs both.
 func (p *table) ttlSteps(c resource.Change, _ []string) []native.Step {
 	op := p.afterPart("UpdateTimeToLive", describeTTL, switching("TimeToLiveStatus", "time to live is %s, which takes up to an hour"))
 	step := func(detail, attribute string, enabled bool) native.Step {
