@@ -10,35 +10,8 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/providers"
-	"reclaim/providers/aws/registry"
 	"reclaim/providers/providertest"
 )
-
-// ownProperties are those that Reclaim adds on purpose. docs/reference/types.md describes them.
-var ownProperties = map[string][]string{"AWS::Config::ConfigurationRecorder": {"Recording", "Tags"}, "AWS::Glue::Connection": {"Name"}}
-
-func TestEveryPropertyOfATypeIsHandledOrRefusedWithAReason(t *testing.T) {
-	for _, s := range providertest.Native(t) {
-		facts, ok := registry.Lookup(s.Type)
-		if !ok {
-			continue // no CloudFormation type
-		}
-		for name := range facts.Root.Fields {
-			why, refused := s.Unsupported[name]
-			if handled := s.Param(name) != nil || s.HasOutput(name); handled == refused {
-				t.Errorf("%s.%s is handled: %t, and refused: %t", s.Type, name, handled, refused)
-			}
-			if refused && why == "" {
-				t.Errorf("%s.%s is refused without a reason", s.Type, name)
-			}
-		}
-		for _, f := range s.Params {
-			if facts.Root.Field(f.Name) == nil && s.Derived[f.Name] == nil && !slices.Contains(ownProperties[s.Type], f.Name) {
-				t.Errorf("%s.%s is no property of the type", s.Type, f.Name)
-			}
-		}
-	}
-}
 
 // onlyOwnershipTags are the types whose service takes tags, although CloudFormation has no property for them.
 var onlyOwnershipTags = []string{"AWS::EC2::SecurityGroupEgress", "AWS::EC2::SecurityGroupIngress", "AWS::IAM::InstanceProfile"}

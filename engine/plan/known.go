@@ -81,6 +81,10 @@ func FactOf(s *resource.Schema, params, output value.Map, attr string) (value.Va
 
 // fact answers a GetAtt, or a Ref if attr is "". It returns false while the value is not known.
 func (e known) fact(attr string) (value.Value, bool) {
+	if alias := e.schema.Alias(attr); alias != nil {
+		other, isKnown := e.fact(alias.Of)
+		return alias.From(other), isKnown
+	}
 	if attr == "" && e.schema.RefOf != nil {
 		return e.schema.RefOf(e.params, e.output)
 	}

@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"path"
+	"strings"
 
 	"reclaim/providers/awssim/models"
 )
@@ -21,11 +22,11 @@ var (
 
 func namedGlueOperations() []operation {
 	name := []string{"Name", "ConnectionName", "ResourceArn"}
-	tag := on(glueWorkflows.find, func(_ *Server, c *call, r *Resource) (any, *failure) {
+	tag := on((*Server).taggedInGlue, func(_ *Server, c *call, r *Resource) (any, *failure) {
 		retag(r, asObject(c.params["TagsToAdd"]), texts(c.params["TagsToRemove"]))
 		return map[string]any{}, nil
 	})
-	getTags := on(glueWorkflows.find, func(_ *Server, _ *call, r *Resource) (any, *failure) {
+	getTags := on((*Server).taggedInGlue, func(_ *Server, _ *call, r *Resource) (any, *failure) {
 		return map[string]any{"Tags": tagsOf(r)}, nil
 	})
 	all := []operation{
@@ -43,6 +44,13 @@ func namedGlueOperations() []operation {
 		)
 	}
 	return all
+}
+
+func (s *Server) taggedInGlue(c *call) (*Resource, *failure) {
+	if strings.Contains(c.str("ResourceArn"), ":connection/") {
+		return glueConnections.find(s, c)
+	}
+	return glueWorkflows.find(s, c)
 }
 
 func (k glueObject) find(s *Server, c *call) (*Resource, *failure) {

@@ -30,6 +30,7 @@ func streamOperations() []operation {
 		set("DecreaseStreamRetentionPeriod", "RetentionPeriodHours", "RetentionPeriodHours"),
 		set("UpdateShardCount", "ShardCount", "TargetShardCount"),
 		set("UpdateStreamMode", "StreamModeDetails", "StreamModeDetails"),
+		set("UpdateStreamRecordDistributionStrategy", "RecordDistributionStrategy", "RecordDistributionStrategy"),
 		set("UpdateMaxRecordSize", "MaxRecordSizeInKiB", "MaxRecordSizeInKiB"),
 		set("UpdateStreamWarmThroughput", "WarmThroughputMiBps", "WarmThroughputMiBps"),
 		change("StartStreamEncryption", func(model, sent map[string]any) {
@@ -68,7 +69,7 @@ func (s *Server) createStream(c *call) (any, *failure) {
 		return nil, f
 	}
 	model := map[string]any{"Name": name}
-	for _, key := range []string{"ShardCount", "StreamModeDetails", "MaxRecordSizeInKiB"} {
+	for _, key := range []string{"ShardCount", "StreamModeDetails", "MaxRecordSizeInKiB", "RecordDistributionStrategy"} {
 		if v := c.params[key]; v != nil {
 			model[key] = v
 		}
@@ -97,6 +98,9 @@ func (s *Server) describeStream(c *call, r *Resource) (any, *failure) {
 		"EncryptionType":          "NONE",
 		"Shards":                  []any{},
 		"HasMoreShards":           false,
+	}
+	if strategy := r.Model["RecordDistributionStrategy"]; strategy != nil {
+		out["RecordDistributionStrategy"] = strategy
 	}
 	if encryption, ok := r.Model["StreamEncryption"].(map[string]any); ok {
 		out["EncryptionType"] = encryption["EncryptionType"]

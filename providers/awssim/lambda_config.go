@@ -76,10 +76,16 @@ type (
 		SystemLogLevel      string `json:",omitempty"`
 		LogGroup            string
 	}
-	Tracing     struct{ Mode string }
-	Storage     struct{ Size int } // MiB
-	DeadLetter  struct{ TargetArn string }
-	FileSystem  struct{ Arn, LocalMountPath string }
+	Tracing    struct{ Mode string }
+	Storage    struct{ Size int } // MiB
+	DeadLetter struct{ TargetArn string }
+	FileSystem struct {
+		Arn, LocalMountPath string
+		S3FilesConfig       *S3Files `json:",omitempty"`
+	}
+	S3Files struct {
+		DirectS3Read string `json:",omitempty"`
+	}
 	ImageConfig struct {
 		EntryPoint       []string `json:",omitempty"`
 		Command          []string `json:",omitempty"`
@@ -87,8 +93,9 @@ type (
 	}
 	SnapStart     struct{ ApplyOn string }
 	DurableConfig struct {
-		ExecutionTimeout      *int `json:",omitempty"` // seconds
-		RetentionPeriodInDays *int `json:",omitempty"`
+		ExecutionTimeout      *int   `json:",omitempty"` // seconds
+		RetentionPeriodInDays *int   `json:",omitempty"`
+		KMSKeyArn             string `json:",omitempty"`
 	}
 	TenancyIsolation struct{ TenantIsolationMode string }
 )

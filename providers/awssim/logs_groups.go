@@ -54,6 +54,13 @@ func logGroupOperations() []operation {
 		{"GetDataProtectionPolicy", identifier, (*Server).getDataProtection},
 		{"DeleteDataProtectionPolicy", identifier, (*Server).deleteDataProtection},
 		{"PutLogGroupDeletionProtection", identifier, (*Server).putDeletionProtection},
+		{"PutBearerTokenAuthentication", identifier, on((*Server).identifiedGroup, (*Server).putBearerTokens)},
+		{"PutIndexPolicy", identifier, on((*Server).identifiedGroup, (*Server).putIndexPolicy)},
+		{"DeleteIndexPolicy", identifier, on((*Server).identifiedGroup, (*Server).deleteIndexPolicy)},
+		{"DescribeIndexPolicies", nil, (*Server).describeIndexPolicies},
+		{"PutResourcePolicy", arn, on((*Server).groupAtRevision, (*Server).putGroupPolicy)},
+		{"DeleteResourcePolicy", arn, on((*Server).groupAtRevision, (*Server).deleteGroupPolicy)},
+		{"DescribeResourcePolicies", arn, (*Server).describeGroupPolicies},
 	}
 }
 
@@ -154,6 +161,7 @@ type groupJSON struct {
 	LogGroupClass             string `json:"logGroupClass"`
 	LogGroupArn               string `json:"logGroupArn"`
 	DeletionProtectionEnabled bool   `json:"deletionProtectionEnabled"`
+	BearerTokens              bool   `json:"bearerTokenAuthenticationEnabled"`
 }
 
 func (c *call) showGroup(g *LogGroup) groupJSON {
@@ -167,6 +175,7 @@ func (c *call) showGroup(g *LogGroup) groupJSON {
 		LogGroupClass:             g.Class,
 		LogGroupArn:               g.arn(),
 		DeletionProtectionEnabled: g.DeletionProtection,
+		BearerTokens:              g.BearerTokens,
 	}
 	for _, st := range g.Streams {
 		if c.now.Sub(st.IngestedAt) >= storedBytesDelay {

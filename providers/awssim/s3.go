@@ -105,6 +105,10 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 	if len(name) < bucketNameShape.min || len(name) > bucketNameShape.max || !bucketNameShape.re().MatchString(name) {
 		return nil, reject("InvalidBucketName", "The specified bucket is not valid.")
 	}
+	inOwnNamespace := c.str("X-Amz-Bucket-Namespace") == "account-regional"
+	if inOwnNamespace != strings.HasSuffix(name, "-"+c.account+"-"+c.region+"-an") {
+		return nil, reject("InvalidBucketName", "Exactly the buckets of the account regional namespace end in its account, its region and -an.")
+	}
 	sent := map[string]any{}
 	if c.str("Body") != "" {
 		var err error

@@ -42,10 +42,25 @@ func topicOperations() []operation {
 
 var (
 	topicAttributes = []string{"ArchivePolicy", "ContentBasedDeduplication", "DisplayName", "FifoThroughputScope", "FifoTopic",
-		"KmsMasterKeyId", "SignatureVersion", "TracingConfig"}
+		"KmsMasterKeyId", "MaximumMessageSize", "SignatureVersion", "TracingConfig"}
 	subscriptionAttributes = []string{"DeliveryPolicy", "FilterPolicy", "FilterPolicyScope", "RawMessageDelivery", "RedrivePolicy",
 		"ReplayPolicy", "SubscriptionRoleArn"}
 )
+
+// feedbackAttribute matches the attributes that have a topic log its deliveries. They are no properties of its model.
+var feedbackAttribute = pattern(`^(Application|Firehose|HTTP|Lambda|SQS)(SuccessFeedback(RoleArn|SampleRate)|FailureFeedbackRoleArn)$`)
+
+func configureTopic(r *Resource, attributes map[string]any, known []string) *failure {
+	others := map[string]any{}
+	for name, v := range attributes {
+		if feedbackAttribute().MatchString(name) {
+			r.Parts = merged(r.Parts, map[string]any{name: v})
+		} else {
+			others[name] = v
+		}
+	}
+	return setAttributes(r, others, known)
+}
 
 // entries reads Query's map: a list of key and value.
 func entries(v any) map[string]any {
@@ -76,7 +91,7 @@ func (s *Server) createTopic(c *call) (any, *failure) {
 		return nil, f
 	}
 	wanted := &Resource{Type: topicType, Model: properties{"TopicName": name}}
-	if f := setAttributes(wanted, entries(c.params["Attributes"]), topicAttributes); f != nil {
+	if f := configureTopic(wanted, entries(c.params["Attributes"]), topicAttributes); f != nil {
 		return nil, reject("InvalidParameter", "Invalid parameter: Attributes Reason: %s", f.Message)
 	}
 	tags := tagPairs(c.params["Tags"])
@@ -126,6 +141,11 @@ func (s *Server) getTopicAttributes(c *call) (any, *failure) {
 		"SubscriptionsDeleted":   "0",
 		"SubscriptionsConfirmed": len(s.subscriptions(c, r.ID)),
 	}
+	for name, v := range r.Parts {
+		if feedbackAttribute().MatchString(name) && v != "" {
+			all[name] = v
+		}
+	}
 	for _, name := range topicAttributes {
 		if v := models.Text(r.Model, name); v != "" {
 			all[name] = v
@@ -144,7 +164,7 @@ func (s *Server) setTopicAttributes(c *call) (any, *failure) {
 	}
 	changed := map[string]any{c.str("AttributeName"): c.str("AttributeValue")}
 	known := append([]string{"DeliveryPolicy"}, topicAttributes...)
-	if f := setAttributes(r, changed, known); f != nil {
+	if f := configureTopic(r, changed, known); f != nil {
 		return nil, reject("InvalidParameter", "Invalid parameter: AttributeName Reason: %s", f.Message)
 	}
 	return nil, nil

@@ -84,7 +84,7 @@ func setAttributes(r *Resource, attributes map[string]any, known []string) *fail
 		text, _ := attributes[name].(string)
 		switch {
 		case name == "Policy":
-			r.Parts = properties{"Policy": text}
+			r.Parts = merged(r.Parts, map[string]any{"Policy": text})
 		case !slices.Contains(known, name):
 			return reject("InvalidAttributeName", "Unknown Attribute %s.", name)
 		case text == "":

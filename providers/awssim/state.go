@@ -91,6 +91,10 @@ type LogGroup struct {
 	DataProtection       string            `json:"dataProtectionPolicy,omitempty"`
 	DataProtectionStatus string            `json:"dataProtectionStatus,omitempty"`
 	DataProtectionAt     time.Time         `json:"dataProtectionAt"`
+	BearerTokens         bool              `json:"bearerTokens,omitempty"`
+	IndexPolicy          string            `json:"indexPolicy,omitempty"`
+	Policy               string            `json:"policy,omitempty"`
+	PolicyRevision       string            `json:"policyRevision,omitempty"`
 	Tags                 map[string]string `json:"tags"`
 	Streams              []*LogStream      `json:"streams"`
 }

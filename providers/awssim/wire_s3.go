@@ -27,7 +27,7 @@ func (s3Wire) decode(r *http.Request, body []byte) (operation, map[string]any, *
 	for k, v := range r.URL.Query() {
 		params[textproto.CanonicalMIMEHeaderKey(k)] = v[0]
 	}
-	for _, header := range []string{"X-Amz-Acl", "X-Amz-Bucket-Object-Lock-Enabled", "X-Amz-Transition-Default-Minimum-Object-Size",
+	for _, header := range []string{"X-Amz-Acl", "X-Amz-Bucket-Namespace", "X-Amz-Bucket-Object-Lock-Enabled", "X-Amz-Transition-Default-Minimum-Object-Size",
 		"X-Amz-Checksum-Sha256", "X-Amz-Server-Side-Encryption", "If-Match", "If-None-Match"} {
 		if text := r.Header.Get(header); text != "" {
 			params[header] = text

@@ -142,7 +142,7 @@ func (s *session) typeToJSON(sc *resource.Schema) typeJSON {
 		Data:        sc.Data,
 		Properties:  fieldsOf(sc.Params, nil),
 		Actions:     s.Types.Actions(sc.Type),
-		Outputs:     lists.Map(sc.Outputs, func(o resource.Output) outputJSON { return outputJSON{o.Name, o.Doc} }),
+		Outputs:     lists.Map(sc.Attributes(), func(o resource.Output) outputJSON { return outputJSON{o.Name, o.Doc} }),
 		Unsupported: map[string]string{},
 	}
 	maps.Copy(t.Unsupported, sc.Unsupported)

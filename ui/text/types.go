@@ -71,10 +71,10 @@ func (pg Page) Type(s *resource.Schema) string {
 	w.section(plain, "properties")
 	w.typeFields(s.Params, nil)
 	w.section(plain, "outputs (GetAtt)")
-	if len(s.Outputs) == 0 {
+	if len(s.Attributes()) == 0 {
 		w.para(2, plain, "none")
 	}
-	for _, o := range s.Outputs {
+	for _, o := range s.Attributes() {
 		w.facts(2, 26).add(o.Name, cmp.Or(o.Doc, " ")) // listed even without a text
 	}
 	if len(s.Unsupported) > 0 {

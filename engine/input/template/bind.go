@@ -239,7 +239,7 @@ func (b *binder) attributes() {
 			continue
 		}
 		var names []string
-		for _, o := range s.Outputs {
+		for _, o := range s.Attributes() {
 			names = append(names, o.Name)
 		}
 		hint := didYouMean(n.attr, names)

@@ -259,6 +259,10 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 
 // unknownMember reports a member that an object cannot have. It returns the one that was probably meant, or "".
 func (e *evaluation) unknownMember(f *resource.Field, object, member result) string {
+	if reason, refused := f.Unsupported[member.key]; refused {
+		e.fail(member.at.atKey(), words.HintRemove+" "+member.key, words.UnsupportedProperty.With(member.key, cmp.Or(f.Name, object.at.name()), reason))
+		return ""
+	}
 	names := fieldNames(f.Fields)
 	hint := cmp.Or(didYouMean(member.key, names), words.HintItHas.With(strings.Join(names, ", ")).String())
 	e.fail(member.at.atKey(), hint, words.UnknownProperty.With(cmp.Or(f.Name, object.at.name()), quote(member.key)))

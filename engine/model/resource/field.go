@@ -49,6 +49,9 @@ type Field struct {
 	Shared  bool    // a collection others may add members to (S26)
 	Elem    *Field  // item of a list, value of a map
 	Fields  []Field // of TObject; of TMap, the names whose values are not like Elem
+
+	// Unsupported names the members of an object that are refused, with the reason.
+	Unsupported map[string]string `json:"-"`
 }
 
 // Lookup returns the nested field, nil when there is none.

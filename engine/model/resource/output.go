@@ -1,8 +1,11 @@
 package resource
 
 import (
+	"cmp"
 	"encoding/base64"
 	"slices"
+	"strconv"
+	"strings"
 
 	"reclaim/engine/model/value"
 )
@@ -35,6 +38,45 @@ func (s *Schema) Output(name string) *Output {
 		return nil
 	}
 	return &s.Outputs[at]
+}
+
+// Alias is an attribute that follows from another one, which must stay as it is for the life of the object.
+type Alias struct {
+	Name string
+	Of   string // a param or an output, or "" for what Ref gives
+	// Without is an ending that the other attribute has and this one lacks.
+	Without string
+}
+
+// Alias returns the named alias, nil when the type has none of that name.
+func (s *Schema) Alias(name string) *Alias {
+	at := slices.IndexFunc(s.Aliases, func(a Alias) bool { return a.Name == name })
+	if at < 0 {
+		return nil
+	}
+	return &s.Aliases[at]
+}
+
+// From returns the alias's value, given that of the other attribute.
+func (a *Alias) From(other value.Value) value.Value {
+	text, hasEnding := strings.CutSuffix(other.Reveal(), a.Without)
+	if a.Without == "" || !hasEnding {
+		return other
+	}
+	return other.Rewrite(func(value.Value) value.Value { return value.Of(text) })
+}
+
+// Attributes lists the outputs and the aliases, for a reader.
+func (s *Schema) Attributes() []Output {
+	all := slices.Clone(s.Outputs)
+	for _, a := range s.Aliases {
+		doc := "The same as " + cmp.Or(a.Of, "Ref")
+		if a.Without != "" {
+			doc += ", without " + strconv.Quote(a.Without)
+		}
+		all = append(all, Output{Name: a.Name, Doc: doc + "."})
+	}
+	return all
 }
 
 // Moves reports whether an update of the param at a path can change an output. One that repeats a param always follows it.

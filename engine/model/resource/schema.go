@@ -116,6 +116,8 @@ type Schema struct {
 	Ref     string
 	Params  []Field
 	Outputs []Output
+	// Aliases are further attributes that follow from others. No record has them.
+	Aliases []Alias `json:"-"`
 	Name    *NameRule
 	// Unsupported names properties of the CloudFormation type that are refused, with the reason.
 	Unsupported map[string]string
@@ -264,7 +266,7 @@ func (s *Schema) HasOutput(name string) bool { return s.Output(name) != nil }
 func (s *Schema) Gives(attr string) bool {
 	// Only a handler knows its attributes, so a custom resource may have any.
 	hasHandler := IsCustom(s.Type) && s.Param(ServiceToken) != nil
-	if hasHandler || s.HasOutput(attr) {
+	if hasHandler || s.HasOutput(attr) || s.Alias(attr) != nil {
 		return true
 	}
 	name, rest, _ := strings.Cut(attr, ".")

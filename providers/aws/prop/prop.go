@@ -107,6 +107,12 @@ func (p Prop) Immutable() Prop {
 	return p
 }
 
+// Refusing names a member that the object cannot have here, with the reason that users see.
+func (p Prop) Refusing(member, why string) Prop {
+	p.f.Unsupported = map[string]string{member: why}
+	return p
+}
+
 // Required makes templates set p.
 func (p Prop) Required() Prop {
 	p.f.Required = true

@@ -1,7 +1,9 @@
 package apigatewayv2
 
 import (
+	"context"
 	"net/http"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -25,13 +27,13 @@ func apiSchema() *resource.Schema {
 		Outputs: []resource.Output{
 			{Name: "ApiId", Doc: "ID of the API."},
 			{Name: "ApiEndpoint", Doc: "Address of the API's default endpoint."},
+			{Name: executeARN, Doc: "ARN by which policies allow calls of the API."},
 		},
 		Unsupported: map[string]string{
 			"BasePath":       imported,
 			"Body":           "it is not sent as it is; Reclaim deploys its routes, integrations and authorizers as resources",
 			"BodyS3Location": imported,
 			"CredentialsArn": quick,
-			"ExecuteApiArn":  "no template sets it; it is arn:${AWS::Partition}:execute-api:${AWS::Region}:${AWS::AccountId}: and the ApiId",
 			"FailOnWarnings": imported,
 			"RouteKey":       quick,
 			"Target":         quick,
@@ -79,6 +81,16 @@ func apiType(c *api.Client) native.Type {
 	t.UniqueID = "ApiId"
 	t.Created = "CreatedDate"
 	t.Hidden = []string{"DisableSchemaValidation"}
+	t.Create.Then = func(_ context.Context, answer value.Map) (value.Map, error) {
+		if scope, ok := c.Session.Verified(); ok { // It asks nothing, because a failure here would hide that the API exists.
+			answer = withExecuteARN(answer, scope)
+		}
+		return answer, nil
+	}
+	t.Read.Then = func(ctx context.Context, answer value.Map) (value.Map, error) {
+		scope, err := c.Session.Verify(ctx)
+		return withExecuteARN(answer, scope), err
+	}
 	t.Clear = map[string]native.Op{"CorsConfiguration": {
 		Name:   "DeleteCorsConfiguration",
 		Method: http.MethodDelete,
@@ -86,4 +98,12 @@ func apiType(c *api.Client) native.Type {
 	}}
 	t.Tags = tags(c, func(key value.Map) string { return key.Text("ApiId") })
 	return t
+}
+
+const executeARN = "ExecuteApiArn"
+
+// withExecuteARN adds to the response about an API the attribute that no call returns.
+func withExecuteARN(answer value.Map, scope resource.Scope) value.Map {
+	arn := strings.Join([]string{"arn", scope.Partition, "execute-api", scope.Region, scope.Account, answer.Text("apiId")}, ":")
+	return answer.With(executeARN, value.Of(arn))
 }

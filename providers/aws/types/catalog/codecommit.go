@@ -27,6 +27,7 @@ func repositorySchema(s *resource.Schema) {
 	s.Identity = resource.Named
 	s.Key = []string{"RepositoryName"}
 	s.Ref = "Id"
+	alias(s, "RepositoryId", "Id")
 	s.Parent = nil
 	s.Param("RepositoryName").Mode = resource.KeyParam
 	s.Tags = resource.TagList

@@ -5,6 +5,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/wire"
 )
 
 var configService = api.Service{
@@ -44,7 +45,7 @@ func configObject(noun string) native.Type {
 	put := native.Op{
 		Name: "Put" + noun,
 		Members: func(m value.Map) value.Map {
-			return value.Map{noun: value.OfMap(m.Without("Tags"))}.With("Tags", m["Tags"])
+			return value.Map{noun: value.OfMap(m.Without("Tags", "startedOnCreate"))}.With("Tags", m["Tags"])
 		},
 	}
 	return native.Type{
@@ -69,12 +70,14 @@ func describeByName(operation, names, items string) native.Op {
 	}
 }
 
+const startedOnCreate = "StartedOnCreate"
+
 // recorderSchema makes the start a property, so that a recovery finishes it and drift shows a stopped recorder.
 func recorderSchema(s *resource.Schema) {
 	s.Params = append(s.Params, resource.Field{
 		Name: "Recording",
 		Type: resource.TBool,
-		Doc:  "Whether it runs; true unless set.",
+		Doc:  "Whether it runs; true unless set. With StartedOnCreate false, it is left as it is.",
 	})
 	// The registry lacks its tags. A put sets them only on a new recorder, so they prove the create (S9).
 	s.Params = append(s.Params, resource.Field{
@@ -88,6 +91,8 @@ func recorderSchema(s *resource.Schema) {
 	s.Tags = resource.TagMap
 	s.Outputs = append(s.Outputs, resource.Output{Name: "Arn"})
 	onePerRegion(s, "Records changes to resources, once there is a delivery channel.")
+	alias(s, "ResourceARN", "Arn")
+	s.Param(startedOnCreate).NeedsNoCall = true
 }
 
 func recorder(*api.Client) native.Type {
@@ -109,7 +114,12 @@ func recorder(*api.Client) native.Type {
 		Add:     native.Op{Name: "TagResource"},
 		Remove:  native.Op{Name: "UntagResource"},
 	}
-	t.Normalize = func(m value.Map) value.Map { return native.Join(value.Map{"Recording": value.Of(true)}, m) }
+	t.Normalize = func(m value.Map) value.Map {
+		if wire.Set(m[startedOnCreate]) && !m[startedOnCreate].IsTrue() {
+			return m
+		}
+		return native.Join(value.Map{"Recording": value.Of(true)}, m)
+	}
 	t.Parts = []native.Part{{
 		Params: recording,
 		Op:     describeByName("DescribeConfigurationRecorderStatus", "ConfigurationRecorderNames", "ConfigurationRecordersStatus"),

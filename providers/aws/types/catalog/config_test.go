@@ -21,7 +21,7 @@ type singleton struct {
 func newSingleton(t *testing.T, b *providertest.Backend, typ string) *singleton {
 	p := native.Open(b.Session, typ)
 	c := fullCase(typ, "", func(int) value.Map { return params("Name", "default") })
-	return &singleton{p, t, resource.Key{"Name": "default"}, c.Sample(0), c.Changed}
+	return &singleton{p, t, resource.Key{"Name": "default"}, c.Sample(0).Without("StartedOnCreate"), c.Changed.Without("StartedOnCreate")}
 }
 
 func (s *singleton) create() error {
@@ -84,4 +84,13 @@ func TestRecorderAndChannelWaitForEachOther(t *testing.T) {
 	refused(recorder.delete(), resource.NotFound)
 	refused(channel.delete(), resource.NotFound)
 	providertest.CheckRequests(t, b.Sim.Log())
+}
+
+func TestARecorderIsStartedUnlessTheTemplateSaysOtherwise(t *testing.T) {
+	normalize := native.Types["AWS::Config::ConfigurationRecorder"].Schema().Normalize
+	for _, started := range []bool{true, false} {
+		if got := normalize(params("StartedOnCreate", started))["Recording"]; got.IsTrue() != started {
+			t.Errorf("with StartedOnCreate %t, Recording is %v", started, got)
+		}
+	}
 }

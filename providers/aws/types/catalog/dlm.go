@@ -31,6 +31,9 @@ func snapshotPolicySchema(s *resource.Schema) {
 	mutable(s)
 	refuse(s, "it is for default policies; write schedules in PolicyDetails",
 		"DefaultPolicy", "CreateInterval", "RetainInterval", "CopyTags", "ExtendDeletion", "CrossRegionCopyTargets", "Exclusions")
+	refuse(s, native.NotInAPI, "PolicyClass", "CrossRegionCopyConfiguration")
+	refuseMembers(s, native.NotInAPI, "PolicyDetails", "CrossRegionCopyConfiguration")
+	alias(s, "PolicyId", "Id")
 	for _, name := range []string{"Description", "ExecutionRoleArn", "State", "PolicyDetails"} {
 		s.Param(name).Required = true
 	}

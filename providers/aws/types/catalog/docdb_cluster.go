@@ -54,6 +54,7 @@ func docClusterSchema(s *resource.Schema) {
 	s.Address = "its endpoint"
 	s.Losses = []resource.Loss{{Param: "BackupRetentionPeriod", What: "older backups", When: resource.Shorter}}
 	refuse(s, "Reclaim cannot join global clusters yet", "GlobalClusterIdentifier")
+	refuse(s, native.NotInAPI, "ServerlessV2PlatformVersion")
 	keptIfDropped := []string{"DBClusterParameterGroupName", "EngineVersion", "MasterUserPassword", "MasterUserSecretKmsKeyId", "PreferredBackupWindow",
 		"PreferredMaintenanceWindow", rotatePassword, "ServerlessV2ScalingConfiguration", "VpcSecurityGroupIds"}
 	inPlace(s, keptIfDropped...)
@@ -80,6 +81,7 @@ func docClusterSchema(s *resource.Schema) {
 		Doc:     "The port of its endpoints.",
 		Follows: []value.Path{"Port"},
 	})
+	s.Output("PortAsString").Follows = []value.Path{"Port"}
 	s.Unsent = func(params value.Map) []string {
 		return slices.DeleteFunc(slices.Clone(originOf(params).later), func(name string) bool {
 			return !wire.Set(params[name])
@@ -126,6 +128,7 @@ func clusterFromAPI(m value.Map) value.Map {
 		logExports:                    m["EnabledCloudwatchLogsExports"],
 		"ManageMasterUserPassword":    value.Of(!wire.Empty(secret)),
 		"MasterUserSecretKmsKeyId":    secret.Get("KmsKeyId"),
+		"PortAsString":                value.Of(m["Port"].Reveal()),
 		"VpcSecurityGroupIds":         eachOf(m["VpcSecurityGroups"], "VpcSecurityGroupMembership", "VpcSecurityGroupId"),
 	}).Without("AvailabilityZones")
 }

@@ -1,6 +1,10 @@
 package catalog
 
 import (
+	"context"
+	"maps"
+	"slices"
+
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
@@ -30,7 +34,8 @@ func connectionSchema(s *resource.Schema) {
 	keyedBy(s, "CatalogId", "Name")
 	mutable(s)
 	s.Name = &resource.NameRule{Param: "Name", Max: 255}
-	textMaps(s, connectionProperties, "ConnectionInput.AthenaProperties", "ConnectionInput.PythonProperties", "ConnectionInput.SparkProperties",
+	s.Param("Tags").Shared = true
+	textMaps(s, "Tags", connectionProperties, "ConnectionInput.AthenaProperties", "ConnectionInput.PythonProperties", "ConnectionInput.SparkProperties",
 		authentication+".CustomAuthenticationCredentials", authentication+".OAuth2Properties.TokenUrlParametersMap")
 	writeOnly(s, "ConnectionInput.ValidateCredentials", "ConnectionInput.ValidateForComputeEnvironments",
 		authentication+".BasicAuthenticationCredentials", authentication+".CustomAuthenticationCredentials",
@@ -45,7 +50,15 @@ func connectionSchema(s *resource.Schema) {
 	}
 }
 
-func connection(*api.Client) native.Type {
+// connection has tags as an ordinary param. Connections that earlier releases have made carry no ownership tags, and must stay ours.
+func connection(c *api.Client) native.Type {
+	tagging := func(operation string) native.Op {
+		return native.Op{Name: operation, Fill: func(ctx context.Context, m value.Map) (value.Map, error) {
+			arn, err := arnOf(ctx, c, "connection/"+m.Text("Name"))
+			return m.Without("CatalogId", "Name").With("ResourceArn", value.Of(arn)), err
+		}}
+	}
+	untag := tagging("UntagResource")
 	return native.Type{
 		SilentCreate: true,
 		Created:      "CreationTime",
@@ -58,18 +71,37 @@ func connection(*api.Client) native.Type {
 			Pick:    withoutPasswords,
 		},
 		Delete: native.Op{Name: "DeleteConnection", Members: native.Rename("Name", "ConnectionName")},
-		Writes: []native.Write{{Op: native.Op{
-			Name: "UpdateConnection",
-			Members: func(m value.Map) value.Map {
-				return connectionInput(m).With("Name", m["Name"])
+		Parts:  []native.Part{{Op: tagging("GetTags"), Params: []string{"Tags"}}},
+		Writes: []native.Write{
+			{Op: native.Op{
+				Name:    "UpdateConnection",
+				Members: func(m value.Map) value.Map { return connectionInput(m).With("Name", m["Name"]) },
+			}},
+			{
+				Op:     tagging("TagResource"),
+				Others: []native.Op{untag},
+				Params: []string{"Tags"},
+				Steps:  func(change resource.Change, _ []string) []native.Step { return connectionTagSteps(change, untag) },
 			},
-		}}},
+		},
 		Adjust: func(o *resource.Observation, _ value.Map) {
 			for _, name := range connectionSecrets {
 				o.Gaps[value.Path(connectionProperties).Child(name)] = resource.Gap{Kind: resource.GapWriteOnly}
 			}
 		},
 	}
+}
+
+func connectionTagSteps(c resource.Change, untag native.Op) (steps []native.Step) {
+	set, remove := wire.TagChange(wire.Tags(c.Desired["Tags"]), wire.Tags(c.Recorded["Tags"]), wire.Tags(c.Observed.Params["Tags"]))
+	if len(set) > 0 {
+		tags := wire.Pick(c.Desired["Tags"].Fields(), slices.Collect(maps.Keys(set)))
+		steps = append(steps, native.Step{Detail: "tags", Members: value.Map{"TagsToAdd": value.OfMap(native.Texts(tags))}})
+	}
+	if len(remove) > 0 {
+		steps = append(steps, native.Step{Op: untag, Detail: "tags", Members: value.Map{"TagsToRemove": value.Of(remove)}})
+	}
+	return steps
 }
 
 // connectionInput completes a request. Glue wants the properties even of a network connection, which has none.

@@ -26,6 +26,7 @@ func TestGlueConnection(t *testing.T) {
 		return both(numbered("ConnectionInput.Name")(n), params("CatalogId", "111122223333"))
 	})
 	c.Changed = override(c.Changed, params("ConnectionInput.Name", value.Value{}))
+	c.Stranger = params("Tags", object("scanner", "seen"))
 	c.Needs = map[string]string{"ConnectionInput.Name": "it is the key"}
 	runFull(t, providertest.Sim(t), typ, c)
 }

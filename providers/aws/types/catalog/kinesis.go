@@ -33,8 +33,7 @@ func streamSchema(s *resource.Schema) {
 		"MaxRecordSizeInKiB": 1024,
 		"StreamModeDetails":  map[string]any{"StreamMode": "PROVISIONED"},
 	})
-	s.Param("ShardCount").Stays = true
-	s.Param("WarmThroughputMiBps").Stays = true
+	staying(s, "ShardCount", "WarmThroughputMiBps", "RecordDistributionStrategy")
 	s.Param(shardMetrics).Set = true
 	refuse(s, "it changes by itself while the stream scales; use WarmThroughputMiBps", "WarmThroughputObject")
 }
@@ -50,6 +49,7 @@ func stream(*api.Client) native.Type {
 		Delete:  native.Op{Name: "DeleteStream"},
 		Writes: []native.Write{
 			byARN("UpdateStreamMode", "StreamModeDetails"),
+			byARN("UpdateStreamRecordDistributionStrategy", "RecordDistributionStrategy"),
 			byARN("UpdateMaxRecordSize", "MaxRecordSizeInKiB"),
 			byARN("UpdateStreamWarmThroughput", "WarmThroughputMiBps"),
 			{

@@ -33,7 +33,7 @@ var (
 var perBucket = resource.Serial{Of: "AWS::S3::Bucket", By: []string{"BucketName", "Bucket"}}
 
 func init() {
-	define("AWS::S3::Bucket", s3, bucketSchema, native.Table(bucket))
+	define("AWS::S3::Bucket", s3, bucketSchema, newBuckets)
 	define("AWS::S3::BucketPolicy", s3Bytes, bucketPolicySchema, native.Table(bucketPolicy))
 }
 
@@ -48,8 +48,9 @@ func bucketSchema(s *resource.Schema) {
 		What:  "objects that the new lifecycle rules expire",
 		When:  expiresMore,
 	}}
-	refuse(s, "Reclaim cannot set it yet", "AbacStatus", "MetadataConfiguration", "MetadataTableConfiguration", "BucketNamePrefix",
-		"BucketNamespace")
+	refuse(s, "S3 then refuses the call by which Reclaim writes a bucket's tags", "AbacStatus")
+	refuse(s, "it creates tables that no record would know; set it with the AWS CLI", "MetadataConfiguration", "MetadataTableConfiguration")
+	refuse(s, native.NotInAPI, "DefaultStorageClass")
 	defaults(s, map[string]any{
 		"AccessControl":                  "Private",
 		"ObjectLockEnabled":              false,
@@ -59,7 +60,7 @@ func bucketSchema(s *resource.Schema) {
 		"OwnershipControls":              map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}},
 	})
 	s.Check = func(params value.Map) []resource.Problem {
-		return append(checkBucketName(params), checkBucketACL(params)...)
+		return slices.Concat(checkBucketName(params), checkNamespace(params), checkBucketACL(params))
 	}
 	s.Param("ObjectLockEnabled").Stays = true
 	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it is sent as a header
@@ -180,6 +181,9 @@ func newBucket(r *api.Request, region string) {
 	}
 	if len(body) > 0 {
 		r.Body = api.XML("CreateBucketConfiguration", s3Namespace, body)
+	}
+	if namespace := r.Members.Text(bucketNamespace); namespace != "" {
+		r.Header["X-Amz-Bucket-Namespace"] = namespace
 	}
 	if r.Members["ObjectLockEnabled"].IsTrue() {
 		r.Header["X-Amz-Bucket-Object-Lock-Enabled"] = "true"

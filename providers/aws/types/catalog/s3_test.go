@@ -16,8 +16,13 @@ func TestBucket(t *testing.T) {
 	b := providertest.Sim(t)
 	fixed := params("PublicAccessBlockConfiguration.BlockPublicPolicy", false,
 		"LoggingConfiguration.TargetObjectKeyFormat.SimplePrefix", object(), "ObjectLockConfiguration.ObjectLockEnabled", "Enabled")
-	c := fullCase(typ, "GetBucketVersioning", func(n int) value.Map { return both(numbered("BucketName")(n), fixed) })
+	c := fullCase(typ, "GetBucketVersioning", func(n int) value.Map {
+		prefix := numbered("BucketNamePrefix")(n)
+		name := params("BucketName", prefix.Text("BucketNamePrefix")+"-111122223333-eu-west-1-an", "BucketNamespace", "account-regional")
+		return both(both(prefix, name), fixed)
+	})
 	c.Changed = override(c.Changed, fixed).Without("ObjectLockEnabled")
+	c.Unsent = map[string]string{"BucketNamePrefix": "it only makes the name", "BucketNamespace": "no other fits the name"}
 	c.Respelled = map[string]string{"AccessControl": "it is spelled as a canned ACL"}
 	c.Needs = map[string]string{"ObjectLockConfiguration.ObjectLockEnabled": "it cannot be turned off",
 		"PublicAccessBlockConfiguration.BlockPublicPolicy": "it is off already"}

@@ -32,6 +32,8 @@ func endpointConfigSchema(s *resource.Schema) {
 	s.Key = []string{name}
 	s.FoldKey = true
 	s.Ref = "Id"
+	alias(s, "EndpointConfigArn", "Id")
+	refuse(s, native.NotInAPI, "CrossRegionTrafficConfig")
 	s.Parent = nil
 	s.Param(name).Mode = resource.KeyParam
 	s.Name = &resource.NameRule{Param: name, Max: 63, NoDot: true}

@@ -42,7 +42,7 @@ func policyOn(targets string, serial resource.Serial, operation, doc string) fun
 		s.Param("PolicyDocument").Equal = resource.IAMPolicy
 		s.Param("PolicyDocument").UniqueSids = targets == "Topics" // SNS wants that, as IAM does (aws/aws-cdk#30)
 		// CloudFormation makes up a text for Ref and Id. The first target serves as well.
-		delete(s.Unsupported, "Id")
+		s.Aliases = nil
 		s.Ref = "Id"
 		s.Outputs = []resource.Output{{
 			Name:    "Id",
@@ -75,7 +75,7 @@ func field(s *resource.Schema, path string) *resource.Field {
 	return f
 }
 
-// keyedBy makes params the key of a Named type for which CloudFormation makes up an Id. Ref gives the last of them, and Id is refused.
+// keyedBy makes params the key of a Named type for which CloudFormation makes up an Id. Ref and Id give the last of them.
 // If the service returns a real Id, set Key and Ref yourself, as codecommit.go does.
 func keyedBy(s *resource.Schema, names ...string) {
 	s.Identity = resource.Named
@@ -85,7 +85,30 @@ func keyedBy(s *resource.Schema, names ...string) {
 	for _, name := range names {
 		s.Param(name).Mode = resource.KeyParam
 	}
-	refuse(s, "only CloudFormation provides it", "Id")
+	alias(s, "Id", "")
+}
+
+// alias lets an attribute give the value of another, or with "" that of Ref.
+func alias(s *resource.Schema, name, of string) {
+	s.Outputs = slices.DeleteFunc(s.Outputs, func(o resource.Output) bool { return o.Name == name })
+	s.Aliases = append(s.Aliases, resource.Alias{Name: name, Of: of})
+}
+
+// refuseMembers takes members out of the object at a dotted path, or out of its items, with the reason that users see.
+func refuseMembers(s *resource.Schema, why, path string, names ...string) {
+	f := field(s, path)
+	if f.Elem != nil {
+		f.Elem = new(*f.Elem)
+		f = f.Elem
+	}
+	f.Fields = slices.DeleteFunc(slices.Clone(f.Fields), func(member resource.Field) bool { return slices.Contains(names, member.Name) })
+	f.Unsupported = map[string]string{}
+	for _, name := range names {
+		f.Unsupported[name] = why
+	}
+	s.Outputs = slices.DeleteFunc(s.Outputs, func(o resource.Output) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(o.Name+".", path+"."+name+".") })
+	})
 }
 
 // mutable marks all params but the key as changeable in place. The registry says so only of types that Cloud Control updates.

@@ -56,6 +56,7 @@ func topicSchema(s *resource.Schema) {
 	defaults(s, map[string]any{
 		"DisplayName":               "",
 		"KmsMasterKeyId":            "",
+		"MaximumMessageSize":        262144,
 		"SignatureVersion":          "1",
 		"TracingConfig":             "PassThrough",
 		"ContentBasedDeduplication": false,

@@ -26,10 +26,11 @@ func testTopic(t *testing.T, b *providertest.Backend) {
 		Name: "standard",
 		Sample: func(n int) value.Map {
 			return params("TopicName", fmt.Sprintf("ledger-%03d", n), "DisplayName", "Ledger", "KmsMasterKeyId", "alias/orders",
-				"SignatureVersion", "2",
+				"SignatureVersion", "2", "MaximumMessageSize", 4096,
 				"TracingConfig", "Active", "DeliveryStatusLogging", logging("50"), "Subscription", list(first), "Tags", list(tag("team", "ledger")))
 		},
 		Changed: params("DisplayName", "Audit", "KmsMasterKeyId", "alias/audit", "SignatureVersion", "1", "TracingConfig", "PassThrough",
+			"MaximumMessageSize", 8192,
 			"DeliveryStatusLogging", logging("70"), "Subscription", list(first, second), "Tags", list(tag("team", "audit"))),
 		Stranger: params("Tags", list(tag("scanner", "seen")), "Subscription", list(third)),
 		Absent:   nobody, ReadOp: "GetTopicAttributes",
@@ -46,11 +47,11 @@ func testTopic(t *testing.T, b *providertest.Backend) {
 	}}
 	run(t, b, "AWS::SNS::Topic", lacks{
 		"moto": {"SignatureVersion": "moto does not return it", "TracingConfig": "moto does not return it",
-			"DeliveryStatusLogging": "moto does not return it",
-			"FifoThroughputScope":   "moto does not return it", "ArchivePolicy": "moto does not return it",
+			"DeliveryStatusLogging": "moto does not return it", "MaximumMessageSize": "moto does not return it",
+			"FifoThroughputScope": "moto does not return it", "ArchivePolicy": "moto does not return it",
 			"DataProtectionPolicy": "moto does not serve it"},
 		"ministack": {"DataProtectionPolicy": "ministack does not serve it"},
-		"awssim":    {"DataProtectionPolicy": "the simulated cloud keeps none", "DeliveryStatusLogging": "the simulated cloud logs no deliveries"},
+		"awssim":    {"DataProtectionPolicy": "the simulated cloud keeps none"},
 	}, lacks{"awssim": {"second create": "a second topic with other attributes is refused, and only with the same is it the first"}}, cases...)
 }
 

@@ -69,6 +69,7 @@ func tableSchema() *resource.Schema {
 		Name: &resource.NameRule{Param: "TableName", Max: 255},
 		Unsupported: map[string]string{
 			"ImportSourceSpecification": "an interrupted import cannot be recovered; import with the AWS CLI, then take over the table",
+			"VectorIndexes":             "Reclaim cannot build vector indexes; add them with the AWS CLI, and they are left alone",
 		},
 		Tags:      resource.TagList,
 		Data:      "items",
@@ -141,7 +142,8 @@ func settingParams() []resource.Field {
 			prop.Text("KMSMasterKeyId", "ID, ARN or alias of the key. Defaults to the AWS managed key.").Equal(resource.KMSKey)),
 		prop.Object(stream, "A stream of item changes. Changing the view type starts a new stream.",
 			prop.Text("StreamViewType", "What a record contains.").Required().OneOf("NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES", "KEYS_ONLY"),
-			prop.Object(policy, "Who else may read the stream.", document).OrEmpty()),
+			prop.Object(policy, "Who else may read the stream.", document).OrEmpty()).
+			Refusing("Tags", "Reclaim cannot tag a stream; tag it with the AWS CLI"),
 		prop.Object(kinesis, "A Kinesis stream that receives item changes.",
 			prop.Text("StreamArn", "ARN of the Kinesis stream.").Required().Between(37, 1024),
 			prop.Text(precision, "Precision of its timestamps.").Default("MILLISECOND").OneOf("MICROSECOND", "MILLISECOND")),

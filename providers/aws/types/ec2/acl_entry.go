@@ -23,7 +23,7 @@ func aclEntrySchema(s *resource.Schema) {
 		s.Param(name).Mode = resource.KeyParam
 	}
 	s.Outputs = nil
-	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it"}
+	s.Aliases = []resource.Alias{native.IDIsRef}
 	s.Param("RuleAction").Equal = resource.FoldCase
 }
 

@@ -33,6 +33,7 @@ func ruleSchema() *resource.Schema {
 		RefOf:    ruleRef,
 		Params:   ruleParams(),
 		Outputs:  []resource.Output{{Name: "Arn", Doc: "ARN of the rule."}},
+		Aliases:  []resource.Alias{{Name: "RuleName", Of: "Name"}},
 		Name:     &resource.NameRule{Param: "Name", Max: ruleNameMax},
 		Tags:     resource.TagList,
 		Window:   10 * time.Second,

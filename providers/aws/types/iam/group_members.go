@@ -25,7 +25,7 @@ func groupMembersSchema() *resource.Schema {
 			entityName("GroupName", "Name of the group.", groupNameMax).Key().Required(),
 			entityName("Users", "Names of users.", roleNameMax).Set().Equal(resource.FoldCase).Required(),
 		),
-		Unsupported: map[string]string{"Id": "only CloudFormation provides it"},
+		Aliases: []resource.Alias{native.IDIsRef},
 	}
 	s.Param("Users").Mode = resource.MemberParam
 	s.Param("Users").Min = new(int64(1))

@@ -28,7 +28,7 @@ func policySchema() *resource.Schema {
 	}
 	s.SameAs = RolePolicyType
 	s.Check = checkPolicy
-	s.Unsupported = map[string]string{"Id": "only CloudFormation provides it; use PolicyName"}
+	s.Aliases = []resource.Alias{native.IDIsRef}
 	return s
 }
 

@@ -2,6 +2,7 @@ package iam
 
 import (
 	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 )
 
@@ -29,6 +30,8 @@ func roleSchema() *resource.Schema {
 		},
 		Name: &resource.NameRule{Param: "RoleName", Max: roleNameMax},
 		Tags: resource.TagList,
+
+		Unsupported: map[string]string{"MaxSigninSessionDuration": native.NotInAPI},
 	}
 }
 

@@ -65,7 +65,8 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 				"VpcConfig": object(map[string]any{"SubnetIds": []string{"subnet-0a1", "subnet-0b2"},
 					"SecurityGroupIds": []string{"sg-0c3"}, "Ipv6AllowedForDualStack": true}),
 				"FileSystemConfigs": value.ListOf(object(map[string]any{
-					"Arn": "arn:aws:elasticfilesystem:eu-west-1:111122223333:access-point/fsap-01", "LocalMountPath": "/mnt/books"})),
+					"Arn": "arn:aws:elasticfilesystem:eu-west-1:111122223333:access-point/fsap-01", "LocalMountPath": "/mnt/books",
+					"S3FilesConfig": map[string]any{"DirectS3Read": "ENABLED"}})),
 				"Layers": value.Of([]string{"arn:aws:lambda:eu-west-1:111122223333:layer:json:4",
 					"arn:aws:lambda:eu-west-1:111122223333:layer:dates:2"}),
 				"LoggingConfig": object(map[string]any{"LogFormat": "JSON", "ApplicationLogLevel": "DEBUG",
@@ -73,7 +74,7 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 				"TracingConfig":                object(map[string]any{"Mode": "Active"}),
 				"SnapStart":                    object(map[string]any{"ApplyOn": "PublishedVersions"}),
 				"DeadLetterConfig":             object(map[string]any{"TargetArn": queue + "dead"}),
-				"DurableConfig":                object(map[string]any{"ExecutionTimeout": 7200, "RetentionPeriodInDays": 9}),
+				"DurableConfig":                object(map[string]any{"ExecutionTimeout": 7200, "RetentionPeriodInDays": 9, "KMSKeyArn": historyKey}),
 				"ReservedConcurrentExecutions": value.Of(2),
 				"RecursiveLoop":                value.Of("Allow"),
 				"RuntimeManagementConfig": object(map[string]any{"UpdateRuntimeOn": "Manual",
@@ -97,14 +98,15 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 			"VpcConfig": object(map[string]any{"SubnetIds": []string{"subnet-0b2"},
 				"SecurityGroupIds": []string{"sg-0c3", "sg-0d4"}, "Ipv6AllowedForDualStack": false}),
 			"FileSystemConfigs": value.ListOf(object(map[string]any{
-				"Arn": "arn:aws:elasticfilesystem:eu-west-1:111122223333:access-point/fsap-02", "LocalMountPath": "/mnt/books"})),
+				"Arn": "arn:aws:elasticfilesystem:eu-west-1:111122223333:access-point/fsap-02", "LocalMountPath": "/mnt/books",
+				"S3FilesConfig": map[string]any{"DirectS3Read": "DISABLED"}})),
 			"Layers": value.Of([]string{"arn:aws:lambda:eu-west-1:111122223333:layer:dates:2"}),
 			"LoggingConfig": object(map[string]any{"LogFormat": "JSON", "ApplicationLogLevel": "ERROR",
 				"SystemLogLevel": "WARN", "LogGroup": "/ledger/app"}),
 			"TracingConfig":                object(map[string]any{"Mode": "PassThrough"}),
 			"SnapStart":                    object(map[string]any{"ApplyOn": "None"}),
 			"DeadLetterConfig":             object(map[string]any{"TargetArn": queue + "lost"}),
-			"DurableConfig":                object(map[string]any{"ExecutionTimeout": 3600, "RetentionPeriodInDays": 9}),
+			"DurableConfig":                object(map[string]any{"ExecutionTimeout": 3600, "RetentionPeriodInDays": 9, "KMSKeyArn": historyKey}),
 			"ReservedConcurrentExecutions": value.Of(3),
 			"RecursiveLoop":                value.Of("Terminate"),
 			"RuntimeManagementConfig":      object(map[string]any{"UpdateRuntimeOn": "FunctionUpdate"}),
@@ -264,3 +266,5 @@ func TestMoto(t *testing.T) {
 		providertest.Run(t, gateway, organisation, url)
 	})
 }
+
+const historyKey = "arn:aws:kms:eu-west-1:111122223333:key/11111111-0000-4000-8000-000000000003"

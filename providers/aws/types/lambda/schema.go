@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -38,6 +39,8 @@ func functionSchema() *resource.Schema {
 		},
 		Name: &resource.NameRule{Param: "FunctionName", Max: 64, NoDot: true},
 		Unsupported: map[string]string{
+			"AcceleratorConfig":        noManagedInstances,
+			"RuntimeConfig":            native.NotInAPI,
 			"CapacityProviderConfig":   noManagedInstances,
 			"FunctionScalingConfig":    noManagedInstances,
 			"PublishToLatestPublished": noManagedInstances,
@@ -94,7 +97,10 @@ func settingParams() []resource.Field {
 			prop.Bool("Ipv6AllowedForDualStack", "Allows IPv6 in dual-stack subnets.").Default(false)).OrEmpty(),
 		prop.Object("FileSystemConfigs", "File systems to mount.",
 			prop.Text("Arn", "ARN of the access point.").Required(),
-			prop.Text("LocalMountPath", "Path under /mnt.").Required().Pattern(`/mnt/[a-zA-Z0-9-_.]+`)).ListBy("LocalMountPath").OrEmpty(),
+			prop.Text("LocalMountPath", "Path under /mnt.").Required().Pattern(`/mnt/[a-zA-Z0-9-_.]+`),
+			prop.Object("S3FilesConfig", "How a file system of S3 Files is read.",
+				prop.Text("DirectS3Read", "Whether reads go straight to the bucket.").OneOf("AUTO", "ENABLED", "DISABLED")),
+		).ListBy("LocalMountPath").OrEmpty(),
 		prop.Text("Layers", "ARNs of layer versions, unpacked in this order.").List().OrEmpty(),
 		prop.Object("ImageConfig", "Overrides the settings of a container image.",
 			prop.Text("Command", "Arguments of the entry point.").List(),
@@ -115,6 +121,7 @@ func settingParams() []resource.Field {
 		prop.Object("DeadLetterConfig", "Where failed asynchronous events go.", prop.Text("TargetArn", "ARN of a queue or topic.")).OrEmpty(),
 		prop.Object("DurableConfig", "Durable executions. It can change, but cannot be added or removed later.",
 			prop.Int("ExecutionTimeout", "Longest execution, in seconds.").Required().Between(1, 31622400),
+			prop.Text("KMSKeyArn", "ARN of the key that encrypts its history."),
 			prop.Int("RetentionPeriodInDays", "Days to keep its history.").Between(1, 90)),
 		prop.Object("TenancyConfig", "Tenant isolation.",
 			prop.Text("TenantIsolationMode", "Isolation mode.").Required().OneOf("PER_TENANT")).Immutable(),

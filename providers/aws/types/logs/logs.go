@@ -19,7 +19,12 @@ import (
 // classDelivery is the class with a fixed retention.
 const classDelivery = "DELIVERY"
 
-const deletionProtection = "DeletionProtectionEnabled"
+const (
+	deletionProtection = "DeletionProtectionEnabled"
+	bearerTokens       = "BearerTokenAuthenticationEnabled"
+	indexPolicies      = "FieldIndexPolicies"
+	resourcePolicy     = "ResourcePolicyDocument"
+)
 
 var service = api.Service{
 	ID:     "CloudWatch Logs",
@@ -34,7 +39,7 @@ var service = api.Service{
 
 func init() { native.Define(LogGroupType, service, groupSchema, native.Table(group)) }
 
-func group(*api.Client) native.Type {
+func group(c *api.Client) native.Type {
 	byIdentifier := native.Rename("logGroupName", "logGroupIdentifier")
 	protection := func(verb string) native.Op {
 		return native.Op{Name: verb + "DataProtectionPolicy", Members: byIdentifier}
@@ -51,7 +56,11 @@ func group(*api.Client) native.Type {
 		},
 		List:   native.Op{Name: "DescribeLogGroups", Items: "logGroups"},
 		Delete: native.Op{Name: "DeleteLogGroup"},
-		Parts:  []native.Part{{Op: protection("Get"), Params: []string{"DataProtectionPolicy"}, If: protected}},
+		Parts: []native.Part{
+			{Op: protection("Get"), Params: []string{"DataProtectionPolicy"}, If: protected},
+			{Op: describeIndexes, Params: []string{indexPolicies}, If: isStandard},
+			{Op: describePolicy(c), Params: []string{resourcePolicy}},
+		},
 		Writes: []native.Write{
 			{Op: native.Op{Name: "AssociateKmsKey"}, Params: []string{"KmsKeyId"}},
 			{Op: protection("Put"), Params: []string{"DataProtectionPolicy"}, AfterCreate: true},
@@ -65,11 +74,16 @@ func group(*api.Client) native.Type {
 				Op:     native.Op{Name: "PutLogGroupDeletionProtection", Members: byIdentifier},
 				Params: []string{deletionProtection},
 			},
+			{Op: native.Op{Name: "PutBearerTokenAuthentication", Members: byIdentifier}, Params: []string{bearerTokens}, AfterCreate: true},
+			{Op: putIndexes, Params: []string{indexPolicies}, AfterCreate: true},
+			{Op: changePolicy(c, "PutResourcePolicy"), Params: []string{resourcePolicy}, AfterCreate: true},
 		},
 		Clear: map[string]native.Op{
 			"KmsKeyId":             {Name: "DisassociateKmsKey"},
 			"DataProtectionPolicy": protection("Delete"),
 			"RetentionInDays":      {Name: "DeleteRetentionPolicy"},
+			indexPolicies:          {Name: "DeleteIndexPolicy", Members: byIdentifier},
+			resourcePolicy:         changePolicy(c, "DeleteResourcePolicy"),
 		},
 		Tags: native.Tags{
 			Read:   native.Op{Name: "ListTagsForResource", Items: "tags", Request: byNameIfNeeded("ListTagsLogGroup")},

@@ -22,15 +22,11 @@ func groupSchema() *resource.Schema {
 		Params:   groupParams(),
 		Outputs:  []resource.Output{{Name: "Arn", Doc: `ARN of the group, ending in ":*", as GetAtt gives it.`}},
 		Name:     &resource.NameRule{Param: "LogGroupName", Max: 512},
-		Unsupported: map[string]string{
-			"BearerTokenAuthenticationEnabled": "Reclaim cannot set it yet",
-			"FieldIndexPolicies":               "Reclaim cannot set index policies yet",
-			"ResourcePolicyDocument":           "Reclaim cannot set resource policies yet",
-		},
-		Tags:   resource.TagList,
-		Data:   "log events",
-		Losses: []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
-		Window: 10 * time.Second,
+		Aliases:  []resource.Alias{{Name: "LogGroupArn", Of: "Arn", Without: ":*"}},
+		Tags:     resource.TagList,
+		Data:     "log events",
+		Losses:   []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
+		Window:   10 * time.Second,
 	}
 }
 
@@ -43,6 +39,9 @@ func groupParams() []resource.Field {
 		prop.Text("KmsKeyId", "ARN of the KMS key that encrypts the events.").Default("").OrEmpty(),
 		prop.JSON("DataProtectionPolicy", "Says which data is masked in events.").Default(value.Map{}).Equal(resource.JSONDoc),
 		prop.Bool(deletionProtection, "Makes CloudWatch refuse to delete the group.").Default(false),
+		prop.Bool(bearerTokens, "Lets clients send events with a bearer token.").Default(false),
+		prop.JSON(indexPolicies, "Says which fields are indexed. A group has at most one.").Equal(resource.JSONDoc).List().Max(1).OrEmpty(),
+		prop.JSON(resourcePolicy, "Which services may write to the group.").Equal(resource.IAMPolicy),
 		prop.Tags(),
 	)
 }
