@@ -284,6 +284,9 @@ func (t *task) end(e ending) ItemResult {
 		e = failed(words.RunCutShort.With(e.why))
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
+	if t.wasDenied(e) {
+		reason = words.Join("; ", reason, words.SeePolicy.With().String())
+	}
 	if t.deletedFirst != "" && !e.result.Succeeded() {
 		reason = words.Join("; ", reason, words.RunOldIsGone.With(t.deletedFirst).String())
 	}
@@ -306,4 +309,10 @@ func (t *task) end(e ending) ItemResult {
 		r.Gen = rec.Gen
 	}
 	return t.settle(r, t.acted)
+}
+
+// wasDenied reports whether a task has ended for lack of a right. The ending of a create has only the text of its refusal.
+func (t *task) wasDenied(e ending) bool {
+	byLastCall := t.refusal != nil && t.refusal.Kind == resource.AccessDenied && errors.Is(e.why, t.refusal)
+	return byLastCall || resource.Is(e.why, resource.AccessDenied)
 }

@@ -34,7 +34,7 @@ var (
 	Retagged = defineRow("blocked.retagged", "in another store", "It now carries the tags of store %1.")
 	TagGone  = defineRow("blocked.tag-gone", "its tag is gone",
 		"It no longer carries the one-time tag of your deploy, so nothing shows that it is yours.")
-	ReadDenied       = defineRow("blocked.read-denied", "may not read it", "Reading it is not allowed: %1. Allow that, then plan again.")
+	ReadDenied       = defineRow("blocked.read-denied", "may not read it", "Reading it is not allowed: %1. Allow that, then plan again. reclaim policy prints all that a deploy needs.")
 	AnswerUnreadable = defineRow("blocked.answer-unreadable", "strange answer", "Reclaim does not understand the answer: %1.")
 	ReadFailed       = defineRow("blocked.read-failed", "no answer", "It could not be read: %1. Plan again, or deploy the rest.")
 	ImpossibleValue  = defineRow("blocked.impossible-value", "strange answer",

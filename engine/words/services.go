@@ -5,6 +5,7 @@ var (
 	ExpiryInTwoSteps = define("service.expiry-in-two-steps", "DynamoDB takes one change of time to live an hour, and another attribute needs two. "+
 		"First deploy the old AttributeName with Enabled: false. An hour later, deploy the new one with Enabled: true")
 	ExpiryTooSoon = define("service.expiry-too-soon", "%1. DynamoDB takes one such change an hour, so deploy again later")
+	SeePolicy     = define("service.see-policy", "reclaim policy prints the rights that a deploy needs")
 	ServiceStatus = define("service.status", "AWS says: %1")
 	AwaitsRecord  = define("service.awaits-dns-record", "AWS issues it only when the DNS of each domain has a CNAME record that proves it is yours. "+
 		"Add any that is missing. The console of Certificate Manager and aws acm describe-certificate show them all")

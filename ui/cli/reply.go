@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
@@ -70,6 +71,9 @@ func (r *reply) exitCode() int {
 	return deploy.FirstExit(append(lists.Map(r.problems, func(p Problem) int { return p.Exit }), r.codes...))
 }
 
+// coveredByPolicy are the commands whose rights the command policy prints.
+var coveredByPolicy = []string{"plan", "deploy", "destroy", "rollback", "recover", "drift"}
+
 // fail adds an error, if any, to the reply.
 func (s *session) fail(err error) {
 	if err == nil {
@@ -92,6 +96,9 @@ func (s *session) fail(err error) {
 		return
 	}
 	p := problemOf(err)
+	if resource.Is(err, resource.AccessDenied) && s.cmd != nil && slices.Contains(coveredByPolicy, s.cmd.Name()) {
+		p.Message = words.Join("; ", p.Message, words.SeePolicy.With().String())
+	}
 	if locked, ok := errors.AsType[*app.LockedError](err); ok {
 		s.rep.stack = locked.Lock.Stack.String()
 		s.rep.result = lockedJSON{locked.Lock, locked.Next}

@@ -11,7 +11,7 @@ import (
 // gitHub plays as much of GitHub Actions as the manual's workflows use, and fails on anything else.
 type gitHub struct {
 	*cdkProject
-	workflows [3]workflow
+	workflows [4]workflow
 	artifacts string
 }
 
@@ -30,6 +30,7 @@ func newGitHub(p *cdkProject) ciSystem {
 	p.readPipeline("github-actions.md", ".github/workflows/deploy.yml", &g.workflows[0])
 	p.readPipeline("github-actions.md", ".github/workflows/preview.yml", &g.workflows[1])
 	p.readPipeline("forecast.md", ".github/workflows/review.yml", &g.workflows[2])
+	p.readPipeline("github-actions.md", ".github/workflows/maintain.yml", &g.workflows[3])
 	p.standIn("gh", `[ "$GH_TOKEN $1 $2 $3 $4" = "secret pr comment 7 --body-file" ] && cp "$5" '`+p.path("comment")+`'`)
 	return g
 }
@@ -54,6 +55,7 @@ func (g *gitHub) runSteps(env map[string]string, steps []workflowStep, on trigge
 		"vars.RECLAIM_URL": g.releaseURL, "vars.RECLAIM_SHA256": g.release,
 		"github.token": "secret", "github.event.pull_request.number": on.request,
 		"inputs.delete": on.delete, "inputs.replace": "", "inputs.data-loss": on.dataLoss,
+		"inputs.action": on.action, "inputs.run": on.run, "inputs.stack": on.stack, "inputs.decide": "",
 	}
 	r := g.newRunner()
 	for name, value := range g.expand(env, contexts) {
@@ -68,6 +70,7 @@ func (g *gitHub) runSteps(env map[string]string, steps []workflowStep, on trigge
 	for _, step := range steps {
 		runs, known := map[string]bool{
 			"":                                    exit == 0,
+			"failure()":                           exit != 0,
 			"${{ !cancelled() }}":                 true,
 			"github.event_name != 'pull_request'": exit == 0 && on.request == "",
 		}[step.If]

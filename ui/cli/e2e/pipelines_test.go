@@ -33,6 +33,8 @@ type ciSystem interface {
 type trigger struct {
 	request          string // the number of the pull request, or "" on the main branch
 	delete, dataLoss string // what a person has approved
+
+	action, run, stack string // of the job maintain
 }
 
 func TestThePipelinesOfTheManual(t *testing.T) {
@@ -42,20 +44,26 @@ func TestThePipelinesOfTheManual(t *testing.T) {
 	}
 	t.Run("GitHub reviews for CloudFormation", func(t *testing.T) {
 		t.Parallel()
-		p := newCDKProject(t, "s3://acme-reclaim/prod")
+		p := newCDKProject(t)
 		p.ci = newGitHub(p)
 		p.forecast()
 	})
 	for name, open := range map[string]func(*cdkProject) ciSystem{"GitHub": newGitHub, "GitLab": newGitLab} {
 		t.Run(name+" deploys the reviewed plan", func(t *testing.T) {
 			t.Parallel()
-			p := newCDKProject(t, "s3://acme-reclaim/prod")
+			p := newCDKProject(t)
 			p.ci = open(p)
 			p.reviewAndDeploy()
 		})
+		t.Run(name+" has a way out", func(t *testing.T) {
+			t.Parallel()
+			p := newCDKProject(t)
+			p.ci = open(p)
+			p.takeLockAndRollBack()
+		})
 		t.Run(name+" tears a preview down", func(t *testing.T) {
 			t.Parallel()
-			p := newCDKProject(t, "s3://acme-reclaim-previews/shop")
+			p := newCDKProject(t)
 			p.ci = open(p)
 			p.previewAndTearDown()
 		})
@@ -63,6 +71,7 @@ func TestThePipelinesOfTheManual(t *testing.T) {
 }
 
 func (p *cdkProject) reviewAndDeploy() {
+	p.job(0, "maintain", trigger{action: "create-store"})
 	p.job(0, "plan", trigger{request: "7"})
 	if comment := p.ci.comments(); !strings.Contains(comment, "Orders") || !strings.Contains(comment, "Logs") {
 		p.t.Errorf("the comment does not name the resources of both stacks:\n%s", comment)
@@ -87,6 +96,41 @@ func (p *cdkProject) reviewAndDeploy() {
 	if comment := p.ci.comments(); !strings.Contains(comment, "There is no plan") {
 		p.t.Errorf("the comment does not say that the plan failed:\n%s", comment)
 	}
+}
+
+var runID = regexp.MustCompile(`\be-[0-9a-f]{8}\b`)
+
+func (p *cdkProject) takeLockAndRollBack() {
+	p.job(0, "maintain", trigger{action: "create-store"})
+	p.commit(withoutTable)
+	p.job(0, "plan", trigger{})
+	p.job(0, "deploy", trigger{})
+
+	// A deploy dies while it has the lock, and has sent nothing.
+	p.commit(withTable)
+	store := "--store=s3://acme-reclaim/prod"
+	app := p.path("app")
+	must(p.t, os.CopyFS(app, os.DirFS(p.repository)))
+	must(p.t, os.Mkdir(filepath.Join(app, "node_modules"), 0o700))
+	p.exits(0, "plan", app, "Data", store, "--out", "dead.plan")
+	reads := p.sent("DescribeTable")
+	release := p.stall("DescribeTable")
+	dead := p.start(slices.Concat([]string{"deploy", "dead.plan", store}, consent)...)
+	p.until("the deploy reads the table", func() bool { return p.sent("DescribeTable") > reads })
+	dead.kill()
+	release()
+	p.job(0, "maintain", trigger{action: "take-lock", stack: "Data", run: runID.FindString(p.exits(0, "lock", "show", "Data", store).stdout)})
+	p.job(0, "plan", trigger{})
+	p.job(0, "deploy", trigger{})
+	p.hasTables(1)
+
+	back := trigger{action: "roll-back", run: runID.FindString(p.exits(0, "history", "Data", store).stdout)}
+	p.job(4, "maintain", back)
+	p.hasTables(1)
+	back.delete = "Orders"
+	back.dataLoss = "Orders"
+	p.job(0, "maintain", back)
+	p.hasTables(0)
 }
 
 func (p *cdkProject) previewAndTearDown() {
@@ -132,7 +176,7 @@ cat >"$CDK_OUTDIR/manifest.json" <<END
 END
 `
 
-// cdkProject is a repository with a CDK app, its account with a team store, and a release of the program to download.
+// cdkProject is a repository with a CDK app, its account, and a release of the program to download.
 type cdkProject struct {
 	*world
 	ci                  ciSystem
@@ -142,13 +186,12 @@ type cdkProject struct {
 	releaseURL, release string // and its SHA-256
 }
 
-func newCDKProject(t *testing.T, store string) *cdkProject {
+func newCDKProject(t *testing.T) *cdkProject {
 	p := &cdkProject{world: newWorld(t), repository: t.TempDir(), standIns: t.TempDir()}
 	front := httptest.NewServer(http.HandlerFunc(p.serveWithSignIn))
 	t.Cleanup(front.Close)
 	p.endpoint = front.URL
 	p.env = append(p.env, "AWS_ENDPOINT_URL="+p.endpoint)
-	p.exits(0, "store", "init", store, "--yes")
 
 	write(t, p.repository, "cdk.json", `{"app": "sh app.sh"}`)
 	write(t, p.repository, "app.sh", cdkApp)
@@ -181,7 +224,7 @@ func (p *cdkProject) serveWithSignIn(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-var pipelineRole = regexp.MustCompile(`^arn:aws:iam::123456789012:role/reclaim-(plan|deploy|preview|review)$`)
+var pipelineRole = regexp.MustCompile(`^arn:aws:iam::123456789012:role/reclaim-(plan|deploy|review)$`)
 
 func (p *cdkProject) commit(dataTemplate string) { write(p.t, p.repository, "data.json", dataTemplate) }
 
