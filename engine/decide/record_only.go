@@ -69,12 +69,14 @@ const maxShownEdit = 60
 
 // Deployed returns the params to record once the fields are written. What cannot be read, or cannot be removed, keeps its recorded value.
 // latest is the newest read, since a write may end what could not be removed: a stream that turns on-demand has no ShardCount any more.
+// It is nil for an object that only a search has found.
 func (s *Subject) Deployed(fields []diff.Field, latest *resource.Observation) value.Map {
 	out := s.Sealer.SealMap(s.Desired)
 	for _, f := range fields {
 		top := f.Path.Top()
 		dropped := f.By == diff.ByConfig && f.Path == value.Path(top) && !f.Desired.IsSet()
-		stays := dropped && f.Verdict == diff.Unverified && f.Observed.IsSet() && latest.Params[top].IsSet()
+		stillShown := f.Observed.IsSet() && (latest == nil || latest.Params[top].IsSet())
+		stays := dropped && f.Verdict == diff.Unverified && stillShown
 		if stays || f.Verdict == diff.Blocked {
 			out = out.With(top, s.Record.Params[top])
 		}
