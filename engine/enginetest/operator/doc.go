@@ -4,6 +4,7 @@
 //	-seed 7 -stories 1000   other stories, and more of them; `make explore` does that
 //	-seed 7 -stories 1 -v   one story, with all its commands
 //	-keep-going             the first story that fails each check, and not only the first of all
+//	-pin DIR                each story's commands, exit codes and advice, for diff -r after a change that must keep them
 //
 // # The world
 //

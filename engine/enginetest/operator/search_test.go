@@ -17,6 +17,7 @@ var (
 	firstSeed = flag.Uint64("seed", 0, "the seed of the first story; the next ones count up (default $RAPID_SEED, or 1)")
 	stories   = flag.Uint64("stories", 0, "how many stories to play (default 150, or 8 with -short)")
 	keepGoing = flag.Bool("keep-going", false, "go on after a failure, and tell the first story that fails each check")
+	pinFolder = flag.String("pin", "", "a folder that gets the commands and the advice of each story, to compare before and after a change")
 )
 
 func TestMain(m *testing.M) {
@@ -54,6 +55,9 @@ func (s *search) work(t *testing.T) {
 		seed := *firstSeed + n - 1
 		drawn := drawStory(seed)
 		failed, log := play(t, drawn)
+		if *pinFolder != "" {
+			pin(t, seed, log)
+		}
 		if failed == nil {
 			if s.stories == 1 {
 				t.Log("\n" + log)
