@@ -25,3 +25,20 @@ func TestTeamNeedsItsUpgradeOnlyForGuards(t *testing.T) {
 	_, err = s.Acquire(ctx, guarded)
 	must(t, err)
 }
+
+// The release before knows a CDK app's termination protection, under another member.
+func TestTeamStoresProtectionAsTheReleaseBeforeReadsIt(t *testing.T) {
+	t.Parallel()
+	team := newShared(t)
+	team.setManifest(t, "team", 3)
+	s := openPlace(t, team.place(t))
+	basis := record.Basis{CDK: record.CDK{Stack: "Data"}, Guards: record.Guards{record.Protection}}
+	h, err := s.Acquire(ctx, record.Lock{Stack: named("Data"), Execution: "x1", Verb: record.VerbDeploy, Basis: basis})
+	must(t, err)
+	if !h.Begun().Basis.CDK.Protected {
+		t.Error("the release before would destroy the stack")
+	}
+	basis.Guards = basis.Guards.And(record.Guard{Key: record.NeverDelete, Value: "Orders"})
+	_, err = s.Acquire(ctx, record.Lock{Stack: named("Api"), Execution: "x2", Verb: record.VerbDeploy, Basis: basis})
+	wantError(t, err, record.ErrOlder)
+}

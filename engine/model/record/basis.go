@@ -67,7 +67,7 @@ type Git struct {
 type CDK struct {
 	Stack     string `json:"stack,omitempty"`     // the name that the app gave it
 	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
-	Protected bool   `json:"protected,omitempty"` // only earlier releases set it; see Basis.Wanted
+	Protected bool   `json:"protected,omitempty"` // set only by earlier releases, and for them; see Basis.Wanted
 	HasAssets bool   `json:"hasAssets,omitempty"` // in a bucket or repository of cdk bootstrap
 }
 

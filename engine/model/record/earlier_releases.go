@@ -1,5 +1,7 @@
 package record
 
+import "slices"
+
 // Releases up to 70d41be6 had termination protection as their only guard, in CDK.Protected. Their plans must keep their fingerprints,
 // so that member is read and never converted.
 
@@ -9,6 +11,13 @@ func (b *Basis) Wanted() Guards {
 		return b.Guards.And(Protection)
 	}
 	return b.Guards
+}
+
+// HasOnlyEarlierGuard reports whether those releases would obey all that a run stores, once it has CDK.Protected. Only the protection
+// of a CDK app's stack lasts there, since a deploy of anything else lifts it. A destroy or a rollback only repeats what is stored.
+func (h *Lock) HasOnlyEarlierGuard() bool {
+	isOnlyProtected := !h.NeedsUpgrade && slices.Equal(h.Basis.Guards, Guards{Protection})
+	return isOnlyProtected && (h.Basis.CDK.Stack != "" || h.Verb == VerbDestroy || h.Verb == VerbRollback)
 }
 
 // protectedByEarlierRelease goes by the rule of those releases: any deploy that was not refused could lift the protection.
