@@ -188,7 +188,7 @@ func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (a *App) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace, t *target) error {
 	return cmp.Or(a.checkPlanFits(p, w, t), a.checkIgnored(p, w), a.checkDeclared(p), a.CheckUnlocked(ctx, w.stack),
-		a.checkGuardsKnown(ctx, p, w), a.checkParametersKept(ctx, p))
+		a.checkGuardsKnown(ctx, p, w), a.checkParametersKept(ctx, p), a.checkPolicyOrder(p, w.graph))
 }
 
 // checkPlanFits refuses a saved plan unless store, stack, parameters and nested sources are still those that it was made with.

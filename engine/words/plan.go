@@ -69,5 +69,6 @@ var (
 	SourcesChanged        = define("plan.sources-changed", "a nested template, local code or a stack tag has changed")
 	PlanWasDeployed       = define("plan.was-deployed", "%1  # the saved plan is deployed already")
 	PlanHasRun            = define("plan.has-run", "run %1 has carried out some or all of it")
+	PlanLacksPolicyOrder  = define("plan.lacks-policy-order", "an earlier release made it, so %1 does not wait for %2, which its policy names")
 	NowIgnored            = define("plan.now-ignored", "it changes %1 of %2, which reclaim.yaml now ignores")
 )
