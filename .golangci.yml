@@ -110,8 +110,8 @@ linters:
             - reclaim/engine/support/
             - reclaim/engine/words$
           deny: [{pkg: reclaim/, desc: "plan is only the saved document"}]
-        decide-move-and-follow:
-          files: ["${base-path}/engine/{decide,move,follow}/**", "!$test"]
+        decide-move-follow-and-release:
+          files: ["${base-path}/engine/{decide,move,follow,release}/**", "!$test"]
           list-mode: lax
           allow:
             - reclaim/engine/diff$

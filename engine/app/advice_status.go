@@ -9,7 +9,9 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -147,4 +149,23 @@ func (a *App) addUndoingFailedRelease(advice *command.Advice, name string, s *St
 	if s.mayRollBack {
 		advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
 	}
+}
+
+// retryOf returns what a run of a stopped deploy was asked for. It is nil if that takes a plan which is gone.
+func (a *App) retryOf(v record.View, last *record.Execution) *command.Invocation {
+	inv := a.invocationOfRun(v, last)
+	if inv.Verb == "" {
+		return nil
+	}
+	inv.NoRefresh = false
+	if last.Complete() { // Its clean-up may wait for weeks, and the flag would hide the renames of later releases.
+		inv.Moves = lists.Filter(inv.Moves, func(value string) bool { return value != plan.MoveNone })
+	}
+	hasStoredParameters := !last.Refused && !inv.RollsBack()
+	if release.IsOfSeveral(last) {
+		inv.Parameters = release.WithNewerParameters(v, last, inv.Parameters)
+	} else if hasStoredParameters {
+		inv.Reset = nil
+	}
+	return &inv
 }

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -170,7 +171,7 @@ func (a *App) planAlso(ctx context.Context, inv command.Invocation, c *Change, s
 
 // givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.
 func (a *App) givenAgain(ctx context.Context, stack record.StackID) []string {
-	given, _ := read(ctx, a, func(v record.View) ([]string, error) { return givenAtDeploy(v, stack), nil }) // the plan reports an unreadable store
+	given, _ := read(ctx, a, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack), nil }) // the plan reports an unreadable store
 	return lists.Map(given, func(value string) string { return plan.Qualified(stack.Name, value) })
 }
 

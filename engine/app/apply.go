@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -41,7 +42,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
 				return needed, err
 			}
-			if completesEarlierDeploy(v, c.Plan) {
+			if release.CompletesEarlierDeploy(v, c.Plan) {
 				return true, nil
 			}
 			return deploy.HasUnstoredTemplate(v, c.Plan, w.graph, w.sealer)

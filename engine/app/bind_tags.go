@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/input/params"
 	"reclaim/engine/model/record"
+	"reclaim/engine/release"
 )
 
 // giveFiles takes the tags of the parameter files, and then those of --tags. It refuses a file that is for another template.
@@ -54,21 +55,11 @@ func (a *App) keepTags(ctx context.Context, id record.StackID, t *target) (bool,
 	runs, err := a.runs(ctx, id)
 	if last := record.LastWithParameters(runs); last != nil {
 		t.keptTags = last.Basis.Tags
-		if originOf(last, runs).Verb == record.VerbImport {
+		if release.OriginOf(last, runs).Verb == record.VerbImport {
 			t.keptTags = t.withoutGivenTags(t.keptTags)
 		}
 	}
 	return len(t.keptTags) > 0, err
-}
-
-// originOf returns a run, or the one that it has gone back to: a rollback or --as-of copies the settings of its source.
-func originOf(run *record.Execution, runs []record.Execution) *record.Execution {
-	for i := range slices.Backward(runs) {
-		if runs[i].ID == run.Basis.AsOf {
-			run = &runs[i]
-		}
-	}
-	return run
 }
 
 // withoutGivenTags drops the keys that the target's app or reclaim.yaml gives. CloudFormation's stack mostly had them from there,

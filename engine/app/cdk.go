@@ -111,7 +111,7 @@ func (a *App) synthesize(ctx context.Context, dir string, in command.Inputs, use
 		return a.readAssembly(ctx, absolute(dir), in, use)
 	}
 	if i := slices.IndexFunc(in.Context, command.IsSecret); i >= 0 {
-		return nil, words.AppContextHidden.With(nameOf(in.Context[i]))
+		return nil, words.AppContextHidden.With(command.NameOf(in.Context[i]))
 	}
 	settings, err := a.settingsOf(absolute(dir))
 	if err := cmp.Or(err, a.readsApp(dir, settings, in.Parameters)); err != nil {

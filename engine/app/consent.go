@@ -74,7 +74,7 @@ func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id st
 	for _, flag := range approvingFlags(inv) {
 		resolved := slices.Clone(*flag.values)
 		for i, v := range resolved {
-			name := nameOf(v)
+			name := command.NameOf(v)
 			id, err := table.Resolve(name, func(id string) bool { return mayUse(id, flag.grant) })
 			if err != nil {
 				return fmt.Errorf("%s %w", flag.grant.Flag(), err)
@@ -87,7 +87,7 @@ func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id st
 }
 
 // isPattern reports whether the value of an approving flag, NAME or NAME=VALUE, stands for a kind of resources.
-func isPattern(value string) bool { return names.IsPattern(nameOf(value)) }
+func isPattern(value string) bool { return names.IsPattern(command.NameOf(value)) }
 
 // grantsByName returns what --yes and the logical IDs in the flags approve.
 func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {

@@ -119,10 +119,10 @@ func (set *ImportSet) contextArgs() []string {
 // The parameters are NoEcho ones, so none shows its value (S32).
 func (f ImportFlags) recordingArgs(prefix string) []string {
 	parameters := lists.Map(f.Parameters, func(arg string) string {
-		if strings.Contains(nameOf(arg), params.FilePrefix) {
+		if strings.Contains(command.NameOf(arg), params.FilePrefix) {
 			return arg
 		}
-		return command.Secret(nameOf(arg))
+		return command.Secret(command.NameOf(arg))
 	})
 	each := func(flag string, values []string) []string {
 		return command.Each(flag, lists.Map(values, func(v string) string { return prefix + v }))

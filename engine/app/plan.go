@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -371,7 +372,7 @@ func (a *App) PlanStack(ctx context.Context, id record.StackID) (*Change, error)
 		}
 		if p, err := plan.Load(v, status.fingerprint); p != nil || err != nil {
 			if p != nil && p.Basis.AsOf != "" {
-				p.Template.Given = givenAtDeploy(v, id)
+				p.Template.Given = release.GivenAtDeploy(v, id)
 			}
 			return asItRan(p, status.Template), err
 		}

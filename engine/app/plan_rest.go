@@ -50,17 +50,3 @@ func (a *App) attended(inv command.Invocation) command.Invocation {
 	inv.AllOrNothing = nil
 	return inv
 }
-
-// givenAtDeploy returns the values of --parameters with which a stack was last deployed. Going back takes those of its target.
-func givenAtDeploy(v record.View, stack record.StackID) []string {
-	runs, _ := v.Executions(stack) // "state check" reports what cannot be read
-	last := record.LastWithParameters(runs)
-	if last == nil {
-		return nil
-	}
-	p, _ := plan.Load(v, originOf(last, runs).Plan) // the store keeps only the newest plans
-	if p == nil {
-		return nil
-	}
-	return p.Template.Given
-}

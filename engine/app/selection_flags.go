@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -79,10 +80,10 @@ func (a *App) noteFilesPassingOver(m *Member, args []string) {
 // A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
 func (a *App) byResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
 	has := func(m *Member, v string) bool {
-		return names.IsPattern(nameOf(v)) || a.hasResource(ctx, m, nameOf(v))
+		return names.IsPattern(command.NameOf(v)) || a.hasResource(ctx, m, command.NameOf(v))
 	}
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
-		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), nameOf(v)) })
+		return slices.ContainsFunc(a.named(ctx, m.Name), func(id record.StackID) bool { return knows(a.RemovedNames(ctx, id), command.NameOf(v)) })
 	}
 	watches := func(m *Member, v string) bool {
 		return flag == plan.GrantUnguarded.Flag() && a.hasOrHadAlarm(ctx, m.Name, v)
@@ -106,8 +107,8 @@ func (s *Selection) byStack(flag string, values []string, shared bool, tests ...
 		}
 		switch {
 		case len(owners) == 0: // its VALUE may be a secret
-			return nil, words.FlagFitsNone.With(flag, nameOf(v), ShortList(Paths(s.Members)))
-		case len(owners) > 1 && !shared && !names.IsPattern(nameOf(v)):
+			return nil, words.FlagFitsNone.With(flag, command.NameOf(v), ShortList(Paths(s.Members)))
+		case len(owners) > 1 && !shared && !names.IsPattern(command.NameOf(v)):
 			return nil, words.FlagFitsSeveral.With(flag, v, ShortList(Paths(owners)))
 		}
 		for _, m := range owners {
@@ -146,11 +147,6 @@ func Assignments(flag string, given []string) (map[string]string, error) {
 		out[id] = v
 	}
 	return out, nil
-}
-
-func nameOf(assignment string) string {
-	name, _, _ := strings.Cut(assignment, "=")
-	return name
 }
 
 // takes reports whether the stack declares the parameter of NAME or NAME=VALUE, or all those of file://FILE.

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 )
 
@@ -237,9 +238,9 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 		onlyPlan, _ = plan.Last(v, s.ID) // "state check" reports an unreadable one
 	}
 	s.PlanArgs = a.replanArgs(v, s, onlyPlan)
-	a.addStoppedRequest(v, s, runs, stacksOfItsApp(runs, onlyPlan))
-	s.failedRelease = leftInFailedRelease(v, s.ID, runs)
-	s.mayRollBack = s.failedRelease != "" && mayRollBack(v, s.ID, runs, s.failedRelease)
+	a.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan))
+	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
+	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
 	s.givenUp = record.DestroyedLast(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.Destroyed = s.givenUp && s.leavesNothing()
 	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
@@ -271,7 +272,7 @@ func (a *App) addRestOfImport(v record.View, s *Status, runs []record.Execution)
 func stoppedImport(runs []record.Execution) *record.Execution {
 	for i, r := range slices.Backward(runs) {
 		isOfImport := r.Verb == record.VerbImport || r.Verb == record.VerbLetGo
-		if isOfImport && hasStoppedShort(&r) {
+		if isOfImport && r.HasStoppedShort() {
 			return &runs[i]
 		}
 		if isOfImport || r.Plan != "" {
@@ -305,10 +306,10 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 
 // addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
 func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) {
-	stopped := stoppedInApp(v, s.ID, runs, appStacks)
+	stopped := release.StoppedInApp(v, s.ID, runs, appStacks)
 	switch {
 	case stopped == nil:
-	case isOfDeploy(stopped):
+	case release.IsOfDeploy(stopped):
 		s.retry = a.retryOf(v, stopped)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroyArgs = a.invocationOfRun(v, stopped).Args()
@@ -330,7 +331,7 @@ func (a *App) plannedSince(v record.View, id record.StackID, at time.Time) bool 
 func (a *App) addRest(v record.View, s *Status, r *record.Execution) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
-	leftWork := hasStoppedShort(r) && len(s.Counts) > 0
+	leftWork := r.HasStoppedShort() && len(s.Counts) > 0
 	if deletesAll && leftWork && !neverBegan && !stoppedAtMove(v, r) {
 		s.Unfinished = r
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
@@ -88,7 +89,7 @@ var (
 // splitSAMPairs accepts several parameters in one argument, as sam does. Plain "A=1 B=2" counts only with sam's own flag:
 // after --parameters it has always been one value.
 func (s *session) splitSAMPairs(arg string) []string {
-	samFlag := slices.ContainsFunc(s.typed, func(word string) bool { return nameOf(word) == "--parameter-overrides" })
+	samFlag := slices.ContainsFunc(s.typed, func(word string) bool { return command.NameOf(word) == "--parameter-overrides" })
 	switch {
 	case strings.HasPrefix(arg, "ParameterKey="):
 		return strings.Split(nextSAMKey().ReplaceAllString(arg, "\x00$1"), "\x00") // no argument has a NUL

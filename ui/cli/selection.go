@@ -107,8 +107,3 @@ func (s *session) eachStack(sel *selection, run func(*app.Member) error) error {
 func notStarted(exit int, members []*app.Member) error {
 	return app.WithExit(exit, fmt.Errorf("not started: %s", stackList(members)))
 }
-
-func nameOf(assignment string) string {
-	name, _, _ := strings.Cut(assignment, "=")
-	return name
-}

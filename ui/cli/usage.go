@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
 
@@ -81,7 +82,7 @@ func (s *session) unknownFlag(c *cobra.Command, err error) error {
 		if word == "--" {
 			break
 		}
-		other, long := strings.CutPrefix(nameOf(word), "--")
+		other, long := strings.CutPrefix(command.NameOf(word), "--")
 		if long && other != name && c.Flags().Lookup(other) == nil {
 			err = fmt.Errorf("%w\n  also --%s. %s", err, other, flagHint(c, other))
 		}

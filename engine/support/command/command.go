@@ -34,6 +34,12 @@ func IsSecret(word string) bool {
 	return ok && v == Placeholder
 }
 
+// NameOf returns the name in NAME=VALUE, or a word without a value as it is.
+func NameOf(assignment string) string {
+	name, _, _ := strings.Cut(assignment, "=")
+	return name
+}
+
 // Optional is a flag with its value, or nothing without one.
 func Optional(flag, value string) []string {
 	if value == "" {

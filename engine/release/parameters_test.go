@@ -1,4 +1,4 @@
-package app
+package release
 
 import (
 	"testing"
@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/model/record"
 )
 
-func TestTagsStayImportedAfterGoingBack(t *testing.T) {
+func TestGoingBackKeepsTheOrigin(t *testing.T) {
 	t.Parallel()
 	runs := []record.Execution{
 		{ID: "import", Verb: record.VerbImport},
@@ -16,7 +16,7 @@ func TestTagsStayImportedAfterGoingBack(t *testing.T) {
 		{ID: "as of the rollback", Verb: record.VerbDeploy, Basis: record.Basis{AsOf: "rollback"}},
 	}
 	for i, want := range []bool{true, false, true, false, true} {
-		if got := originOf(&runs[i], runs).Verb == record.VerbImport; got != want {
+		if got := OriginOf(&runs[i], runs).Verb == record.VerbImport; got != want {
 			t.Errorf("%s: got %v, want %v", runs[i].ID, got, want)
 		}
 	}

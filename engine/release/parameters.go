@@ -1,0 +1,60 @@
+package release
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+// WithNewerParameters gives the stacks that were deployed since a stopped run the values of those deploys, so that a hotfix stays.
+func WithNewerParameters(v record.View, stopped *record.Execution, values []string) []string {
+	var paths []string
+	for _, value := range values {
+		path, _, _ := strings.Cut(value, ":")
+		paths = append(paths, path)
+	}
+	for _, path := range lists.Unique(paths) {
+		stack := record.StackID{Name: nameAtPath(path), Scope: stopped.Stack.Scope}
+		runs, _ := v.Executions(stack)
+		last := record.LastDeploy(runs)
+		if last != nil && last.Of != "" { // A rollback brings no values of its own.
+			last = OriginOf(last, runs)
+		}
+		if last == nil || last.Owner == stopped.Owner || !last.Began.After(stopped.Began) {
+			continue
+		}
+		for _, newer := range GivenAtDeploy(v, stack) {
+			newer = plan.Qualified(path, newer)
+			values = append(lists.Filter(values, func(value string) bool { return command.NameOf(value) != command.NameOf(newer) }), newer)
+		}
+	}
+	return values
+}
+
+// GivenAtDeploy returns the values of --parameters with which a stack was last deployed. Going back takes those of its target.
+func GivenAtDeploy(v record.View, stack record.StackID) []string {
+	runs, _ := v.Executions(stack)
+	last := record.LastWithParameters(runs)
+	if last == nil {
+		return nil
+	}
+	p, _ := plan.Load(v, OriginOf(last, runs).Plan) // the store keeps only the newest plans
+	if p == nil {
+		return nil
+	}
+	return p.Template.Given
+}
+
+// OriginOf returns a run, or the one that it has gone back to: a rollback or --as-of copies the settings of its source.
+func OriginOf(run *record.Execution, runs []record.Execution) *record.Execution {
+	for i := range slices.Backward(runs) {
+		if runs[i].ID == run.Basis.AsOf {
+			run = &runs[i]
+		}
+	}
+	return run
+}

@@ -1,0 +1,95 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+)
+
+// The request of a deploy that has stopped, as a status repeats it.
+
+// lastAsked returns the last run that was asked to change a stack, or nil. An automatic rollback does not count, and neither does one that
+// leaves the stack behind its exporters, since the deploy is still to be finished.
+func lastAsked(v record.View, runs []record.Execution) *record.Execution {
+	for i, r := range slices.Backward(runs) {
+		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
+		leavesDeployOpen := r.Of != "" && (isAutomatic(&r, runs) || hasOutdatedImport(v, r.Stack))
+		if wasAsked && !leavesDeployOpen {
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+// CompletesEarlierDeploy reports whether a deploy without changes follows one that has stopped or was of a part. It must be recorded
+// then, or a status would repeat the old request for good, and a later rollback would go back past this release.
+func CompletesEarlierDeploy(v record.View, p *plan.Plan) bool {
+	if !p.IsComplete() {
+		return false
+	}
+	runs, _ := v.Executions(p.Stack)
+	last := lastAsked(v, runs)
+	if !IsOfDeploy(last) {
+		return false
+	}
+	getsNoFurther := last.Complete() && !p.Unchanged() // The same clean-up is left.
+	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0)
+}
+
+func hasOutdatedImport(v record.View, stack record.StackID) bool {
+	uses, _ := state.UsesBy(v, stack)
+	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
+}
+
+func isStoppedDeploy(run *record.Execution) bool {
+	return IsOfDeploy(run) && run.HasStoppedShort()
+}
+
+// StoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is its own stopped deploy, or a deploy
+// or destroy of the app that has stopped in another stack since.
+func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution) {
+	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
+	if isStoppedDeploy(own) {
+		newest = own
+	}
+	uses, _ := state.UsesBy(v, stack)
+	for _, name := range appStacks {
+		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope})
+		last := lastAsked(v, theirs)
+		if last == nil || last.Of != "" || !IsOfSeveral(last) {
+			continue
+		}
+		isNewerRequest := newest == nil || (last.Owner != newest.Owner && last.Began.After(newest.Began))
+		if !isNewerRequest {
+			continue
+		}
+		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && last.Owner == own.Owner
+		wasLeftBehind := last.Began.After(own.Began) && mayName(last, stack.Name)
+		if last.HasStoppedShort() && (isTogether || wasLeftBehind) {
+			newest = last
+		}
+		// A kill between two stacks leaves no run unfinished, but it does leave an importer on an old value.
+		isOutdated := func(u state.Use) bool { return u.IsOutdatedImportFrom(last.Stack) }
+		if wasLeftBehind && IsOfDeploy(last) && slices.ContainsFunc(uses, isOutdated) {
+			newest = last
+		}
+	}
+	return newest
+}
+
+// StacksOfApp goes by a stack's last deploy, or by its plan if it has had none.
+func StacksOfApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
+	if deployed := record.LastDeploy(runs); deployed != nil {
+		if deployed.Verb == record.VerbImport { // It knows only the stacks that came with it.
+			return deployed.Basis.ImportedWith
+		}
+		return deployed.Basis.AppStacks
+	}
+	if onlyPlan != nil {
+		return onlyPlan.Basis.AppStacks
+	}
+	return nil
+}
