@@ -142,7 +142,7 @@ var errNoRollback = errors.New("there is no run to roll back")
 
 // planWholeRollback makes the plans of undoing, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
 func (a *App) planWholeRollback(ctx context.Context, run string, deployed []*Step) (*Rollout, error) {
-	s := &Selection{asked: undoing(run), clouds: newSharedClouds()}
+	s := newSelection(undoing(run), a.Now())
 	if run == "" || a.selectRun(ctx, s) != nil {
 		return nil, errNoRollback
 	}

@@ -71,6 +71,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		Strict:    r.Strict,
 		Adopt:     c.takeOvers(grants),
 		Asked:     a.storedRequest(c),
+		Release:   approved.Change.release,
 		FullWait:  r.FullWait,
 		NoWait:    skipped,
 		Waits:     a.Types.Wait,
@@ -106,14 +107,14 @@ func (a *App) Refuse(ctx context.Context, c *Change, why error) error {
 	return a.recordRefusal(ctx, c, why)
 }
 
-func (a *App) recordRefusal(ctx context.Context, c *Change, why error) error {
-	c, err := a.Bind(ctx, c)
+func (a *App) recordRefusal(ctx context.Context, refused *Change, why error) error {
+	c, err := a.Bind(ctx, refused)
 	if err != nil {
 		return err
 	}
 	w := c.workspace
 	env := deploy.Env{Store: w.store, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner()}
-	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: a.storedRequest(c)}, why)
+	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: a.storedRequest(c), Release: refused.release}, why)
 }
 
 // takeOvers are those that the request named, and those of a saved plan that the user approved when asked.

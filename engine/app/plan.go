@@ -57,6 +57,7 @@ type Change struct {
 	impacts   []planner.Impact // on other stacks
 	// storedOutputs are those that the stack had when it was planned. They are nil for a saved plan.
 	storedOutputs []record.Output
+	release       *record.Release // that of its selection
 
 	// These serve the advice.
 	asked         command.Invocation // it has no verb if only the plan is known

@@ -57,6 +57,7 @@ func (a *App) Plan(ctx context.Context, s *Selection) (*Rollout, error) {
 		return nil, err
 	}
 	if wider != nil {
+		wider.release = s.release
 		*s = *wider
 		return a.Plan(ctx, s)
 	}
@@ -100,10 +101,11 @@ func (a *App) Replan(ctx context.Context, r *Rollout, more command.Once) (*Rollo
 
 // Alone makes a rollout of one change. Of the invocation, only the flags that approve and run it count.
 func Alone(c *Change, inv command.Invocation) *Rollout {
-	s := &Selection{asked: inv, clouds: newSharedClouds()}
+	s := newSelection(inv, c.Plan.MadeAt)
 	s.selectRecorded(c.Plan.Stack)
 	r := s.rollout()
 	r.Steps[0].Change = c
+	r.joinRelease()
 	return r
 }
 
@@ -126,6 +128,24 @@ func (r *Rollout) adopt() {
 		if len(r.Steps) > 1 {
 			s.Change.rollout = r
 		}
+	}
+	r.joinRelease()
+}
+
+// joinRelease makes the steps members of the selection's release. Only a plan tells the account and region of a stack, so one that
+// has none yet gets those of the first that has.
+func (r *Rollout) joinRelease() {
+	planned := r.Planned()
+	if len(planned) == 0 {
+		return
+	}
+	for _, s := range r.Steps {
+		stack := record.StackID{Name: s.Name, Scope: planned[0].plannedStack().Scope}
+		if s.Change != nil {
+			stack = s.plannedStack()
+			s.Change.release = r.selection.release
+		}
+		r.selection.release.Put(record.Member{Path: s.Path, Stack: stack})
 	}
 }
 

@@ -7,7 +7,9 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"time"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/input/project"
@@ -42,6 +44,12 @@ type Selection struct {
 
 	asked  command.Invocation
 	clouds *sharedClouds
+	// release is stored with each run. It keeps all stacks when only some are planned again; see Rollout.adopt.
+	release *record.Release
+}
+
+func newSelection(inv command.Invocation, now time.Time) *Selection {
+	return &Selection{asked: inv, clouds: newSharedClouds(), release: deploy.NewRelease(now)}
 }
 
 // IsSaved reports whether the stacks have their plans already.
@@ -119,7 +127,7 @@ func (a *App) Select(ctx context.Context, inv command.Invocation, use Use) (*Sel
 		}
 		inv.UndoUpdates = inv.UndoUpdates || file.UndoUpdates
 	}
-	s := &Selection{asked: inv, clouds: newSharedClouds()}
+	s := newSelection(inv, a.Now())
 	ctx = s.sharing(ctx)
 	var err error
 	switch {

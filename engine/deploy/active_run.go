@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
@@ -122,6 +123,11 @@ func releaseUnstarted(ctx context.Context, env Env, lock record.Lock, why error,
 
 // NewExecution returns a new run ID.
 func NewExecution() string { return "e-" + random(4) }
+
+// NewRelease returns a release without stacks.
+func NewRelease(began time.Time) *record.Release {
+	return &record.Release{ID: "r-" + random(4), Began: began.UTC()}
+}
 
 func random(n int) string {
 	b := make([]byte, n)

@@ -55,6 +55,7 @@ func moveUnderLocks(ctx context.Context, env Env, r *Request, moves []record.Mov
 	for _, stack := range move.Stacks(r.Plan.Stack.Scope, moves) {
 		wanted := env.newLock(stack, record.VerbMove)
 		wanted.Request = r.Asked // After a kill, nothing else says which deploy is to go on.
+		wanted.Release = r.Release
 		lock, lockErr := env.Store.Acquire(ctx, wanted)
 		if lockErr != nil {
 			return lockErr

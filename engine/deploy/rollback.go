@@ -96,7 +96,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Re
 	if err != nil {
 		return Request{}, err
 	}
-	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict}
+	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict, Release: r.Release}
 	//seed:undo-own-run
 	run.limit(&req)
 	losses := r.OnFailure.AllowDataLoss

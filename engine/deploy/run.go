@@ -86,6 +86,7 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	lock.Of = p.RolledBackRun
 	lock.Only = r.limits() // Otherwise history would show one removal as a full destroy.
 	lock.Request = r.Asked
+	lock.Release = r.Release
 	lock.Basis = p.Basis
 	deploysFiles := p.Verb == plan.VerbDeploy && p.Basis.AsOf == ""
 	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {

@@ -18,13 +18,16 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 		paths = append(paths, path)
 	}
 	for _, path := range lists.Unique(paths) {
-		stack := record.StackID{Name: nameAtPath(path), Scope: stopped.Stack.Scope}
+		stack, isMember := stackAt(stopped, path)
+		if !isMember {
+			continue
+		}
 		runs, _ := v.Executions(stack)
 		last := record.LastDeploy(runs)
 		if last != nil && last.Of != "" { // A rollback brings no values of its own.
 			last = OriginOf(last, runs)
 		}
-		if last == nil || last.Owner == stopped.Owner || !last.Began.After(stopped.Began) {
+		if last == nil || areTogether(last, stopped) || !last.Began.After(stopped.Began) {
 			continue
 		}
 		for _, newer := range GivenAtDeploy(v, stack) {

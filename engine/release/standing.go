@@ -2,7 +2,6 @@ package release
 
 import (
 	"slices"
-	"time"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -35,25 +34,26 @@ func LeftInFailed(v record.View, stack record.StackID, runs []record.Execution) 
 // StillStanding returns the deploys that ran together with those which a rollback undoes, and are still in effect in their stacks.
 // The oldest comes first. There are none unless that release has failed somewhere.
 func StillStanding(v record.View, rollback *plan.Plan) (standing []record.Execution) {
-	undone := releaseUndoneBy(v, rollback)
+	undone := undoneBy(v, rollback)
 	if undone == nil {
 		return nil
 	}
+	isUndone := func(e record.Execution) bool { return undone.have(v, e) }
 	// A stack that has failed twice goes back past both releases, so the others must go as far.
-	for _, other := range lastRollbacksInApp(v, &undone.runs[0]) {
-		theirs := releaseUndoneBy(v, other)
-		if theirs != nil && slices.ContainsFunc(theirs.runs, undone.has) {
-			undone.join(theirs)
+	for _, other := range lastRollbacksInApp(v, &undone[0]) {
+		theirs := undoneBy(v, other)
+		if slices.ContainsFunc(theirs, isUndone) {
+			undone = append(undone, theirs...)
 		}
 	}
 	hasFailed := false
-	for _, name := range undone.runs[0].Basis.AppStacks {
+	for _, name := range undone[0].Basis.AppStacks {
 		runs, _ := v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope})
-		released := lists.Filter(runs, undone.has)
+		released := lists.Filter(runs, isUndone)
 		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
 		runs = withoutRolledBack(runs)
-		began := firstStanding(runs, undone.has)
-		if began < 0 || !undone.has(runs[len(runs)-1]) {
+		began := firstStanding(runs, isUndone)
+		if began < 0 || !isUndone(runs[len(runs)-1]) {
 			continue
 		}
 		hasEarlierRelease := record.CompleteBefore(runs, began) >= 0
@@ -68,43 +68,24 @@ func StillStanding(v record.View, rollback *plan.Plan) (standing []record.Execut
 	return standing
 }
 
-// A release is one or more deploys of an app, as the runs of some of its stacks.
-type release struct {
-	runs    []record.Execution
-	planned time.Time // of the first
+// tries are one or more commands that have deployed an app, each as the run of one of its stacks.
+type tries []record.Execution
+
+// have reports whether a run of any stack is a deploy of one of those commands.
+func (t tries) have(v record.View, e record.Execution) bool {
+	return e.Verb == record.VerbDeploy && slices.ContainsFunc(t, func(try record.Execution) bool {
+		return areTogether(&try, &e) && (try.Release != nil || isSincePlanOf(v, &try, &e))
+	})
 }
 
-// has reports whether a run of any stack belongs to the release.
-func (r *release) has(e record.Execution) bool {
-	byOneProcess := slices.ContainsFunc(r.runs, func(own record.Execution) bool { return own.Owner == e.Owner })
-	return e.Verb == record.VerbDeploy && byOneProcess && !e.Began.Before(r.planned) // The UI makes many releases in one process.
-}
-
-func (r *release) join(other *release) {
-	r.runs = append(r.runs, other.runs...)
-	if other.planned.Before(r.planned) {
-		r.planned = other.planned
-	}
-}
-
-// releaseUndoneBy returns the deploys of an app that a rollback undoes, with their earlier tries, or nil.
-func releaseUndoneBy(v record.View, rollback *plan.Plan) *release {
+// undoneBy returns the deploys of an app that a rollback undoes, with their earlier tries.
+func undoneBy(v record.View, rollback *plan.Plan) tries {
 	own, _ := v.Executions(rollback.Stack)
 	undone := lists.Filter(own, func(e record.Execution) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
 	if len(undone) == 0 {
 		return nil
 	}
-	first, _ := plan.Load(v, undone[0].Plan) // the store keeps only the newest plans
-	if first == nil {
-		return nil
-	}
-	for _, try := range earlierTries(own, &undone[0]) {
-		if p, _ := plan.Load(v, try.Plan); p != nil {
-			first = p
-			undone = append(undone, try)
-		}
-	}
-	return &release{runs: undone, planned: first.MadeAt}
+	return append(undone, earlierTries(own, &undone[0])...)
 }
 
 // IsUndoneBy reports whether the plan of a rollback takes a run back.

@@ -62,12 +62,12 @@ func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 		if last == nil || last.Of != "" || !IsOfSeveral(last) {
 			continue
 		}
-		isNewerRequest := newest == nil || (last.Owner != newest.Owner && last.Began.After(newest.Began))
+		isNewerRequest := newest == nil || (!areTogether(last, newest) && last.Began.After(newest.Began))
 		if !isNewerRequest {
 			continue
 		}
-		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && last.Owner == own.Owner
-		wasLeftBehind := last.Began.After(own.Began) && mayName(last, stack.Name)
+		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && areTogether(last, own)
+		wasLeftBehind := last.Began.After(own.Began) && selects(last, stack)
 		if last.HasStoppedShort() && (isTogether || wasLeftBehind) {
 			newest = last
 		}

@@ -2,9 +2,7 @@ package release
 
 import (
 	"slices"
-	"strings"
 
-	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 )
@@ -19,25 +17,37 @@ func IsOfSeveral(run *record.Execution) bool {
 	return run.Request != nil && len(run.Request.Targets) > 0
 }
 
+// areTogether reports whether two runs were parts of one command.
+func areTogether(x, y *record.Execution) bool {
+	if x.Release == nil || y.Release == nil {
+		return wereOfOneProcess(x, y)
+	}
+	return x.Release.ID == y.Release.ID
+}
+
+// selects reports whether the command of a run has selected a stack of its app.
+func selects(run *record.Execution, stack record.StackID) bool {
+	if run.Release == nil {
+		return targetsFit(run, stack.Name)
+	}
+	return run.Release.Has(stack)
+}
+
+// stackAt returns the stack that the flags of a run's command name by a path.
+func stackAt(run *record.Execution, path string) (stack record.StackID, found bool) {
+	if run.Release == nil {
+		return record.StackID{Name: nameAtPath(path), Scope: run.Stack.Scope}, true
+	}
+	return run.Release.At(path)
+}
+
 // isAutomatic reports whether a rollback was started by the deploy that it undoes.
 func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
 	return slices.ContainsFunc(runs, func(r record.Execution) bool {
-		isUndoneByOwnProcess := r.ID == rollback.Of && r.Owner == rollback.Owner
 		askedForRollback := r.Request != nil && r.Request.RollsBack()
-		return isUndoneByOwnProcess && askedForRollback
+		return r.ID == rollback.Of && askedForRollback && areTogether(&r, rollback)
 	})
 }
-
-// mayName reports whether the targets of an app's deploy are the whole app, or fit a stack. An app may have other stages too.
-func mayName(run *record.Execution, stack string) bool {
-	targets := run.Request.Targets
-	namesWholeApp := len(targets) == 1 && targets[0] != run.Stack.Name
-	fits := func(path string) bool { return names.Glob(nameAtPath(path))(stack) }
-	return namesWholeApp || slices.ContainsFunc(targets, fits)
-}
-
-// nameAtPath is the name that the CDK gives a stack unless the app chooses another.
-func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") }
 
 // earlierTries returns the stopped deploys of the same templates and parameters that came right before a run, the latest first.
 // They may have been rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.

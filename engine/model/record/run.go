@@ -33,6 +33,8 @@ type Lock struct {
 	Basis     Basis     `json:"basis,omitzero"`
 	// Request is what a deploy was asked for, without secrets. It is nil where an older version wrote the run.
 	Request *command.Invocation `json:"request,omitempty"`
+	// Release is nil for a run without a plan, such as a recovery, and where an older version wrote the run.
+	Release *Release `json:"release,omitempty"`
 	// Source is the Source.Packed that Basis names. It is only handed to Store.Acquire, which keeps it apart from the lock.
 	Source []byte `json:"-"`
 	// NeedsUpgrade is set if the run stores what a release before store schema 4 would pass over. Like Source, it is only handed over.
@@ -44,7 +46,7 @@ type Lock struct {
 // Begun is the summary of the lock's run while it is unfinished.
 func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
-		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request}
+		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request, Release: h.Release}
 }
 
 // Fence is what the writes under the lock are checked against.
@@ -67,6 +69,7 @@ type Execution struct {
 	Gen      int                 `json:"gen,omitempty"`    // of Only[0], if the run removes single generations
 	Basis    Basis               `json:"basis,omitzero"`
 	Request  *command.Invocation `json:"request,omitempty"` // see Lock
+	Release  *Release            `json:"release,omitempty"` // see Lock
 	// Epoch is that of its lock. It is 0 where an older version wrote the run.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.

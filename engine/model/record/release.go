@@ -1,0 +1,44 @@
+package record
+
+import (
+	"slices"
+	"time"
+)
+
+// Release is the one command that a run was a part of. An automatic rollback has that of its deploy.
+// It is no part of Basis, because a saved plan can run in any command.
+type Release struct {
+	ID     string    `json:"id"`
+	Began  time.Time `json:"began"`
+	Stacks []Member  `json:"stacks"` // all that the command selected, whether or not they were reached
+}
+
+// Member is one stack of a Release.
+type Member struct {
+	Path  string  `json:"path"` // as flags name it
+	Stack StackID `json:"stack"`
+}
+
+// Has reports whether the command selected a stack.
+func (r *Release) Has(stack StackID) bool {
+	return slices.ContainsFunc(r.Stacks, func(m Member) bool { return m.Stack == stack })
+}
+
+// At returns the stack that has a path.
+func (r *Release) At(path string) (stack StackID, found bool) {
+	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == path })
+	if i < 0 {
+		return StackID{}, false
+	}
+	return r.Stacks[i].Stack, true
+}
+
+// Put adds a member, or replaces the one that has its path.
+func (r *Release) Put(member Member) {
+	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == member.Path })
+	if i < 0 {
+		r.Stacks = append(r.Stacks, member)
+		return
+	}
+	r.Stacks[i] = member
+}
