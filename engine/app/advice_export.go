@@ -142,7 +142,7 @@ func (a *App) WarnIfExporting(ctx context.Context, name string) {
 // tellOfExport says if a stack's export is unfinished.
 func (a *App) tellOfExport(ctx context.Context, id record.StackID, say func(words.Fact)) {
 	runs, _ := a.runs(ctx, id) // An inspection and a review need no store.
-	if record.Leaving(runs) != nil {
+	if record.CustodyOf(runs).Holder == record.Leaving {
 		say(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))
 	}
 }

@@ -28,7 +28,7 @@ func (a *App) checkPipeline(ctx context.Context, id record.StackID, s *assembly.
 	if err != nil {
 		return nil, err
 	}
-	isManaged := len(state.Records)+len(state.Unreadable) > 0 && !record.LeftToCloudFormation(runs)
+	isManaged := len(state.Records)+len(state.Unreadable) > 0 && !record.CustodyOf(runs).IsLeftToCloudFormation()
 	if !isManaged && !a.Asked.IgnoreCloudFormation {
 		return nil, words.PipelineCreates.With(deployedByPipeline(s)).AsRefusal()
 	}

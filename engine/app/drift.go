@@ -16,8 +16,9 @@ import (
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
 func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next []string, err error) {
-	runs, _ := a.runs(ctx, id)             // the check reports an unreadable store
-	if record.LeftToCloudFormation(runs) { // A nightly check would stay green, and compare nothing.
+	runs, _ := a.runs(ctx, id) // the check reports an unreadable store
+	custody := record.CustodyOf(runs)
+	if custody.IsLeftToCloudFormation() { // A nightly check would stay green, and compare nothing.
 		return nil, nil, words.LeaveNoDrift.With(id, a.Line(a.inRegion(id.Scope, []string{"inspect", id.Name})...))
 	}
 	w, err := a.connect(ctx, id)
@@ -27,7 +28,7 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	asking, cancel := context.WithTimeout(ctx, twinTimeout)
 	defer cancel()
 	twin := make(chan bool, 1)
-	go func() { twin <- w.hasTwin(asking, runs) }()
+	go func() { twin <- w.hasTwin(asking, custody) }()
 	d, err = planner.FindDrift(ctx, a.planEnv(w), id)
 	if err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
@@ -39,7 +40,7 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
 		next = append(next, a.Line("recover", a.ShortName(ctx, id)))
 	}
-	if record.Leaving(runs) != nil { // A plan would be refused.
+	if custody.Holder == record.Leaving { // A plan would be refused.
 		status, err := a.Status(ctx, id)
 		return d, status.Next, err
 	}
@@ -61,8 +62,8 @@ const twinTimeout = 5 * time.Second
 
 // hasTwin reports whether CloudFormation has a second stack of this name. During a trial or an export, its stack is the same one.
 // A role that only checks for drift may not be allowed to ask, so an error counts as no.
-func (w *workspace) hasTwin(ctx context.Context, runs []record.Execution) bool {
-	if w.stack.Scope.IsLocal() || record.HalfImported(runs) || record.Leaving(runs) != nil {
+func (w *workspace) hasTwin(ctx context.Context, custody record.Custody) bool {
+	if w.stack.Scope.IsLocal() || custody.IsOnTrial() || custody.Holder == record.Leaving {
 		return false
 	}
 	found, err := w.cloud.InCloudFormation(ctx, w.stack.Name)

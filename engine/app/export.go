@@ -55,17 +55,18 @@ func (a *App) OrderExports(ctx context.Context, s *Selection) error {
 			return err
 		}
 		runs, err := a.runs(ctx, id)
-		isDeployed := isRecorded && (record.LastDeploy(runs) != nil || record.HalfImported(runs))
+		custody := record.CustodyOf(runs)
+		isDeployed := isRecorded && (record.LastDeploy(runs) != nil || custody.IsOnTrial())
 		switch {
 		case err != nil:
 			return err
-		case s.asked.Cancel && record.HandedOver(runs):
+		case s.asked.Cancel && custody.Holder == record.HandedOver:
 			a.notify(words.LeaveFinished.With(m.Path, a.Line(a.inRegion(id.Scope, record.ImportArgs(id.Name))...)))
-		case s.asked.Cancel && record.Leaving(runs) == nil:
+		case s.asked.Cancel && custody.Holder != record.Leaving:
 			a.notify(words.LeaveNotBegun.With(m.Path))
-		case record.HandedOver(runs):
+		case custody.Holder == record.HandedOver:
 			a.notify(words.LeaveAlready.With(m.Path))
-		case s.OfApp && record.TrialEnded(runs):
+		case s.OfApp && custody.Holder == record.TrialEnded:
 			a.notify(words.LeaveTrialEnded.With(m.Path))
 			undeployed++
 		case s.OfApp && !isDeployed:
@@ -123,13 +124,14 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	e := &Export{Member: m, FlagPrefix: s.flagPrefix(m), Cancels: s.asked.Cancel, workspace: w}
 	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
 	last := record.CompleteBefore(runs, len(runs))
-	switch begun := record.Leaving(runs); {
+	custody := record.CustodyOf(runs)
+	switch begun := custody.Export(); {
 	case begun != nil:
 		e.Resumes = true
 		e.request.Leave = *begun.Basis.Leave
-	case record.TrialEnded(runs):
+	case custody.Holder == record.TrialEnded:
 		return nil, words.LeaveTrialEnded.With(m.Path).AsRefusal()
-	case last < 0 && record.HalfImported(runs): // Its import has stopped half way.
+	case last < 0 && custody.IsOnTrial(): // Its import has stopped half way.
 		return nil, a.wayOutOfTrial(ctx, m.ID).AsRefusal()
 	case last < 0:
 		return nil, words.LeaveNotDeployed.With(m.Path).AsRefusal()
@@ -152,7 +154,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 func newestOnTrial(runs []record.Execution) string {
 	last := record.LastDeploy(runs)
 	isStored := last != nil && last.Basis.Source != "" && slices.Contains(record.KeptSources(runs), last.Basis.Source)
-	if !isStored || !record.HalfImported(runs) {
+	if !isStored || !record.CustodyOf(runs).IsOnTrial() {
 		return ""
 	}
 	return last.ID

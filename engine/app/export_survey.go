@@ -73,9 +73,9 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	v.needsDeploy = slices.ContainsFunc(v.Obstacles, hasNoFlag) // So far, all are in the source.
 
 	switch {
-	case record.HalfImported(v.runs) && v.lettingGo(ctx, w.stack):
+	case record.CustodyOf(v.runs).IsOnTrial() && v.lettingGo(ctx, w.stack):
 		v.Block("", words.ImportLettingGo.With(v.finishImportCommand(ctx, w.stack)))
-	case record.HalfImported(v.runs):
+	case record.CustodyOf(v.runs).IsOnTrial():
 		v.Block("", v.wayOutOfTrial(ctx, w.stack))
 	case nameIsTaken:
 		v.Block("", words.LeaveNamesake.With(w.stack.Name))
@@ -225,7 +225,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if len(v.records.Bad) > 0 {
 		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
 	}
-	if record.HalfImported(v.runs) { // The way out of a trial needs no deploy, and the trial may block one.
+	if record.CustodyOf(v.runs).IsOnTrial() { // The way out of a trial needs no deploy, and the trial may block one.
 		v.noteUnreviewed()
 		return nil
 	}

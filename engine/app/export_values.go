@@ -41,7 +41,7 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 			v.Block("", words.LeaveProducerLocked.With(id.Name))
 		case goesFirst:
 			v.checkStillOffered(used, runs)
-		case record.HalfImported(runs), record.LastDeploy(runs) == nil:
+		case record.CustodyOf(runs).IsOnTrial(), record.LastDeploy(runs) == nil:
 			fromCloudFormation = append(fromCloudFormation, used)
 		default:
 			staying = append(staying, id)
@@ -71,7 +71,7 @@ func producerOf(used resource.Answered, reader record.StackID) record.StackID {
 func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values []resource.Answered) error {
 	w := v.workspace
 	cloud, canAnswer := v.planEnv(w).Cloud.(resource.Answerer)
-	isThereAlready := v.hasStack || record.HalfImported(v.runs)
+	isThereAlready := v.hasStack || record.CustodyOf(v.runs).IsOnTrial()
 	if len(values) == 0 || !canAnswer || isThereAlready {
 		return nil
 	}

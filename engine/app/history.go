@@ -142,7 +142,7 @@ func (a *App) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 		switch err := cmp.Or(runErr, recordErr); {
 		case err != nil:
 			return out, err
-		case record.LeftToCloudFormation(runs):
+		case record.CustodyOf(runs).IsLeftToCloudFormation():
 			describe := []string{"aws", "cloudformation", "describe-stacks", "--stack-name", id.Name, "--region", id.Scope.Region}
 			return out, words.LeaveNoOutputs.With(id, command.Shell(append(describe, command.Optional("--profile", a.Profile)...)...))
 		case out.Run == nil:

@@ -67,7 +67,7 @@ func (a *App) checkReaders(ctx context.Context, set *ImportSet, im *Import) {
 // answersInCloudFormation returns what the imported template of a stack on trial looks up.
 func (a *App) answersInCloudFormation(ctx context.Context, id record.StackID) []resource.Answered {
 	runs, _ := a.runs(ctx, id) // The import reports an unreadable store.
-	if run := record.OpenImport(runs); run != nil {
+	if run := record.CustodyOf(runs).Trial(); run != nil {
 		return run.Basis.Answers
 	}
 	return nil

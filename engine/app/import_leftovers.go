@@ -81,7 +81,7 @@ func (a *App) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
 // noteTrialUpdates tells a forecast what ended trials have deployed. No read would show that of a function's code.
 func (a *App) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 	runs, _ := a.runs(ctx, p.Stack) // A review needs no store.
-	if !record.TrialEnded(runs) {
+	if record.CustodyOf(runs).Holder != record.TrialEnded {
 		return
 	}
 	notes, _ := read(ctx, a, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) })

@@ -21,7 +21,7 @@ import (
 
 // splitDoubts sorts the places that the last import has recorded with a ? by whether the templates have fewer there now.
 func splitDoubts(runs []record.Execution, stacks []*cfn.Stack) (corrected, open []string) {
-	run := record.OpenImport(runs)
+	run := record.CustodyOf(runs).Trial()
 	if run == nil {
 		return nil, nil
 	}

@@ -15,7 +15,7 @@ import (
 // halfImported reports whether CloudFormation has yet to let go of a stack. The caller's own reads report an unreadable store.
 func (a *App) halfImported(ctx context.Context, id record.StackID) bool {
 	runs, _ := a.runs(ctx, id)
-	return record.HalfImported(runs)
+	return record.CustodyOf(runs).IsOnTrial()
 }
 
 // trialImporters is record.TrialImporters.

@@ -70,7 +70,7 @@ func (a *App) lackingExporters(ctx context.Context, file project.File, s *Step) 
 		use := state.Use{Lookup: lack.lookup}
 		_, hasOutput := use.In(record.LastOutputs(lack.runs))
 		switch {
-		case record.LeftToCloudFormation(lack.runs): // Its deploy would be refused.
+		case record.CustodyOf(lack.runs).IsLeftToCloudFormation(): // Its deploy would be refused.
 		case record.CompleteBefore(lack.runs, len(lack.runs)) < 0:
 			undeployed = append(undeployed, lack.exporter.Name)
 		case !hasOutput:
@@ -89,7 +89,7 @@ func (a *App) hintAtLeftExporters(ctx context.Context, s *Step) {
 	file, _ := a.Project() // the plan has reported its problems
 	for _, lack := range a.lackedOutputs(ctx, file, s) {
 		for i := range problems {
-			if problems[i].Lookup == lack.lookup && record.LeftToCloudFormation(lack.runs) {
+			if problems[i].Lookup == lack.lookup && record.CustodyOf(lack.runs).IsLeftToCloudFormation() {
 				problems[i].Hint = words.LeaveHasExporter.With(lack.exporter.Name).String()
 			}
 		}

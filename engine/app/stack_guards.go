@@ -59,7 +59,7 @@ func (a *App) checkUnprotected(ctx context.Context, id record.StackID) error {
 		return nil
 	}
 	runs, err := a.runs(ctx, id)
-	if err != nil || record.Leaving(runs) != nil { // The plan refuses a stack that is being exported, whatever the flags.
+	if err != nil || record.CustodyOf(runs).Holder == record.Leaving { // The plan refuses a stack that is being exported, whatever the flags.
 		return err
 	}
 	given, err := a.listedGuards(id)

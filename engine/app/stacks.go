@@ -27,7 +27,7 @@ func (a *App) isLeftToCloudFormation(ctx context.Context, name string) bool {
 	ids := a.named(ctx, name)
 	for _, id := range ids {
 		runs, _ := a.runs(ctx, id) // This only chooses a sentence.
-		if !record.LeftToCloudFormation(runs) {
+		if !record.CustodyOf(runs).IsLeftToCloudFormation() {
 			return false
 		}
 	}

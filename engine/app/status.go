@@ -217,19 +217,20 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	if s.Lock != nil {
 		use(s.Lock.Template, s.Lock.Plan)
 	}
-	s.HalfImported = record.HalfImported(runs)
+	custody := record.CustodyOf(runs)
+	s.HalfImported = custody.IsOnTrial()
 	s.LettingGo = s.HalfImported && record.LettingGo(v, s.ID)
 	if s.HalfImported && s.ResumeArgs == nil {
 		a.addRestOfImport(v, s, runs)
 	}
-	if export := record.Leaving(runs); export != nil {
+	if export := custody.Export(); export != nil {
 		s.Leaving = true
 		s.ResumeArgs = export.ResumeArgs(shortName(v, s.ID))
 		if export.Verb == record.VerbExport {
 			s.cancelArgs = export.Basis.Leave.Args(shortName(v, s.ID), true)
 		}
 	}
-	s.HandedOver = record.HandedOver(runs)
+	s.HandedOver = custody.Holder == record.HandedOver
 	if s.HandedOver {
 		return nil
 	}
@@ -243,7 +244,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
 	s.givenUp = record.DestroyedLast(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.Destroyed = s.givenUp && s.leavesNothing()
-	s.TrialEnded = record.TrialEnded(runs) && !a.plannedSince(v, s.ID, s.Last.Ended)
+	s.TrialEnded = custody.Holder == record.TrialEnded && !a.plannedSince(v, s.ID, s.Last.Ended)
 	s.markRemoved(v, runs, apps)
 	a.markUnlisted(v, s)
 	return nil

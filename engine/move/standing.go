@@ -198,7 +198,7 @@ func (c *chooser) whyOutOfReach(p Pair, source Name) words.Fact {
 		case source.Stack == "" || !s.isCalled(source.Stack):
 		case s.Graph == nil && s.recorded().Lookup(source.Resource) != nil:
 			return words.EntryUnchecked.With(p, source.Stack)
-		case record.HandedOver(s.Runs) && slices.ContainsFunc(s.Notes, isExported):
+		case record.CustodyOf(s.Runs).Holder == record.HandedOver && slices.ContainsFunc(s.Notes, isExported):
 			return words.LeaveEntrySource.With(p, source.Stack)
 		}
 	}

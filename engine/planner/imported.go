@@ -91,7 +91,7 @@ func (m *maker) checkMovesOutOfImports(ctx context.Context) error {
 			if err != nil {
 				return fmt.Errorf("read the history of %s: %w", from, err)
 			}
-			if record.HalfImported(runs) {
+			if record.CustodyOf(runs).IsOnTrial() {
 				finish := decide.ImportCommand(m.env.Flags, from, record.TrialImporters(v, from)...)
 				return MoveOnTrialError{From: move.From, Finish: finish}
 			}

@@ -20,7 +20,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	var source []byte
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(m.stack)
-		halfImported = record.HalfImported(runs) && !m.opts.importing
+		halfImported = record.CustodyOf(runs).IsOnTrial() && !m.opts.importing
 		last = record.LastWithParameters(runs)
 		ofTrial = leftByTrial(runs)
 		mayLosePolicies := !m.stack.Scope.IsLocal() // No local type has any, and unpacking a large source is slow.

@@ -42,7 +42,7 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	switch {
 	case i < 0:
 		return WayBack{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
-	case record.TrialEnded(all): // Without records it would find nothing to undo, although the resources keep what the run did.
+	case record.CustodyOf(all).Holder == record.TrialEnded: // Without records it would find nothing to undo, although the resources keep what the run did.
 		again := decide.ImportCommand(env.Flags, stack) + " --keep-stack"
 		return WayBack{}, words.TrialNoRollback.With(stack.Name, again).AsRefusal()
 	case all[i].Verb == record.VerbDestroy:

@@ -108,7 +108,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			continue
 		}
 		o := OrphanOf(t)
-		o.StackLeft = record.LeftToCloudFormation(runs)
+		o.StackLeft = record.CustodyOf(runs).IsLeftToCloudFormation()
 		switch {
 		case words.Disowned.IsSentence(t.Note):
 			o.Why = t.Note

@@ -62,9 +62,10 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 		return nil, err
 	}
 	runs, _ := v.Executions(id) // A damaged run must not keep the stack from being repaired, and a plan reports it.
-	s.Leaving = record.Leaving(runs)
-	s.HandedOver = record.HandedOver(runs)
-	s.LeftToCloudFormation = record.LeftToCloudFormation(runs)
+	custody := record.CustodyOf(runs)
+	s.Leaving = custody.Export()
+	s.HandedOver = custody.Holder == record.HandedOver
+	s.LeftToCloudFormation = custody.IsLeftToCloudFormation()
 	s.templateDirs, err = templateDirs(v, id, records)
 	if err != nil || id.Scope.IsLocal() {
 		return s, err

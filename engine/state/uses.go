@@ -445,7 +445,7 @@ func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, 
 		o, has := u.In(e.Outputs)
 		switch {
 		case record.DestroyedLast(runs[:i+1]):
-			if record.TrialEnded(runs) && u.isInCloudFormation(runs[:i]) { // The value is CloudFormation's again.
+			if record.CustodyOf(runs).Holder == record.TrialEnded && u.isInCloudFormation(runs[:i]) { // The value is CloudFormation's again.
 				return Use{}, false
 			}
 			u.Standing = Ended

@@ -42,9 +42,6 @@ func Imported(runs []Execution) []ImportedStack {
 	return nil
 }
 
-// HalfImported reports whether an import has begun and CloudFormation has not let go yet.
-func HalfImported(runs []Execution) bool { return OpenImport(runs) != nil }
-
 // TrialOutputs returns the outputs that CloudFormation's stack had at the import, as long as it has not let go.
 func TrialOutputs(runs []Execution) []Output {
 	for _, e := range slices.Backward(runs) {
@@ -91,19 +88,6 @@ func stackMayBeGone(v View, id StackID) bool {
 	return slices.ContainsFunc(steps, func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.Execution) })
 }
 
-// TrialEnded reports whether a destroy has left the stack to CloudFormation, and it has not come back since.
-func TrialEnded(runs []Execution) bool {
-	for i, e := range slices.Backward(runs) {
-		if e.bringsRecords() {
-			return false
-		}
-		if e.givesUpTrial(runs[:i]) {
-			return true
-		}
-	}
-	return false
-}
-
 // LastTrialWithDeploy returns the first run and the last deploy of the newest ended trial that had one.
 // Both are nil if there is none, or if the stack has been exported or deleted since.
 func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
@@ -115,14 +99,11 @@ func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
 			break
 		}
 		if last := LastWithParameters(runs[:i]); last != nil && !last.BeginsTrial() {
-			return OpenImport(runs[:i]), last
+			return CustodyOf(runs[:i]).Trial(), last
 		}
 	}
 	return nil, nil
 }
-
-// LeftToCloudFormation reports whether an export or the end of a trial has made the stack CloudFormation's alone.
-func LeftToCloudFormation(runs []Execution) bool { return HandedOver(runs) || TrialEnded(runs) }
 
 // ImportedSince reports whether an import was finished after a time, and the stack is still Reclaim's alone.
 func ImportedSince(runs []Execution, at time.Time) bool {
@@ -149,13 +130,13 @@ func LeftSince(runs []Execution, at time.Time) bool {
 }
 
 func (e *Execution) givesUpTrial(earlier []Execution) bool {
-	return e.completed(VerbDestroy) && HalfImported(earlier)
+	return e.completed(VerbDestroy) && CustodyOf(earlier).IsOnTrial()
 }
 
 // EndsTrial reports whether a run was a destroy of a stack on trial, which retains everything whatever its policy says.
 func EndsTrial(runs []Execution, run string) bool {
 	i := slices.IndexFunc(runs, func(e Execution) bool { return e.ID == run })
-	return i >= 0 && runs[i].Verb == VerbDestroy && HalfImported(runs[:i])
+	return i >= 0 && runs[i].Verb == VerbDestroy && CustodyOf(runs[:i]).IsOnTrial()
 }
 
 // BeginsTrial reports whether a run records objects that CloudFormation's stack has too: an import, or a rebuild that has found such.
@@ -178,19 +159,6 @@ func TrialRebuilt(v View, id StackID) bool {
 // EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
 
-// OpenImport returns the run that began a stack's trial, or nil if it is not on trial.
-func OpenImport(runs []Execution) *Execution {
-	for i, e := range slices.Backward(runs) {
-		if e.BeginsTrial() {
-			return &runs[i]
-		}
-		if e.EndsImport() {
-			break
-		}
-	}
-	return nil
-}
-
 // TrialImporters names the stacks that import a stack's exports or read its outputs, however indirectly, and that are on trial too.
 // Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.
 // No resource is lost if one is missing, so it passes over what cannot be read.
@@ -199,7 +167,7 @@ func TrialImporters(v View, id StackID) (names []string) {
 	ids, _ := v.Stacks()
 	for _, other := range ids {
 		runs, _ := v.Executions(other)
-		if other.Scope != id.Scope || !HalfImported(runs) {
+		if other.Scope != id.Scope || !CustodyOf(runs).IsOnTrial() {
 			continue
 		}
 		// CloudFormation's stack still has the imports that a deploy on trial has dropped.

@@ -1,7 +1,5 @@
 package record
 
-import "slices"
-
 // Leave is what the runs of one export to CloudFormation share (S82).
 type Leave struct {
 	// Name is used once. It begins the names of the export's change sets, and so proves that CloudFormation's stack is its own.
@@ -16,31 +14,6 @@ type Leave struct {
 	Then []string `json:"then,omitempty"`
 	// ThenSecrets names the Secrets of those stacks, as STACK:NAME.
 	ThenSecrets []string `json:"thenSecrets,omitempty"`
-}
-
-// Leaving returns the last run of an export that is neither finished nor cancelled, or nil.
-func Leaving(runs []Execution) *Execution {
-	for i := range slices.Backward(runs) {
-		e := &runs[i]
-		switch {
-		case e.Basis.Leave == nil || e.Refused:
-		case e.completed(e.Verb):
-			return nil
-		default:
-			return e
-		}
-	}
-	return nil
-}
-
-// HandedOver reports whether an export has finished, and the stack has not come back since.
-func HandedOver(runs []Execution) bool {
-	for _, e := range slices.Backward(runs) {
-		if e.HandsOver() || e.bringsRecords() {
-			return e.HandsOver()
-		}
-	}
-	return false
 }
 
 func (e *Execution) bringsRecords() bool {

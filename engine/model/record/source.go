@@ -24,7 +24,7 @@ func KeptSources(runs []Execution) []string {
 			digests = append(digests, digest)
 		}
 	}
-	if e := OpenImport(runs); e != nil {
+	if e := CustodyOf(runs).Trial(); e != nil {
 		digests = append(digests, e.Basis.Source)
 	}
 	if len(runs) > 0 {
