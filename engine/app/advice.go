@@ -52,7 +52,7 @@ func (a *App) heldUpByBlock(r *Rollout, parts plan.Bundle) map[*Change]bool {
 	heldUp := map[*Change]bool{}
 	steps := r.Planned()
 	for i, blocked := range steps {
-		if !parts[i].Plan.Any(holdsUpOthers) {
+		if !blocked.Change.blocksOthers(parts[i].Plan) {
 			continue
 		}
 		_, metBlock := r.reached.Load(blocked)
@@ -316,7 +316,7 @@ func (p prospect) allChangesWait() bool {
 		if e.Plan.HasChanges() && !neverStarts && !allWaitsForBlocked(e.Plan) {
 			return false
 		}
-		holdsUp[e.Path] = neverStarts || e.Plan.Any(holdsUpOthers)
+		holdsUp[e.Path] = neverStarts || p.changes[i].blocksOthers(e.Plan)
 	}
 	return slices.ContainsFunc(p.plans(), (*plan.Plan).HasChanges)
 }

@@ -263,7 +263,7 @@ func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outl
 		return command.Advice{}
 	}
 	hasOthers := c.rollout != nil && len(c.rollout.Steps) > 1
-	if hasOthers && part.Verb == plan.VerbDeploy && !part.Any(holdsUpOthers) { // They go on, and give their own advice.
+	if hasOthers && part.Verb == plan.VerbDeploy && !c.blocksOthers(part) { // They go on, and give their own advice.
 		inv := a.invocationOfRollout(c.rollout)
 		return a.adviseOn(ctx, prospectOf(inv, &Change{Plan: c.Plan, target: c.target, rollout: c.rollout}, part), inv)
 	}

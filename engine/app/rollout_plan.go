@@ -31,7 +31,7 @@ func (a *App) planDeploys(ctx context.Context, s *Selection) *Rollout {
 	for _, step := range r.Steps {
 		a.hintAtLeftExporters(ctx, step)
 	}
-	a.tieToImporters(ctx, r.Planned(), (*Step).plannedStack)
+	a.tieToImporters(ctx, r.Planned())
 	r.adopt()
 	r.checkImporters()
 	return r
@@ -176,21 +176,54 @@ func (a *App) planDestroys(ctx context.Context, s *Selection) (*Rollout, error) 
 			a.notify(words.NotInStore.With(id))
 			continue
 		}
-		users := lists.Filter(r.Steps, func(earlier *Step) bool { return slices.Contains(earlier.needs, m.Path) })
-		step := &Step{Member: m, After: users}
+		step := &Step{Member: m}
 		stacks[step] = id
 		r.Steps = append(r.Steps, step)
 	}
 	if len(r.Steps) == 0 {
 		return nil, words.NothingToDestroy.With(a.Line("status"))
 	}
-	a.tieToImporters(ctx, r.Steps, func(step *Step) record.StackID { return stacks[step] })
-	err := a.inOrder(r.Steps, func(step *Step) error { return a.planDestroyStep(ctx, step, stacks[step]) })
+	var err error
+	r.Steps, err = a.usersFirst(ctx, r.Steps, stacks)
+	if err != nil {
+		return nil, err
+	}
+	err = a.inOrder(r.Steps, func(step *Step) error { return a.planDestroyStep(ctx, step, stacks[step]) })
 	if err != nil {
 		return nil, err
 	}
 	r.adopt()
 	return r, nil
+}
+
+// usersFirst orders and ties the steps of a destroy by what their stacks have imported. An app need not declare that, and may declare
+// the opposite by now, so its own order counts only where the imports leave room.
+func (a *App) usersFirst(ctx context.Context, steps []*Step, stacks map[*Step]record.StackID) ([]*Step, error) {
+	importers := map[*Step][]*Step{}
+	for _, s := range steps {
+		runs, err := a.runs(ctx, stacks[s])
+		if err != nil {
+			return nil, err
+		}
+		used := record.Used(runs)
+		for _, exporter := range lists.Filter(steps, func(other *Step) bool { return importsFrom(used, other.Name) }) {
+			importers[exporter] = append(importers[exporter], s)
+		}
+	}
+	users := func(s *Step) []*Step {
+		return lists.Filter(steps, func(other *Step) bool {
+			if !slices.Contains(other.needs, s.Path) {
+				return slices.Contains(importers[s], other)
+			}
+			itsImporters := lists.Postorder(importers[other], func(importer *Step) []*Step { return importers[importer] })
+			return !slices.Contains(itsImporters, s) || slices.Contains(importers[s], other)
+		})
+	}
+	ordered := lists.Postorder(steps, users)
+	for i, s := range ordered {
+		s.After = lists.Filter(users(s), func(user *Step) bool { return slices.Contains(ordered[:i], user) })
+	}
+	return ordered, nil
 }
 
 func (a *App) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (err error) {

@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -194,7 +193,7 @@ func (r *StackRun) Succeeded() bool {
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
-	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyRemovals(), r.leavesOnlyCleanUp():
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyWhatMayStay():
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)
@@ -208,56 +207,6 @@ func (r *StackRun) Succeeded() bool {
 	}
 	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
 }
-
-// leavesOnlyRemovals reports whether the stack is one of several that change an export, and has left only removals. If the others did
-// not follow, the app would stay half changed.
-func (r *StackRun) leavesOnlyRemovals() bool {
-	isOpenChange := func(it deploy.ItemResult) bool {
-		isRemoval := it.Action == action.Delete || it.Action == action.Retain
-		isSettled := it.Result == event.Unchanged || it.Result.Succeeded()
-		return !isRemoval && !isSettled
-	}
-	return r.Step.Change.hasFollowers() && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isOpenChange)
-}
-
-func (c *Change) hasFollowers() bool {
-	return c.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(c.impacts, planner.Impact.NeedsFollower)
-}
-
-// leavesOnlyCleanUp reports whether a deploy has done all but a clean-up that is blocked or not approved.
-func (r *StackRun) leavesOnlyCleanUp() bool {
-	p := r.Part.Plan
-	find := p.Finder()
-	holdsUp := func(it deploy.ItemResult) bool {
-		planned := find(it.ID, it.Gen)
-		mayStay := planned != nil && planned.IsCleanUp()
-		return !mayStay && !it.Result.Succeeded()
-	}
-	return p.Verb == plan.VerbDeploy && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)
-}
-
-// WouldHoldUp foresees whether later stacks would wait after an unattended run of what is approved of a part of the plan.
-func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
-	if len(approved.Ready) == 0 && part.HasChanges() {
-		return !c.mayBePassed(part)
-	}
-	return slices.ContainsFunc(approved.LeftOut, func(it *plan.Item) bool {
-		if c.hasFollowers() {
-			return !it.Removal
-		}
-		return part.Verb != plan.VerbDeploy || !it.IsCleanUp()
-	})
-}
-
-// mayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a deploy's clean-up.
-func (c *Change) mayBePassed(part *plan.Plan) bool {
-	isOther := func(it *plan.Item) bool { return isChange(it) && !it.IsCleanUp() }
-	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
-	return part.Verb == plan.VerbDeploy && !doesMore
-}
-
-// holdsUpOthers reports whether an item is blocked in a way that keeps later stacks from starting.
-func holdsUpOthers(it *plan.Item) bool { return it.Action == action.Blocked && !it.IsCleanUp() }
 
 func (r *StackRun) state() stepState {
 	switch {

@@ -56,10 +56,10 @@ func (s *Step) locks() []string {
 	return stacks
 }
 
-// tieToImporters makes each step wait for the earlier ones whose deployed stacks import from it. stackOf gives a step's stack.
-func (a *App) tieToImporters(ctx context.Context, steps []*Step, stackOf func(*Step) record.StackID) {
+// tieToImporters makes each step wait for the earlier ones whose deployed stacks import from it.
+func (a *App) tieToImporters(ctx context.Context, steps []*Step) {
 	for i, importer := range steps[:max(len(steps)-1, 0)] {
-		runs, err := a.runs(ctx, stackOf(importer))
+		runs, err := a.runs(ctx, importer.plannedStack())
 		used := record.Used(runs)
 		for _, later := range steps[i+1:] {
 			if err != nil || importsFrom(used, later.Name) { // if the store cannot tell, keep the order
