@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 )
@@ -34,13 +33,8 @@ func (a *App) addResumption(ctx context.Context, advice *command.Advice, e deplo
 	advice.Join(rest)
 }
 
-// adviseOnDeadRun resumes a run, unless it is a rollback that has done all that it can.
+// adviseOnDeadRun resumes a run. That command shows its plan, and advises if it cannot get further.
 func (a *App) adviseOnDeadRun(ctx context.Context, dead *record.Execution) command.Advice {
-	if stuck := a.stuckRollback(ctx, dead); stuck != nil {
-		if recreating := a.adviseOnRecreating(ctx, stuck); len(recreating.Next) > 0 {
-			return recreating
-		}
-	}
 	advice, _ := read(ctx, a, func(v record.View) (resuming command.Advice, _ error) { // the recovery counts even if this read fails
 		if args, loses := a.resumption(v, dead, dead.Stack.String()); args != nil {
 			resuming.AddLosing(a.Line(args...), loses)
@@ -48,24 +42,6 @@ func (a *App) adviseOnDeadRun(ctx context.Context, dead *record.Execution) comma
 		return resuming, nil
 	})
 	return advice
-}
-
-// stuckRollback returns the plan of the rest of a rollback, if that only has what cannot be rolled back. After an error it is nil,
-// and the rollback itself says what it lacks.
-func (a *App) stuckRollback(ctx context.Context, run *record.Execution) *plan.Plan {
-	if run.Of == "" || run.Basis.AsOf == "" {
-		return nil
-	}
-	w, err := a.connect(ctx, run.Stack)
-	if err != nil {
-		return nil
-	}
-	c, err := a.planRollback(ctx, w, run.Of, true, secrets{})
-	isGone := func(it *plan.Item) bool { return isBlockedChange(it) && it.Reason == verdict.NotRolledBack }
-	if err != nil || !allWaitsForBlocked(c.Plan) || !c.Plan.Any(isGone) {
-		return nil
-	}
-	return c.Plan
 }
 
 // recoveriesOfSame take the other locks of a dead run's process, which has worked on several stacks of an app.
