@@ -18,6 +18,17 @@ import (
 
 // The advice after a plan. advice_run.go has that after a run, and advice_status.go and advice_resume.go that from the store alone.
 
+// advice writes suggestions for the user.
+func (a *App) advice(suggestions ...command.Suggestion) command.Advice {
+	return a.flags().Advice(suggestions)
+}
+
+// remarked gives a suggestion a comment. The sentence takes the command's line before its other arguments.
+func remarked(s command.Suggestion, sentence words.Code, args ...any) command.Suggestion {
+	s.Remark = func(line string) string { return sentence.With(append([]any{line}, args...)...).String() }
+	return s
+}
+
 // A prospect is what a suggested command would do: its changes, with the part of each plan that is still to run.
 type prospect struct {
 	inv     command.Invocation
@@ -93,17 +104,21 @@ func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.
 	if isSaved && part.Verb == plan.VerbDeploy {
 		run = a.invocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
 	}
-	return a.adviseOn(ctx, prospectOf(fresh, c, part), run)
+	return a.advice(a.adviseOn(ctx, prospectOf(fresh, c, part), run)...)
 }
 
 // AdviseOnRollout is AdviseOnPlan for all stacks of an app.
 func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) command.Advice {
+	return a.advice(a.adviseOnRollout(ctx, r, file)...)
+}
+
+func (a *App) adviseOnRollout(ctx context.Context, r *Rollout, file string) command.Suggestions {
 	if r.awaitsMending.Load() {
-		return command.Advice{}
+		return nil
 	}
 	p := a.prospectOfRollout(r)
 	if r.Err() != nil {
-		return command.Advice{Next: a.preparations(ctx, p)}
+		return a.preparations(ctx, p)
 	}
 	if r.lacksApproval.Load() && !p.begun { // A saved plan still holds, and a new one would not be the reviewed one.
 		file = r.selection.File
@@ -124,25 +139,25 @@ func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) comm
 const suggestedPlanFile = "reclaim.plan"
 
 // adviseOn orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
-func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Advice {
+func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Suggestions {
 	if a.awaitsUpgrade.Load() { // Every run would be refused, and no script should upgrade a team's store by following advice.
-		return command.Advice{}
+		return nil
 	}
 	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused.
 		if p.inv.Verb == command.Deploy { // A recovery goes on with what the other run was asked for.
-			unlocking = append(unlocking, words.OwnAfterLock.With(a.Command(p.inv.As(command.Plan))).String())
+			unlocking = append(unlocking, remarked(p.inv.As(command.Plan).Suggest(), words.OwnAfterLock))
 		}
-		return command.Advice{Next: unlocking}
+		return unlocking
 	}
 	if wereDeployed(p.changes) { // Its approvals would warn of a loss that has happened.
 		p.inv.Once = command.Once{}
-		return command.Advice{Next: []string{words.PlanWasDeployed.With(a.Command(p.inv.As(command.Plan))).String()}}
+		return command.Suggestions{remarked(p.inv.As(command.Plan).Suggest(), words.PlanWasDeployed)}
 	}
 	needsPlanFile := p.deploysOnlySaved() && p.inv.Verb == command.Deploy
 	if needsPlanFile {
 		p.inv.Out = cmp.Or(p.inv.Out, suggestedPlanFile)
 	}
-	advice := command.Advice{Next: a.preparations(ctx, p)}
+	advice := a.preparations(ctx, p)
 	a.addTrialParameters(&advice, p)
 	if moves := p.stackMoves(); len(moves) > 0 { // Once the new stack has its own resources, it is too late for that.
 		a.addStackMoves(&advice, p, moves)
@@ -150,7 +165,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	}
 	if p.begun && p.looksMoved() { // The run may have overtaken a suggestion.
 		if err := p.planAgain(ctx); err != nil {
-			advice.Add(a.Command(p.inv.As(command.Plan)))
+			advice.Add(p.inv.As(command.Plan).Suggest())
 			return advice
 		}
 	}
@@ -170,7 +185,7 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
-	isStuck := len(advice.Next) == 0 && p.isStuck() // A preparation may lift the block.
+	isStuck := len(advice) == 0 && p.isStuck() // A preparation may lift the block.
 	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)
@@ -186,18 +201,18 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.addIgnoringProtection(&advice, run, merged)
 	}
-	if len(advice.Next) == 0 {
+	if len(advice) == 0 {
 		a.addStacksBehind(ctx, &advice, p)
 	}
 	if len(p.parts) == 1 { // One stack cannot go back without those that it takes along.
-		advice.Join(a.adviseOnRecreating(ctx, p.parts[0].Plan))
+		advice.Add(a.adviseOnRecreating(ctx, p.parts[0].Plan)...)
 	}
-	if len(advice.Next) == 0 {
+	if len(advice) == 0 {
 		a.addFinishingTrials(ctx, &advice, p)
 	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
-	if stoppedAtBlock && len(advice.Next) == 0 { // The same deploy would stop there again, and lifting the block changes the plan.
-		advice.Add(words.AfterUnblocking.With(a.Command(p.inv.As(command.Plan)), blockers(merged)).String())
+	if stoppedAtBlock && len(advice) == 0 { // The same deploy would stop there again, and lifting the block changes the plan.
+		advice.Add(remarked(p.inv.As(command.Plan).Suggest(), words.AfterUnblocking, blockers(merged)))
 	}
 	return advice
 }
@@ -215,13 +230,13 @@ func blockers(p *plan.Plan) string {
 
 // addUndoingUpdates adds the rollback that goes further than one which only removes. It has a plan of its own, which may need other
 // approvals, or be blocked.
-func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Advice, inv command.Invocation, p prospect) {
+func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Suggestions, inv command.Invocation, p prospect) {
 	inv.UndoUpdates = true
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.workspace != nil && len(inv.Only) == 0 {
 		further, _, err := a.rollbackAfter(c, true)(ctx, part.RolledBackRun)
 		if err == nil && !further.LeavesUpdates { // After an error, the command itself says what it lacks, such as a secret.
-			advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{}, further), inv))
+			advice.Add(a.adviseOn(ctx, prospectOf(inv, &Change{}, further), inv)...)
 			return
 		}
 	}
@@ -229,7 +244,7 @@ func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Advice, inv
 }
 
 // unlockCommands deal with the locks that the plans have met.
-func (a *App) unlockCommands(ctx context.Context, p prospect) (lines []string) {
+func (a *App) unlockCommands(ctx context.Context, p prospect) (lines command.Suggestions) {
 	for _, part := range p.plans() {
 		if !part.Locked { // A read after the plan was saved would copy the whole store again.
 			continue
@@ -237,24 +252,24 @@ func (a *App) unlockCommands(ctx context.Context, p prospect) (lines []string) {
 		lock, _ := a.Lock(ctx, part.Stack) // the next command reports an unreadable one
 		// Our own runs of other stacks will have ended by then.
 		if lock != nil && lock.Owner != a.Owner() {
-			lines = append(lines, a.Locked(ctx, lock).Next...)
+			lines = append(lines, a.afterLock(ctx, lock))
 		}
 	}
 	return lines
 }
 
 // preparations are the commands without which a plan cannot run whole.
-func (a *App) preparations(ctx context.Context, p prospect) (lines []string) {
+func (a *App) preparations(ctx context.Context, p prospect) (lines command.Suggestions) {
 	for i, c := range p.changes {
 		part := p.parts[i].Plan
 		if a.needsRecovery(ctx, part) {
-			lines = append(lines, a.Line("recover", a.ShortName(ctx, part.Stack)))
+			lines = append(lines, command.Words("recover", a.ShortName(ctx, part.Stack)))
 		}
 		if c.lacksBucket {
-			lines = append(lines, command.Shell("cdk", "bootstrap", "aws://"+part.Stack.Scope.Account+"/"+part.Stack.Scope.Region))
+			lines = append(lines, command.Verbatim(command.Shell("cdk", "bootstrap", "aws://"+part.Stack.Scope.Account+"/"+part.Stack.Scope.Region)))
 		}
 	}
-	return slices.Compact(lines)
+	return lines
 }
 
 // needsRecovery reports whether a recovery can unblock a plan. An item is also uncertain if several objects have its tags, but a
@@ -329,7 +344,7 @@ func allWaitsForBlocked(p *plan.Plan) bool {
 
 // addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
 // Its approvals come from the plan that it would make (S63), or, where that cannot be made, from the rest of the plan at hand.
-func (a *App) addTakingBack(ctx context.Context, advice *command.Advice, p prospect) {
+func (a *App) addTakingBack(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var taken []string
 	p.takesBack = map[*Change]map[string]string{}
 	// A take-over can bring more to light: a function is not decided while the name of the policy that it depends on is taken.
@@ -378,9 +393,9 @@ func unsayLeaving(it *plan.Item, taken []string) {
 }
 
 // addNewWay adds a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.
-func (a *App) addNewWay(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
+func (a *App) addNewWay(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
 	if inv.Out != "" {
-		advice.Add(a.Command(inv.As(command.Plan)))
+		advice.Add(inv.As(command.Plan).Suggest())
 		return
 	}
 	a.addAllowing(advice, inv, p)
@@ -388,27 +403,27 @@ func (a *App) addNewWay(advice *command.Advice, inv command.Invocation, p *plan.
 
 // adviseOnRecreating is empty unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,
 // unless a resource has gone to another stack, which blocks that deploy too.
-func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Advice {
+func (a *App) adviseOnRecreating(ctx context.Context, p *plan.Plan) command.Suggestions {
 	needsNewOne := func(it *plan.Item) bool {
 		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
 	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
 	if !hasTarget || !p.Any(needsNewOne) || p.Any(isElsewhere) {
-		return command.Advice{}
+		return nil
 	}
 	var r request
 	r.AsOf = p.Basis.AsOf
 	c, err := a.makeAsOf(ctx, r)
 	if lacksValue(err) || words.IsRefusal(err) { // It cannot go back without other stacks.
-		return command.Advice{}
+		return nil
 	}
 	if err != nil { // The command itself says what it lacks, such as a secret.
-		return command.Advice{Next: []string{a.Line("deploy", "--as-of", r.AsOf)}}
+		return command.Suggestions{command.Words("deploy", "--as-of", r.AsOf)}
 	}
 	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // The flags of a rollback do not fit a deploy.
 	isBackAlready := !c.Plan.HasChanges() && c.Plan.CountBlocked() == 0
 	if isBackAlready || c.onlySaved { // The plan shows that another way has led there since, or is the one to deploy.
-		return a.adviceOf(inv.As(command.Plan))
+		return command.Suggestions{inv.As(command.Plan).Suggest()}
 	}
 	return a.adviseOn(ctx, prospectOf(inv, c, c.Plan), inv)
 }

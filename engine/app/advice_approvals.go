@@ -17,12 +17,12 @@ import (
 // The approvals in a suggested command, and what they give up.
 
 // addAllowing adds a command with the approvals that a plan needs, and says what those give up.
-func (a *App) addAllowing(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
-	advice.AddLosing(a.allowing(inv, p))
+func (a *App) addAllowing(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
+	advice.Add(a.allowing(inv, p))
 }
 
-func (a *App) allowing(inv command.Invocation, p *plan.Plan) (line, loses string) {
-	return words.Join(" ", a.Command(inv), a.approvalFlags(inv, p)), words.Join(", ", lostData(p), lostGuards(p))
+func (a *App) allowing(inv command.Invocation, p *plan.Plan) command.Suggestion {
+	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: words.Join(", ", lostData(p), lostGuards(p))}
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.

@@ -15,38 +15,51 @@ import (
 	"reclaim/engine/words"
 )
 
-// adviseOnLeaving offers both ways out of an export that has stopped.
-func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending) (advice command.Advice) {
+// adviseOnLeaving offers both ways out of an export that has stopped. The first export is that one, and the others have not begun.
+// Only the command that was typed has their consent, so with any of those it is the way on.
+func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending, exports []*Export) command.Suggestions {
+	advice := a.adviseOnRun(ctx, e, nil)
+	if e.Exit == deploy.ExitDone || e.Exit == deploy.ExitStore {
+		return advice
+	}
 	run := &e.Run
 	stack := a.ShortName(ctx, run.Stack)
-	isCancel := run.Verb == record.VerbCancel
-	again := slices.Concat(run.ResumeArgs(stack), command.Optional(leave.GapFlag, e.NeededGap))
-	advice.Add(a.Line(again...), a.Line(run.Basis.Leave.Args(stack, !isCancel)...))
+	exports[0].neededGap = e.NeededGap
+	if len(exports) > 1 {
+		advice.Add(adviseOnExports(exports[0].selection, exports)...)
+	} else {
+		advice.Add(command.Words(slices.Concat(run.ResumeArgs(stack), command.Optional(leave.GapFlag, e.NeededGap))...))
+	}
+	advice.Add(command.Words(run.Basis.Leave.Args(stack, run.Verb != record.VerbCancel)...))
 	return advice
 }
 
 // cancelAndDeploy returns the commands after which an unfinished export can begin anew.
-func (a *App) cancelAndDeploy(ctx context.Context, e *Export) []string {
-	return append([]string{a.cancelCommand(ctx, e)}, a.deployAlone(ctx, e.Member.ID)...)
+func (a *App) cancelAndDeploy(ctx context.Context, e *Export) command.Suggestions {
+	return append(command.Suggestions{a.cancelCommand(ctx, e)}, a.deployAlone(ctx, e.Member.ID)...)
 }
 
-func (a *App) cancelCommand(ctx context.Context, e *Export) string {
-	return a.Line(e.request.Leave.Args(a.ShortName(ctx, e.Member.ID), true)...)
+func (a *App) cancelCommand(ctx context.Context, e *Export) command.Suggestion {
+	return command.Words(e.request.Leave.Args(a.ShortName(ctx, e.Member.ID), true)...)
 }
 
 // deployAlone returns the command that deploys only this stack, since the rest of its app may be in CloudFormation already.
 // It returns nil if the stack's source is not known.
-func (a *App) deployAlone(ctx context.Context, id record.StackID) []string {
+func (a *App) deployAlone(ctx context.Context, id record.StackID) command.Suggestions {
 	status, err := a.Status(ctx, id)
-	if err != nil || status.PlanArgs == nil {
+	if err != nil || status.Replan == nil {
 		return nil
 	}
-	return []string{a.Line(slices.Concat([]string{command.Deploy}, status.PlanArgs[1:])...)}
+	return command.Suggestions{status.Replan.As(command.Deploy).Suggest()}
 }
 
 // AdviseOnExports returns the command that carries out some reviews, with the flags that their obstacles ask for.
 // It is left out if a flag is not enough, except after the commands that get past the other obstacles.
-func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.Advice) {
+func (a *App) AdviseOnExports(s *Selection, exports []*Export) command.Advice {
+	return a.advice(adviseOnExports(s, exports)...)
+}
+
+func adviseOnExports(s *Selection, exports []*Export) (advice command.Suggestions) {
 	inv := s.asked
 	inv.Parameters = nil
 	var flags []string
@@ -72,31 +85,13 @@ func (a *App) AdviseOnExports(s *Selection, exports []*Export) (advice command.A
 			}
 		}
 	}
-	advice.Add(a.Line(slices.Concat(inv.Args(), flags)...))
-	return advice
-}
-
-// AdviseOnRestOfExports widens the advice of a stopped run to the stacks that have not begun, since only this command has their consent.
-// The first of the exports is the stopped one.
-func (a *App) AdviseOnRestOfExports(ctx context.Context, s *Selection, exports []*Export, ofRun command.Advice) command.Advice {
-	stopped := exports[0]
-	asked := stopped.request.Leave
-	args := asked.Args(a.ShortName(ctx, stopped.Member.ID), stopped.Cancels, asked.Then...)
-	resumption := a.Line(append(args, command.Optional(leave.GapFlag, stopped.neededGap)...)...)
-	ofAll := a.AdviseOnExports(s, exports)
-	var advice command.Advice
-	for _, line := range ofRun.Next {
-		if line == resumption {
-			advice.Join(ofAll)
-		} else {
-			advice.AddLosing(line, ofRun.Loses[line])
-		}
-	}
+	advice.Add(command.Words(slices.Concat(inv.Args(), flags)...))
 	return advice
 }
 
 // ProveExports returns the commands that show that CloudFormation has some exported stacks as their sources say.
-func (a *App) ProveExports(s *Selection, exports []*Export) (advice command.Advice) {
+func (a *App) ProveExports(s *Selection, exports []*Export) command.Advice {
+	var advice command.Suggestions
 	var inApp []string
 	appContext := s.asked.Context
 	for _, e := range lists.Filter(exports, func(e *Export) bool { return !e.Cancels }) {
@@ -109,15 +104,16 @@ func (a *App) ProveExports(s *Selection, exports []*Export) (advice command.Advi
 			inApp = append(inApp, source.run.Basis.CDK.Stack)
 			appContext = firstGiven(appContext, cmp.Or(source.run.Request, &command.Invocation{}).Context)
 		case source != nil && source.isOnDisk() && !source.isSAM():
-			advice.Add(a.Line(slices.Concat([]string{"review", relative(source.file), id.Name}, region)...))
+			advice.Add(command.Words(slices.Concat([]string{"review", relative(source.file), id.Name}, region)...))
 		default:
-			advice.Add(a.Line(slices.Concat([]string{"inspect", id.Name}, region)...))
+			advice.Add(command.Words(slices.Concat([]string{"inspect", id.Name}, region)...))
 		}
 	}
 	if len(inApp) > 0 {
-		advice.Add(command.Shell(slices.Concat([]string{"cdk", "diff"}, inApp, command.Each("-c", appContext), command.Optional("--profile", a.Profile))...))
+		comparing := slices.Concat([]string{"cdk", "diff"}, inApp, command.Each("-c", appContext), command.Optional("--profile", a.Profile))
+		advice.Add(command.Verbatim(command.Shell(comparing...)))
 	}
-	return advice
+	return a.advice(advice...)
 }
 
 func (s *stored) isOnDisk() bool {

@@ -33,15 +33,15 @@ func (p prospect) stackMoves() (values []string) {
 }
 
 // addStackMoves suggests the plan with some stackMoves. Taken names alone could also be a mistake in a second environment.
-func (a *App) addStackMoves(advice *command.Advice, p prospect, moves []string) {
+func (a *App) addStackMoves(advice *command.Suggestions, p prospect, moves []string) {
 	p.inv.Moves = slices.Concat(p.inv.Moves, moves)
 	p.inv.Parameters = slices.Concat(p.inv.Parameters, p.formerParameters())
-	line := a.Command(p.inv.As(command.Plan))
+	line := p.inv.As(command.Plan).Suggest()
 	replacesUsedStack := func(c *Change) bool {
 		return slices.ContainsFunc(c.renamings, func(r renaming) bool { return r.isUsed })
 	}
 	if !slices.ContainsFunc(p.changes, replacesUsedStack) {
-		line = words.PlanIfRenamed.With(line).String()
+		line = remarked(line, words.PlanIfRenamed)
 	}
 	advice.Add(line)
 }
@@ -66,19 +66,19 @@ func (p prospect) formerParameters() (values []string) {
 const maxMoveRounds = 3
 
 // addMovingOrImporters first brings in the importers of an export that goes, since no move would let the deploy run without them.
-func (a *App) addMovingOrImporters(ctx context.Context, advice *command.Advice, p prospect) {
-	before := len(advice.Next)
+func (a *App) addMovingOrImporters(ctx context.Context, advice *command.Suggestions, p prospect) {
+	before := len(*advice)
 	if slices.ContainsFunc(p.changes, (*Change).endsImportedExport) {
 		a.addImporters(ctx, advice, p)
 	}
-	if len(advice.Next) == before && !slices.ContainsFunc(p.changes, (*Change).awaitsRenamedImporter) {
+	if len(*advice) == before && !slices.ContainsFunc(p.changes, (*Change).awaitsRenamedImporter) {
 		a.addMoving(ctx, advice, p)
 	}
 }
 
 // addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
 // cannot be made here, the command has none. There is none if only the user can choose, or if a guard forbids the move.
-func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect) {
+func (a *App) addMoving(ctx context.Context, advice *command.Suggestions, p prospect) {
 	asked := len(p.inv.Moves)
 	for range maxMoveRounds {
 		values := moveValues(p.plans()...)
@@ -89,7 +89,7 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		err := p.planAgain(ctx)
 		var onTrial planner.MoveOnTrialError
 		if errors.As(err, &onTrial) { // Until the import is finished, even the plan would be refused.
-			advice.Add(words.TrialFinishes.With(onTrial.Finish).String())
+			advice.Add(remarked(command.Verbatim(onTrial.Finish), words.TrialFinishes))
 		}
 		if err != nil {
 			break
@@ -108,7 +108,7 @@ func (a *App) addMoving(ctx context.Context, advice *command.Advice, p prospect)
 		return
 	}
 	if len(p.inv.Moves) > asked {
-		advice.Add(a.Command(p.inv.As(command.Plan)))
+		advice.Add(p.inv.As(command.Plan).Suggest())
 	}
 }
 
@@ -121,12 +121,12 @@ func (p prospect) hasBlockedFollower() bool {
 }
 
 // addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows, so nothing waits.
-func (a *App) addHintedMoves(advice *command.Advice, p prospect) {
+func (a *App) addHintedMoves(advice *command.Suggestions, p prospect) {
 	values := hintedMoves(p.parts)
 	isOpen := p.inv.Verb == command.Deploy && !p.begun && !slices.Contains(p.inv.Moves, plan.MoveNone)
 	if isOpen && len(values) > 0 {
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
-		advice.Add(words.PlanIfRenamed.With(a.Command(p.inv.As(command.Plan))).String())
+		advice.Add(remarked(p.inv.As(command.Plan).Suggest(), words.PlanIfRenamed))
 	}
 }
 

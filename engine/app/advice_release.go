@@ -13,7 +13,7 @@ import (
 
 // addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
 // the release, since that one's rollback names the next. The last one says which stacks cannot follow, or the app would seem to be back.
-func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *Change) {
+func (a *App) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *Change) {
 	if c.rollout.isStillGoingBack() { // The last to finish leads on, or the rest of this rollback would be forgotten.
 		a.addImportersOfRenewed(ctx, advice, c)
 		return
@@ -32,8 +32,7 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Advice, c *C
 			continue
 		}
 		if r.Selected().Merged().HasChanges() {
-			line, loses := a.allowing(undoing(run.ID), r.Selected().Merged())
-			advice.AddLosing(words.ReleaseStaysIn.With(line, run.Stack.Name).String(), loses)
+			advice.Add(remarked(a.allowing(undoing(run.ID), r.Selected().Merged()), words.ReleaseStaysIn, run.Stack.Name))
 			return
 		}
 	}
@@ -71,15 +70,15 @@ func (c *Change) runsWith(other record.StackID) bool {
 
 // addImportersOfRenewed leads on if going back has given an export a third value, as it does for a table's stream. A rollback returns
 // an importer to the value that it had, and only a deploy asks again.
-func (a *App) addImportersOfRenewed(ctx context.Context, advice *command.Advice, c *Change) {
-	lines, _ := read(ctx, a, func(v record.View) (lines []string, _ error) { // the rollback counts even if this read fails
+func (a *App) addImportersOfRenewed(ctx context.Context, advice *command.Suggestions, c *Change) {
+	lines, _ := read(ctx, a, func(v record.View) (lines command.Suggestions, _ error) { // the rollback counts even if this read fails
 		importers, err := planner.ImportersBehind(v, c.Plan.Stack)
 		for _, importer := range append(importers, c.Plan.Stack) {
 			runs, _ := v.Executions(importer) // likewise
 			last := record.CompleteBefore(runs, len(runs))
 			if last >= 0 && !c.runsWith(importer) && release.IsBehindARollback(v, importer) {
-				planning := a.Line("plan", "--as-of", release.OriginOf(&runs[last], runs).ID)
-				lines = append(lines, words.ImportDidNotReturn.With(planning, importer.Name).String())
+				planning := command.Words("plan", "--as-of", release.OriginOf(&runs[last], runs).ID)
+				lines = append(lines, remarked(planning, words.ImportDidNotReturn, importer.Name))
 			}
 		}
 		return lines, err

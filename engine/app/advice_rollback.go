@@ -19,27 +19,23 @@ import (
 )
 
 // adviseOnWayBack offers the way back after a failure, unless it leads nowhere.
-func (a *App) adviseOnWayBack(ctx context.Context, e deploy.Ending, at *attempt) command.Advice {
+func (a *App) adviseOnWayBack(ctx context.Context, e deploy.Ending, at *attempt) command.Suggestions {
 	if !e.CanRollBack {
-		return command.Advice{}
+		return nil
 	}
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
 	back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
 	if at == nil {
-		return a.adviceOf(back)
+		return command.Suggestions{back.Suggest()}
 	}
 	exporter := a.followedExporter(ctx, at.change)
 	if exporter != nil && movesBetweenStacks(exporter.Change.Plan) { // No rollback reverses that.
-		return command.Advice{}
+		return nil
 	}
 	if run := a.runThatTakesAlong(ctx, exporter, at); run != "" { // Alone, this stack would part from the other importers.
-		return a.adviceOf(undoing(run))
+		return command.Suggestions{undoing(run).Suggest()}
 	}
 	return a.adviseOnOwnRollback(ctx, at.change, back)
-}
-
-func (a *App) adviceOf(inv command.Invocation) command.Advice {
-	return command.Advice{Next: []string{a.Command(inv)}}
 }
 
 // mayHaveUpdated reports whether something may have begun to use what a run has created: an updated resource, or the outputs after a
@@ -55,19 +51,19 @@ func movesBetweenStacks(p *plan.Plan) bool {
 }
 
 // adviseOnOwnRollback offers no rollback that would be refused or empty, or could never finish. A deploy of its target may get there.
-func (a *App) adviseOnOwnRollback(ctx context.Context, c *Change, back command.Invocation) command.Advice {
+func (a *App) adviseOnOwnRollback(ctx context.Context, c *Change, back command.Invocation) command.Suggestions {
 	p, _, err := a.rollbackAfter(c, back.UndoUpdates)(ctx, back.Targets[0])
 	switch {
 	case words.IsRefusal(err):
-		return command.Advice{}
+		return nil
 	case err != nil: // The command itself says what it lacks.
-		return a.adviceOf(back)
+		return command.Suggestions{back.Suggest()}
 	case len(p.Items) == 0, p.Any(isElsewhere):
-		return command.Advice{}
+		return nil
 	case a.getsNowhere(back, p):
 		return a.adviseOnRecreating(ctx, p)
 	}
-	return a.adviceOf(back)
+	return command.Suggestions{back.Suggest()}
 }
 
 // isElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.
@@ -183,7 +179,7 @@ func (a *App) withWayBack(ctx context.Context, stack record.StackID, refusal err
 
 // addRollbackAfterReaders leads on from a rollback that is left with an object whose value other stacks have read as an output.
 // It takes only importers along, so those stacks need rollbacks of their own.
-func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advice, rollback command.Invocation, p *plan.Plan) {
+func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Suggestions, rollback command.Invocation, p *plan.Plan) {
 	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
 		return state.UsesOf(v, p.Stack)
 	})
@@ -192,7 +188,7 @@ func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advic
 		runs, _ := a.runs(ctx, u.By) // likewise
 		readers = append(readers, planner.RunThatBeganToUse(runs, u.Lookup))
 	}
-	before := len(advice.Next)
+	before := len(*advice)
 	for _, run := range lists.Unique(readers) {
 		r, err := a.planWholeRollback(ctx, run, nil)
 		if err == nil && r.getsBack() {
@@ -200,25 +196,7 @@ func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Advic
 		}
 	}
 	canFinish := !p.Any(isElsewhere)
-	if len(advice.Next) > before && canFinish {
-		advice.Add(a.Command(rollback))
+	if len(*advice) > before && canFinish {
+		advice.Add(rollback.Suggest())
 	}
-}
-
-// WithLossesLeft corrects what the rest of a rollback loses, once all its stacks have ended. An exporter gives its advice before its
-// importers have gone back.
-func (a *App) WithLossesLeft(r *Rollout, ofRuns command.Advice) (advice command.Advice) {
-	if r.selection.asked.Verb != command.Rollback || len(r.Steps) == 1 {
-		return ofRuns
-	}
-	p := a.prospectOfRollout(r)
-	rest, loses := a.allowing(p.inv, p.parts.Merged())
-	for _, line := range ofRuns.Next {
-		if line == rest {
-			advice.AddLosing(line, loses)
-		} else {
-			advice.AddLosing(line, ofRuns.Loses[line])
-		}
-	}
-	return advice
 }

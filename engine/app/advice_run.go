@@ -29,47 +29,47 @@ type attempt struct {
 }
 
 // adviseOnRun returns the commands to suggest after a run, in the order in which to run them.
-func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Advice) {
+func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Suggestions) {
 	stack := e.Run.Stack.String()
 	if e.Renew != "" {
-		advice.Add(e.Renew)
+		advice.Add(command.Verbatim(e.Renew))
 	}
 	if e.Exit == deploy.ExitStore { // The lock stays, so no other command would work.
-		advice.Add(a.Line("recover", stack, "--take-lock", e.Run.ID))
+		advice.Add(command.Words("recover", stack, "--take-lock", e.Run.ID))
 		return advice
 	}
-	var first []string
+	var first command.Suggestions
 	if slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain {
-		line := a.Line("recover", stack)
+		line := command.Words("recover", stack)
 		if e.Run.Verb == deploy.RecoverVerb { // It would look like the command that has just ended.
-			line = words.RecoverShowsChoices.With(line).String()
+			line = remarked(line, words.RecoverShowsChoices)
 		}
 		first = append(first, line)
 	}
 	if slices.Contains(e.Exits, deploy.ExitLocked) {
-		first = append(first, a.Line("status", stack))
+		first = append(first, command.Words("status", stack))
 	}
 	advice.Add(first...)
-	if e.AlarmStop != nil && e.AlarmStop.Early && len(advice.Next) == 0 {
+	if e.AlarmStop != nil && e.AlarmStop.Early && len(advice) == 0 {
 		return a.adviseOnEarlyAlarm(ctx, e, at)
 	}
 	back := a.adviseOnWayBack(ctx, e, at)
 	if e.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
-		advice.Join(back)
-		back = command.Advice{}
+		advice.Add(back...)
+		back = nil
 	}
 	if at == nil {
 		a.addResumption(ctx, &advice, e)
 	} else {
 		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
 	}
-	advice.Join(back)
+	advice.Add(back...)
 	advice.Add(a.forgetCommands(e.Run.Stack, e.Items)...)
 	return advice
 }
 
 // addGoingOn continues after a run of a plan. waits is set if another command must come first, which then says how to go on.
-func (a *App) addGoingOn(ctx context.Context, advice *command.Advice, e deploy.Ending, at *attempt, waits bool) {
+func (a *App) addGoingOn(ctx context.Context, advice *command.Suggestions, e deploy.Ending, at *attempt, waits bool) {
 	outcome := &e.Outcome
 	isAutomaticRollback := e.Plan.Verb != at.part.Verb
 	if isAutomaticRollback { // However that has ended, the deploy has failed, and all of it is still to do.
@@ -103,7 +103,7 @@ func wasKept(it deploy.ItemResult) bool { return it.Result == event.Kept }
 
 // addRetry repeats a deploy or destroy without the flags whose work is done. A deploy is planned first if it lacked no approval, or if its
 // rollback has retained something. Only a new plan knows what the run has left, and so what the rest needs and loses.
-func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt, left *plan.Plan, o *deploy.Outcome, retained bool) {
+func (a *App) addRetry(ctx context.Context, advice *command.Suggestions, at *attempt, left *plan.Plan, o *deploy.Outcome, retained bool) {
 	c := at.change
 	p := prospectOf(a.invocationOf(left), c, left)
 	p.inv.TakeOver = takeOverValues(c.takeOversIn(left))
@@ -127,7 +127,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	}
 	p.inv.NoRefresh = false // What it did not read may be why it failed.
 	p.begun = true
-	planning := []string{a.Command(p.inv.As(command.Plan))}
+	planning := command.Suggestions{p.inv.As(command.Plan).Suggest()}
 	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.getsNowhere(p.inv, p.parts.Merged())
 	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
 		return
@@ -143,15 +143,15 @@ func (a *App) addRetry(ctx context.Context, advice *command.Advice, at *attempt,
 	rest := a.adviseOn(ctx, p, p.inv)
 	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).InDoubt)
 	switch {
-	case len(rest.Next) > 0, onlyForbidden:
+	case len(rest) > 0, onlyForbidden:
 	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
-		rest.Add(a.Command(p.inv))
+		rest.Add(p.inv.Suggest())
 	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
 		rest.Add(planning...)
 	}
-	advice.Join(rest)
+	advice.Add(rest...)
 	if c.rollout != nil && leavesPattern { // for the stacks that have not started
-		advice.Add(a.Command(a.invocationOfRollout(c.rollout)))
+		advice.Add(a.invocationOfRollout(c.rollout).Suggest())
 	}
 }
 
@@ -167,10 +167,10 @@ func (a *App) openMoves(ctx context.Context, values []string, changes ...*Change
 }
 
 // addRestOfRollback finishes a rollback, by hand or automatic.
-func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e deploy.Ending, c *Change) {
+func (a *App) addRestOfRollback(ctx context.Context, advice *command.Suggestions, e deploy.Ending, c *Change) {
 	if c.Plan.Verb == plan.VerbRollback && c.rollout != nil { // Its own rollback would forget the other stacks.
 		p := a.prospectOfRollout(c.rollout)
-		advice.Join(a.adviseOn(ctx, p, p.inv))
+		advice.Add(a.adviseOn(ctx, p, p.inv)...)
 		return
 	}
 	left := remaining(e.Plan, &e.Outcome)
@@ -183,21 +183,21 @@ func (a *App) addRestOfRollback(ctx context.Context, advice *command.Advice, e d
 			left = again
 		}
 	}
-	advice.Join(a.adviseOn(ctx, prospectOf(inv, &Change{workspace: c.workspace}, left), inv))
+	advice.Add(a.adviseOn(ctx, prospectOf(inv, &Change{workspace: c.workspace}, left), inv)...)
 }
 
 // orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.
-func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) string {
+func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) command.Suggestion {
 	if onlyAwaitsUsers(o) {
 		status, err := a.Status(ctx, c.Plan.Stack)
-		if err == nil && status.PlanArgs != nil {
-			return a.Line(status.PlanArgs...)
+		if err == nil && status.Replan != nil {
+			return status.Replan.Suggest()
 		}
 	}
 	if c.orphanArgs != nil {
-		return a.Line(c.orphanArgs...)
+		return command.Words(c.orphanArgs...)
 	}
-	return a.Line("orphans", "--check", "--stack", c.Plan.Stack.String())
+	return command.Words("orphans", "--check", "--stack", c.Plan.Stack.String())
 }
 
 // onlyAwaitsUsers reports whether a run has left nothing but removals of what is still in use.
@@ -245,12 +245,11 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 }
 
 // forgetCommands offer a way out of failed deletes that may never succeed.
-func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []string {
-	var lines []string
+func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) (lines command.Suggestions) {
 	for _, it := range items {
 		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < maxListed {
-			forget := a.Line("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
-			lines = append(lines, words.ForgetIfUndeletable.With(forget).String())
+			forget := command.Words("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
+			lines = append(lines, remarked(forget, words.ForgetIfUndeletable))
 		}
 	}
 	return lines
@@ -258,9 +257,9 @@ func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) []
 
 // adviseOnIdle is for a change that had nothing to run. Only a blocked resource, or the limits of a rollback, leave something to do.
 // outlast is as in an attempt.
-func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outlast func()) command.Advice {
+func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outlast func()) command.Suggestions {
 	if part.CountBlocked() == 0 && !part.LeavesUpdates {
-		return command.Advice{}
+		return nil
 	}
 	hasOthers := c.rollout != nil && len(c.rollout.Steps) > 1
 	if hasOthers && part.Verb == plan.VerbDeploy && !c.blocksOthers(part) { // They go on, and give their own advice.
@@ -271,20 +270,24 @@ func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outl
 		outlast() // Otherwise the advice would be to do what the others are just doing.
 	}
 	if hasOthers { // The other stacks may run meanwhile, which outdates a saved plan.
-		return a.AdviseOnRollout(ctx, c.rollout, "")
+		return a.adviseOnRollout(ctx, c.rollout, "")
 	}
 	idle := *c
 	idle.OnlyOutputs = false
-	return a.AdviseOnRefusal(ctx, &idle, part)
+	return a.adviseOnRefusal(ctx, &idle, part)
 }
 
 // AdviseOnRefusal returns the commands that get further than one which sent nothing. part is what it selected of the change.
 func (a *App) AdviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) command.Advice {
+	return a.advice(a.adviseOnRefusal(ctx, c, part)...)
+}
+
+func (a *App) adviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) command.Suggestions {
 	switch {
 	case c.rollout != nil:
-		return a.AdviseOnRollout(ctx, c.rollout, c.rollout.selection.File)
+		return a.adviseOnRollout(ctx, c.rollout, c.rollout.selection.File)
 	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
-		return command.Advice{}
+		return nil
 	}
 	fresh := a.invocation(c)
 	fresh.Only = firstGiven(fresh.Only, a.Asked.Only)

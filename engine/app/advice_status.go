@@ -1,6 +1,7 @@
 package app
 
 import (
+	"context"
 	"strconv"
 
 	"reclaim/engine/model/action"
@@ -15,47 +16,57 @@ import (
 	"reclaim/engine/words"
 )
 
-func (a *App) nextAfterLock(stack string, lock *Lock) []string {
+func nextAfterLock(stack string, lock *Lock) command.Suggestion {
 	if lock.Alive == resource.Yes {
-		return []string{a.Line("status", stack, "--follow")}
+		return command.Words("status", stack, "--follow")
 	}
-	return []string{a.Line("recover", stack, "--take-lock", lock.Execution)}
+	return command.Words("recover", stack, "--take-lock", lock.Execution)
 }
 
-// nextAfterCheck never suggests touching a resource that is not proven to be the orphan's.
-func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery) (next []string) {
+func (a *App) afterLock(ctx context.Context, lock *Lock) command.Suggestion {
+	return nextAfterLock(a.ShortName(ctx, lock.Stack), lock)
+}
+
+// nextAfterCheck never suggests touching a resource that is not proven to be the orphan's. It calls deleting where a delete is a way on,
+// for the commands to offer in its place.
+func (a *App) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(command.Suggestion) command.Suggestions) (next command.Suggestions) {
 	switch state := o.Seen.State; {
 	case o.neverClears():
-		return []string{a.Line("state", "forget", o.Stack.String(), o.ID, "--note")}
+		return command.Suggestions{command.Words("state", "forget", o.Stack.String(), o.ID, "--note")}
 	case state == verdict.Unknown, state == verdict.NotVisible, o.Seen.Unproven:
 		return nil
 	case o.Kind == recovery.OrphanUnfinished && state != verdict.OrphanAbsent:
-		return []string{a.Line("recover", o.Stack.String())}
+		return command.Suggestions{command.Words("recover", o.Stack.String())}
 	case state == verdict.OrphanSeveral, state == verdict.OrphanAnother && o.Tombstone == nil:
 		return nil
 	}
 	if o.AddedInTrial && o.StackLeft && o.Seen.State == verdict.OrphanFound {
 		again := append(a.inRegion(o.Stack.Scope, record.ImportArgs(o.Stack.Name)), "--keep-stack")
-		next = append(next, words.TrialAgainToKeep.With(a.Line(again...)).String())
+		next = append(next, remarked(command.Words(again...), words.TrialAgainToKeep))
 	}
 	for _, to := range o.Resolutions(o.Seen) {
-		if to != action.Abandon && (to != action.Reclaim || !o.superseded) {
-			next = append(next, a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...))
+		resolving := command.Words(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...)
+		switch {
+		case to == action.Abandon, to == action.Reclaim && o.superseded:
+		case to == action.Delete:
+			next.Add(deleting(resolving)...)
+		default:
+			next.Add(resolving)
 		}
 	}
 	if o.Tombstone != nil && o.Seen.State == verdict.OrphanFound {
-		forget := a.Line("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))
-		next = append(next, words.ForgetKeepsResource.With(forget).String())
+		forget := command.Words("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))
+		next = append(next, remarked(forget, words.ForgetKeepsResource))
 	}
 	return next
 }
 
-// replanArgs plan a stack again, and point s at this checkout's template. They are nil if no template is known.
+// replanning plans a stack again, and points s at this checkout's template. It is nil if no template is known.
 // onlyPlan stands in for a deploy that never ran, and may be nil. Unreadable plans are left for "state check" to report.
-func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string {
+func (a *App) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *command.Invocation {
 	if s.Template == "" {
 		if onlyPlan != nil && onlyPlan.Verb == plan.VerbDeploy {
-			return a.invocationOfDeploy(withItsApp(onlyPlan)).As(command.Plan).Args()
+			return new(a.invocationOfDeploy(withItsApp(onlyPlan)).As(command.Plan))
 		}
 		return nil
 	}
@@ -69,7 +80,7 @@ func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string
 			a.preferSAMProject(p, last)
 		}
 		p.Template.Given = a.secretsToGive(runs)
-		return a.invocationOfDeploy(p).As(command.Plan).Args()
+		return new(a.invocationOfDeploy(p).As(command.Plan))
 	}
 	p = withItsApp(p)
 	s.Template = a.inThisCheckout(p).Template.Path
@@ -82,9 +93,9 @@ func (a *App) replanArgs(v record.View, s *Status, onlyPlan *plan.Plan) []string
 	listed, _ := a.listed(s.ID.Name) // a plan reports a broken reclaim.yaml
 	if p.Basis.AsOf != "" && listed.Template != "" {
 		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}
-		s.presentArgs = a.invocationOfDeploy(present).As(command.Plan).Args()
+		s.presentPlan = new(a.invocationOfDeploy(present).As(command.Plan))
 	}
-	return a.invocationOfDeploy(openTakeOvers(v, p)).As(command.Plan).Args()
+	return new(a.invocationOfDeploy(openTakeOvers(v, p)).As(command.Plan))
 }
 
 // openTakeOvers returns the items of a plan whose take-over has not happened.
@@ -101,53 +112,53 @@ func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
 	return r.Origin == record.ByAdopt && r.Rev != it.Rev
 }
 
-func (a *App) adviseOnStatus(name string, s *Status) (advice command.Advice) {
+func (a *App) adviseOnStatus(name string, s *Status) (advice command.Suggestions) {
 	switch {
 	case len(s.Unreadable) > 0: // every run would refuse to start
-		advice.Add(a.Line("state", "check"))
+		advice.Add(command.Words("state", "check"))
 	case s.Lock != nil:
-		advice.Add(a.nextAfterLock(name, s.Lock)...)
+		advice.Add(nextAfterLock(name, s.Lock))
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
-		advice.Add(a.Line("recover", name))
-	case s.ResumeArgs != nil:
+		advice.Add(command.Words("recover", name))
+	case s.Resume != nil:
 		if s.IsRolledBack() { // Nobody has asked for the rest of that rollback, which may lose data.
-			advice.Add(a.Command(s.retry.As(command.Plan)))
+			advice.Add(s.retry.As(command.Plan).Suggest())
 		}
-		advice.AddLosing(a.Line(s.ResumeArgs...), s.resumeLoses)
-		if s.cancelArgs != nil {
-			advice.Add(words.LeaveCancelInstead.With(a.Line(s.cancelArgs...)).String())
+		advice.Add(*s.Resume)
+		if s.cancel != nil {
+			advice.Add(remarked(*s.cancel, words.LeaveCancelInstead))
 		}
 	case s.TrialEnded && s.mayHaveOrphans:
-		advice.Add(a.Line("orphans", "--stack", name))
+		advice.Add(command.Words("orphans", "--stack", name))
 	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
-	case s.destroyArgs != nil:
-		advice.Add(a.Line(s.destroyArgs...))
+	case s.destroy != nil:
+		advice.Add(*s.destroy)
 	case s.HasStoppedDeploy():
-		advice.Add(a.Command(s.retry.As(command.Plan)))
+		advice.Add(s.retry.As(command.Plan).Suggest())
 		a.addUndoingFailedRelease(&advice, name, s)
 	case s.givenUp && s.mayHaveOrphans:
-		advice.Add(a.Line("orphans", "--stack", name))
-	case s.PlanArgs != nil && !s.Removed && !s.givenUp:
-		planning := a.Line(s.PlanArgs...)
+		advice.Add(command.Words("orphans", "--stack", name))
+	case s.Replan != nil && !s.Removed && !s.givenUp:
+		planning := s.Replan.Suggest()
 		if s.failedRelease != "" && !s.mayRollBack { // Its last run has succeeded, so nothing else would say so.
-			planning = words.ReleaseNeedsTemplates.With(planning, name).String()
+			planning = remarked(planning, words.ReleaseNeedsTemplates, name)
 		}
 		advice.Add(planning)
-		if s.presentArgs != nil {
-			advice.Add(words.AsOfPresent.With(a.Line(s.presentArgs...)).String())
+		if s.presentPlan != nil {
+			advice.Add(remarked(s.presentPlan.Suggest(), words.AsOfPresent))
 		}
 		a.addUndoingFailedRelease(&advice, name, s)
-		if s.finishArgs != nil {
-			advice.Add(words.TrialFinishes.With(a.Line(s.finishArgs...)).String())
+		if s.finish != nil {
+			advice.Add(remarked(*s.finish, words.TrialFinishes))
 		}
 	}
 	return advice
 }
 
 // addUndoingFailedRelease comes after the plan, since the store alone cannot always tell whether the rollback gets through.
-func (a *App) addUndoingFailedRelease(advice *command.Advice, name string, s *Status) {
+func (a *App) addUndoingFailedRelease(advice *command.Suggestions, name string, s *Status) {
 	if s.mayRollBack {
-		advice.Add(words.ReleaseStaysIn.With(a.Command(undoing(s.failedRelease)), name).String())
+		advice.Add(remarked(undoing(s.failedRelease).Suggest(), words.ReleaseStaysIn, name))
 	}
 }
 

@@ -20,7 +20,7 @@ import (
 
 // addImporters reports whether a prospect is refused for the sake of an importer. If it only lacks some stacks of its own app, it
 // suggests the plan that has them, or the destroy of those that have left the app. Otherwise a template must change.
-func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospect) bool {
+func (a *App) addImporters(ctx context.Context, advice *command.Suggestions, p prospect) bool {
 	refused := lists.Filter(p.changes, func(c *Change) bool { return c.importerStays != nil })
 	var missing, obsolete []string
 	for _, c := range refused {
@@ -32,25 +32,27 @@ func (a *App) addImporters(ctx context.Context, advice *command.Advice, p prospe
 				missing = append(missing, a.pathInApp(c, i.By.Name))
 			}
 			if !isInDeploy && !p.looksMoved() && a.isObsolete(ctx, c, i.By) {
-				obsolete = append(obsolete, a.Line("destroy", a.ShortName(ctx, i.By)))
+				obsolete = append(obsolete, a.ShortName(ctx, i.By))
 			}
 		}
 	}
 	slices.Sort(obsolete)
-	advice.Add(slices.Compact(obsolete)...)
+	for _, stack := range obsolete {
+		advice.Add(command.Words(command.Destroy, stack))
+	}
 	inv := p.inv
 	isOfOneStack := inv.AsOf != "" || inv.Stack != ""
 	switch {
 	case len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack:
 		advice.Add(a.planAlso(ctx, inv, refused[0], missing)...)
 	case len(obsolete) > 0 && inv.Verb == command.Deploy: // A destroy does not know which release has waited for it.
-		advice.Add(words.AfterDestroy.With(a.Command(inv.As(command.Plan))).String())
+		advice.Add(remarked(inv.As(command.Plan).Suggest(), words.AfterDestroy))
 	}
 	return len(refused) > 0
 }
 
 // addReaders suggests the plan that also has the app's stacks which would be left with the value of an object that is gone.
-func (a *App) addReaders(ctx context.Context, advice *command.Advice, p prospect) {
+func (a *App) addReaders(ctx context.Context, advice *command.Suggestions, p prospect) {
 	mayGrow := p.inv.Verb == command.Deploy && p.inv.AsOf == "" && p.inv.Stack == "" && len(p.inv.Only) == 0 && !p.begun
 	if !mayGrow {
 		return
@@ -79,7 +81,7 @@ func (a *App) isObsolete(ctx context.Context, c *Change, stack record.StackID) b
 }
 
 // addStacksBehind leads on from plans that are left with the removal of what other stacks still use.
-func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p prospect) {
+func (a *App) addStacksBehind(ctx context.Context, advice *command.Suggestions, p prospect) {
 	isStillUsed := func(it *plan.Item) bool { return it.Removal && it.Reason == verdict.StillUsed }
 	for i, c := range p.changes {
 		if !p.parts[i].Plan.Any(isStillUsed) {
@@ -102,22 +104,22 @@ func (a *App) addStacksBehind(ctx context.Context, advice *command.Advice, p pro
 }
 
 // addDestroyAfterUsers plans the first stack that still has an old value, by its last deploy, since a destroy has no templates.
-func (a *App) addDestroyAfterUsers(ctx context.Context, advice *command.Advice, destroy command.Invocation, stack record.StackID) {
+func (a *App) addDestroyAfterUsers(ctx context.Context, advice *command.Suggestions, destroy command.Invocation, stack record.StackID) {
 	uses, _ := read(ctx, a, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
 		return state.UsesOf(v, stack)
 	})
 	isBehind := func(u state.Use) bool { return u.MovedOut || u.IsOutdatedImportFrom(stack) }
 	for _, u := range lists.Filter(uses, isBehind) {
 		status, err := a.Status(ctx, u.By)
-		if err == nil && status.PlanArgs != nil {
-			advice.Add(a.Line(status.PlanArgs...), a.Command(destroy))
+		if err == nil && status.Replan != nil {
+			advice.Add(status.Replan.Suggest(), destroy.Suggest())
 			return
 		}
 	}
 }
 
 // planWithStacksBehind is planAlso for the stacks for which a change keeps an old object, or nil if its app has none.
-func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *Change) []string {
+func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *Change) command.Suggestions {
 	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
 		return nil
 	}
@@ -144,7 +146,7 @@ func (a *App) planWithStacksBehind(ctx context.Context, inv command.Invocation, 
 
 // planAlso returns the commands that plan more stacks than a change's invocation does, and give them nothing that was meant for the
 // others. It drops --only, since those stacks move on only with a whole deploy.
-func (a *App) planAlso(ctx context.Context, inv command.Invocation, c *Change, stacks []string) []string {
+func (a *App) planAlso(ctx context.Context, inv command.Invocation, c *Change, stacks []string) command.Suggestions {
 	file, _ := a.Project() // the plan has read it
 	_, chosen, isCDK := file.FindCDK(inv.Targets)
 	namesAll := isCDK && len(chosen) == 0
@@ -162,11 +164,11 @@ func (a *App) planAlso(ctx context.Context, inv command.Invocation, c *Change, s
 		wider.Parameters = slices.Concat(wider.Parameters, a.givenAgain(ctx, record.StackID{Name: stack, Scope: c.Plan.Stack.Scope}))
 	}
 	if len(stacks) == 0 || len(inv.Tags) == 0 {
-		return []string{a.Command(wider)}
+		return command.Suggestions{wider.Suggest()}
 	}
 	wider.Tags = nil // A tag cannot name a stack, since its key may have a colon.
 	inv.Once = command.Once{}
-	return []string{a.Command(wider), words.TagsAfterwards.With(a.Command(inv)).String()}
+	return command.Suggestions{wider.Suggest(), remarked(inv.Suggest(), words.TagsAfterwards)}
 }
 
 // givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.

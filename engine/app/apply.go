@@ -50,7 +50,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		needed = needed || (awaitsImports && part.IsLive()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
-			o.Advice = a.adviseOnIdle(ctx, c, part, approved.outlast)
+			o.Advice = a.advice(a.adviseOnIdle(ctx, c, part, approved.outlast)...)
 			return Result{Outcome: o}, err
 		}
 	}
@@ -93,7 +93,9 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		}
 	}
 	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
-		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice { return a.adviseOnRun(ctx, e, at) }
+		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
+			return a.advice(a.adviseOnRun(ctx, e, at)...)
+		}
 		return deploy.Run(ctx, env, request)
 	}
 	return execute(ctx, a, w, ctl, run, request)

@@ -83,11 +83,11 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 		}
 	}
 	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
-		s.PlanArgs = []string{command.Plan, relative(dir)} // A plan that names the stack would not find it.
+		s.Replan = new(command.PlanOf(relative(dir), "")) // A plan that names the stack would not find it.
 		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
 	}
 	if s.Removed && len(s.Counts) > 0 && !stillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {
-		s.destroyArgs = []string{"destroy", shortName(v, s.ID)} // only a guess, so it never lifts termination protection
+		s.destroy = new(command.Words(command.Destroy, shortName(v, s.ID))) // only a guess, so it never lifts termination protection
 	}
 }
 

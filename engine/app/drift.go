@@ -51,8 +51,8 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	switch {
 	case status.Unfinished != nil: // A plan would bring back what that rollback or destroy is taking away.
 		next = append(next, a.Line("status", a.ShortName(ctx, id)))
-	case status.PlanArgs != nil:
-		next = append(next, a.Line(status.PlanArgs...))
+	case status.Replan != nil:
+		next = append(next, a.Command(*status.Replan))
 	}
 	return d, next, err
 }

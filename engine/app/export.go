@@ -27,12 +27,13 @@ type Export struct {
 	// FlagPrefix stands before its resources and parameters in flags.
 	FlagPrefix string `json:"-"`
 
+	selection *Selection
 	workspace *workspace
 	request   deploy.ExportRequest
 	source    *stored // nil without a route
 	neededGap string  // of its run; see deploy.Outcome
 	// remedy has the commands that get past the obstacles without a flag: a deploy, after a cancelling if the export has begun.
-	remedy []string
+	remedy command.Suggestions
 }
 
 // Refusal says why the export cannot run, or is nil.
@@ -121,7 +122,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	if err != nil {
 		return nil, err
 	}
-	e := &Export{Member: m, FlagPrefix: s.flagPrefix(m), Cancels: s.asked.Cancel, workspace: w}
+	e := &Export{Member: m, FlagPrefix: s.flagPrefix(m), Cancels: s.asked.Cancel, selection: s, workspace: w}
 	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
 	last := record.CompleteBefore(runs, len(runs))
 	custody := record.CustodyOf(runs)
@@ -146,7 +147,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	later := s.Members[slices.Index(s.Members, m)+1:]
 	e.request.Leave.Then = lists.Map(later, func(m *Member) string { return m.ID.String() })
 	e.request.Leave.ThenSecrets = slices.Concat(lists.Map(later, func(m *Member) []string { return a.secretsOfExport(ctx, m.ID) })...)
-	return e, (&exportSurvey{App: a, Export: e, selection: s, runs: runs, dryRun: dryRun}).make(ctx)
+	return e, (&exportSurvey{App: a, Export: e, runs: runs, dryRun: dryRun}).make(ctx)
 }
 
 // newestOnTrial returns the last deploy of a trial if its source is stored, or "". One blocked replacement keeps all deploys of a trial
@@ -203,18 +204,24 @@ func (a *App) checkCanCancel(ctx context.Context, e *Export) error {
 	return err
 }
 
-// Export carries out a review without obstacles.
-func (a *App) Export(ctx context.Context, e *Export, ctl Control) (Result, error) {
+// Export carries out a review without obstacles. later are those that the same command is to carry out afterwards.
+func (a *App) Export(ctx context.Context, e *Export, ctl Control, later ...*Export) (Result, error) {
 	if err := e.Refusal(); err != nil {
 		return Result{}, err
 	}
-	if e.Cancels {
-		return execute(ctx, a, e.workspace, ctl, deploy.CancelExport, e.request.Leaving)
+	if !e.Cancels {
+		if err := a.backUp(ctx, e.workspace, record.VerbExport); err != nil {
+			return Result{}, err
+		}
 	}
-	if err := a.backUp(ctx, e.workspace, record.VerbExport); err != nil {
-		return Result{}, err
+	run := func(ctx context.Context, env deploy.Env, request deploy.ExportRequest) (deploy.Outcome, error) {
+		env.Advise = func(ctx context.Context, ending deploy.Ending) command.Advice {
+			return a.advice(a.adviseOnLeaving(ctx, ending, append([]*Export{e}, later...))...)
+		}
+		if e.Cancels {
+			return deploy.CancelExport(ctx, env, request.Leaving)
+		}
+		return deploy.Export(ctx, env, request)
 	}
-	result, err := execute(ctx, a, e.workspace, ctl, deploy.Export, e.request)
-	e.neededGap = result.NeededGap
-	return result, err
+	return execute(ctx, a, e.workspace, ctl, run, e.request)
 }

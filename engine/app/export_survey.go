@@ -30,9 +30,8 @@ import (
 type exportSurvey struct {
 	*App
 	*Export
-	selection *Selection
-	runs      []record.Execution
-	dryRun    bool
+	runs   []record.Execution
+	dryRun bool
 
 	records    *state.Stack
 	emptyPlan  *plan.Plan // nil if none was made
@@ -96,7 +95,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
 	switch {
 	case nameIsTaken && v.Resumes:
-		v.Notes = append(v.Notes, words.LeaveCancelBeside.With(v.cancelCommand(ctx, v.Export)).String())
+		v.Notes = append(v.Notes, words.LeaveCancelBeside.With(v.flags().Write(v.cancelCommand(ctx, v.Export))).String())
 	case v.needsDeploy && v.Resumes:
 		v.Block("", words.LeaveCancelFirst.With())
 		v.remedy = v.cancelAndDeploy(ctx, v.Export)

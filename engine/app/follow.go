@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -65,7 +66,7 @@ func (a *App) Follow(ctx context.Context, lock record.Lock, sink event.Sink) (de
 func (a *App) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome, error) {
 	name := a.ShortName(ctx, dead.Stack)
 	o := deploy.Outcome{Execution: dead.Execution}
-	o.Add(a.Line("status", name))
+	o.Advice = a.advice(command.Words("status", name))
 	lock, err := a.Lock(ctx, dead.Stack)
 	if err != nil {
 		return o, err
@@ -74,7 +75,7 @@ func (a *App) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome,
 	if stillLocked {
 		o.Exit = deploy.ExitLocked
 		o.Exits = []int{deploy.ExitLocked}
-		o.Next = a.nextAfterLock(name, lock)
+		o.Advice = a.advice(nextAfterLock(name, lock))
 	}
 	return o, &follow.DiedError{Execution: dead.Execution, Locked: stillLocked}
 }

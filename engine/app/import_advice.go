@@ -18,7 +18,8 @@ import (
 )
 
 // AdviseOnImport returns the commands that go on after a set's runs. results is nil if it was only reviewed.
-func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results ImportResults) (advice command.Advice) {
+func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results ImportResults) command.Advice {
+	var advice command.Suggestions
 	r := set.request
 	isRecorded := func(im *Import) bool { return im.survey == nil || results[im] != nil }
 	allRecorded := len(lists.Filter(set.Stacks, isRecorded)) == len(set.Stacks)
@@ -40,11 +41,11 @@ func (a *App) AdviseOnImport(ctx context.Context, set *ImportSet, results Import
 	default:
 		a.addFinishing(&advice, set)
 	}
-	return advice
+	return a.advice(advice...)
 }
 
 // addAllowingDrift has one command for all stacks, if only drift has them refused. Any other error has its own next step.
-func (a *App) addAllowingDrift(advice *command.Advice, set *ImportSet) {
+func (a *App) addAllowingDrift(advice *command.Suggestions, set *ImportSet) {
 	allowing := *set
 	for _, im := range lists.Filter(set.Stacks, func(im *Import) bool { return im.Err != nil }) {
 		if im.Plan == nil {
@@ -57,27 +58,27 @@ func (a *App) addAllowingDrift(advice *command.Advice, set *ImportSet) {
 		allowing.request.AllowDrift = slices.Concat(allowing.request.AllowDrift, drifted)
 	}
 	keepStack := set.request.KeepStack || set.request.DryRun
-	advice.Add(words.ImportAcceptsDrift.With(a.importAgain(&allowing, keepStack)).String())
+	advice.Add(remarked(a.importAgain(&allowing, keepStack), words.ImportAcceptsDrift))
 }
 
 // addFinishingTrials is the way on for plans that have nothing left but what their trials block.
-func (a *App) addFinishingTrials(ctx context.Context, advice *command.Advice, p prospect) {
+func (a *App) addFinishingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var finished []record.StackID
 	for _, part := range p.plans() {
 		if !part.Any(isBlockedByTrial) || slices.Contains(finished, part.Stack) {
 			continue
 		}
 		if !a.halfImported(ctx, part.Stack) { // The plan was saved, and the import has been finished since.
-			advice.Add(a.Command(p.inv.As(command.Plan)))
+			advice.Add(p.inv.As(command.Plan).Suggest())
 			return
 		}
-		advice.Add(words.TrialFinishUnblocks.With(a.finishImportCommand(ctx, part.Stack)).String())
+		advice.Add(remarked(command.Verbatim(a.finishImportCommand(ctx, part.Stack)), words.TrialFinishUnblocks))
 		finished = append(finished, a.withTrialImporters(ctx, part.Stack)...)
 	}
 }
 
 // addTrialParameters offers the plan that keeps the parameters of an ended trial, where this one would undo them.
-func (a *App) addTrialParameters(advice *command.Advice, p prospect) {
+func (a *App) addTrialParameters(advice *command.Suggestions, p prospect) {
 	var values []string
 	for _, part := range p.parts {
 		for _, assignment := range part.Plan.TrialParameters {
@@ -86,7 +87,7 @@ func (a *App) addTrialParameters(advice *command.Advice, p prospect) {
 	}
 	if len(values) > 0 && p.inv.Verb == command.Deploy {
 		p.inv.Parameters = slices.Concat(p.inv.Parameters, values)
-		advice.Add(words.TrialKeepsParameters.With(a.Command(p.inv.As(command.Plan))).String())
+		advice.Add(remarked(p.inv.As(command.Plan).Suggest(), words.TrialKeepsParameters))
 	}
 }
 
@@ -131,39 +132,36 @@ func (f ImportFlags) recordingArgs(prefix string) []string {
 }
 
 // importAgain repeats a request with all that recording needs.
-func (a *App) importAgain(set *ImportSet, keepStack bool) string {
+func (a *App) importAgain(set *ImportSet, keepStack bool) command.Suggestion {
 	r := set.request
 	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), r.recordingArgs(""))
 	if keepStack {
-		return a.Line(append(args, "--keep-stack")...)
+		return command.Words(append(args, "--keep-stack")...)
 	}
-	return a.Line(append(args, command.Each(plan.GrantUnguarded.Flag(), r.AllowUnguarded)...)...)
+	return command.Words(append(args, command.Each(plan.GrantUnguarded.Flag(), r.AllowUnguarded)...)...)
 }
 
 // addFinishing adds the commands that finish an import whose resources are recorded, in their order.
-func (a *App) addFinishing(advice *command.Advice, set *ImportSet) {
+func (a *App) addFinishing(advice *command.Suggestions, set *ImportSet) {
 	args := append(set.importArgs(), command.Optional("--out", set.request.Folder)...) // The last step reads the saved templates.
 	var loses string
 	for _, im := range slices.Backward(set.Stacks) {
 		others := slices.DeleteFunc(slices.Clone(im.importers), func(name string) bool { return name == im.Stack.Name })
 		if len(others) > 0 {
-			first := a.Line(a.inRegion(im.Stack.Scope, slices.Concat([]string{"import", "--from-cloudformation"}, others))...)
-			first = words.ImportOfImporters.With(first).String()
-			if !slices.Contains(advice.Next, first) {
-				advice.Add(first)
-			}
+			first := command.Words(a.inRegion(im.Stack.Scope, slices.Concat([]string{"import", "--from-cloudformation"}, others))...)
+			advice.Add(remarked(first, words.ImportOfImporters))
 		}
 		if len(im.stacks) > 0 && im.stacks[0].Protected {
-			advice.AddLosing(words.OnlyToFinish.With(a.unprotectCommand(im)).String(), im.unprotectingLoses())
+			advice.Add(remarked(command.Verbatim(a.unprotectCommand(im)), words.OnlyToFinish).Losing(im.unprotectingLoses()))
 		}
 		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
 		loses = words.Join(", ", loses, im.consentLoses)
 	}
-	line := a.Line(args...)
+	line := command.Words(args...)
 	if set.StaysOnTrial() { // Nobody has asked to finish yet.
-		line = words.TrialFinishes.With(line).String()
+		line = remarked(line, words.TrialFinishes)
 	}
-	advice.AddLosing(line, loses)
+	advice.Add(line.Losing(loses))
 }
 
 func (im *Import) unprotectingLoses() string {
@@ -199,7 +197,7 @@ func (a *App) endOfTrial(ctx context.Context, set *ImportSet, onTrial []record.S
 }
 
 // addEndingTrials offers to destroy only the stacks on trial, where a destroy would also delete the resources of others.
-func (a *App) addEndingTrials(ctx context.Context, advice *command.Advice, p prospect) {
+func (a *App) addEndingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
 	if p.begun || len(p.inv.Only) > 0 {
 		return
 	}
@@ -217,13 +215,13 @@ func (a *App) addEndingTrials(ctx context.Context, advice *command.Advice, p pro
 }
 
 // offerEndOfTrial adds the line that ends the trials of some stacks, or says why a part of it would be refused.
-func (a *App) offerEndOfTrial(ctx context.Context, advice *command.Advice, ids []record.StackID, line string) {
+func (a *App) offerEndOfTrial(ctx context.Context, advice *command.Suggestions, ids []record.StackID, line string) {
 	obstacles := a.trialObstacles(ctx, ids...)
 	for _, obstacle := range obstacles {
 		a.notify(obstacle)
 	}
 	if len(obstacles) == 0 {
-		advice.Add(words.TrialEndsAlone.With(line).String())
+		advice.Add(remarked(command.Verbatim(line), words.TrialEndsAlone))
 	}
 }
 
@@ -248,17 +246,22 @@ func (a *App) destroyEach(ctx context.Context, ids []record.StackID) string {
 }
 
 // plansAfterImport plan the app if one was named, and otherwise each stack by the source that its import has found.
-func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines []string) {
+func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines command.Suggestions) {
 	if set.namesApp {
-		return []string{a.planOfImportedApp(ctx, set)}
+		return command.Suggestions{a.planOfImportedApp(ctx, set)}
 	}
 	for _, im := range set.Stacks {
 		status, _ := a.Status(ctx, im.Stack) // The import counts even if this read fails.
-		if args := firstGiven(status.presentArgs, status.PlanArgs); len(args) > 1 {
-			args[1] = relative(args[1])
-			unnamed := lists.Filter(a.secretsOfImport(ctx, im), func(secret string) bool { return !slices.Contains(args, secret) })
-			lines = append(lines, a.Line(append(args, command.Each("--parameters", unnamed)...)...))
+		planning := cmp.Or(status.presentPlan, status.Replan)
+		if planning == nil {
+			continue
 		}
+		inv := *planning
+		if len(inv.Targets) > 0 {
+			inv.Targets = slices.Concat([]string{relative(inv.Targets[0])}, inv.Targets[1:])
+		}
+		inv.Parameters = lists.Unique(slices.Concat(inv.Parameters, a.secretsOfImport(ctx, im)))
+		lines.Add(inv.Suggest())
 	}
 	return lines
 }
@@ -278,7 +281,7 @@ func (a *App) preferSAMProject(p *plan.Plan, last *record.Execution) {
 	}
 }
 
-func (a *App) planOfImportedApp(ctx context.Context, set *ImportSet) string {
+func (a *App) planOfImportedApp(ctx context.Context, set *ImportSet) command.Suggestion {
 	args := slices.Concat([]string{command.Plan}, set.request.Targets, set.contextArgs())
 	selected := Paths(set.Selection.Members)
 	needsOthers := func(m *Member) bool {
@@ -290,7 +293,7 @@ func (a *App) planOfImportedApp(ctx context.Context, set *ImportSet) string {
 	for _, im := range set.Stacks {
 		args = append(args, command.Each("--parameters", lists.Map(a.secretsOfImport(ctx, im), im.qualify))...)
 	}
-	return a.Line(args...)
+	return command.Words(args...)
 }
 
 // secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.

@@ -243,7 +243,7 @@ func throwawayPattern(steps []*Step) string {
 	return prefix + "*"
 }
 
-func firstGiven(first, second []string) []string {
+func firstGiven[List ~[]T, T any](first, second List) List {
 	if len(first) > 0 {
 		return first
 	}

@@ -251,6 +251,6 @@ func (a *App) markUnlisted(v record.View, s *Status) {
 	s.Removed = s.Removed || hasLeft
 	s.Unlisted = hasLeft
 	if isObsolete {
-		s.destroyArgs = []string{"destroy", shortName(v, s.ID)}
+		s.destroy = new(command.Words(command.Destroy, shortName(v, s.ID)))
 	}
 }

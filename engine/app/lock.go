@@ -60,7 +60,7 @@ func (e *LockedError) Unwrap() error { return &record.LockedError{Lock: e.Lock.L
 
 // Locked returns the error for a lock.
 func (a *App) Locked(ctx context.Context, lock *Lock) *LockedError {
-	return &LockedError{lock, a.nextAfterLock(a.ShortName(ctx, lock.Stack), lock)}
+	return &LockedError{lock, a.advice(a.afterLock(ctx, lock)).Next}
 }
 
 // Lock returns a stack's lock, or nil.

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -66,20 +67,22 @@ func (a *App) checkOrphan(ctx context.Context, w *workspace, o *Orphan, q *Orpha
 	if seen.Duplicate {
 		o.Physical = seen.Physical // the note may name the one that was deleted
 	}
-	o.Next = a.nextAfterCheck(o, q)
-	deletion := a.Line(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, action.Delete)...)
 	_, stays, err := a.whyStays(ctx, &o.Orphan)
 	if err != nil {
 		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
 	}
-	if stays != nil && slices.Contains(o.Next, deletion) {
-		o.Next = slices.DeleteFunc(o.Next, func(line string) bool { return line == deletion })
-		o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
+	deleting := func(deletion command.Suggestion) command.Suggestions {
+		mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
+		switch {
+		case stays != nil:
+			o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
+			return nil
+		case mayBeImported && a.halfImported(ctx, o.Stack): // it would be refused
+			return command.Suggestions{remarked(command.Verbatim(a.finishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
+		}
+		return command.Suggestions{deletion}
 	}
-	mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
-	if at := slices.Index(o.Next, deletion); at >= 0 && mayBeImported && a.halfImported(ctx, o.Stack) { // it would be refused
-		o.Next[at] = words.TrialFinishes.With(a.finishImportCommand(ctx, o.Stack)).String()
-	}
+	o.Next = a.advice(a.nextAfterCheck(o, q, deleting)...).Next
 	return nil
 }
 

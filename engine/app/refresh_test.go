@@ -184,8 +184,8 @@ func TestASavedPlanRemembersThatItDidNotRefresh(t *testing.T) {
 		t.Errorf("it is planned again by %q", w.invocationOf(saved).Args())
 	}
 	w.apply(0, &Change{Plan: saved})
-	if status := must(w.Status(w.ctx, saved.Stack)); slices.Contains(status.PlanArgs, "--no-refresh") {
-		t.Errorf("status suggests %q", status.PlanArgs)
+	if status := must(w.Status(w.ctx, saved.Stack)); status.Replan.NoRefresh {
+		t.Errorf("status suggests %q", status.Next)
 	}
 }
 

@@ -150,8 +150,8 @@ func (a *App) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *Re
 	}
 	listed, _ := a.listed(step.target.name)
 	status, err := a.Status(ctx, record.StackID{Name: step.target.name, Scope: step.stack.Scope()})
-	if listed.Template != "" && err == nil && status.PlanArgs != nil {
-		return a.Line(firstGiven(status.presentArgs, status.PlanArgs)...)
+	if listed.Template != "" && err == nil && status.Replan != nil {
+		return a.Command(*cmp.Or(status.presentPlan, status.Replan))
 	}
 	r.Parameters = step.target.givenParameterArgs()
 	return a.Command(r.As(command.Plan))

@@ -48,7 +48,7 @@ func (a *App) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl Cont
 		Exit:    deploy.ExitError,
 		Exits:   []int{deploy.ExitError},
 		Summary: words.Join(" ", summary...),
-		Advice:  a.adviseOnEarlyAlarm(ctx, ending, at),
+		Advice:  a.advice(a.adviseOnEarlyAlarm(ctx, ending, at)...),
 	}}
 }
 

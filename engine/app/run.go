@@ -35,7 +35,9 @@ func execute[R any](ctx context.Context, a *App, w *workspace, ctl Control,
 	defer events.Close()
 	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive, Git: gitOf,
 		Flags: a.flags(), Ignored: w.ignores.For, Drain: ctl.Stop, Turns: &a.turns, Sink: follow.Tee(ctl.Sink, events)}
-	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice { return a.adviseOnRun(ctx, e, nil) }
+	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
+		return a.advice(a.adviseOnRun(ctx, e, nil)...)
+	}
 	o, err := run(ctx, env, request)
 	if locked, ok := errors.AsType[*record.LockedError](err); ok {
 		err = a.Locked(ctx, a.withLiveness(locked.Lock))

@@ -169,7 +169,7 @@ func (a *App) listsOwnAlarm(ctx context.Context, id record.StackID, entries []st
 }
 
 // adviseOnEarlyAlarm continues after alarms have stopped a deploy before its first write. A new plan would lead to the same stop.
-func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Advice) {
+func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Suggestions) {
 	c := at.change
 	runs, _ := a.runs(ctx, c.Plan.Stack) // The other way on does without them.
 	if suspect := record.Unwatched(runs); suspect != nil {
@@ -194,9 +194,9 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attem
 	if p.deploysOnlySaved() && canNamePlans {
 		p.inv = a.invocationOfSamePlans(c)
 	}
-	merged := p.parts.Merged()
-	line := words.Join(" ", a.Command(p.inv), a.approvalFlags(p.inv, merged), command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
-	advice.AddLosing(line, words.Join(", ", lostData(merged), lostGuards(merged), "the watch of "+ShortList(alarms)))
+	passing := a.allowing(p.inv, p.parts.Merged())
+	passing.Approvals = words.Join(" ", passing.Approvals, command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
+	advice.Add(passing.Losing(words.Join(", ", passing.Loses, "the watch of "+ShortList(alarms))))
 	return advice
 }
 
@@ -234,9 +234,9 @@ func csvField(value string) string {
 }
 
 // addIgnoringProtection adds the destroy that goes past never.delete. Its plan then says which approvals the rest needs.
-func (a *App) addIgnoringProtection(advice *command.Advice, inv command.Invocation, p *plan.Plan) {
+func (a *App) addIgnoringProtection(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
 	inv.IgnoreProtection = true
 	table := p.Names()
 	guarded := lists.Map(lists.Where(p.Items, (*plan.Item).Forbidden), func(it *plan.Item) string { return table.Typed(it.ID) })
-	advice.AddLosing(a.Command(inv), ShortList(slices.Compact(guarded))+" ("+string(record.NeverDelete)+")")
+	advice.Add(inv.Suggest().Losing(ShortList(slices.Compact(guarded)) + " (" + string(record.NeverDelete) + ")"))
 }

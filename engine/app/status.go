@@ -48,22 +48,22 @@ type Status struct {
 	Removed      bool // its app no longer has it
 	Unlisted     bool // it is Removed, and that app is a reclaim.yaml
 
-	Template   string
-	PlanArgs   []string // plan it again; nil if no template is known
-	ResumeArgs []string // resume an unfinished destroy, rollback, import or export, or nil
+	Template string
+	Replan   *command.Invocation // plans it again; nil if no template is known
+	Resume   *command.Suggestion // resumes an unfinished destroy, rollback, import or export, or is nil
 	command.Advice
 
+	next           command.Suggestions // what Advice is written from
 	givenUp        bool                // it was destroyed and not planned again, though it may have left notes
 	mayHaveOrphans bool                // it has a note that does more than watch for a late create of what was deleted
-	presentArgs    []string            // plan the template in reclaim.yaml, if PlanArgs plan a stored one
-	finishArgs     []string            // finish the import of a stack on trial
-	cancelArgs     []string            // cancel an unfinished export, unless ResumeArgs do
-	resumeLoses    string              // the data that ResumeArgs would leave behind
+	presentPlan    *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
+	finish         *command.Suggestion // finishes the import of a stack on trial
+	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
 	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
 	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
 	fingerprint    string              // of the last plan of Template, or ""
 	retry          *command.Invocation // set if its last deploy, or a later one of its app, did not get through
-	destroyArgs    []string            // set if it has records, and is Removed or a destroy of its app has stopped
+	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
@@ -162,7 +162,8 @@ func (a *App) status(v record.View, id record.StackID, apps assembly.Cache) (Sta
 	if err := cmp.Or(recordErr, lockErr, noteErr, a.addLastRun(v, &s, apps)); err != nil {
 		return s, err
 	}
-	s.Advice = a.adviseOnStatus(shortName(v, id), &s)
+	s.next = a.adviseOnStatus(shortName(v, id), &s)
+	s.Advice = a.advice(s.next...)
 	return s, nil
 }
 
@@ -220,14 +221,14 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	custody := record.CustodyOf(runs)
 	s.HalfImported = custody.IsOnTrial()
 	s.LettingGo = s.HalfImported && record.LettingGo(v, s.ID)
-	if s.HalfImported && s.ResumeArgs == nil {
+	if s.HalfImported && s.Resume == nil {
 		a.addRestOfImport(v, s, runs)
 	}
 	if export := custody.Export(); export != nil {
 		s.Leaving = true
-		s.ResumeArgs = export.ResumeArgs(shortName(v, s.ID))
+		s.Resume = new(command.Words(export.ResumeArgs(shortName(v, s.ID))...))
 		if export.Verb == record.VerbExport {
-			s.cancelArgs = export.Basis.Leave.Args(shortName(v, s.ID), true)
+			s.cancel = new(command.Words(export.Basis.Leave.Args(shortName(v, s.ID), true)...))
 		}
 	}
 	s.HandedOver = custody.Holder == record.HandedOver
@@ -238,7 +239,7 @@ func (a *App) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
 	if record.LastDeploy(runs) == nil || s.Template == "" {
 		onlyPlan, _ = plan.Last(v, s.ID) // "state check" reports an unreadable one
 	}
-	s.PlanArgs = a.replanArgs(v, s, onlyPlan)
+	s.Replan = a.replanning(v, s, onlyPlan)
 	a.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan))
 	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
 	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
@@ -258,14 +259,14 @@ func (a *App) addRestOfImport(v record.View, s *Status, runs []record.Execution)
 	ofImporter := stoppedImportOfImporter(v, s.ID)
 	switch {
 	case s.LettingGo && stopped == nil && ofImporter != nil: // That command may have been meant to leave this stack on trial.
-		s.ResumeArgs = a.inRegion(s.ID.Scope, ofImporter.ResumeArgs(ofImporter.Stack.Name))
+		s.Resume = new(command.Words(a.inRegion(s.ID.Scope, ofImporter.ResumeArgs(ofImporter.Stack.Name))...))
 	case s.LettingGo:
-		s.ResumeArgs = finish
+		s.Resume = new(command.Words(finish...))
 	case stopped != nil:
-		s.ResumeArgs = a.inRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))
+		s.Resume = new(command.Words(a.inRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))...))
 	case ofImporter != nil: // The status of that stack says how to go on.
 	case record.Imported(runs) != nil: // Otherwise records may be missing, and the plan says how to get them back.
-		s.finishArgs = finish
+		s.finish = new(command.Words(finish...))
 	}
 }
 
@@ -313,7 +314,7 @@ func (a *App) addStoppedRequest(v record.View, s *Status, runs []record.Executio
 	case release.IsOfDeploy(stopped):
 		s.retry = a.retryOf(v, stopped)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
-		s.destroyArgs = a.invocationOfRun(v, stopped).Args()
+		s.destroy = new(a.invocationOfRun(v, stopped).Suggest())
 	}
 }
 
@@ -337,7 +338,7 @@ func (a *App) addRest(v record.View, s *Status, r *record.Execution) {
 		s.Unfinished = r
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {
-		s.ResumeArgs, s.resumeLoses = a.resumption(v, r, shortName(v, s.ID))
+		s.Resume = a.resumption(v, r, shortName(v, s.ID))
 	}
 }
 

@@ -237,7 +237,7 @@ func (a *App) recordedTarget(ctx context.Context, arg string) (stack Status, ok 
 	if err == nil {
 		stack, err = a.Status(ctx, id)
 	}
-	return stack, err == nil && stack.PlanArgs != nil
+	return stack, err == nil && stack.Replan != nil
 }
 
 // resolveRecorded points t at the template of a stack's last deploy.
@@ -250,7 +250,7 @@ func (a *App) resolveRecorded(ctx context.Context, t *target, r request, stack S
 	case r.Stack != "" && r.Stack != name:
 		return words.CannotRenameStack.With(name)
 	case !isInside(absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
-		return words.NameFileOfStack.With(name, command.Shell(stack.PlanArgs[1:]...))
+		return words.NameFileOfStack.With(name, command.Shell(stack.Replan.Operands()...))
 	}
 	t.file = a.recordedTemplate(stack)
 	t.name = stack.ID.Name

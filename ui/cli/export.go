@@ -113,12 +113,11 @@ func (s *session) runExports(ctx context.Context, sel *selection, exports []*app
 		exit := s.forStack(sel, func() error {
 			s.rep.stack = e.Member.ID.String()
 			_, err := s.execute(func(ctl app.Control) (app.Result, error) {
-				r, err := s.app.Export(ctx, e, ctl)
+				r, err := s.app.Export(ctx, e, ctl, exports[i+1:]...)
 				if !sel.OfApp && r.Exit == deploy.ExitDone {
 					r.Advice = s.app.ProveExports(sel.Selection, exports)
 				}
 				if r.Exit != deploy.ExitDone && !isLast {
-					r.Advice = s.app.AdviseOnRestOfExports(ctx, sel.Selection, exports[i:], r.Advice)
 					sel.result.Advice = r.Advice
 				}
 				return r, err

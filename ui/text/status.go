@@ -85,7 +85,7 @@ func (pg Page) stack(s app.Status) string {
 	switch {
 	case s.LettingGo:
 		f.toned(warn, "import", "unfinished: CloudFormation may have deleted this stack or an importer already")
-	case s.HalfImported && s.ResumeArgs == nil:
+	case s.HalfImported && s.Resume == nil:
 		f.toned(warn, "import", "on trial: CloudFormation still manages this stack too")
 	case s.HalfImported:
 		f.toned(warn, "import", "unfinished: CloudFormation still manages this stack too")

@@ -58,7 +58,7 @@ func (s *recoveryScreen) askRecover() {
 		}
 		q.dangers = slices.Concat(lockWarning, q.dangers)
 	}
-	if st.PlanArgs != nil && st.ResumeArgs == nil {
+	if st.Replan != nil && st.Resume == nil {
 		q.offer("P", capital(q.verb)+", then plan the rest", func() {
 			run.then = func() {
 				s.openRest(s.stack)

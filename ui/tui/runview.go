@@ -353,9 +353,9 @@ func (r *runScreen) runToRollBack() string {
 	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers()        // What it has replaced is being deleted.
 	hasAdvice := len(r.outcome.Next) > 0 && r.in(describe.StageFailed) > 0 // That has a rollback unless none would get through.
 	if isLive || hasAdvice || !slices.ContainsFunc(tried, created) {
-		return r.outcome.RollsBack()
+		return r.outcome.RunToRollBack
 	}
-	return cmp.Or(r.outcome.RollsBack(), r.outcome.Execution)
+	return cmp.Or(r.outcome.RunToRollBack, r.outcome.Execution)
 }
 
 // planAgain opens the plan of what the run has left to do.

@@ -68,7 +68,7 @@ func (s *stack) lastRunFailed() bool {
 
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
 func (s *stack) hasWorkLeft() bool {
-	if s.Last == nil || s.ResumeArgs != nil || s.HalfImported {
+	if s.Last == nil || s.Resume != nil || s.HalfImported {
 		return true
 	}
 	stoppedShort := (s.Last.Exit != deploy.ExitDone || s.IsRolledBack()) && !s.plannedLast()
@@ -171,7 +171,7 @@ func (m *model) summary(s *stack) string {
 
 func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
-	case s.HalfImported && s.ResumeArgs == nil:
+	case s.HalfImported && s.Resume == nil:
 		return "on trial"
 	case s.HalfImported:
 		return "import unfinished"

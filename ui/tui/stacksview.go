@@ -146,7 +146,7 @@ func (s *stacksScreen) hasStackOf(t project.Template) bool {
 		if t.Stack != "" {
 			return st.ID.Name == t.Stack
 		}
-		return st.Template == path || slices.Contains(st.PlanArgs, path)
+		return st.Template == path || (st.Replan != nil && slices.Contains(st.Replan.Targets, path))
 	})
 }
 

@@ -173,8 +173,11 @@ func (i Invocation) As(verb string) Invocation {
 }
 
 // Args returns the words of the command. They have only the flags that its verb takes.
-func (i Invocation) Args() []string {
-	args := append([]string{i.Verb}, i.Targets...)
+func (i Invocation) Args() []string { return append([]string{i.Verb}, i.Operands()...) }
+
+// Operands are Args without the verb.
+func (i Invocation) Operands() []string {
+	args := slices.Clone(i.Targets)
 	for _, f := range i.flags() {
 		if f.isFor(i.Verb) {
 			args = append(args, f.args()...)
