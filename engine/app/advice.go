@@ -44,10 +44,10 @@ func prospectOf(inv command.Invocation, c *Change, part *plan.Plan) prospect {
 	return prospect{inv: inv, changes: []*Change{c}, parts: plan.Bundle{{Plan: part}}}
 }
 
-// prospectOfRollout leaves out what the stacks' runs have done so far.
-func (a *App) prospectOfRollout(r *Rollout) prospect {
+// prospectOfRollout leaves out what the stacks' runs have done so far. reached is as in an aftermath, and nil before any run.
+func (a *App) prospectOfRollout(r *Rollout, reached []*Step) prospect {
 	p := prospect{inv: a.invocationOfRollout(r), parts: r.Selected()}
-	p.heldUp = a.heldUpByBlock(r, p.parts)
+	p.heldUp = a.heldUpByBlock(r, p.parts, reached)
 	for i, s := range r.Planned() {
 		p.changes = append(p.changes, s.Change)
 		left := r.leftOf(p.parts[i].Plan)
@@ -59,16 +59,16 @@ func (a *App) prospectOfRollout(r *Rollout) prospect {
 
 // heldUpByBlock returns the changes that a run did not reach, or would not, because it meets a blocked stack first. That stops all
 // further stacks, also those that need nothing from it.
-func (a *App) heldUpByBlock(r *Rollout, parts plan.Bundle) map[*Change]bool {
+func (a *App) heldUpByBlock(r *Rollout, parts plan.Bundle, reached []*Step) map[*Change]bool {
 	heldUp := map[*Change]bool{}
 	steps := r.Planned()
 	for i, blocked := range steps {
 		if !blocked.Change.blocksOthers(parts[i].Plan) {
 			continue
 		}
-		_, metBlock := r.reached.Load(blocked)
+		metBlock := slices.Contains(reached, blocked)
 		for j, s := range steps {
-			_, isReached := r.reached.Load(s)
+			isReached := slices.Contains(reached, s)
 			startsLater := s.waitsLongerThan(blocked)
 			if a.stacksAtOnce() == 1 {
 				startsLater = j > i
@@ -109,14 +109,14 @@ func (a *App) AdviseOnPlan(ctx context.Context, c *Change, file string) command.
 
 // AdviseOnRollout is AdviseOnPlan for all stacks of an app.
 func (a *App) AdviseOnRollout(ctx context.Context, r *Rollout, file string) command.Advice {
-	return a.advice(a.adviseOnRollout(ctx, r, file)...)
+	return a.advice(a.adviseOnRollout(ctx, r, file, nil)...)
 }
 
-func (a *App) adviseOnRollout(ctx context.Context, r *Rollout, file string) command.Suggestions {
+func (a *App) adviseOnRollout(ctx context.Context, r *Rollout, file string, reached []*Step) command.Suggestions {
 	if r.awaitsMending.Load() {
 		return nil
 	}
-	p := a.prospectOfRollout(r)
+	p := a.prospectOfRollout(r, reached)
 	if r.Err() != nil {
 		return a.preparations(ctx, p)
 	}

@@ -18,7 +18,7 @@ import (
 // adviseOnLeaving offers both ways out of an export that has stopped. The first export is that one, and the others have not begun.
 // Only the command that was typed has their consent, so with any of those it is the way on.
 func (a *App) adviseOnLeaving(ctx context.Context, e deploy.Ending, exports []*Export) command.Suggestions {
-	advice := a.adviseOnRun(ctx, e, nil)
+	advice := a.adviseOnRun(ctx, e)
 	if e.Exit == deploy.ExitDone || e.Exit == deploy.ExitStore {
 		return advice
 	}

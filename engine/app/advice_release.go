@@ -14,10 +14,6 @@ import (
 // addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
 // the release, since that one's rollback names the next. The last one says which stacks cannot follow, or the app would seem to be back.
 func (a *App) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *Change) {
-	if c.rollout.isStillGoingBack() { // The last to finish leads on, or the rest of this rollback would be forgotten.
-		a.addImportersOfRenewed(ctx, advice, c)
-		return
-	}
 	standing, _ := read(ctx, a, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
 		return release.StillStanding(v, c.Plan), nil
 	})
@@ -42,17 +38,10 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Suggestions,
 	a.addImportersOfRenewed(ctx, advice, c)
 }
 
-// noteBack does nothing for a nil rollout.
-func (r *Rollout) noteBack(stack record.StackID) {
-	if r != nil {
-		r.back.Store(stack, true)
-	}
-}
-
-// isStillGoingBack reports whether a stack of a rollback has work left. The rollout may be nil.
-func (r *Rollout) isStillGoingBack() bool {
-	return r != nil && slices.ContainsFunc(r.Planned(), func(s *Step) bool {
-		_, isBack := r.back.Load(s.plannedStack())
+// isAllBack reports whether no stack of a rollback has work left, once some have finished. The rollout may be nil.
+func (r *Rollout) isAllBack(finished []*attempt) bool {
+	return r == nil || !slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+		isBack := slices.ContainsFunc(finished, func(at *attempt) bool { return at.part.Stack == s.plannedStack() })
 		return !isBack && s.Change.Plan.HasChanges()
 	})
 }

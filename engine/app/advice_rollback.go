@@ -100,11 +100,9 @@ func (a *App) followedExporter(ctx context.Context, c *Change) (exporter *Step) 
 // runThatTakesAlong returns the deploy of an exporter, which may be nil, with which an importer's unfinished release began.
 // It is "" unless that deploy can be rolled back.
 func (a *App) runThatTakesAlong(ctx context.Context, exporter *Step, importer *attempt) string {
-	mayWait := importer.outlast != nil && !importer.rollsBack // That would delay its own rollback.
-	if exporter == nil || !mayWait {
+	if exporter == nil {
 		return ""
 	}
-	importer.outlast()                                           // Another importer may yet delete what the rollback would need.
 	run, _ := read(ctx, a, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
 		return planner.UnfinishedRelease(v, exporter.plannedStack(), importer.part.Stack)
 	})

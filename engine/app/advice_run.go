@@ -8,15 +8,13 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
-	"reclaim/engine/model/record"
-	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// An attempt is a change with what its run was allowed. It is nil for a run without a plan, such as a recovery.
+// An attempt is the run of a change, with what it was allowed.
 type attempt struct {
 	change *Change
 	part   *plan.Plan
@@ -24,231 +22,187 @@ type attempt struct {
 	grants plan.Grants
 
 	passedAlarms []string
-	outlast      func() // waits for the other stacks of the deploy; nil if it is in none
-	rollsBack    bool   // by itself, if it fails
+	ending       deploy.Ending // of the run, or of its automatic rollback
 }
 
-// adviseOnRun returns the commands to suggest after a run, in the order in which to run them.
-func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Suggestions) {
+// end keeps how a run has ended, and tells its rollout what is left.
+func (at *attempt) end(e deploy.Ending) {
+	at.ending = e
+	at.change.rollout.noteLeft(at.left())
+}
+
+func (at *attempt) wasRolledBack() bool { return at.ending.Plan.Verb != at.part.Verb }
+
+// outcome is that of the change itself. However an automatic rollback has ended, the deploy has failed, and all of it is still to do.
+func (at *attempt) outcome() *deploy.Outcome {
+	if at.wasRolledBack() {
+		return &deploy.Outcome{Exits: []int{deploy.ExitError}}
+	}
+	return &at.ending.Outcome
+}
+
+func (at *attempt) left() *plan.Plan {
+	return withoutAnswered(remaining(at.part, at.outcome()), at.grants)
+}
+
+func (at *attempt) hasStoppedShort() bool {
+	return at.ending.Exit != deploy.ExitDone || at.wasRolledBack()
+}
+
+func (at *attempt) hasFailed() bool { return slices.Contains(at.outcome().Exits, deploy.ExitError) }
+
+// An aftermath is what the stacks of one command have done.
+type aftermath struct {
+	attempts []*attempt // in the order in which they have ended
+	reached  []*Step    // whose turn has come, even if they had nothing to run; nil for a single stack
+}
+
+// adviseOnRun is for a run without a plan, such as a recovery.
+func (a *App) adviseOnRun(ctx context.Context, e deploy.Ending) command.Suggestions {
+	advice := firstCommands(e)
+	if e.Exit == deploy.ExitStore {
+		return advice
+	}
+	a.addResumption(ctx, &advice, e)
+	advice.Add(a.adviseOnWayBack(ctx, e, nil)...)
+	return append(advice, forgetCommands(e)...)
+}
+
+// adviseOnEnding gives the advice of a run's last event. Among several stacks that is only the stack's own commands, since the others
+// are still to end; see adviseOnApp.
+func (a *App) adviseOnEnding(ctx context.Context, at *attempt) command.Suggestions {
+	if at.change.rollout != nil {
+		return append(firstCommands(at.ending), forgetCommands(at.ending)...)
+	}
+	return a.adviseOnAftermath(ctx, aftermath{attempts: []*attempt{at}})
+}
+
+// adviseOnApp advises once for several stacks, after the last has ended. ended has those whose turn has come, in the order of their ends.
+// Where no run leads on, as when a stack was left out or not reached, the plans do.
+func (a *App) adviseOnApp(ctx context.Context, r *Rollout, ended []*StackRun, wasInterrupted bool) command.Suggestions {
+	var after aftermath
+	for _, run := range ended {
+		after.reached = append(after.reached, run.Step)
+		if run.hasRun() && run.Part.attempt != nil {
+			after.attempts = append(after.attempts, run.Part.attempt)
+		}
+	}
+	advice := a.adviseOnAftermath(ctx, after)
+	hasWorkLeft := wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasStoppedShort)
+	aRunLeadsOn := len(advice) > 0 && slices.ContainsFunc(after.attempts, (*attempt).hasStoppedShort)
+	if hasWorkLeft && !aRunLeadsOn {
+		return append(a.adviseOnRollout(ctx, r, "", after.reached), advice...)
+	}
+	return advice
+}
+
+// adviseOnAftermath returns the commands to suggest after the runs of some plans, in the order in which to run them.
+func (a *App) adviseOnAftermath(ctx context.Context, after aftermath) (advice command.Suggestions) {
+	for _, at := range after.attempts {
+		advice.Add(firstCommands(at.ending)...)
+	}
+	if slices.ContainsFunc(after.attempts, func(at *attempt) bool { return at.ending.Exit == deploy.ExitStore }) {
+		return advice
+	}
+	stoppedEarly := lists.Filter(after.attempts, func(at *attempt) bool { return at.ending.AlarmStop != nil && at.ending.AlarmStop.Early })
+	if len(stoppedEarly) > 0 && len(advice) == 0 {
+		return a.adviseOnEarlyAlarm(ctx, stoppedEarly[0].ending.AlarmStop, stoppedEarly[0])
+	}
+	var waysBack, forgetting command.Suggestions
+	for _, at := range after.attempts {
+		back := a.adviseOnWayBack(ctx, at.ending, at)
+		if at.ending.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
+			advice.Add(back...)
+		} else {
+			waysBack.Add(back...)
+		}
+		forgetting.Add(forgetCommands(at.ending)...)
+	}
+	a.addGoingOn(ctx, &advice, after)
+	a.addGoingBack(ctx, &advice, after)
+	return slices.Concat(advice, waysBack, forgetting)
+}
+
+// firstCommands are those without which a stack gets no further.
+func firstCommands(e deploy.Ending) (advice command.Suggestions) {
 	stack := e.Run.Stack.String()
 	if e.Renew != "" {
 		advice.Add(command.Verbatim(e.Renew))
 	}
 	if e.Exit == deploy.ExitStore { // The lock stays, so no other command would work.
-		advice.Add(command.Words("recover", stack, "--take-lock", e.Run.ID))
-		return advice
+		return append(advice, command.Words("recover", stack, "--take-lock", e.Run.ID))
 	}
-	var first command.Suggestions
-	if slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain {
-		line := command.Words("recover", stack)
+	if needsRecovering(e) {
+		recovery := command.Words("recover", stack)
 		if e.Run.Verb == deploy.RecoverVerb { // It would look like the command that has just ended.
-			line = remarked(line, words.RecoverShowsChoices)
+			recovery = remarked(recovery, words.RecoverShowsChoices)
 		}
-		first = append(first, line)
+		advice.Add(recovery)
 	}
 	if slices.Contains(e.Exits, deploy.ExitLocked) {
-		first = append(first, command.Words("status", stack))
+		advice.Add(command.Words("status", stack))
 	}
-	advice.Add(first...)
-	if e.AlarmStop != nil && e.AlarmStop.Early && len(advice) == 0 {
-		return a.adviseOnEarlyAlarm(ctx, e, at)
-	}
-	back := a.adviseOnWayBack(ctx, e, at)
-	if e.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
-		advice.Add(back...)
-		back = nil
-	}
-	if at == nil {
-		a.addResumption(ctx, &advice, e)
-	} else {
-		a.addGoingOn(ctx, &advice, e, at, len(first) > 0)
-	}
-	advice.Add(back...)
-	advice.Add(a.forgetCommands(e.Run.Stack, e.Items)...)
 	return advice
 }
 
-// addGoingOn continues after a run of a plan. waits is set if another command must come first, which then says how to go on.
-func (a *App) addGoingOn(ctx context.Context, advice *command.Suggestions, e deploy.Ending, at *attempt, waits bool) {
-	outcome := &e.Outcome
-	isAutomaticRollback := e.Plan.Verb != at.part.Verb
-	if isAutomaticRollback { // However that has ended, the deploy has failed, and all of it is still to do.
-		outcome = &deploy.Outcome{Exits: []int{deploy.ExitError}}
-	}
-	left := withoutAnswered(remaining(at.part, outcome), at.grants)
-	at.change.rollout.noteLeft(left)
-	stoppedShort := e.Exit != deploy.ExitDone
-	switch {
-	case at.part.Verb == plan.VerbRollback:
-	case waits, !stoppedShort && !isAutomaticRollback:
-	case len(at.part.Removes) > 0:
-		advice.Add(a.orphansCommand(ctx, at.change, &e.Outcome))
-	default:
-		a.addRetry(ctx, advice, at, left, outcome, isAutomaticRollback && slices.ContainsFunc(e.Items, wasKept))
-	}
-	switch {
-	case e.Plan.Verb != plan.VerbRollback:
-	case stoppedShort || e.Plan.LeavesUpdates:
-		a.addRestOfRollback(ctx, advice, e, at.change)
-	case !isAutomaticRollback:
-		at.change.rollout.noteBack(e.Run.Stack)
-		a.addRestOfRelease(ctx, advice, at.change)
-	case at.outlast != nil:
-		at.outlast()
-		a.addRestOfRelease(ctx, advice, &Change{Plan: e.Plan}) // The other stacks of its deploy do not go back with it.
-	}
+func needsRecovering(e deploy.Ending) bool {
+	return slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain
 }
 
-func wasKept(it deploy.ItemResult) bool { return it.Result == event.Kept }
-
-// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy is planned first if it lacked no approval, or if its
-// rollback has retained something. Only a new plan knows what the run has left, and so what the rest needs and loses.
-func (a *App) addRetry(ctx context.Context, advice *command.Suggestions, at *attempt, left *plan.Plan, o *deploy.Outcome, retained bool) {
-	c := at.change
-	p := prospectOf(a.invocationOf(left), c, left)
-	p.inv.TakeOver = takeOverValues(c.takeOversIn(left))
-	if p.looksMoved() && c.asked.Verb != "" { // It is the command that the plan has suggested, too.
-		p.inv = c.asked
-	}
-	p.inv.Only = stillNamed(at.only, left)
-	isDeploy := left.Verb == plan.VerbDeploy
-	wasApproved := at.grants.MissingFlags(left) == ""
-	if isDeploy && wasApproved && onlyAwaitsUsers(o) { // They are among what --only leaves out.
-		p.inv.Only = nil
-	}
-	p.inv.Moves = a.openMoves(ctx, a.invocation(c).Moves, c)
-	// A pattern passes over a stack that has nothing left that it created (S25), so that stack must be named.
-	leavesPattern := a.DestroysThrowaway() && !left.Any(func(it *plan.Item) bool { return it.Disposable })
-	if c.rollout != nil && !leavesPattern {
-		p = a.prospectOfRollout(c.rollout)
-		if len(p.changes) == len(c.rollout.Steps) { // A stack without a plan may still need its move.
-			p.inv.Moves = a.openMoves(ctx, p.inv.Moves, p.changes...)
-		}
-	}
-	p.inv.NoRefresh = false // What it did not read may be why it failed.
-	p.begun = true
-	planning := command.Suggestions{p.inv.As(command.Plan).Suggest()}
-	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.getsNowhere(p.inv, p.parts.Merged())
-	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
+// addGoingOn continues a deploy or destroy, once for all its stacks. It leaves that to a first command which says how to go on.
+// A stack that has failed counts before one that lacks an approval, since only a new plan knows what it has left.
+func (a *App) addGoingOn(ctx context.Context, advice *command.Suggestions, after aftermath) {
+	stopped := lists.Filter(after.attempts, func(at *attempt) bool {
+		waits := needsRecovering(at.ending) || slices.Contains(at.ending.Exits, deploy.ExitLocked)
+		return at.part.Verb != plan.VerbRollback && at.hasStoppedShort() && !waits
+	})
+	stopped = firstGiven(lists.Filter(stopped, (*attempt).hasFailed), stopped)
+	if len(stopped) == 0 {
 		return
 	}
-	if wasApproved && onlyRemovalsAreBlocked(left, o) {
-		planning = firstGiven(a.planWithStacksBehind(ctx, p.inv, c), planning)
-	}
-	needsNewPlan := isDeploy && (wasApproved || retained)
-	if needsNewPlan && !p.looksMoved() {
-		advice.Add(planning...)
+	last := stopped[len(stopped)-1]
+	if len(last.part.Removes) > 0 {
+		advice.Add(a.orphansCommand(ctx, last.change, last.outcome()))
 		return
 	}
-	rest := a.adviseOn(ctx, p, p.inv)
-	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).InDoubt)
-	switch {
-	case len(rest) > 0, onlyForbidden:
-	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
-		rest.Add(p.inv.Suggest())
-	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
-		rest.Add(planning...)
-	}
-	advice.Add(rest...)
-	if c.rollout != nil && leavesPattern { // for the stacks that have not started
-		advice.Add(a.invocationOfRollout(c.rollout).Suggest())
-	}
+	a.addRetry(ctx, advice, last, after.reached)
 }
 
-// openMoves returns the values of --move that some changes were asked for, unless all their moves are carried out.
-func (a *App) openMoves(ctx context.Context, values []string, changes ...*Change) []string {
-	for _, c := range changes {
-		pending, err := read(ctx, a, func(v record.View) ([]record.Move, error) { return move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves) })
-		if len(pending) > 0 || err != nil {
-			return values
+// addGoingBack continues the rollbacks that have run. An automatic one is of its stack alone. One by hand goes on once for all stacks.
+func (a *App) addGoingBack(ctx context.Context, advice *command.Suggestions, after aftermath) {
+	var back, stopped []*attempt
+	for _, at := range after.attempts {
+		e := at.ending
+		isUnfinished := e.Exit != deploy.ExitDone || e.Plan.LeavesUpdates
+		switch {
+		case e.Plan.Verb != plan.VerbRollback:
+		case at.wasRolledBack() && isUnfinished:
+			a.addRestOfRollback(ctx, advice, at, nil)
+		case at.wasRolledBack():
+			a.addRestOfRelease(ctx, advice, &Change{Plan: e.Plan})
+		case isUnfinished:
+			stopped = append(stopped, at)
+		default:
+			back = append(back, at)
 		}
 	}
-	return lists.Filter(values, func(value string) bool { return value == plan.MoveNone })
-}
-
-// addRestOfRollback finishes a rollback, by hand or automatic.
-func (a *App) addRestOfRollback(ctx context.Context, advice *command.Suggestions, e deploy.Ending, c *Change) {
-	if c.Plan.Verb == plan.VerbRollback && c.rollout != nil { // Its own rollback would forget the other stacks.
-		p := a.prospectOfRollout(c.rollout)
-		advice.Add(a.adviseOn(ctx, p, p.inv)...)
-		return
+	if len(stopped) > 0 {
+		a.addRestOfRollback(ctx, advice, stopped[0], after.reached)
 	}
-	left := remaining(e.Plan, &e.Outcome)
-	inv := a.invocationOf(left)
-	inv.Only = stillNamed(e.Run.Only, left)
-	wasBlocked := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Result == event.Blocked })
-	if wasBlocked && len(inv.Only) == 0 { // The run may have met what its plan could not know, and the same command would stop there again.
-		again, _, err := a.rollbackAfter(c, inv.UndoUpdates)(ctx, left.RolledBackRun)
-		if err == nil {
-			left = again
+	for i, at := range slices.Backward(back) {
+		if isLast := i == len(back)-1; isLast && at.change.rollout.isAllBack(back) {
+			a.addRestOfRelease(ctx, advice, at.change)
+		} else {
+			a.addImportersOfRenewed(ctx, advice, at.change)
 		}
 	}
-	advice.Add(a.adviseOn(ctx, prospectOf(inv, &Change{workspace: c.workspace}, left), inv)...)
-}
-
-// orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.
-func (a *App) orphansCommand(ctx context.Context, c *Change, o *deploy.Outcome) command.Suggestion {
-	if onlyAwaitsUsers(o) {
-		status, err := a.Status(ctx, c.Plan.Stack)
-		if err == nil && status.Replan != nil {
-			return status.Replan.Suggest()
-		}
-	}
-	if c.orphanArgs != nil {
-		return command.Words(c.orphanArgs...)
-	}
-	return command.Words("orphans", "--check", "--stack", c.Plan.Stack.String())
-}
-
-// onlyAwaitsUsers reports whether a run has left nothing but removals of what is still in use.
-func onlyAwaitsUsers(o *deploy.Outcome) bool {
-	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
-	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
-}
-
-// onlyRemovalsAreBlocked reports whether a run has done all but some removals that it was refused.
-func onlyRemovalsAreBlocked(p *plan.Plan, o *deploy.Outcome) bool {
-	isOtherBlock := func(it deploy.ItemResult) bool {
-		if it.Result != event.Blocked || it.Action == action.Delete || it.Action == action.Retain {
-			return false
-		}
-		planned := p.Item(it.ID, it.Gen) // What the plan had blocked already has no action that tells.
-		return planned == nil || !planned.Removal
-	}
-	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, isOtherBlock)
-}
-
-// stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.
-func stillNamed(only []string, left *plan.Plan) []string {
-	if open := lists.Filter(only, func(id string) bool { return left.Item(id, 0) != nil }); open != nil {
-		return open
-	}
-	return only
-}
-
-// remaining returns the part of a plan that a run has not done. A replacement is done only when its old version is gone too (S63).
-func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
-	done := map[record.Ref]bool{}
-	oldStays := map[string]bool{}
-	for _, it := range o.Items {
-		finished := it.Result == event.Done || it.Result == event.Kept
-		done[record.Ref{ID: it.ID, Gen: it.Gen}] = finished
-		if it.Action == action.Delete && !finished {
-			oldStays[it.ID] = true
-		}
-	}
-	left := p.Filter(func(it *plan.Item) bool { return !done[it.Ref()] || (it.Action == action.Replace && oldStays[it.ID]) })
-	if len(o.Items) > 0 { // The run has stored the parameters without these.
-		left.Template.Reset = nil
-	}
-	return left
 }
 
 // forgetCommands offer a way out of failed deletes that may never succeed.
-func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) (lines command.Suggestions) {
-	for _, it := range items {
+func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
+	for _, it := range e.Items {
 		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < maxListed {
-			forget := command.Words("state", "forget", stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
+			forget := command.Words("state", "forget", e.Run.Stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
 			lines = append(lines, remarked(forget, words.ForgetIfUndeletable))
 		}
 	}
@@ -256,21 +210,11 @@ func (a *App) forgetCommands(stack record.StackID, items []deploy.ItemResult) (l
 }
 
 // adviseOnIdle is for a change that had nothing to run. Only a blocked resource, or the limits of a rollback, leave something to do.
-// outlast is as in an attempt.
-func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan, outlast func()) command.Suggestions {
-	if part.CountBlocked() == 0 && !part.LeavesUpdates {
+// One of several stacks leaves that to adviseOnApp.
+func (a *App) adviseOnIdle(ctx context.Context, c *Change, part *plan.Plan) command.Suggestions {
+	hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates
+	if !hasWorkLeft || c.rollout != nil {
 		return nil
-	}
-	hasOthers := c.rollout != nil && len(c.rollout.Steps) > 1
-	if hasOthers && part.Verb == plan.VerbDeploy && !c.blocksOthers(part) { // They go on, and give their own advice.
-		inv := a.invocationOfRollout(c.rollout)
-		return a.adviseOn(ctx, prospectOf(inv, &Change{Plan: c.Plan, target: c.target, rollout: c.rollout}, part), inv)
-	}
-	if part.Verb != plan.VerbRollback && hasOthers && outlast != nil {
-		outlast() // Otherwise the advice would be to do what the others are just doing.
-	}
-	if hasOthers { // The other stacks may run meanwhile, which outdates a saved plan.
-		return a.adviseOnRollout(ctx, c.rollout, "")
 	}
 	idle := *c
 	idle.OnlyOutputs = false
@@ -285,7 +229,7 @@ func (a *App) AdviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) c
 func (a *App) adviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) command.Suggestions {
 	switch {
 	case c.rollout != nil:
-		return a.adviseOnRollout(ctx, c.rollout, c.rollout.selection.File)
+		return a.adviseOnRollout(ctx, c.rollout, c.rollout.selection.File, nil)
 	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
 		return nil
 	}

@@ -50,7 +50,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		needed = needed || (awaitsImports && part.IsLive()) // an output may have one of them
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
-			o.Advice = a.advice(a.adviseOnIdle(ctx, c, part, approved.outlast)...)
+			o.Advice = a.advice(a.adviseOnIdle(ctx, c, part)...)
 			return Result{Outcome: o}, err
 		}
 	}
@@ -82,9 +82,9 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 		AwaitOthers: approved.awaitOthers,
 		Fellows:     approved.fellows,
 	}
-	at := &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms, outlast: approved.outlast}
+	at := &attempt{change: c, part: part, only: only, grants: grants, passedAlarms: approved.alarms}
+	approved.attempt = at
 	if r.RollsBack() {
-		at.rollsBack = true
 		request.OnFailure = &deploy.OnFailure{
 			AllowDataLoss: approved.AllowDataLoss,
 			UndoUpdates:   r.UndoUpdates,
@@ -94,7 +94,8 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 	}
 	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
 		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
-			return a.advice(a.adviseOnRun(ctx, e, at)...)
+			at.end(e)
+			return a.advice(a.adviseOnEnding(ctx, at)...)
 		}
 		return deploy.Run(ctx, env, request)
 	}

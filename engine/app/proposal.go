@@ -43,7 +43,7 @@ type Part struct {
 	others      []string
 	fellows     []string
 	awaitOthers func(users []string) (behind string)
-	outlast     func() // see dispatcher.outlast
+	attempt     *attempt // nil until it runs
 }
 
 // Flags say how the part is carried out.

@@ -29,8 +29,6 @@ type Rollout struct {
 
 	selection *Selection
 	left      sync.Map // by stack: the *plan.Plan that its run has left to do
-	reached   sync.Map // has each *Step whose turn has come, even if it had nothing to run
-	back      sync.Map // has the record.StackID of each stack whose rollback has finished
 
 	// awaitsMending is set once an alarm that is missing or cannot be read has stopped a stack. No command gets past that.
 	awaitsMending atomic.Bool

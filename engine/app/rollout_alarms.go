@@ -41,14 +41,13 @@ func (a *App) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl Cont
 			summary = append(summary, words.RolloutsNotStopped.With(other.Plan.Stack.Name, err).String())
 		}
 	}
-	ending := deploy.Ending{AlarmStop: stop}
 	at := &attempt{change: part.Change, part: part.Plan, only: part.only, grants: plan.GrantsOf(part.approvals), passedAlarms: part.alarms}
 	return &Result{Outcome: deploy.Outcome{
 		Items:   []deploy.ItemResult{},
 		Exit:    deploy.ExitError,
 		Exits:   []int{deploy.ExitError},
 		Summary: words.Join(" ", summary...),
-		Advice:  a.advice(a.adviseOnEarlyAlarm(ctx, ending, at)...),
+		Advice:  a.advice(a.adviseOnEarlyAlarm(ctx, stop, at)...),
 	}}
 }
 

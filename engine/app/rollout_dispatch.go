@@ -31,7 +31,6 @@ type dispatcher struct {
 // A pause is that of a step which lets other stacks go first.
 type pause struct {
 	step   *Step
-	state  stepState
 	users  []string    // the stacks that it waits for
 	resume chan string // gets the name of a user that has failed or could not start, or ""
 }
@@ -41,8 +40,7 @@ type stepState int
 const (
 	stepWaits stepState = iota
 	stepRuns
-	stepPaused   // The steps that come after it may start.
-	stepOutlasts // It has failed, and waits for the others to end.
+	stepPaused // The steps that come after it may start.
 	stepSucceeded
 	stepFailed  // No further step starts, while those under way go on.
 	stepPutBack // It needs a new plan. Only the steps that come after it are held up.
@@ -81,7 +79,7 @@ func (d *dispatcher) run(begin func(*Step) func(), end func(*Step) stepState) {
 		case s := <-ended:
 			d.states[s] = end(s)
 		case p := <-d.pauses:
-			d.states[p.step] = p.state
+			d.states[p.step] = stepPaused
 			d.paused[p.step] = p
 		}
 	}
@@ -89,14 +87,7 @@ func (d *dispatcher) run(begin func(*Step) func(), end func(*Step) stepState) {
 
 // pause is called by a step's work before its clean-up. It returns when no other step can get any further without this one.
 func (d *dispatcher) pause(s *Step, users []string) (behind string) {
-	return d.await(pause{step: s, state: stepPaused, users: users})
-}
-
-// outlast is called by the work of a step that has failed. It returns when no other step will change anything more.
-func (d *dispatcher) outlast(s *Step) { d.await(pause{step: s, state: stepOutlasts}) }
-
-func (d *dispatcher) await(p pause) (behind string) {
-	p.resume = make(chan string)
+	p := pause{step: s, users: users, resume: make(chan string)}
 	d.pauses <- p
 	return <-p.resume
 }
@@ -104,9 +95,6 @@ func (d *dispatcher) await(p pause) (behind string) {
 // resumeOne lets a paused step go on, and reports whether there was one. Users go first, since what they delete may use the rest.
 func (d *dispatcher) resumeOne() bool {
 	paused := d.in(stepPaused)
-	if len(paused) == 0 {
-		paused = d.in(stepOutlasts)
-	}
 	if len(paused) == 0 {
 		return false
 	}
@@ -124,7 +112,7 @@ func (d *dispatcher) resumeOne() bool {
 
 // firstBehind names one of some stacks that has failed or could not start, or is "".
 func (d *dispatcher) firstBehind(stacks []string) string {
-	for _, s := range d.in(stepFailed, stepOutlasts, stepWaits) {
+	for _, s := range d.in(stepFailed, stepWaits) {
 		if slices.Contains(stacks, s.Name) {
 			return s.Name
 		}
@@ -149,7 +137,7 @@ func (d *dispatcher) isStopping(s *Step) bool {
 // next returns a step that may begin now, or nil.
 func (d *dispatcher) next() *Step {
 	running := d.in(stepRuns)
-	hasFailure := len(d.in(stepFailed, stepOutlasts)) > 0 || slices.ContainsFunc(running, d.isStopping)
+	hasFailure := len(d.in(stepFailed)) > 0 || slices.ContainsFunc(running, d.isStopping)
 	if hasFailure || len(running) == d.width {
 		return nil
 	}

@@ -163,7 +163,7 @@ func TestNoStackStartsWhileAFailedOneFinishesItsCalls(t *testing.T) {
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: 16 * time.Second})
 		p := must(w.Propose(w.ctx, must(w.Open(w.ctx, command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}))))
 		p.Given.GiveAll(p.Plan, plan.GrantChange)
-		rest := must(w.Run(w.ctx, p, Hooks{}))
+		rest := must(w.Run(w.ctx, p, Hooks{})).Rest
 		if rest == nil || !slices.Equal(Paths(rest.Members), []string{"web"}) {
 			t.Errorf("want web left over, got %+v", rest)
 		}

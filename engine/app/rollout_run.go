@@ -45,11 +45,18 @@ type StackRun struct {
 	mayBePassed bool // Err only says that its clean-up is not approved
 }
 
+// Ran says how a proposal has ended as a whole.
+type Ran struct {
+	// Rest has the stacks that have not run, or is nil: those that need a new plan first, and all that a failure has held up.
+	Rest *Selection
+	// Advice is for all stacks. Their results have only their own commands; see StackRun.SharesAdvice.
+	Advice command.Advice
+}
+
 // Run carries out what is approved of a proposal, independent stacks together. Its error says why nothing could start.
-// It returns the stacks that have not run, or nil: those that need a new plan first, and all that a failure has held up.
-func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, err error) {
+func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	if err := p.Check(); err != nil {
-		return nil, err
+		return Ran{}, err
 	}
 	runs := map[*Step]*StackRun{}
 	for _, step := range p.steps {
@@ -67,9 +74,9 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 			runs[part.Step].Result = held
 			h.report(runs[part.Step])
 			if len(p.steps) == 1 {
-				return nil, nil
+				return Ran{Advice: held.Advice}, nil
 			}
-			return p.Rollout.rest(without(p.steps, part.Step)), nil
+			return Ran{Rest: p.Rollout.rest(without(p.steps, part.Step)), Advice: held.Advice}, nil
 		}
 	}
 	stacks := a.newDispatcher(p.steps)
@@ -77,7 +84,6 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		if isClosed(h.Stop) || ctx.Err() != nil {
 			return nil
 		}
-		p.Rollout.reached.Store(step, true)
 		ctl := Control{Stop: h.Stop, Sink: stacks.watch(step)}
 		if h.Began != nil {
 			ctl.Sink = follow.Tee(ctl.Sink, h.Began(step))
@@ -86,11 +92,12 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 			part.others = p.Rollout.othersOf(step)
 			part.fellows = p.Rollout.fellowsOf(step)
 			part.awaitOthers = func(users []string) string { return stacks.pause(step, users) }
-			part.outlast = func() { stacks.outlast(step) }
 		}
 		return func() { a.runStack(ctx, runs[step], ctl) }
 	}
+	var ended []*StackRun
 	end := func(step *Step) stepState {
+		ended = append(ended, runs[step])
 		if h.Ended != nil {
 			h.Ended(runs[step])
 		}
@@ -100,17 +107,40 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (rest *Selection, e
 		return runs[step].state()
 	}
 	stacks.run(begin, end)
-	ended := lists.Map(p.steps, func(s *Step) *StackRun { return runs[s] })
-	a.writeOutputs(context.WithoutCancel(ctx), ended)
-	a.recordHoldUps(context.WithoutCancel(ctx), ended)
+	wasInterrupted := (isClosed(h.Stop) || ctx.Err() != nil) && len(ended) < len(p.steps)
+	ctx = context.WithoutCancel(ctx)
+	all := lists.Map(p.steps, func(s *Step) *StackRun { return runs[s] })
+	a.writeOutputs(ctx, all)
+	a.recordHoldUps(ctx, all)
+	ran := Ran{Rest: p.restAfter(stacks, runs)}
+	switch {
+	case len(p.Rollout.Steps) > 1:
+		ran.Advice = a.advice(a.adviseOnApp(ctx, p.Rollout, ended, wasInterrupted)...)
+	case len(ended) == 1 && ended[0].Result != nil:
+		ran.Advice = ended[0].Result.Advice
+	}
+	return ran, nil
+}
+
+func (p *Proposal) restAfter(stacks *dispatcher, runs map[*Step]*StackRun) *Selection {
 	left := stacks.in(stepWaits, stepPutBack)
 	if len(left) == 0 {
-		return nil, nil
+		return nil
 	}
 	isPlannedAgain := len(stacks.in(stepFailed)) == 0 && len(stacks.in(stepPutBack)) > 0
 	return p.Rollout.rest(lists.Filter(p.steps, func(s *Step) bool {
 		return slices.Contains(left, s) || (isPlannedAgain && runs[s].awaitedInVain())
-	})), nil
+	}))
+}
+
+// SharesAdvice reports whether the stack's result is to get a copy of Ran.Advice. A script may read only the stack that has stopped, and a
+// rollback that ends well may leave other stacks to go back.
+func (r *StackRun) SharesAdvice() bool {
+	return r.Result != nil && (r.hasStoppedShort() || r.Part.Plan.Verb == plan.VerbRollback)
+}
+
+func (r *StackRun) hasStoppedShort() bool {
+	return r.Err != nil || (r.Result != nil && r.Result.Exit != deploy.ExitDone)
 }
 
 // recordHoldUps notes the stacks that have stopped a deploy or destroy without a run, if others have run. The store would otherwise have only

@@ -36,7 +36,7 @@ func execute[R any](ctx context.Context, a *App, w *workspace, ctl Control,
 	env := deploy.Env{Store: w.store, Cloud: w.cloud, Clock: a.Clock, Sealer: w.sealer, Owner: a.Owner(), Alive: a.alive, Git: gitOf,
 		Flags: a.flags(), Ignored: w.ignores.For, Drain: ctl.Stop, Turns: &a.turns, Sink: follow.Tee(ctl.Sink, events)}
 	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
-		return a.advice(a.adviseOnRun(ctx, e, nil)...)
+		return a.advice(a.adviseOnRun(ctx, e)...)
 	}
 	o, err := run(ctx, env, request)
 	if locked, ok := errors.AsType[*record.LockedError](err); ok {
@@ -60,4 +60,12 @@ func (a *App) backUp(ctx context.Context, w *workspace, verb string) error {
 	}
 	w.backup = cmp.Or(w.backup, path)
 	return nil
+}
+
+// SetAdvice replaces the advice, also in the result of an automatic rollback.
+func (r *Result) SetAdvice(advice command.Advice) {
+	r.Advice = advice
+	if r.Rollback != nil {
+		r.Rollback.Advice = advice
+	}
 }

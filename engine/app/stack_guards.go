@@ -169,25 +169,25 @@ func (a *App) listsOwnAlarm(ctx context.Context, id record.StackID, entries []st
 }
 
 // adviseOnEarlyAlarm continues after alarms have stopped a deploy before its first write. A new plan would lead to the same stop.
-func (a *App) adviseOnEarlyAlarm(ctx context.Context, e deploy.Ending, at *attempt) (advice command.Suggestions) {
+func (a *App) adviseOnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *attempt) (advice command.Suggestions) {
 	c := at.change
 	runs, _ := a.runs(ctx, c.Plan.Stack) // The other way on does without them.
 	if suspect := record.Unwatched(runs); suspect != nil {
 		advice = a.adviseOnOwnRollback(ctx, c, undoing(suspect.ID))
 	}
-	if len(e.AlarmStop.Passable) == 0 {
+	if len(stop.Passable) == 0 {
 		if c.rollout != nil {
 			c.rollout.awaitsMending.Store(true)
 		}
 		return advice
 	}
-	alarms := slices.Concat(at.passedAlarms, e.AlarmStop.Passable)
+	alarms := slices.Concat(at.passedAlarms, stop.Passable)
 	p := prospectOf(a.invocationOf(at.part), c, at.part)
 	p.inv.Only = at.only
 	p.inv.Moves = a.openMoves(ctx, a.invocation(c).Moves, c)
 	flags := lists.Map(alarms, csvField)
 	if c.rollout != nil {
-		p = a.prospectOfRollout(c.rollout)
+		p = a.prospectOfRollout(c.rollout, nil)
 		flags = c.rollout.alarmValues(c, alarms)
 	}
 	canNamePlans := c.rollout == nil || c.rollout.selection.File != ""

@@ -25,11 +25,12 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tall
 	steps := p.Rollout.Steps
 	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*app.Step]*app.StackRun{},
 		several: len(steps) > 1, overlaps: s.app.Overlap(steps)}
-	rest, err := s.app.Run(ctx, p, app.Hooks{
+	ran, err := s.app.Run(ctx, p, app.Hooks{
 		Began: func(step *app.Step) event.Sink { return output.sink(report.begin(step)) },
 		Ended: report.end,
 		Stop:  s.interrupt.graceful(),
 	})
+	rest := ran.Rest
 	s.interrupt.reset()
 	report.printRest()
 
@@ -42,12 +43,11 @@ func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tall
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {
-		report.reportAdvice(p.Rollout)
+		report.reportAdvice(ran.Advice)
 		return rest, err
 	}
 	report.noteDeployedStacks(steps)
-	report.adviseOnPlans(ctx, p.Rollout)
-	report.reportAdvice(p.Rollout)
+	report.reportAdvice(ran.Advice)
 	if rest != nil {
 		err = errors.Join(notStarted(exit, rest.Members), err)
 	}
@@ -64,8 +64,7 @@ type runReport struct {
 	ended      map[*app.Step]*app.StackRun
 	running    int
 	exits      []int
-	heldUp     bool             // a stack has kept the later ones from starting
-	advice     []command.Advice // of the runs that have any, the latest last
+	heldUp     bool // a stack has kept the later ones from starting
 }
 
 // begin returns the name that a stack has in its lines of progress.
@@ -81,9 +80,6 @@ func (r *runReport) end(run *app.StackRun) {
 	r.running--
 	r.ended[run.Step] = run
 	r.heldUp = r.heldUp || !run.Succeeded()
-	if run.Result != nil && len(run.Result.Next) > 0 {
-		r.advice = append(r.advice, run.Result.Advice)
-	}
 	if r.running == 0 {
 		r.printDue()
 	}
@@ -224,20 +220,18 @@ func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
 	return run.Err
 }
 
-// adviseOnPlans takes the advice of the plans, if no run has any.
-func (r *runReport) adviseOnPlans(ctx context.Context, rollout *app.Rollout) {
-	if len(r.advice) == 0 && r.several {
-		r.advice = append(r.advice, r.app.AdviseOnRollout(ctx, rollout, ""))
-	}
-}
-
 // reportAdvice gives JSON and the text the same advice. With several stacks it comes last, where no outcome can bury it.
-func (r *runReport) reportAdvice(rollout *app.Rollout) {
-	if len(r.advice) == 0 {
+func (r *runReport) reportAdvice(advice command.Advice) {
+	if len(advice.Next) == 0 {
 		return
 	}
-	r.sel.result.Advice = r.app.WithLossesLeft(rollout, command.Merge(r.advice))
+	r.sel.result.Advice = advice
+	for _, run := range r.ended {
+		if run.SharesAdvice() { // Its reply has this very result, and is encoded at the command's end.
+			run.Result.SetAdvice(advice)
+		}
+	}
 	if r.several {
-		r.rep.text += r.page().Advice(r.sel.result.Advice)
+		r.rep.text += r.page().Advice(advice)
 	}
 }

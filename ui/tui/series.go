@@ -29,8 +29,9 @@ type series struct {
 
 type seriesRun struct {
 	*runScreen
-	step    *app.Step
-	started bool
+	step         *app.Step
+	started      bool
+	sharesAdvice bool // see app.StackRun.SharesAdvice
 }
 
 func (r *seriesRun) path() string { return r.step.Path }
@@ -67,8 +68,8 @@ func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
 	hooks.Ended = func(run *app.StackRun) { updates.put(func() { all.end(run) }) }
 	s.working.Go(func() {
 		defer shared.abort()
-		_, err := s.app.Run(ctx, p, hooks)
-		updates.end(func() { all.finish(err) })
+		ran, err := s.app.Run(ctx, p, hooks)
+		updates.end(func() { all.finish(ran, err) })
 	})
 }
 
@@ -97,6 +98,7 @@ func (s *series) begin(r *seriesRun) {
 // end takes the result of one stack. One that needs a new plan counts as not started.
 func (s *series) end(run *app.StackRun) {
 	r := s.runOf(run.Step)
+	r.sharesAdvice = run.SharesAdvice()
 	if run.Outdated {
 		r.started = false
 		r.live = false
@@ -107,13 +109,16 @@ func (s *series) end(run *app.StackRun) {
 	s.showNext()
 }
 
-// finish lets go of the stacks that have not run. err says why none could start.
-func (s *series) finish(err error) {
+// finish passes the advice on, and lets go of the stacks that have not run. err says why none could start.
+func (s *series) finish(ran app.Ran, err error) {
 	s.live = false
 	if first := s.runs[0]; first.live { // It was shown before it began.
 		first.end(app.Result{}, cmp.Or(err, context.Canceled))
 	}
 	for _, r := range s.runs {
+		if r.sharesAdvice {
+			r.outcome.SetAdvice(ran.Advice)
+		}
 		r.retire()
 	}
 }

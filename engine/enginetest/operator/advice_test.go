@@ -109,48 +109,32 @@ func hasAdvice(text string, a advice) bool {
 	return !hasMore && strings.Contains(text, strings.Join(want, " "))
 }
 
-// checkEvents checks that the last event of each run has the advice of its result, and that an app's advice is made of its runs'.
+// checkEvents checks that the last event of a single stack has the advice of its result. Among several stacks, each that has stopped has
+// the advice of the app, and its last event has only commands that are among that.
 func checkEvents(r reply, file string) {
 	content, _ := os.ReadFile(file) // A command that was refused has written none.
 	ended := map[string]advice{}
-	var last advice
 	for text := range bytes.Lines(content) {
 		var e struct {
 			Execution, Kind string
 			Data            json.RawMessage
 		}
 		check(json.Unmarshal(text, &e))
-		if e.Kind != "ended" {
-			continue
-		}
-		ended[e.Execution] = resultOf[advice](reply{Result: e.Data})
-		if len(ended[e.Execution].Next) > 0 {
-			last = ended[e.Execution]
+		if e.Kind == "ended" {
+			ended[e.Execution] = resultOf[advice](reply{Result: e.Data})
 		}
 	}
-	for _, one := range r.byStack() {
+	for _, one := range lists.Filter(r.byStack(), reply.hasRun) {
 		result := resultOf[outcome](one).last()
-		if result.Execution != "" && !result.equal(ended[result.Execution]) {
-			fail("the last event has other advice than the JSON", "%v\n%v", ended[result.Execution], result.advice)
+		ofEvent := ended[result.Execution]
+		isMissing := func(line string) bool { return !slices.Contains(result.Next, line) }
+		if slices.ContainsFunc(ofEvent.Next, isMissing) || (!r.isOfApp() && !result.equal(ofEvent)) {
+			fail("the last event has other advice than the JSON", "%v\n%v", ofEvent, result.advice)
+		}
+		if !one.succeeded() && !result.equal(r.advice()) {
+			fail("a stopped stack has other advice than its app", "%v\n%v", result.advice, r.advice())
 		}
 	}
-	if len(last.Next) > 0 && !r.succeeded() && !r.advice().merges(lists.Map(r.byStack(), reply.advice)) {
-		fail("the last event has other advice than the JSON", "%v\n%v", last, r.advice())
-	}
-}
-
-// merges reports whether an app's advice begins with all that of one stack, and goes on only with commands of the others.
-func (a advice) merges(ofStacks []advice) bool {
-	for _, line := range a.Next {
-		hasIt := func(own advice) bool { return slices.Contains(own.Next, line) && own.Loses[line] == a.Loses[line] }
-		if !slices.ContainsFunc(ofStacks, hasIt) {
-			return false
-		}
-	}
-	return slices.ContainsFunc(ofStacks, func(own advice) bool {
-		beginning := a.Next[:min(len(own.Next), len(a.Next))]
-		return len(own.Next) > 0 && slices.Equal(beginning, own.Next)
-	})
 }
 
 func (a advice) equal(b advice) bool {

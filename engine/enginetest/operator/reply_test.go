@@ -103,6 +103,8 @@ func resultOf[T any](r reply) (result T) {
 	return result
 }
 
+func (r reply) isOfApp() bool { return resultOf[struct{ Stacks []reply }](r).Stacks != nil }
+
 // byStack returns the replies of an app's stacks, or else the reply itself.
 func (r reply) byStack() []reply {
 	if app := resultOf[struct{ Stacks []reply }](r); app.Stacks != nil {
