@@ -177,8 +177,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 		return advice
 	}
 	merged := p.parts.Merged()
-	if merged.Any(func(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }) {
-		return advice // Only a person may approve that, and its row says why.
+	if merged.Any(needsPerson) {
+		a.addNothingMoved(ctx, &advice, p)
+		return advice
 	}
 	a.addEndingTrials(ctx, &advice, p)
 	a.addTakingBack(ctx, &advice, p)
@@ -189,15 +190,17 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)
+	}
+	if getsFurther || merged.Any(isBlockedByTrial) { // A trial allows the move for which the new resource waits.
 		a.addHintedMoves(&advice, p)
 	}
 	switch {
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
 	case getsFurther && needsPlanFile && run.SavedPlan == "":
-		a.addNewWay(&advice, p.inv, merged)
+		advice.Add(a.newWay(p.inv, merged))
 	case getsFurther:
-		a.addAllowing(&advice, run, merged)
+		advice.Add(a.allowing(run, merged))
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.addIgnoringProtection(&advice, run, merged)
 	}
@@ -216,6 +219,9 @@ func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) 
 	}
 	return advice
 }
+
+// needsPerson reports whether an item removes what may only have moved, so that no command may approve it without saying so.
+func needsPerson(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }
 
 // blockers names the blocked resources of a plan. It prefers those that do not merely wait for another.
 func blockers(p *plan.Plan) string {
@@ -240,7 +246,7 @@ func (a *App) addUndoingUpdates(ctx context.Context, advice *command.Suggestions
 			return
 		}
 	}
-	a.addAllowing(advice, inv, part)
+	advice.Add(a.allowing(inv, part))
 }
 
 // unlockCommands deal with the locks that the plans have met.
@@ -364,7 +370,7 @@ func (a *App) addTakingBack(ctx context.Context, advice *command.Suggestions, p 
 		unsayLeaving(&rest.Items[i], taken)
 	}
 	if !a.getsNowhere(p.inv, rest) {
-		a.addNewWay(advice, p.inv, rest)
+		advice.Add(a.newWay(p.inv, rest))
 	}
 }
 
@@ -392,13 +398,12 @@ func unsayLeaving(it *plan.Item, taken []string) {
 	it.LeavesData = it.LeavesData && len(it.Lost) > 0
 }
 
-// addNewWay adds a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.
-func (a *App) addNewWay(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
+// newWay is a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.
+func (a *App) newWay(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	if inv.Out != "" {
-		advice.Add(inv.As(command.Plan).Suggest())
-		return
+		return inv.As(command.Plan).Suggest()
 	}
-	a.addAllowing(advice, inv, p)
+	return a.allowing(inv, p)
 }
 
 // adviseOnRecreating is empty unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,

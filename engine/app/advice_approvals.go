@@ -16,11 +16,7 @@ import (
 
 // The approvals in a suggested command, and what they give up.
 
-// addAllowing adds a command with the approvals that a plan needs, and says what those give up.
-func (a *App) addAllowing(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
-	advice.Add(a.allowing(inv, p))
-}
-
+// allowing is a command with the approvals that a plan needs, and with what those give up.
 func (a *App) allowing(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: words.Join(", ", lostData(p), lostGuards(p))}
 }

@@ -77,7 +77,7 @@ func (a *App) addMovingOrImporters(ctx context.Context, advice *command.Suggesti
 }
 
 // addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
-// cannot be made here, the command has none. There is none if only the user can choose, or if a guard forbids the move.
+// cannot be made here, the command has none. There is none if a guard forbids the move.
 func (a *App) addMoving(ctx context.Context, advice *command.Suggestions, p prospect) {
 	asked := len(p.inv.Moves)
 	for range maxMoveRounds {
@@ -104,11 +104,30 @@ func (a *App) addMoving(ctx context.Context, advice *command.Suggestions, p pros
 			break
 		}
 		a.addTakingBack(ctx, advice, p)
-		a.addNewWay(advice, p.inv, p.parts.Merged())
+		advice.Add(a.newWay(p.inv, p.parts.Merged()))
 		return
 	}
 	if len(p.inv.Moves) > asked {
 		advice.Add(p.inv.As(command.Plan).Suggest())
+		return
+	}
+	a.addNothingMoved(ctx, advice, p)
+}
+
+// addNothingMoved is the way on where something is in doubt, and no single move fits. The rows name the moves that the user can choose.
+// A doubt that --move none does not settle takes an edit or an approval by name, and its row says which.
+func (a *App) addNothingMoved(ctx context.Context, advice *command.Suggestions, p prospect) {
+	if p.inv.Verb != command.Deploy || slices.Contains(p.inv.Moves, plan.MoveNone) {
+		return
+	}
+	p.inv.Moves = slices.Concat(p.inv.Moves, []string{plan.MoveNone})
+	if err := p.planAgain(ctx); err != nil { // That plan says what it needs.
+		advice.Add(remarked(p.inv.As(command.Plan).Suggest(), words.IfNothingMoved))
+		return
+	}
+	merged := p.parts.Merged()
+	if merged.HasChanges() && !merged.Any(needsPerson) && !a.getsNowhere(p.inv, merged) && !p.isStuck() {
+		advice.Add(remarked(a.newWay(p.inv, merged), words.IfNothingMoved))
 	}
 }
 
@@ -120,10 +139,10 @@ func (p prospect) hasBlockedFollower() bool {
 	})
 }
 
-// addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows, so nothing waits.
+// addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows.
 func (a *App) addHintedMoves(advice *command.Suggestions, p prospect) {
 	values := hintedMoves(p.parts)
-	isOpen := p.inv.Verb == command.Deploy && !p.begun && !slices.Contains(p.inv.Moves, plan.MoveNone)
+	isOpen := p.inv.Verb == command.Deploy && !slices.Contains(p.inv.Moves, plan.MoveNone)
 	if isOpen && len(values) > 0 {
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
 		advice.Add(remarked(p.inv.As(command.Plan).Suggest(), words.PlanIfRenamed))
@@ -133,7 +152,8 @@ func (a *App) addHintedMoves(advice *command.Suggestions, p prospect) {
 // hintedMoves returns the values of --move for what may have been renamed and edited.
 func hintedMoves(parts plan.Bundle) (values []string) {
 	for _, e := range parts {
-		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.MayBecome != "" }) {
+		isOpen := func(it *plan.Item) bool { return it.MayBecome != "" && e.Plan.Item(it.MayBecome, 0) != nil }
+		for _, it := range lists.Where(e.Plan.Items, isOpen) {
 			table := e.Plan.Names()
 			values = append(values, parts.Qualify(e, table.Typed(it.ID))+"="+table.Typed(it.MayBecome))
 		}

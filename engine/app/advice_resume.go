@@ -23,7 +23,7 @@ func (a *App) addResumption(ctx context.Context, advice *command.Suggestions, e 
 		advice.Add(a.recoveriesOfSame(ctx, dead)...)
 		rest.Add(a.adviseOnDeadRun(ctx, dead)...)
 	}
-	if e.Run.Verb == deploy.RecoverVerb && len(rest) == 0 && !waitsForOther {
+	if e.Run.Verb == record.VerbRecover && len(rest) == 0 && !waitsForOther {
 		status, _ := a.Status(ctx, e.Run.Stack) // likewise
 		rest = status.next
 	}

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // The command that goes on with a plan which has run in part.
@@ -63,7 +64,11 @@ func (a *App) addRetry(ctx context.Context, advice *command.Suggestions, at *att
 	switch {
 	case len(rest) > 0, onlyForbidden:
 	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
-		rest.Add(p.inv.Suggest())
+		again := p.inv.Suggest()
+		if merged := p.parts.Merged(); merged.CountBlocked() > 0 {
+			again = remarked(again, words.AfterUnblocking, blockers(merged))
+		}
+		rest.Add(again)
 	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
 		rest.Add(planning...)
 	}

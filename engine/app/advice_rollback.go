@@ -24,7 +24,7 @@ func (a *App) adviseOnWayBack(ctx context.Context, e deploy.Ending, at *attempt)
 		return nil
 	}
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
-	back.UndoUpdates = !e.Created || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
+	back.UndoUpdates = !e.Created || e.HadTries || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
 	if at == nil {
 		return command.Suggestions{back.Suggest()}
 	}
@@ -190,7 +190,7 @@ func (a *App) addRollbackAfterReaders(ctx context.Context, advice *command.Sugge
 	for _, run := range lists.Unique(readers) {
 		r, err := a.planWholeRollback(ctx, run, nil)
 		if err == nil && r.getsBack() {
-			a.addAllowing(advice, undoing(run), r.Selected().Merged())
+			advice.Add(a.allowing(undoing(run), r.Selected().Merged()))
 		}
 	}
 	canFinish := !p.Any(isElsewhere)

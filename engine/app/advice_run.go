@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -134,7 +135,7 @@ func firstCommands(e deploy.Ending) (advice command.Suggestions) {
 	}
 	if needsRecovering(e) {
 		recovery := command.Words("recover", stack)
-		if e.Run.Verb == deploy.RecoverVerb { // It would look like the command that has just ended.
+		if e.Run.Verb == record.VerbRecover { // It would look like the command that has just ended.
 			recovery = remarked(recovery, words.RecoverShowsChoices)
 		}
 		advice.Add(recovery)

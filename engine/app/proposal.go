@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -32,6 +33,8 @@ type Part struct {
 	Plan          *plan.Plan // what --only selects
 	Spent         bool       // all that --only names is removed already
 	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
+	// UpdatedEarlier names what earlier tries of the same release have updated, if that rollback would undo it too.
+	UpdatedEarlier []string
 
 	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
 
@@ -68,6 +71,10 @@ func (a *App) Propose(ctx context.Context, r *Rollout) (*Proposal, error) {
 		isSaved := step.Change.asked.Verb == ""
 		if isSaved && part.Plan.Verb == plan.VerbDeploy {
 			part.deleted = a.deletedSince(ctx, part.Plan)
+		}
+		part.UpdatedEarlier, err = a.updatedEarlier(ctx, part)
+		if err != nil {
+			return nil, err
 		}
 		p.Parts = append(p.Parts, part)
 		consents = append(consents, given)
@@ -126,6 +133,16 @@ func (a *App) proposePart(ctx context.Context, step *Step) (*Part, consent, erro
 		}
 	}
 	return part, c, err
+}
+
+func (a *App) updatedEarlier(ctx context.Context, part *Part) ([]string, error) {
+	w := part.Change.workspace
+	mayFail := part.Plan.HasChanges() || part.Plan.Watch.Owed != ""
+	if flags := part.Flags(); !flags.RollsBack() || !flags.UndoUpdates || !mayFail || w == nil {
+		return nil, nil
+	}
+	env := deploy.Env{Store: w.store, Clock: a.Clock, Sealer: w.sealer}
+	return deploy.UpdatedByEarlierTries(ctx, env, deploy.Request{Plan: part.Change.Plan, Graph: w.graph})
 }
 
 // Ticked is what a person has chosen of one stack's plan, row by row.

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
@@ -26,11 +27,12 @@ import (
 type activeRun struct {
 	env           Env
 	stack         record.StackID
-	stores        []string   // our store ID and its ancestors
-	plan          *plan.Plan // nil if the run has none
-	canGoBack     bool       // an earlier deploy has a source that a rollback of this run could return to
-	live          bool       // during the clean-up: all changes of a deploy have succeeded
-	awaitedOthers bool       // the other stacks of the deploy have had their turn
+	stores        []string            // our store ID and its ancestors
+	plan          *plan.Plan          // nil if the run has none
+	canGoBack     bool                // an earlier deploy has a source that a rollback of this run could return to
+	earlier       release.EarlierWork // of the tries before a deploy
+	live          bool                // during the clean-up: all changes of a deploy have succeeded
+	awaitedOthers bool                // the other stacks of the deploy have had their turn
 	lock          record.Lock
 	journal       *journal
 	out           *emitter
@@ -66,7 +68,7 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 	if err != nil {
 		return nil, err
 	}
-	if err := planner.CheckNotLeaving(env.Flags, records); err != nil && lock.Verb != RecoverVerb { // A killed export needs its lock taken.
+	if err := planner.CheckNotLeaving(env.Flags, records); err != nil && lock.Verb != record.VerbRecover { // A killed export needs its lock taken.
 		return nil, err
 	}
 	records.Respell(env.Cloud.Provider)

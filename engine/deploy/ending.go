@@ -22,6 +22,8 @@ type Ending struct {
 	AlarmStop   *AlarmStop // nil unless the alarms have failed the deploy
 	// CanRollBack is set if a resource has failed, and a rollback would have something to do. Created says whether that includes a delete.
 	CanRollBack, Created bool
+	// HadTries is set if earlier tries of the same release have changed something, which only a rollback with its updates undoes.
+	HadTries bool
 }
 
 // advise asks for the next commands, once the lock is released or lost.
@@ -30,6 +32,7 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 		return command.Advice{}
 	}
 	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny(), AlarmStop: s.alarmStop}
+	e.HadTries = s.earlier.ChangedAny
 	e.Uncertain = s.records.Any((*record.Record).Uncertain)
 	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy) && !s.live
 	e.CanRollBack = isUndoable && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack()
@@ -45,9 +48,9 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 // line formats a command for a message.
 func (s *activeRun) line(args ...string) string { return s.env.Flags.Line(args...) }
 
-// canRollBack reports whether a rollback of the run would have anything to do.
+// canRollBack reports whether a rollback of the run would have anything to do, also for its earlier tries.
 func (s *activeRun) canRollBack() bool {
-	return s.journal.createdAny() || (s.canGoBack && s.journal.wrote.Load())
+	return s.journal.createdAny() || (s.canGoBack && s.journal.wrote.Load()) || s.earlier.ChangedAny
 }
 
 // Refuse records a deploy that was refused before it began, so that the stack's status can repeat what was asked for.

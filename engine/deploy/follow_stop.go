@@ -149,7 +149,7 @@ type StopRequest struct {
 // StopWork stops work that an earlier run has left running, for a deploy that cannot begin. It needs no plan, so history lists it as
 // a recovery. It returns an error only if the run did not start.
 func StopWork(ctx context.Context, env Env, r StopRequest) (Outcome, error) {
-	lock, err := env.Store.Acquire(ctx, env.newLock(r.Stack, RecoverVerb))
+	lock, err := env.Store.Acquire(ctx, env.newLock(r.Stack, record.VerbRecover))
 	if err != nil {
 		return Outcome{}, err
 	}

@@ -90,7 +90,7 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 		}
 		o.Summary = sentence.With(o.Summary, words.Some(left, 5)).String()
 	}
-	if ids := s.unfinishedDeletes(); s.lock.Verb == RecoverVerb && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
+	if ids := s.unfinishedDeletes(); s.lock.Verb == record.VerbRecover && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
 		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
 	}
 	return s.conclude(ctx, o, counts)

@@ -20,13 +20,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// RecoverVerb is also the action of a record for which nothing was chosen.
-const RecoverVerb = "recover"
-
 // Recover resolves a stack's uncertain records without a template, by the user's decisions and the automatic choices of S19.
 // It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
-	lock := env.newLock(r.Stack, RecoverVerb)
+	lock := env.newLock(r.Stack, record.VerbRecover)
 	ctx = trace.WithRun(ctx, lock.Execution)
 	var err error
 	if r.TakeLock != "" {
@@ -64,7 +61,7 @@ type recoveryRun struct {
 func (c *recoveryRun) run(ctx context.Context, records []record.Record) Outcome {
 	defer c.watchDrain(ctx)()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
-	began := event.Began{Stack: c.stack, Verb: RecoverVerb, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
+	began := event.Began{Stack: c.stack, Verb: record.VerbRecover, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
 	var nodes []schedule.Node
 	byName := map[string]*record.Record{}
 	for i := range records {
@@ -75,7 +72,7 @@ func (c *recoveryRun) run(ctx context.Context, records []record.Record) Outcome 
 			n.After = append(n.After, nodeName(d))
 		}
 		nodes = append(nodes, n)
-		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: RecoverVerb, Physical: rec.Physical})
+		began.Items = append(began.Items, event.Item{ID: rec.ID, Gen: rec.Gen, Type: rec.Type, Action: record.VerbRecover, Physical: rec.Physical})
 	}
 	c.announce(began, record.Names(c.atStart.Records()))
 	schedule.Run(ctx, nodes, c.taskLimit(), func(ctx context.Context, name string) {

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -41,7 +42,8 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 // needsRollback reports whether a failed resource, and nothing else, ended a run that has something to undo.
 func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	failed := slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed })
-	undoable := d.journal.createdAny() || (d.req.OnFailure.UndoUpdates && d.canRollBack())
+	hasUpdates := (d.canGoBack && d.journal.wrote.Load()) || len(d.earlier.Updated) > 0
+	undoable := d.journal.createdAny() || (d.req.OnFailure.UndoUpdates && hasUpdates)
 	if !failed || !undoable || d.live {
 		return false
 	}
@@ -54,7 +56,7 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 }
 
 // rollBack rolls a run back under a new lock.
-func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome {
+func rollBack(ctx context.Context, env Env, r Request, execution string, earlier release.EarlierWork) Outcome {
 	p, graph, err := planRollback(ctx, env, r, execution)
 	if err == nil {
 		err = plan.Save(ctx, env.Store, p)
@@ -62,7 +64,7 @@ func rollBack(ctx context.Context, env Env, r Request, execution string) Outcome
 	if err != nil {
 		return rollbackFailed(execution, err)
 	}
-	req, err := approveRollback(ctx, env, &r, p)
+	req, err := approveRollback(ctx, env, &r, p, earlier)
 	if err != nil {
 		return rollbackFailed(execution, err)
 	}
@@ -91,8 +93,8 @@ func planRollback(ctx context.Context, env Env, r Request, execution string) (*p
 
 // approveRollback returns the request for those steps of a rollback that the approval of the failed run r covers: its own deletes and
 // plain updates. A loss of data takes an approval that the run itself had no use for (S25).
-func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan) (Request, error) {
-	run, err := readFailedRun(ctx, env.Store, r.part(), p)
+func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, earlier release.EarlierWork) (Request, error) {
+	run, err := readFailedRun(ctx, env.Store, r.part(), p, earlier)
 	if err != nil {
 		return Request{}, err
 	}

@@ -4,19 +4,20 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A rollback's plan returns to the last complete deploy, and so undoes every run since. Nobody reviews the plan of an automatic one.
-// It therefore skips the steps that go beyond the failed run, or beyond what that run's plan listed (S24).
+// It therefore skips the steps that go beyond the failed run and the updates of its earlier tries, or beyond what that run's plan
+// listed (S24).
 
 // skips are the items that an automatic rollback leaves to a person. The zero value skips nothing.
 type skips struct {
@@ -44,7 +45,7 @@ type failedRun struct {
 	takesFrom      map[string]string // for those that only count as changed, the resource whose value they wait for
 }
 
-func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Plan) (*failedRun, error) {
+func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Plan, tries release.EarlierWork) (*failedRun, error) {
 	f := &failedRun{listed: map[string]bool{}, back: back, takesFrom: map[string]string{}}
 	for _, it := range lists.Where(planned.Items, (*plan.Item).MayCreate) {
 		f.listed[it.ID] = true
@@ -62,7 +63,10 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 		}
 		steps, err := v.Steps(back.Stack, 0, 0)
 		steps = lists.Filter(steps, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) })
-		f.changedEarlier = changedBy(f.withoutTakenBack(steps, runs))
+		isUpdateOfTry := func(s record.Step) bool {
+			return slices.Contains(tries.Runs, s.Execution) && slices.Contains(tries.Updated, s.ID)
+		}
+		f.changedEarlier = release.ChangedBy(slices.DeleteFunc(f.withoutTakenBack(steps, runs), isUpdateOfTry))
 		return err
 	})
 	if err != nil {
@@ -103,23 +107,6 @@ func (f *failedRun) hasFinished(rollback *record.Execution, id string) bool {
 	hadProblem := slices.ContainsFunc(rollback.Problems, func(p record.Problem) bool { return p.ID == id })
 	mayHaveLeftVersion := len(f.records.Generations(id)) > 1
 	return !hadProblem && !mayHaveLeftVersion
-}
-
-// changedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
-func changedBy(steps []record.Step) map[string]bool {
-	changes := map[string]int{}
-	for _, s := range steps {
-		if s.IsCall() && strings.HasSuffix(s.Name, ":rejected") {
-			changes[s.ID]-- // This takes back the step that announced the call.
-		} else {
-			changes[s.ID]++
-		}
-	}
-	changed := map[string]bool{}
-	for id, n := range changes {
-		changed[id] = n > 0
-	}
-	return changed
 }
 
 // addEarlierMoves counts an earlier run's move as a change. What cannot get its old ID back because of one stays too.

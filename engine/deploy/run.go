@@ -64,6 +64,10 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
 	d := newDeployment(sh, r)
 	d.owesWatch = owed
+	d.earlier, err = readEarlierWork(ctx, env.Store, lock)
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
 	if err := d.guardExports(ctx); err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
@@ -72,7 +76,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	o := d.run(ctx)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
-		o.addRollback(rollBack(ctx, env, r, o.Execution))
+		o.addRollback(rollBack(ctx, env, r, o.Execution, d.earlier))
 		o.Outputs = d.outputsAfter(o.Rollback)
 	}
 	return o, nil
@@ -87,6 +91,7 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	lock.Only = r.limits() // Otherwise history would show one removal as a full destroy.
 	lock.Request = r.Asked
 	lock.Release = r.Release
+	lock.Withheld = r.withheld()
 	lock.Basis = p.Basis
 	deploysFiles := p.Verb == plan.VerbDeploy && p.Basis.AsOf == ""
 	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {

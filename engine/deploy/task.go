@@ -298,7 +298,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	switch {
 	case t.mode == recovering:
-		r.Action = cmp.Or(t.choice, RecoverVerb)
+		r.Action = cmp.Or(t.choice, record.VerbRecover)
 	case t.planned.Action == action.Wait, t.planned.Action == action.Noop:
 		r.Action = cmp.Or(t.firstAction, t.planned.Action)
 	case t.planned.Action == action.Update && t.firstAction == action.Replace: // The plan could not tell yet.

@@ -276,7 +276,7 @@ func TestOnceTheNewResourceExistsNoMoveIsSuggested(t *testing.T) {
 		grants.GiveAll(source.Plan, plan.GrantChange)
 		result, err := rig.Apply(w.Context(), w.app, source, rig.Consent{Approvals: grants.Approvals(source.Plan)}, app.Control{})
 		w.must(err)
-		if len(result.Next) != 1 || !strings.HasSuffix(result.Next[0], "--allow-delete Role") {
+		if len(result.Next) != 1 || !strings.Contains(result.Next[0], "--allow-delete Role") || strings.Contains(result.Next[0], "=") {
 			w.Errorf("next is %q", result.Next)
 		}
 	})

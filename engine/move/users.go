@@ -23,7 +23,7 @@ type Switch struct {
 	Leaves bool
 	// Auxiliary is set if the old resource only serves others, so that nothing waits for its sake.
 	Auxiliary bool
-	// Unsure is set if no user connects the two: one that was in use goes, and one of its type comes. That is only shown.
+	// Unsure is set if no user connects the two: one that was in use goes, and one of its type comes.
 	Unsure bool
 }
 

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -95,6 +96,30 @@ func TestASuccessorInAnotherStackIsBlocked(t *testing.T) {
 }
 
 // S74
+func TestANewTableWaitsWhereThePlanNamesAMove(t *testing.T) {
+	carts := retainedTable("Carts", "id", standard)
+	baskets := retainedTable("Baskets", "id", infrequent)
+	for name, releases := range map[string][][]string{
+		"nobody used the old one": {{carts}, {baskets}},
+		"nobody uses the new one": {{carts, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "none")}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.write("api", releases[0]...)
+				w.deploy("api")
+				w.write("api", releases[1]...)
+				result := w.runUnderYes(w.plan("api"))
+				waits := func(it deploy.ItemResult) bool { return it.ID == "Baskets" && it.Result == event.Skipped }
+				if result.Exit != deploy.ExitBlocked || !slices.ContainsFunc(result.Items, waits) {
+					w.Errorf("exit %d: %+v", result.Exit, result.Items)
+				}
+				w.deploy("api", "none")
+			})
+		})
+	}
+}
+
+// S74
 func TestOrdinaryReleasesDoNotWait(t *testing.T) {
 	retained := func(id, typ, properties string) string {
 		return id + ": {Type: " + typ + ", DeletionPolicy: Retain, Properties: {" + properties + "}}"
@@ -106,26 +131,21 @@ func TestOrdinaryReleasesDoNotWait(t *testing.T) {
 	used := func(id, typ string) []string { return []string{retained(id, typ, ""), parameter("Name", "!Ref "+id)} }
 	carts := retainedTable("Carts", "id", standard)
 	baskets := retainedTable("Baskets", "id", infrequent)
-	for name, c := range map[string]struct {
-		releases [][]string
-		warns    bool
-	}{
-		"a log group":          {[][]string{used("Old", "AWS::Logs::LogGroup"), used("New", "AWS::Logs::LogGroup")}, true},
-		"a key":                {[][]string{used("Old", "AWS::KMS::Key"), used("New", "AWS::KMS::Key")}, true},
-		"a bucket for logs":    {[][]string{site("Old"), site("New")}, true},
-		"the old one stays":    {[][]string{{carts, parameter("Name", "!Ref Carts")}, {carts, baskets, parameter("Name", "!Ref Baskets")}}, true},
-		"a table nobody used":  {[][]string{{carts}, {baskets}}, false},
-		"an unrelated table":   {[][]string{{carts, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "none")}}, false},
-		"a finished migration": {[][]string{{carts, baskets, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "!Ref Baskets")}}, true},
+	for name, releases := range map[string][][]string{
+		"a log group":          {used("Old", "AWS::Logs::LogGroup"), used("New", "AWS::Logs::LogGroup")},
+		"a key":                {used("Old", "AWS::KMS::Key"), used("New", "AWS::KMS::Key")},
+		"a bucket for logs":    {site("Old"), site("New")},
+		"the old one stays":    {{carts, parameter("Name", "!Ref Carts")}, {carts, baskets, parameter("Name", "!Ref Baskets")}},
+		"a finished migration": {{carts, baskets, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "!Ref Baskets")}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
-				w.write("api", c.releases[0]...)
+				w.write("api", releases[0]...)
 				w.deploy("api")
-				w.write("api", c.releases[1]...)
+				w.write("api", releases[1]...)
 				change := w.plan("api")
-				if warns := change.Plan.Any(func(it *plan.Item) bool { return it.LeavesData }); warns != c.warns {
-					w.Errorf("the plan warns: %t", warns)
+				if !change.Plan.Any(func(it *plan.Item) bool { return it.LeavesData }) {
+					w.Error("the plan does not warn")
 				}
 				if result := w.runUnderYes(change); result.Exit != deploy.ExitDone {
 					w.Errorf("exit %d: %+v", result.Exit, result.Items)
@@ -272,7 +292,7 @@ func TestAUserWaitsAlthoughItsTableHasJustMovedIntoItsStack(t *testing.T) {
 }
 
 // S74
-func TestATableThatGoesWhileAnotherUserGetsANewOneIsShown(t *testing.T) {
+func TestATableThatGoesWhileAnotherUserGetsANewOneWaits(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("data", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
 		w.write("api", parameter("Name", "none"))
@@ -280,7 +300,7 @@ func TestATableThatGoesWhileAnotherUserGetsANewOneIsShown(t *testing.T) {
 		w.deploy("api")
 		w.write("data", parameter("Name", "none"))
 		w.write("api", retainedTable("Baskets", "id", infrequent), parameter("Name", "!Ref Baskets"))
-		if it := w.plan("data").Plan.Item("Carts", 0); !it.LeavesData || !it.NeedsOnlyYes() {
+		if it := w.plan("data").Plan.Item("Carts", 0); !it.LeavesData || it.NeedsOnlyYes() {
 			w.Errorf("Carts needs %v, and loses %q", it.Needs, it.Loss)
 		}
 		w.deploy("api")

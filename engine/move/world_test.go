@@ -113,6 +113,9 @@ func (w *world) wantSuggested(change *app.Change, want ...string) {
 		w.Errorf("the plan suggests %q, want %q", got, want)
 	}
 	for _, line := range w.app.AdviseOnPlan(w.Context(), change, "").Next {
+		if strings.Contains(line, "--move none") && slices.ContainsFunc(got, func(s string) bool { return strings.HasSuffix(s, "?") }) {
+			continue // Where several fit, that is the only command that a plan can name.
+		}
 		_, approvals, _ := strings.Cut(line, "--allow-")
 		approved := strings.Fields(strings.ReplaceAll(approvals, ",", " "))
 		for _, s := range change.Plan.Suggestions() {

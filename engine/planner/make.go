@@ -90,6 +90,7 @@ type maker struct {
 
 	moves      move.Choice
 	orphans    map[string]move.OrphanMatch // by logical ID
+	withheld   map[string]string           // see release.Withheld
 	departures []plan.Item                 // of the resources that go to other stacks
 	unmoved    record.Store                // env.Store shows the moves as done
 
@@ -211,6 +212,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
+	if err := m.readWithheld(ctx, items); err != nil {
+		return nil, err
+	}
 	m.questionMoves(items)
 	m.obeyNever(items)
 	if err := m.obeyGuardsOfMoves(ctx, items); err != nil {

@@ -25,6 +25,7 @@ type WayBack struct {
 	Run    string
 	Target *record.Execution  // the last complete deploy before it; nil if there is none
 	Undone []record.Execution // all runs after Target
+	run    *record.Execution  // of Run
 	since  []string           // Run, and the runs after it
 }
 
@@ -53,7 +54,7 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	if err := CheckNotHandedOver(all[i:]); err != nil {
 		return WayBack{}, err
 	}
-	way := WayBack{Run: execution, since: runIDs(all[i:])}
+	way := WayBack{Run: execution, run: &all[i], since: runIDs(all[i:])}
 	if at := record.CompleteBefore(all, i); at >= 0 {
 		way.Target = &all[at]
 		way.Undone = all[at+1:]

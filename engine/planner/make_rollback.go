@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -131,7 +132,15 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	m.noteGuards(p)
 	p.RolledBackRun = execution
 	p.Notes = append(p.Notes, notes...)
-	m.noteWhatStays(p, way, steps)
+	var earlier release.EarlierWork
+	err = env.Store.Read(ctx, func(v record.View) (err error) {
+		earlier, err = release.EarlierWorkOf(v, way.run)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read what earlier tries have changed in %s: %w", stack, err)
+	}
+	m.noteWhatStays(p, way, steps, earlier.Updated)
 	return finish(p)
 }
 
@@ -154,9 +163,12 @@ var stayingSentences = map[lastingChange]words.Code{
 	lastingTakeOver:   words.StaysTakenOver,
 }
 
-// noteWhatStays names the run's changes that a rollback without a source does not undo.
-func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step) {
+// noteWhatStays names the run's changes that a rollback without a source does not undo, and what its earlier tries have updated.
+func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step, updatedEarlier []string) {
 	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
+	if len(updatedEarlier) > 0 {
+		staying[lastingUpdate] = lists.Unique(slices.Concat(staying[lastingUpdate], updatedEarlier))
+	}
 	p.LeavesUpdates = way.HasSource() && len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0
 	sentences := maps.Clone(stayingSentences)
 	if way.HasSource() && len(staying[lastingUpdate]) > 0 {

@@ -2,6 +2,7 @@ package planner
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -60,9 +62,10 @@ func (m *maker) questionMoves(items []plan.Item) {
 	m.blockRenamesUndoneByImport(own)
 	m.guardData(own)
 	m.raiseDoubts(own)
+	m.recallDoubts(own)
 	m.warnOfMovedRevisions(own)
 	if !m.opts.Move.None {
-		m.hintAtMoves(items)
+		m.hintAtMoves(items, own)
 	}
 	m.blockMovedAway(items)
 }
@@ -148,7 +151,9 @@ func (m *maker) flagsMakingRoom(mv record.Move) string {
 // so there the user must say.
 func (m *maker) holdBothEnds(own ends, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
-	losesData := slices.ContainsFunc(match.Old, m.deletesData) || slices.ContainsFunc(match.Old, m.strandsData)
+	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })
+	leavesData := startsEmpty && slices.ContainsFunc(match.Old, m.isWorthWaitingFor)
+	losesData := leavesData || slices.ContainsFunc(match.Old, m.deletesData) || slices.ContainsFunc(match.Old, m.strandsData)
 	ours := own.among(slices.Concat(match.Old, match.New)...)
 	withinStack := len(ours) == len(match.Old)+len(match.New)
 	losesAddress := withinStack && slices.ContainsFunc(match.Old, m.deletesAddress)
@@ -159,7 +164,7 @@ func (m *maker) holdBothEnds(own ends, match move.Match) {
 	if withinStack {
 		joinGroup(ours)
 	}
-	isFinal := losesAddress || m.deletesData(match.Old[0])
+	isFinal := losesAddress || leavesData || m.deletesData(match.Old[0])
 	if withinStack && match.Certain() && isFinal { // A group alone could be split by --only.
 		waitFor(own[match.Old[0]], lists.Filter(own.among(match.New...), func(it *plan.Item) bool { return it.Action == action.Create }))
 	}
@@ -168,12 +173,10 @@ func (m *maker) holdBothEnds(own ends, match move.Match) {
 		wantedElsewhere := it.Removal && (declared || (it.Action == action.Delete && match.Evidence == move.SameKey))
 		switch {
 		case !it.CanRun():
-		case withinStack:
-			if declared && it.Action == action.Retain {
-				m.holdRetained(it)
-			}
-		case emptyOne, wantedElsewhere:
+		case !withinStack && (emptyOne || wantedElsewhere):
 			it.Block(verdict.ClaimedTwice, slices.Concat(words.Facts{words.NotAMove.With()}, aboutMove(it, match))...)
+		case it.Action == action.Retain && (declared || leavesData):
+			m.holdRetained(it)
 		}
 	}
 }
@@ -265,8 +268,31 @@ func (m *maker) raiseDoubts(own ends) {
 	}
 }
 
+// readWithheld reads the doubts of earlier runs, if the template has dropped something.
+func (m *maker) readWithheld(ctx context.Context, items []plan.Item) error {
+	isDropped := func(it plan.Item) bool { return it.Removal && !m.inTemplate(it.ID) }
+	if m.opts.Move.None || m.back != nil || !slices.ContainsFunc(items, isDropped) {
+		return nil
+	}
+	return m.env.Store.Read(ctx, func(v record.View) (err error) {
+		m.withheld, err = release.Withheld(v, m.stack, m.opts.AppStacks)
+		return err
+	})
+}
+
+// recallDoubts marks the deletes that an earlier run has withheld. That run may have created the new resource, so nothing looks moved now.
+func (m *maker) recallDoubts(own ends) {
+	for id, run := range m.withheld {
+		it := own[m.address(id)]
+		if it != nil && it.Removal && it.Action == action.Delete && !isGone(it) && !it.InDoubt() {
+			it.MayHaveMoved = true
+			it.Also(words.WithheldEarlier.With(run))
+		}
+	}
+}
+
 // hintAtMoves names the flag for a rename with an edit that nothing else points to. It does so only where data is at stake.
-func (m *maker) hintAtMoves(items []plan.Item) {
+func (m *maker) hintAtMoves(items []plan.Item, own ends) {
 	unexplained := func(it *plan.Item) bool { return len(it.LooksMoved) == 0 }
 	added := map[string][]string{} // by type
 	for i := range items {
@@ -293,6 +319,7 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 		if dataStays || slices.Contains(it.Needs, plan.GrantDataLoss) {
 			it.Also(words.MoveIfRenamed.With(ids[0], m.moveFlag(record.Move{From: m.address(it.ID), To: m.address(ids[0])})))
 			hinted = append(hinted, it)
+			m.awaitDecision(own, it, m.address(ids[0]))
 		}
 	}
 	for _, same := range lists.GroupBy(hinted, func(it *plan.Item) string { return it.Type }) {
@@ -301,6 +328,30 @@ func (m *maker) hintAtMoves(items []plan.Item) {
 			it.MayBecome = id
 		}
 	}
+}
+
+// awaitDecision holds back the new resources for which the plan names a move of data, until that is given or turned down. Once one
+// of them exists, no plan could name the move again, and the only command left would give the data up (S74).
+func (m *maker) awaitDecision(own ends, old *plan.Item, targets ...record.Address) {
+	if !m.isWorthWaitingFor(m.address(old.ID)) {
+		return
+	}
+	switch {
+	case old.Action != action.Retain: // Its delete is a loss already.
+	case old.LeavesData:
+		needLossInsteadOfYes(old)
+	default:
+		m.holdRetained(old)
+	}
+	waitFor(old, lists.Filter(own.among(targets...), func(it *plan.Item) bool { return it.Action == action.Create }))
+}
+
+// isWorthWaitingFor reports whether a resource has an app's data. Log groups and the like only serve others, and a rollback cannot be
+// told what has moved.
+func (m *maker) isWorthWaitingFor(at record.Address) bool {
+	r := m.recordAt(at)
+	onlyServes := slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Auxiliary })
+	return r != nil && m.holdsAppData(r.Type) && !onlyServes && m.back == nil
 }
 
 // couldBecome reports whether an update would turn a removed object with an app's data into a new resource.

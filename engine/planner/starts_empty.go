@@ -61,7 +61,7 @@ func (m *maker) guardData(own ends) {
 		old := own[s.Old]
 		switch {
 		case s.Unsure:
-			m.warnOfPossibleSuccessor(old, s)
+			m.guardPossibleSuccessor(own, s)
 		case old == nil:
 			m.guardSuccessorsOfOtherStack(own, s)
 		case isGone(old):
@@ -80,8 +80,9 @@ func (m *maker) guardData(own ends) {
 	m.guardSettings(own)
 }
 
-// warnOfPossibleSuccessor marks a retained resource, whose item may be nil, beside a new one that may be meant to take its place.
-func (m *maker) warnOfPossibleSuccessor(old *plan.Item, s move.Switch) {
+// guardPossibleSuccessor marks a retained resource beside a new one that may be meant to take its place.
+func (m *maker) guardPossibleSuccessor(own ends, s move.Switch) {
+	old := own[s.Old]
 	isRetained := old != nil && old.Action == action.Retain
 	movesAreSettled := m.opts.Move.None || m.opts.Stored != nil
 	if !isRetained || s.Auxiliary || movesAreSettled {
@@ -89,6 +90,7 @@ func (m *maker) warnOfPossibleSuccessor(old *plan.Item, s move.Switch) {
 	}
 	flag := m.moveFlag(record.Move{From: s.Old, To: s.New[0]})
 	leaveData(old, words.MayStartEmptyAs.With(s.New[0].In(m.stack.Name), m.schemaOf(old.Type).Data, flag))
+	m.awaitDecision(own, old, s.New...)
 }
 
 // guardLeaving marks the removal of a resource whose users switch, and makes them and the new resource wait for its approval.

@@ -1,8 +1,8 @@
 // Package release answers questions about the deploys of an app from the store alone: which runs were one command, which request is
 // still unfinished, and which stacks still have a release that another one has rolled back.
 //
-// It knows no cloud and no flags. Its answers serve advice, so it passes over what cannot be read; "state check" reports that.
+// It knows no cloud and no flags. Where an answer only serves advice, it passes over what cannot be read; "state check" reports that.
 //
 // Start with together.go, which says which runs belong together. stopped.go finds the request to repeat, and standing.go what is left of
-// a failed release.
+// a failed release. tries.go and withheld.go say what a job that runs again must remember.
 package release

@@ -85,7 +85,10 @@ func undoneBy(v record.View, rollback *plan.Plan) tries {
 	if len(undone) == 0 {
 		return nil
 	}
-	return append(undone, earlierTries(own, &undone[0])...)
+	hadSameFlags := func(try record.Execution) bool { // Those of the other stacks count too.
+		return try.Request != nil && slices.Equal(try.Request.Parameters, undone[0].Request.Parameters)
+	}
+	return append(undone, lists.Filter(earlierTries(own, &undone[0]), hadSameFlags)...)
 }
 
 // IsUndoneBy reports whether the plan of a rollback takes a run back.

@@ -48,19 +48,3 @@ func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
 		return r.ID == rollback.Of && askedForRollback && areTogether(&r, rollback)
 	})
 }
-
-// earlierTries returns the stopped deploys of the same templates and parameters that came right before a run, the latest first.
-// They may have been rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.
-func earlierTries(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
-	for _, e := range slices.Backward(runs) {
-		if e.Verb != record.VerbDeploy || !e.Began.Before(run.Began) {
-			continue
-		}
-		isTry := isStoppedDeploy(&e) && e.Basis.Source == run.Basis.Source && slices.Equal(e.Request.Parameters, run.Request.Parameters)
-		if !isTry {
-			break
-		}
-		tries = append(tries, e)
-	}
-	return tries
-}

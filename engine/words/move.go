@@ -8,12 +8,15 @@ var (
 	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 seems to be the same resource. To keep that one, deploy with %2")
 	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")
 	PlanIfRenamed    = define("move.plan-if-renamed", "%1  # only if that is a rename; it keeps the data")
-	MoveInstead      = define("move.instead", "If that is a rename, keep the data instead: plan with %1")
-	MoveIfRenamed    = define("move.if-renamed", "If %1 is its new logical ID, keep it with %2")
-	KeepByMoving     = define("move.keep", "To keep it, deploy with %1")
-	MoveAndPlan      = define("move.and-plan", "%1 to a new plan")
-	NotAMove         = define("move.not-a-move", "It may have moved between stacks. If not, say so with --move none.")
-	MovedAway        = defineRow("move.moved-away", "moved to %1",
+	IfNothingMoved   = define("move.if-nothing-moved", "%1  # only if nothing was renamed or moved")
+	WithheldEarlier  = defineRow("move.withheld-earlier", "may have been renamed",
+		"Run %1 found that it may only have been renamed or moved, so no pattern covers its removal.")
+	MoveInstead   = define("move.instead", "If that is a rename, keep the data instead: plan with %1")
+	MoveIfRenamed = define("move.if-renamed", "If %1 is its new logical ID, keep it with %2")
+	KeepByMoving  = define("move.keep", "To keep it, deploy with %1")
+	MoveAndPlan   = define("move.and-plan", "%1 to a new plan")
+	NotAMove      = define("move.not-a-move", "It may have moved between stacks. If not, say so with --move none.")
+	MovedAway     = defineRow("move.moved-away", "moved to %1",
 		"Run %2 moved it, and it is %1 now, so this would create a second one. Is this checkout out of date? To take it back, deploy with %3. "+
 			"If it is another resource, deploy with --move none")
 	MovedRevisionLacksEdit = defineRow("move.revision-lacks-edit", "lacks the edit",

@@ -29,14 +29,15 @@ func withReview(p *app.Proposal) proposal {
 
 // preview shows what a proposal would do.
 func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
-	if !p.Plan.HasChanges() && len(p.Plan.Guards) == 0 {
+	undoesEarlierTry := func(part *app.Part) bool { return len(part.UpdatedEarlier) > 0 }
+	if !p.Plan.HasChanges() && len(p.Plan.Guards) == 0 && !slices.ContainsFunc(p.Parts, undoesEarlierTry) {
 		return
 	}
 	s.rep.text += s.planText(p, reviewed)
 	var warnings []string
 	var onRollbacks string
 	for _, part := range p.Parts {
-		if !part.Plan.HasChanges() {
+		if !part.Plan.HasChanges() && !undoesEarlierTry(part) {
 			continue
 		}
 		if flags := part.Flags(); flags.RollsBack() {
@@ -44,7 +45,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 				s.rep.text += "\n"
 				s.printf("in %s:", part.Path)
 			}
-			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, flags.UndoUpdates)
+			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, part.UpdatedEarlier, flags.UndoUpdates)
 			onRollbacks = s.page().HowRollbacksWork(flags.UndoUpdates)
 		}
 		if warning := s.app.CredentialsWarning(ctx, part.Change, p.Approvals(part)); warning != "" {

@@ -134,7 +134,7 @@ func (r *runReport) printResult(p *app.Proposal, tally describe.Tally) {
 		r.rep.text += r.page().Idle(withReview(p).review)
 	case ranAny && p.Plan.HasChanges():
 		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
-		r.rep.text += r.page().Result(tally.Result(counts))
+		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates))
 	}
 }
 

@@ -12,10 +12,11 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss.
-func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Schema, bool), losses []string, undoesUpdates bool) string {
+// OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss, and updatedEarlier those of app.Part.
+func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Schema, bool), losses, updatedEarlier []string,
+	undoesUpdates bool) string {
 	mayLose := p.UnusedLosses(losses)
-	var deleted, kept, lossy []string
+	var deleted, kept, undone []string
 	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreate) {
 		schema, known := schemaOf(it.Type)
 		switch {
@@ -35,8 +36,11 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	}
 	for i := range p.Items {
 		if it := &p.Items[i]; undoesUpdates && it.Action == action.Update && slices.Contains(mayLose, it.ID) {
-			lossy = append(lossy, it.ID+" (even if the old values lose data)")
+			undone = append(undone, it.ID+" (even if the old values lose data)")
 		}
+	}
+	for _, id := range updatedEarlier {
+		undone = append(undone, id+" (an earlier try has updated it)")
 	}
 	table := p.Names()
 	w := pg.open()
@@ -46,7 +50,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 		w.facts(2, 10).add("may stay", strings.Join(table.OfEach(tied), ", ")+" (once an update has put one of them to use)")
 	}
 	w.facts(2, 10).add("kept", table.In(strings.Join(kept, ", ")))
-	w.facts(2, 10).add("undone", table.In(strings.Join(lossy, ", ")))
+	w.facts(2, 10).add("undone", table.In(strings.Join(undone, ", ")))
 	if len(deleted)+len(kept) == 0 {
 		w.para(2, plain, "nothing is deleted: this plan creates nothing")
 	}
@@ -86,8 +90,8 @@ func (pg Page) HowRollbacksWork(undoesUpdates bool) string {
 	w := pg.open()
 	updates := "Updates stay, unless you add --undo-updates."
 	if undoesUpdates {
-		updates = "It also undoes this run's updates, unless that needs an approval of its own. " +
-			"It skips what an earlier run has also changed since the last complete deploy."
+		updates = "It also undoes the updates of this run and of its earlier tries, unless that needs an approval of its own. " +
+			"It skips what another run has also changed since the last complete deploy."
 	}
 	w.para(2, plain, "A rollback deletes what this run has created, newest first, and goes back to replaced resources that nothing has left yet. "+updates)
 	return w.String()

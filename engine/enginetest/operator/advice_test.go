@@ -65,7 +65,7 @@ func (op *operator) checkReply(c *course, s suggestion) {
 	}
 }
 
-// checkGetsSomewhere checks a suggested way back, also one that the operator does not take.
+// checkGetsSomewhere checks a suggested way back, also one that the operator does not take. One that says how to go on is a detour.
 func (op *operator) checkGetsSomewhere(s suggestion) {
 	r := op.ask(s.preview()...)
 	items := planIn(r).items
@@ -74,9 +74,13 @@ func (op *operator) checkGetsSomewhere(s suggestion) {
 		return it.says(words.UsedByOtherStack, words.UsedByFormerStack) || testtool.Says(it.Reason, words.UsedByOtherStack.With("*", "*"))
 	}
 	isBlocked := slices.ContainsFunc(items, func(it item) bool { return it.Action == "blocked" && !waitsForOther(it) })
-	if isBlocked && !slices.ContainsFunc(items, item.changes) {
+	if !isBlocked || slices.ContainsFunc(items, item.changes) {
+		return
+	}
+	if len(r.advice().Next) == 0 {
 		fail("a suggested way back is wholly blocked", "%s: %v", s, r.Problems)
 	}
+	op.note("  %s: %s", detour, s)
 }
 
 // textSample says of how many replies one is compared with its text, which costs a second run.

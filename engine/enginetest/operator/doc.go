@@ -9,6 +9,7 @@
 // # The world
 //
 // The app has three stacks, as a CDK assembly or in a reclaim.yaml, with or without standing approvals, in a local or a team store.
+// Half of the assemblies give their stacks names that differ from their paths.
 // It has tables that are retained and not, a layer with its revisions, and a secret. Topics stand for their users: each has the name of
 // its table in a setting, by a reference, an import or another stack's output. A table gets a marked row as soon as it has a user.
 // The account also has strangers' objects, and a second app may share the store. The first commit may forbid to replace or
@@ -23,6 +24,8 @@
 // Then the operator deploys the app, one stack or one resource, or only plans a branch, or saves a plan for later. Other steps roll back,
 // deploy --as-of, give a --move too late, delete by hand, or deploy a preview or the second app. A command may be killed, or have a call
 // or its deletes refused. story_test.go has the odds.
+//
+// Some deploys are a pipeline's, which is run again after a stop, whatever that has suggested.
 //
 // Some stories export the app to CloudFormation, take it on trial, try a release there and finish the import. No hand-over may create
 // or delete an object, or leave other records. The later steps then work on imported resources.
@@ -52,11 +55,13 @@
 // advice_test.go checks the suggested commands:
 //
 //   - They end within five steps in an empty plan of all that was asked for. They may end in a sentence only if the story needs a person.
-//   - None is malformed, drops a flag that makes a run safer, or loses data without saying so. No way back is wholly blocked.
-//   - The JSON has the same ones as the last event, and as the text of every fifth command, if that has changed nothing.
+//   - None is malformed, drops a flag that makes a run safer, or loses data without saying so. No way back is wholly blocked
+//     without saying how to go on. With that it is a detour, and -v counts those.
+//   - The JSON has those of the last event, and the same as the text of every fifth command, if that has changed nothing.
 //
 // Some steps have a check of their own. An ordinary release gets through, the plan of a branch changes nothing that orphans or status
-// shows, and a preview leaves only what is retained. No command prints the secret.
+// shows, and a preview leaves only what is retained. A job that runs again deletes nothing that it has withheld, and its rollback
+// undoes the updates of both tries. No command prints the secret.
 //
 // A failure prints the simplest story that fails in the same way.
 package operator

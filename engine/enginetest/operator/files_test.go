@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/engine/support/lists"
 )
@@ -11,11 +12,25 @@ import (
 // A project is how the app's source is kept. It stays the same through a story.
 type project struct {
 	cdk      bool // the stacks are a CDK assembly, and not a list in reclaim.yaml
+	named    bool // the assembly gives each stack a name that differs from its path
 	standing bool // reclaim.yaml approves all that a pattern can
 	shared   bool // a second app has a stack in the store
 	team     bool // the store is a team's
 	guarded  bool // the first commit forbids to replace or delete a table, and all later ones lift that
 }
+
+// namePrefix stands before the path in the name of a stack of a named project.
+const namePrefix = "store-"
+
+// nameOf returns what the account calls one of the app's stacks. The operator thinks in paths; see pathOf.
+func (p project) nameOf(stack string) string {
+	if p.cdk && p.named {
+		return namePrefix + stack
+	}
+	return stack
+}
+
+func pathOf(name string) string { return strings.TrimPrefix(name, namePrefix) }
 
 // tree is a JSON object. JSON is YAML too.
 type tree = map[string]any
@@ -35,13 +50,13 @@ func (p project) files(c commit, broken ...string) map[string]tree {
 	files := map[string]tree{"reclaim.yaml": settings}
 	listed, artifacts := tree{}, tree{}
 	for _, stack := range stacks {
-		template := c.template(stack)
+		template := c.template(p, stack)
 		if slices.Contains(broken, stack) {
 			template["Outputs"].(tree)["Typo"] = tree{"Value": tree{"Ref": "Nothing"}}
 		}
 		if p.cdk {
 			files["cdk.out/"+stack+".json"] = template
-			artifacts[stack] = c.artifact(stack)
+			artifacts[stack] = c.artifact(p, stack)
 		} else {
 			files[stack+".json"] = template
 			listed[stack] = tree{"template": stack + ".json"}
@@ -66,7 +81,7 @@ func (p project) withNever(files map[string]tree, patterns ...string) map[string
 		if !p.cdk {
 			entry["template"] = stack + ".json"
 		}
-		entries[stack] = entry
+		entries[p.nameOf(stack)] = entry
 	}
 	files["reclaim.yaml"]["stacks"] = entries
 	return files
@@ -81,7 +96,7 @@ func entry(m move) string {
 }
 
 // artifact is a stack's entry in the manifest of an assembly.
-func (c commit) artifact(stack string) tree {
+func (c commit) artifact(p project, stack string) tree {
 	needed := []string{}
 	for _, user := range c.in(stack) {
 		used := c.find(user.uses)
@@ -92,15 +107,15 @@ func (c commit) artifact(stack string) tree {
 	return tree{
 		"type":         "aws:cloudformation:stack",
 		"environment":  "aws://unknown-account/unknown-region",
-		"properties":   tree{"templateFile": stack + ".json"},
+		"properties":   tree{"templateFile": stack + ".json", "stackName": p.nameOf(stack)},
 		"dependencies": needed,
 	}
 }
 
-func (c commit) template(stack string) tree {
+func (c commit) template(p project, stack string) tree {
 	parameters, resources, outputs := tree{}, tree{}, tree{}
 	for _, r := range c.in(stack) {
-		resources[r.id()] = c.declaration(r)
+		resources[r.id()] = c.declaration(p, r)
 		if r.kind == secret {
 			parameters["Password"] = tree{"Type": "String", "NoEcho": true}
 		}
@@ -129,13 +144,13 @@ func exportFor(user, used resource) string {
 	return fmt.Sprintf("%s-%d-%d-for-%d", used.stack, used.number, used.key, user.number)
 }
 
-func (c commit) declaration(r resource) tree {
+func (c commit) declaration(p project, r resource) tree {
 	var declared tree
 	switch r.kind {
 	case table:
 		declared = tree{"Type": "AWS::DynamoDB::Table", "Properties": tableProperties(r)}
 	case topic:
-		declared = tree{"Type": "AWS::SNS::Topic", "Properties": tree{"DisplayName": c.displayName(r)}}
+		declared = tree{"Type": "AWS::SNS::Topic", "Properties": tree{"DisplayName": c.displayName(p, r)}}
 	case layer:
 		content := tree{"S3Bucket": "code", "S3Key": fmt.Sprintf("%d.zip", r.setting)}
 		declared = tree{"Type": "AWS::Lambda::LayerVersion", "Properties": tree{"LayerName": fmt.Sprint(layer, r.number), "Content": content}}
@@ -171,7 +186,7 @@ func fixedName(r resource) string {
 }
 
 // displayName makes a topic tell, in the cloud, which resource it is meant to use and which object it has got. userOf reads that.
-func (c commit) displayName(user resource) any {
+func (c commit) displayName(p project, user resource) any {
 	used := c.find(user.uses)
 	if used == nil {
 		return fmt.Sprintf("topic %d setting %d", user.number, user.setting)
@@ -181,7 +196,7 @@ func (c commit) displayName(user resource) any {
 	case used.stack == user.stack:
 		reference = tree{"Ref": used.id()}
 	case user.weak:
-		reference = tree{"Fn::GetStackOutput": tree{"StackName": used.stack, "OutputName": outputFor(user)}}
+		reference = tree{"Fn::GetStackOutput": tree{"StackName": p.nameOf(used.stack), "OutputName": outputFor(user)}}
 	default:
 		reference = tree{"Fn::ImportValue": exportFor(user, *used)}
 	}

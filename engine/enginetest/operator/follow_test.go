@@ -29,6 +29,9 @@ const (
 	stuck    ending = "no command leads on"
 )
 
+// detour marks in the log a suggested command that has changed nothing, and has said how to go on. That is no fault, but a loop is.
+const detour = "a detour"
+
 // maxSteps is how many suggested commands may follow one of the operator's own.
 const maxSteps = 5
 
@@ -135,6 +138,8 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 	if hadItsMishap || c.last.madeProgress() {
 		c.mishap = mishap{}
 		c.futile = nil
+	} else if !s.isOwn && !c.last.succeeded() && len(c.last.advice().Next) > 0 {
+		op.note("  %s: %s", detour, s)
 	}
 	switch {
 	case c.last.succeeded():

@@ -42,7 +42,7 @@ func (l line) values(flag string) (values []string) {
 func (l line) names(flag string, it item) bool {
 	return slices.ContainsFunc(l.values(flag), func(value string) bool {
 		name, _, _ := strings.Cut(value, "=")
-		return name == it.ID || name == it.address().String()
+		return name == it.ID || pathOf(name) == it.address().String()
 	})
 }
 
@@ -61,7 +61,7 @@ func (l line) moves(stack string) (moves []move) {
 func parseAddress(text, stack string) address {
 	named, id, hasStack := strings.Cut(text, ":")
 	if hasStack {
-		return address{named, id}
+		return address{pathOf(named), id}
 	}
 	return address{stack, text}
 }

@@ -90,7 +90,7 @@ func (op *operator) preview(s step) {
 
 // previewTemplate has a table and a bucket. It may have the CDK's resource that sets the retention of a stranger's logs.
 func previewTemplate(stack string, retained, keepsLogs bool) tree {
-	template := commit{resources: []resource{{kind: table, number: previewNumber, stack: stack, retained: retained}}}.template(stack)
+	template := commit{resources: []resource{{kind: table, number: previewNumber, stack: stack, retained: retained}}}.template(project{}, stack)
 	resources := template["Resources"].(tree)
 	resources["Files"] = tree{"Type": "AWS::S3::Bucket", "Properties": tree{"BucketName": stack}}
 	if !keepsLogs {

@@ -180,10 +180,16 @@ func objectsAfter(p plan, r reply) map[address]string {
 }
 
 func (op *operator) records() []record {
-	return resultOf[struct{ Records []record }](op.ask("state", "list")).Records
+	records := resultOf[struct{ Records []record }](op.ask("state", "list")).Records
+	for i := range records {
+		records[i].Stack.Name = pathOf(records[i].Stack.Name)
+	}
+	return records
 }
 
-func (op *operator) history(stack string) []run { return resultOf[[]run](op.ask("history", stack)) }
+func (op *operator) history(stack string) []run {
+	return resultOf[[]run](op.ask("history", op.project.nameOf(stack)))
+}
 
 // releaseOf returns the command that made a run. Without a run, it returns one whose source has all that there ever was,
 // so that the operator means no loss.

@@ -115,7 +115,7 @@ func (r reply) byStack() []reply {
 
 func stackName(stack string) string {
 	name, _, _ := strings.Cut(stack, "@")
-	return name
+	return pathOf(name)
 }
 
 // A plan is what a command would do, in all its stacks.

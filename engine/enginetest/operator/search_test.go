@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -30,6 +31,7 @@ func TestStories(t *testing.T) {
 	if testing.Short() {
 		s.stories = cmp.Or(*stories, 8)
 	}
+	t.Cleanup(func() { t.Logf("detours: %d", s.detours.Load()) })
 	for worker := range runtime.GOMAXPROCS(0) {
 		t.Run(fmt.Sprint(worker), func(t *testing.T) {
 			t.Parallel()
@@ -42,6 +44,7 @@ func TestStories(t *testing.T) {
 type search struct {
 	stories uint64
 	begun   atomic.Uint64
+	detours atomic.Int64
 	told    sync.Map // the checks whose failure is told already
 	over    atomic.Bool
 }
@@ -55,6 +58,7 @@ func (s *search) work(t *testing.T) {
 		seed := *firstSeed + n - 1
 		drawn := drawStory(seed)
 		failed, log := play(t, drawn)
+		s.detours.Add(int64(strings.Count(log, detour)))
 		if *pinFolder != "" {
 			pin(t, seed, log)
 		}

@@ -37,6 +37,7 @@ func (s story) simpler() (stories []story) {
 	}
 	plainer := variants(s.project,
 		func(p *project) { p.cdk = false },
+		func(p *project) { p.named = false },
 		func(p *project) { p.standing = false },
 		func(p *project) { p.shared = false },
 		func(p *project) { p.team = false },

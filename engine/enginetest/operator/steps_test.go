@@ -68,6 +68,8 @@ func (op *operator) take(s step) {
 	switch s.action {
 	case deployApp:
 		settled = op.deployApp(s)
+	case runJobTwice:
+		settled = op.runJobTwice(s)
 	case deployStack, deployBroken:
 		op.deployStack(s, before)
 	case deployOnly:
@@ -90,7 +92,7 @@ func (op *operator) take(s step) {
 		op.preview(s)
 		settled = op.settled
 	case deployNamesake:
-		op.deployBlog(choose(stacks, s.target))
+		op.deployBlog(op.project.nameOf(choose(stacks, s.target)))
 		settled = op.settled
 	}
 	op.settled = settled

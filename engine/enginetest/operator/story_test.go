@@ -39,6 +39,7 @@ const (
 	deployNamesake // the second app gets a stack with the name of one of ours
 	wantStrangers  // a new table gets the name of a stranger's
 	roundTrip      // to CloudFormation and back, with a release on trial
+	runJobTwice    // a pipeline deploys the app, and is simply run again
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
@@ -94,6 +95,7 @@ func drawStory(seed uint64) story {
 	d := dice{rand.New(rand.NewPCG(seed, 0))}
 	s := story{project: project{cdk: d.oneIn(2), standing: d.oneIn(3), shared: d.oneIn(4), team: d.oneIn(8)}, traits: d.Int()}
 	s.guarded = s.traits%4 == 0
+	s.named = s.cdk && s.traits/4%2 == 0
 	for range 2 + d.IntN(3) {
 		s.steps = append(s.steps, d.step(s.steps))
 	}
@@ -117,8 +119,18 @@ func (d dice) step(earlier []step) step {
 	}
 	if s.action == deployApp && d.oneIn(oddsOfFailure(earlier)) {
 		d.makeFail(&s, earlier)
+	} else if s.action == deployApp && s.target%4 == 0 {
+		makeJob(&s)
 	}
 	return s
+}
+
+// makeJob turns a step into a pipeline's. Every second one is killed, and rolls back if it fails.
+func makeJob(s *step) {
+	s.action = runJobTwice
+	if s.target/4%2 == 0 {
+		s.manner = manner{flag: rollBackUpdates, mishap: mishap{killed, s.target / 8 % 14}}
+	}
 }
 
 // oddsOfFailure favours an automatic rollback after a deploy that was not complete, since it must not undo that one.

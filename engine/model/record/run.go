@@ -35,6 +35,8 @@ type Lock struct {
 	Request *command.Invocation `json:"request,omitempty"`
 	// Release is nil for a run without a plan, such as a recovery, and where an older version wrote the run.
 	Release *Release `json:"release,omitempty"`
+	// Withheld are the resources that a deploy does not remove because they may only have moved, also those of other stacks.
+	Withheld []Address `json:"withheld,omitempty"`
 	// Source is the Source.Packed that Basis names. It is only handed to Store.Acquire, which keeps it apart from the lock.
 	Source []byte `json:"-"`
 	// NeedsUpgrade is set if the run stores what a release before store schema 4 would pass over. Like Source, it is only handed over.
@@ -46,7 +48,8 @@ type Lock struct {
 // Begun is the summary of the lock's run while it is unfinished.
 func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
-		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request, Release: h.Release}
+		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request,
+		Release: h.Release, Withheld: h.Withheld}
 }
 
 // Fence is what the writes under the lock are checked against.
@@ -68,8 +71,9 @@ type Execution struct {
 	Only     []string            `json:"only,omitempty"`   // IDs that it was limited to; empty: all
 	Gen      int                 `json:"gen,omitempty"`    // of Only[0], if the run removes single generations
 	Basis    Basis               `json:"basis,omitzero"`
-	Request  *command.Invocation `json:"request,omitempty"` // see Lock
-	Release  *Release            `json:"release,omitempty"` // see Lock
+	Request  *command.Invocation `json:"request,omitempty"`  // see Lock
+	Release  *Release            `json:"release,omitempty"`  // see Lock
+	Withheld []Address           `json:"withheld,omitempty"` // see Lock
 	// Epoch is that of its lock. It is 0 where an older version wrote the run.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
@@ -119,6 +123,7 @@ const (
 	VerbDeploy   = "deploy"
 	VerbDestroy  = "destroy"
 	VerbRollback = "rollback"
+	VerbRecover  = "recover" // settles what an interrupted run has left
 	VerbRebuild  = "rebuild" // records a lost stack from its tags (S59)
 	VerbImport   = "import"  // records the resources of a CloudFormation stack
 	VerbLetGo    = "let-go"  // then makes CloudFormation give them up

@@ -31,12 +31,15 @@ func (r *Review) Tally() Tally {
 	return Tally{app: r.App, verb: r.Verb(), size: r.Size, edits: edits}
 }
 
-// Result sums up runs that have all succeeded. done says which resources they have changed.
-func (t Tally) Result(done func(StackItem) bool) string {
+// Result sums up runs that have all succeeded. done says which resources they have changed. leavesUpdates is that of a rollback's plan.
+func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
 	ending := Ending(string(t.verb), deploy.ExitDone)
 	isRemoved := func(s StackItem) bool { return done(s) && s.Item.Action != action.Retain }
 	if t.verb == plan.VerbDestroy && !slices.ContainsFunc(slices.Concat(t.edits...), isRemoved) {
 		ending = "no longer managed by Reclaim, and nothing deleted" // as at the end of a trial
+	}
+	if leavesUpdates {
+		ending = "creates undone, but the updates are still live"
 	}
 	return words.Join(" ", t.app, ending) + ": " + partOf(t.size, t.edits, done)
 }

@@ -1,0 +1,107 @@
+package release
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// Pipelines are cancelled and run again all the time. An earlier try of the same templates and parameters that failed, was killed or
+// was cancelled belongs to the same release (S24).
+
+// earlierTries returns the stopped deploys of the same templates and parameters that came right before a run, the latest first.
+// They may have been rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.
+func earlierTries(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
+	for _, e := range slices.Backward(before(runs, run)) {
+		if e.Verb != record.VerbDeploy {
+			continue
+		}
+		isSame := e.Basis.Source == run.Basis.Source && maps.EqualFunc(e.Basis.Parameters, run.Basis.Parameters, value.Equal)
+		if !isSame || !e.HasStoppedShort() {
+			break
+		}
+		tries = append(tries, e)
+	}
+	return tries
+}
+
+// before returns the runs before one, or all if that has not begun.
+func before(runs []record.Execution, run *record.Execution) []record.Execution {
+	if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID }); i >= 0 {
+		return runs[:i]
+	}
+	return runs
+}
+
+// EarlierWork is what the earlier tries of a deploy have done since the last complete one.
+type EarlierWork struct {
+	// Runs are those tries, and the recoveries that have finished their calls.
+	Runs []string
+	// ChangedAny is set if they have created or updated something.
+	ChangedAny bool
+	// Updated names the resources that they have changed in place, and that no other run has changed. It is sorted.
+	Updated []string
+}
+
+// EarlierWorkOf looks at the tries before a deploy, which need not have begun. It finds none without a deploy to go back to.
+func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
+	all, err := v.Executions(run.Stack)
+	if err != nil || run.Verb != record.VerbDeploy {
+		return EarlierWork{}, err
+	}
+	target := record.CompleteBefore(all, len(before(all, run)))
+	since := before(all, run)[target+1:]
+	tries := earlierTries(since, run)
+	if len(tries) == 0 || target < 0 || all[target].Basis.Source == "" {
+		return EarlierWork{}, nil
+	}
+	var work EarlierWork
+	var others []string
+	firstTry := len(before(since, &tries[len(tries)-1]))
+	for i, e := range since {
+		if i >= firstTry && (e.Verb == record.VerbDeploy || e.Verb == record.VerbRecover) {
+			work.Runs = append(work.Runs, e.ID)
+		} else {
+			others = append(others, e.ID)
+		}
+	}
+	steps, stepErr := v.Steps(run.Stack, 0, 0)
+	records, _, recordErr := v.Records(run.Stack)
+	changed := ChangedBy(stepsOf(steps, work.Runs))
+	changedByOthers := ChangedBy(stepsOf(steps, others))
+	for _, versions := range lists.GroupBy(records, func(r record.Record) string { return r.ID }) {
+		id := versions[0].ID
+		gotNewObject := slices.ContainsFunc(versions, func(r record.Record) bool { return slices.Contains(work.Runs, r.CreatedBy) })
+		work.ChangedAny = work.ChangedAny || changed[id]
+		if changed[id] && !changedByOthers[id] && !gotNewObject {
+			work.Updated = append(work.Updated, id)
+		}
+	}
+	return work, cmp.Or(stepErr, recordErr)
+}
+
+func stepsOf(steps []record.Step, runs []string) []record.Step {
+	return lists.Filter(steps, func(s record.Step) bool { return slices.Contains(runs, s.Execution) })
+}
+
+// ChangedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
+func ChangedBy(steps []record.Step) map[string]bool {
+	changes := map[string]int{}
+	for _, s := range steps {
+		if s.IsCall() && strings.HasSuffix(s.Name, ":rejected") {
+			changes[s.ID]-- // This takes back the step that announced the call.
+		} else {
+			changes[s.ID]++
+		}
+	}
+	changed := map[string]bool{}
+	for id, n := range changes {
+		changed[id] = n > 0
+	}
+	return changed
+}
