@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/doubt"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -100,7 +101,7 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 				return err
 			}
 			if run != "" && !slices.Contains(p.Undone, run) {
-				noteOnce(p, words.BackToUnfinished.With(importer.Name, m.rollbackLine(run)))
+				noteOnce(p, words.BackToUnfinished.With(importer.Name, doubt.RollbackLine(m.env.Flags, run)))
 			}
 		}
 		return err

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
@@ -90,7 +91,6 @@ type maker struct {
 
 	moves      move.Choice
 	orphans    map[string]move.OrphanMatch // by logical ID
-	withheld   map[string]string           // see release.Withheld
 	departures []plan.Item                 // of the resources that go to other stacks
 	unmoved    record.Store                // env.Store shows the moves as done
 
@@ -212,10 +212,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.blockRenamed(items)
 	m.blockDoubleMembers(items)
-	if err := m.readWithheld(ctx, items); err != nil {
+	if err := m.questionMoves(ctx, items); err != nil {
 		return nil, err
 	}
-	m.questionMoves(items)
 	m.obeyNever(items)
 	if err := m.obeyGuardsOfMoves(ctx, items); err != nil {
 		return nil, err
@@ -348,6 +347,14 @@ func (m *maker) fail(err error) {
 
 // inTemplate reports whether the template names a resource.
 func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
+
+func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
+
+// schemaOf is for the type of an item that has been decided, which is always known.
+func (m *maker) schemaOf(typ string) *resource.Schema {
+	p, _ := m.env.Cloud.Provider(typ)
+	return p.Schema()
+}
 
 // newPlan returns a plan of the items, with the notes that every kind of plan has.
 func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {

@@ -7,9 +7,6 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
-	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // matchOrphans tells the history which retained objects the template may mean under new addresses (S74).
@@ -40,15 +37,4 @@ func (m *maker) matchOrphans(ctx context.Context) (err error) {
 		m.history.Assign(id, note, stacks[holder].Runs)
 	}
 	return nil
-}
-
-// doubtOrphan keeps a take-over out of the suggested command, if it is only a guess that the item stands for a retained object.
-func (m *maker) doubtOrphan(it *plan.Item) {
-	match, found := m.orphans[it.ID]
-	if !found || match.Certain {
-		return
-	}
-	candidates := lists.Map(match.Notes, func(note *record.Tombstone) string { return note.Address().In(m.stack.Name) })
-	it.BesideRetained = false
-	it.Also(words.MayBeOrphan.With(words.Some(candidates, maxNamed)))
 }

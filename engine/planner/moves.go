@@ -173,7 +173,7 @@ func (m *maker) noteMoves(p *plan.Plan) {
 	for _, note := range m.moves.Notes {
 		p.Note(note)
 	}
-	m.noteEarlierObjects(p)
+	m.doubtInput().NoteEarlierObjects(p)
 	for i := range p.Items {
 		it := &p.Items[i]
 		r := m.state.Peek(it.ID)

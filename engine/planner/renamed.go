@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/doubt"
 	"reclaim/engine/words"
 )
 
@@ -54,7 +55,7 @@ func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
 			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)
 		})
 		m.moves.Matches = append(m.moves.Matches, move.Match{Old: []record.Address{mv.From}, New: []record.Address{mv.To}, Evidence: move.SameKey})
-		return words.KeepByMoving.With(m.moveFlag(mv))
+		return words.KeepByMoving.With(doubt.MoveFlag(&m.moves, mv))
 	}
 	forget := m.env.Flags.Line("state", "forget", m.stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))
 	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.GrantAdopt, to.ID, from.Physical))

@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
+	"reclaim/engine/planner/doubt"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -30,7 +30,7 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 	wanted := wantedByID(p.Items)
 	outdated := m.outdatedImports()
 	for _, revision := range staying {
-		for _, id := range m.subjectsOfRevision(revision) {
+		for _, id := range doubt.SubjectsOfRevision(m.state, m.schemaOf(revision.Type), revision) {
 			change := wanted[id]
 			if change == nil || change.Intended() != action.Update {
 				continue
@@ -42,17 +42,4 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 			}
 		}
 	}
-}
-
-// subjectsOfRevision returns the IDs of those dependencies that a deployed revision is a version of.
-func (m *maker) subjectsOfRevision(it *plan.Item) []string {
-	r := m.state.Peek(it.ID)
-	if r == nil {
-		return nil
-	}
-	of := r.Params.Text(m.schemaOf(it.Type).RevisionOf)
-	return lists.Filter(it.DependsOn, func(id string) bool {
-		subject := m.state.Peek(id)
-		return subject != nil && state.Mentions(of, subject)
-	})
 }

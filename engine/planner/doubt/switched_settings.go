@@ -1,4 +1,4 @@
-package planner
+package doubt
 
 import (
 	"slices"
@@ -22,69 +22,69 @@ import (
 // listed, the template probably means the old object (S74).
 
 // guardSettings looks at each resource with data whose users change.
-func (m *maker) guardSettings(own ends) {
-	m.blockUnfollowedEntries(own)
-	for i := range m.state.Records() {
-		old := &m.state.Records()[i]
+func (in *Input) guardSettings(own ends) {
+	in.blockUnfollowedEntries(own)
+	for i := range in.State.Records() {
+		old := &in.State.Records()[i]
 		it := own[old.Address()]
 		switch {
-		case it == nil, it.Gen != old.Gen, !m.holdsAppData(old.Type):
-		case it.Action == action.Retain && !m.switchesToNew(old):
-			m.guardLetGo(it, old, m.leaversOf(own, old))
+		case it == nil, it.Gen != old.Gen, !in.holdsAppData(old.Type):
+		case it.Action == action.Retain && !in.switchesToNew(old):
+			in.guardLetGo(it, old, in.leaversOf(own, old))
 		case !it.Removal:
-			m.markEmptyStandIns(own, old, m.usersAmong(own, it))
-			m.blockCrossing(old, m.usersAmong(own, it))
+			in.markEmptyStandIns(own, old, in.usersAmong(own, it))
+			in.blockCrossing(old, in.usersAmong(own, it))
 		}
 	}
 	for _, it := range own {
-		if returns := it.TakesBack || it.Restores > 0; returns && !it.LeavesData && m.holdsAppData(it.Type) {
-			m.markReturn(own, it)
+		if returns := it.TakesBack || it.Restores > 0; returns && !it.LeavesData && in.holdsAppData(it.Type) {
+			in.markReturn(own, it)
 		}
-		getsUsers := it.Action == action.Create && m.referenced[it.ID]
-		if getsUsers && !it.LeavesData && m.holdsAppData(it.Type) {
-			m.markStandInForOtherStack(own, it)
+		getsUsers := it.Action == action.Create && in.Referenced[it.ID]
+		if getsUsers && !it.LeavesData && in.holdsAppData(it.Type) {
+			in.markStandInForOtherStack(own, it)
 		}
 	}
-	for _, note := range m.history.Retained() {
-		if m.holdsAppData(note.Type) {
-			schema := m.schemaOf(note.Type)
+	for _, note := range in.History.Retained() {
+		if in.holdsAppData(note.Type) {
+			schema := in.schemaOf(note.Type)
 			retained := &record.Record{Physical: schema.Physical(note.Key)}
 			markLeavers(own, retained, words.LeavesRetained.With(retained.Physical, schema.Data))
 		}
 	}
-	for r := range m.state.All {
-		if r.Status == record.Retired && m.holdsAppData(r.Type) {
-			m.markSwitchOfVersion(own, r)
+	for r := range in.State.All {
+		if r.Status == record.Retired && in.holdsAppData(r.Type) {
+			in.markSwitchOfVersion(own, r)
 		}
 	}
-	m.markLeaversOfFormerStacks(own)
+	in.markLeaversOfFormerStacks(own)
 }
 
 // markLeaversOfFormerStacks marks the users that switch away from a stack which has left the app, as when it was renamed. No plan of
 // that stack is made, so no other row says it.
-func (m *maker) markLeaversOfFormerStacks(own ends) {
-	last := record.LastWithParameters(m.runs) // A refused deploy has switched no user.
-	if last == nil || len(m.opts.AppStacks) == 0 {
+func (in *Input) markLeaversOfFormerStacks(own ends) {
+	last := record.LastWithParameters(in.Runs) // A refused deploy has switched no user.
+	if last == nil || len(in.AppStacks) == 0 {
 		return
 	}
-	for i := range m.state.Others {
-		r := &m.state.Others[i]
-		hasLeft := slices.Contains(last.Basis.AppStacks, r.Stack.Name) && !slices.Contains(m.opts.AppStacks, r.Stack.Name)
-		if hasLeft && r.Status != record.Retired && m.holdsAppData(r.Type) {
-			markLeavers(own, r, words.LeavesFormerStack.With(r.Address(), m.schemaOf(r.Type).Data))
+	for i := range in.State.Others {
+		r := &in.State.Others[i]
+		hasLeft := slices.Contains(last.Basis.AppStacks, r.Stack.Name) && !slices.Contains(in.AppStacks, r.Stack.Name)
+		if hasLeft && r.Status != record.Retired && in.holdsAppData(r.Type) {
+			markLeavers(own, r, words.LeavesFormerStack.With(r.Address(), in.schemaOf(r.Type).Data))
 		}
 	}
 }
 
 // markSwitchOfVersion marks the users that switch between a replaced version and its successor later than the deploy which replaced it.
-func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
-	data := m.schemaOf(old.Type).Data
-	isOwn := old.Stack == m.stack
+func (in *Input) markSwitchOfVersion(own ends, old *record.Record) {
+	data := in.schemaOf(old.Type).Data
+	isOwn := old.Stack == in.Stack
 	isDeletedHere := isOwn && !state.Keeps(old.UpdateReplacePolicy) // That row is a loss already.
 	if !isDeletedHere {
 		markLeavers(own, old, words.LeavesReplaced.With(old.Physical, data))
 	}
-	if isOwn || m.returnsWithLoss(old) { // The row of the version that comes back says it.
+	if isOwn || in.returnsWithLoss(old) { // The row of the version that comes back says it.
 		return
 	}
 	returns := func(f diff.Field) bool {
@@ -103,21 +103,21 @@ func (m *maker) markSwitchOfVersion(own ends, old *record.Record) {
 }
 
 // returnsWithLoss reports whether an earlier plan of this deploy goes back to a replaced version, in a row that is a loss.
-func (m *maker) returnsWithLoss(old *record.Record) bool {
+func (in *Input) returnsWithLoss(old *record.Record) bool {
 	returns := func(it *plan.Item) bool {
 		isLoss := it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss)
 		restoresIt := it.ID == old.ID && it.Restores > 0 && it.Physical == old.Physical
 		return restoresIt && it.CanRun() && isLoss
 	}
-	return slices.ContainsFunc(m.env.Earlier, func(p *plan.Plan) bool { return p.Stack == old.Stack && p.Any(returns) })
+	return slices.ContainsFunc(in.Earlier, func(p *plan.Plan) bool { return p.Stack == old.Stack && p.Any(returns) })
 }
 
 // markStandInForOtherStack marks a new resource that a setting names in place of another stack's. It goes by the records alone, so that it
 // also works if that stack's template cannot be read.
-func (m *maker) markStandInForOtherStack(own ends, it *plan.Item) {
-	for other := range m.state.All {
-		if other.Stack != m.stack && other.Type == it.Type && !it.LeavesData {
-			m.guardSuccessorsOfOtherStack(own, move.Switch{Old: other.Address(), New: []record.Address{m.address(it.ID)}})
+func (in *Input) markStandInForOtherStack(own ends, it *plan.Item) {
+	for other := range in.State.All {
+		if other.Stack != in.Stack && other.Type == it.Type && !it.LeavesData {
+			in.guardSuccessorsOfOtherStack(own, move.Switch{Old: other.Address(), New: []record.Address{in.address(it.ID)}})
 		}
 	}
 }
@@ -140,16 +140,16 @@ func markLeavers(own ends, left *record.Record, how words.Fact) {
 }
 
 // markReturn marks an earlier object that is taken back or made current again, if its users leave another one for it.
-func (m *maker) markReturn(own ends, it *plan.Item) {
-	for other := range m.state.All {
-		isDeleted := other.Stack == m.stack && !state.Keeps(other.DeletionPolicy) // That row is a loss already.
+func (in *Input) markReturn(own ends, it *plan.Item) {
+	for other := range in.State.All {
+		isDeleted := other.Stack == in.Stack && !state.Keeps(other.DeletionPolicy) // That row is a loss already.
 		isMarked := own[other.Address()] != nil && own[other.Address()].LeavesData
 		if other.Type != it.Type || isDeleted || isMarked {
 			continue
 		}
 		for _, user := range own {
 			if slices.ContainsFunc(settingsLeaving(user, other), func(f diff.Field) bool { return namesObject(f.Desired, it) }) {
-				leaveData(it, words.UsersComeBack.With(other.Physical, m.schemaOf(it.Type).Data))
+				leaveData(it, words.UsersComeBack.With(other.Physical, in.schemaOf(it.Type).Data))
 				return
 			}
 		}
@@ -157,13 +157,13 @@ func (m *maker) markReturn(own ends, it *plan.Item) {
 }
 
 // markEmptyStandIns marks the new resources that a setting names in place of one which stays.
-func (m *maker) markEmptyStandIns(own ends, old *record.Record, users []*plan.Item) {
+func (in *Input) markEmptyStandIns(own ends, old *record.Record, users []*plan.Item) {
 	for _, user := range users {
 		for _, id := range user.DependsOn {
-			it := own[m.address(id)]
+			it := own[in.address(id)]
 			isUnmarked := it != nil && it.Action == action.Create && it.Type == old.Type && !it.LeavesData
 			if isUnmarked && slices.ContainsFunc(settingsLeaving(user, old), func(f diff.Field) bool { return namesObject(f.Desired, it) }) {
-				leaveData(it, words.StartsEmptyFor.With(old.ID, m.schemaOf(old.Type).Data))
+				leaveData(it, words.StartsEmptyFor.With(old.ID, in.schemaOf(old.Type).Data))
 			}
 		}
 	}
@@ -176,46 +176,46 @@ func namesObject(v value.Value, it *plan.Item) bool {
 
 // blockUnfollowedEntries blocks the users that would follow an entry under moved: while their data does not. That happens in an
 // environment that has missed some releases, if the entry's source ID is in use again or its target is deployed.
-func (m *maker) blockUnfollowedEntries(own ends) {
-	if m.opts.Move.None {
+func (in *Input) blockUnfollowedEntries(own ends) {
+	if in.NothingMoved {
 		return
 	}
 	followers := map[record.Move][]*plan.Item{}
 	var flags []string
-	for _, mv := range m.moves.Unapplied {
-		followers[mv] = m.followersOf(own, mv)
+	for _, mv := range in.Moves.Unapplied {
+		followers[mv] = in.followersOf(own, mv)
 		if len(followers[mv]) > 0 {
-			flags = append(flags, m.moveFlag(mv))
+			flags = append(flags, MoveFlag(in.Moves, mv))
 		}
 	}
-	for _, mv := range lists.Filter(m.moves.Unapplied, func(mv record.Move) bool { return len(followers[mv]) > 0 }) {
-		isVacated := slices.ContainsFunc(m.moves.Unapplied, func(other record.Move) bool { return other.From == mv.To })
+	for _, mv := range lists.Filter(in.Moves.Unapplied, func(mv record.Move) bool { return len(followers[mv]) > 0 }) {
+		isVacated := slices.ContainsFunc(in.Moves.Unapplied, func(other record.Move) bool { return other.From == mv.To })
 		way := words.SwitchIsMeant.With()
-		if !mv.BetweenStacks() && (m.recordAt(mv.To) == nil || isVacated) {
+		if !mv.BetweenStacks() && (in.recordAt(mv.To) == nil || isVacated) {
 			way = words.MoveOrNone.With(strings.Join(flags, " "))
 		}
 		creates := lists.Filter(own.among(mv.To), func(it *plan.Item) bool { return it.Action == action.Create })
 		for _, it := range slices.Concat(followers[mv], creates) {
-			it.Block(verdict.ClaimedTwice, words.EntryNotFollowed.With(mv.From.ID, mv.To.In(m.stack.Name)), way)
+			it.Block(verdict.ClaimedTwice, words.EntryNotFollowed.With(mv.From.ID, mv.To.In(in.Stack.Name)), way)
 		}
 	}
 }
 
 // followersOf returns the users with a setting that goes from a move's source to its target. What another stack has yet to create is
 // not known here, so there any new value counts.
-func (m *maker) followersOf(own ends, mv record.Move) []*plan.Item {
+func (in *Input) followersOf(own ends, mv record.Move) []*plan.Item {
 	source := own[mv.From]
-	old := m.recordAt(mv.From)
-	if source == nil || old == nil || !m.holdsAppData(old.Type) {
+	old := in.recordAt(mv.From)
+	if source == nil || old == nil || !in.holdsAppData(old.Type) {
 		return nil
 	}
 	namesTarget := func(f diff.Field) bool {
-		if deployed := m.recordAt(mv.To); deployed != nil {
+		if deployed := in.recordAt(mv.To); deployed != nil {
 			return move.Mentions(f.Desired, deployed) && !move.Mentions(present(f), deployed)
 		}
 		return mv.BetweenStacks() || (own[mv.To] != nil && namesObject(f.Desired, own[mv.To]))
 	}
-	return lists.Filter(m.usersAmong(own, source), func(user *plan.Item) bool {
+	return lists.Filter(in.usersAmong(own, source), func(user *plan.Item) bool {
 		return slices.ContainsFunc(settingsLeaving(user, old), namesTarget)
 	})
 }
@@ -236,26 +236,26 @@ func present(f diff.Field) value.Value {
 }
 
 // leaversOf returns the items with a setting that stops naming a record's object, whether or not their records say that they use it.
-func (m *maker) leaversOf(own ends, old *record.Record) []*plan.Item {
-	items := own.among(lists.Map(m.graph.Resources, func(r *template.Resource) record.Address { return m.address(r.ID) })...)
+func (in *Input) leaversOf(own ends, old *record.Record) []*plan.Item {
+	items := own.among(lists.Map(in.Graph.Resources, func(r *template.Resource) record.Address { return in.address(r.ID) })...)
 	return lists.Filter(items, func(it *plan.Item) bool { return settingsLeaving(it, old) != nil })
 }
 
 // guardLetGo marks a retained resource that leaves its template while its users switch.
-func (m *maker) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Item) {
-	others := lists.Map(users, func(user *plan.Item) *record.Record { return m.switchedTo(user, old) })
+func (in *Input) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Item) {
+	others := lists.Map(users, func(user *plan.Item) *record.Record { return in.switchedTo(user, old) })
 	others = slices.DeleteFunc(others, func(r *record.Record) bool { return r == nil })
 	if len(others) == 0 {
 		return
 	}
 	how := func(other *record.Record) words.Fact {
-		return words.UsersSwitch.With(other.Address().In(m.stack.Name), m.schemaOf(old.Type).Data)
+		return words.UsersSwitch.With(other.Address().In(in.Stack.Name), in.schemaOf(old.Type).Data)
 	}
 	hasItsID := func(other *record.Record) bool {
 		return other.ID == old.ID || departureFrom(old, other.Address()) != nil
 	}
 	namesake := slices.IndexFunc(others, hasItsID)
-	if namesake < 0 || m.back != nil {
+	if namesake < 0 || in.IsRollback {
 		leaveData(it, how(others[0]))
 		return
 	}
@@ -263,22 +263,22 @@ func (m *maker) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Item
 	waitFor(it, users)
 }
 
-func (m *maker) switchesToNew(r *record.Record) bool {
-	return slices.ContainsFunc(m.moves.Switches, func(s move.Switch) bool { return s.Old == r.Address() && !s.Unsure })
+func (in *Input) switchesToNew(r *record.Record) bool {
+	return slices.ContainsFunc(in.Moves.Switches, func(s move.Switch) bool { return s.Old == r.Address() && !s.Unsure })
 }
 
 // blockCrossing blocks the users that the revert of a swap would send to each other's object.
-func (m *maker) blockCrossing(old *record.Record, users []*plan.Item) {
-	if m.opts.Move.None || m.back != nil || len(old.MovedFrom) == 0 {
+func (in *Input) blockCrossing(old *record.Record, users []*plan.Item) {
+	if in.NothingMoved || in.IsRollback || len(old.MovedFrom) == 0 {
 		return
 	}
 	for _, user := range lists.Filter(users, (*plan.Item).CanRun) {
-		other := m.switchedTo(user, old)
+		other := in.switchedTo(user, old)
 		if other == nil || len(other.MovedFrom) == 0 {
 			continue
 		}
 		if was := departureFrom(old, other.Address()); was != nil && was.Execution != "" {
-			user.Block(verdict.ClaimedTwice, words.CrossesSwap.With(old.ID, other.ID, was.Execution, m.rollbackLine(was.Execution)))
+			user.Block(verdict.ClaimedTwice, words.CrossesSwap.With(old.ID, other.ID, was.Execution, RollbackLine(in.Flags, was.Execution)))
 		}
 	}
 }
@@ -294,9 +294,9 @@ func departureFrom(r *record.Record, at record.Address) *record.Departure {
 }
 
 // switchedTo returns a record of the same type, in any stack, whose object a user's setting names in place of the old one. It may be nil.
-func (m *maker) switchedTo(user *plan.Item, old *record.Record) *record.Record {
+func (in *Input) switchedTo(user *plan.Item, old *record.Record) *record.Record {
 	for _, f := range settingsLeaving(user, old) {
-		for r := range m.state.All {
+		for r := range in.State.All {
 			if r.Type == old.Type && r.Physical != "" && move.Mentions(f.Desired, r) && !move.Mentions(present(f), r) {
 				return r
 			}

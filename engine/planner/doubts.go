@@ -1,0 +1,39 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner/doubt"
+	"reclaim/engine/release"
+	"reclaim/engine/support/lists"
+)
+
+// questionMoves marks what may only have moved, and holds back what would lose it.
+func (m *maker) questionMoves(ctx context.Context, items []plan.Item) error {
+	in := m.doubtInput()
+	isDropped := func(it plan.Item) bool { return it.Removal && !m.inTemplate(it.ID) }
+	if !in.NothingMoved && !in.IsRollback && slices.ContainsFunc(items, isDropped) {
+		err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+			in.Withheld, err = release.Withheld(v, m.stack, m.opts.AppStacks)
+			return err
+		})
+		if err != nil {
+			return fmt.Errorf("read what earlier runs have withheld: %w", err)
+		}
+	}
+	in.Question(items)
+	return nil
+}
+
+func (m *maker) doubtInput() *doubt.Input {
+	return &doubt.Input{
+		Stack: m.stack, Graph: m.graph, Items: m.items, Referenced: m.referenced, Provider: m.env.Cloud.Provider, Flags: m.env.Flags,
+		State: m.state, History: m.history, Runs: m.runs, AppStacks: m.opts.AppStacks, Earlier: m.env.Earlier,
+		Moves: &m.moves, Orphans: m.orphans, Stuck: lists.SortedKeys(m.stuck),
+		NothingMoved: m.opts.Move.None, IsEarlierSource: m.opts.Stored != nil, IsRollback: m.back != nil, IsImport: m.opts.importing,
+	}
+}
