@@ -43,6 +43,8 @@ type Store struct {
 	snap    *snapshot     // newest private copy, nil when there is none
 	running bool          // this process has a stack locked
 	closed  bool
+
+	decodedRuns decodedRuns
 }
 
 var _ record.Store = (*Store)(nil)
@@ -81,6 +83,7 @@ func (s *Store) Read(ctx context.Context, f func(record.View) error) error {
 		} else if id != s.id {
 			return fmt.Errorf("read store: %s was replaced by another store (%s): %w", s.path, id, record.ErrStale)
 		}
+		v.runs = &s.decodedRuns
 		return f(v)
 	}
 	if err := ctx.Err(); err != nil {

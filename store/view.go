@@ -17,7 +17,10 @@ import (
 type view struct {
 	tx    *bolt.Tx
 	path  string
-	ahead *ahead // set only on a snapshot
+	ahead *ahead       // set only on a snapshot
+	runs  *decodedRuns // set only for Store.Read
+
+	suspects map[string][]byte // see suspectRecords
 }
 
 var _ record.View = (*view)(nil)
@@ -110,11 +113,17 @@ func (v *view) scan(bucket, prefix, from string, visit func(key string, stored [
 
 // list decodes a stack's values in key order. One unreadable or misplaced value fails it; only records are usable one by one.
 func list[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID) ([]T, error) {
+	decode := func(key string, stored []byte, into *T) error { return unmarshal(bucket, key, stored, into) }
+	return listBy(v, bucket, s, from, limit, stack, decode)
+}
+
+func listBy[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID,
+	decode func(key string, stored []byte, into *T) error) ([]T, error) {
 	var out []T
 	prefix := stackKey(s)
 	err := v.scan(bucket, prefix, prefix+from, func(key string, stored []byte) error {
 		var one T
-		if err := unmarshal(bucket, key, stored, &one); err != nil {
+		if err := decode(key, stored, &one); err != nil {
 			return v.undecodable(bucket, key, err)
 		}
 		if in := stack(&one); in != s {

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 )
 
@@ -81,14 +82,35 @@ func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
 // misplacedRecords returns a stack's records whose key is damaged. They would otherwise seem to be missing.
 func (v *view) misplacedRecords(s record.StackID) (bad []record.BadRecord, err error) {
 	own := stackKey(s)
-	err = v.scan(bucketRecords, "", "", func(key string, stored []byte) error {
-		if !strings.HasPrefix(key, own) && misplaced(own, bucketRecords, key, stored) {
+	suspects, err := v.suspectRecords()
+	for _, key := range lists.SortedKeys(suspects) {
+		if !strings.HasPrefix(key, own) && misplaced(own, bucketRecords, key, suspects[key]) {
 			_, id, gen, _ := splitRecordKey(key)
 			bad = append(bad, record.BadRecord{Key: key, Reason: fmt.Sprintf("it is a record of %s under a damaged key", s), ID: id, Gen: gen})
 		}
+	}
+	return bad, err
+}
+
+// suspectRecords returns, by key, the records of all stacks whose key or checksum is damaged. A view that only reads looks for them once,
+// however many stacks it is asked for.
+func (v *view) suspectRecords() (map[string][]byte, error) {
+	if v.suspects != nil {
+		return v.suspects, nil
+	}
+	suspects := map[string][]byte{}
+	err := v.scan(bucketRecords, "", "", func(key string, stored []byte) error {
+		_, sumErr := stripSum(bucketRecords, key, stored)
+		_, _, _, keyErr := splitRecordKey(key)
+		if keyErr != nil || sumErr != nil {
+			suspects[key] = stored
+		}
 		return nil
 	})
-	return bad, err
+	if err == nil && !v.tx.Writable() {
+		v.suspects = suspects
+	}
+	return suspects, err
 }
 
 // misplaced reports whether a value belongs to the stack with this prefix, although a look-up does not find its key.

@@ -114,6 +114,7 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	if err := a.CheckUnlocked(ctx, m.ID); err != nil {
 		return nil, err
 	}
+	ctx = s.sharing(ctx)
 	w, err := a.connect(ctx, m.ID)
 	if err != nil {
 		return nil, err
@@ -146,7 +147,13 @@ func (a *App) PlanExport(ctx context.Context, s *Selection, m *Member, dryRun bo
 	}
 	later := s.Members[slices.Index(s.Members, m)+1:]
 	e.request.Leave.Then = lists.Map(later, func(m *Member) string { return m.ID.String() })
-	e.request.Leave.ThenSecrets = slices.Concat(lists.Map(later, func(m *Member) []string { return a.secretsOfExport(ctx, m.ID) })...)
+	e.request.Leave.ThenSecrets = nil
+	for _, other := range later {
+		if other.exportSecrets == nil {
+			other.exportSecrets = new(a.secretsOfExport(ctx, other.ID))
+		}
+		e.request.Leave.ThenSecrets = append(e.request.Leave.ThenSecrets, *other.exportSecrets...)
+	}
 	return e, (&exportSurvey{App: a, Export: e, runs: runs, dryRun: dryRun}).make(ctx)
 }
 

@@ -88,6 +88,8 @@ type Member struct {
 	needs    []string                  // paths of the members that go first
 	template func() *template.Template // nil if it is Saved, and returns nil for a broken file
 	names    *names.Table              // of that template; made on first use
+
+	exportSecrets *[]string // see secretsOfExport; nil until an earlier stack of the export has asked
 }
 
 func newMember(path, name, file string, r request) *Member {

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"maps"
 	"slices"
 
 	"reclaim/engine/model/resource"
@@ -49,6 +50,25 @@ type Basis struct {
 	Lifts  Guards `json:"lifts,omitempty"`
 	// NeedsWatch is set on a deploy that has alarms, and may have changed something. It is no part of a plan; see Unwatched.
 	NeedsWatch bool `json:"needsWatch,omitempty"`
+}
+
+func (b Basis) clone() Basis {
+	b.Answers = slices.Clone(b.Answers)
+	b.Parameters = maps.Clone(b.Parameters)
+	b.Encrypted = maps.Clone(b.Encrypted)
+	b.AppStacks = slices.Clone(b.AppStacks)
+	b.Tags = maps.Clone(b.Tags)
+	b.Imported = slices.Clone(b.Imported)
+	b.ImportedObjects = slices.Clone(b.ImportedObjects)
+	b.QuestionMarks = maps.Clone(b.QuestionMarks)
+	b.ImportedWith = slices.Clone(b.ImportedWith)
+	b.ImportFlags = slices.Clone(b.ImportFlags)
+	b.Guards = slices.Clone(b.Guards)
+	b.Lifts = slices.Clone(b.Lifts)
+	if b.Leave != nil {
+		b.Leave = new(*b.Leave)
+	}
+	return b
 }
 
 // Repository says which project a template is of, in a way that all its checkouts share. It is zero where an older version wrote it.

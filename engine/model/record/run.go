@@ -1,6 +1,8 @@
 package record
 
 import (
+	"maps"
+	"slices"
 	"time"
 
 	"reclaim/engine/support/command"
@@ -94,6 +96,23 @@ type Execution struct {
 	OutputSources map[string][]Ref `json:"outputSources,omitzero"`
 	// StaleOutputs names the outputs of an earlier run that this one has ended. Until it finishes, that is all it may end.
 	StaleOutputs []string `json:"staleOutputs,omitempty"`
+}
+
+// Clone returns a copy whose lists, maps and request can be changed. What is inside those, and the release, stays shared.
+func (e *Execution) Clone() Execution {
+	c := *e
+	c.Only = slices.Clone(e.Only)
+	c.Withheld = slices.Clone(e.Withheld)
+	c.Counts = maps.Clone(e.Counts)
+	c.Problems = slices.Clone(e.Problems)
+	c.Outputs = slices.Clone(e.Outputs)
+	c.OutputSources = maps.Clone(e.OutputSources)
+	c.StaleOutputs = slices.Clone(e.StaleOutputs)
+	c.Basis = e.Basis.clone()
+	if e.Request != nil {
+		c.Request = new(*e.Request)
+	}
+	return c
 }
 
 // Problem is how a run ended for a resource that it began or was refused. The store keeps it, because event files are local and pruned.
