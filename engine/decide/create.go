@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -97,7 +98,11 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 	note := s.fate().Note
 	isNoted := note != nil && note.Key.Equal(obs.Key) && !note.Identity.Differs(obs.Identity)
 	isClaimed := obs.Owner[resource.TagStore] != "" || obs.Owner[resource.TagCloudFormation] != ""
-	if isNoted && !isClaimed {
+	switch {
+	case !isNoted || isClaimed:
+	case s.fate().Kind == state.LetGo: // Nothing says that it ever was the resource's.
+		it.Also(words.LetGoNamesake.With())
+	default:
 		it.Retained = it.Physical
 		it.RetainedDiffers = s.wouldReplace(note)
 		it.Also(words.RetainedNamesake.With())

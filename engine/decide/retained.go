@@ -340,5 +340,9 @@ func (s *Subject) mentionRetained(it *plan.Item) {
 	}
 	it.Retained = schema.Physical(note.Key)
 	it.RetainedDiffers = s.wouldReplace(note)
-	it.Explain(words.TwinRetained.With(it.Retained), takeOver(s.ID, it.Retained))
+	twin := words.TwinRetained
+	if s.fate().Kind == state.LetGo {
+		twin = words.TwinLetGo
+	}
+	it.Explain(twin.With(it.Retained), takeOver(s.ID, it.Retained))
 }

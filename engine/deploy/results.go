@@ -56,7 +56,8 @@ func (s *activeRun) announce(began event.Began, table *names.Table) {
 func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	r.Name = s.names.IfOther(r.ID)
 	neverBegan := r.Result == event.Skipped && !acted
-	if !r.Result.Succeeded() && !neverBegan && !r.Replicated {
+	isNoProblem := neverBegan || r.Replicated || event.LeftOpen(r.Action, r.Result)
+	if !r.Result.Succeeded() && !isNoProblem {
 		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
 			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC(), SameRevision: r.SameRevision})
 	}

@@ -58,6 +58,9 @@ func (t *Task) Label() string { return cmp.Or(t.Name, t.ID) }
 // Busy reports whether the task has begun and not ended.
 func (t *Task) Busy() bool { return t.Result == "" && !t.Started.IsZero() }
 
+// LeftOpen reports whether a recovery had no answer for the task.
+func (t *Task) LeftOpen() bool { return event.LeftOpen(t.Action, t.Result) }
+
 // Label is what people call the resource with a logical ID.
 func (l *Timeline) Label(id string) string { return cmp.Or(l.names[id], id) }
 
@@ -129,6 +132,10 @@ func (l *Timeline) task(id string, gen int) *Task {
 	if t := tasks[record.Ref{ID: id, Gen: gen}]; t != nil {
 		return t
 	}
+	if t := l.recoveryOf(id); t != nil {
+		tasks[record.Ref{ID: id, Gen: gen}] = t
+		return t
+	}
 	t := &Task{Item: event.Item{ID: id, Gen: gen, Name: l.names[id]}, Stack: l.Began.Stack}
 	if successor := tasks[record.Ref{ID: id, Gen: gen + 1}]; successor != nil {
 		t.Type = successor.Type
@@ -139,6 +146,19 @@ func (l *Timeline) task(id string, gen int) *Task {
 	tasks[t.Ref()] = t
 	l.Tasks = append(l.Tasks, t)
 	return t
+}
+
+// recoveryOf returns the task that is recovering a resource, or nil. It goes on under a new version if the answer is to replace.
+func (l *Timeline) recoveryOf(id string) *Task {
+	if l.Began.Verb != record.VerbRecover {
+		return nil
+	}
+	for _, t := range l.Tasks {
+		if t.ID == id && t.Stack == l.Began.Stack && t.Action == record.VerbRecover && t.Busy() {
+			return t
+		}
+	}
+	return nil
 }
 
 // Settle sets a task's result, and returns the task.
@@ -224,7 +244,7 @@ func (l *Timeline) Cause() *Task { return cmp.Or(l.firstTo(event.Failed), l.firs
 
 func (l *Timeline) firstTo(result event.Result) (first *Task) {
 	for _, t := range l.Tasks {
-		if t.Result == result && (first == nil || t.Ended.Before(first.Ended)) {
+		if t.Result == result && !t.LeftOpen() && (first == nil || t.Ended.Before(first.Ended)) {
 			first = t
 		}
 	}

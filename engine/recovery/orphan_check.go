@@ -32,6 +32,8 @@ type OrphanCheck struct {
 	Object *resource.Candidate `json:"-"`
 	// Finding is set for an unfinished create, so that a decision can bind to it (S17).
 	Finding *Finding `json:"-"`
+
+	namesake *resource.Candidate // of verdict.OrphanAnother: what has the orphan's name
 }
 
 // CheckOrphan searches for an orphan's object by its key and all its nonces. An error means that the store could not be read.
@@ -53,10 +55,14 @@ func (g *Gatherer) CheckOrphan(ctx context.Context, o *Orphan) (OrphanCheck, err
 	} else if check.State == verdict.NotVisible && o.Record.Status == record.Deleting {
 		check.Summary = words.OrphanDeleteSent.With(words.Clock(check.Until)).String()
 	}
-	if check.Object == nil {
+	seen := check.Object
+	if o.Tombstone != nil && check.State == verdict.OrphanAnother && !check.Unproven { // It may be the successor that Reclaim has made.
+		seen = check.namesake
+	}
+	if seen == nil {
 		return check, nil
 	}
-	claimant, err := record.ClaimantIn(ctx, g.Store, e.Schema.Claim(o.Stack.Scope, check.Object.Key))
+	claimant, err := record.ClaimantIn(ctx, g.Store, e.Schema.Claim(o.Stack.Scope, seen.Key))
 	if err != nil {
 		return OrphanCheck{}, fmt.Errorf("read who claims what was found for %s: %w", o.ID, err)
 	}
@@ -186,6 +192,7 @@ func (s OrphanCheck) conclude(e *Evidence, proven, others []*resource.Candidate)
 		s.Summary = words.OrphanSeveral.With(len(proven)).String()
 	case len(others) > 0:
 		s.State = verdict.OrphanAnother
+		s.namesake = others[0]
 		s.Physical = e.Schema.Physical(others[0].Key)
 		s.Summary = words.NameTaken.With(s.Physical).String()
 	case !searchable(e) && e.Schema.Taggable() && len(e.Record.Nonces()) > 0:

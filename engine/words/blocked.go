@@ -19,6 +19,7 @@ var (
 		"%1 exists without a record, but it depends on %2, which is yet to be created. If that exists too, take both over.")
 	NameTaken        = defineRow("blocked.name-taken", "the name is taken", "%1 exists, and nothing shows that it is yours.")
 	RetainedNamesake = define("blocked.retained-namesake", "An earlier run retained one of that name, and this is probably the same.")
+	LetGoNamesake    = define("blocked.let-go-namesake", "One of that name was let go in a recovery.")
 	TakeOverWith     = define("blocked.take-over-with", "To take it over: %1")
 	OwnerUntaggable  = define("blocked.owner-untaggable", "This type has no tags.")
 	OwnerUnreadable  = define("blocked.owner-unreadable", "Its tags cannot be read.")

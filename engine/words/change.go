@@ -19,6 +19,7 @@ var (
 	AssignedID           = define("change.assigned-id", "AWS chooses its ID.")
 	AssignedIDOf         = defineRow("change.assigned-idof", "%1", "AWS chooses its ID. Until then it is known by %1.")
 	TwinByName           = defineRow("change.twin-by-name", "a second one", "%1 has the same name and no record. This creates a second one.")
+	TwinLetGo            = defineRow("change.twin-let-go", "a second one", "%1 was let go in a recovery. This creates a new, empty one.")
 	TwinRetained         = defineRow("change.twin-retained", "a second one", "An earlier run retained %1. This creates a new, empty one.")
 	TwinBySettings       = defineRow("change.twin-by-settings", "a second one",
 		"%1 has the same settings and no record. This creates a second one.")

@@ -31,6 +31,8 @@ var (
 		"Its users switch to %1, which starts empty. What is in this one (%2) stays behind.")
 	StartsEmptyFor = defineRow("data.starts-empty-for", "empty in place of %1",
 		"The users of %1 switch to this one, which starts empty. What is in %1 (%2) does not come along.")
+	StartsFrom = defineRow("data.starts-from", "starts from %3",
+		"Its users switch to a new one, which is made from %3. What is in %1 (%2) stays behind.")
 	StartsEmpty = defineRow("data.starts-empty", "starts empty",
 		"Its users switch to a new one, which starts empty. What is in %1 (%2) stays behind.")
 	UsersGoBack = defineRow("data.users-go-back", "its users go back to %1",

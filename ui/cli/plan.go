@@ -102,6 +102,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollo
 	if len(r.Planned()) < len(r.Steps) { // a file with some of the stacks would pass for the app
 		file = ""
 	}
+	_ = s.app.KeepAppPlan(r.Bundle()) // Planning needs no write access. Without the file, show says that it has no such plan.
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.EncodeBundle(r.Bundle()) }); err != nil {
 		return err
 	}

@@ -32,6 +32,12 @@ func (s *session) showPlans(ctx context.Context) error {
 	if asset.IsBundleFile(s.arg(0)) {
 		return s.showApp(ctx, s.arg(0))
 	}
+	meansOneStack := s.arg(0) == "" && (s.opt.Stack != "" || s.json) // Scripts read one stack's plan from a bare "show --json".
+	if !meansOneStack {
+		if file := s.app.KeptAppPlan(ctx, s.arg(0)); file != "" {
+			return s.showApp(ctx, file)
+		}
+	}
 	p, err := s.findPlan(ctx, s.arg(0), s.opt.Stack)
 	if err != nil {
 		return err

@@ -30,7 +30,8 @@ func (s *planScreen) sending() (stacks []*stackPlan) {
 	for _, st := range s.stacks {
 		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
 		onlyGetsValues := awaited && st.plan.IsLive()
-		if len(st.selection.Ready) > 0 || st.onlyOutputs || onlyGetsValues || st.savesGuards() {
+		runsWithoutRows := st.onlyOutputs || onlyGetsValues || st.savesGuards()
+		if len(st.selection.Ready) > 0 || (runsWithoutRows && st.heldBy == "") {
 			stacks = append(stacks, st)
 		}
 	}

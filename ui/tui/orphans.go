@@ -62,7 +62,7 @@ var orphanAnswers = []struct {
 // openOrphans shows what the store knows at once, and then asks AWS.
 func (m *model) openOrphans() {
 	s := &orphansScreen{}
-	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, headings: orphanHeadings, sameAs: s.commandLine}
+	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, headings: orphanHeadings, sameAs: s.commandLine, spent: s.dropAnswers}
 	m.open(s)
 	load(&s.view, "reading the store", s.read(false), func(topics []*topic) {
 		s.topics = topics
@@ -74,6 +74,14 @@ func (m *model) openOrphans() {
 func (s *orphansScreen) refresh() {
 	s.runsSeen = s.runsEnded
 	load(&s.view, "checking AWS", s.read(true), s.take)
+}
+
+// dropAnswers lets the screen stay below its clean-up. It checks again when that has ended.
+func (s *orphansScreen) dropAnswers() {
+	for _, t := range s.decided() {
+		t.chosen = nil
+	}
+	s.arrange()
 }
 
 func (s *orphansScreen) tick() {

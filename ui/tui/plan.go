@@ -129,6 +129,8 @@ func (s *planScreen) listRows() {
 // ticksChanged updates all that follows from the ticks, except for the rows.
 func (s *stackPlan) ticksChanged() {
 	s.sortOut()
+	s.findHoldUp()
+	s.holdBack()
 	s.revision++
 	s.tally = nil
 	if s.ofApp() { // no one command has the ticks of several stacks
@@ -279,6 +281,9 @@ func (s *stackPlan) detail() (d widget.Detail) {
 
 // whyWaits says why a ticked item would not be sent, and how to send it.
 func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
+	if wait.For == r.heldBy {
+		return "Its stack comes after " + wait.For + ", which is not sent. To send it all the same, untick it and tick it again."
+	}
 	why := r.names.In(r.plan.WhyHeld(it, wait.For).String())
 	if wait.LeftOut != wait.For {
 		why += " That waits for " + r.names.Of(wait.LeftOut) + "."

@@ -2,11 +2,13 @@ package tui
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -78,15 +80,20 @@ type reviewed struct {
 	rollout *app.Rollout
 	whole   *describe.Review
 	reviews []*review
+	dead    *app.Lock // in place of all that: a stack that must be recovered first
 }
 
 // replan replaces the plans. It first waits until the last ticks are saved, since the new reviews read them from the store.
 func (s *planScreen) replan(makePlans planner) {
 	saved := s.saved
+	isFirst := s.rollout == nil
 	load(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
 		r, err := makePlans(ctx)
 		if text, ok := app.TransformQuestion(err); ok {
 			return reviewed{}, consentError{text}
+		}
+		if locked, ok := errors.AsType[*app.LockedError](err); ok && isFirst && locked.Lock.Alive != resource.Yes {
+			return reviewed{dead: locked.Lock}, nil
 		}
 		if err != nil {
 			return reviewed{}, err
@@ -101,7 +108,20 @@ func (s *planScreen) replan(makePlans planner) {
 			plans.reviews = append(plans.reviews, own)
 		}
 		return plans, nil
-	}, s.show)
+	}, func(plans reviewed) {
+		if plans.dead != nil {
+			s.recoverFirst(plans.dead.Stack)
+		} else {
+			s.show(plans)
+		}
+	})
+}
+
+// recoverFirst leads to the recovery of a stack whose lock keeps the plans from being made.
+func (s *planScreen) recoverFirst(id record.StackID) {
+	s.close(s)
+	s.openRecovery(id, "")
+	s.tell(id.Name + " must be recovered too, before the rest can be planned.")
 }
 
 // show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.

@@ -240,7 +240,10 @@ func leftOut(stacks ...*stackPlan) (out widget.Text) {
 	for _, st := range stacks {
 		left = append(left, lists.Map(st.itemsWhere(func(it *plan.Item) bool { return st.omits(it) && !st.waits(it) }), st.qualified)...)
 		for _, same := range lists.GroupBy(st.itemsWhere(st.waits), func(it *plan.Item) string { return st.selection.Waits[it].LeftOut }) {
-			cause := st.whole.Qualified(st.outline, st.names.Of(st.selection.Waits[same[0]].LeftOut))
+			cause := st.selection.Waits[same[0]].LeftOut
+			if cause != st.heldBy {
+				cause = st.whole.Qualified(st.outline, st.names.Of(cause))
+			}
 			together.Pair(plain(" with "+cause), 12, plain(st.someOf(same)))
 			waiting += len(same)
 		}

@@ -149,6 +149,10 @@ func (s *planScreen) untickAll() {
 func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
 		s.ticked[it] = on
+		delete(s.declined, it)
+		if !on && it.Routine() {
+			s.declined[it] = true
+		}
 		s.mayReplace[it] = on && s.mayReplace[it]
 		s.chosen[it] = on && s.chosen[it]
 	}
@@ -159,7 +163,7 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.
 func (s *stackPlan) saveTicks() {
 	p := s.plan
-	unticked := lists.Map(lists.Filter(s.selection.LeftOut, func(it *plan.Item) bool { return !s.ticked[it] && it.Routine() }), itemID)
+	unticked := lists.Map(lists.Filter(s.selection.LeftOut, func(it *plan.Item) bool { return s.declined[it] }), itemID)
 	before := s.saved
 	done := make(chan struct{})
 	s.saved = done

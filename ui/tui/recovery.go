@@ -36,14 +36,14 @@ const (
 
 var recoveryHeadings = []widget.Row{
 	needsYou: widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"),
-	certain:  widget.Heading(theme.Strong, "CERTAIN", "answered from the start"),
+	certain:  widget.Heading(theme.Strong, "CERTAIN", ""),
 }
 
 var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
 
 func (m *model) openRecovery(id record.StackID, first string) {
 	s := &recoveryScreen{first: first}
-	s.sheet = sheet{view: m.newView(id), verb: verbRecover, headings: recoveryHeadings, sameAs: s.commandLine}
+	s.sheet = sheet{view: m.newView(id), verb: verbRecover, headings: recoveryHeadings, sameAs: s.commandLine, spent: m.back}
 	m.open(s)
 	s.refresh()
 }
@@ -58,7 +58,9 @@ func (s *recoveryScreen) refresh() {
 		found, err := s.app.Findings(ctx, s.stack, true)
 		for i := 0; i < len(found) && err == nil; i++ {
 			if id := entered[refKey(s.stack, found[i].ID, found[i].Gen)]; id != "" {
-				found[i], err = s.app.Identify(ctx, &found[i], id)
+				var checked identified
+				checked, err = s.identify(ctx, &found[i], id)
+				found[i] = checked.finding
 			}
 		}
 		return found, err
@@ -133,7 +135,7 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 	}
 	mayDestroy := o.Data != "" || a.section == deletes
 	if o.Typed != "" || mayDestroy || o.Choice == action.Adopt {
-		a.typed = nameToType(cmp.Or(o.Typed, o.Physical), f.Names.Typed(f.ID))
+		a.typed = nameToConfirm(f.Names, f.ID, cmp.Or(o.Typed, o.Physical))
 	}
 	if o.Choice == f.Default && len(f.Candidates) < 2 && a.typed == "" {
 		a.alias = "C"
@@ -149,15 +151,44 @@ func (s *recoveryScreen) askID() {
 		if id == "" {
 			return false
 		}
-		identify := func(ctx context.Context) (recovery.Finding, error) { return s.app.Identify(ctx, asked, id) }
-		load(&s.view, "checking AWS", identify, func(f recovery.Finding) {
+		identify := func(ctx context.Context) (identified, error) { return s.identify(ctx, asked, id) }
+		load(&s.view, "checking AWS", identify, func(checked identified) {
 			s.uncover()
-			*t = *s.topicOf(f)
+			if checked.refusal != "" {
+				s.tell(checked.refusal)
+				return
+			}
+			*t = *s.topicOf(checked.finding)
 			t.chosen = nil
 			s.arrange()
 		})
 		return true
 	})
+}
+
+// identified is the finding for a typed ID. If no answer can use that ID, it is the finding from before, and refusal says why.
+type identified struct {
+	finding recovery.Finding
+	refusal string
+}
+
+// identify keeps the answer that asks for an ID on offer, since the typed one may be wrong.
+func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding, id string) (identified, error) {
+	f, err := s.app.Identify(ctx, before, id)
+	if err != nil {
+		return identified{finding: *before}, err
+	}
+	usesObject := func(o recovery.Option) bool {
+		return slices.Contains([]action.Kind{action.Reclaim, action.Adopt, action.Continue, action.Delete, action.Replace}, o.Choice)
+	}
+	if !slices.ContainsFunc(f.Offered, usesObject) {
+		return identified{finding: *before, refusal: id + " will not do. " + describe.Finding(&f).Full}, nil
+	}
+	asksForID := func(o recovery.Option) bool { return o.Choice == action.EnterID }
+	if !slices.ContainsFunc(f.Offered, asksForID) {
+		f.Offered = append(f.Offered, lists.Filter(before.Offered, asksForID)...)
+	}
+	return identified{finding: f}, nil
 }
 
 func (s *recoveryScreen) frame() widget.Frame {

@@ -29,10 +29,13 @@ type review struct {
 	outside int                       // settings made by others
 
 	ticked     map[*plan.Item]bool
+	declined   map[*plan.Item]bool   // ordinary, and unticked by the user; only these are saved
 	chosen     map[*plan.Item]bool   // ticked by hand while it was held back, which splits it from the rest of its change
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
 	selection  plan.Selection        // what D would send, and what waits
+	holdsUp    string                // the resource for whose approval later stacks wait, or ""
+	heldBy     string                // that of an earlier stack for which this one waits, as STACK:NAME, or ""
 	since      app.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
@@ -77,6 +80,7 @@ func newReview(c *app.Change, outline *describe.Stack, unticked []string, record
 		users:      map[string][]string{},
 		records:    map[string]*record.Record{},
 		ticked:     map[*plan.Item]bool{},
+		declined:   map[*plan.Item]bool{},
 		chosen:     map[*plan.Item]bool{},
 		mayReplace: map[*plan.Item]bool{},
 		was:        map[*plan.Item]string{},
@@ -91,6 +95,9 @@ func newReview(c *app.Change, outline *describe.Stack, unticked []string, record
 		it := &p.Items[i]
 		_, leftOut := slices.BinarySearch(unticked, it.ID)
 		r.ticked[it] = it.Routine() && !leftOut
+		if it.Routine() && leftOut {
+			r.declined[it] = true
+		}
 		for _, id := range it.DependsOn {
 			if id != it.ID {
 				r.users[id] = append(r.users[id], it.ID)
@@ -118,9 +125,27 @@ func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 // sortOut divides the ticked items into those that are ready and those that need something that is left out.
 // The list, the question, the command and the run all take what is sent from here.
 func (r *review) sortOut() {
-	r.selection = r.plan.Approve(r.wanted, func(it *plan.Item) bool { return r.chosen[it] })
+	r.selection = r.approve(r.isChosen)
 	r.preview = nil
 }
+
+// approve is Plan.Approve for the ticks. Of a stack that waits for another, only what was chosen by hand is ready.
+func (r *review) approve(chosen func(*plan.Item) bool) plan.Selection {
+	selection := r.plan.Approve(r.wanted, chosen)
+	if r.heldBy == "" {
+		return selection
+	}
+	for _, it := range selection.Ready {
+		selection.Waits[it] = plan.Wait{For: r.heldBy, LeftOut: r.heldBy}
+	}
+	selection.Ready = r.plan.Approve(func(it *plan.Item) bool { return r.wanted(it) && chosen(it) }, chosen).Ready
+	for _, it := range selection.Ready {
+		delete(selection.Waits, it)
+	}
+	return selection
+}
+
+func (r *review) isChosen(it *plan.Item) bool { return r.chosen[it] }
 
 func (r *review) isStale(it *plan.Item) bool { return r.stale[it.ID] != nil }
 func (r *review) wanted(it *plan.Item) bool  { return r.ticked[it] && !r.isStale(it) }
@@ -130,7 +155,7 @@ func (r *review) omits(it *plan.Item) bool   { return it.Action != action.Noop &
 
 // split returns the items that are sent only because a tick by hand has split them from their change, each with what it would wait for.
 func (r *review) split() map[*plan.Item]plan.Wait {
-	together := r.plan.Approve(r.wanted, plan.NoneChosen).Waits
+	together := r.approve(plan.NoneChosen).Waits
 	maps.DeleteFunc(together, func(it *plan.Item, _ plan.Wait) bool { return !r.chosen[it] || !r.sends(it) })
 	return together
 }

@@ -92,12 +92,12 @@ func (m *model) newControl() (context.Context, *control) {
 	return ctx, &control{drain: drain, abort: abort, stop: sync.OnceFunc(func() { close(drain) })}
 }
 
-// start runs what has no plan, in place of the screen on top, whose choices are used up.
+// start runs what has no plan, over the screen on top.
 func (r *runScreen) start(work work) {
 	ctx, own := r.newControl()
 	r.enlist(own)
 	r.timeline.Since = r.now()
-	r.show()
+	r.open(r)
 	r.follow(func(sink event.Sink) (app.Result, error) {
 		defer own.abort()
 		return work(ctx, app.Control{Sink: sink, Stop: own.drain})
@@ -275,7 +275,7 @@ func (r *runScreen) keys() widget.Keys {
 // failureKeys work on the row of a failure.
 func (r *runScreen) failureKeys() (keys widget.Keys) {
 	t := current[*follow.Task](&r.view)
-	if t == nil || !t.Result.Fails() {
+	if t == nil || !t.Result.Fails() || t.LeftOpen() {
 		return nil
 	}
 	if r.plan != nil && r.plan.Plan.Template.Path != "" {

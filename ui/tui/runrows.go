@@ -111,6 +111,9 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 	if entry.Stage == describe.StageDone || (entry.Stage == describe.StageQueued && t.Result == "") {
 		row.Text = cmp.Or(asked.text, row.Text)
 	}
+	if r.isLeftForLater(t) {
+		row.Text = "left for later"
+	}
 	if entry.Stage == describe.StageRunning && r.silent() {
 		mark = "?"
 		row.Text = "sent, no answer yet"

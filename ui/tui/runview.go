@@ -35,10 +35,29 @@ func (r *runScreen) in(stage describe.Stage) int { return len(r.story.In(stage))
 
 // succeeded reports whether all that was asked for is done. What the user left out is no failure.
 func (r *runScreen) succeeded() bool {
+	if isOfAnswers := r.control != nil && r.series == nil; isOfAnswers {
+		return r.answersCarriedOut()
+	}
 	exit := r.outcome.Exit
 	onlyLeftOut := exit == deploy.ExitBlocked && len(r.leftOut) > 0
 	endedWell := !r.live && r.failure == nil && (r.story.UpTo(describe.StageQueued) == 0 || r.keptForOthers())
 	return endedWell && (exit == deploy.ExitDone || onlyLeftOut)
+}
+
+// answersCarriedOut is succeeded for a recovery or a clean-up. What was left for later keeps its stack uncertain, but is no failure.
+func (r *runScreen) answersCarriedOut() bool {
+	isTrouble := func(exit int) bool { return exit != deploy.ExitDone && exit != deploy.ExitUncertain }
+	endedWell := !r.live && r.failure == nil && !isTrouble(r.outcome.Exit) && !slices.ContainsFunc(r.outcome.Exits, isTrouble)
+	return endedWell && r.story.UpTo(describe.StageQueued) == len(r.leftForLater())
+}
+
+func (r *runScreen) leftForLater() []*follow.Task {
+	return lists.Filter(r.story.In(describe.StageUncertain), r.isLeftForLater)
+}
+
+func (r *runScreen) isLeftForLater(t *follow.Task) bool {
+	_, answered := r.asked[keyOf(t)]
+	return t.LeftOpen() && !answered
 }
 
 // keptForOthers reports whether the run has only left objects that other stacks still use.
@@ -145,6 +164,9 @@ func (r *runScreen) ending() widget.Span {
 		return bad("not started" + soFar)
 	case r.failure != nil:
 		return bad("failed" + soFar)
+	case r.succeeded() && len(r.leftForLater()) > 0:
+		return good(fmt.Sprintf("%s: %d done, %d left for later",
+			describe.Success(r.verb, r.timeline.Tasks), r.in(describe.StageDone), len(r.leftForLater())))
 	case r.succeeded():
 		return good(describe.Success(r.verb, r.timeline.Tasks) + soFar)
 	case len(r.outcome.LeftToDelete) > 0:
@@ -256,6 +278,8 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 		if t.Answer != "" {
 			d.Facts.Say(theme.Dim, t.Reason)
 		}
+	case r.succeeded() && len(r.leftForLater()) > 0:
+		d.Lead.Say(theme.Plain, "Your answers are carried out. Still uncertain: "+some(lists.Map(r.leftForLater(), (*follow.Task).Label))+".")
 	case t != nil && r.story.StageOf(t) <= describe.StageQueued:
 		d.Lead.Say(stageRoles[r.story.StageOf(t)], t.Label()+": "+cmp.Or(r.story.Reason(t), describe.Result(event.Skipped).Full))
 	case r.succeeded() && r.verb == verbRecover && nothing:

@@ -22,6 +22,7 @@ type sheet struct {
 	verb      string       // what D does
 	headings  []widget.Row // topic.group is an index into them
 	sameAs    func() string
+	spent     func() // called when the answers have gone to a run
 	topics    []*topic
 	answered  int
 	mixed     bool // the topics are of several stacks
@@ -174,6 +175,8 @@ func (s *sheet) row(same []*topic) widget.Row {
 		if t.decided() {
 			row.Mark = "✓"
 		}
+	case s.whyLocked(t) != "":
+		row.Note = ""
 	case t.finding != nil:
 		row.Role = theme.Warn
 		if len(t.finding.Candidates) > 1 {
@@ -305,7 +308,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	})
 }
 
-// question lists the answers, deletes first. On yes, a run of work takes the place of the sheet.
+// question lists the answers, deletes first. On yes, it starts a run of work.
 func (s *sheet) question(title string, explain func(*topic) string, work work) (*question, *runScreen) {
 	s.command = s.sameAs()
 	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
@@ -332,6 +335,7 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) (
 	}
 	q.yes = func() {
 		delete(s.answers, s.stack)
+		s.spent()
 		run.start(work)
 	}
 	return q, run

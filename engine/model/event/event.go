@@ -157,6 +157,11 @@ func (r Result) Fails() bool { return r == Failed || r == Uncertain }
 // Succeeded reports whether a resource is as its plan wanted it.
 func (r Result) Succeeded() bool { return r == Done || r == Unchanged || r == Kept }
 
+// LeftOpen reports whether a recovery has left a resource as uncertain as it found it. That is no failure: nothing was tried.
+func LeftOpen(a action.Kind, r Result) bool {
+	return r == Uncertain && (a == record.VerbRecover || a == action.Later)
+}
+
 // Cause returns the first failure among a run's problems, or nil.
 func Cause(problems []record.Problem) *record.Problem {
 	if len(problems) == 0 || !Result(problems[0].Result).Fails() {

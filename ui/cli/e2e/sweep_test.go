@@ -93,7 +93,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	if w.changes() != asked || exists(w.path("sums")) || !exists(w.path("out/page.html")) {
 		t.Errorf("%d changing calls were sent, or the wrong file was deleted", w.changes()-asked)
 	}
-	s.press("q", "q")
+	s.press("q", "q", "q")
 	s.restored(0)
 	w.exits(0, "state", "check")
 }

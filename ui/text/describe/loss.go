@@ -26,13 +26,37 @@ func Loss(it *plan.Item) Text {
 	case it.ReturnsTo > 0:
 		return Text{row, "Goes back to " + it.Physical + ", then deletes " + subject(it) + " with " + what + "."}
 	case it.Action == action.Replace && it.Order == plan.DeleteFirst:
-		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates an empty one."}
+		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates " + newOne(it) + "."}
 	case it.Action == action.Replace:
-		return Text{row, "Creates an empty one, then deletes " + subject(it) + " with " + what + "."}
+		return Text{row, "Creates " + newOne(it) + ", then deletes " + subject(it) + " with " + what + "."}
 	case slices.Contains(it.Needs, plan.GrantReplace):
 		return Text{row, "A replacement deletes " + subject(it) + " with " + what + "."}
 	}
 	return Text{row, "Changing " + subject(it) + " deletes " + what + ". This cannot be undone."}
+}
+
+// sourceParams name what a new database, cache, volume or file system gets its data from.
+var sourceParams = []string{
+	"SnapshotIdentifier", "DBSnapshotIdentifier", "DBClusterSnapshotIdentifier", "SnapshotId", "SnapshotName", "SnapshotArn", "SnapshotArns",
+	"SourceDBInstanceIdentifier", "SourceDBClusterIdentifier", "BackupId",
+}
+
+// source names the snapshot or the original that a replacement is made from. It is "" for one that starts empty.
+func source(it *plan.Item) string {
+	for _, f := range it.Fields {
+		isSource := slices.Contains(sourceParams, string(f.Path))
+		if text, isText := f.Desired.Str(); isSource && IsSet(f.Desired) && (text != "" || !isText) {
+			return Value(f.Desired)
+		}
+	}
+	return ""
+}
+
+func newOne(it *plan.Item) string {
+	if from := source(it); from != "" {
+		return "a new one from " + from
+	}
+	return "an empty one"
 }
 
 // lost names what is destroyed, for a row and for a sentence.
@@ -42,6 +66,9 @@ func lost(it *plan.Item) (row, what string) {
 	}
 	var rows, parts []string
 	for _, f := range it.Lost {
+		if from := source(it); from != "" && f.Code == words.StartsEmpty && len(f.Args) == 2 {
+			f = words.StartsFrom.With(f.Args[0], f.Args[1], from)
+		}
 		short := f.Row()
 		if (f.Code == words.LosesData || f.Code == words.LosesCountedData) && len(f.Args) > 0 {
 			short = "all data lost"
