@@ -190,7 +190,7 @@ func (r review) remark(e *describe.Entry) string {
 		parts = words.Count(len(e.Items), "resource")
 	}
 	waitsFor := func(part *describe.Entry) string { return r.withYes[part.Stack].Waits[part.Item()].LeftOut }
-	return words.Join(", ", parts, r.allowed(e), e.Remark(waitsFor).Full)
+	return words.Join(", ", parts, r.allowed(e), e.Remark(waitsFor))
 }
 
 // allowed marks an entry that would need a flag of its own without reclaim.yaml.

@@ -38,7 +38,7 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.open("").on("reclaim.yaml").press("enter").settle()
-		u.sees("shop 2 stacks", "3 new resources", "data Events topic", "api Logs log group", "3 of 3 ticked")
+		u.sees("shop 2 stacks", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
 		u.press("end").sees("api: Days=7 (from reclaim.yaml)")
 		u.press("D").settle().sees("Deploy shop? 3 new resources").sent()
 		u.press("Y").finish().sees("shop deployed: 3 new resources", "stack 2 of 2", "data: done")

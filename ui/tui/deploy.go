@@ -10,10 +10,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
-	"reclaim/ui/tui/widget"
 )
 
 const deployedMeanwhile = "Somebody deployed meanwhile. enter shows what changed."
@@ -149,32 +147,6 @@ func (r *review) harmless() bool {
 		dangerous := class == describe.LosesData || class == describe.Deletes
 		return dangerous || it.Action == action.Delete || r.mayReplace[it]
 	})
-}
-
-func (s *planScreen) wouldSend() widget.Detail {
-	d := widget.Detail{Title: "D would send now"}
-	for _, st := range s.stacks {
-		if !s.ofApp() {
-			d.Facts = st.sentText()
-		} else if st.plan.HasChanges() {
-			d.Facts.Section(st.path(), st.sentText())
-		}
-	}
-	return d
-}
-
-func (s *stackPlan) sentText() widget.Text {
-	if s.preview == nil {
-		var calls []listedEntry
-		for _, it := range s.selection.Ready[:min(len(s.selection.Ready), 100)] {
-			e := s.outline.Entry(it)
-			calls = append(calls, listedEntry{roleOf(e.Class), e.Sign, "", e.Name, describe.Calls(it)})
-		}
-		s.preview.Say(theme.Plain, words.Count(len(s.selection.Ready), "resource"))
-		s.preview.Section("", entryText(calls))
-		s.preview.Section("", leftOut(s))
-	}
-	return s.preview
 }
 
 func (s *stackPlan) spellCommand() {

@@ -194,7 +194,6 @@ func (s *deployedScreen) frame() widget.Frame {
 			f.Status = dim("AWS read " + s.ago(d.CheckedAt))
 		}
 		f.Detail = s.detail()
-		f.ListFirst = s.drifted && s.canvas.Width >= widget.TwoPanes // the changes need the whole width
 	}
 	if r := s.selected(); r != nil {
 		args = append(args, s.deployed.Names.Typed(r.ID))

@@ -83,7 +83,7 @@ func (s *planScreen) caveatRows() []widget.Row {
 func (s *forecastScreen) tick() {}
 
 func (s *forecastScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Forecast", Place: place("reclaim", dim(describe.ForecastTitle)), ListFirst: true}
+	f := widget.Frame{Title: "Forecast", Place: place("reclaim", dim(describe.ForecastTitle)), Diff: true}
 	st := s.focused()
 	if st == nil {
 		f.Detail.Lead.Say(theme.Plain, "Comparing with what CloudFormation has deployed. This only reads.")

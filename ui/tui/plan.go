@@ -122,7 +122,6 @@ func (s *planScreen) arrange() {
 func (s *planScreen) listRows() {
 	s.listing.unchanged = s.showsAll() || (len(s.whole.Sections) == 0 && !s.whole.Several())
 	s.list.Refresh = refreshPlanRow
-	s.list.Wraps = true
 	s.list.Set(s.rows())
 }
 
@@ -150,7 +149,7 @@ func (s *planScreen) noteText(note describe.Note) string {
 }
 
 func (s *planScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope()), ListFirst: true}
+	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope()), Diff: true}
 	st := s.focused()
 	if st == nil {
 		f.Detail.Lead.Say(theme.Plain, "Comparing with what exists. This only reads.")
@@ -168,7 +167,6 @@ func (s *planScreen) frame() widget.Frame {
 	f.Detail = st.detail()
 	if s.whole.Size.Runnable() > 0 {
 		f.Count = s.counted().String()
-		f.Side = s.wouldSend
 	}
 	return f
 }
@@ -192,6 +190,8 @@ func (s *planScreen) title() string {
 		return describe.NothingToChange
 	case size.Resources == 0:
 		return "Nothing to change: " + words.Count(size.Unchanged, "resource")
+	case size.Edits > 0 && s.canvas.Width >= widget.TwoPanes && s.canvas.Width < widget.ThreePanes: // The ticks need the room.
+		return "Plan: " + words.Count(size.Edits, "edit")
 	case first.plan.Verb == plan.VerbDeploy:
 		return "Plan: " + size.String()
 	default:
@@ -383,16 +383,24 @@ func (s *stackPlan) enter() {
 	}
 }
 
-// editKey opens the file that has a problem at that problem, or else the plan's template at the row's resource.
+// editKey opens the file that has a problem at that problem, or else the CDK app or the template at the row's resource.
 func (s *planScreen) editKey() widget.Key {
 	var at template.Problem
 	var id string
+	var change *app.Change
 	if problems, _ := errors.AsType[template.Problems](s.err); len(problems) > 0 {
 		at = problems[0]
 	} else if st := s.focused(); st != nil {
 		at.File = st.plan.Template.Path
 		id = st.item().ID
+		change = st.change
 	}
-	edit := widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() { s.editTemplate(at.File, at.Line, id) }}
+	edit := widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() {
+		if site := change.SiteOf(id); site.File != "" {
+			at.File = site.File
+			at.Line = site.Line
+		}
+		s.editTemplate(at.File, at.Line, id)
+	}}
 	return edit.InFooterIf(s.err != nil).OffIf(at.File == "", "There is no template to edit.")
 }

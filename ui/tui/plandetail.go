@@ -25,10 +25,13 @@ func title(id, typ, physical string) string {
 	return strings.TrimSpace(id + "   " + describe.Noun(typ) + " " + physical)
 }
 
-// itemTitle ends with the place in the template, or else with the object's ID.
+// itemTitle ends with the place in the CDK app or in the template, or else with the object's ID.
 func (s *stackPlan) itemTitle(it *plan.Item) string {
+	if site := s.change.SiteOf(it.ID); site.File != "" {
+		return title(s.qualified(it), it.Type, fmt.Sprintf("  %s:%d", s.shortPath(site.File), site.Line))
+	}
 	if source := it.Source.String(); source != "" {
-		return title(s.names.Of(it.ID), it.Type, "  "+source)
+		return title(s.qualified(it), it.Type, "  "+source)
 	}
 	return s.objectTitle(it)
 }
@@ -37,12 +40,9 @@ func (s *stackPlan) objectTitle(it *plan.Item) string {
 	return title(s.names.Of(it.ID), it.Type, cmp.Or(it.Old, it.Physical, it.Name))
 }
 
-// warnings stand above an item's diff: its blocked fields, what it destroys, and why it cannot run.
+// warnings stand above an item's diff: what it destroys, and why it cannot run.
 func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 	var out widget.Text
-	for _, c := range describe.BlockedFields(it.Fields) {
-		out.Say(theme.Warn, "blocked "+c.Label+": "+c.Why)
-	}
 	above, _ := sentences(it)
 	role := roleOf(describe.ClassOf(it)) // for the first sentence, which says what happens
 	for _, sentence := range above {
@@ -60,6 +60,8 @@ func sentences(it *plan.Item) (above, below []string) {
 		return all, nil
 	case describe.Loss(it).Full != "", it.Outlook.WouldFail():
 		return all[:1], all[1:]
+	case it.Action == action.Update: // The diff says that it changes.
+		return nil, describe.Reasons(it, words.TakeOverWith)
 	}
 	return nil, all
 }
@@ -72,24 +74,35 @@ func (s *stackPlan) explanation(it *plan.Item) widget.Text {
 
 // itemDetail describes a resource of the plan.
 func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
-	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Facts: changeText(it)}
-	d.Facts.Section("", s.explanation(it))
-	d.Facts.Section("", driftText(it, false))
-	d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
-	d.Facts.Section("LEFT ALONE", leftAlone(it))
+	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Facts: s.changeText(it)}
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Facts = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
-	} else if hidden := describe.Unverified(it.Fields); len(hidden) > 0 {
-		names := lists.Map(hidden, func(c describe.Change) string { return c.Label + " (" + strings.TrimSuffix(c.Why, ".") + ")" })
-		d.Facts.Say(theme.Dim, fmt.Sprintf("unverified %d: %s", len(hidden), some(names)))
+	} else {
+		d.Facts.Section("", uncomparedText(it))
+		d.Facts.Section("", s.explanation(it))
+		d.Facts.Section("", driftText(it, false))
+		d.Facts.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
+		d.Facts.Section("LEFT ALONE", leftAlone(it))
 	}
-	d.Facts.Section("", s.relations(it))
 	if it.Action == action.Noop {
 		d.Facts.Section("", valueText(s.recordOf(it).Output))
 		d.Facts.Section("OUTPUTS OF THE STACK", outputText(s.plan.Outputs))
 		d.Facts.Section("SETTINGS", valueText(s.recordOf(it).Params))
 	}
 	return d
+}
+
+// uncomparedText has the blocked and then the unverified settings of an item. Those with the same reason share a line.
+func uncomparedText(it *plan.Item) (out widget.Text) {
+	add := func(label widget.Span, changes []describe.Change, why func(describe.Change) string) {
+		for _, same := range lists.GroupBy(changes, why) {
+			paths := lists.Map(same, func(c describe.Change) string { return describe.Path(c.Field.Path) })
+			out.Pair(label, len("? UNVERIFIED  "), plain(some(paths)+"  "+strings.TrimSuffix(why(same[0]), ".")))
+		}
+	}
+	add(warn("! BLOCKED"), describe.BlockedFields(it.Fields), describe.WhyUnread)
+	add(info("? UNVERIFIED"), describe.Unverified(it.Fields), func(c describe.Change) string { return c.Why })
+	return out
 }
 
 func (r *review) recordOf(it *plan.Item) *record.Record {
@@ -116,11 +129,11 @@ func matches(f diff.Field) bool     { return f.Verdict == diff.Match }
 const withheld = "… enter shows it"
 
 // changeText is the diff of an item. A create has only new values, so it lists its settings.
-func changeText(it *plan.Item) widget.Text {
-	changes := describe.Changes(it)
+func (r *review) changeText(it *plan.Item) widget.Text {
 	if it.Action != action.Create {
-		return diffText(describe.Lines(changes, false), 0)
+		return diffText(r.outline.Entry(it).Diff(), 0)
 	}
+	changes := describe.Changes(it)
 	column := 10
 	for _, c := range changes {
 		column = max(column, min(len(c.Field.Path), 28))

@@ -100,6 +100,8 @@ func (s *planScreen) replan(makePlans planner) {
 		}
 		<-saved
 		plans := reviewed{rollout: r, whole: describe.NewReview(describe.RolloutOf(r, r.Selected()))}
+		plans.whole.NameCode(ctx, s.app)
+		plans.whole.NameObjects()
 		for i, step := range r.Planned() {
 			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
 			if err != nil {

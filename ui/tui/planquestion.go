@@ -228,7 +228,6 @@ func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Tex
 	}
 	out.Fact("not compared", s.whole.Unread.What())
 	out.Fact("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
-	out.Fact("if killed", "everything sent is written down; the next start shows it")
 	return out
 }
 

@@ -54,15 +54,15 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.NotChecked:      {theme.Warn, ""},
 	describe.DriftStays:      {theme.Warn, ""},
 	describe.LosesData:       {theme.Bad, "you confirm each by its name"},
-	describe.OpensAccess:     {theme.Warn, "ticked already; press a to see more"},
-	describe.DropsProtection: {theme.Warn, "ticked already; press a to see more"},
-	describe.Deletes:         {theme.Bad, "tick them yourself"},
+	describe.OpensAccess:     {theme.Warn, "a shows more"},
+	describe.DropsProtection: {theme.Warn, "a shows more"},
+	describe.Deletes:         {theme.Bad, ""},
 	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
-	describe.TakesOver:       {theme.Warn, "tick them yourself"},
-	describe.UndoesDrift:     {theme.Warn, "ticked from the start"},
+	describe.TakesOver:       {theme.Warn, ""},
+	describe.UndoesDrift:     {theme.Warn, ""},
 	describe.PartlyRead:      {theme.Warn, ""},
-	describe.Ordinary:        {theme.Plain, "ticked from the start"},
+	describe.Ordinary:        {theme.Plain, ""},
 }
 
 func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
@@ -71,10 +71,12 @@ func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
 func (s *planScreen) rows() []widget.Row {
 	notes := lists.Map(s.whole.NotesOf(describe.News), func(note describe.Note) widget.Row {
 		text := s.noteText(note)
-		return widget.Row{Key: text, Mark: "    i", Name: "note", Text: text, Data: text}
+		return widget.Row{Key: text, Mark: "    i", Name: "note", Wraps: true, Text: text, Data: text}
 	})
 	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
 }
+
+const refusalsTitle = "NOTHING CAN BE SENT"
 
 // refusalRows come first, so that nobody confirms losses for a deploy that cannot start.
 // All reasons share one row, which leaves room for those losses on a small screen.
@@ -84,8 +86,8 @@ func (s *planScreen) refusalRows() []widget.Row {
 		return nil
 	}
 	text := strings.Join(lists.Map(reasons, capital), ". ") + "."
-	row := widget.Row{Key: text, Mark: "    !", Name: "refused", Text: text, Data: text, Role: theme.Warn}
-	return group(theme.Warn, "NOTHING CAN BE SENT", len(reasons), "whatever you tick", []widget.Row{row})
+	row := widget.Row{Key: text, Mark: "    !", Name: "refused", Lead: refusalsTitle, Wraps: true, Text: text, Data: text, Role: theme.Warn}
+	return group(theme.Warn, refusalsTitle, len(reasons), "whatever you tick", []widget.Row{row})
 }
 
 // guardRows have no ticks: a run stores its stack's guards, whichever rows it sends.
@@ -143,7 +145,7 @@ func needsNoName(row widget.Row) bool {
 func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
 	hint := classStyles[c].hint
 	if c == describe.LosesData && slices.ContainsFunc(rows, needsNoName) {
-		hint = "check each: not all ask for a name"
+		hint = ""
 	}
 	switch {
 	case s.whole.IsForecast(): // The hints are about ticks.
@@ -160,6 +162,9 @@ func (s *planScreen) appendTree(rows []widget.Row, e *describe.Entry, depth int)
 	row.Name = e.Label
 	row.Depth = depth
 	row.Closed = true
+	if depth > 0 {
+		row.Lead = ""
+	}
 	if len(e.Entries)+len(e.Followers) > 0 {
 		row.Within = len(e.Items) + len(e.Followers)
 	}
@@ -180,8 +185,12 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 		data = &planRow{Entry: e, screen: s}
 		s.rowOf[e] = data
 	}
-	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name, Type: e.Noun,
-		Text: e.Says(), Data: data}
+	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name,
+		Text: e.SaysWithNoun(), Wraps: e.Class == describe.LosesData || e.Class == describe.OpensAccess, Data: data}
+	speaksForItself := e.Class == describe.Ordinary || e.Class == describe.Deletes || e.Class == describe.Unchanged
+	if !speaksForItself {
+		row.Lead = e.Class.Title()
+	}
 	if e.Kind == describe.OneResource {
 		row.Values = data.searchText
 	}
@@ -197,7 +206,7 @@ func (s *planScreen) unreadRows() []widget.Row {
 	if !unread.Any() {
 		return nil
 	}
-	return []widget.Row{{Key: "unread", Mark: "    !", Name: "not compared", Text: unread.What(), Data: unread.Sentence(), Role: theme.Warn}}
+	return []widget.Row{{Key: "unread", Mark: "    !", Name: "not compared", Wraps: true, Text: unread.What(), Data: unread.Sentence(), Role: theme.Warn}}
 }
 
 // restRows has one row for the quiet notes and for what does not change, if there is any of that.
@@ -245,7 +254,7 @@ func (p *planRow) sign() string { return (p.Sign + "  ")[:2] }
 
 func (p *planRow) searchText() string {
 	if p.values == "" {
-		p.values = strings.ToLower(p.Name) + "\n" + searchText(p.Item())
+		p.values = strings.ToLower(p.Name+"\n"+p.Noun) + "\n" + searchText(p.Item())
 	}
 	return p.values
 }
@@ -296,12 +305,12 @@ func (s *planScreen) isTicked(e *describe.Entry) bool { return s.stackOf[e.Stack
 func (s *planScreen) isSent(e *describe.Entry) bool   { return s.stackOf[e.Stack].sends(e.Item()) }
 
 func (s *planScreen) aside(e *describe.Entry) widget.Aside {
-	remark := e.Remark(func(part *describe.Entry) string { return s.stackOf[part.Stack].selection.Waits[part.Item()].LeftOut })
+	remark := e.Status(func(part *describe.Entry) string { return s.stackOf[part.Stack].selection.Waits[part.Item()].LeftOut })
 	if was := s.stackOf[e.Stack].was[e.Item()]; was != "" && e.Kind == describe.OneResource {
 		remark.Full = words.Join(", ", "last plan: "+was, remark.Full)
 		remark.Row = words.Join(" ", "changed", remark.Row)
 	}
-	aside := widget.Aside{Role: theme.Dim, Full: remark.Full, Short: remark.Row}
+	aside := widget.Aside{Role: theme.Dim, Full: words.Join("  ", remark.Full, e.Unchecked().Row), Short: words.Join(" ", remark.Row, e.Unchecked().Row)}
 	if e.Blocked != "" || e.Unreadable > 0 {
 		aside.Role = theme.Warn
 	}

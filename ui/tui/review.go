@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
-	"reclaim/ui/tui/widget"
 )
 
 // review is a plan with all that belongs to it. A new plan gets a new review, so that no tick outlives what it was given for.
@@ -41,7 +40,6 @@ type review struct {
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
 	changesAccess bool
-	preview       widget.Text // of what D would send
 }
 
 func itemID(it *plan.Item) string { return it.ID }
@@ -126,7 +124,6 @@ func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 // The list, the question, the command and the run all take what is sent from here.
 func (r *review) sortOut() {
 	r.selection = r.approve(r.isChosen)
-	r.preview = nil
 }
 
 // approve is Plan.Approve for the ticks. Of a stack that waits for another, only what was chosen by hand is ready.

@@ -19,8 +19,9 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.deployLibrary()
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
-			"Catalog database all rows lost", "false → true", "Waitlist table deleted: all items lost", "+ in tcp 5432 from", "EVERYONE",
-			"+ dynamodb:*", "Search/Task task definition replaced: image", "2.8.0", "Overdue state machine Grace.Seconds 259200 → 604800")
+			"Catalog LOSES DATA: database replaced, all rows", "Waitlist LOSES DATA: table deleted", "+ in tcp 5432", "EVERYONE",
+			"+ dynamodb:*", "Search/Task replaced: image", "2.8.0", "Overdue Grace.Seconds 259200 → 604800", "~ StorageEncrypted false → true",
+			"? UNVERIFIED MasterUserPassword")
 	})
 }
 
@@ -44,7 +45,7 @@ func TestAFirstPlanFoldsByConstruct(t *testing.T) {
 	inWorld(t, func(w *world) {
 		library.Bootstrap(w, w.cloud)
 		w.release(library.First)
-		u := w.openLibrary().sees("71 new resources", "Catalog database", "▸ 4").seesNo("SubnetGroup")
+		u := w.openLibrary().sees("71 new resources", "Catalog new database", "▸ 4").seesNo("SubnetGroup")
 		u.on("Catalog").press("right").sees("▾ 4", "SubnetGroup").picture("plan-fold")
 		u.press("space").sees("[ ] + Catalog", "[ ] + SubnetGroup", "67 of 71 ticked")
 		u.on("SubnetGroup").press("space").sees("[.] + Catalog")
@@ -79,8 +80,8 @@ func TestABlockedRowKeepsItsSignAndItsChange(t *testing.T) {
 		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
 		w.deploy("shop.yaml", table("Stock", "id"))
 		w.write("shop.yaml", logs("AuditLogs", 14), with("DependsOn: AuditLogs", table("Stock", "sku")))
-		w.open("shop.yaml").size(200, 40).sees("! -+ Stock table all items lost: key id → sku", "waits for AuditLogs",
-			"! + AuditLogs log group new: /shop/audit the name is taken")
+		w.open("shop.yaml").size(200, 40).sees("! -+ Stock table replaced, all items lost: key id → sku",
+			"! + AuditLogs new log group: /shop/audit the name is taken").on("Stock").sees("AuditLogs", "id → sku")
 	})
 }
 

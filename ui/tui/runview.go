@@ -35,7 +35,8 @@ func (r *runScreen) in(stage describe.Stage) int { return len(r.story.In(stage))
 
 // succeeded reports whether all that was asked for is done. What the user left out is no failure.
 func (r *runScreen) succeeded() bool {
-	if isOfAnswers := r.control != nil && r.series == nil; isOfAnswers {
+	isOfAnswers := r.control != nil && r.series == nil
+	if isOfAnswers {
 		return r.answersCarriedOut()
 	}
 	exit := r.outcome.Exit

@@ -26,7 +26,7 @@ func TestScreensOfARelease(t *testing.T) {
 		u := w.openLibrary().picture("plan", tiny, wide)
 		u.press("?").picture("help").press("esc :").types("cat").picture("commands").press("esc")
 		u.on("Waitlist").press("y").picture("copy").press("esc")
-		u.on("ChargeFine/ServiceRole/DefaultPolicy").press("enter").picture("plan-policy").press("esc")
+		u.on("ChargeFine's policy").press("enter").picture("plan-policy").press("esc")
 		u.on("Catalog").press("space").types("Cata").picture("plan-typed", tiny).enters("log").sees("[x] +- Catalog")
 		u.press("D").picture("deploy-question", tiny)
 	})

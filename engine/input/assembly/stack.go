@@ -29,13 +29,16 @@ type Stack struct {
 	Annotations     []words.Fact // the app's own warnings and remarks
 	Assembly        *Assembly
 
-	errors []error
+	errors     []error
+	constructs map[string]string // by logical ID
+	traces     map[string][]any  // by construct: the calls that have made it, the innermost first
 }
 
 func newStack(dir, id string, art artifact) (*Stack, error) {
 	p := art.Properties
 	s := &Stack{Name: cmp.Or(p.StackName, id), Template: filepath.Join(dir, p.TemplateFile),
-		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection, LookupRole: p.LookupRole.Arn}
+		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection, LookupRole: p.LookupRole.Arn,
+		constructs: map[string]string{}, traces: map[string][]any{}}
 	s.Path = strings.TrimSuffix(cmp.Or(art.DisplayName, id), " ("+s.Name+")")
 	account, region, _ := strings.Cut(strings.TrimPrefix(art.Environment, "aws://"), "/")
 	s.Account = strings.TrimPrefix(account, "unknown-account")
@@ -65,6 +68,10 @@ func (s *Stack) readMetadata(m metadata) {
 				s.annotate(path, entry.Data, false)
 			case "aws:cdk:info":
 				s.Annotations = append(s.Annotations, words.AssemblyNote.With(path, oneLine(entry.Data)))
+			case "aws:cdk:logicalId":
+				s.constructs[fmt.Sprint(entry.Data)] = construct
+			case "aws:cdk:creationStack":
+				s.traces[construct], _ = entry.Data.([]any)
 			case "aws:cdk:asset":
 				legacy = true
 			}

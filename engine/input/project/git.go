@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"reclaim/engine/input/asset"
 )
 
 // gitTimeout keeps a huge or stuck repository from delaying a deploy for a mere label.
@@ -21,11 +23,7 @@ func Commit(ctx context.Context, template string) (commit string, dirty bool) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
 	defer cancel()
-	git := func(args ...string) (string, error) {
-		options := []string{"-C", dir, "--no-optional-locks", "--literal-pathspecs", "-c", "core.fsmonitor=false"}
-		out, err := exec.CommandContext(ctx, "git", append(options, args...)...).Output()
-		return strings.TrimSpace(string(out)), err
-	}
+	git := gitIn(ctx, dir)
 	commit, err := git("rev-parse", "--verify", "HEAD")
 	if err != nil {
 		return "", false
@@ -37,6 +35,58 @@ func Commit(ctx context.Context, template string) (commit string, dirty bool) {
 	}
 	return commit, changed != "" || notAdded != ""
 }
+
+// gitIn returns a function that runs git in a folder, and changes nothing there.
+func gitIn(ctx context.Context, dir string) func(args ...string) (string, error) {
+	return func(args ...string) (string, error) {
+		options := []string{"-C", dir, "--no-optional-locks", "--literal-pathspecs", "-c", "core.fsmonitor=false"}
+		out, err := exec.CommandContext(ctx, "git", append(options, args...)...).Output()
+		return strings.TrimSpace(string(out)), err
+	}
+}
+
+// CommitsSince lists the commits from an earlier one to the one that is checked out around a template, the newest first, each as its
+// short ID and subject. It is nil unless they are the whole story: not with uncommitted changes, in a shallow clone, or on another branch.
+func CommitsSince(ctx context.Context, template, earlier string) []string {
+	head, dirty := Commit(ctx, template)
+	if head == "" || dirty || !isCommitID(earlier) {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	defer cancel()
+	git := gitIn(ctx, filepath.Dir(template))
+	shallow, _ := git("rev-parse", "--is-shallow-repository") // An error leaves it empty.
+	_, unrelated := git("merge-base", "--is-ancestor", earlier, head)
+	if shallow != "false" || unrelated != nil {
+		return nil
+	}
+	log, err := git("log", "--no-show-signature", "--abbrev=8", "--format=%h %s", earlier+".."+head)
+	if err != nil || log == "" {
+		return nil
+	}
+	return strings.Split(log, "\n")
+}
+
+// FilesSince lists the files of a folder that differ from an earlier commit. It is nil if git cannot tell.
+func FilesSince(ctx context.Context, folder, earlier string) (changes []asset.FileChange) {
+	if !isCommitID(earlier) {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	defer cancel()
+	out, err := gitIn(ctx, folder)("diff", "--name-status", "--no-renames", "--relative", "-z", earlier, "HEAD", "--", ".")
+	if err != nil {
+		return nil
+	}
+	fields := strings.Split(out, "\x00")
+	for i := 0; i+1 < len(fields); i += 2 {
+		changes = append(changes, asset.FileChange{Name: fields[i+1], Comes: fields[i] == "A", Goes: fields[i] == "D"})
+	}
+	return changes
+}
+
+// isCommitID keeps what a store has from being taken for an option of git.
+func isCommitID(text string) bool { return text != "" && strings.Trim(text, "0123456789abcdef") == "" }
 
 // workTree returns the top of the git work tree around a folder, or "". It does not start git.
 func workTree(dir string) string {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
 )
 
@@ -104,6 +105,11 @@ func (l Line) Text(write func(Piece) string) string {
 		b.WriteString("  (" + l.Note + ")")
 	}
 	return b.String()
+}
+
+// OnlyNamesItsSource reports a remark that says no more than that the old value is the recorded one.
+func (l Line) OnlyNamesItsSource() bool {
+	return l.Kind == Remark && words.FieldFromRecord.IsSentence(l.Text(Piece.String))
 }
 
 // String is the whole line.

@@ -34,6 +34,7 @@ type Stack struct {
 	earlier []*Stack // of the review
 	find    func(id string, gen int) *plan.Item
 	entries map[*plan.Item]*Entry
+	objects objectNames // see NameObjects; may be nil
 }
 
 // Section is the part of a review under one heading.
@@ -41,6 +42,15 @@ type Section struct {
 	Class   Class
 	Count   int // in the unit that the review's Size leads with, so that the headings add up to the title
 	Entries []*Entry
+}
+
+// Title is that of the section's class, unless all that its rows do is to leave their objects behind.
+func (s Section) Title() string {
+	doesMore := func(e *Entry) bool { return e.Stack.Plan.Verb != plan.VerbDestroy || e.Item().Action != action.Retain }
+	if s.Class == Ordinary && !slices.ContainsFunc(s.Entries, doesMore) {
+		return "STAYS"
+	}
+	return s.Class.Title()
 }
 
 // NewReview arranges the changes of some plans.

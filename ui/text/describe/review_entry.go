@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
 )
 
 // EntryKind says what an entry stands for.
@@ -44,8 +45,9 @@ type Entry struct {
 	Followers []*Entry // the resources that change only because of this row; only a row at the top has any
 
 	changes []Change
-	tags    string // see tagEdit
-	broad   bool   // it opens something to everyone, or allows all actions of a service
+	code    *codeNews // see NameCode; may be nil
+	tags    string    // see tagEdit
+	broad   bool      // it opens something to everyone, or allows all actions of a service
 }
 
 // Entry returns the entry of one of the stack's items.
@@ -140,24 +142,62 @@ func (e *Entry) Says() string {
 		return words.Join(": ", "new", e.Change)
 	case meant == action.Delete && e.Change == e.Item().Physical && !isReadable(e.Change):
 		return "deleted"
+	case meant == action.Delete && strings.HasPrefix(e.Change, "with "):
+		return "deleted, " + e.Change
 	case meant == action.Delete && e.Change != "deleted":
 		return words.Join(": ", "deleted", e.Change)
 	}
 	return e.Change
 }
 
+// SaysWithNoun is Says for a list that has no column of types either. What comes or goes is not known by its name yet, or any more.
+func (e *Entry) SaysWithNoun() string {
+	says := e.Says()
+	switch meant := e.Item().Intended(); {
+	case e.Kind == SameChange:
+	case meant == action.Create:
+		return "new " + e.Noun + strings.TrimPrefix(says, "new")
+	case meant == action.Delete:
+		return e.Noun + " " + says
+	case meant == action.Replace && e.Item().Loss != "":
+		return e.Noun + " replaced, " + says
+	}
+	return says
+}
+
+// SaysEveryChange reports whether a diff would add nothing to the entry's row. It would for a policy, a rule, a document or inline code.
+func (e *Entry) SaysEveryChange() bool {
+	first := e.Resources()[0]
+	needsDiff := func(c Change) bool {
+		if !strings.Contains(e.Change, first.Stack.Names.In(c.Row)) {
+			return true
+		}
+		if c.isPackagedCode() || c.isNewArchive() || len(c.Field.Follows) > 0 {
+			return false
+		}
+		edits := c.edits(false)
+		isLong := func(e edit) bool {
+			return e.isStatement() || e.isRule() || e.single().hasMembers() || delta.IsCode(e.Old, e.New)
+		}
+		return len(edits) > summarized || slices.ContainsFunc(edits, isLong)
+	}
+	return !slices.ContainsFunc(first.changes, needsDiff)
+}
+
 // isReadable is false for an ID in AWS that tells a person nothing: a long one, or one that is made of several.
 func isReadable(id string) bool { return isShort(id) && !strings.Contains(id, "|") }
 
-// Remark says what stands beside an entry's change: what keeps it from running, what it follows from, and how many of its settings
-// cannot be compared. Its Row is for where room is short. waitsFor returns the ID that holds a resource back, or "".
-func (e *Entry) Remark(waitsFor func(*Entry) string) Text {
-	status := e.status(waitsFor)
-	unchecked := uncheckedCounts(e.Unreadable, e.Unverified)
-	return Text{Row: words.Join(" ", status.Row, unchecked.Row), Full: words.Join(", ", status.Full, unchecked.Full)}
+// Remark says what stands beside an entry's change: its Status, and what is Unchecked.
+func (e *Entry) Remark(waitsFor func(*Entry) string) string {
+	return words.Join(", ", e.Status(waitsFor).Full, e.Unchecked().Full)
 }
 
-func (e *Entry) status(waitsFor func(*Entry) string) Text {
+// Unchecked counts the settings that cannot be compared. Its Row is "!1 ?2".
+func (e *Entry) Unchecked() Text { return uncheckedCounts(e.Unreadable, e.Unverified) }
+
+// Status says what keeps an entry from running, or what it follows from. Its Row is for where room is short.
+// waitsFor returns the ID that holds a resource back, or "".
+func (e *Entry) Status(waitsFor func(*Entry) string) Text {
 	waiting := lists.Filter(e.Resources(), func(part *Entry) bool { return waitsFor(part) != "" })
 	switch {
 	case e.Blocked != "" && e.Blocked != e.Change:

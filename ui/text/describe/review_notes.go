@@ -22,6 +22,8 @@ type Note struct {
 	Kind  NoteKind
 	Stack *Stack // nil if it holds for several
 	Text  string
+	// Minor is set if a page for a terminal only counts it, even in a first plan.
+	Minor bool
 
 	short string   // of one that repeats; "" if it is only counted
 	paths []string // of the stacks that have it
@@ -57,6 +59,7 @@ func (r *Review) newNote(s *Stack, text string) Note {
 			note.short = quiet.short
 		}
 	}
+	note.Minor = words.AssetsToUpload.IsSentence(text) || words.AssemblyWarning.IsSentence(text)
 	// A first plan repeats nothing yet, and before a destroy it matters again that a stack is throwaway.
 	isRelease := r.Size.Edits > 0 || r.Size.Resources == 0
 	if note.Kind == Repeats && !isRelease {

@@ -25,10 +25,9 @@ func (c Change) summary() string {
 	label := rowLabel(c.steps)
 	unit := units[c.Field.Path]
 	_, newScalar := new.Str()
-	packagedCode := c.Field.Path == "Code" && len(new.Parts()) == 0 && IsSet(new)
 	secret := old.Sensitive() || new.Sensitive()
 	switch {
-	case isChecksum(c.Field.Path) || packagedCode || secret: // the values would tell the reader nothing
+	case isChecksum(c.Field.Path) || c.isPackagedCode() || secret: // the values would tell the reader nothing
 		return label + " changes"
 	case unit != "" && newScalar:
 		return label + " " + c.Old + " → " + c.New + unit
@@ -49,6 +48,12 @@ func (c Change) summary() string {
 		return fmt.Sprintf("%s and %d more", strings.Join(parts, ", "), len(edits)-summarized)
 	}
 	return strings.Join(parts, ", ")
+}
+
+// isPackagedCode reports a change of where a function's code is, as opposed to code that stands in the template.
+func (c Change) isPackagedCode() bool {
+	_, new := sides(c.Field)
+	return c.Field.Path == "Code" && len(new.Parts()) == 0 && IsSet(new)
 }
 
 // summarized is how many edits of one field a row names.

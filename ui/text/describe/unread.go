@@ -149,3 +149,13 @@ func unreadRow(it *plan.DriftItem) string {
 	u.addDrift(it, it.ID)
 	return words.Join(": ", words.Count(u.settings, "setting")+" not compared", u.denials())
 }
+
+// WhyUnread says in a few words why a blocked setting was not compared. Of a denial it has the action, and not AWS's whole answer.
+func WhyUnread(c Change) string {
+	var u Unread
+	u.addDenial(c.Why)
+	if len(u.denied) == 0 {
+		return c.Why
+	}
+	return "not read: " + u.denials()
+}

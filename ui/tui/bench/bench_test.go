@@ -72,7 +72,7 @@ func review(b *testing.B, path string) func(tea.Msg) {
 	m, err := tui.New(b.Context(), a, tui.Options{Plan: new(command.PlanOf(path, "")), Theme: "dark"})
 	must(b, err)
 	untilPlanned := tea.WithFilter(func(m tea.Model, msg tea.Msg) tea.Msg {
-		if text := m.View().Content; strings.Contains(text, "ticked") {
+		if text := m.View().Content; strings.Contains(text, "new resources") {
 			return tea.QuitMsg{}
 		} else if strings.Contains(text, "retry") {
 			b.Fatal(text)

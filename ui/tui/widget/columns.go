@@ -12,11 +12,10 @@ const (
 	columnGap    = 2
 	levelIndent  = 2
 	readableText = 40 // names and then types give way to this much text
-	wrappedText  = 20 // or to this much, where it may take further lines
+	shortText    = 20 // or to this much, where a note follows it
 	shortName    = 20 // a name gives way no further
-	usefulText   = 64 // more text is not worth a narrower detail
+	usefulText   = 64 // more text is not worth a shorter aside
 	notedText    = 32 // of a text that has a note after it
-	asideRoom    = 24
 	typesFrom    = 64 // a narrower list has no column of types
 )
 
@@ -52,11 +51,8 @@ func (c columns) beforeText() int {
 	return 2 + c.mark + padded(c.place) + c.name + columnGap + padded(c.kind)
 }
 
-// wanted is the width at which the rows say all that matters.
-func (c columns) wanted() int { return c.beforeText() + min(c.text, usefulText) + asideRoom + 1 }
-
 // share divides a line among the columns. All rows get the same, so that the columns line up whatever the longest name.
-func (c columns) share(width int, wraps bool) columns {
+func (c columns) share(width int) columns {
 	longestName := width * 2 / 5
 	if c.mark == 0 { // a list of plain names
 		longestName = width * 3 / 5
@@ -72,12 +68,12 @@ func (c columns) share(width int, wraps bool) columns {
 		needed = min(c.text, notedText) + c.note + 1
 	}
 	lacking := func() int { return needed - (width - 1 - c.beforeText() - padded(c.fold)) }
-	shortest := min(shortName, width/4)
+	shortest := min(shortName, width/3)
 	if c.mark > 0 && lacking() > 0 {
 		c.name = max(c.name-lacking(), min(c.name, shortest))
 	}
-	if wraps || c.note > 0 {
-		needed = min(c.text, wrappedText)
+	if c.note > 0 {
+		needed = min(c.text, shortText)
 	}
 	if lacking() > columnGap {
 		c.name = min(c.name+max(padded(c.kind)-lacking(), 0), max(c.name, shortest))
@@ -86,8 +82,8 @@ func (c columns) share(width int, wraps bool) columns {
 	return c
 }
 
-// draw lays out a row that is no heading, in up to most lines. fold is its sign if it contains others.
-func (c columns) draw(r *Row, fold string, width, most int) Text {
+// draw lays out a row that is no heading. fold is its sign if it contains others.
+func (c columns) draw(r *Row, fold string, width int) Text {
 	out := L(T(r.Role, " "+r.Mark+spaces(c.mark-Width(r.Mark)+1)))
 	if c.place > 0 {
 		out = out.With(Cell(theme.Dim, CutPath(r.Place, c.place), c.place+columnGap))
@@ -102,16 +98,17 @@ func (c columns) draw(r *Row, fold string, width, most int) Text {
 		note := min(c.note, room/2)
 		return Text{out.With(Cell(r.Role, r.Text, min(room-note-1, notedText)), T(theme.Plain, " "+Cut(r.Note, note)))}
 	}
-	lines := beside(r, fold, room, most)
-	lines[0] = out.With(lines[0].Spans...)
-	for i := 1; i < len(lines); i++ {
-		lines[i] = L(T(theme.Plain, spaces(out.Width()))).With(lines[i].Spans...)
+	first, rest := beside(r, fold, room)
+	lines := Text{out.With(first.Spans...)}
+	if rest != "" {
+		hang := max(min(out.Width(), width-1-readableText), min(c.mark+2, width))
+		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.Role, Cut(rest, width-1-hang))))
 	}
 	return lines
 }
 
-// beside lays out a row's text, with its aside and the sign of its fold at the right edge.
-func beside(r *Row, fold string, room, most int) Text {
+// beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for a second line.
+func beside(r *Row, fold string, room int) (line Line, rest string) {
 	left := func(aside string) int { return room - padded(Width(aside)) - padded(Width(fold)) }
 	aside := r.Aside.Full
 	cutAnyway := left(r.Aside.Short) < Width(r.Text) && left(aside) >= usefulText
@@ -119,8 +116,8 @@ func beside(r *Row, fold string, room, most int) Text {
 		aside = r.Aside.Short
 	}
 	width := left(aside)
-	first, rest := breakAt(r.Text, width, most > 1)
-	line := L(T(r.Role, first))
+	first, rest := breakAt(r.Text, width, r.Wraps)
+	line = L(T(r.Role, first))
 	if aside+fold != "" {
 		line = L(Cell(r.Role, first, width))
 	}
@@ -130,12 +127,7 @@ func beside(r *Row, fold string, room, most int) Text {
 	if fold != "" {
 		line = line.With(T(theme.Dim, spaces(columnGap)+fold))
 	}
-	lines := Text{line}
-	for rest != "" {
-		first, rest = breakAt(rest, room, len(lines)+1 < most)
-		lines = append(lines, L(T(r.Role, first)))
-	}
-	return lines
+	return line, rest
 }
 
 // breakAt returns the words of a text that fit in a width, and the others. Unless it may break, it cuts the text instead.

@@ -13,16 +13,15 @@ import (
 
 // Sizes at which the layout changes.
 const (
-	minWidth         = 40
-	minHeight        = 12
-	detailHeight     = 18  // from which a narrow screen has a detail below its list
-	TwoPanes         = 100 // the width from which the detail stands beside the list
-	ThreePanes       = 160 // the width from which there is room for Frame.Side
-	longestLine      = 76
-	longestLineBelow = 110 // of a detail below the list, where lines are scarce
-	narrowestPane    = 50  // of a detail beside a list that comes first
-	leadLines        = 4   // of a detail below such a list, with its title
-	linesAboveList   = 2
+	minWidth        = 40
+	minHeight       = 12
+	detailHeight    = 18  // from which a narrow screen has a detail below its list
+	TwoPanes        = 100 // the width from which the detail stands beside the list
+	ThreePanes      = 160 // the width from which there is room for Frame.Side
+	longestLine     = 76
+	longestWideLine = 110 // of a diff, and of a detail below the list, where lines are scarce
+	widestDiffList  = 90  // of a list beside a diff
+	linesAboveList  = 2
 )
 
 // Frame is everything on a screen. Its body is a list with a detail, or a pager.
@@ -35,8 +34,8 @@ type Frame struct {
 	List   *List
 	Detail Detail
 	Side   func() Detail // a third pane on wide screens; may be nil
-	// ListFirst gives the list the width and height that its rows want, and the details what is left.
-	ListFirst bool
+	// Diff says that the detail is what the reader has come for, so the list gets at most half the room.
+	Diff bool
 	// Wide says that the rows use any width. Only the widest terminals have the detail beside them.
 	Wide   bool
 	Asking bool // the detail has a text field, so it must be in view
@@ -93,14 +92,17 @@ func (c Canvas) header(f Frame) string {
 }
 
 func (c Canvas) body(f Frame, height int) string {
+	if f.List != nil {
+		f.List.dropHeadings(f.Diff && c.Width < TwoPanes, height/2)
+	}
 	switch {
 	case f.Asking && (f.Pager != nil || c.Short()):
-		return c.detail(f.Detail, c.Width, height)
+		return c.detail(f, f.Detail, c.Width, height)
 	case f.Pager != nil:
 		return c.page(f, height)
 	case len(f.List.all) == 0:
 		f.Detail.Title = f.Title
-		return c.detail(f.Detail, c.Width, height)
+		return c.detail(f, f.Detail, c.Width, height)
 	case c.Short():
 		return c.list(f, c.Width, height)
 	}
@@ -112,7 +114,7 @@ func (c Canvas) body(f Frame, height int) string {
 	used := left
 	for i, d := range panes {
 		width := (c.Width - left + i) / len(panes)
-		body = c.sideBySide(body, used, c.detail(d, width-1, height), height)
+		body = c.sideBySide(body, used, c.detail(f, d, width-1, height), height)
 		used += width
 	}
 	return body
@@ -138,22 +140,13 @@ func (c Canvas) panes(f Frame) (list int, panes []Detail) {
 	if f.Wide && (c.Width >= ThreePanes || c.Height >= detailHeight) {
 		return c.besideWide(f)
 	}
-	two := min(c.Width*23/40, 110)   // the list's width beside one pane
-	three := max(c.Width*39/100, 69) // and beside two
-	hasThird := c.Width >= ThreePanes && f.Side != nil
-	if f.ListFirst {
-		wanted := f.List.wanted
-		if wanted > c.Width-narrowestPane && c.Width < ThreePanes && c.Height >= detailHeight {
-			return c.Width, nil
-		}
-		two = max(two, min(wanted, c.Width-max(narrowestPane, c.Width/3)))
-		three = max(three, wanted)
-		hasThird = hasThird && c.Width-wanted >= 2*narrowestPane
+	if f.Diff {
+		return min(c.Width/2, widestDiffList), []Detail{f.Detail}
 	}
-	if hasThird {
-		return three, []Detail{f.Detail, f.Side()}
+	if c.Width >= ThreePanes && f.Side != nil {
+		return max(c.Width*39/100, 69), []Detail{f.Detail, f.Side()}
 	}
-	return two, []Detail{f.Detail}
+	return min(c.Width*23/40, 110), []Detail{f.Detail}
 }
 
 // besideWide is panes for a list that is Wide. What would be a third pane goes below the detail's facts.
@@ -170,13 +163,13 @@ func (c Canvas) besideWide(f Frame) (list int, panes []Detail) {
 
 // stacked draws the detail below the list.
 func (c Canvas) stacked(f Frame, height int) string {
-	width := c.lineWidth(c.Width)
-	most := min(height*3/5, height-2-f.Detail.needs(width))
-	if f.ListFirst && !f.Asking {
-		most = max(most, height-1-max(leadLines+len(f.Detail.Choices.Wrap(width)), height/5))
+	share := height * 3 / 5
+	if f.Diff {
+		share = height / 2
 	}
-	rows := min(max(f.List.lines(c.Width, most, mostLines), 1), max(most, 3)) + 1
-	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f.Detail, c.Width, height-rows)
+	most := min(share, height-2-f.Detail.needs(c.lineWidth(f, c.Width)))
+	rows := min(max(f.List.lines(c.Width, most), 1), max(most, 3)) + 1
+	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
 }
 
 func (c Canvas) list(f Frame, width, height int) string {
@@ -187,15 +180,15 @@ func (c Canvas) list(f Frame, width, height int) string {
 	return strings.Join(append([]string{c.titleOfPart(f, width, position)}, c.lines(rows, "", width)...), "\n")
 }
 
-func (c Canvas) detail(d Detail, width, height int) string {
-	text := d.fit(c.lineWidth(width), height-1)
+func (c Canvas) detail(f Frame, d Detail, width, height int) string {
+	text := d.fit(c.lineWidth(f, width), height-1)
 	return strings.Join(append([]string{c.title(d.Title, width)}, c.lines(text, " ", width)...), "\n")
 }
 
 // lineWidth is the width at which a detail's text wraps.
-func (c Canvas) lineWidth(pane int) int {
-	if pane == c.Width && pane >= TwoPanes {
-		return min(pane-2, longestLineBelow)
+func (c Canvas) lineWidth(f Frame, pane int) int {
+	if f.Diff || (pane == c.Width && pane >= TwoPanes) {
+		return min(pane-2, longestWideLine)
 	}
 	return min(pane-2, longestLine)
 }

@@ -13,8 +13,6 @@ import (
 type List struct {
 	// Refresh brings a row up to date before it is drawn or sought, so that a change to many rows needs no Set. It may be nil.
 	Refresh func(*Row)
-	// Wraps lets a text take further lines, as far as all rows still fit.
-	Wraps bool
 
 	all     []Row
 	rows    []Row           // those that pass the filter
@@ -27,7 +25,8 @@ type List struct {
 	headings []int // indexes into visible
 	folds    int
 	columns  columns // of the visible rows
-	wanted   int     // the width that all rows would like
+	full     int     // the lines that the visible rows may take, with their headings
+	bare     bool    // the headings are hidden
 
 	width, height int
 	pushedDown    int   // lines of a banner above it
@@ -47,13 +46,6 @@ func (l *List) Set(rows []Row) {
 	if l.filter != "" {
 		l.rows = filtered(rows, l.filter)
 	}
-	var widest columns
-	for i := range rows {
-		if !rows[i].isHeading() && rows[i].Depth == 0 {
-			widest.include(&rows[i])
-		}
-	}
-	l.wanted = widest.wanted()
 	l.layOut()
 	if !l.moved {
 		l.at = 0
@@ -192,22 +184,11 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	l.scroll()
 	end := min(l.top+height, len(l.visible))
 	spare := height - len(l.visible)
-	airy = airy && l.lines(width, height, mostLines)+len(l.headings) <= height
-	shared, thirds := l.fit(width, height)
+	airy = airy && l.lines(width, height)+len(l.headings) <= height
+	shared := l.columns.share(width)
 	l.drawn = l.drawn[:0]
 	for at := l.top; at < end; at++ {
-		most := 1
-		switch {
-		case !l.mayWrap(height) || spare <= 0:
-		case thirds > 0:
-			most = mostLines
-		default:
-			most = 2
-		}
-		lines := l.draw(at, shared, width, most)
-		if len(lines) == mostLines {
-			thirds--
-		}
+		lines := l.draw(at, shared, width, spare > 0)
 		spare -= len(lines) - 1
 		drawn := at
 		if l.isHeading(at) {
@@ -223,15 +204,18 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	return out, l.position(end)
 }
 
-// fit chooses the columns, and says how many rows may take a third line: a second line for all says more than a third for the first ones.
-// If the rows fit and their second lines do not, the texts get the room of other columns.
-func (l *List) fit(width, height int) (shared columns, thirds int) {
-	thirds = height - l.lines(width, height, 2)
-	crowded := l.mayWrap(height) && thirds < 0
-	return l.columns.share(width, l.Wraps && !crowded), thirds
+// dropHeadings hides the headings if that is allowed and the list would not fit into room lines with them.
+func (l *List) dropHeadings(allowed bool, room int) {
+	bare := allowed && l.full > room
+	if bare == l.bare || len(l.visible) == 0 {
+		return
+	}
+	at := l.visible[l.at]
+	l.bare = bare
+	l.layOut()
+	l.at, _ = slices.BinarySearch(l.visible, at)
+	l.place(l.at, 1)
 }
-
-func (l *List) mayWrap(room int) bool { return l.Wraps && len(l.visible) <= min(wrappedRows, room) }
 
 // placeHeading keeps a heading from standing alone at the lower edge, where it would seem to belong to the rows above.
 func (l *List) placeHeading(heading Line, at, end int, airy bool) Text {
@@ -260,20 +244,15 @@ func (l *List) position(end int) string {
 	return strings.Join(parts, " ")
 }
 
-const (
-	mostLines   = 3  // that one row takes
-	wrappedRows = 50 // a longer list fills any screen, and so wraps nothing
-)
-
-// lines is the height of the list if each row may take most lines. None may once the rows alone fill the room.
-func (l *List) lines(width, room, most int) int {
-	if !l.mayWrap(room) {
+// lines is the height of the list. No row takes a second line once the rows alone fill the room.
+func (l *List) lines(width, room int) int {
+	if len(l.visible) >= room {
 		return len(l.visible)
 	}
-	shared := l.columns.share(width, true)
+	shared := l.columns.share(width)
 	n := 0
 	for at := range l.visible {
-		n += len(l.draw(at, shared, width, most))
+		n += len(l.draw(at, shared, width, true))
 	}
 	return n
 }
@@ -287,8 +266,8 @@ func (l *List) scroll() {
 	}
 }
 
-// draw lays out one row in up to most lines.
-func (l *List) draw(at int, shared columns, width, most int) Text {
+// draw lays out one row. roomy says that there is a line to spare.
+func (l *List) draw(at int, shared columns, width int, roomy bool) Text {
 	i := l.visible[at]
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
@@ -296,7 +275,12 @@ func (l *List) draw(at int, shared columns, width, most int) Text {
 	case r.isHeading():
 		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}
 	}
-	lines := shared.draw(l.fresh(i), l.foldSign(i), width, most)
+	row := *l.fresh(i)
+	row.Wraps = row.Wraps && roomy
+	if l.bare && row.Lead != "" {
+		row.Text = row.Lead + ": " + row.Text
+	}
+	lines := shared.draw(&row, l.foldSign(i), width)
 	if at != l.at {
 		return lines
 	}

@@ -14,6 +14,8 @@ type Row struct {
 	Place      string // in a column before the name, such as the stack
 	Name, Type string
 	Text       string
+	Lead       string // begins the text while the list has no room for its headings
+	Wraps      bool   // the text may take a second line, as far as all rows still fit
 	Note       string // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside  // at the right edge
 

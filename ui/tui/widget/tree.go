@@ -35,13 +35,21 @@ func (l *List) layOut() {
 	l.headings = l.headings[:0]
 	l.folds = 0
 	l.columns = columns{}
+	l.full = 0
 	for i := 0; i < len(l.rows); i++ {
+		l.full++
+		if l.bare && l.rows[i].isHeading() {
+			continue
+		}
 		l.visible = append(l.visible, i)
 		if l.rows[i].isHeading() {
 			l.headings = append(l.headings, len(l.visible)-1)
 			continue
 		}
 		l.columns.include(l.fresh(i))
+		if l.rows[i].Wraps {
+			l.full++
+		}
 		if !isFold(l.rows, i) {
 			continue
 		}

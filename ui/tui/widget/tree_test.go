@@ -104,9 +104,9 @@ func TestColumnsLineUpWhateverTheLongestName(t *testing.T) {
 	}
 }
 
-func TestATextTakesFurtherLinesOnlyWhileAllRowsFit(t *testing.T) {
-	l := &List{Wraps: true}
-	l.Set([]Row{{Key: "a", Name: "a", Text: strings.Repeat("word ", 8) + "end"}, {Key: "b", Name: "b"}})
+func TestATextTakesASecondLineOnlyWhileAllRowsFit(t *testing.T) {
+	l := &List{}
+	l.Set([]Row{{Key: "a", Name: "a", Wraps: true, Text: strings.Repeat("word ", 8) + "end"}, {Key: "b", Name: "b"}})
 	if text, _ := l.view(40, 3, false); len(text) != 3 || !strings.Contains(text[1].String(), "end") {
 		t.Errorf("with room: %v", text)
 	}
@@ -116,6 +116,19 @@ func TestATextTakesFurtherLinesOnlyWhileAllRowsFit(t *testing.T) {
 	}
 	if text, _ := l.view(40, 2, false); len(text) != 2 || !strings.Contains(text[0].String(), "…") {
 		t.Errorf("without room: %v", text)
+	}
+}
+
+func TestHeadingsThatDoNotFitBeginTheTextsOfTheirRows(t *testing.T) {
+	l := &List{}
+	l.Set([]Row{{Name: "RISKY"}, {Key: "a", Name: "a", Lead: "RISKY", Text: "goes"}, {Name: "PLAIN"}, {Key: "b", Name: "b"}})
+	l.Move(1)
+	for room, want := range map[int]int{3: 2, 4: 4} {
+		l.dropHeadings(true, room)
+		text, _ := l.view(40, room, false)
+		if len(text) != want || strings.Contains(text[0].String(), "RISKY: goes") != (want == 2) || l.Current().Key != "b" {
+			t.Errorf("in %d lines, on %s: %v", room, l.Current().Key, text)
+		}
 	}
 }
 

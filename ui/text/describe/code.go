@@ -1,0 +1,146 @@
+package describe
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
+)
+
+const (
+	mostCompared   = 20 // pairs of folders for one review, since each is read whole
+	filesInRow     = 3
+	filesInDiff    = 20
+	commitsInDiff  = 5
+	shortHashWidth = 8
+)
+
+// codeNews is what is known of a function's new archive.
+type codeNews struct {
+	oldKey, newKey string
+	files          []asset.FileChange
+	history        app.CodeHistory
+}
+
+// NameCode lets the rows of new code say which files or commits it has. That depends on the machine, so a log and a pull request go
+// without it.
+func (r *Review) NameCode(ctx context.Context, a *app.App) {
+	histories := map[*Stack]app.CodeHistory{}
+	compared := map[[2]string][]asset.FileChange{}
+	for _, row := range r.Edits() {
+		for _, e := range row.Resources() {
+			i := slices.IndexFunc(e.changes, Change.isNewArchive)
+			change := r.changes[e.Stack.Path]
+			if i < 0 || change == nil {
+				continue
+			}
+			if _, known := histories[e.Stack]; !known {
+				histories[e.Stack] = a.CodeHistory(ctx, change)
+			}
+			news := &codeNews{history: histories[e.Stack]}
+			news.oldKey, news.newKey = e.changes[i].archiveKeys()
+			pair := [2]string{news.oldKey, news.newKey}
+			if _, known := compared[pair]; !known && len(compared) < mostCompared {
+				compared[pair] = news.history.Files(ctx, news.oldKey, news.newKey)
+			}
+			news.files = compared[pair]
+			e.setCode(&e.changes[i], news, row)
+		}
+	}
+}
+
+// setCode rewords a change of the entry, also in the row that it is a part of.
+func (e *Entry) setCode(c *Change, news *codeNews, row *Entry) {
+	e.code = news
+	if row != e && row.Change == e.Change {
+		row.Change = strings.Replace(row.Change, c.Row, news.row(), 1)
+	}
+	e.Change = strings.Replace(e.Change, c.Row, news.row(), 1)
+	c.Row = news.row()
+}
+
+// isNewArchive reports a change of a function's or a layer's content that is only another object in the same bucket.
+func (c Change) isNewArchive() bool {
+	if !isContent(c.Field.Path) || c.Drift {
+		return false
+	}
+	old, new := sides(c.Field)
+	oldKey, newKey := c.archiveKeys()
+	sameBucket := old.Get("S3Bucket").String() == new.Get("S3Bucket").String()
+	return sameBucket && oldKey != newKey && hash().MatchString(oldKey) && hash().MatchString(newKey)
+}
+
+func (c Change) archiveKeys() (oldKey, newKey string) {
+	old, new := sides(c.Field)
+	oldKey, _ = old.Get("S3Key").Str()
+	newKey, _ = new.Get("S3Key").Str()
+	return oldKey, newKey
+}
+
+func (n *codeNews) row() string {
+	switch {
+	case len(n.files) > 0:
+		return "code: " + n.fileList(filesInRow)
+	case n.history.Since != "":
+		return "new code, since " + shortHash(n.history.Since)
+	}
+	return "new code (" + n.hashes() + ")"
+}
+
+func (n *codeNews) hashes() string {
+	return shortHash(path.Base(n.oldKey)) + arrow.Text + shortHash(path.Base(n.newKey))
+}
+
+func shortHash(text string) string { return text[:min(len(text), shortHashWidth)] }
+
+// fileList names the app's own files, and counts those of its dependencies.
+func (n *codeNews) fileList(most int) string {
+	var own []string
+	for _, f := range n.files {
+		switch {
+		case f.IsDependency():
+		case f.Comes:
+			own = append(own, "+ "+f.Name)
+		case f.Goes:
+			own = append(own, "- "+f.Name)
+		default:
+			own = append(own, f.Name)
+		}
+	}
+	var dependencies string
+	if count := len(n.files) - len(own); count > 0 {
+		dependencies = words.Count(count, "file") + " in node_modules"
+	}
+	return words.Join(", ", words.Some(own, most), dependencies)
+}
+
+// Diff is Lines for the changes of an entry's first resource, in the words of NameCode and NameObjects.
+func (e *Entry) Diff() []Line {
+	first := e.Resources()[0]
+	changes := Changes(first.Item())
+	n := first.code
+	if n == nil {
+		return e.Stack.objects.inLines(Lines(changes, false))
+	}
+	says := n.hashes()
+	if len(n.files) > 0 {
+		says = n.fileList(filesInDiff)
+	}
+	lines := []Line{{Op: delta.Changed, Label: "code", Pieces: unmarked(says)}}
+	if commits := n.history.Commits; len(commits) > 0 {
+		since := fmt.Sprintf("since %s: %s", shortHash(n.history.Since), strings.Join(commits[:min(len(commits), commitsInDiff)], "; "))
+		if len(commits) > commitsInDiff {
+			since += fmt.Sprintf("; and %d more", len(commits)-commitsInDiff)
+		}
+		lines = append(lines, Line{Kind: Remark, Depth: 1, Pieces: unmarked(since)})
+	}
+	lines = append(lines, Lines(slices.DeleteFunc(changes, Change.isNewArchive), false)...)
+	alignLabels(lines)
+	return e.Stack.objects.inLines(lines)
+}

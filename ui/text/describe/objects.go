@@ -1,0 +1,72 @@
+package describe
+
+import (
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/support/lazy"
+)
+
+// objectNames has the construct of each object of a CDK app that stays, by the name that was generated for it.
+type objectNames map[string]ownObject
+
+type ownObject struct{ name, account string }
+
+// reference is an ARN, or one that a row has shortened to its type and name.
+var reference = lazy.Regexp(`(arn:aws[a-z-]*:|…[a-zA-Z]+[/:])[^\s,;"]+`)
+
+// NameObjects lets rows and diffs call the objects of a CDK app as the app does: Receipts/* for the ARN of its bucket. A row that loses
+// or takes over something keeps the real names. So do a log and a pull request, which go without this.
+func (r *Review) NameObjects() {
+	own := objectNames{}
+	for _, s := range r.Stacks {
+		s.objects = own
+		for i := range s.Plan.Items {
+			it := &s.Plan.Items[i]
+			generated := it.Physical[strings.LastIndexAny(it.Physical, ":/|")+1:]
+			stays := it.Action == action.Noop || it.Action == action.Update
+			if stays && it.Construct != "" && strings.Contains(strings.ToLower(generated), strings.ToLower(it.ID)) {
+				own[generated] = ownObject{s.Names.Of(it.ID), s.Plan.Stack.Scope.Account}
+			}
+		}
+	}
+	for _, row := range r.Edits() {
+		for _, e := range append([]*Entry{row}, row.Followers...) {
+			if owner, isPolicy := strings.CutSuffix(e.Label, "/ServiceRole/DefaultPolicy"); isPolicy {
+				e.Label = owner + "'s policy"
+			}
+			if e.Item().Action == action.Create || e.Item().Action == action.Update {
+				e.Change = own.in(e.Change)
+			}
+		}
+	}
+}
+
+// in replaces the references in a text, up to the name of their object.
+func (o objectNames) in(text string) string {
+	if len(o) == 0 {
+		return text
+	}
+	return reference().ReplaceAllStringFunc(text, func(ref string) string {
+		var account string
+		if fields := strings.Split(ref, ":"); fields[0] == "arn" && len(fields) > 4 {
+			account = fields[4]
+		}
+		for _, part := range strings.FieldsFunc(ref, func(r rune) bool { return r == ':' || r == '/' }) {
+			if object, isOwn := o[part]; isOwn && (account == "" || account == object.account) {
+				_, rest, _ := strings.Cut(ref, part)
+				return object.name + rest
+			}
+		}
+		return ref
+	})
+}
+
+func (o objectNames) inLines(lines []Line) []Line {
+	for _, l := range lines {
+		for i := range l.Pieces {
+			l.Pieces[i].Text = o.in(l.Pieces[i].Text)
+		}
+	}
+	return lines
+}

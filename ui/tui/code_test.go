@@ -1,0 +1,67 @@
+package tui
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"reclaim/engine/enginetest/library"
+	"reclaim/engine/support/command"
+)
+
+func TestNewCodeOfACDKAppNamesItsFilesIfTheOldFolderIsStillThere(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		old, err := filepath.Glob(filepath.Join(root, "testdata/library/out/first/asset.71967241*"))
+		w.must(err)
+		w.release(library.NewCode)
+		w.openLibrary().sees("new code (71967241 → 7cf42641)")
+		kept := filepath.Join(library.Assembly, filepath.Base(old[0]))
+		w.must(os.CopyFS(kept, os.DirFS(old[0])))
+		w.write(filepath.Join(kept, "gone.js"), "hunter2")
+		w.write(filepath.Join(kept, "node_modules/left/pad.js"))
+		w.openLibrary().sees("code: - gone.js, index.", "1 file in node_modules").seesNo("hunter2", "71967241")
+	})
+}
+
+func (w *world) commit(subject string) {
+	for _, args := range [][]string{{"init"}, {"add", "shop.yaml", "src"}, {"commit", "-m", subject}} {
+		options := []string{"-c", "user.name=dev", "-c", "user.email=dev@example.com"}
+		if out, err := exec.Command("git", append(options, args...)...).CombinedOutput(); err != nil {
+			w.Fatalf("git %v: %v\n%s", args, err, out)
+		}
+	}
+}
+
+func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		resources := []string{role("Pay", ""),
+			"Pay: {Type: AWS::Lambda::Function, Properties: {Runtime: python3.12, Handler: pay.run, Role: !GetAtt PayRole.Arn, Code: src}}"}
+		w.write("shop.yaml", resources...)
+		w.write("src/pay.py")
+		w.commit("Take payments")
+		w.deploy("shop.yaml", resources...)
+		w.write("src/vat.py")
+		w.commit("Add VAT")
+		w.open("shop.yaml").sees("code: + vat.py", "Add VAT").seesNo("Take payments")
+		w.write("src/pay.py", "edited")
+		w.open("shop.yaml").sees("new code (").seesNo("vat.py", "Add VAT")
+	})
+}
+
+func TestTheEditorOpensTheLineOfTheCDKApp(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("out/Shop.yaml", logs("PayLogs", 7), logs("CartLogs", 7))
+		w.write("lib/shop.ts")
+		const manifest = `{"version": "36.0.0", "artifacts": {"Shop": {"type": "aws:cloudformation:stack",
+			"environment": "aws://unknown-account/unknown-region", "properties": {"templateFile": "Shop.yaml"},
+			"metadata": {"/Shop/Pay": [{"type": "aws:cdk:logicalId", "data": "PayLogs"}, {"type": "aws:cdk:creationStack",
+			"data": ["...in aws-cdk-lib...", "new Logs (%[1]s/node_modules/logs/index.js:3:1)", "new Shop (%[1]s/lib/shop.ts:28:17)"]}]}}}}`
+		w.must(os.WriteFile("out/manifest.json", fmt.Appendf(nil, manifest, w.dir), 0o600))
+		u := w.openWith(new(command.PlanOf("out", "")))
+		u.on("PayLogs").sees("lib/shop.ts:28").press("e").edited("+28", "lib/shop.ts")
+		u.on("CartLogs").press("e").edited("+3", "out/Shop.yaml")
+	})
+}
