@@ -120,6 +120,8 @@ func (s *session) askGrants(ctx context.Context, shown proposal) error {
 	return nil
 }
 
+var questionVerbs = map[plan.Verb]string{plan.VerbDeploy: "Deploy", plan.VerbDestroy: "Remove", plan.VerbRollback: "Roll back"}
+
 // askForRoutine asks one question for all that a plain yes covers.
 func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	p := shown.Plan
@@ -134,12 +136,12 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	risky := func(it *plan.Item) bool {
 		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g.Has(it.ID, need) && !covered.Has(it.ID, need) })
 	}
-	question := fmt.Sprintf("Apply %s?", changes)
+	question := fmt.Sprintf("%s %s?", questionVerbs[p.Verb], changes)
 	switch {
 	case !slices.ContainsFunc(items, func(it *plan.Item) bool { return it.Action != action.Retain }):
 		question = fmt.Sprintf("Stop managing %s? This deletes nothing.", listed)
 	case p.Any(risky):
-		question = fmt.Sprintf("Apply %s (%s)? Questions about the risky ones follow.", changes, listed)
+		question = fmt.Sprintf("%s %s (%s)? Questions about the risky ones follow.", questionVerbs[p.Verb], changes, listed)
 	}
 	all := "yes"
 	if len(items) > 1 && s.plain { // typing the number shows that the user knows how many

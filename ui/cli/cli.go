@@ -23,6 +23,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/model/names"
 	"reclaim/engine/support/trace"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 )
@@ -85,7 +86,7 @@ type session struct {
 func (a *App) newSession() *session {
 	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
 	s.interrupt = &interrupts{stderr: s.notes}
-	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: func(m string) { s.note("%s", m) },
+	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: s.notify,
 		Tracer: trace.New(a.Build.Version)}
 	return s
 }
@@ -125,8 +126,21 @@ func (a *App) Run(ctx context.Context, args []string) int {
 // page returns the layout for stdout.
 func (s *session) page() text.Page {
 	return text.Page{
-		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all,
+		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all, Brief: s.isBrief(),
 		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.RunsWhole,
+	}
+}
+
+// isBrief reports whether a person reads the output. Some CI jobs have a terminal, but what they print is a log.
+// --plain keeps the long form, which says in words what the short one leaves to signs and columns.
+func (s *session) isBrief() bool {
+	return s.Terminal.Out && !s.json && !s.plain && s.Getenv("CI") == ""
+}
+
+// notify passes on what the engine has to say. On a terminal, an upload gets one line, at its start.
+func (s *session) notify(message string) {
+	if !s.isBrief() || !words.AssetUploaded.IsSentence(message) {
+		s.note("%s", message)
 	}
 }
 

@@ -129,7 +129,7 @@ func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Roll
 	if r.Selection().IsSaved() {
 		all = s.app.Line("show", file, "--all")
 	}
-	s.reportReview(describe.RolloutOf(r, r.Selected()), sel.result.Advice, all)
+	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), sel.result.Advice, all)
 }
 
 // dropAdviceOnPlans is for an app that no command takes further. The advice on a single stack does not know what holds the app up.
@@ -144,11 +144,29 @@ func dropAdviceOnPlans(stacks []replyJSON) {
 }
 
 // reportReview prints plans as text or as Markdown. all is the command that lists what a comment has no room for.
-func (s *session) reportReview(plans describe.Rollout, next command.Advice, all string) {
+func (s *session) reportReview(r *describe.Review, next command.Advice, all string) {
 	if s.opt.markdown {
-		s.rep.text += s.page().Markdown(describe.NewReview(plans), next, all)
+		s.rep.text += s.page().Markdown(r, next, all)
 	} else if !s.json {
-		s.rep.text += s.page().Plan(describe.NewReview(plans), next)
+		s.rep.text += s.page().Plan(r, next)
+	}
+}
+
+// reviewOf is nil for JSON, which prints none.
+func (s *session) reviewOf(ctx context.Context, plans describe.Rollout) *describe.Review {
+	if s.json && !s.opt.markdown {
+		return nil
+	}
+	r := describe.NewReview(plans)
+	s.inOwnNames(ctx, r)
+	return r
+}
+
+// inOwnNames lets a review for a terminal name the app's files, commits and constructs. --all has the whole keys and ARNs instead.
+func (s *session) inOwnNames(ctx context.Context, r *describe.Review) {
+	if s.isBrief() && !s.opt.all && !s.opt.markdown {
+		r.NameCode(ctx, s.app)
+		r.NameObjects()
 	}
 }
 
@@ -163,7 +181,7 @@ func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *app.Ro
 		return err
 	}
 	sel.result.Advice = next
-	s.reportReview(describe.RolloutOf(r, r.Selected()), next, s.app.ShowAllCommand(step.Change))
+	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), next, s.app.ShowAllCommand(step.Change))
 	return nil
 }
 
@@ -180,12 +198,12 @@ func (s *session) keepPlan(ctx context.Context, step *app.Step, file string) (ne
 	return s.app.AdviseOnPlan(ctx, c, file), nil
 }
 
-func (s *session) reportPlan(c *app.Change, next command.Advice) error {
+func (s *session) reportPlan(ctx context.Context, c *app.Change, next command.Advice) error {
 	p, err := s.replyWithPlan(c, next)
 	if err != nil {
 		return err
 	}
-	s.reportReview(describe.RolloutOfChange(c, p), next, s.app.ShowAllCommand(c))
+	s.reportReview(s.reviewOf(ctx, describe.RolloutOfChange(c, p)), next, s.app.ShowAllCommand(c))
 	return nil
 }
 

@@ -33,6 +33,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 	if !p.Plan.HasChanges() && len(p.Plan.Guards) == 0 && !slices.ContainsFunc(p.Parts, undoesEarlierTry) {
 		return
 	}
+	s.inOwnNames(ctx, p.review)
 	s.rep.text += s.planText(p, reviewed)
 	var warnings []string
 	var onRollbacks string
@@ -53,7 +54,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 		}
 	}
 	s.rep.text += onRollbacks
-	if !s.watching.hasDeployed() {
+	if !s.watching.hasDeployed() && !s.isBrief() {
 		s.rep.text += "\n"
 	}
 	for _, warning := range slices.Compact(warnings) {
@@ -71,7 +72,7 @@ func (s *session) planText(p proposal, onlyHeading bool) string {
 	case onlyHeading:
 		return pg.PlanHead(r)
 	}
-	pg.Brief = true
+	pg.Preview = true
 	return pg.Plan(r, command.Advice{})
 }
 

@@ -52,6 +52,7 @@ func (s *session) openRunOutput() (*runOutput, error) {
 	}
 	pg := s.page()
 	pg.Color = pg.Color && s.Terminal.Err
+	pg.Brief = pg.Brief && s.Terminal.Together
 	pg.Redraws = s.mayRedraw() && s.Terminal.Err
 	out.live = text.NewLive(s.Stderr, pg)
 	s.notes.live.Store(out.live)

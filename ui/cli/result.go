@@ -45,7 +45,7 @@ func (s *session) reportResult(pg text.Page, r *app.Result) {
 	if r.Emergency != "" {
 		s.rep.shown(deploy.ExitStore, "", "the store could not be written; the evidence is in "+r.Emergency)
 	}
-	if r.Backup != "" {
+	if r.Backup != "" && !pg.Brief {
 		s.printf("backup %s", r.Backup)
 	}
 	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there

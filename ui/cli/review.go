@@ -144,7 +144,7 @@ func (s *session) reportForecasts(v *app.Review, gate review.Gate) {
 	for _, name := range lists.Filter(gate.Allowed, func(name string) bool { return !slices.Contains(used, name) }) {
 		s.note("--allow %s has no effect: the forecast has no such row", name)
 	}
-	s.reportReview(describe.RolloutOfReview(v), command.Advice{}, "the same command with --all and without --markdown")
+	s.reportReview(describe.NewReview(describe.RolloutOfReview(v)), command.Advice{}, "the same command with --all and without --markdown")
 	if s.opt.markdown {
 		s.rep.text += text.MarkdownGate(stops, lists.Unique(used))
 	}

@@ -70,7 +70,7 @@ type runReport struct {
 // begin returns the name that a stack has in its lines of progress.
 func (r *runReport) begin(step *app.Step) (label string) {
 	r.running++
-	if r.overlaps {
+	if r.overlaps || (r.several && r.isBrief()) {
 		return step.Path
 	}
 	return ""
@@ -118,23 +118,24 @@ func (r *runReport) printRest() {
 // printResult counts what the runs have done in the words of the review.
 func (r *runReport) printResult(p *app.Proposal, tally describe.Tally) {
 	done := map[doneItem]bool{}
-	ranAny := false
+	var runs []string
 	for step, run := range r.ended {
 		if run.Result == nil || run.Result.Execution == "" {
 			continue
 		}
-		ranAny = true
+		runs = append(runs, run.Result.Execution)
 		for _, it := range run.Result.Items {
 			done[doneItem{step.Path, record.Ref{ID: it.ID, Gen: it.Gen}}] = it.Result.Succeeded()
 		}
 	}
+	ranAny := len(runs) > 0
 	switch {
 	case r.watching != nil: // It has a last line of its own.
 	case !ranAny && r.several && !p.Plan.HasChanges():
 		r.rep.text += r.page().Idle(withReview(p).review)
 	case ranAny && p.Plan.HasChanges():
 		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
-		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates))
+		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), runs)
 	}
 }
 
@@ -214,7 +215,11 @@ func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
 		}
 		pg := r.page()
 		pg.AdviceFollows = r.several
-		pg.KnownOutputs = r.several && !pg.All && len(run.Part.Change.NewOutputs(run.Result.Outputs)) == 0
+		pg.ResultFollows = r.watching == nil && run.Part.Plan.HasChanges()
+		if r.several {
+			pg.Stack = run.Step.Path
+		}
+		pg.KnownOutputs = (r.several || pg.Brief) && !pg.All && len(run.Part.Change.NewOutputs(run.Result.Outputs)) == 0
 		r.reportResult(pg, run.Result)
 	}
 	return run.Err

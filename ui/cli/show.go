@@ -43,7 +43,7 @@ func (s *session) showPlans(ctx context.Context) error {
 		return err
 	}
 	c := s.app.ChangeAsSaved(ctx, p)
-	return s.reportPlan(c, s.app.AdviseOnPlan(ctx, c, s.arg(0)))
+	return s.reportPlan(ctx, c, s.app.AdviseOnPlan(ctx, c, s.arg(0)))
 }
 
 func (s *session) showApp(ctx context.Context, file string) error {

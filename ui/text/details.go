@@ -79,10 +79,10 @@ func (pg Page) newSettings(e *describe.Entry) (out []detail) {
 	return out
 }
 
-// reasons say why a row is in the plan, and what it risks.
-func (r review) reasons(e *describe.Entry) (out []detail) {
+// reasons say why a row is in the plan, and what it risks. Facts with a code in omit are left out.
+func (r review) reasons(e *describe.Entry, omit ...words.Code) (out []detail) {
 	it := e.Item()
-	for _, reason := range describe.Reasons(it, words.WaitsForBlocked) {
+	for _, reason := range describe.Reasons(it, append(omit, words.WaitsForBlocked)...) {
 		out = append(out, detail{text: e.Stack.Names.In(reason)})
 	}
 	if flags := it.ReplacementFlags(); flags != nil && !r.IsForecast() {

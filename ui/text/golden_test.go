@@ -43,6 +43,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 	lock := sampleLock()
 	for name, got := range map[string]string{
 		"plan.golden":       pg.Plan(alone(samplePlan()), command.Advice{Next: []string{"reclaim recover orders-prod", "reclaim deploy /srv/orders.yaml"}}),
+		"plan-brief.golden": Page{Now: noon, Brief: true, Width: 100}.Plan(alone(samplePlan()), command.Advice{}),
 		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(alone(samplePlan()), command.Advice{}),
 		"plan-color.golden": Page{Now: noon, Color: true}.Plan(alone(samplePlan()), command.Advice{}),
 		"findings.golden": pg.Findings(stack, &lock, []recovery.Finding{sampleFinding()},

@@ -8,7 +8,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"reclaim/engine/follow"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -44,6 +47,7 @@ type liveRun struct {
 	live     *Live
 	label    string // names the stack in each line; may be ""
 	timeline *follow.Timeline
+	begun    int             // runs; a second one is a rollback
 	printed  map[string]int  // lines by their kind
 	seen     map[string]bool // retries and waits that have had their line
 }
@@ -71,6 +75,7 @@ func (l *Live) Stack(label string) event.Sink { return &liveRun{live: l, label: 
 // begin starts the counts anew, since a rollback after a failed run has its own.
 func (r *liveRun) begin() {
 	r.timeline = &follow.Timeline{WithoutLogs: true}
+	r.begun++
 	r.printed = map[string]int{}
 	r.seen = map[string]bool{}
 	if !slices.Contains(r.live.runs, r) {
@@ -137,7 +142,10 @@ func (r *liveRun) Emit(e event.Envelope) {
 	name := r.name
 	switch ev := e.Event.(type) {
 	case event.Began:
-		l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, sizeOfRun(ev), e.Execution))
+		followsItsPlan := l.page.Brief && ev.Plan != "" && r.begun == 1
+		if !followsItsPlan {
+			l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, sizeOfRun(ev), e.Execution))
+		}
 		if !ev.Waits.IsZero() {
 			l.paragraph(warn, "  ", words.Join(" ", "waiting", howLong(e.At, ev.Waits))+": a last request of the earlier run could still reach AWS")
 		}
@@ -162,9 +170,8 @@ func (r *liveRun) Emit(e event.Envelope) {
 			r.entry(plain, "checked", words.Join(": ", name(ev.ID), describe.Verdict(ev.Verdict), decision))
 		}
 	case event.Settled:
-		if result := ev.Result; r.lists(result) {
-			what := words.Join(": ", words.Join("  ", name(ev.ID), ev.Physical), l.page.reason(result, ev.Reason))
-			r.entry(resultTone(result), describe.Result(result).Row, tried(ev.Action, ev.Moved, result)+what)
+		if r.lists(ev.Result) {
+			r.settled(ev)
 		}
 	case event.Warning:
 		r.entry(warn, "warning", words.Join(": ", name(ev.ID), ev.Text))
@@ -174,6 +181,31 @@ func (r *liveRun) Emit(e event.Envelope) {
 		l.runs = slices.DeleteFunc(l.runs, func(other *liveRun) bool { return other == r })
 		l.erase()
 	}
+}
+
+// settled writes the line of a result. On a terminal, the reason of the first failure comes once, as the cause at the end.
+func (r *liveRun) settled(ev event.Settled) {
+	pg := r.live.page
+	word := describe.Result(ev.Result).Row
+	reason := pg.reason(ev.Result, ev.Reason)
+	if !pg.Brief {
+		what := words.Join(": ", words.Join("  ", r.name(ev.ID), ev.Physical), reason)
+		r.entry(resultTone(ev.Result), word, tried(ev.Action, ev.Moved, ev.Result)+what)
+		return
+	}
+	if ev.Result == event.Failed && r.printed[word] == 0 {
+		reason = ""
+	}
+	t := r.timeline.Settle(ev)
+	story := describe.Story{}
+	says := words.Join(": ", word, reason)
+	if ev.Result == event.Done {
+		says = describe.Stopwatch(story.TookOf(t))
+	}
+	if ev.Result == event.Done && ev.Action == action.Delete {
+		says += "  deleted"
+	}
+	r.limited(resultTone(ev.Result), word, fit(story.StageOf(t).Mark(), 3), r.name(ev.ID)+"  "+says)
 }
 
 // lists reports whether a result gets a line. A large run only counts what is no problem, and the outcome sums up what was skipped.
@@ -200,12 +232,15 @@ func (r *liveRun) first(about ...string) bool {
 	return !seen
 }
 
-// entry prints up to troubleLimit lines of one kind.
-func (r *liveRun) entry(t tone, kind, text string) {
+// entry prints a line that begins with its kind.
+func (r *liveRun) entry(t tone, kind, text string) { r.limited(t, kind, "  "+fit(kind, 11), text) }
+
+// limited prints up to troubleLimit lines of one kind.
+func (r *liveRun) limited(t tone, kind, head, text string) {
 	r.printed[kind]++
 	switch {
 	case r.printed[kind] <= troubleLimit:
-		r.live.paragraph(t, "  "+fit(kind, 11), text)
+		r.live.paragraph(t, head, text)
 	case r.printed[kind] == troubleLimit+1:
 		r.live.print(warn, "  more       "+words.Join(": ", r.label, fmt.Sprintf("further %q lines are left out", kind)))
 	}
@@ -215,11 +250,11 @@ func (r *liveRun) entry(t tone, kind, text string) {
 func (l *Live) paragraph(t tone, head, text string) {
 	lines := []string{text}
 	if l.page.Width > 0 {
-		lines = wrap(clean.Clean(text), l.page.width()-len(head))
+		lines = wrap(clean.Clean(text), l.page.width()-ansi.StringWidth(head))
 	}
 	for _, line := range lines {
 		l.print(t, head+line)
-		head = strings.Repeat(" ", len(head))
+		head = strings.Repeat(" ", ansi.StringWidth(head))
 	}
 }
 

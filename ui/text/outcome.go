@@ -34,6 +34,9 @@ func (pg Page) Outcome(o *deploy.Outcome) string {
 
 // StackHeading comes before the outcome of one stack among several that ran together.
 func (pg Page) StackHeading(path string) string {
+	if pg.Brief { // See Page.Stack.
+		return ""
+	}
 	w := pg.open()
 	w.line(bold, w.sign("== ", "stack ")+path)
 	return w.String()
@@ -72,9 +75,15 @@ func (w *page) outcome(o *deploy.Outcome) {
 	if o.Exit != deploy.ExitDone {
 		t = bad
 	}
-	w.para(0, t, o.Summary)
-	w.facts(0, 9).toned(bad, "cause:", datedCause(o))
-	w.para(0, plain, labelled("run ", o.Execution))
+	switch {
+	case !w.Brief:
+		w.para(0, t, o.Summary)
+		w.facts(0, 9).toned(bad, "cause:", datedCause(o, describe.Cause(o.Cause)))
+		w.para(0, plain, labelled("run ", o.Execution))
+	case !w.ResultFollows || o.Exit != deploy.ExitDone || len(o.LeftToDelete) > 0:
+		w.para(0, t, words.Join(": ", w.Stack, o.Summary)+bracketed(labelled("run ", o.Execution)))
+		w.facts(0, 9).toned(bad, "cause:", datedCause(o, w.wholeCause(o)))
+	}
 	if o.Cause == nil && !w.KnownOutputs {
 		w.outputs(w.withoutCDKExports(o.Outputs))
 	}
@@ -88,13 +97,27 @@ func causeExplains(o *deploy.Outcome, skipped []deploy.ItemResult) bool {
 	return o.Cause != nil && (slices.ContainsFunc(o.Items, stopsRun) || slices.ContainsFunc(skipped, isNoDelete))
 }
 
+// wholeCause has all of the reason, which the progress on a terminal has left out.
+func (pg Page) wholeCause(o *deploy.Outcome) string {
+	if o.Cause == nil {
+		return ""
+	}
+	reason := o.Cause.Reason // The summary keeps only the start of a long one.
+	for _, it := range o.Items {
+		if it.ID == o.Cause.ID && it.Gen == o.Cause.Gen {
+			reason = it.Reason
+		}
+	}
+	return words.Join(":", pg.Stack, cmp.Or(o.Cause.Name, o.Cause.ID)) + ": " + reason
+}
+
 // datedCause marks a cause that a rollback may have outdated, such as one that says where the traffic is.
-func datedCause(o *deploy.Outcome) string {
+func datedCause(o *deploy.Outcome, cause string) string {
 	mayHaveChanged := func(it deploy.ItemResult) bool { return it.Result == event.Done || it.Result.Fails() }
 	if o.Cause == nil || o.Rollback == nil || !slices.ContainsFunc(o.Rollback.Items, mayHaveChanged) {
-		return describe.Cause(o.Cause)
+		return cause
 	}
-	return "(before the rollback) " + describe.Cause(o.Cause)
+	return "(before the rollback) " + cause
 }
 
 // resultFold is how many items of one result are listed before the rest is only counted; --json has all.
@@ -106,6 +129,10 @@ const screenful = 20
 func (w *page) results(r event.Result, items []deploy.ItemResult) {
 	head := "  " + fit(describe.Result(r).Row, 10)
 	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
+		if w.Brief && !w.All {
+			w.facts(2, 10).toned(resultTone(r), describe.Result(r).Row, words.Join(": ", cmp.Or(it.Name, it.ID), w.reason(r, it.Reason)))
+			return
+		}
 		w.line(resultTone(r), head, tried(it.Action, it.Moved, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
 		w.para(12, plain, w.reason(r, it.Reason))
 	})
@@ -147,9 +174,12 @@ func tried(what action.Kind, moved bool, r event.Result) string {
 	return fit(describe.Action(what), width)
 }
 
-// Result is the last line of a command whose runs have all succeeded.
-func (pg Page) Result(summary string) string {
+// Result is the last line of a command whose runs have all succeeded. On a terminal, no other line has named an only run.
+func (pg Page) Result(summary string, runs []string) string {
 	w := pg.open()
+	if pg.Brief && len(runs) == 1 {
+		summary += " (run " + runs[0] + ")"
+	}
 	w.para(0, good, summary)
 	return w.String()
 }

@@ -27,10 +27,15 @@ type Page struct {
 	Color         bool // SGR colours; every colour also has its word or symbol
 	Words         bool // for screen readers: words instead of signs
 	All           bool // unfold what is unchanged or filled in by the cloud
-	Brief         bool // it is the preview of a run, which leaves the settings of many new resources to "show"
+	Brief         bool // a person reads it on a terminal, so an edit is one line; a log keeps every field
+	Preview       bool // it is the log before a run, which leaves the settings of many new resources to "show"
 	Redraws       bool // it is on a terminal, where progress may be drawn over
 	AfterProgress bool // progress on the same terminal has listed what was done
 	KnownOutputs  bool // the outputs of a run are those that were shown last
+	// ResultFollows leaves out the summary of a run that has succeeded, since one line sums up those of all stacks.
+	ResultFollows bool
+	// Stack names the stack of an outcome among several, where no heading does.
+	Stack string
 	// AdviceFollows leaves the next commands out of an outcome, since they come after those of all stacks.
 	AdviceFollows bool
 	Names         *names.Table // for the reasons that a run gives; may be nil

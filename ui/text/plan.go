@@ -29,6 +29,9 @@ var actionTones = map[action.Kind]tone{
 // Plan shows a review: dangers first, each edit with what follows from it, and what does not change in one line. next are the commands
 // to suggest.
 func (pg Page) Plan(of *describe.Review, next command.Advice) string {
+	if pg.isBrief(of) {
+		return pg.briefPlan(of, next)
+	}
 	w := pg.open()
 	r := pg.review(of)
 	w.notes(r.sentences(w.notesInFull(r)))
@@ -56,26 +59,6 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	}
 	w.advice(next)
 	return pg.planHead(of) + w.String()
-}
-
-// PlanRows shows a review in a line for each edit. Only what needs attention has its details.
-func (pg Page) PlanRows(of *describe.Review) string {
-	w := pg.open()
-	r := pg.review(of)
-	w.notes(r.sentences(r.NotesOf(describe.News)))
-	w.guards(of)
-	for _, s := range r.Sections {
-		if s.Class != describe.Ordinary {
-			w.planSection(r, s)
-			continue
-		}
-		if len(r.Sections) > 1 {
-			w.sectionHeading(s)
-		}
-		folded(w, s.Entries, screenful, "and %d more", func(e **describe.Entry) { w.entryLine(r, *e, 0) })
-	}
-	w.unread(r.Unread)
-	return w.String()
 }
 
 // unread writes the line about what could not be read, if there is any of that.
@@ -304,6 +287,12 @@ func (w *page) plannedOutputs(r *describe.Review) {
 // PlanHead shows a review that the user has seen before: its heading, parameters and counts, and what could not be read.
 func (pg Page) PlanHead(r *describe.Review) string {
 	w := pg.open()
+	if pg.isBrief(r) {
+		w.briefHead(r)
+		w.para(0, plain, r.Size.String()+".")
+		w.unread(r.Unread)
+		return w.String()
+	}
 	w.unread(r.Unread)
 	return pg.planHead(r) + w.String()
 }
@@ -322,13 +311,17 @@ func (pg Page) planHead(r *describe.Review) string {
 	if !isApp(r) && !w.All && !r.IsForecast() {
 		hint = " (show --all lists them)"
 	}
+	w.parameters(r)
+	w.actionCounts(r, hint)
+	return w.String()
+}
+
+func (w *page) parameters(r *describe.Review) {
 	label := "parameters"
 	for _, line := range r.Parameters() {
 		w.facts(0, 11).add(label, line)
 		label = ""
 	}
-	w.actionCounts(r, hint)
-	return w.String()
 }
 
 // appHeading names the stacks that change, each with its place and its own plan.
@@ -495,13 +488,13 @@ func (w *page) construct(r review, e *describe.Entry) {
 	}
 }
 
-// sumsUp reports whether an entry gets only its own line: in a brief page of a large plan, one that does nothing but create.
+// sumsUp reports whether an entry gets only its own line: in the preview of a large plan, one that does nothing but create.
 func (w *page) sumsUp(r review, e *describe.Entry) bool {
 	needsMore := func(it *plan.Item) bool {
 		plainCreate := it.Action == action.Create && it.Finding == nil && len(it.DeletesFirst) == 0
 		return !plainCreate || len(describe.Reasons(it)) > 0
 	}
-	abridged := w.Brief && !w.All && r.Size.Resources > screenful
+	abridged := w.Preview && !w.All && r.Size.Resources > screenful
 	return abridged && len(e.Followers) == 0 && !slices.ContainsFunc(e.Items, needsMore)
 }
 
@@ -628,7 +621,8 @@ func (pg Page) WorstChange(r *describe.Review) string {
 			w.para(0, warn, describe.GuardsTitle+": "+r.GuardText(row))
 		}
 	}
-	if len(r.Sections) == 0 || r.Sections[0].Class == describe.Ordinary {
+	isInView := pg.isBrief(r) && len(r.Edits()) <= rowsInView
+	if len(r.Sections) == 0 || r.Sections[0].Class == describe.Ordinary || isInView {
 		return w.String()
 	}
 	s := r.Sections[0]

@@ -20,11 +20,11 @@ func TestThePreviewOfALargeRunLeavesOutOnlyTheSettingsOfCreates(t *testing.T) {
 		}
 	}
 	add(3)
-	if got := (Page{Brief: true}).Plan(alone(p), command.Advice{}); got != (Page{}).Plan(alone(p), command.Advice{}) {
+	if got := (Page{Preview: true}).Plan(alone(p), command.Advice{}); got != (Page{}).Plan(alone(p), command.Advice{}) {
 		t.Errorf("a small preview differs from its plan:\n%s", got)
 	}
 	add(screenful)
-	got := Page{Brief: true}.Plan(alone(p), command.Advice{})
+	got := Page{Preview: true}.Plan(alone(p), command.Advice{})
 	if strings.Contains(got, "Colour") || !strings.Contains(got, "New23") || !strings.Contains(got, "somebody else has it") {
 		t.Errorf("a large preview:\n%s", got)
 	}

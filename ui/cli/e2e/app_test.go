@@ -24,7 +24,7 @@ func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
 		t.Fatal("a change was sent without an approval")
 	}
 	code, out, asked := person(t, w.dir, []string{"yes"}, "deploy")
-	if code != 0 || strings.Count(asked, "Apply 3 new resources?") != 1 || w.sent("CreateLogGroup") != 2 {
+	if code != 0 || strings.Count(asked, "Deploy 3 new resources?") != 1 || w.sent("CreateLogGroup") != 2 {
 		t.Fatalf("exit %d after %d creates\n%s%s", code, w.sent("CreateLogGroup"), out, asked)
 	}
 	w.answering("3 api:Logs Logs", 4, "destroy", "reclaim.yaml")

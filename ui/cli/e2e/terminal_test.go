@@ -67,7 +67,7 @@ func TestADeployAtATerminalRunsOnlyWhenYesIsTyped(t *testing.T) {
 	if code != 0 || !exists(filepath.Join(dir, "out/page.html")) {
 		t.Errorf("typed yes: exit %d\n%s", code, out)
 	}
-	if plan, outcome := strings.Index(out, "+  create   Page"), strings.Index(out, "done      create"); plan < 0 || outcome < plan {
+	if plan, outcome := strings.Index(out, "+  Page  file"), strings.Index(out, "done      Page"); plan < 0 || outcome < plan {
 		t.Errorf("the plan stands at %d, the outcome at %d:\n%s", plan, outcome, out)
 	}
 }

@@ -1,0 +1,197 @@
+package text
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
+)
+
+// On a terminal an edit is one line, and only a risk is told in full. --all and a log have every field.
+
+const (
+	rowsInView   = 3  // with their details, they still stand on the screen when the question comes
+	widestName   = 26 // a longer one does not widen its column
+	widestNoun   = 14
+	leastRowText = 32 // in a narrower column, a row's text goes on below its name
+)
+
+// isBrief is false for a forecast, whose findings are all in its details.
+func (pg Page) isBrief(r *describe.Review) bool { return pg.Brief && !pg.All && !r.IsForecast() }
+
+func (pg Page) briefPlan(of *describe.Review, next command.Advice) string {
+	w := pg.open()
+	r := pg.review(of)
+	w.briefHead(of)
+	isMinor := func(n describe.Note) bool { return n.Kind == describe.Repeats || n.Minor }
+	w.notes(r.sentences(lists.Filter(r.Notes, func(n describe.Note) bool { return !isMinor(n) })))
+	w.briefRows(r)
+	w.outside(outsideOf(of))
+	w.managed(managedOf(of))
+	w.briefOutputs(of)
+	w.unread(r.Unread)
+	var also string
+	if rest := words.Join("; ", labelled("access: ", r.Access().Counts), r.Rest(lists.Filter(r.Notes, isMinor))); rest != "" && !pg.Preview {
+		also = "Also: " + rest + " (--all shows more)."
+	}
+	if total := r.total(); !pg.Preview || total != r.Size.String()+"." { // The question and the result count the rest.
+		w.para(0, plain, words.Join(" ", total, also))
+	}
+	w.advice(next)
+	return w.String()
+}
+
+// PlanRows is a review without its heading, its counts and the notes that every plan has.
+func (pg Page) PlanRows(of *describe.Review) string {
+	w := pg.open()
+	r := pg.review(of)
+	w.notes(r.sentences(r.NotesOf(describe.News)))
+	w.briefRows(r)
+	w.unread(r.Unread)
+	return w.String()
+}
+
+// briefHead says what goes where.
+func (w *page) briefHead(r *describe.Review) {
+	first := r.Stacks[0].Plan
+	name := first.Stack.Name
+	var stacks string
+	if isApp(r) {
+		name = r.App
+		stacks = r.CountStacks()
+	}
+	scopes := lists.Unique(lists.Map(r.Stacks, func(s *describe.Stack) string { return s.Plan.Stack.Scope.String() }))
+	w.line(bold, words.Join("  ", name, strings.Join(scopes, ", "), words.Join(" of ", string(first.Verb), first.RolledBackRun), stacks))
+	w.parameters(r)
+}
+
+// briefOutputs has the outputs of a stack that would show no change otherwise.
+func (w *page) briefOutputs(r *describe.Review) {
+	if len(r.OnlyOutputs) > 0 {
+		w.plannedOutputs(r)
+	}
+}
+
+// rowColumns are the widths of what stands before the text of a row.
+type rowColumns struct{ name, noun int }
+
+func (w *page) briefRows(r review) {
+	w.guards(r.Review)
+	var c rowColumns
+	for _, e := range r.Edits() {
+		if n := ansi.StringWidth(e.Label); n <= widestName {
+			c.name = max(c.name, n)
+		}
+		if n := len(e.Noun); n <= widestNoun {
+			c.noun = max(c.noun, n)
+		}
+	}
+	for _, s := range r.Sections {
+		if len(r.Sections) > 1 || s.Class != describe.Ordinary {
+			w.line(cmp.Or(classTones[s.Class], warn), s.Title())
+		}
+		for i, e := range s.Entries {
+			if i == foldAbove && mayBeCut(s) {
+				w.linef("and %d more; --all lists them", r.Size.Of(s.Entries[i:]))
+				break
+			}
+			w.briefRow(r, e, c)
+			w.details(r.briefDetails(e)...)
+		}
+	}
+}
+
+func (w *page) briefRow(r review, e *describe.Entry, c rowColumns) {
+	sign := w.sign(fit(e.Sign, 3), fit(e.Action(), 9))
+	var head string
+	if r.Several() {
+		head = fit(r.Where(e)+" ", r.column+2)
+	}
+	head = clean.Clean(head + fit(e.Label+" ", c.name+2) + fit(e.Noun+" ", c.noun+2))
+	text := clean.Clean(w.spoken(r.briefText(e)))
+	column := ansi.StringWidth(sign + head)
+	lines := wrap(text, max(w.width()-column, 1))
+	if len(lines) > 1 && w.width()-column < leastRowText {
+		column = len(sign) + 2
+		lines = append([]string{""}, wrap(text, w.width()-column)...)
+	}
+	lines = append(lines, "")[:max(len(lines), 1)]
+	w.line(rowTone(e), sign, head, lines[0])
+	for _, line := range lines[1:] {
+		w.line(plain, strings.Repeat(" ", column), line)
+	}
+}
+
+// briefText is what a row says after its name and type.
+func (r review) briefText(e *describe.Entry) string {
+	text := e.Change
+	if it := e.Item(); r.onlyRemoves(e) && !strings.Contains(text, it.ExistingID()) && e.Kind == describe.OneResource {
+		text = words.Join(": ", text, it.ExistingID())
+	}
+	if text == "new" { // The sign says that.
+		text = ""
+	}
+	waitsFor := func(part *describe.Entry) string { return r.withYes[part.Stack].Waits[part.Item()].LeftOut }
+	if remark := words.Join(", ", r.allowed(e), e.Status(waitsFor).Full); remark != "" {
+		text = words.Join("  ", text, "("+remark+")")
+	}
+	return text
+}
+
+// onlyRemoves reports a row of a destroy. There a loss is what was asked for, so its line has the object's name and needs no sentence.
+func (r review) onlyRemoves(e *describe.Entry) bool {
+	a := e.Item().Action
+	return r.Verb() == plan.VerbDestroy && (a == action.Delete || a == action.Retain)
+}
+
+// briefDetails stand below a row: its loss, what its line cannot say of its diff, what was not read, its reasons and its followers.
+func (r review) briefDetails(e *describe.Entry) (out []detail) {
+	it := e.Item()
+	if e.Kind == describe.SameChange && it.Action != action.Create {
+		members := lists.Map(e.Entries, func(member *describe.Entry) string { return r.Qualified(member.Stack, member.Label) })
+		out = append(out, detail{tone: faint, text: words.Some(members, namesInBrief)})
+	}
+	if !r.onlyRemoves(e) {
+		out = append(out, detail{tone: bad, text: e.Stack.Names.In(describe.Loss(it).Full)})
+	}
+	hasDiff := it.Intended() != action.Create && it.Intended() != action.Delete
+	if hasDiff && (e.Class != describe.Ordinary || !e.SaysEveryChange()) {
+		out = append(out, detail{diff: slices.DeleteFunc(e.Diff(), describe.Line.OnlyNamesItsSource)})
+	}
+	for _, same := range lists.GroupBy(describe.BlockedFields(it.Fields), describe.WhyUnread) {
+		paths := lists.Map(same, func(c describe.Change) string { return describe.Path(c.Field.Path) })
+		out = append(out, detail{tone: warn, text: "! " + words.Some(paths, namesInBrief) + " " + describe.WhyUnread(same[0])})
+	}
+	var reasons []detail
+	for _, part := range e.Resources() {
+		reasons = append(reasons, r.reasons(part, words.Retained)...)
+	}
+	for _, same := range lists.GroupBy(reasons, func(d detail) string { return d.text }) {
+		repeatsLoss := it.LeavesData && same[0].text == it.OldFate
+		if !repeatsLoss {
+			out = append(out, same[0])
+		}
+	}
+	if len(e.Followers) > 0 {
+		names := lists.Map(e.Followers, func(f *describe.Entry) string {
+			if f.Stack != e.Stack {
+				return r.Qualified(f.Stack, f.Label)
+			}
+			return f.Label
+		})
+		out = append(out, detail{tone: faint, text: "follows: " + words.Some(names, namesInBrief)})
+	}
+	return out
+}
+
+// namesInBrief is how many names a line below a row has.
+const namesInBrief = 6
