@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -135,4 +136,25 @@ func (a *App) reportOvertaken(o deploy.Outcome, r deploy.RecoverRequest) deploy.
 func notStarted(o *recovery.Orphan, r event.Result, exit int, why string) deploy.Outcome {
 	return deploy.Outcome{Exit: exit, Exits: []int{exit},
 		Items: []deploy.ItemResult{{ID: o.ID, Gen: o.Gen, Type: o.Type, Action: "resolve", Result: r, Reason: why}}}
+}
+
+// RecoverEach recovers stacks one after another. One that fails does not stop the others. Logical IDs repeat across stacks, so with
+// several the result of each resource goes only to ctl.Sink.
+func (a *App) RecoverEach(ctx context.Context, requests []deploy.RecoverRequest, ctl Control) (all Result, failures error) {
+	if len(requests) == 1 {
+		return a.Recover(ctx, requests[0], ctl)
+	}
+	for _, request := range requests {
+		if isClosed(ctl.Stop) || ctx.Err() != nil {
+			all.Outcome = deploy.Join(all.Outcome, deploy.Outcome{Exits: []int{deploy.ExitInterrupted}})
+			break
+		}
+		own, err := a.Recover(ctx, request, ctl)
+		if err != nil {
+			failures = errors.Join(failures, fmt.Errorf("%s: %w", request.Stack.Name, err))
+		}
+		all.Outcome = deploy.Join(all.Outcome, own.Outcome)
+	}
+	all.Items = nil
+	return all, failures
 }

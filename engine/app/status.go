@@ -69,6 +69,9 @@ type Status struct {
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
 func (s *Status) HasStoppedDeploy() bool { return s.retry != nil && !s.Removed }
 
+// KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
+func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
+
 // IsRolledBack reports whether that deploy has undone its own work, or tried to.
 func (s *Status) IsRolledBack() bool {
 	if !s.HasStoppedDeploy() {

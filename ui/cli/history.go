@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -19,6 +21,7 @@ var historyCommand = spec{
 	short:   "List a stack's runs, or show one as a timeline",
 	long: `Lists who ran what and how it ended, newest first. With RUN it shows why that
 run failed, what took how long, what it changed, and its steps and decisions.
+Without STACK, it lists the releases of all stacks if there are several.
 It reads only the store.` + inferredHelp,
 	flags: "all",
 	run:   (*session).history,
@@ -58,7 +61,26 @@ func (s *session) history(ctx context.Context) error {
 	if id, err := s.app.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
 		s.args = []string{id.String(), s.arg(0)}
 	}
-	return onInferredStack((*session).stackHistory)(s, ctx)
+	err := onInferredStack((*session).stackHistory)(s, ctx)
+	fact, _ := errors.AsType[words.Fact](err)
+	if fact.Code == words.NameStack && len(s.args) == 0 && !s.json {
+		return s.releases(ctx)
+	}
+	return err
+}
+
+// releases lists the commands that have run in any stack.
+func (s *session) releases(ctx context.Context) error {
+	stacks, err := s.app.StackIDs(ctx)
+	if err != nil {
+		return err
+	}
+	releases, err := s.app.Releases(ctx, stacks)
+	if err != nil {
+		return err
+	}
+	s.rep.text += s.page().Releases(releases)
+	return nil
 }
 
 func (s *session) stackHistory(ctx context.Context, id record.StackID) error {

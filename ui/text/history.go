@@ -30,6 +30,27 @@ func (pg Page) History(stack record.StackID, runs []record.Execution, lock *app.
 	return w.String()
 }
 
+// Releases lists the commands that have run in several stacks, each with what it set out to change.
+func (pg Page) Releases(releases []app.Release) string {
+	w := pg.open()
+	if len(releases) == 0 {
+		w.para(0, plain, "No runs yet.")
+	}
+	folded(w, releases, historyFold, "and %d older ones; --all lists them", func(of *app.Release) {
+		r := describe.TellRelease(*of)
+		first := &r.Runs[0]
+		t := bad
+		if r.Succeeded() {
+			t = good
+		}
+		head := words.Join("  ", words.Stamp(first.Began), first.Owner.User, describe.Commit(first).Row, r.Ending)
+		w.line(t, head, "  "+w.spoken(r.What()))
+		w.para(4, faint, r.RunIDs())
+		w.para(4, bad, describe.Cause(event.Cause(r.Worst.Problems)))
+	})
+	return w.String()
+}
+
 func verbOf(e *record.Execution) string { return words.Join(" of ", describe.Verb(e), e.Of) }
 
 func resultOf(e *record.Execution) string {

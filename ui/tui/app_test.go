@@ -41,7 +41,7 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 		u.sees("shop 2 stacks", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
 		u.press("end").sees("api: Days=7 (from reclaim.yaml)")
 		u.press("D").settle().sees("Deploy shop? 3 new resources").sent()
-		u.press("Y").finish().sees("shop deployed: 3 new resources", "stack 2 of 2", "data: done")
+		u.press("Y").finish().sees("shop deployed: 3 new resources", "✓ + data Events", "✓ + api Logs")
 		u.sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
 			"CreateLogGroup", "PutRetentionPolicy")
 		w.openApp().sees("Nothing to change: 3 resources")
@@ -116,7 +116,7 @@ func (w *world) replaceExported() *user {
 
 func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("api deployed")
+		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("api: deployed", "done in part", "Spare new queue left out")
 	})
 }
 
@@ -124,7 +124,7 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "TagResource", 1)
-		u.press("D").settle().press("Y").finish().sees("stack 2 of 2", "deletes wait data").press("Z").settle().sees("data Events")
+		u.press("D").settle().press("Y").finish().sees("shop failed", "deletes wait data").press("Z").settle().sees("data Events")
 	})
 }
 
@@ -162,8 +162,8 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("stack 1 of 2", "not started", "api")
-		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("stack 2 of 2", "Done: ")
+		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "x + data Events", ". + api Logs new log group: /api not started")
+		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop deployed")
 	})
 }
 
@@ -185,12 +185,12 @@ func TestIndependentStacksRunTogetherAndStopTogether(t *testing.T) {
 	})
 }
 
-func TestTheScreenOfAnAppEndsOnTheStackThatFailed(t *testing.T) {
+func TestTheResultOfAnAppBeginsWithWhatFailed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.independentStacks()
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.AnsweredLate, Delay: 5 * time.Second})
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("stack 2 of 2", "Cause", "api: done", "try again")
+		w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", ">x + data Events", "✓ + api Queue", "try again").picture("app-failed")
 	})
 }
 

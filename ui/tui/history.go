@@ -152,12 +152,12 @@ func (s *historyScreen) keys() widget.Keys {
 	}
 }
 
-func (s *historyScreen) openRun(e *record.Execution) {
-	if st := s.home.lookup(s.stack); st.Lock.Runs(e) {
-		s.watch(st)
+func (m *model) openRun(e *record.Execution) {
+	if st := m.home.lookup(e.Stack); st.Lock.Runs(e) {
+		m.watch(st)
 		return
 	}
-	s.openPast(e, false)
+	m.openPast(e, false)
 }
 
 func (s *historyScreen) openSteps(e *record.Execution) {

@@ -33,6 +33,7 @@ type planScreen struct {
 	view
 	planner planner
 	listing listing
+	wayBack wayBack // of a rollback that is one of several
 
 	rollout  *app.Rollout // nil until the first plans are there
 	whole    *describe.Review
@@ -163,6 +164,7 @@ func (s *planScreen) frame() widget.Frame {
 	} else if st.outside > 0 {
 		f.Count = text.OutsideCount(st.outside)
 	}
+	f.Place = f.Place.With(plain(labelled("   ", s.wayBack.position())))
 	f.Status = s.worstStatus()
 	f.Detail = st.detail()
 	if s.whole.Size.Runnable() > 0 {

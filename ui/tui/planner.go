@@ -17,15 +17,16 @@ import (
 // planner makes or reads the plans of some stacks.
 type planner func(context.Context) (*app.Rollout, error)
 
-func (m *model) openPlan(id record.StackID, first planner) {
+func (m *model) openPlan(id record.StackID, first planner) *planScreen {
 	s := &planScreen{view: m.newView(id), planner: first}
 	m.open(s)
 	s.refresh()
+	return s
 }
 
 // openNamed plans what an invocation names. id is its stack, if that is known already.
-func (m *model) openNamed(id record.StackID, inv command.Invocation) {
-	m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) { return m.app.Open(ctx, inv) })
+func (m *model) openNamed(id record.StackID, inv command.Invocation) *planScreen {
+	return m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) { return m.app.Open(ctx, inv) })
 }
 
 // openChange opens a plan that only the store can name.
@@ -63,8 +64,8 @@ func (m *model) openDestroy(id record.StackID) {
 	m.openNamed(id, command.Invocation{Verb: command.Destroy, Targets: []string{id.String()}})
 }
 
-func (m *model) openRollback(id record.StackID, run string) {
-	m.openNamed(id, command.Invocation{Verb: command.Rollback, Targets: []string{run}, Run: command.Run{UndoUpdates: true}})
+func (m *model) openRollback(id record.StackID, run string) *planScreen {
+	return m.openNamed(id, command.Invocation{Verb: command.Rollback, Targets: []string{run}, Run: command.Run{UndoUpdates: true}})
 }
 
 func (s *planScreen) refresh() { s.replan(s.planner) }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/app"
@@ -13,19 +14,22 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
-// recoveryScreen collects an answer for each uncertain resource of a stack.
+// recoveryScreen collects an answer for each uncertain resource of a stack, or of all stacks in which one release has died.
 type recoveryScreen struct {
 	sheet
-	first string // the resource to start on
+	stacks []record.StackID
+	first  string // the name of the row to start on
 }
 
 // Groups of findings.
@@ -42,10 +46,30 @@ var recoveryHeadings = []widget.Row{
 var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
 
 func (m *model) openRecovery(id record.StackID, first string) {
-	s := &recoveryScreen{first: first}
-	s.sheet = sheet{view: m.newView(id), verb: verbRecover, headings: recoveryHeadings, sameAs: s.commandLine, spent: m.back}
+	s := &recoveryScreen{stacks: m.home.diedWith(id)}
+	s.first = s.qualified(id, first)
+	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, headings: recoveryHeadings, sameAs: s.commandLine, spent: m.back}
 	m.open(s)
 	s.refresh()
+}
+
+// qualified puts the stack before a name where there are several.
+func (s *recoveryScreen) qualified(stack record.StackID, name string) string {
+	if len(s.stacks) == 1 {
+		return name
+	}
+	return plan.Qualified(stack.Name, name)
+}
+
+func (s *recoveryScreen) name() string {
+	return some(lists.Map(s.stacks, func(id record.StackID) string { return id.Name }))
+}
+
+func (s *recoveryScreen) subject() record.StackID {
+	if _, t := s.selected(); t.finding != nil {
+		return t.finding.Stack
+	}
+	return s.stack
 }
 
 // refresh checks every uncertain create again, and with it each ID that the user has entered.
@@ -54,22 +78,34 @@ func (s *recoveryScreen) refresh() {
 	for _, t := range s.answers[s.stack] {
 		entered[t.key] = t.finding.Entered
 	}
-	load(&s.view, "checking AWS", func(ctx context.Context) ([]recovery.Finding, error) {
-		found, err := s.app.Findings(ctx, s.stack, true)
-		for i := 0; i < len(found) && err == nil; i++ {
-			if id := entered[refKey(s.stack, found[i].ID, found[i].Gen)]; id != "" {
-				var checked identified
-				checked, err = s.identify(ctx, &found[i], id)
-				found[i] = checked.finding
+	load(&s.view, "checking AWS", func(ctx context.Context) (all []recovery.Finding, _ error) {
+		for _, stack := range s.stacks {
+			found, err := s.findings(ctx, stack, entered)
+			if err != nil {
+				return nil, err
 			}
+			all = append(all, found...)
 		}
-		return found, err
+		return all, nil
 	}, func(found []recovery.Finding) {
-		slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.Label(), b.Label()) })
 		s.take(lists.Map(found, s.topicOf))
 		s.list.Seek(1, func(r *widget.Row) bool { return r.Name == s.first })
 		s.first = ""
 	})
+}
+
+// findings are those of one stack, by name. entered has the typed IDs, by the key of their topics.
+func (s *recoveryScreen) findings(ctx context.Context, stack record.StackID, entered map[string]string) ([]recovery.Finding, error) {
+	found, err := s.app.Findings(ctx, stack, true)
+	for i := 0; i < len(found) && err == nil; i++ {
+		if id := entered[refKey(stack, found[i].ID, found[i].Gen)]; id != "" {
+			var checked identified
+			checked, err = s.identify(ctx, &found[i], id)
+			found[i] = checked.finding
+		}
+	}
+	slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.Label(), b.Label()) })
+	return found, err
 }
 
 func (s *recoveryScreen) tick() {
@@ -87,7 +123,7 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 		key:      key,
 		task:     key,
 		id:       f.ID,
-		name:     f.Label(),
+		name:     s.qualified(f.Stack, f.Label()),
 		typ:      f.Type,
 		physical: f.Physical,
 		group:    needsYou,
@@ -194,14 +230,15 @@ func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding,
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
 	f.Title = cmp.Or(describe.Unresolved(lists.Map(s.topics, func(t *topic) recovery.Finding { return *t.finding })), "Recover")
-	f.Place = place(s.stack.Name, plain("recover"), s.scope())
+	f.Place = place(s.name(), plain("recover"), s.scope())
 	d := &f.Detail
 	switch _, t := s.selected(); {
 	case s.checkedAt.IsZero():
 		d.Lead.Say(theme.Plain, "Checking what became of each request. This only reads.")
 	case len(s.topics) == 0:
-		lead := cmp.Or(s.home.lookup(s.stack).openDeletes(), "No resource is uncertain.")
-		if s.lockedRun() != "" {
+		openDeletes := lists.Map(s.stacks, func(id record.StackID) string { return s.home.lookup(id).openDeletes() })
+		lead := cmp.Or(words.Join(" ", openDeletes...), "No resource is uncertain.")
+		if len(s.locks()) > 0 {
 			lead += " D releases the lock, and asks first."
 		}
 		d.Lead.Say(theme.Plain, lead)
@@ -239,25 +276,32 @@ func (s *recoveryScreen) keys() widget.Keys {
 
 // whyNotNow never lets the lock be taken from a run that is alive (S33).
 func (s *recoveryScreen) whyNotNow() string {
-	st := s.home.lookup(s.stack)
 	switch {
 	case s.waiting() != "":
 		return s.waiting()
 	case s.checkedAt.IsZero():
 		return "AWS was not checked. r retries."
-	case st.lockedBy(resource.Yes):
-		return st.whyLocked()
+	}
+	for _, st := range s.locks() {
+		if st.lockedBy(resource.Yes) {
+			return st.whyLocked()
+		}
 	}
 	return ""
 }
 
-func (s *recoveryScreen) lockedRun() string {
-	return cmp.Or(s.home.lookup(s.stack).Lock, &app.Lock{}).Execution
+// locks returns the stacks that are locked now.
+func (s *recoveryScreen) locks() []*stack {
+	return lists.Filter(lists.Map(s.stacks, s.home.lookup), func(st *stack) bool { return st.Lock != nil })
 }
 
-func (s *recoveryScreen) request() deploy.RecoverRequest {
-	r := deploy.RecoverRequest{Stack: s.stack, TakeLock: s.lockedRun()}
-	for _, t := range s.decided() {
+func (s *recoveryScreen) lockedRun(id record.StackID) string {
+	return cmp.Or(s.home.lookup(id).Lock, &app.Lock{}).Execution
+}
+
+func (s *recoveryScreen) request(id record.StackID) deploy.RecoverRequest {
+	r := deploy.RecoverRequest{Stack: id, TakeLock: s.lockedRun(id)}
+	for _, t := range lists.Filter(s.decided(), isOfStack(id)) {
 		r.Decide = append(r.Decide, s.app.Decision(t.finding, t.chosen.Option))
 		if t.chosen.Option.Data != "" {
 			r.AllowDataLoss = append(r.AllowDataLoss, t.id)
@@ -266,22 +310,30 @@ func (s *recoveryScreen) request() deploy.RecoverRequest {
 	return r
 }
 
+func isOfStack(id record.StackID) func(*topic) bool {
+	return func(t *topic) bool { return t.finding.Stack == id }
+}
+
 // decision spells a decision as --decide takes it.
 func decision(d record.Decision, table *names.Table) string {
 	return table.Typed(d.ID) + "=" + text.Choice(d.Choice, d.Physical)
 }
 
 func (s *recoveryScreen) commandLine() string {
-	r := s.request()
+	return strings.Join(lists.Map(s.stacks, s.commandOf), " ; ")
+}
+
+func (s *recoveryScreen) commandOf(id record.StackID) string {
+	r := s.request(id)
 	var table *names.Table
 	var yes []string
-	if len(s.topics) > 0 {
-		table = s.topics[0].finding.Names
+	if own := lists.Filter(s.topics, isOfStack(id)); len(own) > 0 {
+		table = own[0].finding.Names
 	} else { // with topics, --yes would answer those that were left for later
 		yes = []string{"--yes"}
 	}
 	decisions := lists.Map(r.Decide, func(d record.Decision) string { return decision(d, table) })
-	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(s.stack).word}, command.Optional("--take-lock", r.TakeLock),
+	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(id).word}, command.Optional("--take-lock", r.TakeLock),
 		command.Each("--decide", decisions), command.Each("--allow-data-loss", lists.Map(r.AllowDataLoss, table.Typed)),
-		yes, app.ScopeArgs(s.stack.Scope))...)
+		yes, app.ScopeArgs(id.Scope))...)
 }

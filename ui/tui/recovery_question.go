@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app"
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -17,33 +18,38 @@ import (
 
 // askRecover is the last question of a recovery. It has one line for each answer that changes something, and x spells all of them out.
 func (s *recoveryScreen) askRecover() {
-	request := s.request()
-	st := s.home.lookup(s.stack)
-	if len(request.Decide) == 0 && st.Lock == nil {
+	requests := lists.Map(s.stacks, s.request)
+	answers := len(s.decided())
+	if answers == 0 && len(s.locks()) == 0 {
 		if len(s.topics) == 0 {
-			s.tell("Nothing to recover in " + s.stack.Name + ".")
+			s.tell("Nothing to recover in " + s.name() + ".")
 		} else {
 			s.tell("Nothing is answered. Choose with a number.")
 		}
 		return
 	}
-	q, run := s.question("Recover "+s.stack.Name+"?   "+words.Count(len(request.Decide), "answer"), func(t *topic) string { return t.chosen.Row },
+	q, run := s.question("Recover "+s.name()+"?   "+words.Count(answers, "answer"), func(t *topic) string { return t.chosen.Row },
 		func(ctx context.Context, ctl app.Control) (app.Result, error) {
-			return s.app.Recover(ctx, request, ctl)
+			return s.app.RecoverEach(ctx, requests, ctl)
 		})
-	if len(request.Decide) == 0 {
-		q.title = "Release the lock of " + s.stack.Name + "?"
+	if len(s.stacks) > 1 {
+		run.several = s.name()
+	}
+	if answers == 0 {
+		q.title = "Release the lock of " + s.name() + "?"
 		q.verb = "release"
 	}
 	q.refusal = func() string {
 		why := s.whyNotNow()
-		if why == "" && s.lockedRun() != request.TakeLock {
+		hasOtherLock := func(r deploy.RecoverRequest) bool { return s.lockedRun(r.Stack) != r.TakeLock }
+		if why == "" && slices.ContainsFunc(requests, hasOtherLock) {
 			return "The lock changed meanwhile. Go back and press r."
 		}
 		return why
 	}
 	var lockWarning widget.Text
-	if st.Lock != nil && !st.lockedBy(resource.No) {
+	if unproven := lists.Filter(s.locks(), func(st *stack) bool { return !st.lockedBy(resource.No) }); len(unproven) > 0 {
+		st := unproven[0] // One process has them all.
 		lockWarning = widget.Text{line(bad(st.lock().Full + " If it still runs, two runs change one stack."))}
 		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
 	}
@@ -58,7 +64,7 @@ func (s *recoveryScreen) askRecover() {
 		}
 		q.dangers = slices.Concat(lockWarning, q.dangers)
 	}
-	if st.Replan != nil && st.Resume == nil {
+	if st := s.home.lookup(s.stack); st.Replan != nil && st.Resume == nil {
 		q.offer("P", capital(q.verb)+", then plan the rest", func() {
 			run.then = func() {
 				s.openRest(s.stack)
@@ -74,9 +80,16 @@ const verbColumn, noteColumn = 15, 22
 
 // answerLines returns the lines of the answers that can hurt, and those of all others. No line wraps.
 func (s *recoveryScreen) answerLines() (dangers, rest widget.Text) {
-	lines := describe.AnswerLines(lists.Map(s.decided(), func(t *topic) describe.Answered {
-		return describe.Answered{Finding: t.finding, Option: t.chosen.Option}
-	}))
+	var lines []describe.AnswerLine
+	for _, stack := range s.stacks {
+		answered := lists.Map(lists.Filter(s.decided(), isOfStack(stack)), func(t *topic) describe.Answered {
+			return describe.Answered{Finding: t.finding, Option: t.chosen.Option}
+		})
+		for _, l := range describe.AnswerLines(answered) {
+			l.Name = s.qualified(stack, l.Name)
+			lines = append(lines, l)
+		}
+	}
 	if later := lists.Map(s.undecided(), topicName); len(later) > 0 {
 		name := later[0]
 		if len(later) > 1 {
@@ -98,7 +111,7 @@ func (s *recoveryScreen) answerLines() (dangers, rest widget.Text) {
 		}
 	}
 	last := "x says in full what happens."
-	if s.lockedRun() != "" {
+	if len(s.locks()) > 0 {
 		last = "First takes the lock. " + last
 	}
 	return dangers, append(rest, line(dim(last)))
@@ -139,8 +152,8 @@ func (s *recoveryScreen) laterText() (out widget.Text) {
 // stepsText says what the run does before it applies the answers.
 func (s *recoveryScreen) stepsText() widget.Text {
 	out := widget.Text{{}}
-	if lock := s.home.lookup(s.stack).Lock; lock != nil {
-		out.Fact("first", "takes the lock from "+describe.Who(lock.Owner)+", and waits until no request of that run can still arrive")
+	if locks := s.locks(); len(locks) > 0 {
+		out.Fact("first", "takes the lock from "+describe.Who(locks[0].Lock.Owner)+", and waits until no request of that run can still arrive")
 	}
 	out.Fact("then", "checks each one again; what has changed by then is left alone")
 	return out

@@ -28,6 +28,7 @@ type runScreen struct {
 	view
 	timeline *follow.Timeline
 	verb     string
+	several  string               // names the stacks of a recovery that has more than one
 	plan     *describe.Stack      // nil if the run has none, or it is not read yet
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool
@@ -193,7 +194,7 @@ func (r *runScreen) end(result app.Result, err error) {
 	case r.then != nil && r.succeeded() && onTop:
 		r.close(r)
 		r.then()
-	case r.verb == verbRecover:
+	case r.verb == verbRecover && r.several == "":
 		load(&r.view, "reading the store", func(ctx context.Context) (app.Counts, error) { return r.app.Counts(ctx, r.stack) },
 			func(c app.Counts) { r.missing = c.Missing })
 	}
@@ -274,12 +275,12 @@ func (r *runScreen) keys() widget.Keys {
 
 // failureKeys work on the row of a failure.
 func (r *runScreen) failureKeys() (keys widget.Keys) {
-	t := current[*follow.Task](&r.view)
+	t, run := r.task()
 	if t == nil || !t.Result.Fails() || t.LeftOpen() {
 		return nil
 	}
-	if r.plan != nil && r.plan.Plan.Template.Path != "" {
-		template := r.plan.Plan.Template.Path
+	if run.plan != nil && run.plan.Plan.Template.Path != "" {
+		template := run.plan.Plan.Template.Path
 		keys = append(keys, widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() { r.editTemplate(template, 0, t.ID) }})
 	}
 	return append(keys, widget.Key{Names: "y", Word: "copy the error", Help: "copy the error", Do: func() {
@@ -290,8 +291,8 @@ func (r *runScreen) failureKeys() (keys widget.Keys) {
 }
 
 func (r *runScreen) enter() {
-	if t := current[*follow.Task](&r.view); t != nil {
-		r.openPage(func(*page) widget.Detail { return r.taskDetail(t, true) }).live = true
+	if t, run := r.task(); t != nil {
+		r.openPage(func(*page) widget.Detail { return run.taskDetail(t, true) }).live = true
 	} else if current[*foldedTasks](&r.view) != nil {
 		r.unfolded = true
 		r.arrange()
@@ -301,12 +302,14 @@ func (r *runScreen) enter() {
 }
 
 func (r *runScreen) copies() []clip {
-	t := cmp.Or(current[*follow.Task](&r.view), &follow.Task{})
+	t, run := r.task()
+	t = cmp.Or(t, &follow.Task{})
+	run = cmp.Or(run, r)
 	var clips []clip
 	if cause := r.story.Cause; cause != nil {
 		clips = append(clips, clip{"error", cause.Label() + ": " + cause.Reason})
 	}
-	return slices.Concat(clips, outputClips(r.outputs()),
-		[]clip{{"ID", t.Physical}, {"logical ID", t.ID}, {"reason", t.Reason}, {"run", r.outcome.Execution}},
+	return slices.Concat(clips, outputClips(run.outputs()),
+		[]clip{{"ID", t.Physical}, {"logical ID", t.ID}, {"reason", t.Reason}, {"run", run.outcome.Execution}},
 		lists.Map(r.outcome.Next, func(command string) clip { return clip{"next", command} }))
 }

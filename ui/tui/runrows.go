@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/follow"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -34,6 +35,10 @@ func (r *runScreen) arrange() {
 	r.story = describe.Tell(run)
 	r.silence = r.timeline.SilentSince()
 	r.arrangedFor = r.room()
+	if r.series.hasResult() {
+		r.list.Set(r.series.resultRows())
+		return
+	}
 
 	rows := r.timelineRows(r.story.Rows(r.arrangedFor))
 	if len(r.timeline.Warnings) > 0 {
@@ -104,6 +109,9 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 		return row
 	}
 	row.Key = keyOf(t)
+	if r.several != "" {
+		row.Name = plan.Qualified(t.Stack.Name, row.Name)
+	}
 	row.Text = r.story.Says(t)
 	row.Data = t
 	row.Values = func() string { return strings.Join([]string{t.ID, t.Type, t.Physical, t.Reason}, " ") }

@@ -27,7 +27,7 @@ const (
 // patience is how long AWS may leave all calls unanswered before the screen says so.
 const patience = 5 * time.Second
 
-func (r *runScreen) name() string  { return cmp.Or(r.stack.Name, "orphans") }
+func (r *runScreen) name() string  { return cmp.Or(r.several, r.stack.Name, "orphans") }
 func (r *runScreen) count() string { return r.story.HowFar() }
 
 // in counts the tasks of a stage.
@@ -86,6 +86,9 @@ func (r *runScreen) frame() widget.Frame {
 	if r.arrangedFor != r.room() { // the terminal has another size
 		r.arrange()
 	}
+	if r.series.hasResult() {
+		return r.resultFrame()
+	}
 	f := widget.Frame{Title: capital(r.verb) + ": timeline", Count: r.series.position(r), Detail: r.detail(), Wide: true}
 	f.Status = dim(describe.Stopwatch(r.story.Took))
 	f.Banner = r.series.overview(r)
@@ -96,10 +99,6 @@ func (r *runScreen) frame() widget.Frame {
 	if !r.live {
 		f.Status.Text = "took " + f.Status.Text
 		f.Place = place(r.name(), r.ending(), r.scope())
-		if r.series.doneTogether() {
-			f.Place = place(r.series.app, good(describe.Success(r.verb, r.series.tasks())+": "+r.series.size), r.scope())
-			f.Title = capital(r.verb) + " of " + r.name() + ": timeline"
-		}
 		return f
 	}
 	f.Side = func() widget.Detail {
@@ -303,7 +302,6 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 	if r.missing > 0 {
 		d.Lead.Say(theme.Plain, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+".")
 	}
-	d.Facts = append(d.Facts, r.series.others(r)...)
 	d.Facts.Fact("saved in", r.outcome.Emergency)
 	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outputs()))
 	d.Facts.Section("", r.foldedText())
@@ -350,7 +348,11 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 		}})
 	}
 	if r.died() || r.in(describe.StageUncertain) > 0 || slices.Contains(r.outcome.Exits, deploy.ExitUncertain) {
-		add("R", "recover", "finds out what became of the uncertain ones", func() { r.openRecovery(r.stack, "") })
+		stack := r.stack
+		if open := r.story.In(describe.StageUncertain); len(open) > 0 {
+			stack = cmp.Or(open[0].Stack, stack)
+		}
+		add("R", "recover", "finds out what became of the uncertain ones", func() { r.openRecovery(stack, "") })
 	}
 	if r.died() {
 		return keys, offers
@@ -362,9 +364,8 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	add("D", again, "shows what is left, and asks before it sends anything", r.planAgain)
 	if run := r.runToRollBack(); run != "" {
 		effect := "plans the way back to the last complete deploy"
-		deployed := r.series.paths((*seriesRun).done)
-		if run == r.outcome.Execution && !r.succeeded() && len(deployed) > 0 {
-			effect = "plans this stack's way back; the release stays in " + some(deployed)
+		if r.series.hasResult() {
+			effect = "plans the release's way back, and asks for each stack"
 		}
 		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })
 	}

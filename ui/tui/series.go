@@ -15,16 +15,20 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// A series is the runs of the stacks that were approved together. Independent ones are under way together. The screen shows one, with a line for each above it.
+// A series is the runs of the stacks that were approved together. Independent ones are under way together. While they are, the screen shows one, with a line for each above it.
 // Its methods take nil for a run that has no plan, or is not ours.
 type series struct {
 	runs     []*seriesRun // in the order of the rollout
-	app      string       // "" for a stack that is no part of one
-	size     string       // of all that was approved, as the question has said it
+	review   *describe.Review
+	size     string // of all that was approved, as the question has said it
 	overlaps bool
-	live     bool     // a run is under way, or may yet start
-	deferred []string // stacks that had no plan yet
-	again    func()   // plans the app again
+	live     bool    // a run is under way, or may yet start
+	again    func()  // plans the app again
+	wayBack  wayBack // of a rollback: the other stacks of its release
+
+	// See sumUp.
+	results []*editResult
+	isDone  map[*describe.Entry]bool
 }
 
 type seriesRun struct {
@@ -46,7 +50,7 @@ func (r *seriesRun) failed() bool { return r.started && !r.live && !r.succeeded(
 func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
 	again := s.planner
 	stack := s.subject()
-	all := &series{deferred: s.whole.Deferred, app: s.whole.App, size: s.whole.Part(s.isSent), overlaps: s.app.Overlap(stepsOf(sending)), live: true}
+	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Part(s.isSent), overlaps: s.app.Overlap(stepsOf(sending)), live: true}
 	all.again = func() { s.openPlan(stack, again) }
 	ctx, shared := s.newControl()
 	for _, st := range sending {
@@ -121,6 +125,19 @@ func (s *series) finish(ran app.Ran, err error) {
 		}
 		r.retire()
 	}
+	if s.hasResult() {
+		s.sumUp()
+	}
+	for _, r := range s.runs {
+		if !slices.Contains(r.screens, screen(r.runScreen)) {
+			continue
+		}
+		if s.hasResult() {
+			r.list = widget.List{}
+			r.arrange()
+		}
+		r.goFurtherBack(cmp.Or(ran.Advice.RunToRollBack, r.outcome.RunToRollBack))
+	}
 }
 
 // showNext lets a run on top that has succeeded make room for one that has failed, or else for one that is under way.
@@ -150,24 +167,18 @@ func (s *series) paths(match func(*seriesRun) bool) []string {
 	return lists.Map(lists.Filter(s.runs, match), (*seriesRun).path)
 }
 
-// running names the stacks that are under way.
-func (s *series) running() []string { return s.paths((*seriesRun).underWay) }
-
 // left names the stacks that have not started.
 func (s *series) left() []string {
 	if s == nil {
 		return nil
 	}
-	return slices.Concat(s.paths(func(r *seriesRun) bool { return !r.started }), s.deferred)
+	return slices.Concat(s.paths(func(r *seriesRun) bool { return !r.started }), s.review.Deferred)
 }
 
 // complete reports whether every stack has succeeded.
 func (s *series) complete() bool {
-	return s == nil || (len(s.deferred) == 0 && len(s.paths((*seriesRun).done)) == len(s.runs))
+	return s == nil || (len(s.review.Deferred) == 0 && len(s.paths((*seriesRun).done)) == len(s.runs))
 }
-
-// doneTogether reports whether the stacks of an app have all succeeded, so that the result is the app's.
-func (s *series) doneTogether() bool { return s != nil && s.app != "" && s.complete() }
 
 // with returns the runs that are stopped together with one: all of its app that are under way.
 func (s *series) with(one *runScreen) []*runScreen {
@@ -183,19 +194,6 @@ func (s *series) position(of *runScreen) string {
 		return ""
 	}
 	return fmt.Sprintf("stack %d of %d", 1+s.index(of), len(s.runs))
-}
-
-// others says what became of the other stacks.
-func (s *series) others(of *runScreen) (out widget.Text) {
-	done := s.paths(func(r *seriesRun) bool { return r.done() && r.runScreen != of })
-	if len(done) > 0 {
-		out.Fact("other stacks", some(done)+": done")
-	}
-	out.Fact("deletes wait", some(s.paths(func(r *seriesRun) bool { return r.keptForOthers() && r.runScreen != of })))
-	out.Fact("failed too", some(s.paths(func(r *seriesRun) bool { return r.failed() && r.runScreen != of })))
-	out.Fact("under way", some(s.running()))
-	out.Fact("not started", some(s.left()))
-	return out
 }
 
 // overview has a line for each stack, if they run together. Those that need attention come first, since the room may not hold all.
@@ -236,7 +234,7 @@ func (r *seriesRun) state() widget.Span {
 
 // keys lead from one stack's run to that of another.
 func (s *series) keys(shown *runScreen) widget.Keys {
-	if s == nil || len(s.runs) == 1 {
+	if s == nil || len(s.runs) == 1 || !s.live {
 		return nil
 	}
 	started := lists.Filter(s.runs, func(r *seriesRun) bool { return r.started })

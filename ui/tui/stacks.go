@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"os/exec"
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -13,7 +14,9 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -57,6 +60,25 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 	}
 	return &stack{Status: app.Status{ID: id}, word: id.String()}
 }
+
+// diedWith returns a stack, and the others whose locks the same release has left behind, by name.
+func (s *stacksScreen) diedWith(id record.StackID) []record.StackID {
+	releaseOf := func(st *stack) string {
+		if st.Lock == nil || st.lockedBy(resource.Yes) {
+			return ""
+		}
+		return cmp.Or(st.Lock.Release, &record.Release{}).ID
+	}
+	release := releaseOf(s.lookup(id))
+	if release == "" {
+		return []record.StackID{id}
+	}
+	dead := lists.Map(lists.Filter(s.stacks, func(st *stack) bool { return releaseOf(st) == release }), stackID)
+	slices.SortFunc(dead, func(a, b record.StackID) int { return cmp.Compare(a.String(), b.String()) })
+	return dead
+}
+
+func stackID(st *stack) record.StackID { return st.ID }
 
 // refresh forgets what was read, and reads it again at once.
 func (s *stacksScreen) refresh() {
@@ -148,7 +170,12 @@ func (s *stacksScreen) readExtras(list []app.Status, revision string) {
 	})
 }
 
-func (s *stacksScreen) subject() record.StackID { return cmp.Or(current[*stack](&s.view), &stack{}).ID }
+func (s *stacksScreen) subject() record.StackID {
+	if a := current[*appRow](&s.view); a != nil {
+		return a.subject()
+	}
+	return cmp.Or(current[*stack](&s.view), &stack{}).ID
+}
 
 // outputs are those of the last run that left any, unless the stack was destroyed since.
 func (s *stacksScreen) outputs(id record.StackID) []record.Output {
@@ -167,18 +194,25 @@ func (s *stacksScreen) copies() []clip {
 }
 
 func (s *stacksScreen) keys() widget.Keys {
-	id := s.subject()
+	own := s.stackKeys(s.subject())
+	if a := current[*appRow](&s.view); a != nil {
+		own = s.appKeys(a)
+	}
+	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter}}, own, widget.Keys{
+		s.switchKey("v", "", "sort by name or age", &s.byAge),
+		{Names: "r l", Help: "refresh", Do: s.refresh},
+		{Names: "D", Off: "enter opens the plan first."},
+	})
+}
+
+func (s *stacksScreen) stackKeys(id record.StackID) widget.Keys {
 	none := whyNoStack(id)
 	return widget.Keys{
-		{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter},
 		{Names: "p", Help: "the last saved plan", Off: none, Do: func() { s.openSavedPlan(id) }},
 		{Names: "P", Help: "plan its template", Off: none, Do: func() { s.openStackPlan(id) }},
 		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(id, false) }},
 		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
-		s.switchKey("v", "", "sort by name or age", &s.byAge),
-		{Names: "r l", Help: "refresh", Do: s.refresh},
 		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: none, Do: func() { s.openDestroy(id) }},
-		{Names: "D", Off: "enter opens the plan first."},
 	}
 }
 
@@ -189,8 +223,8 @@ func (s *stacksScreen) enter() {
 		s.enterStack(row)
 	case project.Template:
 		s.openNamed(record.StackID{}, s.app.PlanOfFound(row.Path, row.Stack))
-	case project.App:
-		s.openNamed(record.StackID{}, s.app.PlanOfFound(row.Path, ""))
+	case *appRow:
+		s.enterApp(row)
 	case func() *exec.Cmd:
 		s.do(s.exec(row(), func(err error) tea.Msg {
 			if err == nil {

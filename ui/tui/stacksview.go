@@ -68,7 +68,7 @@ func (s *stacksScreen) arrange() {
 		}
 		rows = append(rows, s.stackRow(st))
 	}
-	s.list.Set(slices.Concat(rows, s.appRows(), s.starters()))
+	s.list.Set(slices.Concat(s.appRows(), rows, s.starters()))
 }
 
 func (s *stacksScreen) compareInGroup(a, b *stack) int {
@@ -103,17 +103,6 @@ func (s *stacksScreen) stackRow(st *stack) widget.Row {
 		Data:   st,
 		Values: func() string { return st.ID.String() + " " + st.Template + " " + style.group },
 	}
-}
-
-// appRows offer to plan all stacks of the folder's app.
-func (s *stacksScreen) appRows() (rows []widget.Row) {
-	for _, app := range project.Apps(s.templates) {
-		rows = append(rows, widget.Row{Key: "app " + app.Path, Mark: "*", Name: app.Path, Text: "plan all its stacks as one", Data: app})
-	}
-	if rows == nil {
-		return nil
-	}
-	return append([]widget.Row{widget.Heading(theme.Strong, "THE APP IN THIS FOLDER", "")}, rows...)
 }
 
 // starters are the templates that have no stack yet, and the demo for somebody without any stack.
@@ -198,7 +187,10 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		}
 		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
-	case project.App:
+	case *appRow:
+		if len(row.in(uncertain)) > 0 {
+			return s.deathDetail(row), s.app.Line("status")
+		}
 		d.Facts.Say(theme.Plain, "enter compares all stacks of "+row.Path+" with AWS and shows one list. It changes no resource.")
 		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
 		return d, s.app.Line("plan", row.Path)

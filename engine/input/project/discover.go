@@ -29,14 +29,19 @@ func (t Template) IsApp() bool { return t.Path == CDKFile && t.Stack == "" }
 // App is a source of several stacks: a reclaim.yaml, a cdk.json or an assembly.
 type App struct{ Path string }
 
+// App returns the app that the template is of, if it names a stack.
+func (t Template) App() App {
+	if t.Path == CDKFile || t.Path == CDKOutput {
+		return App{t.Path}
+	}
+	return App{FileName}
+}
+
 // Apps returns the apps that some templates of one folder belong to, unless they have only one stack.
 func Apps(templates []Template) (apps []App) {
 	stacks := map[App]int{}
 	for _, t := range templates {
-		app := App{FileName}
-		if t.Path == CDKFile || t.Path == CDKOutput {
-			app.Path = t.Path
-		}
+		app := t.App()
 		if t.Stack != "" {
 			stacks[app]++
 		}

@@ -1,0 +1,62 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/record"
+)
+
+// An Entry is one command in the history of some stacks.
+type Entry struct {
+	Runs       []record.Execution // the oldest first, with automatic rollbacks; never empty
+	Recoveries []record.Execution // that came right after one of them
+}
+
+// Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
+func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
+	var entries []*Entry
+	byRelease := map[string]*Entry{}
+	for _, stack := range stacks {
+		runs, err := v.Executions(stack)
+		if err != nil {
+			return nil, err
+		}
+		var entry *Entry // of the stack's previous run
+		for _, run := range runs {
+			if run.Verb == record.VerbRecover && entry != nil {
+				entry.Recoveries = append(entry.Recoveries, run)
+				continue
+			}
+			id := run.ID
+			if run.Release != nil {
+				id = run.Release.ID
+			}
+			if byRelease[id] == nil {
+				byRelease[id] = &Entry{}
+				entries = append(entries, byRelease[id])
+			}
+			entry = byRelease[id]
+			entry.Runs = append(entry.Runs, run)
+		}
+	}
+	for _, entry := range entries {
+		slices.SortStableFunc(entry.Runs, func(a, b record.Execution) int { return cmp.Or(a.Began.Compare(b.Began), turnOf(&a)-turnOf(&b)) })
+	}
+	slices.Reverse(entries)
+	slices.SortStableFunc(entries, func(a, b *Entry) int { return b.Runs[0].Began.Compare(a.Runs[0].Began) })
+	return entries, nil
+}
+
+// turnOf is the place of a run's stack in its release.
+func turnOf(run *record.Execution) int {
+	members := cmp.Or(run.Release, &record.Release{}).Stacks
+	return slices.IndexFunc(members, func(m record.Member) bool { return m.Stack == run.Stack })
+}
+
+// Undoable returns the deploys of the command that may have changed something, in the order in which to take them back: importers first.
+func (e *Entry) Undoable() []record.Execution {
+	runs := slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
+	slices.Reverse(runs)
+	return runs
+}

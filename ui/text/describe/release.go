@@ -1,0 +1,80 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/app"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// editsNamed is how many edits a line of the history has.
+const editsNamed = 3
+
+// Release is one command of the history, in words.
+type Release struct {
+	app.Release
+	Worst  *record.Execution // the run that says most of how it ended
+	Ending string            // "died, recovered"
+	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
+}
+
+// TellRelease puts a command of the history into words.
+func TellRelease(of app.Release) *Release {
+	r := &Release{Release: of, Worst: &of.Runs[0]}
+	for _, says := range []func(record.Execution) bool{
+		func(e record.Execution) bool { return e.Exit != deploy.ExitDone },
+		func(e record.Execution) bool { return Failed(&e) },
+		func(e record.Execution) bool { return e.Ended.IsZero() },
+	} {
+		if i := slices.IndexFunc(of.Runs, says); i >= 0 {
+			r.Worst = &of.Runs[i]
+		}
+	}
+	r.Ending = Ended(r.Worst)
+	switch {
+	case of.Lock != nil:
+		r.Ending = Lock(&of.Lock.Lock, of.Lock.Alive).Row
+	case !r.Succeeded():
+		r.Ending = Verb(r.Worst) + " " + r.Ending
+	}
+	if last := &of.Runs[len(of.Runs)-1]; last.Verb != of.Runs[0].Verb && last != r.Worst {
+		r.Ending += ", " + Ended(last)
+	}
+	if n := len(of.Recoveries); n > 0 && of.Lock == nil {
+		r.Ending += ", " + Ended(&of.Recoveries[n-1])
+	}
+	if len(of.Plans) > 0 {
+		r.Edits = NewReview(Rollout{Plans: of.Plans}).Edits()
+	}
+	return r
+}
+
+// Succeeded reports whether all its runs have ended well.
+func (r *Release) Succeeded() bool { return !r.Worst.Ended.IsZero() && r.Worst.Exit == deploy.ExitDone }
+
+// What names the first edits, or else counts the results: "Handler: memory 128 → 512", "+ Partner, - Hourly and 8 more".
+func (r *Release) What() string {
+	switch {
+	case len(r.Edits) == 0:
+		return RunCounts(r.Worst)
+	case len(r.Edits) == 1 && r.Edits[0].Item().Action == action.Update:
+		return r.Edits[0].Label + ": " + r.Edits[0].Change
+	}
+	return words.Some(lists.Map(r.Edits, func(e *Entry) string { return e.Sign + " " + e.Label }), editsNamed)
+}
+
+// RunIDs names each run with its stack: "Api e-3351e108, Workers e-bb6fe1ab; recovery: Api e-1c0ffee1".
+func (r *Release) RunIDs() string {
+	list := func(runs []record.Execution) string {
+		return strings.Join(lists.Map(runs, func(e record.Execution) string { return e.Stack.Name + " " + e.ID }), ", ")
+	}
+	if len(r.Recoveries) == 0 {
+		return list(r.Runs)
+	}
+	return list(r.Runs) + "; recovery: " + list(r.Recoveries)
+}

@@ -1,0 +1,124 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// appRow stands for the app in the folder. Its keys act on all its stacks.
+type appRow struct {
+	project.App
+	stacks []*stack // as far as the store has them, the most urgent first
+}
+
+func (s *stacksScreen) appRows() (rows []widget.Row) {
+	for _, app := range project.Apps(s.templates) {
+		own := &appRow{App: app}
+		own.stacks = lists.Filter(s.stacks, func(st *stack) bool {
+			return slices.ContainsFunc(s.templates, func(t project.Template) bool { return t.App() == app && t.Stack == st.ID.Name })
+		})
+		row := widget.Row{Key: "app " + app.Path, Mark: "*", Name: app.Path, Text: "plan all its stacks as one", Data: own}
+		if news := s.newsOf(own); news != "" {
+			row.Mark = "!"
+			row.Role = theme.Warn
+			row.Text = news
+		}
+		rows = append(rows, row)
+	}
+	if rows == nil {
+		return nil
+	}
+	return append([]widget.Row{widget.Heading(theme.Strong, "THE APP IN THIS FOLDER", "")}, rows...)
+}
+
+func (a *appRow) in(state state) []*stack {
+	return lists.Filter(a.stacks, func(st *stack) bool { return st.state() == state })
+}
+
+func stackName(st *stack) string { return st.ID.Name }
+
+// deathDetail says what is uncertain in each of the stacks that need a recovery.
+func (s *stacksScreen) deathDetail(a *appRow) widget.Detail {
+	d := widget.Detail{Title: a.Path}
+	d.Lead.Say(theme.Plain, capital(s.newsOf(a))+".")
+	for _, st := range lists.Filter(a.in(uncertain), func(st *stack) bool { return len(st.Uncertain) > 0 }) {
+		d.Lead.Say(theme.Plain, "In "+st.ID.Name+", these may exist or not: "+some(st.Names.OfEach(st.Uncertain))+".")
+	}
+	d.Lead.Say(theme.Plain, stateStyles[uncertain].enter)
+	return d
+}
+
+// newsOf says how the app's last release stands, unless there is nothing to do about it.
+func (s *stacksScreen) newsOf(a *appRow) string {
+	names := func(stacks []*stack) string {
+		return some(lists.Map(stacks, stackName))
+	}
+	dead := a.in(uncertain)
+	unsure := 0
+	for _, st := range dead {
+		unsure += len(st.Uncertain)
+	}
+	ahead := lists.Filter(a.stacks, (*stack).KeepsUndoneRelease)
+	switch {
+	case len(dead) > 0 && dead[0].Lock != nil:
+		return words.Join(": ", dead[0].lock().Row+" "+s.lastSign(dead[0])+" in "+names(dead), counted("%d uncertain", unsure))
+	case len(dead) > 0:
+		return words.Count(unsure, "resource") + " uncertain in " + names(dead)
+	case len(ahead) > 0:
+		return "rolled back in part: the release is still in " + names(ahead)
+	case len(a.in(failed)) > 0:
+		return "failed in " + names(a.in(failed))
+	}
+	return ""
+}
+
+// subject is the stack that R and w act on: the most urgent one, if any is locked or needs the user.
+func (a *appRow) subject() record.StackID {
+	if len(a.stacks) == 0 || a.stacks[0].state() > running {
+		return record.StackID{}
+	}
+	return a.stacks[0].ID
+}
+
+func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
+	var undeployed string
+	if len(a.stacks) == 0 {
+		undeployed = "The store has none of its stacks yet. enter plans them."
+	}
+	destroy := s.app.PlanOfFound(a.Path, "").As(command.Destroy)
+	if a.Path != project.FileName { // A destroy of a CDK app wants its stacks named.
+		destroy.Targets = append(destroy.Targets, "*")
+	}
+	var ofOneStack string
+	if len(a.stacks) != 1 {
+		ofOneStack = "Choose one of its stacks first."
+	}
+	return widget.Keys{
+		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},
+		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a.Path, lists.Map(a.stacks, stackID)) }},
+		{Names: "X", Word: "destroy…", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: undeployed,
+			Do: func() { s.openNamed(record.StackID{}, destroy) }},
+		{Names: "i", Help: "what is deployed", Off: ofOneStack, Do: func() { s.openDeployed(a.stacks[0].ID, false) }},
+		{Names: "d", Help: "check for drift", Off: cmp.Or(ofOneStack, s.waiting()), Do: func() { s.openDeployed(a.stacks[0].ID, true) }},
+	}
+}
+
+func (s *stacksScreen) planApp(a *appRow) {
+	s.openNamed(record.StackID{}, s.app.PlanOfFound(a.Path, ""))
+}
+
+func (s *stacksScreen) enterApp(a *appRow) {
+	if dead := a.in(uncertain); len(dead) > 0 {
+		s.openRecovery(dead[0].ID, "")
+		return
+	}
+	s.planApp(a)
+}

@@ -1,0 +1,100 @@
+package tui
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"reclaim/engine/app"
+	"reclaim/engine/support/command"
+	"reclaim/providers/awssim"
+)
+
+// killApp kills a deploy of independentStacks while a create of each stack is under way.
+func (w *world) killApp() {
+	w.independentStacks()
+	w.killRun(func(ctx context.Context) func() {
+		a := w.as("ci")
+		inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
+		inv.Yes = true
+		r, err := a.Open(ctx, inv)
+		w.must(err)
+		p, err := a.Propose(ctx, r)
+		w.must(err)
+		var running sync.WaitGroup
+		running.Go(func() { _, _ = a.Run(ctx, p, app.Hooks{}) }) // It is killed.
+		return running.Wait
+	}, "CreateQueue", "CreateTopic")
+	time.Sleep(time.Hour)
+}
+
+func TestOneRecoveryHasAllStacksInWhichAReleaseHasDied(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.killApp()
+		u := w.open("").sees(">! reclaim.yaml deploy died 1h ago in api, data: 2 uncertain").picture("app-died")
+		u.press("enter").sees("api:Queue", "data:Events").picture("app-recovery").press("D").sees("Recover api, data?")
+		u.press("Y").finish().sees("api, data recovered: 2 of 2").press("D").sees("planned just now")
+		u.press("esc h").sees("did not finish, recovered")
+		if created := len(w.cloud.State().Resources); created != 2 {
+			w.Errorf("%d objects, want the queue and the topic", created)
+		}
+	})
+}
+
+// releaseChain deploys chain, and then a release that keeps the logs of api and data for longer.
+func (w *world) releaseChain() {
+	w.chain(nil)
+	w.deployWithYes()
+	time.Sleep(time.Hour)
+	w.chain(map[string][]string{
+		"data": {logs("dataOne", 7), logs("dataTwo", 7), role("data", "Description: new")},
+		"api":  {logs("apiOne", 7), logs("apiTwo", 7), role("api", "Description: new")},
+	})
+}
+
+func (w *world) hasNewRole() bool {
+	return slices.ContainsFunc(w.cloud.State().Roles, func(r *awssim.Role) bool { return strings.Contains(asJSON(r), `"new"`) })
+}
+
+func TestTheHistoryOfAnAppListsReleasesAndTakesOneBackStackByStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseChain()
+		w.deployWithYes()
+		time.Sleep(time.Hour)
+		u := w.open("").press("h").sees("deployed: ~ dataRole, ~ apiRole").picture("app-history")
+		u.press("Z").sees("stack 1 of 2", "apiRole").press("D Y").finish().sees("stack 2 of 2", "dataRole").press("D Y").finish()
+		u.sees("rolled back")
+		if w.hasNewRole() {
+			w.Error("a role still has the release")
+		}
+	})
+}
+
+func TestAFailedReleaseIsTakenBackInAllItsStacks(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseChain()
+		w.write("api.yaml", logs("apiOne", 7), logs("apiTwo", 7), logs("apiNew", 7), role("api", "Description: new"),
+			with("DependsOn: [apiNew, apiRole]", role("Late", "")),
+			"Link: {Type: AWS::SSM::Parameter, Properties: {Type: String, Name: api, Value: !ImportValue data}}"+
+				"\nOutputs: {Link: {Value: !Ref Link, Export: {Name: api}}}")
+		w.fault(awssim.Denied, "CreateRole", 1)
+		u := w.openApp().press("D Y").finish().sees("shop failed").press("Z")
+		u.on("apiNew").press("space").enters("/shop/apinew").press("D Y").finish().sees("still has the release", "dataRole")
+		w.open("").sees("rolled back in part")
+		u.press("D Y").finish().sees("rolled back")
+		if w.hasNewRole() {
+			w.Error("a role still has the release")
+		}
+	})
+}
+
+func TestTheRowOfAnAppDestroysAllItsStacks(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.deployWithYes()
+		w.open("").press("X").sees("Destroy: 3 resources", "api Logs", "data Events").sent()
+	})
+}

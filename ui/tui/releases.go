@@ -1,0 +1,104 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// releasesScreen is the history of an app: one row for each command, over all its stacks.
+type releasesScreen struct {
+	view
+	name     string
+	stacks   []record.StackID
+	runsSeen int // model.runsEnded at the last read
+}
+
+func (m *model) openReleases(name string, stacks []record.StackID) {
+	s := &releasesScreen{view: m.newView(record.StackID{}), name: name, stacks: stacks}
+	s.command = m.app.Line("history")
+	m.open(s)
+	s.refresh()
+}
+
+// tick reads again only after a run of ours, since each read decodes every plan.
+func (s *releasesScreen) tick() {
+	if s.idle() && s.runsSeen != s.runsEnded {
+		s.refresh()
+	}
+}
+
+func (s *releasesScreen) refresh() {
+	s.runsSeen = s.runsEnded
+	load(&s.view, "reading the store", func(ctx context.Context) ([]*describe.Release, error) {
+		releases, err := s.app.Releases(ctx, s.stacks)
+		return lists.Map(releases, describe.TellRelease), err
+	}, func(releases []*describe.Release) { s.list.Set(lists.Map(releases, s.row)) })
+}
+
+func (s *releasesScreen) row(r *describe.Release) widget.Row {
+	row := s.runRow(r.Worst, r.Lock)
+	row.Key = r.Runs[0].ID
+	row.Type = r.Runs[0].Owner.User
+	row.Text = words.Join(": ", r.Ending, r.What())
+	row.Values = r.RunIDs
+	row.Data = r
+	return row
+}
+
+func (s *releasesScreen) subject() record.StackID {
+	if r := current[*describe.Release](&s.view); r != nil {
+		return r.Worst.Stack
+	}
+	return record.StackID{}
+}
+
+func (s *releasesScreen) frame() widget.Frame {
+	f := widget.Frame{Title: "Releases: newest first", Place: place(s.name, plain("history")), Status: dim(""), Diff: true}
+	d := &f.Detail
+	r := current[*describe.Release](&s.view)
+	if r == nil {
+		if s.busy == "" {
+			d.Lead.Say(theme.Plain, "Nothing has run in this app yet.")
+		}
+		return f
+	}
+	first := &r.Runs[0]
+	d.Title = capital(describe.Verb(first)) + " by " + describe.Who(first.Owner)
+	d.Lead.Say(theme.Bad, describe.Cause(event.Cause(r.Worst.Problems)))
+	d.Facts.Fact("began", s.clock(first.Began))
+	d.Facts.Fact("commit", describe.Commit(first).Full)
+	d.Facts.Fact("runs", r.RunIDs())
+	edits := lists.Map(r.Edits[:min(len(r.Edits), listedInDetail)], func(e *describe.Entry) listedEntry {
+		return listedEntry{roleOf(e.Class), e.Sign, e.Stack.Path, e.Label, e.SaysWithNoun()}
+	})
+	d.Facts.Section("ITS PLAN", entryText(edits))
+	d.Facts.Say(theme.Dim, counted("and %d more", len(r.Edits)-listedInDetail))
+	return f
+}
+
+func (s *releasesScreen) keys() widget.Keys {
+	r := current[*describe.Release](&s.view)
+	off := s.waiting()
+	var undoable []record.Execution
+	if r == nil {
+		off = cmp.Or(off, "No release is chosen.")
+	} else {
+		undoable = r.Undoable()
+	}
+	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
+	back := widget.Key{Names: "Z B", Word: "roll back…", Help: "plan the way back, stack by stack", Effect: widget.Acts,
+		Off: cmp.Or(off, locked), Do: func() { s.rollBackInTurn(undoable, 0) }}
+	return widget.Keys{
+		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(r.Worst) }},
+		back.OffIf(len(undoable) == 0, "Only a deploy that has changed something can be rolled back."),
+		s.refreshKey(s.refresh),
+	}
+}
