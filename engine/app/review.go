@@ -130,7 +130,7 @@ func (a *App) throughLookupRole(ctx context.Context, cloud Cloud, t *target, lis
 		_, err = assumed.Verify(ctx)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w. %s", t.cdk.CheckScope(own), words.ReviewLookupRole.With(listed.Role, err))
+		return nil, fmt.Errorf("%w. %w", t.cdk.CheckScope(own), words.ReviewLookupRole.With(listed.Role, err))
 	}
 	return assumed, nil
 }

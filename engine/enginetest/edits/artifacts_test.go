@@ -47,7 +47,10 @@ func (w *world) provideArtifacts() {
 func (w *world) put(path, content string) (version string) {
 	request := must(http.NewRequest(http.MethodPut, os.Getenv("AWS_ENDPOINT_URL")+"/"+artifacts+path, strings.NewReader(content)))
 	request.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential=build/20000101/eu-west-1/s3/aws4_request, SignedHeaders=host, Signature=0")
-	response := must(w.cloud.RoundTrip(request))
+	response, err := w.cloud.RoundTrip(request)
+	if err != nil {
+		fail("the build failed", "%s: %v", path, err)
+	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
 		fail("the build failed", "%s: %s", path, must(io.ReadAll(response.Body)))
