@@ -72,7 +72,7 @@ test:
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e $(CHEAP_PACKAGES)
 
 # Adds every other test without a build tag. Of the cheap packages, it repeats those that -short cuts down or that use an emulator.
-SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid|func Test.*($(EMULATED))' --include '*_test.go' .)))
+SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid|func Test.*($(EMULATED))' --include '*_test.go' --exclude-dir enginetest .)))
 test-full: test
 	$(TEST) -skip '^TestScripts$$' ./ui/cli/e2e ./engine/enginetest/... $(COSTLY) $(SAMPLED)
 

@@ -8,7 +8,6 @@ import (
 )
 
 func TestDeployingAPlanFileAsksOnlyForItsSecret(t *testing.T) {
-	t.Setenv("CI", "")
 	dir := t.TempDir()
 	file, saved := write(t, dir, "site.yaml", needsParameters), filepath.Join(dir, "site.plan")
 	if code, _, stderr := person(t, dir, nil, "plan", file, "--out", saved, "--parameters", "Stage=prod", "Key=swordfish"); code != 0 {
@@ -33,7 +32,6 @@ func TestDeployingAPlanFileAsksOnlyForItsSecret(t *testing.T) {
 }
 
 func TestACDKAppAsksForEachStacksParametersBeforeAnyChange(t *testing.T) {
-	t.Setenv("CI", "")
 	w := newWorld(t).enter()
 	w.file("manifest.json", `{"artifacts": {
 		"Base": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "Base.json"}},

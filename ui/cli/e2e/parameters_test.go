@@ -44,8 +44,7 @@ func TestUnattendedDeploysAskForNoParameter(t *testing.T) {
 	dir := t.TempDir()
 	file := write(t, dir, "site.yaml", needsParameters)
 	for flag, ci := range map[string]string{"--yes": "", "--json": "", "--plain": "true"} {
-		t.Setenv("CI", ci)
-		code, _, asked := person(t, dir, []string{"dev", "swordfish", "yes"}, "deploy", file, flag)
+		code, _, asked := atTerminal(dir, ci, []string{"dev", "swordfish", "yes"}, "deploy", file, flag)
 		if code != 1 || strings.Contains(asked, "Parameter Stage") {
 			t.Errorf("%s, CI=%s: exit %d\n%s", flag, ci, code, asked)
 		}
@@ -53,7 +52,6 @@ func TestUnattendedDeploysAskForNoParameter(t *testing.T) {
 }
 
 func TestLineModeAsksForASavedPlansSecret(t *testing.T) {
-	t.Setenv("CI", "")
 	for why, c := range map[string]struct {
 		typed string
 		plans int

@@ -17,7 +17,13 @@ import (
 // person runs a command at a terminal with typed input. It returns the exit code, stdout and stderr.
 func person(t *testing.T, dir string, lines []string, args ...string) (code int, out, questions string) {
 	t.Helper()
+	return atTerminal(dir, "", lines, args...)
+}
+
+// atTerminal is person with a value for the variable CI.
+func atTerminal(dir, ci string, lines []string, args ...string) (code int, out, questions string) {
 	a, stdout, stderr := inDir(dir)
+	a.Getenv = withCI(ci)
 	a.Stdin = strings.NewReader(strings.Join(lines, "\n"))
 	a.Terminal = cli.Terminal{In: true, Out: true, Width: 80}
 	code = a.Run(context.Background(), append(args, "--no-color"))
@@ -30,7 +36,18 @@ func inDir(dir string) (a *cli.App, stdout, stderr *strings.Builder) {
 	a.Stdout, a.Stderr, a.Stdin = stdout, stderr, strings.NewReader("")
 	a.Terminal = cli.Terminal{}
 	a.Getwd = func() (string, error) { return dir, nil }
+	a.Getenv = withCI("")
 	return a, stdout, stderr
+}
+
+// withCI is os.Getenv with a fixed value for CI, so that the program behaves the same wherever the tests run.
+func withCI(ci string) func(string) string {
+	return func(name string) string {
+		if name == "CI" {
+			return ci
+		}
+		return os.Getenv(name)
+	}
 }
 
 func write(t *testing.T, dir, name, content string) string {
