@@ -74,9 +74,12 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 }
 
 // mayBeStrippedByUs reports whether our own unfinished calls may have removed settings that the record does not name as pending.
-// A delete does that first, as with a role's policies. So does the update to a template without properties.
+// A delete does that first, as with a role's policies. So does the update to a template without properties. A refused update leaves
+// nothing pending either, but it cannot be mistaken for that where every template has a name or a required property.
 func (s *Subject) mayBeStrippedByUs() bool {
-	dropsAll := s.Record.Status == record.Updating && len(s.Record.Pending) == 0
+	schema := s.Provider.Schema()
+	needsParams := schema.Name != nil || slices.ContainsFunc(schema.Params, func(f resource.Field) bool { return f.Required })
+	dropsAll := !needsParams && s.Record.Status == record.Updating && len(s.Record.Pending) == 0
 	return s.Record.DeleteBegun() || dropsAll
 }
 

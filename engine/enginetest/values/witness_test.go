@@ -230,6 +230,17 @@ func TestARollbackTakesBackWhatAFailedWriteHasLeft(t *testing.T) {
 	})
 }
 
+// S24, S84
+func TestARollbackLeavesAHotfixThatTheFailedDeployHasNotTouched(t *testing.T) {
+	withStack(t, func(s *stack) {
+		s.deploy(withCode("one", ""))
+		s.hotfix("fix")
+		theirs := s.code()
+		s.rollBack(s.wantFailure(withCode("two", "MemorySize: 256"), awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied, Times: -1}))
+		s.wantCode(theirs)
+	})
+}
+
 // S86
 func TestNothingWaitsForAnUpdateThatHasFailed(t *testing.T) {
 	withStack(t, func(s *stack) {
