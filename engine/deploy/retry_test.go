@@ -162,7 +162,7 @@ func TestTagsThatShowLateAreWaitedFor(t *testing.T) {
 
 // S41
 func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
-	for _, op := range []string{"CreateFunction", "UpdateFunctionConfiguration"} {
+	for op, tries := range map[string]int{"CreateFunction": 1, "UpdateFunctionConfiguration": 2} { // Each deploy sends the update again.
 		t.Run(op, func(t *testing.T) {
 			w := newWorld(t)
 			wantDone(t, w.deploy(stack(role)))
@@ -171,13 +171,13 @@ func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
 				wantDone(t, w.deploy(stack(role, code)))
 			}
 			text := stack(role, code, "      Timeout: 9\n")
-			w.sim.AddFault(awssim.Fault{Operation: op, Kind: awssim.NeverReady})
+			w.sim.AddFault(awssim.Fault{Operation: op, Kind: awssim.NeverReady, Times: tries})
 			for range 2 {
 				if o := w.deploy(text); result(o, "Code") != event.Failed || !strings.Contains(reason(o, "Code"), "has failed: ") {
 					t.Fatal(problems(o))
 				}
 			}
-			if n := w.requests("GetFunction"); n > 30 {
+			if n := w.requests("GetFunction"); n > 30*tries {
 				t.Errorf("read %d times", n)
 			}
 			drift, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)

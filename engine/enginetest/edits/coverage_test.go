@@ -42,8 +42,10 @@ var leftOut = map[string]map[string]string{
 		"Ipv4IpamPoolId": origin, "Ipv4NetmaskLength": origin, "Ipv6IpamPoolId": origin, "Ipv6NetmaskLength": origin,
 		"EnableLniAtDeviceIndex": notSimulated,
 	},
-	"AWS::EC2::VPC":     {"Ipv4IpamPoolId": origin, "Ipv4NetmaskLength": origin, "VpcEncryptionControl": notSimulated},
-	"AWS::ECS::Service": {"Monitoring": notSimulated, "VolumeConfigurations": notSimulated},
+	"AWS::EC2::VPC":                             {"Ipv4IpamPoolId": origin, "Ipv4NetmaskLength": origin, "VpcEncryptionControl": notSimulated},
+	"AWS::ECS::Service":                         {"Monitoring": notSimulated, "VolumeConfigurations": notSimulated, "GatewayConnectors": notSimulated},
+	"AWS::ECS::TaskDefinition":                  {"TrustedExecutionConfiguration": notSimulated},
+	"AWS::ElasticLoadBalancingV2::TargetGroup":  {"QuicCidEncryptionEnabled": notSimulated},
 	"AWS::ElasticLoadBalancingV2::LoadBalancer": {"EnableCapacityReservationProvisionStabilize": manner},
 	"AWS::RDS::DBInstance": {
 		"DBSnapshotIdentifier": origin, "RestoreTime": origin, "SourceDBInstanceAutomatedBackupsArn": origin, "SourceDBInstanceIdentifier": origin,
@@ -52,7 +54,7 @@ var leftOut = map[string]map[string]string{
 		"AutomaticBackupReplicationKmsKeyId": notSimulated, "MasterUserAuthenticationType": notSimulated, "TdeCredentialPassword": notSimulated,
 	},
 	"AWS::Route53::RecordSet": {"HostedZoneName": partOfKey, "SetIdentifier": partOfKey},
-	"AWS::S3::Bucket":         {"ReplicationConfiguration/Rules/*/Prefix": shownNatively},
+	"AWS::S3::Bucket":         {"ReplicationConfiguration/Rules/*/Prefix": shownNatively, "BucketNamePrefix": origin, "BucketNamespace": origin},
 	"AWS::SSM::Parameter":     {"Policies": shownNatively},
 }
 

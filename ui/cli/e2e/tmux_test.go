@@ -192,7 +192,7 @@ func TestWhatIsTypedAheadIsForTheShell(t *testing.T) {
 	w.until("CreateRole is under way", func() bool { return w.sent("CreateRole") == 1 })
 	s.command("echo ty''ped ahead")
 	release()
-	s.shows("4 done", "typed ahead")
+	s.shows("deployed: 4 new resources", "typed ahead")
 }
 
 // key presses one key and waits for its effect.
