@@ -72,6 +72,14 @@ func (s *Status) HasStoppedDeploy() bool { return s.retry != nil && !s.Removed }
 // KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
 func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
 
+// UndoneReleaseRun returns the run whose rollback takes that release out of the stack too. It is "" if that would be refused.
+func (s *Status) UndoneReleaseRun() string {
+	if !s.mayRollBack {
+		return ""
+	}
+	return s.failedRelease
+}
+
 // IsRolledBack reports whether that deploy has undone its own work, or tried to.
 func (s *Status) IsRolledBack() bool {
 	if !s.HasStoppedDeploy() {

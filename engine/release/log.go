@@ -60,3 +60,10 @@ func (e *Entry) Undoable() []record.Execution {
 	slices.Reverse(runs)
 	return runs
 }
+
+// StaysInSomeStack reports whether the command has deployed a stack that it has not rolled back.
+func (e *Entry) StaysInSomeStack() bool {
+	return slices.ContainsFunc(e.Undoable(), func(deployed record.Execution) bool {
+		return !slices.ContainsFunc(e.Runs, func(run record.Execution) bool { return run.Of != "" && run.Stack == deployed.Stack })
+	})
+}

@@ -66,7 +66,7 @@ func TestTheHistoryOfAnAppListsReleasesAndTakesOneBackStackByStack(t *testing.T)
 		time.Sleep(time.Hour)
 		u := w.open("").press("h").sees("deployed: ~ dataRole, ~ apiRole").picture("app-history")
 		u.press("Z").sees("stack 1 of 2", "apiRole").press("D Y").finish().sees("stack 2 of 2", "dataRole").press("D Y").finish()
-		u.sees("rolled back")
+		u.sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}
@@ -84,7 +84,7 @@ func TestAFailedReleaseIsTakenBackInAllItsStacks(t *testing.T) {
 		u := w.openApp().press("D Y").finish().sees("shop failed").press("Z")
 		u.on("apiNew").press("space").enters("/shop/apinew").press("D Y").finish().sees("still has the release", "dataRole")
 		w.open("").sees("rolled back in part")
-		u.press("D Y").finish().sees("rolled back")
+		u.press("D Y").finish().sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}
@@ -96,5 +96,67 @@ func TestTheRowOfAnAppDestroysAllItsStacks(t *testing.T) {
 		w.twoStacks()
 		w.deployWithYes()
 		w.open("").press("X").sees("Destroy: 3 resources", "api Logs", "data Events").sent()
+	})
+}
+
+// releaseInBoth deploys releaseChain, with other log groups in api.
+func (w *world) releaseInBoth(apiLogs ...string) {
+	w.releaseChain()
+	w.chain(map[string][]string{
+		"data": {logs("dataOne", 7), logs("dataTwo", 7), role("data", "Description: new")},
+		"api":  append(apiLogs, role("api", "Description: new")),
+	})
+}
+
+func TestABlockedRollbackSaysWhatStaysAndHowToGoOn(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseInBoth(logs("apiOne", 7))
+		w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
+		time.Sleep(time.Hour)
+		u := w.open("").press("h Z").sees("stack 1 of 2").press("D Y").finish()
+		u.sees("api rolled back in part", "Not rolled back: apiTwo.", "The release is still in data.", "next: reclaim deploy --as-of")
+		u.seesNo("you left out").press("Z").sees("stack 2 of 2", "dataRole").press("D Y").finish()
+		u.sees("data rolled back in part", "Not rolled back in api: apiTwo.", "next: reclaim deploy --as-of").seesNo("still in")
+	})
+}
+
+func TestAnUntickedDeleteDoesNotEndTheWayBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseInBoth(logs("apiOne", 7), logs("apiTwo", 7), logs("apiNew", 7))
+		w.deployWithYes()
+		time.Sleep(time.Hour)
+		u := w.open("").press("h Z D Y").finish().sees("stack 2 of 2", "api: rolled back in part").press("D Y").finish()
+		u.sees("data rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback")
+		if w.hasNewRole() {
+			w.Error("a role still has the release")
+		}
+	})
+}
+
+func TestAFailedReleaseThatGoesBackInPartNamesItsOtherStacks(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseInBoth(logs("apiOne", 7), logs("apiTwo", 7), logs("apiNew", 7), with("DependsOn: [apiNew, apiRole]", role("Late", "")))
+		w.fault(awssim.Denied, "CreateRole", 1)
+		u := w.openApp().press("D Y").finish().press("Z D Y").finish()
+		u.sees("api rolled back in part", "apiNew", "The release is still in data.").press("Z").sees("dataRole")
+	})
+}
+
+func TestTheHistorySaysThatOnlyTheFailedStackWentBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseInBoth(logs("apiOne", 7), logs("apiTwo", 7), with("DependsOn: apiRole", role("Late", "")))
+		w.fault(awssim.Denied, "CreateRole", 1)
+		inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
+		inv.Yes = true
+		inv.OnFailure = "rollback"
+		inv.UndoUpdates = true
+		a := w.as("ci")
+		r, err := a.Open(w.Context(), inv)
+		w.must(err)
+		p, err := a.Propose(w.Context(), r)
+		w.must(err)
+		_, err = a.Run(w.Context(), p, app.Hooks{})
+		w.must(err)
+		w.open("").size(120, 40).press("h").sees("deploy failed, rolled back in part")
 	})
 }

@@ -95,7 +95,7 @@ func (s *releasesScreen) keys() widget.Keys {
 	}
 	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
 	back := widget.Key{Names: "Z B", Word: "roll back…", Help: "plan the way back, stack by stack", Effect: widget.Acts,
-		Off: cmp.Or(off, locked), Do: func() { s.rollBackInTurn(undoable, 0) }}
+		Off: cmp.Or(off, locked), Do: func() { s.rollBackInTurn(wayBack{left: undoable}) }}
 	return widget.Keys{
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(r.Worst) }},
 		back.OffIf(len(undoable) == 0, "Only a deploy that has changed something can be rolled back."),

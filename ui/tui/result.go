@@ -105,7 +105,7 @@ func (s *series) resultRows() []widget.Row {
 func (r *runScreen) resultFrame() widget.Frame {
 	s := r.series
 	f := widget.Frame{Title: "Result", Count: s.review.CountStacks(), Detail: r.resultDetail(), Diff: true, Status: dim("took " + s.took())}
-	f.Place = place(s.review.App, s.ending(r.verb), r.scope())
+	f.Place = place(s.review.App, s.ending(r), r.scope())
 	f.Banner.Title = "Cause"
 	for _, run := range lists.Filter(s.runs, (*seriesRun).failed) {
 		switch cause := run.story.Cause; {
@@ -118,12 +118,14 @@ func (r *runScreen) resultFrame() widget.Frame {
 	return f
 }
 
-func (s *series) ending(verb string) widget.Span {
+func (s *series) ending(shown *runScreen) widget.Span {
 	done := s.review.Part(s.hasDone)
 	hasFailed := func(r *seriesRun) bool { return r.failure != nil || r.story.Cause != nil }
 	switch {
+	case s.complete() && shown.leavesRelease():
+		return warn(describe.RolledBackInPart + ": " + s.size)
 	case s.complete():
-		return good(describe.Success(verb, s.tasks()) + ": " + s.size)
+		return good(describe.Success(shown.verb, s.tasks()) + ": " + s.size)
 	case slices.ContainsFunc(s.runs, hasFailed):
 		return bad("failed: " + done + " done")
 	}
@@ -151,6 +153,7 @@ func (r *runScreen) resultDetail() (d widget.Detail) {
 			d.Facts = diffText(e.Diff(), 0)
 		}
 	}
+	d.Lead = append(d.Lead, r.remnantText()...)
 	d.Facts.Gap()
 	d.Facts.Fact("deletes wait", some(s.paths(func(run *seriesRun) bool { return run.keptForOthers() })))
 	d.Facts.Fact("not started", some(s.left()))

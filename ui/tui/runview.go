@@ -167,6 +167,8 @@ func (r *runScreen) ending() widget.Span {
 	case r.succeeded() && len(r.leftForLater()) > 0:
 		return good(fmt.Sprintf("%s: %d done, %d left for later",
 			describe.Success(r.verb, r.timeline.Tasks), r.in(describe.StageDone), len(r.leftForLater())))
+	case r.succeeded() && r.leavesRelease():
+		return warn(describe.RolledBackInPart + soFar)
 	case r.succeeded():
 		return good(describe.Success(r.verb, r.timeline.Tasks) + soFar)
 	case len(r.outcome.LeftToDelete) > 0:
@@ -294,11 +296,12 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 		if r.series != nil && r.series.complete() && r.plan.Plan.HasChanges() {
 			lead = "Done: " + r.series.size + "."
 		}
-		if len(r.leftOut) > 0 {
+		if len(r.leftOut) > 0 && !r.leavesRelease() {
 			lead += " The next plan lists what you left out."
 		}
 		d.Lead.Say(theme.Plain, lead)
 	}
+	d.Lead = append(d.Lead, r.remnantText()...)
 	if r.missing > 0 {
 		d.Lead.Say(theme.Plain, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+".")
 	}
@@ -334,10 +337,7 @@ func (r *runScreen) outputs() []record.Output {
 func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	finished := r.succeeded() && r.verb != verbRecover && r.series.complete()
 	bygone := r.film != nil || r.superseded
-	if r.anyLive() || finished {
-		return nil, nil
-	}
-	if bygone || r.stack.IsZero() {
+	if r.anyLive() || bygone || r.stack.IsZero() {
 		return nil, nil
 	}
 	add := func(name, word, effect string, open func()) {
@@ -346,6 +346,12 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 			r.close(r)
 			open()
 		}})
+	}
+	if finished {
+		if w := r.wayAhead(); len(w.left) > 0 {
+			add("Z", "roll back", "plans the way back of "+w.left[0].Stack.Name, func() { r.rollBackInTurn(w) })
+		}
+		return keys, offers
 	}
 	if r.died() || r.in(describe.StageUncertain) > 0 || slices.Contains(r.outcome.Exits, deploy.ExitUncertain) {
 		stack := r.stack

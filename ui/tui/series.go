@@ -22,9 +22,10 @@ type series struct {
 	review   *describe.Review
 	size     string // of all that was approved, as the question has said it
 	overlaps bool
-	live     bool    // a run is under way, or may yet start
-	again    func()  // plans the app again
-	wayBack  wayBack // of a rollback: the other stacks of its release
+	live     bool      // a run is under way, or may yet start
+	again    func()    // plans the app again
+	wayBack  wayBack   // of a rollback: the other stacks of its release
+	remnants []remnant // of a rollback: what it leaves in its own stacks
 
 	// See sumUp.
 	results []*editResult
@@ -51,7 +52,8 @@ func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
 	again := s.planner
 	stack := s.subject()
 	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Part(s.isSent), overlaps: s.app.Overlap(stepsOf(sending)), live: true}
-	all.again = func() { s.openPlan(stack, again) }
+	all.remnants = s.remnants()
+	all.again = func() { s.openPlan(stack, again).wayBack = all.wayBack }
 	ctx, shared := s.newControl()
 	for _, st := range sending {
 		screen := st.prepareRun()
@@ -124,6 +126,9 @@ func (s *series) finish(ran app.Ran, err error) {
 			r.outcome.SetAdvice(ran.Advice)
 		}
 		r.retire()
+	}
+	for i := range s.remnants {
+		s.remnants[i].advice = ran.Advice
 	}
 	if s.hasResult() {
 		s.sumUp()

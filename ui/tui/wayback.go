@@ -4,14 +4,17 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/ui/text/describe"
 )
 
 // A wayBack takes a release back stack by stack, since a later one can be planned only once the earlier ones are back.
 type wayBack struct {
-	left []record.Execution // the runs that follow the one which is being rolled back
-	done int                // stacks
+	left     []record.Execution // the runs that follow the one which is being rolled back
+	done     int                // stacks
+	remnants []remnant          // of those stacks
 }
 
 // position is "stack 1 of 3", or "" if that is not known.
@@ -22,30 +25,51 @@ func (w wayBack) position() string {
 	return fmt.Sprintf("stack %d of %d", w.done+1, w.done+1+len(w.left))
 }
 
-// rollBackInTurn opens the rollback of the first of some runs. Each of the others follows once the one before it has succeeded.
-func (m *model) rollBackInTurn(runs []record.Execution, done int) {
-	m.openRollback(runs[0].Stack, runs[0].ID).wayBack = wayBack{left: runs[1:], done: done}
+// rollBackInTurn opens the rollback of the first run that is left. Each of the others follows once the one before it has succeeded.
+func (m *model) rollBackInTurn(w wayBack) {
+	first := w.left[0]
+	w.left = w.left[1:]
+	m.openRollback(first.Stack, first.ID).wayBack = w
+}
+
+// onward returns the way back as it stands once a series is over.
+func (s *series) onward() wayBack {
+	isSent := func(e record.Execution) bool { return s.hasStack(e.Stack) }
+	w := wayBack{left: slices.DeleteFunc(slices.Clone(s.wayBack.left), isSent), done: s.wayBack.done + len(s.runs)}
+	plannedAgain := func(rest remnant) bool {
+		return slices.ContainsFunc(s.review.Stacks, func(st *describe.Stack) bool { return st.Plan.Stack == rest.stack })
+	}
+	w.remnants = slices.Concat(s.remnants, slices.DeleteFunc(slices.Clone(s.wayBack.remnants), plannedAgain))
+	return w
+}
+
+func (s *series) hasStack(id record.StackID) bool {
+	return slices.ContainsFunc(s.runs, func(run *seriesRun) bool { return run.stack == id })
 }
 
 // goFurtherBack replaces the screen of a finished rollback with the plan for the next stack of its release, if there is one.
-// advised is the run that the advice names, or "". The advice knows only failed releases.
+// It does not where something stays against the user's will. advised is the run that the advice names, or "". The advice knows only
+// failed releases.
 func (r *runScreen) goFurtherBack(advised string) {
 	s := r.series
-	isAllBack := s.complete() && !slices.ContainsFunc(s.runs, func(run *seriesRun) bool { return len(run.leftOut) > 0 })
-	if r.verb != string(plan.VerbRollback) || !isAllBack || r.top() != screen(r) || r.leaving {
+	hasDoneAllTicked := s.complete() && !slices.ContainsFunc(s.remnants, func(rest remnant) bool { return rest.isHeld })
+	if r.verb != string(plan.VerbRollback) || !hasDoneAllTicked || r.top() != screen(r) || r.leaving {
 		return
 	}
-	left := slices.DeleteFunc(slices.Clone(s.wayBack.left), func(e record.Execution) bool {
-		return slices.ContainsFunc(s.runs, func(run *seriesRun) bool { return run.stack == e.Stack })
-	})
-	if len(left) == 0 && advised == "" {
+	ending := describe.Ending(r.verb, deploy.ExitDone)
+	if len(s.remnants) > 0 {
+		ending = describe.RolledBackInPart
+		advised = "" // That is the rest of this very rollback.
+	}
+	w := s.onward()
+	if len(w.left) == 0 && advised == "" {
 		return
 	}
 	r.close(r)
-	if len(left) > 0 {
-		r.rollBackInTurn(left, s.wayBack.done+len(s.runs))
+	if len(w.left) > 0 {
+		r.rollBackInTurn(w)
 	} else {
-		r.openRollback(record.StackID{}, advised)
+		r.openRollback(record.StackID{}, advised).wayBack = wayBack{remnants: w.remnants}
 	}
-	r.tell(some(s.paths((*seriesRun).done)) + ": rolled back. This stack still has the release.")
+	r.tell(some(s.paths((*seriesRun).done)) + ": " + ending + ". This stack still has the release.")
 }

@@ -43,7 +43,12 @@ func TellRelease(of app.Release) *Release {
 		r.Ending = Verb(r.Worst) + " " + r.Ending
 	}
 	if last := &of.Runs[len(of.Runs)-1]; last.Verb != of.Runs[0].Verb && last != r.Worst {
-		r.Ending += ", " + Ended(last)
+		ending := Ended(last)
+		hasGoneBack := last.Of != "" && !last.Ended.IsZero() && last.Exit == deploy.ExitDone
+		if hasGoneBack && of.StaysInSomeStack() {
+			ending = RolledBackInPart
+		}
+		r.Ending += ", " + ending
 	}
 	if n := len(of.Recoveries); n > 0 && of.Lock == nil {
 		r.Ending += ", " + Ended(&of.Recoveries[n-1])

@@ -96,6 +96,9 @@ var endings = map[int]string{
 	deploy.ExitInterrupted: "stopped",
 }
 
+// RolledBackInPart is the ending of a rollback that leaves some of the release live.
+const RolledBackInPart = "rolled back in part"
+
 // Ending is the word for how a whole run ended.
 func Ending(verb string, exit int) string {
 	if exit == deploy.ExitDone {
