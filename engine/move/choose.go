@@ -17,6 +17,8 @@ type Choice struct {
 	Switches []Switch      // the data whose users go to another resource after them
 	// Unapplied are the moves of entries under moved: whose source has a record, and stays where it is.
 	Unapplied []record.Move
+	// Tentative are the moves of revisions that are left out, unless Request.Confirmed has them.
+	Tentative []record.Move
 	Doubts    []Doubt
 	Notes     words.Facts
 
@@ -78,6 +80,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	}
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
 	c.noteUnapplied(&choice)
+	c.noteTentative(&choice)
 	if !r.None {
 		choice.Matches = matches
 	}
@@ -104,10 +107,12 @@ type chooser struct {
 	open        []openEntry
 	missed      []missedEntry
 	unapplied   []record.Move // see Choice
+	tentative   []record.Move // see Choice
+	confirmed   []record.Move // see Request
 }
 
 func newChooser(stacks []Stack, r Request) *chooser {
-	c := &chooser{records: index{}, pairs: r.Pairs, entriesFrom: map[Name][]int{}, declared: map[Name]bool{}}
+	c := &chooser{records: index{}, pairs: r.Pairs, confirmed: r.Confirmed, entriesFrom: map[Name][]int{}, declared: map[Name]bool{}}
 	mayMove := len(r.Pairs)+len(r.Back) > 0
 	for _, s := range stacks {
 		c.stacks = append(c.stacks, &namedStack{Stack: s})

@@ -18,6 +18,8 @@ type Request struct {
 	None     bool // suggest nothing
 	// Back reverses the moves since an earlier deploy. A pair that names one of the same addresses takes its place.
 	Back []record.Move
+	// Confirmed are those of Choice.Tentative whose new revision the service would refuse.
+	Confirmed []record.Move
 }
 
 // Pair is one OLD=NEW.

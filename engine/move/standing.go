@@ -108,7 +108,7 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 			c.unapplied = append(c.unapplied, m)
 			c.leaveOpen(m.From, Doubt{Why: words.EntryTaken.With(p, p.New.Resource)})
 		default:
-			c.moves = append(c.moves, m)
+			c.accept(p, m)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 )
 
 // A typed move is carried out, or was done before, or is an error. It is never passed over, since "no changes" would read as "moved" (S67).
+// revisions.go has the one exception.
 
 // addTyped adds the moves of a --move. Without a stack's name that is one in each stack that has both resources, or else the only one
 // between two stacks.
@@ -30,6 +31,8 @@ func (c *chooser) addTyped(p Pair) error {
 		return words.MoveWhichStack.With(p)
 	case len(between) == 1:
 		return c.acceptTyped(p, between)
+	case slices.ContainsFunc(news, func(to record.Address) bool { return c.isForEveryRelease(p, to) }): // None is deployed, or several.
+		return nil
 	}
 	return c.explainUnmatched(p, news)
 }
@@ -37,10 +40,11 @@ func (c *chooser) addTyped(p Pair) error {
 func (c *chooser) acceptTyped(p Pair, moves []record.Move) error {
 	for _, m := range moves {
 		switch {
+		case m.From == m.To && c.isForEveryRelease(p, m.To):
 		case m.From == m.To && len(c.records.newest(m.To).MovedFrom) == 0:
 			return words.MoveToItself.With(p)
 		case m.From != m.To && !c.isRepeated(m):
-			c.moves = append(c.moves, m)
+			c.accept(p, m)
 		}
 	}
 	return nil

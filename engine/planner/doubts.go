@@ -25,6 +25,7 @@ func (m *maker) questionMoves(ctx context.Context, items []plan.Item) error {
 			return fmt.Errorf("read what earlier runs have withheld: %w", err)
 		}
 	}
+	m.confirmed = in.ConfirmTentative(items)
 	in.Question(items)
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 
@@ -90,6 +91,7 @@ type maker struct {
 	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
 
 	moves      move.Choice
+	confirmed  []record.Move               // those of moves.Tentative with which the plan is made again
 	orphans    map[string]move.OrphanMatch // by logical ID
 	departures []plan.Item                 // of the resources that go to other stacks
 	unmoved    record.Store                // env.Store shows the moves as done
@@ -144,7 +146,12 @@ func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack r
 	if m.mayHaveNamesake(m.state) {
 		return m.planFirstDeploy(ctx)
 	}
-	return m.planDeploy(ctx)
+	p, err := m.planDeploy(ctx)
+	if err != nil || len(m.confirmed) == 0 {
+		return p, err
+	}
+	o.Move.Confirmed = slices.Concat(o.Move.Confirmed, m.confirmed)
+	return makeReading(ctx, env, g, stack, o, r)
 }
 
 func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*maker, error) {

@@ -30,6 +30,7 @@ var (
 		"It would switch from %1 to %2. Run %3 moved %1 away from that ID, so this template may be older than the move. To undo the move: %4. "+
 			"If the switch is meant, deploy with --move none")
 	PlanOlderThanMove = define("move.plan-older", "the plan is stale: %1 was created since, and has moved to %2. Make a new plan")
+	PublishedInstead  = define("move.published-instead", "%1 is published and not moved, because the old one may lack an edit")
 	MoveNotApplied    = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
 
 	MovedBackTo          = defineRow("move.back-to", "was %1 before", "It was %1 before, and the template has that again. To keep it, deploy with %2")

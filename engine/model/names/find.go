@@ -41,6 +41,9 @@ func (t *Table) Lookup(typed string) []string {
 	})
 }
 
+// Pins reports whether a word that means a logical ID has that ID or its hash, so that no successor at the same path fits it too.
+func Pins(typed, id string) bool { return typed == id || strings.HasSuffix(typed, suffixed("", id)) }
+
 // Under returns the logical IDs of the resources inside a construct or a nested stack.
 func (t *Table) Under(typed string) []string {
 	prefix := strings.TrimSuffix(typed, "/") + "/"

@@ -41,14 +41,19 @@ func (e ends) openTargets(targets []record.Address) []record.Address {
 	return open
 }
 
-// Question marks what may only have moved, and holds back what would lose it (S67, S74).
-func (in *Input) Question(items []plan.Item) {
+func (in *Input) endsOf(items []plan.Item) ends {
 	own := make(ends, len(items))
 	for i := range items {
 		if it := &items[i]; !it.Removal || (!in.inTemplate(it.ID) && in.State.IsCurrent(it.Ref())) {
 			own[in.address(it.ID)] = it
 		}
 	}
+	return own
+}
+
+// Question marks what may only have moved, and holds back what would lose it (S67, S74).
+func (in *Input) Question(items []plan.Item) {
+	own := in.endsOf(items)
 	for _, match := range slices.Concat(in.Moves.Matches, in.matchesByUsers(own), in.matchesOfRevisions(items, own)) {
 		match.New = own.openTargets(match.New)
 		if len(match.New) > 0 {

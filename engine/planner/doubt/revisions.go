@@ -41,6 +41,19 @@ func (in *Input) matchesOfRevisions(items []plan.Item, own ends) (matches []move
 	return matches
 }
 
+// ConfirmTentative returns the tentative moves whose new revision the service would refuse, so that they keep nothing from being published.
+func (in *Input) ConfirmTentative(items []plan.Item) []record.Move {
+	if len(in.Moves.Tentative) == 0 {
+		return nil
+	}
+	own := in.endsOf(items)
+	return lists.Filter(in.Moves.Tentative, func(m record.Move) bool {
+		old := in.State.Peek(m.From.ID)
+		create := own[m.To]
+		return old != nil && create != nil && in.schemaOf(create.Type).OnePerEdit && in.isSameRevision(own, old, create)
+	})
+}
+
 // isSameRevision reports whether a record and a create are revisions of one resource, which has not changed between the two.
 func (in *Input) isSameRevision(own ends, old *record.Record, create *plan.Item) bool {
 	// The records do not show a revision that a person or an ended trial has published since.
