@@ -3,8 +3,11 @@ package app
 import (
 	"context"
 	"errors"
+	"path"
 	"slices"
+	"strings"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -80,6 +83,7 @@ func (a *App) addMovingOrImporters(ctx context.Context, advice *command.Suggesti
 // cannot be made here, the command has none. There is none if a guard forbids the move.
 func (a *App) addMoving(ctx context.Context, advice *command.Suggestions, p prospect) {
 	asked := len(p.inv.Moves)
+	unmoved := p.parts
 	for range maxMoveRounds {
 		values := moveValues(p.plans()...)
 		if len(values) == 0 {
@@ -104,7 +108,9 @@ func (a *App) addMoving(ctx context.Context, advice *command.Suggestions, p pros
 			break
 		}
 		a.addTakingBack(ctx, advice, p)
-		advice.Add(a.newWay(p.inv, p.parts.Merged()))
+		way := a.newWay(p.inv, p.parts.Merged())
+		way.Loses = words.Join(", ", way.Loses, retainedBehindMoves(unmoved, p.parts))
+		advice.Add(way)
 		return
 	}
 	if len(p.inv.Moves) > asked {
@@ -112,6 +118,22 @@ func (a *App) addMoving(ctx context.Context, advice *command.Suggestions, p pros
 		return
 	}
 	a.addNothingMoved(ctx, advice, p)
+}
+
+// retainedBehindMoves names the retained data of each resource to which a move gives another object, or is "". The plan with the moves
+// has no create, and so does not mention that data.
+func retainedBehindMoves(unmoved, moved plan.Bundle) string {
+	var losses []string
+	for i, e := range unmoved {
+		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.Lost.Has(words.EmptyBeside) }) {
+			after := moved[i].Plan.Item(it.ID, 0)
+			keepsAnother := after != nil && after.MovedFrom.ID != "" && after.Action != action.Replace && after.Physical != it.Retained
+			if keepsAnother {
+				losses = append(losses, words.LeftByMove.With(path.Base(it.Retained), moved.Qualify(e, e.Plan.Names().Typed(it.ID))).String())
+			}
+		}
+	}
+	return strings.Join(losses, ", ")
 }
 
 // addNothingMoved is the way on where something is in doubt, and no single move fits. The rows name the moves that the user can choose.

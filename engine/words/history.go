@@ -46,6 +46,7 @@ var (
 		"It stops using %1, whose stack has left the app. What is in that one (%2) stays behind.")
 	OfFormerStack  = define("data.of-former-stack", "%1 (its stack has left the app; a --move would keep it in use)")
 	LeftByUsers    = define("data.left-by-users", "%1 (its users leave it)")
+	LeftByMove     = define("data.left-by-move", "%1 (retained earlier; the row of %2 says how to take it back)")
 	LeftForEarlier = define("data.left-for-earlier", "what was written since %1 was replaced (its users go back to it)")
 	LeavesReplaced = defineRow("data.leaves-replaced", "leaves the replaced one",
 		"It stops using %1, which was replaced. What is in that one (%2) stays behind.")
