@@ -148,7 +148,8 @@ func (a *App) addNothingMoved(ctx context.Context, advice *command.Suggestions, 
 		return
 	}
 	merged := p.parts.Merged()
-	if merged.HasChanges() && !merged.Any(needsPerson) && !a.getsNowhere(p.inv, merged) && !p.isStuck() {
+	runsUnattended := merged.HasChanges() && !merged.Any(needsPerson)
+	if runsUnattended && !a.getsNowhere(p.inv, merged) && !p.isStuck() {
 		advice.Add(remarked(a.newWay(p.inv, merged), words.IfNothingMoved))
 	}
 }

@@ -28,7 +28,8 @@ func (a *App) CodeHistory(ctx context.Context, c *Change) CodeHistory {
 	runs, _ := a.runs(ctx, c.Plan.Stack) // A plan file can be read without its store.
 	last := record.LastWholeDeploy(runs)
 	isFromCheckout := c.workspace != nil && c.Plan.Basis.AsOf == ""
-	if last == nil || !isFromCheckout || last.Basis.Git.Dirty || !isLastToSendCode(last, runs) {
+	commitHasLiveCode := last != nil && !last.Basis.Git.Dirty && isLastToSendCode(last, runs)
+	if !isFromCheckout || !commitHasLiveCode {
 		return h
 	}
 	h.Commits = project.CommitsSince(ctx, c.Plan.Template.Path, last.Basis.Git.Commit)

@@ -138,7 +138,9 @@ func (a *App) proposePart(ctx context.Context, step *Step) (*Part, consent, erro
 func (a *App) updatedEarlier(ctx context.Context, part *Part) ([]string, error) {
 	w := part.Change.workspace
 	mayFail := part.Plan.HasChanges() || part.Plan.Watch.Owed != ""
-	if flags := part.Flags(); !flags.RollsBack() || !flags.UndoUpdates || !mayFail || w == nil {
+	flags := part.Flags()
+	undoesUpdates := flags.RollsBack() && flags.UndoUpdates
+	if !undoesUpdates || !mayFail || w == nil {
 		return nil, nil
 	}
 	env := deploy.Env{Store: w.store, Clock: a.Clock, Sealer: w.sealer}

@@ -66,7 +66,8 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 	for _, f := range withManaged.compare(s.Look.Obs).Fields {
 		// Leaving a stranger's version of a launch template alone would hand it to every group that follows the latest one.
 		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
-		if f.Verdict == diff.Differs && !f.Edited && value.Equal(f.Desired, f.Recorded) && !spreads {
+		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
+		if f.Verdict == diff.Differs && isUnedited && !spreads {
 			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
 		}
 	}
@@ -145,7 +146,8 @@ func (s *Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 		notOurValue := overlaps(f.Path, notDeployed) && overlaps(f.Path, notSent)
 		// No comparison can tell what an unfinished write of substitutions has made of an unedited definition.
 		followsOurWrite := s.Provider.Schema().Witness.Covers(f.Path) && !f.Overwrites && value.Equal(f.Desired, f.Recorded)
-		if written && notOurValue && !followsOurWrite && !s.halfWritten(f.Path.Top()) {
+		mayBeOurDoing := followsOurWrite || s.halfWritten(f.Path.Top())
+		if written && notOurValue && !mayBeOurDoing {
 			fields = append(fields, f)
 		}
 	}

@@ -50,8 +50,11 @@ func (s *activeRun) line(args ...string) string { return s.env.Flags.Line(args..
 
 // canRollBack reports whether a rollback of the run would have anything to do, also for its earlier tries.
 func (s *activeRun) canRollBack() bool {
-	return s.journal.createdAny() || (s.canGoBack && s.journal.wrote.Load()) || s.earlier.ChangedAny
+	return s.journal.createdAny() || s.hasUpdatesToUndo() || s.earlier.ChangedAny
 }
+
+// hasUpdatesToUndo reports whether the run has written something, and there is an earlier deploy to go back to.
+func (s *activeRun) hasUpdatesToUndo() bool { return s.canGoBack && s.journal.wrote.Load() }
 
 // Refuse records a deploy that was refused before it began, so that the stack's status can repeat what was asked for.
 func Refuse(ctx context.Context, env Env, r Request, why error) error {

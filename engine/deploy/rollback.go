@@ -42,7 +42,7 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 // needsRollback reports whether a failed resource, and nothing else, ended a run that has something to undo.
 func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	failed := slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed })
-	hasUpdates := (d.canGoBack && d.journal.wrote.Load()) || len(d.earlier.Updated) > 0
+	hasUpdates := d.hasUpdatesToUndo() || len(d.earlier.Updated) > 0
 	undoable := d.journal.createdAny() || (d.req.OnFailure.UndoUpdates && hasUpdates)
 	if !failed || !undoable || d.live {
 		return false

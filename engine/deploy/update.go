@@ -121,6 +121,9 @@ func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Ca
 // repeatsSecret reports whether a call carries a reference to a secret although no param is edited. Cloud Control needs the write-only
 // values again even to change our tags, and would take the reference for the secret.
 func (t *task) repeatsSecret(s *decide.Subject, u preparedUpdate) bool {
+	if !value.OfMap(s.Desired).HasReference() {
+		return false
+	}
 	calls, _, _ := t.callsOf(s, u) // An error comes again when the calls are built for good.
 	return slices.ContainsFunc(resource.ParamsOf(calls), func(param string) bool { return s.Desired[param].HasReference() })
 }

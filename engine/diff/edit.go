@@ -147,7 +147,9 @@ func (w *walker) readShowsEdit(p place) bool {
 
 // lastWriteFailed reports whether the service has accepted an unfinished write and then given up on it, as Lambda may (S86).
 func (w *walker) lastWriteFailed() bool {
-	return w.in.Sending != nil && w.in.Own == OwnsNothing && w.in.Observed != nil && w.in.Observed.Failed
+	isUnfinishedUpdate := w.in.Sending != nil && w.in.Own == OwnsNothing
+	hasFailed := w.in.Observed != nil && w.in.Observed.Failed
+	return isUnfinishedUpdate && hasFailed
 }
 
 // namesSame reports whether one value is the ARN of what the other names.

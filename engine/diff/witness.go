@@ -61,7 +61,8 @@ func (w *walker) witnessMoved() bool {
 	now := witness.In(w.in.Observed)
 	// A write that was not awaited has recorded the outputs from before it.
 	notAwaited := slices.ContainsFunc(witness.Names(), func(name string) bool { return w.echo.lacks(value.Path(name)) })
-	return then.IsSet() && now.IsSet() && !notAwaited && !value.Equal(then, now)
+	canCompare := then.IsSet() && now.IsSet() && !notAwaited
+	return canCompare && !value.Equal(then, now)
 }
 
 // judgeByWitness lets the sources of a witness that has moved differ, so that the next deploy writes them again.
